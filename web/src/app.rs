@@ -4,7 +4,7 @@ mod autosave;
 mod layout;
 mod opening;
 mod perform;
-mod scene;
+mod redraws;
 
 use crate::action::{Action, Host, Time, View};
 use crate::assets;
@@ -24,7 +24,7 @@ use autosave::Autosave;
 use gloo_events::EventListener;
 use js_sys::Function;
 use opening::Opening;
-use scene::Scene;
+use redraws::Redraws;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
@@ -66,7 +66,7 @@ pub enum Msg {
 
 pub struct App {
     store: Store,
-    scene: Scene,
+    redraws: Redraws,
     clock: Clock,
     dispatch: Callback<Action>,
     frame_turn: FrameTurn,
@@ -106,7 +106,7 @@ impl Component for App {
             store.saved_runs = effects::saved_runs::load_all();
         }
         let mut app = App {
-            scene: Scene::new(&store),
+            redraws: Redraws::new(store.revision),
             clock: Clock::default(),
             dispatch: ctx.link().callback(Msg::Act),
             frame_turn: FrameTurn::default(),
@@ -162,13 +162,7 @@ impl Component for App {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let dropped = ctx.link().callback(Msg::Dropped);
-        layout::page(
-            &self.store,
-            &self.scene,
-            &self.dispatch,
-            &self.root,
-            dropped,
-        )
+        layout::page(&self.store, &self.dispatch, &self.root, dropped)
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
@@ -220,7 +214,7 @@ impl App {
         self.keep_running(ctx);
         let changed = self.store.revision != before;
         if changed {
-            self.scene.refresh(&self.store);
+            self.redraws.at_once(self.store.revision);
         }
         self.report_events();
         ctx.link().send_message_batch(self.opening.due());
@@ -237,13 +231,11 @@ impl App {
         self.keep_running(ctx);
         self.report_events();
         if !self.store.moving() {
-            self.scene.refresh(&self.store);
+            self.redraws.at_once(self.store.revision);
             return changed;
         }
-        changed
-            && self
-                .scene
-                .advance(&self.store, || self.frame_turn.has_turn(at_ms))
+        let has_turn = || self.frame_turn.has_turn(at_ms);
+        changed && self.redraws.advance(self.store.revision, has_turn)
     }
 
     fn save(&mut self, ctx: &Context<Self>) -> bool {

@@ -3,9 +3,8 @@ pub mod button;
 pub mod checks;
 pub mod client;
 pub mod compare;
-pub mod dialog;
-pub mod field;
 pub mod focus;
+pub mod handlers;
 pub mod header;
 pub mod inside;
 pub mod keys;
@@ -32,7 +31,6 @@ pub mod trace;
 pub mod transport;
 
 pub mod badge;
-pub mod chosen;
 pub mod flights;
 pub mod hatches;
 pub mod legend;

@@ -3,37 +3,42 @@
 
 mod panels;
 
-use super::scene::Scene;
 use crate::action::{Action, Dialog, Export, View};
 use crate::components::button::{Button, press};
 use crate::components::lesson::LessonCard;
 use crate::components::measured::Measured;
 use crate::components::memo::memo;
+use crate::components::props::Props;
 use crate::components::segment::segment;
-use crate::components::strip::Tracks;
 use crate::components::{
     client, header, legend, logs, node, notices, ring, story, strip, transport,
 };
 use crate::effects::{self, dropped::Dropped};
-use crate::i18n::Locale;
+use crate::i18n::{Locale, args};
 use crate::store::Store;
 use crate::store::frame::{Controls, Pane as Shown};
 use crate::store::layout::Pane;
 use crate::store::prefs::Depth;
-use crate::view_model::lesson;
+use crate::store::view::Fold;
+use crate::view_model::lesson::{self, CardVm};
+use crate::view_model::logs::LogsVm;
 use crate::view_model::menu;
 use crate::view_model::prose::plain;
 use crate::view_model::script;
-use crate::view_model::story::welcome;
+use crate::view_model::story::{StoryVm, welcome};
+use crate::view_model::{self, strip::tracks};
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// Up to this width, everything moves closer together.
 const COMPACT: f64 = 1100.0;
 
-/// What all parts of the page need.
+/// What several parts of the page need. Other view models are made where they are drawn.
 struct Parts<'a> {
     store: &'a Store,
-    scene: &'a Scene,
+    logs: Rc<LogsVm>,
+    story: Rc<StoryVm>,
+    card: Option<Rc<CardVm>>,
     dispatch: &'a Callback<Action>,
     dropped: &'a Callback<Dropped>,
     locale: Locale,
@@ -41,7 +46,6 @@ struct Parts<'a> {
 
 pub fn page(
     store: &Store,
-    scene: &Scene,
     dispatch: &Callback<Action>,
     root: &NodeRef,
     dropped: Callback<Dropped>,
@@ -49,7 +53,9 @@ pub fn page(
     let prefs = store.view.prefs;
     let parts = Parts {
         store,
-        scene,
+        logs: Rc::new(view_model::logs::logs(store, store.view.sizes.logs)),
+        story: Rc::new(view_model::story::story(store)),
+        card: lesson::card(store).map(Rc::new),
         dispatch,
         dropped: &dropped,
         locale: prefs.locale,
@@ -88,6 +94,18 @@ impl Parts<'_> {
         self.locale.text(key).into_owned()
     }
 
+    fn props<T: PartialEq>(&self, vm: T) -> Props<T> {
+        self.shared(&Rc::new(vm))
+    }
+
+    fn shared<T: PartialEq>(&self, vm: &Rc<T>) -> Props<T> {
+        Props {
+            vm: vm.clone(),
+            locale: self.locale,
+            dispatch: self.dispatch.clone(),
+        }
+    }
+
     fn shows(&self, pane: Shown) -> bool {
         self.store.view.frame.shows(pane)
     }
@@ -102,7 +120,7 @@ impl Parts<'_> {
             view.is_narrow().then_some("narrow"),
             view.is_short().then_some("short"),
             (view.sizes.page.width <= COMPACT).then_some("compact"),
-            (self.scene.logs.lanes.len() > 5).then_some("many"),
+            (self.logs.lanes.len() > 5).then_some("many"),
             view.frame.is_embedded.then_some("part"),
             self.store.study.lesson.is_some().then_some("in-lesson"),
             self.store.pending.is_some().then_some("waiting"),
@@ -112,8 +130,8 @@ impl Parts<'_> {
 
     /// The text of the only live region.
     fn news(&self) -> String {
-        let headline = plain(&self.scene.story.headline);
-        match &self.scene.card {
+        let headline = plain(&self.story.headline);
+        match &self.card {
             Some(card) => lesson::news(self.store, card, headline),
             None => headline,
         }
@@ -125,9 +143,9 @@ impl Parts<'_> {
             () if self.store.view.frame.is_embedded => self.embedded(),
             () => html! {
                 <>
-                    { header::header(header::Props { vm: self.scene.header.clone(), open: self.store.view.dialog, locale: self.locale, dispatch: self.dispatch.clone() }) }
-                    if let Some(library) = self.library() {
-                        { library }
+                    { memo(self.props(view_model::header::header(self.store)), header::header) }
+                    if self.store.view.dialog == Some(Dialog::Library) {
+                        { self.library() }
                     } else {
                         <div class="bench">{ self.sheet() }{ self.column() }</div>
                         { self.time() }
@@ -142,12 +160,12 @@ impl Parts<'_> {
         html! {
             <>
                 { self.notices() }
-                { header::modified(self.scene.header.modified.as_deref(), self.locale) }
+                { header::modified(view_model::settings::modified(self.store).as_deref(), self.locale) }
                 { self.logs() }
-                if let Some(card) = self.scene.card.as_ref().filter(|_| self.store.study.lesson.is_some()) {
-                    <LessonCard vm={card.clone()} locale={self.locale} dispatch={self.dispatch.clone()} />
+                if let Some(card) = self.card.as_ref().filter(|_| self.store.study.lesson.is_some()) {
+                    <LessonCard ..self.shared(card) />
                 } else {
-                    { story::caption(&self.scene.story, script::caption(self.store), None, self.dispatch) }
+                    { story::caption(&self.story, script::caption(self.store), None, self.dispatch) }
                 }
                 <footer class="time">{ self.strip() }</footer>
             </>
@@ -158,30 +176,26 @@ impl Parts<'_> {
     fn embedded(&self) -> Html {
         let controls = self.store.view.frame.controls;
         let whole = Button::new("open-whole", self.text("time.whole"), "↗", Export::Whole);
-        let propose =
-            (controls == Controls::Full && self.scene.client.open && self.shows(Shown::Client))
-                .then(|| {
-                    self.locale.fill(
-                        "welcome.propose",
-                        crate::i18n::args![value = self.store.suggestion()],
-                    )
-                });
+        let may_propose =
+            controls == Controls::Full && self.store.may_act() && self.shows(Shown::Client);
+        let value = may_propose.then(|| self.store.suggestion());
+        let propose = value.map(|value| self.locale.fill("welcome.propose", args![value]));
         html! {
             <>
                 { self.notices() }
-                { header::modified(self.scene.header.modified.as_deref(), self.locale) }
+                { header::modified(view_model::settings::modified(self.store).as_deref(), self.locale) }
                 <div class="bench">
                     if let Some(ring) = self.ring() { <section class="net" aria-label={self.text("app.network")}>{ ring }</section> }
                     if self.shows(Shown::Logs) { { self.logs() } }
-                    if let Some(card) = &self.scene.card {
-                        <LessonCard vm={card.clone()} locale={self.locale} dispatch={self.dispatch.clone()} />
+                    if let Some(card) = &self.card {
+                        <LessonCard ..self.shared(card) />
                     }
                     if self.shows(Shown::Progress) && !self.store.view.frame.panes.is_empty() {
-                        <div class="beliefs scrolls" tabindex="0">{ self.beliefs() }</div>
+                        <div class="beliefs scrolls" tabindex="0">{ for self.fold(Fold::Majority) }{ for self.fold(Fold::Beliefs) }</div>
                     }
                 </div>
-                if self.scene.card.is_none() && (self.shows(Shown::Explain) || propose.is_some()) {
-                    { story::caption(&self.scene.story, None, propose, self.dispatch) }
+                if self.card.is_none() && (self.shows(Shown::Explain) || propose.is_some()) {
+                    { story::caption(&self.story, None, propose, self.dispatch) }
                 }
                 if controls != Controls::None || self.shows(Shown::Time) {
                     <footer class="time">
@@ -195,23 +209,25 @@ impl Parts<'_> {
     }
 
     fn notices(&self) -> Html {
-        memo(self.props(&self.scene.notices), notices::notices)
+        let vm = view_model::notices::notices(self.store);
+        memo(self.props(vm), notices::notices)
     }
 
     /// The network, if it is shown.
     fn ring(&self) -> Option<Html> {
-        let ring = self.scene.ring.as_ref()?;
+        let (is_shown, size) = (self.store.shows_network(), self.store.view.sizes.ring);
+        let vm = is_shown.then(|| view_model::ring::ring(self.store, size))?;
         Some(html! {
-            <Measured pane={Pane::Ring} class="ring-box" dispatch={self.dispatch.clone()}>{ ring::ring(self.props(ring)) }</Measured>
+            <Measured pane={Pane::Ring} class="ring-box" dispatch={self.dispatch.clone()}>{ memo(self.props(vm), ring::ring) }</Measured>
         })
     }
 
     fn node(&self) -> Html {
-        memo(self.props(&self.scene.node), node::node)
+        memo(self.props(view_model::node::node(self.store)), node::node)
     }
 
     fn sheet(&self) -> Html {
-        let in_lesson = self.scene.card.is_some() && !self.is_task();
+        let in_lesson = self.card.is_some() && !self.is_task();
         let depths = menu::depths(self.store);
         let small = self.store.view.is_small();
         let first = self.store.is_first_visit();
@@ -221,13 +237,13 @@ impl Parts<'_> {
                     <div class="sheet-bar">
                         if !small { { self.node() } }
                         if !first {
-                            { memo(self.props(&self.scene.client), client::client) }
+                            { memo(self.props(view_model::client::client(self.store)), client::client) }
                         }
                     </div>
                 }
                 { self.logs() }
                 <div class="marks-line">
-                    { legend::line(legend::MarksProps { marks: self.scene.logs.marks.clone() }) }
+                    { memo(self.logs.marks.clone(), legend::line) }
                     if !in_lesson {
                         { segment("depth", self.text("depth.label"), &depths, self.dispatch) }
                         <button type="button" class="all-marks" data-name="all-marks" onclick={press(self.dispatch, View::Open(Dialog::Marks))}>
@@ -247,9 +263,9 @@ impl Parts<'_> {
 
     fn logs(&self) -> Html {
         html! {
-            <Measured pane={Pane::Logs} class="logs-box" scrolls={self.scene.logs.scrolls} dispatch={self.dispatch.clone()}>
-                { logs::pane(logs::LogsPaneProps { vm: self.scene.logs.clone(), dispatch: self.dispatch.clone() }) }
-                if !self.store.has_bar() && self.store.may_act() && self.scene.node.title.is_some() {
+            <Measured pane={Pane::Logs} class="logs-box" scrolls={self.logs.scrolls} dispatch={self.dispatch.clone()}>
+                { memo(self.shared(&self.logs), logs::pane) }
+                if !self.store.has_bar() && self.store.may_act() && view_model::node::node(self.store).title.is_some() {
                     <div class="over-logs">{ self.node() }</div>
                 }
             </Measured>
@@ -258,33 +274,28 @@ impl Parts<'_> {
 
     /// The story, the lesson card, or the panel that replaces them.
     fn column(&self) -> Html {
-        let inner = match &self.scene.card {
-            _ if self.scene.panel.is_some() => {
-                html! { <div key="panel" class="scrolls" tabindex="0" role="group" aria-label={self.text("app.panel")}>{ self.panel() }</div> }
+        let inner = match (self.panel(), &self.card) {
+            (Some(panel), _) => {
+                html! { <div key="panel" class="scrolls" tabindex="0" role="group" aria-label={self.text("app.panel")}>{ panel }</div> }
             }
-            Some(card) => {
-                html! { <LessonCard vm={card.clone()} locale={self.locale} dispatch={self.dispatch.clone()} /> }
-            }
-            None => self.story(),
+            (None, Some(card)) => html! { <LessonCard ..self.shared(card) /> },
+            (None, None) => self.story(),
         };
         html! { <div class="column">{ self.notices() }{ inner }</div> }
     }
 
     fn story(&self) -> Html {
         if let Some(vm) = welcome(self.store) {
-            return story::welcome(&vm, self.locale, self.dispatch);
+            return story::welcome(&self.props(vm));
         }
         html! {
             <div key="story" class="story scrolls" tabindex="0" role="group" aria-label={self.text("story.title")}>
-                { memo(self.props(&self.scene.story), story::story) }
+                { memo(self.shared(&self.story), story::story) }
                 { self.output() }
                 if self.store.view.is_small() { { self.node() } }
                 <div class="folds">
-                    { for self.scene.faults.iter().map(|faults| story::faults(faults, self.locale, self.dispatch)) }
-                    { for self.scene.folds.iter().map(|(line, body)| {
-                        let body = body.as_ref().map(|body| self.fold(body));
-                        story::fold(line, body, self.dispatch)
-                    }) }
+                    { for view_model::network::fault_line(self.store).iter().map(|faults| story::faults(faults, self.locale, self.dispatch)) }
+                    { for self.folds() }
                 </div>
             </div>
         }
@@ -293,29 +304,26 @@ impl Parts<'_> {
     fn time(&self) -> Html {
         html! {
             <footer class="time" aria-label={self.text("app.time")}>
-                { self.transport(self.scene.card.is_none()) }
+                { self.transport(self.card.is_none()) }
                 { self.strip() }
             </footer>
         }
     }
 
     fn transport(&self, clock: bool) -> Html {
-        let story = &self.scene.story;
-        transport::transport(transport::Props {
-            vm: self.scene.transport.clone(),
-            forward: clock && story.forward && welcome(self.store).is_none(),
-            clock,
-            locale: self.locale,
-            dispatch: self.dispatch.clone(),
-        })
+        let forward = clock && self.story.forward && welcome(self.store).is_none();
+        let vm = view_model::transport::transport(self.store, clock, forward);
+        memo(self.props(vm), transport::transport)
     }
 
     fn strip(&self) -> Html {
+        let size = self.store.view.sizes.strip;
+        let vm = view_model::strip::strip(self.store, size.width, size.height);
         html! {
             <Measured pane={Pane::Strip} class="strip-box" dispatch={self.dispatch.clone()}>
-                { strip::pane(strip::StripPaneProps { vm: self.scene.strip.clone(), dispatch: self.dispatch.clone() }) }
-                if let Some(tracks) = &self.scene.tracks {
-                    <Tracks vm={tracks.clone()} dispatch={self.dispatch.clone()} />
+                { memo(self.props(vm), strip::pane) }
+                if let Some(vm) = tracks::tracks(self.store, size.width) {
+                    { memo(self.props(vm), strip::tracks) }
                 }
             </Measured>
         }
@@ -323,5 +331,37 @@ impl Parts<'_> {
 
     fn is_deep(&self) -> bool {
         self.store.depth() == Depth::Etcd
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::action::Run;
+
+    /// With asynchronous storage writes, a script can leave storage longer or shorter than raft expects.
+    #[test]
+    fn inconsistent_logs_are_drawn() {
+        let scripts = [
+            include_str!("../../../sim/tests/testdata/storage_ends_elsewhere.txt"),
+            include_str!("../../../sim/tests/testdata/storage_shorter_than_match.txt"),
+        ];
+        for script in scripts {
+            let mut store = Store::fresh();
+            store.reduce(Run::ScriptLoaded(script.to_owned(), true));
+            assert!(store.run.timeline.lab().is_script());
+            while store.run.timeline.step() {
+                let nodes = store.run.timeline.lab().nodes();
+                let is_inconsistent = nodes.iter().any(|node| node.log.committed > node.log.last);
+                if is_inconsistent || store.run.timeline.position().is_multiple_of(16) {
+                    store.selection.node = nodes.first().map(|node| node.id);
+                    store.selection.follower = nodes.last().map(|node| node.id);
+                    let root = NodeRef::default();
+                    let _ = page(&store, &Callback::noop(), &root, Callback::noop());
+                    view_model::text::moment(&store);
+                }
+            }
+            assert!(store.run.timeline.len() > 100);
+        }
     }
 }

@@ -21,32 +21,24 @@ pub struct Badge<'a> {
 /// Leaders are filled, candidates have a double ring, followers an outline, stopped nodes a dashed one. The ring around it is the election
 /// timer.
 pub fn badge(mark: &Badge<'_>) -> Html {
-    let Badge {
-        role,
-        hue,
-        name,
-        sub,
-        radius,
-        timer,
-        lit,
-    } = mark;
+    let (role, radius) = (mark.role, mark.radius);
     let has_inner_ring = matches!(role, RoleMark::Candidate | RoleMark::PreCandidate);
-    let sub = sub.filter(|_| *radius >= 24.0);
+    let sub = mark.sub.filter(|_| radius >= 24.0);
     let rim = px(Tenths(radius + 5.0));
     html! {
-        <g class={classes!("badge", role.class(), hue_class(*hue))}>
-            if *lit {
+        <g class={classes!("badge", role.class(), hue_class(mark.hue))}>
+            if mark.lit {
                 <circle class="halo" r={px(Tenths(radius + 4.0))} />
             }
-            if let Some(percent) = timer {
+            if let Some(percent) = mark.timer {
                 <circle class="badge__ring" r={rim.clone()} />
                 <circle class="badge__timer" r={rim} pathLength="100" transform="rotate(-90)" stroke-dasharray={format!("{percent} 100")} />
             }
-            <circle class="badge__disc" r={px(Tenths(*radius))} />
+            <circle class="badge__disc" r={px(Tenths(radius))} />
             if has_inner_ring {
                 <circle class="badge__inner" r={px(Tenths(radius - 4.0))} />
             }
-            <text class="badge__name" y={if sub.is_some() { "-1" } else { "5" }}>{ *name }</text>
+            <text class="badge__name" y={if sub.is_some() { "-1" } else { "5" }}>{ mark.name }</text>
             if let Some(sub) = sub {
                 <text class="badge__sub" y="14">{ sub }</text>
             }

@@ -52,7 +52,7 @@ impl Button {
 }
 
 /// The keyboard shortcut, or a sign that the button leads to another page.
-fn hint(key: &'static str) -> Html {
+pub fn hint(key: &'static str) -> Html {
     match key {
         "" => html! {},
         "›" | "↗" => html! { <span aria-hidden="true">{ key }</span> },

@@ -1,26 +1,22 @@
 //! The field for a proposal.
 
 use super::button::Button;
+use super::focus::focus_page;
+use super::handlers::value_of;
 use crate::action::{Action, Client};
 use crate::view_model::client::{AnswerVm, ClientVm};
-use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 type Props = super::props::Props<ClientVm>;
 
 /// Enter proposes. After Enter and Escape the page has the focus, so that keys act.
 pub fn client(props: &Props) -> Html {
-    let text = |key: &str| props.locale.text(key).into_owned();
-    let vm = &*props.vm;
+    let (vm, dispatch) = (&*props.vm, &props.dispatch);
     if !vm.open {
-        return html! { <p class="note" data-name="client-closed">{ text("client.closed") }</p> };
+        return html! { <p class="note" data-name="client-closed">{ props.text("client.closed") }</p> };
     }
-    let oninput = props.dispatch.reform(|event: InputEvent| {
-        let input: HtmlInputElement = event.target_unchecked_into();
-        Action::Client(Client::Draft(input.value()))
-    });
-    let onsubmit = props.dispatch.reform(|event: SubmitEvent| {
+    let oninput = dispatch.reform(|event: InputEvent| Client::Draft(value_of(&event)).into());
+    let onsubmit = dispatch.reform(|event: SubmitEvent| {
         event.prevent_default();
         focus_page(&event.target_unchecked_into());
         Action::Client(Client::ProposeDraft)
@@ -37,11 +33,11 @@ pub fn client(props: &Props) -> Html {
             if let Some(answer) = &vm.answer {
                 { self::answer(answer) }
             }
-            <form class="client" aria-label={text("client.label")} {onsubmit}>
+            <form class="client" aria-label={props.text("client.label")} {onsubmit}>
             <input class="value" data-name="value" autocomplete="off" spellcheck="false" size="8"
-                aria-label={text("client.value")} title={text("client.hint")} placeholder={vm.suggestion.clone()}
+                aria-label={props.text("client.value")} title={props.text("client.hint")} placeholder={vm.suggestion.clone()}
                 value={vm.draft.clone()} {oninput} {onkeydown} />
-            { button.draw(&props.dispatch) }
+            { button.draw(dispatch) }
             </form>
         </>
     }
@@ -55,11 +51,4 @@ fn answer(vm: &AnswerVm) -> Html {
         None => "",
     };
     html! { <span class={classes!("client-answer", tone)} role="status" data-name="client-answer">{ vm.text.clone() }</span> }
-}
-
-/// Moves the focus to the page.
-pub fn focus_page(element: &HtmlElement) {
-    if let Ok(Some(page)) = element.closest(".raftglass") {
-        let _ = page.unchecked_into::<HtmlElement>().focus();
-    }
 }

@@ -1,5 +1,5 @@
 //! The comparison panel.
-use super::button::press;
+use super::button::{Button, press};
 use super::picker::{Picker, picker};
 use crate::action::Run;
 use crate::i18n::{Locale, args};
@@ -11,22 +11,20 @@ use yew::prelude::*;
 type Props = super::props::Props<CompareVm>;
 
 pub fn panel(props: &Props) -> Html {
-    let text = |key: &str| props.locale.text(key).into_owned();
     let vm = &*props.vm;
-    let strategies = press(&props.dispatch, Run::CompareStrategies);
     let body = html! {
         <>
-            <h3>{ text("compare.strategies") }</h3>
-            <p class="note">{ text("compare.strategies_help") }</p>
-            <div class="deeds"><button type="button" class="button" data-name="compare-strategies" onclick={strategies}>{ text("compare.run") }</button></div>
+            <h3>{ props.text("compare.strategies") }</h3>
+            <p class="note">{ props.text("compare.strategies_help") }</p>
+            <div class="deeds">{ Button::new("compare-strategies", props.text("compare.run"), "", Run::CompareStrategies).draw(&props.dispatch) }</div>
             if !vm.repairs.is_empty() {
                 { repairs(vm, props.locale) }
             }
-            <h3>{ text("compare.branches") }</h3>
+            <h3>{ props.text("compare.branches") }</h3>
             if vm.branches.len() < 2 {
-                <p class="note">{ text("compare.no_branches") }</p>
+                <p class="note">{ props.text("compare.no_branches") }</p>
             } else {
-                { picker(Picker::new("compare-branch", text("compare.beside"), &vm.branches, &props.dispatch)) }
+                { picker(Picker::new("compare-branch", props.text("compare.beside"), &vm.branches, &props.dispatch)) }
             }
             if let Some(branch) = &vm.branch {
                 { self::branch(branch, props) }
@@ -65,19 +63,18 @@ fn repairs(vm: &CompareVm, locale: Locale) -> Html {
 }
 
 fn branch(vm: &BranchVm, props: &Props) -> Html {
-    let text = |key: &str| props.locale.text(key).into_owned();
     html! {
         <>
             <p data-name="parts">{ vm.divergence.clone() }</p>
             if let Some(action) = vm.seek.clone() {
-                <div class="deeds"><button type="button" class="button" onclick={press(&props.dispatch, action.clone())}>{ text("compare.go") }</button></div>
+                <div class="deeds"><button type="button" class="button" onclick={press(&props.dispatch, action.clone())}>{ props.text("compare.go") }</button></div>
             }
             <p class="note">{ props.locale.fill("compare.columns", args![first = vm.window.first, last = vm.window.last]) }</p>
             <table class="besides">
                 <thead><tr>
-                    <th scope="col"><span class="hidden">{ text("progress.node") }</span></th>
-                    <th scope="col">{ text("compare.here") }{ " " }<span class="note">{ vm.times.0.clone() }</span></th>
-                    <th scope="col">{ text("compare.there") }{ " " }<span class="note">{ vm.times.1.clone() }</span></th>
+                    <th scope="col"><span class="hidden">{ props.text("progress.node") }</span></th>
+                    <th scope="col">{ props.text("compare.here") }{ " " }<span class="note">{ vm.times.0.clone() }</span></th>
+                    <th scope="col">{ props.text("compare.there") }{ " " }<span class="note">{ vm.times.1.clone() }</span></th>
                 </tr></thead>
                 <tbody>{ for vm.rows.iter().map(|row| html! {
                     <tr key={row.node.clone()} class={row.differs.then_some("differs")}>

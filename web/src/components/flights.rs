@@ -1,6 +1,8 @@
 //! The messages in a picture. Each is a box of its own, so that only the compositor moves it. What moves is written into the DOM: the
 //! page's policy forbids `style` attributes.
 
+use super::button::press;
+use super::handlers::hover;
 use crate::action::{Action, Hover, Select};
 use crate::components::px::{pixels, px};
 use crate::view_model::logs::{FlightVm, FlightsVm, Look, TagVm, Tempo};
@@ -19,6 +21,7 @@ pub struct Props {
     pub dispatch: Callback<Action>,
 }
 
+#[derive(Default)]
 pub struct Flights {
     layer: NodeRef,
     /// The messages that are already in the picture.
@@ -30,17 +33,14 @@ pub struct Flights {
 const SAME_SCENE_MS: u64 = 1_000;
 /// How long an entry takes from its place in front of the log into it.
 const LANDING_MS: u32 = 200;
+const EASING: &str = "cubic-bezier(.3, .1, .2, 1)";
 
 impl Component for Flights {
     type Message = ();
     type Properties = Props;
 
     fn create(_: &Context<Self>) -> Self {
-        Flights {
-            layer: NodeRef::default(),
-            shown: Vec::new(),
-            moves: false,
-        }
+        Self::default()
     }
 
     fn changed(&mut self, ctx: &Context<Self>, before: &Props) -> bool {
@@ -101,11 +101,7 @@ fn go(element: &Element, places: [(i32, i32); 2], ms: u32) {
     let places = places.map(|place| JsValue::from(at(place)));
     let frames = Object::new();
     let _ = Reflect::set(&frames, &"transform".into(), &Array::from_iter(places));
-    let _ = Reflect::set(
-        &frames,
-        &"easing".into(),
-        &"cubic-bezier(.3, .1, .2, 1)".into(),
-    );
+    let _ = Reflect::set(&frames, &"easing".into(), &EASING.into());
     // web-sys has no stable binding for it.
     let animate = Reflect::get(element, &"animate".into()).ok();
     if let Some(animate) = animate.and_then(|it| it.dyn_into::<Function>().ok()) {
@@ -133,11 +129,9 @@ fn arrive(flight: &FlightVm, element: &HtmlElement, flight_ms: u32) {
 
 fn draw(flight: &FlightVm, dispatch: &Callback<Action>) -> Html {
     let (id, selected) = (flight.id, flight.selected);
-    let onclick = dispatch
-        .reform(move |_: MouseEvent| Action::Select(Select::Message((!selected).then_some(id))));
-    let onpointerenter = dispatch
-        .reform(move |_: PointerEvent| Action::Select(Select::Hover(Some(Hover::Message(id)))));
-    let onpointerleave = dispatch.reform(|_: PointerEvent| Action::Select(Select::Hover(None)));
+    let onclick = press(dispatch, Select::Message((!selected).then_some(id)));
+    let onpointerenter = hover(dispatch, Some(Hover::Message(id)));
+    let onpointerleave = hover(dispatch, None);
     html! {
         <div class={classes!("letter", selected.then_some("is-selected"))} key={id} title={flight.title.clone()} {onclick} {onpointerenter} {onpointerleave}>
             { picture(flight) }

@@ -13,6 +13,13 @@ pub fn focus_quietly(element: &Element) {
         .focus_with_options(&options);
 }
 
+/// Moves the focus to the page.
+pub fn focus_page(element: &HtmlElement) {
+    if let Some(page) = around(element, ".raftglass") {
+        let _ = page.focus();
+    }
+}
+
 /// Focuses the heading of a text when another `shown` one comes, and when the focused control has vanished with the old one: a screen reader
 /// reads on there, and keys go on working. A focus outside of the page stays where it is.
 #[hook]
@@ -74,35 +81,25 @@ pub fn focused(name: &'static str, place: NodeRef, children: Html) -> Html {
 fn Focused(props: &FocusedProps) -> Html {
     let place = props.place.clone();
     use_effect_with((), move |()| {
-        let element = place.cast::<HtmlElement>();
-        let document = element
-            .as_ref()
-            .and_then(|element| element.owner_document());
-        let before = document.as_ref().and_then(focus_in);
-        let dialog = element
-            .as_ref()
-            .and_then(|element| around(element, ".panel"));
-        let page = element
-            .as_ref()
-            .and_then(|element| around(element, ".raftglass"));
-        if let Some(element) = &element {
-            focus_quietly(element);
-        }
-        move || {
-            let moved_on = document.as_ref().and_then(focus_in).is_some_and(|now| {
-                !dialog
-                    .as_ref()
-                    .is_some_and(|dialog| dialog.contains(Some(&now)))
-            });
-            if moved_on {
-                return;
-            }
-            if let Some(back) = before.filter(|element| element.is_connected()).or(page) {
-                let _ = back.focus();
-            }
-        }
+        let restore = place.cast().and_then(take_focus);
+        move || restore.map_or((), |restore| restore())
     });
     props.children.clone()
+}
+
+/// Focuses an element. Returns what gives the focus back, unless a person has moved it out of the panel by then.
+fn take_focus(element: Element) -> Option<impl FnOnce()> {
+    let document = element.owner_document()?;
+    let before = focus_in(&document);
+    let (panel, page) = (around(&element, ".panel"), around(&element, ".raftglass"));
+    focus_quietly(&element);
+    Some(move || {
+        let is_in_panel = |now: HtmlElement| panel.is_some_and(|panel| panel.contains(Some(&now)));
+        let back = before.filter(|element| element.is_connected()).or(page);
+        if let Some(back) = back.filter(|_| focus_in(&document).is_none_or(is_in_panel)) {
+            let _ = back.focus();
+        }
+    })
 }
 
 /// The focused element, unless it is the whole document.

@@ -1,38 +1,24 @@
 //! The header: logo, what is open, and a few links.
 
 use super::button::press;
-use crate::action::{Action, Dialog, Run, Study, View};
-use crate::components::memo::memo;
+use super::props::Props;
+use crate::action::{Dialog, Run, Study, View};
 use crate::i18n::Locale;
 use crate::view_model::header::HeaderVm;
-use std::rc::Rc;
 use yew::prelude::*;
 
-#[derive(PartialEq)]
-pub struct Props {
-    pub vm: Rc<HeaderVm>,
-    pub open: Option<Dialog>,
-    pub locale: Locale,
-    pub dispatch: Callback<Action>,
-}
-
-pub fn header(props: Props) -> Html {
-    memo(props, draw)
-}
-
-fn draw(props: &Props) -> Html {
-    let text = |key: &str| props.locale.text(key).into_owned();
+pub fn header(props: &Props<HeaderVm>) -> Html {
     let Props { vm, dispatch, .. } = props;
     let panel_button = |name: &'static str, key: &str, dialog: Dialog| {
-        let on = props.open == Some(dialog);
+        let on = vm.open == Some(dialog);
         let class = classes!("top", on.then_some("is-on"));
         let onclick = press(dispatch, View::Open(dialog));
-        html! { <button type="button" {class} data-name={name} aria-pressed={on.to_string()} {onclick}>{ text(key) }</button> }
+        html! { <button type="button" {class} data-name={name} aria-pressed={on.to_string()} {onclick}>{ props.text(key) }</button> }
     };
     html! {
         <header class="header">
-            <button type="button" class="logo" data-name="home-page" title={text("header.fresh")} onclick={press(dispatch, Run::Fresh)}>
-                { logo() }<span>{ text("app.name") }</span>
+            <button type="button" class="logo" data-name="home-page" title={props.text("header.fresh")} onclick={press(dispatch, Run::Fresh)}>
+                { logo() }<span>{ props.text("app.name") }</span>
             </button>
             <h1 class="name" data-name="name">{ vm.name.clone() }
                 if !vm.kind.is_empty() {
@@ -40,18 +26,18 @@ fn draw(props: &Props) -> Html {
                 }
             </h1>
             { modified(vm.modified.as_deref(), props.locale) }
-            <nav aria-label={text("header.label")}>
+            <nav aria-label={props.text("header.label")}>
                 if vm.in_lesson {
-                    <button type="button" class="top" data-name="leave-lesson" onclick={press(dispatch, Study::Leave)}>{ text("lesson.leave") }</button>
-                    <button type="button" class="top" data-name="present" onclick={press(dispatch, View::Present)}>{ text("header.present") }</button>
+                    <button type="button" class="top" data-name="leave-lesson" onclick={press(dispatch, Study::Leave)}>{ props.text("lesson.leave") }</button>
+                    <button type="button" class="top" data-name="present" onclick={press(dispatch, View::Present)}>{ props.text("header.present") }</button>
                 } else {
                     { panel_button("learn", "header.learn", Dialog::Library) }
                     { panel_button("open", "header.open", Dialog::Script) }
                     { panel_button("share", "header.share", Dialog::Share) }
-                    <button type="button" class="top" data-name="present" onclick={press(dispatch, View::Present)}>{ text("header.present") }</button>
+                    <button type="button" class="top" data-name="present" onclick={press(dispatch, View::Present)}>{ props.text("header.present") }</button>
                 }
-                <button type="button" class={classes!("top", "dots", (props.open == Some(Dialog::Menu)).then_some("is-on"))} data-name="menu"
-                    aria-label={text("menu.title")} aria-pressed={(props.open == Some(Dialog::Menu)).to_string()}
+                <button type="button" class={classes!("top", "dots", (vm.open == Some(Dialog::Menu)).then_some("is-on"))} data-name="menu"
+                    aria-label={props.text("menu.title")} aria-pressed={(vm.open == Some(Dialog::Menu)).to_string()}
                     onclick={press(dispatch, View::Open(Dialog::Menu))}>{ "⋯" }</button>
             </nav>
         </header>

@@ -2,13 +2,14 @@
 
 use super::button::press;
 use super::node::fields;
+use super::props::Props;
 use crate::action::{Action, View};
 use crate::i18n::{Locale, args};
 use crate::view_model::node::{DiskVm, InsideVm, RecordVm, RowVm, StageProgress, StageVm};
 use yew::prelude::*;
 
-pub fn inside(vm: &InsideVm, locale: Locale, dispatch: &Callback<Action>) -> Html {
-    let text = |key: &str| locale.text(key).into_owned();
+pub fn inside(props: &Props<InsideVm>) -> Html {
+    let (vm, locale, dispatch) = (&*props.vm, props.locale, &props.dispatch);
     html! {
         <div class="inside" data-name="inside">
             { for vm.stages.iter().map(|row| stages(row, dispatch)) }
@@ -18,9 +19,9 @@ pub fn inside(vm: &InsideVm, locale: Locale, dispatch: &Callback<Action>) -> Htm
             { waiting("node.outbox", &vm.outbox, locale) }
             { waiting("node.inbox", &vm.inbox, locale) }
             { disk(&vm.disk, locale) }
-            <h3>{ text("node.kv") }<span class="note">{ vm.applied.clone() }</span></h3>
+            <h3>{ props.text("node.kv") }<span class="note">{ vm.applied.clone() }</span></h3>
             if vm.pairs.is_empty() {
-                <p class="note">{ text("node.kv_empty") }</p>
+                <p class="note">{ props.text("node.kv_empty") }</p>
             } else {
                 <p class="pairs">{ for vm.pairs.iter().map(|pair| html! { <code>{ format!("{}={}", pair.name, pair.value) }</code> }) }</p>
             }

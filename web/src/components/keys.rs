@@ -6,14 +6,13 @@ use yew::prelude::*;
 type Props = super::props::Props<()>;
 
 pub fn panel(props: &Props) -> Html {
-    let text = |key: &str| props.locale.text(key).into_owned();
     let body = html! {
         <>
-            <p class="note">{ text("keys.help") }</p>
+            <p class="note">{ props.text("keys.help") }</p>
             <div class="key-groups">
             { for Group::ALL.into_iter().map(|group| html! {
                 <div class="key-group">
-                    <h3>{ text(group.key()) }</h3>
+                    <h3>{ props.text(group.key()) }</h3>
                     <dl class="key-list">
                         { for BINDINGS.iter().filter(|binding| binding.group == group).map(|binding| row(binding, props.locale)) }
                     </dl>

@@ -2,28 +2,29 @@
 use super::badge::{Badge, badge};
 use super::flights::picture;
 use super::hatches::hatch_fill;
-use crate::components::memo::memo;
+use super::props::Props;
 use crate::view_model::legend::{Marks, Sign};
 use crate::view_model::logs::{FlightVm, Look, TagVm};
 use crate::view_model::mark::RoleMark;
 use std::rc::Rc;
 use yew::prelude::*;
 
-#[derive(Clone, PartialEq)]
-pub struct MarksProps {
-    pub marks: Rc<Marks>,
-}
-
 /// The legend of the marks that are visible now.
-pub fn line(props: MarksProps) -> Html {
-    memo(props, draw_line)
+pub fn line(marks: &Rc<Marks>) -> Html {
+    html! { <ul class="marks" data-name="marks">{ for marks.iter().map(item) }</ul> }
 }
 
-fn draw_line(props: &MarksProps) -> Html {
-    html! { <ul class="marks" data-name="marks">{ for props.marks.iter().map(item) }</ul> }
+/// The panel with all marks.
+pub fn panel(props: &Props<Marks>) -> Html {
+    html! {
+        <section class="panel" data-name="marks-dialog" aria-label={props.text("marks.title")}>
+            { props.head(props.text("marks.title")) }
+            <ul class="marks all">{ for props.vm.iter().map(item) }</ul>
+        </section>
+    }
 }
 
-pub fn item((sign, text): &(Sign, String)) -> Html {
+fn item((sign, text): &(Sign, String)) -> Html {
     html! {
         <li>
             <svg class="term-0" width="24" height="16" aria-hidden="true">{ draw(*sign) }</svg>
@@ -33,6 +34,9 @@ pub fn item((sign, text): &(Sign, String)) -> Html {
 }
 
 fn draw(sign: Sign) -> Html {
+    let rail = |class| html! { <g {class}><rect y="6" width="24" height="4" rx="2" /></g> };
+    let block = |class| html! { <g {class}><rect x="1" y="1" width="22" height="14" rx="4" /></g> };
+    let caret = |class| html! { <g class="belief"><path {class} d="M6 4h12l-6 9z" /></g> };
     match sign {
         Sign::Empty => html! { <text class="cell__text" x="12" y="13">{ "∅" }</text> },
         Sign::Entry => html! { <text class="cell__term is-alone" x="12" y="13">{ "4" }</text> },
@@ -40,30 +44,16 @@ fn draw(sign: Sign) -> Html {
         Sign::Written => cell("cell--written"),
         Sign::Unstable => cell("cell--unstable"),
         Sign::Lit => html! { <rect class="halo" x="2" y="1" width="20" height="14" rx="5" /> },
-        Sign::Committed => {
-            html! { <g class="rail rail--committed"><rect y="6" width="24" height="4" rx="2" /></g> }
-        }
-        Sign::Unknown => {
-            html! { <g class="rail rail--unknown"><rect y="6" width="24" height="4" rx="2" /></g> }
-        }
-        Sign::Applied => {
-            html! { <g class="rail rail--applied"><rect y="6" width="24" height="4" rx="2" /></g> }
-        }
-        Sign::Snapshot => {
-            html! { <g class="snapshot"><rect x="1" y="1" width="22" height="14" rx="4" /></g> }
-        }
-        Sign::Match => {
-            html! { <g class="belief"><path class="belief__match" d="M6 4h12l-6 9z" /></g> }
-        }
-        Sign::Next => {
-            html! { <g class="belief"><path class="belief__next" d="M6 4h12l-6 9z" /></g> }
-        }
+        Sign::Committed => rail("rail rail--committed"),
+        Sign::Unknown => rail("rail rail--unknown"),
+        Sign::Applied => rail("rail rail--applied"),
+        Sign::Snapshot => block("snapshot"),
+        Sign::Match => caret("belief__match"),
+        Sign::Next => caret("belief__next"),
         Sign::Rejected => html! {
             <g class="rejection"><path class="rejection__arc" d="M22 12C18 2 8 2 4 9" /><path class="rejection__head" d="M0 7h9l-5 7z" /></g>
         },
-        Sign::Ghost => {
-            html! { <g class="ghost"><rect x="1" y="1" width="22" height="14" rx="4" /></g> }
-        }
+        Sign::Ghost => block("ghost"),
         Sign::Paused => html! { <path class="chip__pause" d="M7 3h3v10h-3zM13 3h3v10h-3z" /> },
         Sign::Leader => role(RoleMark::Leader, None),
         Sign::Candidate => role(RoleMark::Candidate, None),
@@ -105,11 +95,7 @@ fn message(look: Look, text: &str, lost: bool) -> Html {
         look,
         size: (24, 17),
         points_down: look == Look::Copy,
-        tags: if look == Look::Beat {
-            Vec::new()
-        } else {
-            vec![tag]
-        },
+        tags: Vec::from_iter((look != Look::Beat).then_some(tag)),
         lost,
         ..FlightVm::default()
     })

@@ -1,6 +1,7 @@
 //! The card of a lesson or a challenge.
 use super::button::Button;
 use super::focus::use_focused_heading;
+use super::handlers::{handler, value_of};
 use crate::action::{Action, Export, Study};
 use crate::view_model::lesson::{Block, CardVm, GoalVm, Inline, OptionVm, QuestionVm};
 use yew::prelude::*;
@@ -9,7 +10,6 @@ type CardProps = super::props::Props<CardVm>;
 
 #[component]
 pub fn LessonCard(props: &CardProps) -> Html {
-    let text = |key: &str| props.locale.text(key).into_owned();
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let (card, heading) = (use_node_ref(), use_node_ref());
     use_focused_heading(heading.clone(), (vm.lesson.clone(), vm.ticks));
@@ -60,7 +60,7 @@ pub fn LessonCard(props: &CardProps) -> Html {
                 }
                 if !vm.left_out.is_empty() {
                     <details class="left-out">
-                        <summary>{ text("lesson.left_out") }</summary>
+                        <summary>{ props.text("lesson.left_out") }</summary>
                         { blocks(&vm.left_out) }
                         { for vm.sources.iter().map(|sources| html! { <p class="note">{ sources.clone() }</p> }) }
                     </details>
@@ -70,10 +70,10 @@ pub fn LessonCard(props: &CardProps) -> Html {
             </div>
             <div class="card-ways">
                 if vm.back {
-                    { Button::new("card-back", text("lesson.back"), "", Study::Turn(false)).draw(dispatch) }
+                    { Button::new("card-back", props.text("lesson.back"), "", Study::Turn(false)).draw(dispatch) }
                 }
                 if vm.can_show {
-                    <button type="button" class="button" data-name="solution" onclick={press_once(dispatch, Study::ShowSolution)}>{ text("lesson.show") }</button>
+                    <button type="button" class="button" data-name="solution" onclick={press_once(dispatch, Study::ShowSolution)}>{ props.text("lesson.show") }</button>
                 }
                 if let Some(next) = &vm.next {
                     { Button::new("card-next", next.clone(), "Enter", Study::Turn(true)).primary(true).draw(dispatch) }
@@ -110,13 +110,11 @@ fn scroll_to_lane(card: &NodeRef, lane: Option<u32>) {
     let Some(lane) = lanes.children().item(lane) else {
         return;
     };
-    let (lane_rect, logs_rect) = (
-        lane.get_bounding_client_rect(),
-        logs.get_bounding_client_rect(),
-    );
-    let middle = |rect: &web_sys::DomRect| rect.top() + rect.height() / 2.0;
-    let distance = middle(&lane_rect) - middle(&logs_rect);
-    logs.set_scroll_top(logs.scroll_top() + distance as i32);
+    let middle = |element: &web_sys::Element| {
+        let rect = element.get_bounding_client_rect();
+        rect.top() + rect.height() / 2.0
+    };
+    logs.set_scroll_top(logs.scroll_top() + (middle(&lane) - middle(&logs)) as i32);
 }
 
 /// The answers to choose from; after an answer only that one and the right one.
@@ -137,10 +135,8 @@ fn question(vm: &QuestionVm, props: &CardProps) -> Html {
                 aria-disabled={answered.then_some("true")} aria-pressed={option.selected.to_string()} {onclick}>{ sign }{ option.label.clone() }</button>
         }
     };
-    let typed = props.dispatch.reform(|event: Event| {
-        let field: web_sys::HtmlInputElement = event.target_unchecked_into();
-        Action::Study(Study::Answer(field.value()))
-    });
+    let answer = |event| Study::Answer(value_of(&event)).into();
+    let typed = props.dispatch.reform(answer);
     let options = vm.options.iter().enumerate();
     let options = options.filter(|(_, option)| !answered || option.right || option.selected);
     // Nodes stand beside each other, so that all are seen on a phone.
@@ -164,17 +160,13 @@ fn question(vm: &QuestionVm, props: &CardProps) -> Html {
 
 /// Handles a click, but not the second half of a double click that was meant for the previous card.
 fn press_once(dispatch: &Callback<Action>, study: Study) -> Callback<MouseEvent> {
-    let dispatch = dispatch.clone();
-    Callback::from(move |event: MouseEvent| {
-        if event.detail() < 2 {
-            dispatch.emit(study.clone().into());
-        }
+    handler(dispatch, move |event: MouseEvent| {
+        (event.detail() < 2).then(|| study.clone().into())
     })
 }
 
 fn goal(vm: &GoalVm, props: &CardProps) -> Html {
-    let text = |key: &str| props.locale.text(key).into_owned();
-    let button = |name, key: &str, action: Action| Button::new(name, text(key), "", action);
+    let button = |name, key: &str, action: Action| Button::new(name, props.text(key), "", action);
     html! {
         <div class="goal" data-name="goal">
             if let Some(count) = &vm.count {
@@ -192,9 +184,9 @@ fn goal(vm: &GoalVm, props: &CardProps) -> Html {
                     <p><strong>{ title.clone() }</strong></p>
                     { blocks(done) }
                     if let Some(link) = &vm.link {
-                        <p>{ text("lesson.hand_in") }</p>
+                        <p>{ props.text("lesson.hand_in") }</p>
                         <div class="deeds">
-                            <a class="button" data-name="result-link" href={link.clone()} target="_blank">{ text("lesson.open_result") }</a>
+                            <a class="button" data-name="result-link" href={link.clone()} target="_blank">{ props.text("lesson.open_result") }</a>
                             { button("copy-result", "lesson.copy_result", Export::Result.into()).primary(true).draw(&props.dispatch) }
                         </div>
                     }

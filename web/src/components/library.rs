@@ -1,7 +1,7 @@
 //! The library: lessons, challenges, scenarios and saved runs.
 use super::button::{Button, press};
-use super::chosen::chosen;
 use super::focus::focused;
+use super::handlers::chosen;
 use super::props::Props;
 use crate::action::{Action, Dialog, Export, Run, Study, View};
 use crate::effects::dropped::PathAndFile;
@@ -12,49 +12,48 @@ use yew::prelude::*;
 
 /// Replaces everything but the header.
 pub fn library(props: &Props<LibraryVm>, files: &Callback<Vec<PathAndFile>>) -> Html {
-    let text = |key: &str| props.locale.text(key).into_owned();
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
-    let button =
-        |name, key: &str, action: Action| Button::new(name, text(key), "", action).draw(dispatch);
-    let lesson = |choice: &ChoiceVm| Action::Study(Study::Open(choice.id.clone()));
+    let button = |name, key: &str, action: Action| {
+        Button::new(name, props.text(key), "", action).draw(dispatch)
+    };
     let place = NodeRef::default();
     let panel = html! {
-        <div ref={place.clone()} tabindex="-1" class="library scrolls" data-name="library" role="region" aria-label={text("library.title")}>
+        <div ref={place.clone()} tabindex="-1" class="library scrolls" data-name="library" role="region" aria-label={props.text("library.title")}>
             <div class="course">
                 <section class="hero">
-                    <span class="only-narrow">{ Button::new("close", text("app.close"), "Esc", View::Close).draw(dispatch) }</span>
+                    <span class="only-narrow">{ Button::new("close", props.text("app.close"), "Esc", View::Close).draw(dispatch) }</span>
                     <h2 class="big-title">{ vm.headline.clone() }</h2>
                     <p>{ vm.watch.clone() }</p>
                     { Button::new("start-lesson", vm.start.1.clone(), "", Study::Follow(vm.start.0.to_owned(), None)).primary(true).draw(dispatch) }
                 </section>
                 <div class="paths">{ for vm.paths.iter().map(|one| path(one, dispatch)) }</div>
-                <h3>{ text("library.more") }</h3>
-                <ul class="ways more">{ for vm.lessons.iter().map(|one| choice_button(one, "data-lesson", lesson(one), dispatch)) }</ul>
+                <h3>{ props.text("library.more") }</h3>
+                <ul class="ways more">{ for vm.lessons.iter().map(|one| choice_button(one, Study::Open(one.id.clone()).into(), dispatch)) }</ul>
             </div>
             <div class="others">
                 if !vm.runs.is_empty() {
-                    <h3>{ text("library.runs") }</h3>
+                    <h3>{ props.text("library.runs") }</h3>
                     <ul class="runs">{ for vm.runs.iter().map(|run| saved_run(run, dispatch)) }</ul>
                 }
-                <h3>{ text("library.challenges") }</h3>
-                <ul class="ways">{ for vm.challenges.iter().map(|one| choice_button(one, "data-lesson", lesson(one), dispatch)) }</ul>
-                <h3>{ text("library.scenarios") }</h3>
+                <h3>{ props.text("library.challenges") }</h3>
+                <ul class="ways">{ for vm.challenges.iter().map(|one| choice_button(one, Study::Open(one.id.clone()).into(), dispatch)) }</ul>
+                <h3>{ props.text("library.scenarios") }</h3>
                 <div class="topics">{ for vm.topics.iter().map(|topic| html! {
                     <details class="topic" key={topic.title.clone()}>
                         <summary><b>{ topic.title.clone() }</b><span>{ topic.scenarios.len() }</span></summary>
-                        <ul class="ways">{ for topic.scenarios.iter().map(|one| choice_button(one, "data-scenario", Run::Load(one.id.clone()).into(), dispatch)) }</ul>
+                        <ul class="ways">{ for topic.scenarios.iter().map(|one| choice_button(one, Run::Load(one.id.clone()).into(), dispatch)) }</ul>
                     </details>
                 }) }</div>
-                <h3>{ text("library.own") }</h3>
-                <p class="note">{ text("library.own_help") }</p>
+                <h3>{ props.text("library.own") }</h3>
+                <p class="note">{ props.text("library.own_help") }</p>
                 <div class="deeds">
-                    <label class="button file">{ text("library.folder") }
+                    <label class="button file">{ props.text("library.folder") }
                         <input type="file" class="hidden" data-name="lesson-folder" webkitdirectory=true multiple=true onchange={chosen(files)} />
                     </label>
                     { button("library-script", "library.open_script", View::Open(Dialog::Script).into()) }
                 </div>
                 if vm.lesson_progress {
-                    <p class="note">{ text("library.learned") }</p>
+                    <p class="note">{ props.text("library.learned") }</p>
                     <div class="deeds">
                         { button("export-learned", "library.export", Export::LessonProgress.into()) }
                         { Button::new("forget-learned", vm.delete_label.clone(), "", Study::DeleteProgress).draw(dispatch) }
@@ -69,7 +68,7 @@ pub fn library(props: &Props<LibraryVm>, files: &Callback<Vec<PathAndFile>>) -> 
 fn path(vm: &PathVm, dispatch: &Callback<Action>) -> Html {
     let step = |(at, one): (usize, &ChoiceVm)| {
         let open = Study::Follow(vm.name.to_owned(), Some(at));
-        choice_button(one, "data-lesson", open.into(), dispatch)
+        choice_button(one, open.into(), dispatch)
     };
     html! {
         <section key={vm.name} data-path={vm.name}>
@@ -121,14 +120,9 @@ fn thumb(rows: &[RowVm]) -> Html {
     }
 }
 
-fn choice_button(
-    choice: &ChoiceVm,
-    mark: &'static str,
-    action: Action,
-    dispatch: &Callback<Action>,
-) -> Html {
-    let (lesson, scenario) = match mark {
-        "data-lesson" => (Some(choice.id.clone()), None),
+fn choice_button(choice: &ChoiceVm, action: Action, dispatch: &Callback<Action>) -> Html {
+    let (lesson, scenario) = match action {
+        Action::Study(_) => (Some(choice.id.clone()), None),
         _ => (None, Some(choice.id.clone())),
     };
     html! {

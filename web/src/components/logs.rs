@@ -7,9 +7,11 @@ mod outcome;
 mod ruler;
 
 use super::flights::Flights;
+use super::handlers::handler;
 use super::hatches;
+use super::props::Props;
 use crate::action::{Action, Select};
-use crate::components::memo::memo;
+use crate::components::memo::{keyed, memo};
 use crate::view_model::logs::{FlightsVm, LogsVm, TableVm};
 use crate::view_model::mark::hue_class;
 use std::rc::Rc;
@@ -17,31 +19,16 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-#[derive(Clone, PartialEq)]
-pub struct LogsPaneProps {
-    pub vm: Rc<LogsVm>,
-    pub dispatch: Callback<Action>,
-}
-
-pub fn pane(props: LogsPaneProps) -> Html {
-    memo(props, draw)
-}
-
-fn draw(props: &LogsPaneProps) -> Html {
+pub fn pane(props: &Props<LogsVm>) -> Html {
     let vm = &props.vm;
     let frame = vm.frame;
     let tab_stop = vm.lanes.iter().position(|lane| lane.selected).unwrap_or(0);
     let asks_index = vm.lanes.iter().any(|lane| lane.asks_index);
-    let dispatch = props.dispatch.clone();
-    let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        if let Some(action) = selection_key(&event) {
-            dispatch.emit(action);
-        }
-    });
+    let onkeydown = handler(&props.dispatch, selection_key);
     html! {
         <div class={classes!("logs", format!("zoom-{}", frame.zoom), (frame.margin < 20).then_some("is-slim"))} role="group" aria-label={vm.label.clone()}>
-            { hatches::hatches() }
-            { ruler::ruler(ruler::RulerProps { ruler: vm.ruler.clone(), width: frame.width, answer: asks_index.then(|| props.dispatch.clone()) }) }
+            { memo((), hatches::hatches) }
+            { memo(ruler::RulerProps { ruler: vm.ruler.clone(), width: frame.width, answer: asks_index.then(|| props.dispatch.clone()) }, ruler::ruler) }
             <div class="logs__field">
                 { threads(&vm.flights) }
                 <div class="logs__lanes" role="listbox" aria-label={vm.label.clone()} {onkeydown}>
@@ -49,12 +36,12 @@ fn draw(props: &LogsPaneProps) -> Html {
                         if let Some((_, text)) = vm.cut.as_ref().filter(|(at, _)| *at == place) {
                             <p class="logs__cut" key="cut" aria-hidden="true">{ zigzag() }{ text }{ zigzag() }</p>
                         }
-                        { lane::lane(lane.id, lane::LaneProps { lane: lane.clone(), frame, is_tab_stop: place == tab_stop, dispatch: props.dispatch.clone() }) }
+                        { keyed(lane.id, lane::LaneProps { lane: lane.clone(), frame, is_tab_stop: place == tab_stop, dispatch: props.dispatch.clone() }, lane::lane) }
                     }
                 </div>
                 <Flights vm={vm.flights.clone()} tempo={vm.tempo} dispatch={props.dispatch.clone()} />
             </div>
-            { table(TableProps { table: vm.table.clone() }) }
+            { memo(vm.table.clone(), table) }
         </div>
     }
 }
@@ -77,7 +64,7 @@ fn zigzag() -> Html {
 }
 
 /// Arrow keys move between nodes and select them; Enter and Space toggle the selection of the focused node.
-fn selection_key(event: &KeyboardEvent) -> Option<Action> {
+fn selection_key(event: KeyboardEvent) -> Option<Action> {
     let focused = event.target()?.dyn_into::<HtmlElement>().ok()?;
     let heads = focused
         .closest("[role=listbox]")
@@ -103,17 +90,7 @@ fn selection_key(event: &KeyboardEvent) -> Option<Action> {
     }))
 }
 
-#[derive(Clone, PartialEq)]
-struct TableProps {
-    table: Rc<TableVm>,
-}
-
-fn table(props: TableProps) -> Html {
-    memo(props, draw_table)
-}
-
-fn draw_table(props: &TableProps) -> Html {
-    let table = &props.table;
+fn table(table: &Rc<TableVm>) -> Html {
     html! {
         <div class="hidden">
             <table>

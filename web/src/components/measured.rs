@@ -45,13 +45,8 @@ impl Watch {
         let callback = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
             if let Ok(entry) = entries.get(0).dyn_into::<ResizeObserverEntry>() {
                 let rect = entry.content_rect();
-                dispatch.emit(Action::View(View::Resized(
-                    pane,
-                    Size {
-                        width: rect.width(),
-                        height: rect.height(),
-                    },
-                )));
+                let (width, height) = (rect.width(), rect.height());
+                dispatch.emit(View::Resized(pane, Size { width, height }).into());
             }
         });
         let observer = ResizeObserver::new(callback.as_ref().unchecked_ref()).ok()?;

@@ -1,9 +1,9 @@
 //! The panel behind `⋯`: this run, the look of the page, and links to the rarer panels.
 
 use super::button::{Button, press};
-use super::dialog::head;
-use super::field;
+use super::handlers::typed;
 use super::picker::{Picker, picker};
+use super::props::Props;
 use super::segment::segment;
 use crate::action::{Action, Dialog, Run, View};
 use crate::i18n::Locale;
@@ -29,45 +29,40 @@ const PANELS: [(&str, &str, &str, Dialog); 8] = [
     ("keys", "menu.keys", "?", Dialog::Keys),
 ];
 
-pub fn menu(vm: &MenuVm, locale: Locale, dispatch: &Callback<Action>) -> Html {
-    let text = |key: &str| locale.text(key).into_owned();
+pub fn menu(props: &Props<MenuVm>) -> Html {
+    let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let panel = |(name, key, hint, dialog): (&'static str, &str, &'static str, Dialog)| {
         html! {
-            <li><button type="button" data-name={name} onclick={press(dispatch, View::Open(dialog))}>{ text(key) }<kbd aria-hidden="true">{ hint }</kbd></button></li>
+            <li><button type="button" data-name={name} onclick={press(dispatch, View::Open(dialog))}>{ props.text(key) }<kbd aria-hidden="true">{ hint }</kbd></button></li>
         }
     };
-    let narrow = if vm.depths.is_empty() {
-        &NARROW[..0]
-    } else {
-        &NARROW
-    };
+    let narrow = NARROW.iter().filter(|_| !vm.depths.is_empty());
     let nodes = Picker {
         title: vm.nodes_fixed.clone(),
         disabled: vm.nodes_fixed.is_some(),
-        ..Picker::new("nodes", text("menu.nodes_label"), &vm.nodes, dispatch)
+        ..Picker::new("nodes", props.text("menu.nodes_label"), &vm.nodes, dispatch)
     };
     html! {
-        <section class="panel menu" data-name="menu-dialog" aria-label={text("menu.title")}>
-            { head(text("menu.title"), locale, dispatch) }
-            <h3>{ text("menu.run") }</h3>
+        <section class="panel menu" data-name="menu-dialog" aria-label={props.text("menu.title")}>
+            { props.head(props.text("menu.title")) }
+            <h3>{ props.text("menu.run") }</h3>
             { picker(nodes) }
-            { seed(vm.seed, locale, dispatch) }
-            { picker(Picker::new("probe", text("menu.probe"), &vm.probes, dispatch)) }
-            <div class="deeds">{ Button::new("fresh", text("menu.fresh"), "", Run::Fresh).draw(dispatch) }</div>
-            <h3>{ text("menu.look") }</h3>
-            if !vm.depths.is_empty() { { segment("depth", text("depth.label"), &vm.depths, dispatch) } }
-            { picker(Picker::new("theme", text("menu.theme"), &vm.themes, dispatch)) }
-            { segment("locale", text("menu.locale"), &vm.locales, dispatch) }
-            <h3>{ text("menu.more") }</h3>
-            <ul class="ways">{ for narrow.iter().chain(&PANELS).copied().map(panel) }</ul>
+            { seed(vm.seed, props.locale, dispatch) }
+            { picker(Picker::new("probe", props.text("menu.probe"), &vm.probes, dispatch)) }
+            <div class="deeds">{ Button::new("fresh", props.text("menu.fresh"), "", Run::Fresh).draw(dispatch) }</div>
+            <h3>{ props.text("menu.look") }</h3>
+            if !vm.depths.is_empty() { { segment("depth", props.text("depth.label"), &vm.depths, dispatch) } }
+            { picker(Picker::new("theme", props.text("menu.theme"), &vm.themes, dispatch)) }
+            { segment("locale", props.text("menu.locale"), &vm.locales, dispatch) }
+            <h3>{ props.text("menu.more") }</h3>
+            <ul class="ways">{ for narrow.chain(&PANELS).copied().map(panel) }</ul>
         </section>
     }
 }
 
 fn seed(seed: u64, locale: Locale, dispatch: &Callback<Action>) -> Html {
     let current = seed.to_string();
-    let onchange = dispatch
-        .reform(move |event: Event| Action::Run(Run::SeedText(field::typed(&event, &current))));
+    let onchange = dispatch.reform(move |event| Run::SeedText(typed(&event, &current)).into());
     html! {
         <label class="picker" title={locale.text("menu.seed_title").into_owned()}>
             <span class="picker-label">{ locale.text("menu.seed").into_owned() }</span>

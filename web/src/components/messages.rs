@@ -9,12 +9,11 @@ use yew::prelude::*;
 type Props = super::props::Props<MessagesVm>;
 
 pub fn panel(props: &Props) -> Html {
-    let text = |key: &str| props.locale.text(key).into_owned();
     let vm = &*props.vm;
     html! {
-        <section class="messages" aria-label={text("messages.label")}>
+        <section class="messages" aria-label={props.text("messages.label")}>
             if vm.list.is_empty() {
-                <p class="note">{ text("messages.none") }</p>
+                <p class="note">{ props.text("messages.none") }</p>
             }
             <ul class="flights">
                 { for vm.list.iter().map(|message| {
@@ -26,7 +25,7 @@ pub fn panel(props: &Props) -> Html {
                                 aria-pressed={message.selected.to_string()} {onclick}>
                                 { message.label.clone() }
                                 if message.held {
-                                    <span class="note">{ " ‖ " }{ text("messages.held") }</span>
+                                    <span class="note">{ " ‖ " }{ props.text("messages.held") }</span>
                                 }
                             </button>
                         </li>
@@ -39,20 +38,19 @@ pub fn panel(props: &Props) -> Html {
             if let Some(message) = &vm.selected {
                 { inspector(message, props) }
             } else if vm.gone {
-                <p class="note">{ text("messages.gone") }</p>
+                <p class="note">{ props.text("messages.gone") }</p>
             }
         </section>
     }
 }
 
 fn inspector(vm: &InspectorVm, props: &Props) -> Html {
-    let text = |key: &str| props.locale.text(key).into_owned();
     html! {
         <div class="inspector" data-name="inspector">
             <p class="inspector-title">{ vm.label.clone() }</p>
             <div class="deeds">{ for vm.actions.iter().map(|each| action_button(each, &props.dispatch)) }</div>
             { fields(&vm.fields) }
-            <p class="note">{ text("messages.sent") }{ " " }{ vm.sent.clone() }{ " · " }{ text("messages.due") }{ " " }{ vm.due.clone() }</p>
+            <p class="note">{ props.text("messages.sent") }{ " " }{ vm.sent.clone() }{ " · " }{ props.text("messages.due") }{ " " }{ vm.due.clone() }</p>
             <code class="wire">{ vm.text.clone() }</code>
         </div>
     }

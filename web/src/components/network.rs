@@ -1,5 +1,5 @@
 //! The network panel: a partition to pick, every directed link, and all faults.
-use super::button::press;
+use super::button::{Button, press};
 use super::settings;
 use crate::action::Command;
 use crate::view_model::network::{FaultVm, LinkVm, NetworkVm};
@@ -8,7 +8,6 @@ use yew::prelude::*;
 type Props = super::props::Props<NetworkVm>;
 
 pub fn panel(props: &Props) -> Html {
-    let text = |key: &str| props.locale.text(key).into_owned();
     let vm = &*props.vm;
     let body = html! {
         <>
@@ -16,10 +15,10 @@ pub fn panel(props: &Props) -> Html {
                 { faults(props) }
                 { partition(props) }
                 { links(props) }
-                <h3>{ text("network.all_links") }</h3>
+                <h3>{ props.text("network.all_links") }</h3>
                 { for vm.settings.iter().map(|row| settings::row(row, &props.dispatch)) }
             } else {
-                <p class="note">{ text("client.closed") }</p>
+                <p class="note">{ props.text("client.closed") }</p>
             }
         </>
     };
@@ -27,15 +26,13 @@ pub fn panel(props: &Props) -> Html {
 }
 
 fn faults(props: &Props) -> Html {
-    let text = |key: &str| props.locale.text(key).into_owned();
-    let heal = press(&props.dispatch, Command::Heal);
     let fault = |fault: &FaultVm| {
         html! {
             <li>
                 <span>{ fault.text.clone() }</span>
                 if let Some(action) = fault.repair.clone() {
                     <button type="button" class="button small" onclick={press(&props.dispatch, action.clone())}>
-                        { text("network.mend") }
+                        { props.text("network.mend") }
                     </button>
                 }
             </li>
@@ -43,51 +40,46 @@ fn faults(props: &Props) -> Html {
     };
     html! {
         <>
-            <h3>{ text("network.faults") }</h3>
+            <h3>{ props.text("network.faults") }</h3>
             if props.vm.faults.is_empty() {
-                <p class="note">{ text("network.no_faults") }</p>
+                <p class="note">{ props.text("network.no_faults") }</p>
             } else {
                 <ul class="faults">{ for props.vm.faults.iter().map(fault) }</ul>
-                <button type="button" class="button go" data-name="heal-all" onclick={heal}>{ text("network.heal") }<kbd aria-hidden="true">{ "H" }</kbd></button>
+                { Button::new("heal-all", props.text("network.heal"), "H", Command::Heal).primary(true).draw(&props.dispatch) }
             }
         </>
     }
 }
 
 fn partition(props: &Props) -> Html {
-    let text = |key: &str| props.locale.text(key).into_owned();
     let divide = press(&props.dispatch, Command::Divide);
     html! {
         <>
-            <h3>{ text("network.partition") }</h3>
-            <p class="note">{ text("network.partition_help") }</p>
-            <div class="sides" role="group" aria-label={text("network.partition")}>
-                { for props.vm.sides.iter().map(|side| {
-                    let action = side.action.clone();
-                    html! {
-                        <button type="button" class={classes!("pick", "side-pick", format!("side-{}", side.side))} key={side.node.clone()}
-                            data-name={format!("side-{}", side.node)} title={side.title.clone()}
-                            onclick={press(&props.dispatch, action.clone())}>
-                            { side.node.clone() }{ " " }<strong>{ side.side }</strong>
-                        </button>
-                    }
+            <h3>{ props.text("network.partition") }</h3>
+            <p class="note">{ props.text("network.partition_help") }</p>
+            <div class="sides" role="group" aria-label={props.text("network.partition")}>
+                { for props.vm.sides.iter().map(|side| html! {
+                    <button type="button" class={classes!("pick", "side-pick", format!("side-{}", side.side))} key={side.node.clone()}
+                        data-name={format!("side-{}", side.node)} title={side.title.clone()}
+                        onclick={press(&props.dispatch, side.action.clone())}>
+                        { side.node.clone() }{ " " }<strong>{ side.side }</strong>
+                    </button>
                 }) }
             </div>
-            <button type="button" class={classes!("button", props.vm.faults.is_empty().then_some("go"))} data-name="divide" onclick={divide}>{ text("network.divide") }{ " " }<code>{ props.vm.divided.clone() }</code></button>
+            <button type="button" class={classes!("button", props.vm.faults.is_empty().then_some("go"))} data-name="divide" onclick={divide}>{ props.text("network.divide") }{ " " }<code>{ props.vm.divided.clone() }</code></button>
         </>
     }
 }
 
 fn links(props: &Props) -> Html {
-    let text = |key: &str| props.locale.text(key).into_owned();
     let vm = &*props.vm;
     html! {
         <>
-            <h3>{ text("network.links") }</h3>
-            <p class="note">{ text("network.links_help") }</p>
-            <div class="scroll-x" tabindex="0" role="group" aria-label={text("network.links")}>
+            <h3>{ props.text("network.links") }</h3>
+            <p class="note">{ props.text("network.links_help") }</p>
+            <div class="scroll-x" tabindex="0" role="group" aria-label={props.text("network.links")}>
             <table class="links-table">
-                <thead><tr><th scope="col">{ text("network.from_to") }</th>{ for vm.rows.iter().map(|row| html! { <th scope="col">{ row.from.clone() }</th> }) }</tr></thead>
+                <thead><tr><th scope="col">{ props.text("network.from_to") }</th>{ for vm.rows.iter().map(|row| html! { <th scope="col">{ row.from.clone() }</th> }) }</tr></thead>
                 <tbody>{ for vm.rows.iter().map(|row| html! {
                     <tr key={row.from.clone()}>
                         <th scope="row">{ row.from.clone() }</th>
@@ -101,23 +93,18 @@ fn links(props: &Props) -> Html {
 }
 
 fn link(vm: &LinkVm, props: &Props) -> Html {
-    let (cut, hold) = (vm.cut.clone(), vm.hold.clone());
-    let hold_title = props
-        .locale
-        .text(if vm.held {
-            "network.release"
-        } else {
-            "network.hold"
-        })
-        .into_owned();
+    let hold_title = match vm.held {
+        true => props.text("network.release"),
+        false => props.text("network.hold"),
+    };
     html! {
         <span class="link-deeds">
             <button type="button" class={classes!("link-deed", vm.is_cut.then_some("cut"))} data-name={format!("link-{}", vm.name)}
                 title={vm.title.clone()} aria-label={vm.title.clone()}
-                onclick={press(&props.dispatch, cut.clone())}>{ vm.sign }</button>
+                onclick={press(&props.dispatch, vm.cut.clone())}>{ vm.sign }</button>
             <button type="button" class="link-deed hold" data-name={format!("hold-{}", vm.name)} aria-pressed={vm.held.to_string()}
                 title={hold_title.clone()} aria-label={format!("{hold_title} {}", vm.name)}
-                onclick={press(&props.dispatch, hold.clone())}>{ "‖" }</button>
+                onclick={press(&props.dispatch, vm.hold.clone())}>{ "‖" }</button>
         </span>
     }
 }

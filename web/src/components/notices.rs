@@ -8,7 +8,7 @@ type Props = super::props::Props<Vec<NoticeVm>>;
 
 pub fn notices(props: &Props) -> Html {
     html! {
-        <div class="notices" role="status" aria-label={props.locale.text("notice.label").into_owned()}>
+        <div class="notices" role="status" aria-label={props.text("notice.label")}>
             { for props.vm.iter().map(|notice| self::notice(notice, props)) }
         </div>
     }
@@ -23,7 +23,7 @@ fn notice(notice: &NoticeVm, props: &Props) -> Html {
             if let Some((label, action)) = &notice.offer {
                 <button type="button" class="button" data-name="offer" onclick={press(&props.dispatch, action.clone())}>{ label.clone() }</button>
             }
-            <button type="button" class="button dismiss" aria-label={props.locale.text("notice.dismiss").into_owned()} onclick={dismiss}>{ "×" }</button>
+            <button type="button" class="button dismiss" aria-label={props.text("notice.dismiss")} onclick={dismiss}>{ "×" }</button>
         </div>
     }
 }

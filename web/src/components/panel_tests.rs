@@ -22,7 +22,7 @@ fn after(actions: &[Action]) -> Store {
 }
 
 /// The markup of a part of the page.
-async fn markup<T: PartialEq + 'static>(vm: T, draw: fn(&Props<T>) -> Html) -> String {
+pub async fn markup<T: PartialEq + 'static>(vm: T, draw: fn(&Props<T>) -> Html) -> String {
     memo::markup(draw(&props(vm))).await
 }
 
@@ -52,7 +52,7 @@ async fn the_next_stage_is_marked() {
         Action::Time(Time::Step),
     ]);
     let vm = node::inside(&store).expect("a node is selected");
-    let html = memo::markup(super::inside::inside(&vm, Locale::EN, &Callback::noop())).await;
+    let html = markup(vm, super::inside::inside).await;
     assert!(html.contains("aria-current=\"step\""), "{html}");
     assert!(html.contains("stage is-done"), "{html}");
 }
@@ -150,13 +150,8 @@ async fn an_answered_card_has_question_answer_and_explanation() {
         store.reduce(Time::Remote(true));
     }
     store.reduce(Time::Remote(true));
-    let html = markup(
-        lesson::card(&store).expect("a lesson is open"),
-        |Props { vm, locale, dispatch }| {
-            html! { <super::lesson::LessonCard vm={vm.clone()} locale={*locale} dispatch={dispatch.clone()} /> }
-        },
-    )
-    .await;
+    let card = props(lesson::card(&store).expect("a lesson is open"));
+    let html = memo::markup(html! { <super::lesson::LessonCard ..card /> }).await;
     let parts = ["In which term", "Answer: 2", "begins the next term"];
     let places = parts.map(|part| html.find(part));
     assert!(places.is_sorted() && places[0].is_some(), "{html}");

@@ -1,4 +1,5 @@
 //! A drop-down list.
+use super::handlers::handler;
 use crate::action::Action;
 use crate::components::memo::memo;
 use crate::view_model::words::Choice;
@@ -40,22 +41,11 @@ pub fn picker(props: Picker) -> Html {
 }
 
 fn draw(props: &Picker) -> Html {
-    let actions: Vec<Action> = props
-        .choices
-        .iter()
-        .map(|choice| choice.action.clone())
-        .collect();
-    let dispatch = props.dispatch.clone();
-    let onchange = Callback::from(move |event: Event| {
+    let choices = props.choices.clone();
+    let onchange = handler(&props.dispatch, move |event: Event| {
         let list: web_sys::HtmlSelectElement = event.target_unchecked_into();
-        if let Some(action) = list
-            .value()
-            .parse()
-            .ok()
-            .and_then(|at: usize| actions.get(at))
-        {
-            dispatch.emit(action.clone());
-        }
+        let at: usize = list.value().parse().ok()?;
+        Some(choices.get(at)?.action.clone())
     });
     let none = props.choices.iter().all(|choice| !choice.selected);
     let first = props.placeholder.clone().filter(|_| none);

@@ -1,8 +1,5 @@
 //! Tests of the markup of the pictures.
-use super::logs::{self as logs_pane, LogsPaneProps};
-use super::memo::markup;
-use super::props::Props;
-use super::strip::{self as strip_pane, StripPaneProps};
+use super::panel_tests::markup;
 use crate::i18n::Locale;
 use crate::store::layout::Size;
 use crate::view_model::fixture::{act, elected, figure_7, leader, moment};
@@ -10,50 +7,30 @@ use crate::view_model::{logs, ring, strip};
 use cluster::input::{Input, NodeInput};
 use script::{self, OpenOptions};
 use std::path::Path;
-use std::rc::Rc;
 use timeline::{Stop, Timeline};
-use yew::prelude::*;
 
 async fn logs_of(run: &Timeline) -> String {
-    let vm = Rc::new(logs::of_moment(
+    let vm = logs::of_moment(
         &moment(run),
         Size {
             width: 756.0,
             height: 640.0,
         },
-    ));
-    let props = LogsPaneProps {
-        vm,
-        dispatch: Callback::noop(),
-    };
-    markup(logs_pane::pane(props)).await
+    );
+    markup(vm, super::logs::pane).await
 }
 
 async fn pictures_of(run: &Timeline) -> String {
-    let vm = Rc::new(ring::of_moment(
+    let vm = ring::of_moment(
         &moment(run),
         Size {
             width: 266.0,
             height: 250.0,
         },
-    ));
-    let ring = markup(super::ring::ring(Props {
-        vm,
-        locale: Locale::EN,
-        dispatch: Callback::noop(),
-    }))
-    .await;
-    let vm = Rc::new(strip::of_timeline(
-        run,
-        (900, 92),
-        Locale::EN,
-        strip::Look::default(),
-    ));
-    let props = StripPaneProps {
-        vm,
-        dispatch: Callback::noop(),
-    };
-    let strip = markup(strip_pane::pane(props)).await;
+    );
+    let ring = markup(vm, super::ring::ring).await;
+    let vm = strip::of_timeline(run, (900, 92), Locale::EN, strip::Look::default());
+    let strip = markup(vm, super::strip::pane).await;
     format!("{}{ring}{strip}", logs_of(run).await)
 }
 

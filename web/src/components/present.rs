@@ -1,5 +1,5 @@
 //! The presentation panel: the speaker's window, what is hidden, and exports.
-use super::button::press;
+use super::button::{hint, press};
 use crate::action::{Action, Dialog, Export, Run, View};
 use yew::prelude::*;
 
@@ -7,27 +7,20 @@ use yew::prelude::*;
 type Props = super::props::Props<(bool, bool, bool)>;
 
 pub fn panel(props: &Props) -> Html {
-    let text = |key: &str| props.locale.text(key).into_owned();
-    let button = |name: &'static str,
-                  key: &str,
-                  hint: &'static str,
-                  pressed: Option<bool>,
-                  action: Action| {
-        let onclick = press(&props.dispatch, action.clone());
+    let button = |name: &'static str, label, key, pressed: Option<bool>, action: Action| {
+        let onclick = press(&props.dispatch, action);
         html! {
             <button type="button" class="button" data-name={name} aria-pressed={pressed.map(|on| on.to_string())} {onclick}>
-                { text(key) }
-                if !hint.is_empty() {
-                    <kbd aria-hidden="true">{ hint }</kbd>
-                }
+                { props.text(label) }
+                { hint(key) }
             </button>
         }
     };
     let (logs_only, big, tall) = *props.vm;
     let body = html! {
         <>
-            <p class="note">{ text("present.help") }</p>
-            <h3>{ text("present.show") }</h3>
+            <p class="note">{ props.text("present.help") }</p>
+            <h3>{ props.text("present.show") }</h3>
             <div class="deeds">
                 { button("logs-only", "present.logs_only", "F", Some(logs_only), Action::View(View::Present)) }
                 { button("time-big", "present.time_big", "Z", Some(tall), Action::View(View::TimeBig)) }
@@ -35,15 +28,15 @@ pub fn panel(props: &Props) -> Html {
                 { button("black", "present.black", "B", None, Action::View(View::Black)) }
                 { button("speaker", "present.speaker", "", None, Action::View(View::Speaker)) }
             </div>
-            <h3>{ text("present.take") }</h3>
+            <h3>{ props.text("present.take") }</h3>
             <div class="deeds">
                 { button("export-svg", "present.svg", "", None, Action::Export(Export::Svg)) }
                 { button("export-png", "present.png", "", None, Action::Export(Export::Png)) }
                 { button("export-text", "present.text", "", None, Action::Export(Export::Text)) }
                 { button("share", "present.share", "U", None, Action::View(View::Open(Dialog::Share))) }
             </div>
-            <h3>{ text("present.work") }</h3>
-            <p class="note">{ text("present.work_help") }</p>
+            <h3>{ props.text("present.work") }</h3>
+            <p class="note">{ props.text("present.work_help") }</p>
             <div class="deeds">{ button("fresh", "present.fresh", "", None, Action::Run(Run::Fresh)) }</div>
         </>
     };

@@ -120,24 +120,13 @@ fn arrow(from: (i32, i32), to: (i32, i32)) -> String {
     let (dx, dy) = (f64::from(to.0 - from.0), f64::from(to.1 - from.1));
     let length = dx.hypot(dy).max(1.0);
     let (ux, uy) = (dx / length, dy / length);
-    let (sx, sy) = (-uy * 4.0, ux * 4.0);
     let gap = if dy.abs() < 1.0 { 41.0 } else { 24.0 };
-    let (x1, y1) = (
-        f64::from(from.0) + ux * gap + sx,
-        f64::from(from.1) + uy * gap + sy,
-    );
-    let (x2, y2) = (
-        f64::from(to.0) - ux * gap + sx,
-        f64::from(to.1) - uy * gap + sy,
-    );
-    let head = |side: f64| {
-        (
-            x2 - ux * 6.0 - uy * 3.5 * side,
-            y2 - uy * 6.0 + ux * 3.5 * side,
-        )
+    let point = |(x, y): (i32, i32), along: f64, aside: f64| {
+        let x = f64::from(x) + ux * along - uy * aside;
+        let y = f64::from(y) + uy * along + ux * aside;
+        format!("{} {}", Tenths(x), Tenths(y))
     };
-    let ((ax, ay), (bx, by)) = (head(1.0), head(-1.0));
-    let at = |x: f64, y: f64| format!("{} {}", Tenths(x), Tenths(y));
-    let (from, to) = (at(x1, y1), at(x2, y2));
-    format!("M{from}L{to}M{}L{to}L{}", at(ax, ay), at(bx, by))
+    let (start, tip) = (point(from, gap, 4.0), point(to, -gap, 4.0));
+    let barb = |side: f64| point(to, -gap - 6.0, 4.0 + side);
+    format!("M{start}L{tip}M{}L{tip}L{}", barb(3.5), barb(-3.5))
 }

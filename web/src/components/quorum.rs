@@ -6,7 +6,7 @@ use yew::prelude::*;
 type Props = super::props::Props<QuorumVm>;
 
 pub fn panel(props: &Props) -> Html {
-    let title = props.locale.text("quorum.label").into_owned();
+    let title = props.text("quorum.label");
     let vm = &*props.vm;
     html! {
         <section class="quorum" data-name="quorum" aria-label={title.clone()}>

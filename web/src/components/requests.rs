@@ -1,8 +1,8 @@
 //! The client's requests: the draft, and the outcomes of the last ones.
-use super::client::focus_page;
+use super::focus::focus_page;
+use super::handlers::value_of;
 use super::picker::{Picker, picker};
 use crate::action::{Action, Client};
-use crate::i18n::Locale;
 use crate::store::client::Edit;
 use crate::view_model::requests::{RequestVm, RequestsVm, Status};
 use yew::prelude::*;
@@ -10,28 +10,27 @@ use yew::prelude::*;
 type Props = super::props::Props<RequestsVm>;
 
 pub fn panel(props: &Props) -> Html {
-    let text = |key: &str| props.locale.text(key).into_owned();
     let vm = &*props.vm;
     let body = html! {
         <>
             if vm.open {
                 { form(props) }
             } else {
-                <p class="note">{ text("client.closed") }</p>
+                <p class="note">{ props.text("client.closed") }</p>
             }
-            { list(vm, props.locale) }
+            { list(props) }
         </>
     };
     props.panel("requests", "requests-dialog", "requests.title", body)
 }
 
 /// The last requests and their outcomes.
-pub fn list(vm: &RequestsVm, locale: Locale) -> Html {
-    let text = |key: &str| locale.text(key).into_owned();
+pub fn list(props: &Props) -> Html {
+    let vm = &*props.vm;
     html! {
         <>
             if vm.list.is_empty() {
-                <p class="note">{ text("requests.none") }</p>
+                <p class="note">{ props.text("requests.none") }</p>
             }
             <ol class="request-list">{ for vm.list.iter().map(row) }</ol>
             if let Some(count) = &vm.not_judged {
@@ -42,16 +41,13 @@ pub fn list(vm: &RequestsVm, locale: Locale) -> Html {
 }
 
 fn form(props: &Props) -> Html {
-    let text = |key: &str| props.locale.text(key).into_owned();
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let field = |name: &'static str, label: &str, value: &str, edit: fn(String) -> Edit| {
-        let oninput = dispatch.reform(move |event: InputEvent| {
-            let field: web_sys::HtmlInputElement = event.target_unchecked_into();
-            Action::Client(Client::Edit(edit(field.value())))
-        });
+        let oninput =
+            dispatch.reform(move |event: InputEvent| Client::Edit(edit(value_of(&event))).into());
         html! {
             <label class="setting-text">
-                <span>{ text(label) }</span>
+                <span>{ props.text(label) }</span>
                 <input data-name={name} autocomplete="off" spellcheck="false" size="8" value={value.to_owned()} {oninput} />
             </label>
         }
@@ -66,8 +62,8 @@ fn form(props: &Props) -> Html {
         Action::Client(Client::Ask)
     });
     html! {
-        <form class="request-form" aria-label={text("requests.title")} {onsubmit}>
-            { picker(Picker::new("operation", text("requests.operation"), &vm.operations, dispatch)) }
+        <form class="request-form" aria-label={props.text("requests.title")} {onsubmit}>
+            { picker(Picker::new("operation", props.text("requests.operation"), &vm.operations, dispatch)) }
             { field("request-key", "requests.key", &vm.key, Edit::Key) }
             if let Some(value) = &vm.expected {
                 { field("request-expected", "requests.expected", value, Edit::Expected) }
@@ -76,11 +72,11 @@ fn form(props: &Props) -> Html {
                 { field("request-value", "requests.value", value, Edit::Value) }
             }
             if !vm.modes.is_empty() {
-                { picker(Picker::new("read-mode", text("requests.read"), &vm.modes, dispatch)) }
+                { picker(Picker::new("read-mode", props.text("requests.read"), &vm.modes, dispatch)) }
                 <p class="note">{ vm.promise.clone() }</p>
             }
-            { picker(Picker::new("request-via", text("client.via"), &vm.via, dispatch)) }
-            <button type="submit" class="button go" data-name="ask">{ text("requests.ask") }{ " " }<code>{ vm.request_text.clone() }</code></button>
+            { picker(Picker::new("request-via", props.text("client.via"), &vm.via, dispatch)) }
+            <button type="submit" class="button go" data-name="ask">{ props.text("requests.ask") }{ " " }<code>{ vm.request_text.clone() }</code></button>
         </form>
     }
 }

@@ -3,18 +3,14 @@ mod links;
 mod node;
 
 use super::flights::Flights;
-use super::memo::memo;
+use super::memo::{keyed, memo};
 use super::props::Props;
 use crate::components::px::px;
 use crate::tenths::Tenths;
 use crate::view_model::ring::{RingVm, SideVm};
 use yew::prelude::*;
 
-pub fn ring(props: Props<RingVm>) -> Html {
-    memo(props, draw)
-}
-
-fn draw(props: &Props<RingVm>) -> Html {
+pub fn ring(props: &Props<RingVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     html! {
         <div class="ring">
@@ -23,10 +19,10 @@ fn draw(props: &Props<RingVm>) -> Html {
                 if let Some(cut) = &vm.cut {
                     <path class="ring__cut" d={cut.to_string()} />
                 }
-                { links::links(links::LinksProps { links: vm.links.clone(), dispatch: dispatch.clone() }) }
+                { memo(props.part(&vm.links), links::links) }
                 <g>
                     for node in vm.nodes.iter() {
-                        { node::node(node.id, node::NodeProps { node: node.clone(), dispatch: dispatch.clone() }) }
+                        { keyed(node.id, props.part(node), node::node) }
                     }
                 </g>
             </svg>

@@ -1,8 +1,7 @@
 //! The panel that opens a script, and the output of the running one.
-use super::button::press;
-use super::chosen::chosen;
-use super::dialog::head;
+use super::button::Button;
 use super::focus::focused;
+use super::handlers::chosen;
 use super::props::Props;
 use crate::action::{Action, Export, Run};
 use crate::effects::dropped::PathAndFile;
@@ -11,9 +10,7 @@ use yew::prelude::*;
 
 /// `files` receives chosen files to open.
 pub fn dialog(props: &Props<ScriptDialogVm>, files: &Callback<Vec<PathAndFile>>) -> Html {
-    let text = |key: &str| props.locale.text(key).into_owned();
     let vm = &*props.vm;
-    let open = press(&props.dispatch, Run::OpenScript);
     let oninput = props.dispatch.reform(|event: InputEvent| {
         let area: web_sys::HtmlTextAreaElement = event.target_unchecked_into();
         Action::Run(Run::ScriptText(area.value()))
@@ -21,10 +18,10 @@ pub fn dialog(props: &Props<ScriptDialogVm>, files: &Callback<Vec<PathAndFile>>)
     let onchange = chosen(files);
     let area = NodeRef::default();
     let panel = html! {
-        <section class="panel script-dialog" data-name="script-dialog" aria-label={text("script.title")}>
-            { head(text("script.title"), props.locale, &props.dispatch) }
-            <p class="note">{ text("script.help") }</p>
-            <textarea ref={area.clone()} class="script-text" data-name="script-text" aria-label={text("script.text")} rows="12" spellcheck="false"
+        <section class="panel script-dialog" data-name="script-dialog" aria-label={props.text("script.title")}>
+            { props.head(props.text("script.title")) }
+            <p class="note">{ props.text("script.help") }</p>
+            <textarea ref={area.clone()} class="script-text" data-name="script-text" aria-label={props.text("script.text")} rows="12" spellcheck="false"
                 aria-invalid={vm.problem.is_some().to_string()} value={vm.text.clone()} {oninput} />
             if let Some(problem) = &vm.problem {
                 <div class="problem" role="alert" data-name="problem">
@@ -35,15 +32,11 @@ pub fn dialog(props: &Props<ScriptDialogVm>, files: &Callback<Vec<PathAndFile>>)
                 </div>
             }
             <div class="deeds">
-                <button type="button" class="button go" data-name="open-script" onclick={open}>{ text("script.open") }</button>
-                <button type="button" class="button" data-name="take-script" onclick={press(&props.dispatch, Run::TakeScript)}>
-                    { text("script.take") }
-                </button>
-                <button type="button" class="button" data-name="save-script" onclick={press(&props.dispatch, Export::Script)}>
-                    { text("script.save") }
-                </button>
-                <label class="button file">{ text("script.file") }<input type="file" class="hidden" accept=".txt,.raft,.jsonl,.log,.gz,text/plain" {onchange} /></label>
-                <a class="button" data-name="open-logs" href="logs.html">{ text("welcome.logs") }</a>
+                { Button::new("open-script", props.text("script.open"), "", Run::OpenScript).primary(true).draw(&props.dispatch) }
+                { Button::new("take-script", props.text("script.take"), "", Run::TakeScript).draw(&props.dispatch) }
+                { Button::new("save-script", props.text("script.save"), "", Export::Script).draw(&props.dispatch) }
+                <label class="button file">{ props.text("script.file") }<input type="file" class="hidden" accept=".txt,.raft,.jsonl,.log,.gz,text/plain" {onchange} /></label>
+                <a class="button" data-name="open-logs" href="logs.html">{ props.text("welcome.logs") }</a>
             </div>
         </section>
     };
@@ -51,24 +44,23 @@ pub fn dialog(props: &Props<ScriptDialogVm>, files: &Callback<Vec<PathAndFile>>)
 }
 
 pub fn output(props: &Props<OutputVm>) -> Html {
-    let text = |key: &str| props.locale.text(key).into_owned();
     let vm = &*props.vm;
     html! {
-        <section class="script-output" aria-label={text("script.output")}>
-            <h2>{ text("script.output") }{ " " }<span class="place">{ vm.place.clone() }</span></h2>
+        <section class="script-output" aria-label={props.text("script.output")}>
+            <h2>{ props.text("script.output") }{ " " }<span class="place">{ vm.place.clone() }</span></h2>
             if vm.command.is_empty() {
-                <p class="note">{ text("script.waiting") }</p>
+                <p class="note">{ props.text("script.waiting") }</p>
             }
             <code class="command">{ vm.command.clone() }</code>
             if let Some(actual) = &vm.actual {
                 <p class={if vm.matches { "verdict good" } else { "verdict bad" }} data-name="verdict">
-                    { text(if vm.matches { "script.matches" } else { "script.differs" }) }
+                    { props.text(if vm.matches { "script.matches" } else { "script.differs" }) }
                 </p>
-                <pre class="printed" tabindex="0" aria-label={text("script.ours")}>{ actual.clone() }</pre>
+                <pre class="printed" tabindex="0" aria-label={props.text("script.ours")}>{ actual.clone() }</pre>
             }
             if let Some(expected) = &vm.expected {
-                <h3>{ text("script.expected") }</h3>
-                <pre class="printed" tabindex="0" aria-label={text("script.expected")}>{ expected.clone() }</pre>
+                <h3>{ props.text("script.expected") }</h3>
+                <pre class="printed" tabindex="0" aria-label={props.text("script.expected")}>{ expected.clone() }</pre>
             }
         </section>
     }

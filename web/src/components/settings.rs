@@ -1,6 +1,6 @@
 //! The settings of the running cluster.
 use super::button::press;
-use super::field;
+use super::handlers::typed;
 use super::picker::{Picker, picker};
 use crate::action::{Action, Command};
 use crate::view_model::settings::{Control, GroupVm, RowVm, SettingsVm};
@@ -9,10 +9,9 @@ use yew::prelude::*;
 type Props = super::props::Props<SettingsVm>;
 
 pub fn panel(props: &Props) -> Html {
-    let text = |key: &str| props.locale.text(key).into_owned();
     let body = html! {
         <>
-            <p class="note">{ text(if props.vm.groups.is_empty() { "settings.closed" } else { "settings.help" }) }</p>
+            <p class="note">{ props.text(if props.vm.groups.is_empty() { "settings.closed" } else { "settings.help" }) }</p>
             { for props.vm.groups.iter().map(|group| self::group(group, &props.dispatch)) }
         </>
     };
@@ -55,9 +54,8 @@ pub fn row(vm: &RowVm, dispatch: &Callback<Action>) -> Html {
         } => {
             let setting = vm.name;
             let current = value.clone();
-            let onchange = dispatch.reform(move |event: Event| {
-                Action::Command(Command::Set(setting, field::typed(&event, &current)))
-            });
+            let onchange =
+                dispatch.reform(move |event| Command::Set(setting, typed(&event, &current)).into());
             html! {
                 <label class="setting-text">
                     <span>{ vm.label.clone() }</span>

@@ -1,5 +1,5 @@
 //! The panel for sharing the current moment.
-use super::button::press;
+use super::button::{Button, press};
 use crate::action::Export;
 use crate::view_model::share::{CodeVm, RowVm, ShareVm};
 use yew::prelude::*;
@@ -7,20 +7,17 @@ use yew::prelude::*;
 type Props = super::props::Props<ShareVm>;
 
 pub fn panel(props: &Props) -> Html {
-    let text = |key: &str| props.locale.text(key).into_owned();
     let vm = &*props.vm;
-    let export_button = |name: &'static str, key: &str, export: Export| {
-        let onclick = press(&props.dispatch, export);
-        html! { <button type="button" class="button" data-name={name} {onclick}>{ text(key) }</button> }
-    };
+    let export_button =
+        |name, key, export| Button::new(name, props.text(key), "", export).draw(&props.dispatch);
     let body = html! {
         <>
             <p class="note" data-name="share-note">{ vm.note.clone() }</p>
             { for vm.rows.iter().map(|row| self::row(row, props)) }
             if let Some(code) = &vm.code {
-                { self::code(code, &text("share.code")) }
+                { self::code(code, &props.text("share.code")) }
             }
-            <h3>{ text("present.take") }</h3>
+            <h3>{ props.text("present.take") }</h3>
             <div class="deeds">
                 { export_button("share-svg", "present.svg", Export::Svg) }
                 { export_button("share-png", "present.png", Export::Png) }
@@ -33,8 +30,7 @@ pub fn panel(props: &Props) -> Html {
 }
 
 fn row(row: &RowVm, props: &Props) -> Html {
-    let export = row.export;
-    let copy = press(&props.dispatch, export);
+    let copy = press(&props.dispatch, row.export);
     let label = row.label.clone();
     let copy_label = format!("{}: {label}", props.locale.text("share.copy"));
     html! {
@@ -43,7 +39,7 @@ fn row(row: &RowVm, props: &Props) -> Html {
                 <textarea readonly=true rows="2" spellcheck="false" data-name={format!("share-{}", row.name)} value={row.text.clone()} />
             </label>
             <button type="button" class="button" data-name={format!("copy-{}", row.name)} aria-label={copy_label} onclick={copy}>
-                { props.locale.text("share.copy").into_owned() }
+                { props.text("share.copy") }
             </button>
         </div>
     }

@@ -2,6 +2,7 @@
 
 use super::button::{Button, press};
 use super::node::fields;
+use super::props::Props;
 use super::prose::prose;
 use crate::action::{Action, Client, Command, Dialog, Run, Study, View};
 use crate::i18n::Locale;
@@ -12,14 +13,12 @@ use crate::view_model::story::{FactsVm, StoryVm, WelcomeVm};
 use web_sys::Element;
 use yew::prelude::*;
 
-type Props = super::props::Props<StoryVm>;
-
 /// The sentence, its reason and a suggestion.
-pub fn story(props: &Props) -> Html {
+pub fn story(props: &Props<StoryVm>) -> Html {
     let vm = &*props.vm;
     html! {
-        <section class={classes!("told", vm.bad.then_some("is-bad"))} aria-label={props.locale.text("story.title").into_owned()}>
-            <h2>{ props.locale.text("story.title").into_owned() }</h2>
+        <section class={classes!("told", vm.bad.then_some("is-bad"))} aria-label={props.text("story.title")}>
+            <h2>{ props.text("story.title") }</h2>
             <p class="say" data-name="headline">{ prose(&vm.headline) }</p>
             if !vm.why.is_empty() {
                 <p class="why" data-name="why">{ prose(&vm.why) }</p>
@@ -42,12 +41,9 @@ pub fn story(props: &Props) -> Html {
 }
 
 /// The opening page: what this is, and a few ways to begin.
-pub fn welcome(vm: &WelcomeVm, locale: Locale, dispatch: &Callback<Action>) -> Html {
-    let text = |key: &str| locale.text(key).into_owned();
-    let way = |name: &'static str,
-               (title, more): (String, String),
-               key: &'static str,
-               action: Action| {
+pub fn welcome(props: &Props<WelcomeVm>) -> Html {
+    let (vm, dispatch) = (&*props.vm, &props.dispatch);
+    let way = |name: &'static str, title: String, more: String, key: &str, action: Action| {
         let class = classes!("way", (!key.is_empty()).then_some("go"));
         html! {
             <button type="button" {class} data-name={name} onclick={press(dispatch, action)}>
@@ -59,14 +55,14 @@ pub fn welcome(vm: &WelcomeVm, locale: Locale, dispatch: &Callback<Action>) -> H
     html! {
         <section class="welcome" data-name="welcome" aria-label={vm.title.clone()}>
             <h2 class="big-title">{ vm.title.clone() }</h2>
-            <p>{ text("welcome.text") }</p>
-            { way("begin-propose", (vm.propose.clone(), text("welcome.propose_more")), "P", Client::ProposeDraft.into()) }
-            { way("begin-learn", (vm.lesson.1.clone(), vm.lesson.2.clone()), "", Study::Follow(vm.lesson.0.clone(), None).into()) }
+            <p>{ props.text("welcome.text") }</p>
+            { way("begin-propose", vm.propose.clone(), props.text("welcome.propose_more"), "P", Client::ProposeDraft.into()) }
+            { way("begin-learn", vm.lesson.1.clone(), vm.lesson.2.clone(), "", Study::Follow(vm.lesson.0.clone(), None).into()) }
             if let Some((name, title)) = &vm.run {
-                { way("begin-run", (text("welcome.run"), title.clone()), "", Run::Reopen(name.clone()).into()) }
+                { way("begin-run", props.text("welcome.run"), title.clone(), "", Run::Reopen(name.clone()).into()) }
             }
             <a class="way" data-name="begin-logs" href="logs.html">
-                <span><b>{ text("welcome.logs") }</b>{ text("welcome.logs_more") }</span><i aria-hidden="true">{ "›" }</i>
+                <span><b>{ props.text("welcome.logs") }</b>{ props.text("welcome.logs_more") }</span><i aria-hidden="true">{ "›" }</i>
             </a>
         </section>
     }

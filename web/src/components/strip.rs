@@ -2,43 +2,37 @@
 mod painting;
 mod tracks;
 
+use super::handlers::handler;
+use super::props::Props;
 use crate::action::{Action, Time};
 use crate::components::memo::memo;
 use crate::components::px::{pixels, px};
-use crate::view_model::strip::{AxisVm, StripVm};
-use std::rc::Rc;
-pub use tracks::Tracks;
+use crate::view_model::strip::StripVm;
+pub use tracks::tracks;
 use web_sys::Element;
 use yew::prelude::*;
 
-#[derive(Clone, PartialEq)]
-pub struct StripPaneProps {
-    pub vm: Rc<StripVm>,
-    pub dispatch: Callback<Action>,
-}
-
 /// Click or drag to seek. As a slider its value is the position.
-pub fn pane(props: StripPaneProps) -> Html {
-    memo(props, draw)
-}
-
-fn draw(props: &StripPaneProps) -> Html {
-    let StripPaneProps { vm, dispatch } = props;
+pub fn pane(props: &Props<StripVm>) -> Html {
+    let (vm, dispatch) = (&props.vm, &props.dispatch);
     let painting = &vm.painting;
     let (x, height) = (vm.cursor, painting.height);
-    let seek = Seek {
-        axis: painting.axis.clone(),
-        last: vm.end,
-        dispatch: dispatch.clone(),
+    let seek = |is_meant: fn(&PointerEvent) -> bool| {
+        let vm = vm.clone();
+        handler(dispatch, move |event: PointerEvent| {
+            let (x, y) = is_meant(&event).then(|| (event.offset_x(), event.offset_y()))?;
+            let position = vm.painting.axis.position(x.into(), y.into());
+            Some(Time::Seek(position.min(vm.end)).into())
+        })
     };
     // In a lesson the future is hidden.
     let visible_width = vm.future.unwrap_or(painting.width);
     html! {
         <div class="strip" role="slider" tabindex="0" aria-label={vm.label.clone()} aria-valuemin="0"
             aria-valuemax={px(vm.end)} aria-valuenow={px(vm.now)} aria-valuetext={vm.value.clone()}
-            onpointerdown={press(&seek)} onpointermove={drag(&seek)} onkeydown={slider_keys(dispatch)}>
+            onpointerdown={seek(grab)} onpointermove={seek(|event| event.buttons() & 1 == 1)} onkeydown={handler(dispatch, slider_key)}>
             <svg class="strip__picture" width={px(painting.width)} height={px(height)} viewBox={pixels(painting.width, height)} aria-hidden="true">
-                <svg width={px(visible_width)} height={px(height)}>{ painting::painting(painting::PaintingProps { painting: painting.clone() }) }</svg>
+                <svg width={px(visible_width)} height={px(height)}>{ memo(painting.clone(), painting::painting) }</svg>
                 if vm.future.is_some() {
                     { for painting.lanes.iter().map(|lane| html! {
                         <path class="strip__future" d={format!("M{} {}H{}", visible_width + 8, lane.y, painting.width - 8)} />
@@ -53,52 +47,23 @@ fn draw(props: &StripPaneProps) -> Html {
     }
 }
 
-/// Converts pointer positions to seeks.
-#[derive(Clone)]
-struct Seek {
-    axis: AxisVm,
-    last: usize,
-    dispatch: Callback<Action>,
-}
-
-impl Seek {
-    fn to(&self, event: &PointerEvent) {
-        let at = (f64::from(event.offset_x()), f64::from(event.offset_y()));
-        let position = self.axis.position(at.0, at.1).min(self.last);
-        self.dispatch.emit(Action::Time(Time::Seek(position)));
+/// Captures the pointer, if its main button was pressed.
+fn grab(event: &PointerEvent) -> bool {
+    let is_main = event.button() == 0;
+    if is_main {
+        let strip = event.target_unchecked_into::<Element>();
+        let _ = strip.set_pointer_capture(event.pointer_id());
     }
-}
-
-fn press(seek: &Seek) -> Callback<PointerEvent> {
-    let seek = seek.clone();
-    Callback::from(move |event: PointerEvent| {
-        if event.button() == 0 {
-            let strip = event.target_unchecked_into::<Element>();
-            let _ = strip.set_pointer_capture(event.pointer_id());
-            seek.to(&event);
-        }
-    })
-}
-
-fn drag(seek: &Seek) -> Callback<PointerEvent> {
-    let seek = seek.clone();
-    Callback::from(move |event: PointerEvent| {
-        if event.buttons() & 1 == 1 {
-            seek.to(&event);
-        }
-    })
+    is_main
 }
 
 /// Keys of a slider in addition to those of the page, which work here as well.
-fn slider_keys(dispatch: &Callback<Action>) -> Callback<KeyboardEvent> {
-    let dispatch = dispatch.clone();
-    Callback::from(move |event: KeyboardEvent| {
-        let action = match event.key().as_str() {
-            "ArrowUp" => Action::Time(Time::Step),
-            "ArrowDown" => Action::Time(Time::Back),
-            _ => return,
-        };
-        event.prevent_default();
-        dispatch.emit(action);
-    })
+fn slider_key(event: KeyboardEvent) -> Option<Action> {
+    let time = match event.key().as_str() {
+        "ArrowUp" => Time::Step,
+        "ArrowDown" => Time::Back,
+        _ => return None,
+    };
+    event.prevent_default();
+    Some(time.into())
 }

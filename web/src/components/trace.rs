@@ -6,11 +6,10 @@ use yew::prelude::*;
 type Props = super::props::Props<TraceVm>;
 
 pub fn panel(props: &Props) -> Html {
-    let text = |key: &str| props.locale.text(key).into_owned();
     let vm = &*props.vm;
     html! {
-        <section class="trace" aria-label={text("trace.title")} data-name="trace">
-            <h2>{ text("trace.title") }{ " " }<span class="place" data-name="trace-place">{ vm.place.clone() }</span></h2>
+        <section class="trace" aria-label={props.text("trace.title")} data-name="trace">
+            <h2>{ props.text("trace.title") }{ " " }<span class="place" data-name="trace-place">{ vm.place.clone() }</span></h2>
             <p class={if vm.sound { "verdict good" } else { "verdict bad" }} data-name="trace-verdict">{ vm.verdict.clone() }</p>
             if !vm.sound {
                 <ol class="findings">{ for vm.findings.iter().map(|finding| self::finding(finding, props)) }</ol>
@@ -20,10 +19,10 @@ pub fn panel(props: &Props) -> Html {
             }
             { for vm.left_out.iter().map(|text| html! { <p class="note">{ text.clone() }</p> }) }
             if vm.records.is_empty() {
-                <p class="note">{ text("trace.waiting") }</p>
+                <p class="note">{ props.text("trace.waiting") }</p>
             } else {
-                <h3>{ text("trace.records") }</h3>
-                <ol class="problem-lines" tabindex="0" aria-label={text("trace.records")}>{ for vm.records.iter().map(|(line, text)| html! {
+                <h3>{ props.text("trace.records") }</h3>
+                <ol class="problem-lines" tabindex="0" aria-label={props.text("trace.records")}>{ for vm.records.iter().map(|(line, text)| html! {
                     <li><span class="line-number">{ *line }</span><code>{ text.clone() }</code></li>
                 }) }</ol>
             }

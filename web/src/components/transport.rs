@@ -1,36 +1,17 @@
 //! The controls of time, and the panel that the clock opens.
 
 use super::button::{Button, press};
-use super::dialog::head;
 use super::picker::{Picker, picker};
-use crate::action::{Action, Dialog, Time, View};
-use crate::components::memo::memo;
-use crate::i18n::Locale;
+use super::props::Props;
+use crate::action::{Dialog, Time, View};
 use crate::view_model::transport::{PaceVm, TransportVm};
-use std::rc::Rc;
 use yew::prelude::*;
 
-#[derive(PartialEq)]
-pub struct Props {
-    pub vm: Rc<TransportVm>,
-    /// Whether the step button is the primary one.
-    pub forward: bool,
-    /// Whether the clock is shown, which opens the panel for speed and steps.
-    pub clock: bool,
-    pub locale: Locale,
-    pub dispatch: Callback<Action>,
-}
-
-pub fn transport(props: Props) -> Html {
-    memo(props, draw)
-}
-
-fn draw(props: &Props) -> Html {
-    let text = |key: &str| props.locale.text(key).into_owned();
+pub fn transport(props: &Props<TransportVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let control = |name: &'static str, key: &str, class, sign: Html, action: Time, on: bool| {
         html! {
-            <button type="button" class={classes!("control", class)} data-name={name} aria-label={text(key)} title={text(key)} disabled={!on}
+            <button type="button" class={classes!("control", class)} data-name={name} aria-label={props.text(key)} title={props.text(key)} disabled={!on}
                 onclick={press(dispatch, action)}><svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">{ sign }</svg></button>
         }
     };
@@ -43,12 +24,12 @@ fn draw(props: &Props) -> Html {
         false => ("time.play", html! { <path d="M4.5 2v12l9-6z" /> }),
     };
     html! {
-        <div class="transport" role="group" aria-label={text("time.label")}>
+        <div class="transport" role="group" aria-label={props.text("time.label")}>
             { control("back", "time.back", None, line("M11 2 4 8l7 6"), Time::Back, vm.can_go_back) }
             { control("play", play, Some("play"), sign, Time::TogglePlay, true) }
-            { control("step", "time.step", props.forward.then_some("go"), line("m5 2 7 6-7 6"), Time::Step, true) }
-            if props.clock {
-                <button type="button" class="when" data-name="pace" title={text("time.pace")} onclick={press(dispatch, View::Open(Dialog::Pace))}>
+            { control("step", "time.step", vm.forward.then_some("go"), line("m5 2 7 6-7 6"), Time::Step, true) }
+            if vm.clock {
+                <button type="button" class="when" data-name="pace" title={props.text("time.pace")} onclick={press(dispatch, View::Open(Dialog::Pace))}>
                     <b data-name="now">{ vm.time.clone() }</b>
                     <span data-name="position">{ vm.position.clone() }<i aria-hidden="true">{ " ▾" }</i></span>
                 </button>
@@ -58,17 +39,17 @@ fn draw(props: &Props) -> Html {
 }
 
 /// Speed, step size, event filter, branches.
-pub fn pace(vm: &PaceVm, locale: Locale, dispatch: &Callback<Action>) -> Html {
-    let text = |key: &str| locale.text(key).into_owned();
+pub fn pace(props: &Props<PaceVm>) -> Html {
+    let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let seek_button = |name, key: &str, hint, action: Time| {
-        Button::new(name, text(key), hint, action).draw(dispatch)
+        Button::new(name, props.text(key), hint, action).draw(dispatch)
     };
     html! {
-        <section class="panel pace" data-name="pace-dialog" aria-label={text("time.pace")}>
-            { head(text("time.pace"), locale, dispatch) }
-            { picker(Picker::new("speed", text("time.speed"), &vm.speeds, dispatch)) }
-            { picker(Picker::new("stop", text("stop.label"), &vm.stops, dispatch)) }
-            { picker(Picker { title: Some(text("sought.help")), ..Picker::new("sought", text("sought.label"), &vm.event_filter, dispatch) }) }
+        <section class="panel pace" data-name="pace-dialog" aria-label={props.text("time.pace")}>
+            { props.head(props.text("time.pace")) }
+            { picker(Picker::new("speed", props.text("time.speed"), &vm.speeds, dispatch)) }
+            { picker(Picker::new("stop", props.text("stop.label"), &vm.stops, dispatch)) }
+            { picker(Picker { title: Some(props.text("sought.help")), ..Picker::new("sought", props.text("sought.label"), &vm.event_filter, dispatch) }) }
             <div class="deeds">
                 { seek_button("prev", "time.prev", "[", Time::PrevMatch) }
                 { seek_button("next", "time.next", "]", Time::NextMatch) }
@@ -76,7 +57,7 @@ pub fn pace(vm: &PaceVm, locale: Locale, dispatch: &Callback<Action>) -> Html {
                 { seek_button("end", "time.end", "End", Time::End) }
             </div>
             if !vm.branches.is_empty() {
-                { picker(Picker { placeholder: Some(text("time.branch_pick")), ..Picker::new("branch", text("time.branches"), &vm.branches, dispatch) }) }
+                { picker(Picker { placeholder: Some(props.text("time.branch_pick")), ..Picker::new("branch", props.text("time.branches"), &vm.branches, dispatch) }) }
             }
         </section>
     }

@@ -1,5 +1,6 @@
 //! The header: what is open.
 
+use crate::action::Dialog;
 use crate::i18n::{Locale, args};
 use crate::store::Store;
 use crate::store::setup::{OPENING, Source};
@@ -14,6 +15,7 @@ pub struct HeaderVm {
     pub modified: Option<String>,
     /// In a lesson the only link is the way out.
     pub in_lesson: bool,
+    pub open: Option<Dialog>,
 }
 
 pub fn header(store: &Store) -> HeaderVm {
@@ -34,6 +36,7 @@ pub fn header(store: &Store) -> HeaderVm {
         },
         modified: super::settings::modified(store),
         in_lesson: lesson.is_some(),
+        open: store.view.dialog,
     }
 }
 

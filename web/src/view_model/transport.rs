@@ -12,6 +12,10 @@ use timeline::Kind;
 pub struct TransportVm {
     pub playing: bool,
     pub can_go_back: bool,
+    /// Whether the step button is the primary one.
+    pub forward: bool,
+    /// Whether the clock is shown, which opens the panel for speed and steps.
+    pub clock: bool,
     /// `event 12`, or `input 30` if each is a step.
     pub position: String,
     /// Virtual time; empty in a run without a clock.
@@ -29,7 +33,7 @@ pub struct PaceVm {
     pub branches: Vec<Choice>,
 }
 
-pub fn transport(store: &Store) -> TransportVm {
+pub fn transport(store: &Store, clock: bool, forward: bool) -> TransportVm {
     let timeline = &store.run.timeline;
     let position = timeline.position();
     let (key, shown) = match store.view.prefs.stop {
@@ -39,6 +43,8 @@ pub fn transport(store: &Store) -> TransportVm {
     TransportVm {
         playing: store.playback.playing,
         can_go_back: position > 0,
+        forward,
+        clock,
         position: store.view.prefs.locale.fill(key, args![position = shown]),
         time: match timeline.lab().now_ms() {
             0 if position > 0 => String::new(),
@@ -108,9 +114,9 @@ mod tests {
         };
         let mut store = Store::new(Options::default(), prefs, true);
         for _ in 0..14 {
-            let before = transport(&store).position;
+            let before = transport(&store, true, false).position;
             store.reduce(Time::Step);
-            assert_ne!(transport(&store).position, before);
+            assert_ne!(transport(&store, true, false).position, before);
         }
     }
 }

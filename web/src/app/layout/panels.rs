@@ -1,17 +1,15 @@
 //! Draws panels and open sections, each with its component.
 
 use super::Parts;
-use crate::app::scene::{FoldBody, Panel};
-use crate::components::dialog::head;
+use crate::action::Dialog;
 use crate::components::memo::memo;
-use crate::components::props::Props;
 use crate::components::{
     checks, compare, inside, keys, legend, library, menu, messages, network, node, present,
     progress, quorum, requests, script, settings, share, story, trace, transport,
 };
 use crate::effects::dropped::{Dropped, PathAndFile};
-use crate::view_model::{progress as beliefs, quorum as majority};
-use std::rc::Rc;
+use crate::store::view::Fold;
+use crate::view_model::{self as vm, moment::Moment};
 use yew::prelude::*;
 
 impl Parts<'_> {
@@ -19,74 +17,61 @@ impl Parts<'_> {
         self.dropped.reform(Dropped::Files)
     }
 
-    pub(super) fn props<T: PartialEq>(&self, vm: &Rc<T>) -> Props<T> {
-        Props {
-            vm: vm.clone(),
-            locale: self.locale,
-            dispatch: self.dispatch.clone(),
-        }
+    pub(super) fn library(&self) -> Html {
+        library::library(&self.props(vm::library::library(self.store)), &self.files())
     }
 
-    pub(super) fn library(&self) -> Option<Html> {
-        let Some(Panel::Library(vm)) = &self.scene.panel else {
-            return None;
-        };
-        Some(library::library(&self.props(vm), &self.files()))
+    /// The open panel, if it stands in place of the story.
+    pub(super) fn panel(&self) -> Option<Html> {
+        let (store, view) = (self.store, &self.store.view);
+        Some(match view.dialog? {
+            Dialog::Library => return None,
+            Dialog::Menu => menu::menu(&self.props(vm::menu::menu(store))),
+            Dialog::Node => node::more(&self.props(vm::node::more(store)?)),
+            Dialog::Pace => transport::pace(&self.props(vm::transport::pace(store))),
+            Dialog::Marks => legend::panel(&self.props(vm::legend::all(&Moment::of(store)))),
+            Dialog::Keys => memo(self.props(()), keys::panel),
+            Dialog::Script => script::dialog(&self.props(vm::script::dialog(store)), &self.files()),
+            Dialog::Settings => memo(self.props(vm::settings::settings(store)), settings::panel),
+            Dialog::Requests => memo(self.props(vm::requests::requests(store)), requests::panel),
+            Dialog::Present => {
+                let shown = view.presentation;
+                let on = (shown.presenting, view.prefs.big, shown.time_big);
+                memo(self.props(on), present::panel)
+            }
+            Dialog::Compare => memo(self.props(vm::compare::compare(store)), compare::panel),
+            Dialog::Network => {
+                let panel = memo(self.props(vm::network::network(store)), network::panel);
+                html! { <>{ for self.ring() }{ panel }</> }
+            }
+            Dialog::Share => memo(self.props(vm::share::share(store)), share::panel),
+        })
     }
 
-    pub(super) fn panel(&self) -> Html {
-        let (locale, dispatch) = (self.locale, self.dispatch.clone());
-        match &self.scene.panel {
-            None | Some(Panel::Library(_)) => html! {},
-            Some(Panel::Menu(vm)) => menu::menu(vm, locale, &dispatch),
-            Some(Panel::Node(vm)) => node::more(vm, locale, &dispatch),
-            Some(Panel::Pace(vm)) => transport::pace(vm, locale, &dispatch),
-            Some(Panel::Marks(marks)) => html! {
-                <section class="panel" data-name="marks-dialog" aria-label={self.text("marks.title")}>
-                    { head(self.text("marks.title"), locale, &dispatch) }
-                    <ul class="marks all">{ for marks.iter().map(legend::item) }</ul>
-                </section>
-            },
-            Some(Panel::Keys) => memo(self.props(&Rc::new(())), keys::panel),
-            Some(Panel::Script(vm)) => script::dialog(&self.props(vm), &self.files()),
-            Some(Panel::Settings(vm)) => memo(self.props(vm), settings::panel),
-            Some(Panel::Requests(vm)) => memo(self.props(vm), requests::panel),
-            Some(Panel::Present) => {
-                let presentation = self.store.view.presentation;
-                let on = (
-                    presentation.presenting,
-                    self.store.view.prefs.big,
-                    presentation.time_big,
-                );
-                memo(self.props(&Rc::new(on)), present::panel)
-            }
-            Some(Panel::Compare(vm)) => memo(self.props(vm), compare::panel),
-            Some(Panel::Network(vm)) => {
-                html! { <>{ for self.ring() }{ memo(self.props(vm), network::panel) }</> }
-            }
-            Some(Panel::Share(vm)) => memo(self.props(vm), share::panel),
-        }
+    /// The sections under the story, each with its content if it is open.
+    pub(super) fn folds(&self) -> impl Iterator<Item = Html> {
+        let mut seen = Vec::new();
+        vm::folds::folds(self.store).into_iter().map(move |line| {
+            // Two leaders have a section each, but their content is shown once.
+            let is_first = line.open && !seen.contains(&line.fold);
+            seen.push(line.fold);
+            let body = if is_first { self.fold(line.fold) } else { None };
+            story::fold(&line, body, self.dispatch)
+        })
     }
 
     /// The content of an open section of the story column.
-    pub(super) fn fold(&self, body: &FoldBody) -> Html {
-        let (locale, dispatch) = (self.locale, self.dispatch.clone());
-        match body {
-            FoldBody::Source => story::facts(&self.scene.story.facts),
-            FoldBody::Majority(vm) => memo(self.props(vm), quorum::panel),
-            FoldBody::Beliefs(vm) => memo(self.props(vm), progress::panel),
-            FoldBody::Inside(vm) => inside::inside(vm, locale, &dispatch),
-            FoldBody::Messages(vm) => memo(self.props(vm), messages::panel),
-            FoldBody::Clients(vm) => requests::list(vm, locale),
-            FoldBody::Rules(vm) => memo(self.props(vm), checks::checks),
-        }
-    }
-
-    /// Majorities and the leaders' Progress of their followers, for embedded pages with that pane.
-    pub(super) fn beliefs(&self) -> Html {
-        let majority = FoldBody::Majority(Rc::new(majority::quorum(self.store)));
-        let beliefs = FoldBody::Beliefs(Rc::new(beliefs::progress(self.store)));
-        html! { <>{ self.fold(&majority) }{ self.fold(&beliefs) }</> }
+    pub(super) fn fold(&self, fold: Fold) -> Option<Html> {
+        let store = self.store;
+        Some(match fold {
+            Fold::Source => story::facts(&self.story.facts),
+            Fold::Majority => memo(self.props(vm::quorum::quorum(store)), quorum::panel),
+            Fold::Beliefs => memo(self.props(vm::progress::progress(store)), progress::panel),
+            Fold::Inside => inside::inside(&self.props(vm::node::inside(store)?)),
+            Fold::Messages => memo(self.props(vm::message::messages(store)), messages::panel),
+            Fold::Clients => requests::list(&self.props(vm::requests::requests(store))),
+            Fold::Rules => memo(self.props(vm::checks::checks(store)), checks::checks),
+        })
     }
 
     /// The output of the script or trace that is being played.
@@ -94,10 +79,10 @@ impl Parts<'_> {
         let is_script = self.store.run.timeline.lab().is_script();
         html! {
             <>
-                if let Some(output) = self.scene.output.as_ref().filter(|_| is_script || self.is_deep()) {
+                if let Some(output) = vm::script::output(self.store).filter(|_| is_script || self.is_deep()) {
                     { memo(self.props(output), script::output) }
                 }
-                if let Some(trace) = &self.scene.trace {
+                if let Some(trace) = vm::trace::trace(self.store) {
                     { memo(self.props(trace), trace::panel) }
                 }
             </>

@@ -39,10 +39,8 @@ pub fn cell(cell: &CellVm, column: i32, frame: &Frame) -> Html {
 fn texts((term, value): (&str, &str), width: i32, frame: &Frame) -> Html {
     let height = frame.cell;
     let middle = height / 2 + 5;
-    match frame.text {
-        _ if value.is_empty() => html! {
-            <text class="cell__term is-alone" x={px(width / 2)} y={px(middle)}>{ term }</text>
-        },
+    let shown = (!value.is_empty()).then_some(frame.text);
+    match shown.unwrap_or(CellText::Digit) {
         CellText::Digit => html! {
             <text class="cell__term is-alone" x={px(width / 2)} y={px(middle)}>{ term }</text>
         },
@@ -64,11 +62,7 @@ fn texts((term, value): (&str, &str), width: i32, frame: &Frame) -> Html {
 /// Removed entries. Replaced ones fall down; others leave an empty frame.
 pub fn ghosts(gone: &GhostsVm, column: i32, frame: &Frame) -> Html {
     let width = column - GAP;
-    let class = if gone.replaced {
-        "ghosts is-replaced"
-    } else {
-        "ghosts"
-    };
+    let class = classes!("ghosts", gone.replaced.then_some("is-replaced"));
     let ghost = |ghost: &GhostVm| {
         html! {
             <g class={classes!("ghost", hue_class(ghost.hue))} transform={format!("translate({} {})", ghost.x + GAP / 2, frame.top)}>

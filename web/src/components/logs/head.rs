@@ -3,7 +3,7 @@
 use crate::action::{Action, Hover, Select};
 use crate::components::badge::{Badge, badge};
 use crate::components::button::press;
-use crate::components::memo::memo;
+use crate::components::handlers::hover;
 use crate::components::px::px;
 use crate::view_model::logs::{ChipVm, Frame, HeadVm};
 use crate::view_model::mark::hue_class;
@@ -21,26 +21,11 @@ pub struct HeadProps {
     pub dispatch: Callback<Action>,
 }
 
-pub fn head(props: HeadProps) -> Html {
-    memo(props, draw)
-}
-
-fn draw(props: &HeadProps) -> Html {
-    let HeadProps {
-        id,
-        head,
-        frame,
-        selected,
-        is_tab_stop,
-        sentence,
-        dispatch,
-    } = props;
-    let (id, selected) = (*id, *selected);
-    let select = |action: Select| Action::Select(action);
+pub fn head(props: &HeadProps) -> Html {
+    let (id, head, frame, dispatch) = (props.id, &props.head, &props.frame, &props.dispatch);
     let onclick = press(dispatch, Select::Press(id));
-    let onpointerenter =
-        dispatch.reform(move |_: PointerEvent| select(Select::Hover(Some(Hover::Node(id)))));
-    let onpointerleave = dispatch.reform(move |_: PointerEvent| select(Select::Hover(None)));
+    let onpointerenter = hover(dispatch, Some(Hover::Node(id)));
+    let onpointerleave = hover(dispatch, None);
     // The election timer surrounds the disc if there is room.
     let (rim, timer) = match frame.is_tight() {
         true => (2, None),
@@ -65,11 +50,11 @@ fn draw(props: &HeadProps) -> Html {
                 }
             </span>
             { for head.chip.iter().map(chip) }
-            <span class="hidden">{ sentence }</span>
+            <span class="hidden">{ &props.sentence }</span>
         </>
     };
     html! {
-        <div role="option" tabindex={if *is_tab_stop { "0" } else { "-1" }} class="lane__head" aria-selected={selected.to_string()} title={head.title.clone()}
+        <div role="option" tabindex={if props.is_tab_stop { "0" } else { "-1" }} class="lane__head" aria-selected={props.selected.to_string()} title={head.title.clone()}
             data-node={id.to_string()} {onclick} {onpointerenter} {onpointerleave}>{ inner }</div>
     }
 }

@@ -5,14 +5,14 @@ use super::cells::{cell, fold, ghosts, snapshot};
 use super::head;
 use super::outcome::{rejection, search};
 use crate::action::{Action, Hover, Select, Study};
-use crate::components::memo::keyed;
+use crate::components::handlers::{handler, hover};
+use crate::components::memo::memo;
 use crate::components::px::{pixels, px};
 use crate::tenths::Tenths;
-use crate::view_model::logs::{DotsVm, Frame, GAP, LaneVm, RailKind, RailVm};
+use crate::view_model::logs::{CellVm, DotsVm, Frame, GAP, LaneVm, RailKind, RailVm};
 use crate::view_model::mark::hue_class;
 use std::rc::Rc;
 use yew::prelude::*;
-use yew::virtual_dom::Key;
 
 #[derive(Clone, PartialEq)]
 pub struct LaneProps {
@@ -23,17 +23,8 @@ pub struct LaneProps {
     pub dispatch: Callback<Action>,
 }
 
-pub fn lane(key: impl Into<Key>, props: LaneProps) -> Html {
-    keyed(key, props, draw)
-}
-
-fn draw(props: &LaneProps) -> Html {
-    let LaneProps {
-        lane,
-        frame,
-        is_tab_stop,
-        dispatch,
-    } = props;
+pub fn lane(props: &LaneProps) -> Html {
+    let (lane, frame, dispatch) = (&props.lane, &props.frame, &props.dispatch);
     let classes = classes!(
         "lane",
         lane.head.role.class(),
@@ -43,52 +34,42 @@ fn draw(props: &LaneProps) -> Html {
     let asks = lane.asks_index.then_some("lane__log--asks");
     html! {
         <div class={classes}>
-            { head::head(head::HeadProps { id: lane.id, head: lane.head.clone(), frame: *frame, selected: lane.selected, is_tab_stop: *is_tab_stop, sentence: lane.sentence.clone(), dispatch: dispatch.clone() }) }
+            { memo(head::HeadProps { id: lane.id, head: lane.head.clone(), frame: *frame, selected: lane.selected, is_tab_stop: props.is_tab_stop, sentence: lane.sentence.clone(), dispatch: dispatch.clone() }, head::head) }
             <svg class={classes!("lane__log", asks)} width={px(frame.width)} height={px(frame.lane)} viewBox={pixels(frame.width, frame.lane)} preserveAspectRatio="xMinYMid" aria-hidden="true"
-                onclick={answer(lane, dispatch)} onpointermove={hover(lane, dispatch)}
-                onpointerleave={dispatch.reform(|_| Action::Select(Select::Hover(None)))}>
+                onclick={answer(lane, dispatch)} onpointermove={hover_entry(lane, dispatch)}
+                onpointerleave={hover(dispatch, None)}>
                 { picture(lane, frame) }
             </svg>
         </div>
     }
 }
 
+/// The index of the entry under the pointer.
+fn index_at(lane: &LaneVm, x: i32) -> Option<u64> {
+    let is_under = |cell: &&CellVm| (cell.x..cell.x + lane.column).contains(&x);
+    lane.cells.iter().find(is_under).map(|cell| cell.index)
+}
+
 /// Hovering an entry highlights its column in all lanes.
-fn hover(lane: &Rc<LaneVm>, dispatch: &Callback<Action>) -> Callback<PointerEvent> {
-    let (lane, dispatch) = (lane.clone(), dispatch.clone());
-    Callback::from(move |event: PointerEvent| {
-        let x = event.offset_x();
-        let entry = lane
-            .cells
-            .iter()
-            .find(|cell| (cell.x..cell.x + lane.column).contains(&x));
-        let is_highlighted = lane
-            .band
-            .is_some_and(|(from, width)| (from..from + width).contains(&x));
-        let hover = match entry {
-            Some(cell) if !is_highlighted => Some(Hover::Cell {
-                node: lane.id,
-                index: cell.index,
-            }),
-            None if lane.band.is_some() => None,
-            _ => return,
+fn hover_entry(lane: &Rc<LaneVm>, dispatch: &Callback<Action>) -> Callback<PointerEvent> {
+    let lane = lane.clone();
+    handler(dispatch, move |event: PointerEvent| {
+        let (node, x) = (lane.id, event.offset_x());
+        let hovered = match (index_at(&lane, x), lane.band) {
+            (None, None) => return None,
+            (Some(_), Some((from, width))) if (from..from + width).contains(&x) => return None,
+            (index, _) => index.map(|index| Hover::Cell { node, index }),
         };
-        dispatch.emit(Action::Select(Select::Hover(hover)));
+        Some(Select::Hover(hovered).into())
     })
 }
 
 /// While a question asks for an index, a click on an entry answers it.
 fn answer(lane: &Rc<LaneVm>, dispatch: &Callback<Action>) -> Option<Callback<MouseEvent>> {
-    let (lane, dispatch) = (lane.asks_index.then(|| lane.clone())?, dispatch.clone());
-    Some(Callback::from(move |event: MouseEvent| {
-        let x = event.offset_x();
-        let entry = lane
-            .cells
-            .iter()
-            .find(|cell| (cell.x..cell.x + lane.column).contains(&x));
-        if let Some(cell) = entry {
-            dispatch.emit(Action::Study(Study::Answer(cell.index.to_string())));
-        }
+    let lane = lane.asks_index.then(|| lane.clone())?;
+    Some(handler(dispatch, move |event: MouseEvent| {
+        let index = index_at(&lane, event.offset_x())?;
+        Some(Study::Answer(index.to_string()).into())
     }))
 }
 

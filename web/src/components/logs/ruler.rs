@@ -1,7 +1,6 @@
 //! The indexes above the columns.
 
 use crate::action::{Action, Study};
-use crate::components::memo::memo;
 use crate::components::px::{pixels, px};
 use crate::view_model::logs::RulerVm;
 use std::rc::Rc;
@@ -15,11 +14,7 @@ pub struct RulerProps {
     pub answer: Option<Callback<Action>>,
 }
 
-pub fn ruler(props: RulerProps) -> Html {
-    memo(props, draw)
-}
-
-fn draw(props: &RulerProps) -> Html {
+pub fn ruler(props: &RulerProps) -> Html {
     let ruler = &*props.ruler;
     let y = px(ruler.height - 11);
     html! {

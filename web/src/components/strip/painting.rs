@@ -1,5 +1,4 @@
 //! The drawing of the strip: lanes, messages, marks, the overview. It is only redrawn when it changed.
-use crate::components::memo::memo;
 use crate::components::px::px;
 use crate::tenths::Tenths;
 use crate::view_model::mark::{Hue, RoleMark, hue_class};
@@ -7,17 +6,7 @@ use crate::view_model::strip::{LaneVm, PaintingVm};
 use std::rc::Rc;
 use yew::prelude::*;
 
-#[derive(Clone, PartialEq)]
-pub struct PaintingProps {
-    pub painting: Rc<PaintingVm>,
-}
-
-pub fn painting(props: PaintingProps) -> Html {
-    memo(props, draw)
-}
-
-fn draw(props: &PaintingProps) -> Html {
-    let painting = &*props.painting;
+pub fn painting(painting: &Rc<PaintingVm>) -> Html {
     html! {
         <g class="painting">
             { for painting.lanes.iter().map(|lane| lane_of(lane, painting.left)) }

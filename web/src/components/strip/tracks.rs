@@ -1,19 +1,13 @@
 //! Branches as tracks under the strip.
 use crate::action::Action;
+use crate::components::button::press;
+use crate::components::props::Props;
 use crate::components::px::px;
 use crate::view_model::strip::tracks::{TRACK, TrackVm, TracksVm};
-use std::rc::Rc;
 use yew::prelude::*;
 
-#[derive(Clone, PartialEq, Properties)]
-pub struct TracksProps {
-    pub vm: Rc<TracksVm>,
-    pub dispatch: Callback<Action>,
-}
-
 /// Each track is a button that switches to its branch.
-#[component]
-pub fn Tracks(props: &TracksProps) -> Html {
+pub fn tracks(props: &Props<TracksVm>) -> Html {
     let vm = &*props.vm;
     html! {
         <svg class="tracks" width={px(vm.width)} height={px(vm.height)} role="group" aria-label={vm.label.clone()}>
@@ -25,8 +19,7 @@ pub fn Tracks(props: &TracksProps) -> Html {
 fn track_button(track: &TrackVm, width: i32, dispatch: &Callback<Action>) -> Html {
     let (x1, x2) = track.span;
     let y = track.y;
-    let action = track.action.clone();
-    let onclick = dispatch.reform(move |_: MouseEvent| action.clone());
+    let onclick = press(dispatch, track.action.clone());
     let (dispatch, action) = (dispatch.clone(), track.action.clone());
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         if matches!(event.key().as_str(), "Enter" | " ") {
