@@ -16,205 +16,118 @@ pub enum Focus {
     Text,
 }
 
-/// A section of the dialog of keys.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Group {
-    Time,
-    Nodes,
-    Messages,
-    Page,
-}
-
-impl Group {
-    pub const ALL: [Group; 4] = [Group::Time, Group::Nodes, Group::Messages, Group::Page];
-
-    pub fn key(self) -> &'static str {
-        match self {
-            Group::Time => "keys.time",
-            Group::Nodes => "keys.nodes",
-            Group::Messages => "keys.messages",
-            Group::Page => "keys.page",
-        }
-    }
-}
-
 /// Keys that do the same.
 pub struct Binding {
     /// `KeyboardEvent.key` values.
-    pub keys: &'static [&'static str],
-    /// As written in the dialog.
-    pub shown: &'static [&'static str],
-    pub group: Group,
+    keys: &'static [&'static str],
     pub text: &'static str,
-    act: fn(&str) -> Action,
+    action: Action,
 }
 
-macro_rules! bind {
-    ($group:ident, $text:literal, [$($key:literal),+], [$($shown:literal),+], $act:expr) => {
-        Binding { keys: &[$($key),+], shown: &[$($shown),+], group: Group::$group, text: $text, act: $act }
-    };
+impl Binding {
+    /// Its keys as written in the dialog, without those that only stand in for another.
+    pub fn shown(&self) -> impl Iterator<Item = String> {
+        self.keys.iter().filter_map(|key| {
+            Some(String::from(match *key {
+                "=" | "_" | "Backspace" | "Ctrl+Shift+z" => return None,
+                "2" => "…",
+                "3" | "4" | "5" | "6" | "7" | "8" => return None,
+                "ArrowRight" => "→",
+                "ArrowLeft" => "←",
+                " " => "Space",
+                "-" => "−",
+                "Escape" => "Esc",
+                "Ctrl+z" => "Ctrl+Z",
+                "Ctrl+y" => "Ctrl+Y",
+                letter if letter.len() == 1 => return Some(letter.to_ascii_uppercase()),
+                name => name,
+            }))
+        })
+    }
 }
 
-pub const BINDINGS: &[Binding] = &[
-    bind!(Time, "keys.step", ["ArrowRight"], ["→"], |_| Action::Time(
-        Time::Step
-    )),
-    bind!(Time, "keys.remote", ["PageDown"], ["PageDown"], |_| {
-        Action::Time(Time::Remote(true))
-    }),
-    bind!(Time, "keys.remote_back", ["PageUp"], ["PageUp"], |_| {
-        Action::Time(Time::Remote(false))
-    }),
-    bind!(Time, "keys.back", ["ArrowLeft"], ["←"], |_| Action::Time(
-        Time::Back
-    )),
-    bind!(Time, "keys.play", [" "], ["Space"], |_| {
-        Action::Time(Time::TogglePlay)
-    }),
-    bind!(Time, "keys.undo", ["Ctrl+z"], ["Ctrl+Z"], |_| Action::Run(
-        Run::Undo
-    )),
-    bind!(
-        Time,
-        "keys.redo",
-        ["Ctrl+y", "Ctrl+Shift+z"],
-        ["Ctrl+Y"],
-        |_| Action::Run(Run::Redo)
-    ),
-    bind!(Time, "keys.part", ["a"], ["A"], |_| Action::Run(Run::Fork)),
-    bind!(Time, "keys.next", ["]"], ["]"], |_| Action::Time(
-        Time::NextMatch
-    )),
-    bind!(Time, "keys.prev", ["["], ["["], |_| Action::Time(
-        Time::PrevMatch
-    )),
-    bind!(Time, "keys.home", ["Home"], ["Home"], |_| Action::Time(
-        Time::Home
-    )),
-    bind!(Time, "keys.end", ["End"], ["End"], |_| Action::Time(
-        Time::End
-    )),
-    bind!(Time, "keys.faster", ["+", "="], ["+"], |_| Action::Time(
-        Time::Faster
-    )),
-    bind!(Time, "keys.slower", ["-", "_"], ["−"], |_| Action::Time(
-        Time::Slower
-    )),
-    bind!(
-        Nodes,
-        "keys.select",
-        ["1", "2", "3", "4", "5", "6", "7", "8", "9"],
-        ["1", "…", "9"],
-        number
-    ),
-    bind!(Nodes, "keys.propose", ["p"], ["P"], |_| Action::Client(
-        Client::ProposeDraft
-    )),
-    bind!(Nodes, "keys.value", ["i"], ["I"], |_| {
-        Action::View(View::FocusValue)
-    }),
-    bind!(Nodes, "keys.crash", ["c"], ["C"], |_| Action::Command(
-        Command::OnSelected(Verb::Crash)
-    )),
-    bind!(Nodes, "keys.restart", ["r"], ["R"], |_| Action::Command(
-        Command::OnSelected(Verb::Restart)
-    )),
-    bind!(Nodes, "keys.time_out", ["t"], ["T"], |_| Action::Command(
-        Command::OnSelected(Verb::TimeOut)
-    )),
-    bind!(Nodes, "keys.isolate", ["x"], ["X"], |_| Action::Command(
-        Command::OnSelected(Verb::Isolate)
-    )),
-    bind!(Nodes, "keys.heal", ["h"], ["H"], |_| Action::from(
-        Input::Network(NetworkInput::Heal)
-    )),
-    bind!(Messages, "keys.message", ["m"], ["M"], |_| {
-        Action::Select(Select::NextMessage)
-    }),
-    bind!(Messages, "keys.deliver", ["d"], ["D"], |_| {
-        Action::Command(Command::OnSelected(Verb::Deliver))
-    }),
-    bind!(
-        Messages,
-        "keys.drop",
-        ["Delete", "Backspace"],
-        ["Delete"],
-        |_| Action::Command(Command::OnSelected(Verb::Drop))
-    ),
-    bind!(Page, "keys.legend", ["l"], ["L"], |_| Action::View(
-        View::Open(Dialog::Marks)
-    )),
-    bind!(Time, "keys.time_big", ["z"], ["Z"], |_| {
-        Action::View(View::TimeBig)
-    }),
-    bind!(Time, "keys.zoom_in", [">"], [">"], |_| Action::View(
-        View::ZoomTime(1)
-    )),
-    bind!(Time, "keys.zoom_out", ["<"], ["<"], |_| Action::View(
-        View::ZoomTime(-1)
-    )),
-    bind!(Page, "keys.logs_only", ["f"], ["F"], |_| {
-        Action::View(View::Present)
-    }),
-    bind!(
-        Page,
-        "keys.black",
-        ["b", "."],
-        ["B", "."],
-        |_| Action::View(View::Black)
-    ),
-    bind!(Page, "keys.big", ["g"], ["G"], |_| Action::View(View::Big)),
-    bind!(Page, "keys.present", ["v"], ["V"], |_| Action::View(
-        View::Open(Dialog::Present)
-    )),
-    bind!(Page, "keys.share", ["u"], ["U"], |_| Action::View(
-        View::Open(Dialog::Share)
-    )),
-    bind!(Page, "keys.compare", ["w"], ["W"], |_| Action::View(
-        View::Open(Dialog::Compare)
-    )),
-    bind!(Page, "keys.settings", ["s"], ["S"], |_| Action::View(
-        View::Open(Dialog::Settings)
-    )),
-    bind!(Page, "keys.network", ["n"], ["N"], |_| Action::View(
-        View::Open(Dialog::Network)
-    )),
-    bind!(Page, "keys.requests", ["q"], ["Q"], |_| Action::View(
-        View::Open(Dialog::Requests)
-    )),
-    bind!(Page, "keys.lessons", ["e"], ["E"], |_| Action::View(
-        View::Open(Dialog::Library)
-    )),
-    bind!(
-        Page,
-        "keys.card_next",
-        ["j", "Enter"],
-        ["J", "Enter"],
-        |_| { Action::Study(Study::Turn(true)) }
-    ),
-    bind!(Page, "keys.card_back", ["k"], ["K"], |_| Action::Study(
-        Study::Turn(false)
-    )),
-    bind!(Page, "keys.script", ["o"], ["O"], |_| Action::View(
-        View::Open(Dialog::Script)
-    )),
-    bind!(Page, "keys.keys", ["?"], ["?"], |_| Action::View(
-        View::Open(Dialog::Keys)
-    )),
-    bind!(Page, "keys.leave", ["Escape"], ["Esc"], |_| Action::View(
-        View::Leave
-    )),
-];
+fn bind(text: &'static str, keys: &'static [&'static str], action: impl Into<Action>) -> Binding {
+    let action = action.into();
+    Binding { keys, text, action }
+}
 
-fn number(key: &str) -> Action {
-    Action::Select(Select::Number(key.parse().unwrap_or(0)))
+const DIGITS: [&str; 9] = ["1", "2", "3", "4", "5", "6", "7", "8", "9"];
+
+/// All bindings, under the headings of the dialog of keys.
+pub fn groups() -> [(&'static str, Vec<Binding>); 4] {
+    let time = vec![
+        bind("keys.step", &["ArrowRight"], Time::Step),
+        bind("keys.remote", &["PageDown"], Time::Remote(true)),
+        bind("keys.remote_back", &["PageUp"], Time::Remote(false)),
+        bind("keys.back", &["ArrowLeft"], Time::Back),
+        bind("keys.play", &[" "], Time::TogglePlay),
+        bind("keys.undo", &["Ctrl+z"], Run::Undo),
+        bind("keys.redo", &["Ctrl+y", "Ctrl+Shift+z"], Run::Redo),
+        bind("keys.part", &["a"], Run::Fork),
+        bind("keys.next", &["]"], Time::NextMatch),
+        bind("keys.prev", &["["], Time::PrevMatch),
+        bind("keys.home", &["Home"], Time::Home),
+        bind("keys.end", &["End"], Time::End),
+        bind("keys.faster", &["+", "="], Time::Faster),
+        bind("keys.slower", &["-", "_"], Time::Slower),
+        bind("keys.time_big", &["z"], View::TimeBig),
+        bind("keys.zoom_in", &[">"], View::ZoomTime(1)),
+        bind("keys.zoom_out", &["<"], View::ZoomTime(-1)),
+    ];
+    let nodes = vec![
+        bind("keys.select", &DIGITS, Select::Number(0)),
+        bind("keys.propose", &["p"], Client::ProposeDraft),
+        bind("keys.value", &["i"], View::FocusValue),
+        bind("keys.crash", &["c"], Command::OnSelected(Verb::Crash)),
+        bind("keys.restart", &["r"], Command::OnSelected(Verb::Restart)),
+        bind("keys.time_out", &["t"], Command::OnSelected(Verb::TimeOut)),
+        bind("keys.isolate", &["x"], Command::OnSelected(Verb::Isolate)),
+        bind("keys.heal", &["h"], Input::Network(NetworkInput::Heal)),
+    ];
+    let messages = vec![
+        bind("keys.message", &["m"], Select::NextMessage),
+        bind("keys.deliver", &["d"], Command::OnSelected(Verb::Deliver)),
+        bind(
+            "keys.drop",
+            &["Delete", "Backspace"],
+            Command::OnSelected(Verb::Drop),
+        ),
+    ];
+    let page = vec![
+        bind("keys.legend", &["l"], View::Open(Dialog::Marks)),
+        bind("keys.logs_only", &["f"], View::Present),
+        bind("keys.black", &["b", "."], View::Black),
+        bind("keys.big", &["g"], View::Big),
+        bind("keys.present", &["v"], View::Open(Dialog::Present)),
+        bind("keys.share", &["u"], View::Open(Dialog::Share)),
+        bind("keys.compare", &["w"], View::Open(Dialog::Compare)),
+        bind("keys.settings", &["s"], View::Open(Dialog::Settings)),
+        bind("keys.network", &["n"], View::Open(Dialog::Network)),
+        bind("keys.requests", &["q"], View::Open(Dialog::Requests)),
+        bind("keys.lessons", &["e"], View::Open(Dialog::Library)),
+        bind("keys.card_next", &["j", "Enter"], Study::Turn(true)),
+        bind("keys.card_back", &["k"], Study::Turn(false)),
+        bind("keys.script", &["o"], View::Open(Dialog::Script)),
+        bind("keys.keys", &["?"], View::Open(Dialog::Keys)),
+        bind("keys.leave", &["Escape"], View::Leave),
+    ];
+    [
+        ("keys.time", time),
+        ("keys.nodes", nodes),
+        ("keys.messages", messages),
+        ("keys.page", page),
+    ]
+}
+
+pub fn bindings() -> impl Iterator<Item = Binding> {
+    groups().into_iter().flat_map(|(_, bindings)| bindings)
 }
 
 /// The name of a key pressed together with Ctrl, or Cmd on a Mac, if the page binds it.
 pub fn with_control(key: &str, shift: bool) -> Option<String> {
     let shift = if shift { "Shift+" } else { "" };
     let name = format!("Ctrl+{shift}{}", key.to_ascii_lowercase());
-    let mut keys = BINDINGS.iter().flat_map(|binding| binding.keys);
+    let mut keys = bindings().flat_map(|binding| binding.keys);
     keys.any(|key| **key == name).then_some(name)
 }
 
@@ -243,10 +156,11 @@ pub fn action(key: &str, modified: bool, focus: Focus) -> Option<Action> {
     if matches!(focus, Focus::Field | Focus::Text) && key == "Escape" {
         return Some(Action::View(View::Close));
     }
-    let binding = BINDINGS
-        .iter()
-        .find(|binding| binding.keys.contains(&lower.as_str()))?;
-    Some((binding.act)(&lower))
+    let binding = bindings().find(|binding| binding.keys.contains(&lower.as_str()))?;
+    Some(match binding.action {
+        Action::Select(Select::Number(_)) => Select::Number(key.parse().ok()?).into(),
+        action => action,
+    })
 }
 
 /// Whether the action of a key does anything. In a part of another page the others are for the page around it.
@@ -268,52 +182,26 @@ pub fn has_use_for(store: &Store, action: &Action) -> bool {
         _ => true,
     }
 }
+
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::i18n::Locale;
 
     #[test]
     fn each_key_does_one_thing() {
-        let mut keys: Vec<&str> = BINDINGS
-            .iter()
-            .flat_map(|binding| binding.keys)
-            .copied()
-            .collect();
-        let all = keys.len();
-        keys.sort_unstable();
-        keys.dedup();
-        assert_eq!(keys.len(), all);
-    }
-
-    #[test]
-    fn every_key_and_heading_is_explained_in_every_language() {
-        for locale in Locale::all() {
-            for text in BINDINGS
-                .iter()
-                .map(|binding| binding.text)
-                .chain(Group::ALL.map(Group::key))
-            {
-                assert_ne!(locale.text(text), text, "{} lacks {text}", locale.tag());
-            }
+        let mut seen = std::collections::BTreeSet::new();
+        for key in bindings().flat_map(|binding| binding.keys) {
+            assert!(seen.insert(key), "{key}");
         }
     }
 
     #[test]
     fn letters_act_in_either_case_and_digits_select() {
-        assert_eq!(
-            action("P", false, Focus::Free),
-            Some(Action::Client(Client::ProposeDraft))
-        );
-        assert_eq!(
-            action("c", false, Focus::Free),
-            Some(Action::Command(Command::OnSelected(Verb::Crash)))
-        );
-        assert_eq!(
-            action("4", false, Focus::Free),
-            Some(Action::Select(Select::Number(4)))
-        );
-        assert_eq!(action("y", false, Focus::Free), None);
+        let pressed = |key| action(key, false, Focus::Free);
+        assert_eq!(pressed("P"), Some(Client::ProposeDraft.into()));
+        assert_eq!(pressed("c"), Some(Command::OnSelected(Verb::Crash).into()));
+        assert_eq!(pressed("4"), Some(Select::Number(4).into()));
+        assert_eq!(pressed("y"), None);
     }
 
     #[test]

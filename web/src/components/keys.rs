@@ -1,6 +1,6 @@
 //! The panel with all keyboard shortcuts.
 use crate::i18n::Locale;
-use crate::keyboard::{BINDINGS, Binding, Group};
+use crate::keyboard::{Binding, groups};
 use yew::prelude::*;
 
 type Props = super::props::Props<()>;
@@ -10,11 +10,11 @@ pub fn panel(props: &Props) -> Html {
         <>
             <p class="note">{ props.text("keys.help") }</p>
             <div class="key-groups">
-            { for Group::ALL.into_iter().map(|group| html! {
+            { for groups().iter().map(|(heading, bindings)| html! {
                 <div class="key-group">
-                    <h3>{ props.text(group.key()) }</h3>
+                    <h3>{ props.text(heading) }</h3>
                     <dl class="key-list">
-                        { for BINDINGS.iter().filter(|binding| binding.group == group).map(|binding| row(binding, props.locale)) }
+                        { for bindings.iter().map(|binding| row(binding, props.locale)) }
                     </dl>
                 </div>
             }) }
@@ -27,7 +27,7 @@ pub fn panel(props: &Props) -> Html {
 fn row(binding: &Binding, locale: Locale) -> Html {
     html! {
         <div class="key-row">
-            <dt>{ for binding.shown.iter().map(|key| html! { <kbd>{ *key }</kbd> }) }</dt>
+            <dt>{ for binding.shown().map(|key| html! { <kbd>{ key }</kbd> }) }</dt>
             <dd>{ locale.text(binding.text).into_owned() }</dd>
         </div>
     }

@@ -3,7 +3,7 @@ use super::memo;
 use super::props::Props;
 use crate::action::{Action, Client, Dialog, Run, Select, Study, Time, View};
 use crate::i18n::Locale;
-use crate::keyboard::BINDINGS;
+use crate::keyboard::bindings;
 use crate::store::Store;
 use crate::store::lesson::Files;
 use crate::store::options::Options;
@@ -117,7 +117,10 @@ async fn the_output_of_a_script_is_compared_with_the_recorded_one() {
 #[tokio::test]
 async fn the_dialog_of_keys_has_a_row_for_every_key() {
     let html = markup((), super::keys::panel).await;
-    assert_eq!(html.matches("class=\"key-row\"").count(), BINDINGS.len());
+    assert_eq!(
+        html.matches("class=\"key-row\"").count(),
+        bindings().count()
+    );
 }
 
 #[tokio::test]
