@@ -25,7 +25,8 @@ pub enum Action {
     Study(Study),
     View(View),
     Export(Export),
-    Host(Host),
+    /// New options of the host page. `true` starts another run, `false` only changes how this one looks.
+    Options(Box<Options>, bool),
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -209,20 +210,6 @@ pub enum View {
     OnlyOpened(String),
 }
 
-/// What the host page asks for.
-#[derive(Clone, PartialEq)]
-pub enum Host {
-    /// New options. `true` starts another run, `false` only changes how this one looks.
-    Options(Box<Options>, bool),
-}
-
-/// Only the name: a crash report does not need all options, and the code that formats them would be downloaded by every visitor.
-impl std::fmt::Debug for Host {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Options")
-    }
-}
-
 macro_rules! groups {
     ($($group:ident),*) => { $(
         impl From<$group> for Action {
@@ -232,9 +219,7 @@ macro_rules! groups {
         }
     )* };
 }
-groups!(
-    Time, Select, Client, Command, Run, Study, View, Export, Host
-);
+groups!(Time, Select, Client, Command, Run, Study, View, Export);
 
 impl From<Input> for Action {
     fn from(input: Input) -> Self {

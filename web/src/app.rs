@@ -1,12 +1,13 @@
 //! The root component. It owns the store, passes it the actions of people, the clock and the host page, and draws the page.
 
 mod autosave;
+mod export;
 mod layout;
 mod opening;
 mod perform;
 mod redraws;
 
-use crate::action::{Action, Host, Time, View};
+use crate::action::{Action, Time, View};
 use crate::assets;
 use crate::clock::Clock;
 use crate::effects::{self, dropped::Dropped, keys, speaker::Speaker};
@@ -95,14 +96,10 @@ impl Component for App {
         if options.address.is_empty() {
             options.address = effects::address().unwrap_or_default();
         }
-        let saved = options
-            .page_keys
-            .then(|| effects::saved_runs::load_current(options.chooses_run))
-            .flatten();
-        let is_standalone = options.page_keys;
+        let saved = effects::saved_runs::load_current(&options);
         let mut store = Store::new(options, prefs, reduced_motion)
             .resuming(effects::lesson_progress::load(), saved);
-        if is_standalone {
+        if store.view.page_keys {
             store.saved_runs = effects::saved_runs::load_all();
         }
         let mut app = App {
@@ -180,7 +177,7 @@ impl Component for App {
             let listeners = keys::listen(&self.root, self.store.view.page_keys, act);
             self.keys.extend(listeners);
             self.autosave.save_on_leave(ctx.link());
-            self.report_events();
+            self.host_events.report(&self.store);
         }
         self.autosave.update(&self.store, ctx.link());
         self.update_speaker();
@@ -216,7 +213,7 @@ impl App {
         if changed {
             self.redraws.at_once(self.store.revision);
         }
-        self.report_events();
+        self.host_events.report(&self.store);
         ctx.link().send_message_batch(self.opening.due());
         changed
     }
@@ -229,7 +226,7 @@ impl App {
         self.store.reduce(Time::Elapsed(elapsed));
         let changed = snapshot(&self.store) != before;
         self.keep_running(ctx);
-        self.report_events();
+        self.host_events.report(&self.store);
         if !self.store.moving() {
             self.redraws.at_once(self.store.revision);
             return changed;
@@ -247,11 +244,6 @@ impl App {
         false
     }
 
-    fn report_events(&mut self) {
-        self.host_events
-            .report(&self.store, self.store.pending.is_none());
-    }
-
     /// Requests frames while something moves and the page is in view.
     fn keep_running(&mut self, ctx: &Context<Self>) {
         if self.store.moving() && !self.is_hidden {
@@ -266,5 +258,5 @@ impl App {
 
 /// Whether the host page asks for another run.
 fn is_new_run(action: &Action) -> bool {
-    matches!(action, Action::Host(Host::Options(_, true)))
+    matches!(action, Action::Options(_, true))
 }

@@ -1,6 +1,6 @@
 //! Files that are fetched next to the page, only by visits that need them: the texts of a language, the scripts of scenarios,
 //! the source of functions.
-use crate::action::{Action, Host, Run, View};
+use crate::action::{Action, Run, View};
 use crate::i18n::Locale;
 use crate::store::Store;
 use crate::store::options::Options;
@@ -14,7 +14,7 @@ use crate::view_model::source;
 pub fn missing_file(action: &Action, store: &Store) -> Option<String> {
     match action {
         Action::View(View::Locale(locale)) => texts_file(*locale),
-        Action::Host(Host::Options(options, _)) => for_options(options, None).pop(),
+        Action::Options(options, _) => for_options(options, None).pop(),
         Action::View(View::Fold(Fold::Source)) => {
             (!source::is_loaded()).then(|| source::FILE.to_owned())
         }

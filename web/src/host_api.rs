@@ -17,15 +17,11 @@ pub enum Call {
     Input(String),
     State,
     Link,
-    /// Exports the current moment as text or picture, or the run as a script.
-    Export(Export),
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Export {
-    Text,
-    Script,
-    Svg,
+    /// The current moment as text.
+    ExportText,
+    /// The run as a script.
+    ExportScript,
+    ExportSvg,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -138,13 +134,13 @@ impl Call {
                     )));
                 }
             },
-            "export" => Self::Export(match argument {
-                None => Export::Text,
-                Some(Argument::Text(kind)) if kind == "text" => Export::Text,
-                Some(Argument::Text(kind)) if kind == "script" => Export::Script,
-                Some(Argument::Text(kind)) if kind == "svg" => Export::Svg,
+            "export" => match argument {
+                None => Self::ExportText,
+                Some(Argument::Text(kind)) if kind == "text" => Self::ExportText,
+                Some(Argument::Text(kind)) if kind == "script" => Self::ExportScript,
+                Some(Argument::Text(kind)) if kind == "svg" => Self::ExportSvg,
                 _ => return Err(wrong("text, script or svg")),
-            }),
+            },
             _ => {
                 let calls = "play, pause, step, back, seek, input, state, link, export, load";
                 let name: String = name.chars().take(40).collect();
@@ -174,13 +170,11 @@ pub fn call(store: &mut Store, call: Call) -> Result<Output, ApiError> {
         store.view.notices.go_on();
     }
     match call {
-        Call::Play if !store.playback.playing => {
-            store.reduce(Time::TogglePlay);
+        Call::Play | Call::Pause => {
+            if store.playback.playing != matches!(call, Call::Play) {
+                store.reduce(Time::TogglePlay);
+            }
         }
-        Call::Pause if store.playback.playing => {
-            store.reduce(Time::TogglePlay);
-        }
-        Call::Play | Call::Pause => {}
         Call::Step => store.revision += u64::from(store.step_forward(Stop::Event)),
         Call::Back => store.revision += u64::from(store.step_back(Stop::Event)),
         Call::Seek(start) => seek(store, &start)?,
@@ -191,9 +185,9 @@ pub fn call(store: &mut Store, call: Call) -> Result<Output, ApiError> {
             let link = link.map_err(|error| ApiError::new("link-too-long", error));
             return link.map(Output::Text);
         }
-        Call::Export(Export::Script) => return Ok(Output::Text(store.run_text())),
-        Call::Export(Export::Text) => return Ok(Output::Text(text::moment(store))),
-        Call::Export(Export::Svg) => return Ok(Output::Picture(text::caption(store))),
+        Call::ExportScript => return Ok(Output::Text(store.run_text())),
+        Call::ExportText => return Ok(Output::Text(text::moment(store))),
+        Call::ExportSvg => return Ok(Output::Picture(text::caption(store))),
     }
     Ok(Output::Done)
 }

@@ -3,6 +3,7 @@
 //!
 //! Events are plain values, found by comparing the store with its state at the last report; only the last step touches the browser.
 use crate::store::Store;
+use crate::store::history::Cursor;
 use js_sys::Function;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -69,10 +70,9 @@ impl HostEvent {
 }
 
 /// The state of the page at the last report.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 struct Reported {
-    line: String,
-    position: usize,
+    cursor: Cursor,
     answers: BTreeMap<String, String>,
     lesson: Option<String>,
     reached: bool,
@@ -101,19 +101,14 @@ impl HostEvents {
 
     /// Another run was requested: `ready` is reported again once it is loaded.
     pub fn restart(&mut self, store: &Store) {
-        self.last = Reported::of(store);
-        self.last.notice = 0;
-        self.is_ready = false;
+        *self = Self::new(self.callback.take(), store);
     }
 
     /// Reports new events, once everything requested is loaded.
-    pub fn report(&mut self, store: &Store, is_loaded: bool) {
-        let Some(callback) = &self.callback else {
+    pub fn report(&mut self, store: &Store) {
+        let (Some(callback), None) = (&self.callback, &store.pending) else {
             return;
         };
-        if !is_loaded {
-            return;
-        }
         let mut events = Vec::new();
         if !std::mem::replace(&mut self.is_ready, true) {
             let version = env!("CARGO_PKG_VERSION");
@@ -140,30 +135,25 @@ impl Reported {
     fn of(store: &Store) -> Self {
         let lesson = store.study.lesson.as_ref();
         let answers = lesson.into_iter().flat_map(|lesson| lesson.answers());
+        let newest_notice = store.view.notices.list().last();
         Self {
-            line: store.run.timeline.line().to_string(),
-            position: store.run.timeline.position(),
+            cursor: store.cursor(),
             answers: cluster::gather(
                 answers.map(|(card, given, _)| (card.to_owned(), given.to_owned())),
             ),
             lesson: lesson.map(|lesson| lesson.id.clone()),
             reached: lesson.is_some_and(|lesson| lesson.reached.is_some()),
             violations: store.run.timeline.lab().violations().len(),
-            notice: store
-                .view
-                .notices
-                .list()
-                .last()
-                .map_or(0, |notice| notice.id),
+            notice: newest_notice.map_or(0, |notice| notice.id),
         }
     }
 }
 
 fn events_between(before: &Reported, now: &Reported, store: &Store) -> Vec<HostEvent> {
     let mut events = Vec::new();
-    if (before.position, &before.line) != (now.position, &now.line) {
+    if before.cursor != now.cursor {
         events.push(HostEvent::Step {
-            position: now.position,
+            position: store.run.timeline.position(),
             length: store.run.timeline.len(),
             ms: store.run.timeline.lab().now_ms(),
         });
@@ -190,15 +180,11 @@ fn events_between(before: &Reported, now: &Reported, store: &Store) -> Vec<HostE
         }
     }
     let violations = store.run.timeline.lab().violations();
-    let new = violations.get(before.violations.min(violations.len())..);
-    events.extend(
-        new.unwrap_or_default()
-            .iter()
-            .map(|violation| HostEvent::Violation {
-                invariant: violation.invariant,
-                evidence: violation.evidence.clone(),
-            }),
-    );
+    let new = violations.iter().skip(before.violations);
+    events.extend(new.map(|violation| HostEvent::Violation {
+        invariant: violation.invariant,
+        evidence: violation.evidence.clone(),
+    }));
     let locale = store.view.prefs.locale;
     let notices = store.view.notices.list().iter();
     let new = notices.filter(|notice| notice.id > before.notice);
@@ -233,7 +219,7 @@ mod tests {
     use super::*;
     use crate::action::{Action, Run, Select, Time};
 
-    fn reduce(store: &mut Store, action: Action) -> Vec<HostEvent> {
+    fn reduce(store: &mut Store, action: impl Into<Action>) -> Vec<HostEvent> {
         let before = Reported::of(store);
         store.reduce(action);
         events_between(&before, &Reported::of(store), store)
@@ -243,28 +229,19 @@ mod tests {
     fn reports_steps_but_not_selections() {
         let mut store = Store::fresh();
         let position = store.run.timeline.position();
-        let events = reduce(&mut store, Action::Time(Time::Back));
+        let events = reduce(&mut store, Time::Back);
         let [HostEvent::Step { position: now, .. }] = events[..] else {
             panic!("{events:?}");
         };
         assert!(now < position);
-        assert_eq!(
-            reduce(&mut store, Action::Select(Select::Node(Some(2)))),
-            []
-        );
+        assert_eq!(reduce(&mut store, Select::Node(Some(2))), []);
     }
 
     #[test]
     fn reports_bad_options_with_a_code() {
         let store = Store::opened_with(&[("nodes", "300")]);
-        let events = events_between(
-            &Reported {
-                notice: 0,
-                ..Reported::of(&store)
-            },
-            &Reported::of(&store),
-            &store,
-        );
+        let before = HostEvents::new(None, &store).last;
+        let events = events_between(&before, &Reported::of(&store), &store);
         let [HostEvent::Error { code, message }] = &events[..] else {
             panic!("{events:?}");
         };
@@ -277,17 +254,11 @@ mod tests {
         let script = include_str!("../../sim/scenarios/modified/quorum-size.raft");
         let mut store = Store::fresh();
         store.reduce(Run::ScriptText(script.to_owned()));
-        let events = reduce(&mut store, Action::Run(Run::OpenScript));
-        let is_violation = |event: &HostEvent| matches!(event, HostEvent::Violation { .. });
-        assert_eq!(
-            events.iter().filter(|event| is_violation(event)).count(),
-            1,
-            "{events:?}"
-        );
-        assert!(
-            !reduce(&mut store, Action::Select(Select::Node(Some(1))))
-                .iter()
-                .any(is_violation)
-        );
+        let mut violations = |action: Action| {
+            let events = reduce(&mut store, action).into_iter();
+            events.filter(|event| event.name() == "violation").count()
+        };
+        assert_eq!(violations(Run::OpenScript.into()), 1);
+        assert_eq!(violations(Select::Node(Some(1)).into()), 0);
     }
 }

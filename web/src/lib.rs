@@ -27,7 +27,6 @@ mod assets;
 mod clock;
 mod components;
 mod effects;
-mod exports;
 mod frame_turns;
 mod host_api;
 mod host_events;

@@ -1,5 +1,5 @@
 //! The interface to host pages: `mount(element, options, tell)` and the handle that it returns.
-use crate::action::Host;
+use crate::action::Action;
 use crate::app::{AppProps, Msg, Reply};
 use crate::assets;
 use crate::effects;
@@ -35,22 +35,15 @@ impl Handle {
     /// Performs a call of version 1 of the API. The promise resolves to `{ok: true, value}` or `{ok: false, error: {code, message}}`, and
     /// is never rejected.
     pub fn call(&self, name: &str, argument: JsValue) -> Promise {
-        let call = argument_of(&argument).and_then(|argument| Call::parse(name, argument));
-        let (root, call) = match (&self.root, call) {
-            (Some(root), Ok(call)) => (root, call),
-            (None, _) => {
-                let gone = ApiError::new("gone", "the page was taken away");
-                return Promise::resolve(&result_object(Err(gone)));
-            }
-            (_, Err(error)) => return Promise::resolve(&result_object(Err(error))),
-        };
-        let mut call = Some(call);
         Promise::new(&mut |resolve: Function, _| {
             let reply: Reply = Box::new(move |result| {
                 let _ = resolve.call1(&JsValue::NULL, &result_object(result));
             });
-            if let Some(call) = call.take() {
-                root.send(Msg::Call(call, reply));
+            let call = argument_of(&argument).and_then(|argument| Call::parse(name, argument));
+            match (&self.root, call) {
+                (Some(root), Ok(call)) => root.send(Msg::Call(call, reply)),
+                (None, _) => reply(Err(ApiError::new("gone", "the page was taken away"))),
+                (_, Err(error)) => reply(Err(error)),
             }
         })
     }
@@ -59,19 +52,13 @@ impl Handle {
     /// whether a run was started.
     pub fn update(&mut self, options: &JsValue) -> bool {
         let entries = entries(options);
-        let run_options = |entries: &[(String, String)]| {
-            let chooses_run = |(name, _): &&(String, String)| RUN_OPTIONS.contains(&name.as_str());
-            entries
-                .iter()
-                .filter(chooses_run)
-                .cloned()
-                .collect::<Vec<_>>()
-        };
-        let is_new_run = run_options(&entries) != run_options(&self.entries);
+        let chooses_run = |(name, _): &&(String, String)| RUN_OPTIONS.contains(&name.as_str());
+        let before = self.entries.iter().filter(chooses_run);
+        let is_new_run = before.ne(entries.iter().filter(chooses_run));
         self.entries.clone_from(&entries);
         if let Some(root) = &self.root {
             let options = Box::new(Options::parse(entries));
-            root.send(Msg::Act(Host::Options(options, is_new_run).into()));
+            root.send(Msg::Act(Action::Options(options, is_new_run)));
         }
         is_new_run && self.root.is_some()
     }
@@ -116,10 +103,7 @@ pub fn mount(
 #[wasm_bindgen]
 pub fn needs(options: &JsValue) -> Vec<String> {
     let options = Options::parse(entries(options));
-    let saved = options
-        .page_keys
-        .then(|| effects::saved_runs::load_current(options.chooses_run))
-        .flatten();
+    let saved = effects::saved_runs::load_current(&options);
     let saved = saved.and_then(|text| assets::for_saved_run(&text));
     let mut files = assets::for_options(&options, Some(prefs(&options).locale));
     files.extend(saved);
@@ -170,17 +154,12 @@ fn entries(options: &JsValue) -> Vec<(String, String)> {
     let Some(object) = options.dyn_ref::<Object>() else {
         return Vec::new();
     };
-    let pairs = Object::entries(object)
-        .into_iter()
-        .map(|pair| Array::from(&pair));
-    pairs
-        .map(|pair| {
-            (
-                pair.get(0).as_string().unwrap_or_default(),
-                text(&pair.get(1)),
-            )
-        })
-        .collect()
+    let entry = |pair: JsValue| {
+        let pair = Array::from(&pair);
+        let name = pair.get(0).as_string().unwrap_or_default();
+        (name, text(&pair.get(1)))
+    };
+    Object::entries(object).into_iter().map(entry).collect()
 }
 
 /// Numbers and switches as JavaScript writes them.

@@ -72,7 +72,7 @@ fn brief(action: &Action) -> String {
         Action::Study(_) => "Study".to_owned(),
         Action::View(_) => "View".to_owned(),
         Action::Export(_) => "Export".to_owned(),
-        Action::Host(_) => "Host".to_owned(),
+        Action::Options(..) => "Host".to_owned(),
     };
     text.chars().take(WIDTH).collect()
 }

@@ -90,32 +90,26 @@ impl Component for Slot {
 #[derive(Clone, Default)]
 pub struct Mailbox(Rc<RefCell<MailboxState>>);
 
-enum MailboxState {
-    Queued(Vec<Msg>),
-    Connected(Scope<App>),
-}
-
-impl Default for MailboxState {
-    fn default() -> Self {
-        MailboxState::Queued(Vec::new())
-    }
+#[derive(Default)]
+struct MailboxState {
+    page: Option<Scope<App>>,
+    queued: Vec<Msg>,
 }
 
 impl Mailbox {
     fn send(&self, message: Msg) {
-        match &mut *self.0.borrow_mut() {
-            MailboxState::Queued(messages) => messages.push(message),
-            MailboxState::Connected(page) => page.send_message(message),
+        let mut state = self.0.borrow_mut();
+        match &state.page {
+            Some(page) => page.send_message(message),
+            None => state.queued.push(message),
         }
     }
 
     /// Connects the component and delivers the queued messages.
     pub fn connect(&self, page: &Scope<App>) {
-        if let MailboxState::Queued(messages) =
-            self.0.replace(MailboxState::Connected(page.clone()))
-        {
-            page.send_message_batch(messages);
-        }
+        let queued = self.0.take().queued;
+        self.0.borrow_mut().page = Some(page.clone());
+        page.send_message_batch(queued);
     }
 }
 

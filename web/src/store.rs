@@ -35,7 +35,7 @@ mod tests;
 pub mod thumbnail;
 pub mod view;
 
-use crate::action::{Action, Host, Study, Time};
+use crate::action::{Action, Study, Time};
 use client::ClientState;
 use effect::Effect;
 use frame::Start;
@@ -175,9 +175,7 @@ impl Store {
             Action::Study(study) => self.reduce_study(study),
             Action::View(view) => self.reduce_view(view),
             Action::Export(export) => self.effect(Effect::Export(export)),
-            Action::Host(Host::Options(options, is_new_run)) => {
-                self.set_options(*options, is_new_run)
-            }
+            Action::Options(options, is_new_run) => self.set_options(*options, is_new_run),
         };
         self.revision += u64::from(changed);
         self.translate_lesson();

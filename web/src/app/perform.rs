@@ -1,4 +1,4 @@
-//! The only place that performs effects of the store and turns the browser's results into actions.
+//! Performs effects of the store and turns the browser's results into actions.
 
 use super::{App, Msg, is_new_run};
 use crate::action::{Action, Client, Run, Study, View};
@@ -6,11 +6,10 @@ use crate::assets;
 use crate::effects::dropped::{self, Dropped};
 use crate::effects::lessons::{self, Loaded};
 use crate::effects::speaker::Speaker;
-use crate::effects::{self, files, picture};
-use crate::exports;
+use crate::effects::{self, picture};
 use crate::host_api::{ApiError, Output};
 use crate::host_events;
-use crate::store::effect::{Effect, Form};
+use crate::store::effect::Effect;
 use crate::view_model::speaker::{self, SpeakerVm};
 use wasm_bindgen::JsValue;
 use web_sys::Element;
@@ -70,40 +69,20 @@ impl App {
                     Msg::Open(run, action)
                 });
             }
-            Effect::Copy(text) => {
-                let root = self.root.cast();
-                link.send_future(async move {
-                    let key = match files::copy(root, text).await {
-                        true => "notice.copied",
-                        false => "notice.not_copied",
-                    };
-                    Msg::Act(View::Notify(key).into())
-                });
-            }
-            Effect::Download(name, kind, text) => {
-                if let Some(root) = self.root.cast::<Element>() {
-                    files::download_text(&root, name, kind, &text);
-                }
-            }
-            Effect::Picture(form, caption) => self.save_picture(ctx, form, &caption),
-            Effect::OpenWindow(address) => effects::open_window(&address),
             Effect::Speaker => self.open_speaker(ctx),
             Effect::SaveRun(run) => self.autosave.save_run(&run),
-            Effect::ListRuns => {
-                link.send_message(Msg::Act(
-                    Run::SavedRuns(effects::saved_runs::load_all()).into(),
-                ));
-            }
+            Effect::ListRuns => self.send(Run::SavedRuns(effects::saved_runs::load_all())),
             Effect::DeleteRuns => effects::saved_runs::delete_all(),
             Effect::FocusValue => {
                 if !effects::focus_value(self.root.cast::<Element>()) {
-                    link.send_message(Msg::Act(Client::ProposeDraft.into()));
+                    self.send(Client::ProposeDraft);
                 }
             }
-            Effect::Export(export) => match exports::effect(&self.store, export) {
-                Some(effect) => self.perform(ctx, effect),
-                None => link.send_message(Msg::Act(View::Notify("notice.too_long").into())),
-            },
+            Effect::Export(export) => {
+                if let Err(notice) = self.export(ctx, export) {
+                    self.send(View::Notify(notice));
+                }
+            }
         }
     }
 
@@ -118,24 +97,8 @@ impl App {
         picture.map(|picture| picture.text.into()).ok_or_else(error)
     }
 
-    fn save_picture(&mut self, ctx: &Context<Self>, form: Form, caption: &[String]) {
-        let root = self.root.cast::<Element>();
-        let picture = root.and_then(|root| Some((picture::svg(&root, caption)?, root)));
-        let Some((picture, root)) = picture else {
-            ctx.link()
-                .send_message(Msg::Act(View::Notify("notice.no_picture").into()));
-            return;
-        };
-        match form {
-            Form::Svg => {
-                files::download_text(&root, "raftglass.svg", "image/svg+xml", &picture.text);
-            }
-            Form::Png => {
-                picture.draw_png(move |address| {
-                    files::download(&root, "raftglass.png", &address);
-                });
-            }
-        }
+    fn send(&self, action: impl Into<Action>) {
+        self.dispatch.emit(action.into());
     }
 
     /// Reads files that were chosen or dropped.
@@ -165,43 +128,26 @@ impl App {
             }
         };
         if !is_open {
-            ctx.link()
-                .send_message(Msg::Act(View::Notify("notice.no_window").into()));
+            self.send(View::Notify("notice.no_window"));
         }
     }
 
     /// The speaker's window has opened (`hello`), is closing (`bye`), or requests an action by its name.
     pub(super) fn speaker_request(&mut self, ctx: &Context<Self>, name: &str) -> bool {
-        match name {
-            "hello" => {
-                if let Some(window) = &mut self.speaker {
-                    window.is_open = true;
-                }
-                self.update_speaker();
-                false
-            }
-            // It may only be reloading.
-            "bye" => {
-                if let Some(window) = &mut self.speaker {
-                    window.is_open = false;
-                }
-                false
-            }
-            _ => {
-                if let Some(action) = speaker::action(name) {
-                    ctx.link().send_message(Msg::Key(action));
-                }
-                false
-            }
+        if let Some(action) = speaker::action(name) {
+            ctx.link().send_message(Msg::Key(action));
+        } else if let (Some(window), "hello" | "bye") = (&mut self.speaker, name) {
+            // The channel stays: the window may only be reloading.
+            window.is_open = name == "hello";
+            self.update_speaker();
         }
+        false
     }
 
     pub(super) fn update_speaker(&mut self) {
         let playing = self.store.playback.playing;
-        if let Some(window) = self
-            .speaker
-            .as_mut()
-            .filter(|window| window.is_due(playing))
+        if let Some(window) = &mut self.speaker
+            && window.is_due(playing)
         {
             let picture = self.root.cast().and_then(|root| picture::svg(&root, &[]));
             window.update(&SpeakerVm {

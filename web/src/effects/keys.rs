@@ -8,7 +8,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, EventTarget, HtmlElement, HtmlInputElement, KeyboardEvent};
-use yew::NodeRef;
+use yew::{NodeRef, TargetCast};
 
 /// Takes the focus from a control after it was clicked, so that a presenter remote or the space bar does not press it again. A part of
 /// another page keeps it, because keys act only inside. With the keyboard the focus stays.
@@ -26,9 +26,7 @@ pub fn release_focus(root: &NodeRef) -> Vec<EventListener> {
     let release = |kind: &'static str, controls: &'static str| {
         let by_mouse = by_mouse.clone();
         EventListener::new(&root, kind, move |event| {
-            let target = event
-                .target()
-                .and_then(|target| target.dyn_into::<Element>().ok());
+            let target = event.target_dyn_into::<Element>();
             let control = target.and_then(|target| target.closest(controls).ok().flatten());
             let control = control.filter(|control| !takes_text(control));
             if let Some(control) = control.filter(|_| by_mouse.get()) {
@@ -74,16 +72,13 @@ pub fn listen(
         return Vec::new();
     };
     let is_used = Rc::new(Cell::new(false));
-    let target = match whole_page {
-        true => EventTarget::from(document),
-        false => window.into(),
+    let (target, phase) = match whole_page {
+        true => (EventTarget::from(document), EventListenerPhase::Bubble),
+        false => (window.into(), EventListenerPhase::Capture),
     };
     let options = EventListenerOptions {
         passive: false,
-        phase: match whole_page {
-            true => EventListenerPhase::Bubble,
-            false => EventListenerPhase::Capture,
-        },
+        phase,
     };
     let (place, used) = (root.clone(), is_used.clone());
     let pressed = EventListener::new_with_options(&target, "keydown", options, move |event| {
@@ -144,12 +139,9 @@ fn key_pressed(
     let focus = target.as_ref().map_or(Focus::Free, focus_of);
     // A digit goes into the field of an open question. In front of a class it selects a node.
     if key.len() == 1 && key.as_bytes()[0].is_ascii_digit() && !modified && focus != Focus::Field {
-        let field = page
-            .query_selector(".raftglass:not(.presenting) [data-name=answer]")
-            .ok()
-            .flatten();
-        if let Some(field) = field.and_then(|field| field.dyn_into::<HtmlElement>().ok()) {
-            let _ = field.focus();
+        let field = page.query_selector(".raftglass:not(.presenting) [data-name=answer]");
+        if let Ok(Some(field)) = field {
+            let _ = field.unchecked_into::<HtmlElement>().focus();
             return Pressed::Taken;
         }
     }
@@ -189,14 +181,10 @@ fn focus_of(element: &Element) -> Focus {
         "textarea" => Focus::Text,
         "button" | "a" | "summary" => Focus::Button,
         _ if element.has_attribute("contenteditable") => Focus::Field,
-        _ if matches!(
-            element.get_attribute("role").as_deref(),
-            Some("button" | "option")
-        ) =>
-        {
-            Focus::Button
-        }
-        _ => Focus::Free,
+        _ => match element.get_attribute("role").as_deref() {
+            Some("button" | "option") => Focus::Button,
+            _ => Focus::Free,
+        },
     }
 }
 

@@ -2,10 +2,8 @@
 //! same in any viewer. A canvas converts it to PNG.
 use crate::tenths::Tenths;
 use cluster::observe::visible;
-use wasm_bindgen::{JsCast, JsValue, closure::Closure};
-use web_sys::{
-    CanvasRenderingContext2d, Document, Element, HtmlCanvasElement, HtmlImageElement, Window,
-};
+use wasm_bindgen::{JsCast, closure::Closure};
+use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageElement, Window};
 
 /// The style properties that the pictures use.
 const PROPERTIES: [&str; 18] = [
@@ -38,8 +36,7 @@ const SCALE: f64 = 2.0;
 
 /// The pictures below `root` with lines of text above them; `None` if there are none.
 pub fn svg(root: &Element, lines: &[String]) -> Option<Picture> {
-    let document = root.owner_document()?;
-    let window = document.default_view()?;
+    let window = root.owner_document()?.default_view()?;
     let found = root.query_selector_all(".logs svg, .ring svg").ok()?;
     let pictures: Vec<Element> = (0..found.length())
         .filter_map(|at| found.get(at)?.dyn_into().ok())
@@ -123,7 +120,6 @@ pub fn svg(root: &Element, lines: &[String]) -> Option<Picture> {
         text,
         width,
         height,
-        document,
     })
 }
 
@@ -131,18 +127,13 @@ pub struct Picture {
     pub text: String,
     width: f64,
     height: f64,
-    document: Document,
 }
 
 impl Picture {
     /// Draws it as PNG and passes that as a `data:` address to `done`, if the browser can.
     pub fn draw_png(self, done: impl FnOnce(String) + 'static) -> Option<()> {
-        let canvas: HtmlCanvasElement = self
-            .document
-            .create_element("canvas")
-            .ok()?
-            .dyn_into()
-            .ok()?;
+        let canvas = super::document()?.create_element("canvas").ok()?;
+        let canvas: HtmlCanvasElement = canvas.dyn_into().ok()?;
         canvas.set_width((self.width * SCALE) as u32);
         canvas.set_height((self.height * SCALE) as u32);
         let context: CanvasRenderingContext2d =
@@ -183,12 +174,9 @@ fn write_styles(window: &Window, shown: &Element, copy: &Element) {
 }
 
 fn style_of(window: &Window, element: &Element, property: &str) -> String {
-    let style: Result<_, JsValue> = window.get_computed_style(element);
-    let style = style.ok().flatten();
-    style
-        .and_then(|style| style.get_property_value(property).ok())
-        .map(|value| value.replace('"', "'"))
-        .unwrap_or_default()
+    let style = window.get_computed_style(element).ok().flatten();
+    let value = style.and_then(|style| style.get_property_value(property).ok());
+    value.unwrap_or_default().replace('"', "'")
 }
 
 fn escaped(text: &str) -> String {

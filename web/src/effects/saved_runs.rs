@@ -1,6 +1,7 @@
 //! Stores runs in the browser, where that is allowed: the current one of each tab, to restore it after a reload; and a list of changed
 //! runs, to open them later.
 use super::storage;
+use crate::store::options::Options;
 use crate::store::saved_run::{RunToSave, SavedRun};
 use js_sys::Date;
 use std::cmp::Reverse;
@@ -16,10 +17,12 @@ const CURRENT: &str = "raftglass.here.1";
 const MAX_RUNS: usize = 12;
 
 /// The run that this tab showed at this address before it was reloaded. A link that names a moment shows that moment again when it is followed
-/// again.
-pub fn load_current(chooses_run: bool) -> Option<String> {
-    let navigation = super::window()?.performance()?.navigation();
-    if chooses_run && navigation.type_() == PerformanceNavigation::TYPE_NAVIGATE {
+/// again. A part of another page has none.
+pub fn load_current(options: &Options) -> Option<String> {
+    let window = super::window().filter(|_| options.page_keys)?;
+    let navigation = window.performance()?.navigation();
+    let is_followed = navigation.type_() == PerformanceNavigation::TYPE_NAVIGATE;
+    if options.chooses_run && is_followed {
         return None;
     }
     let saved = session_storage()?.get_item(CURRENT).ok().flatten()?;
@@ -47,8 +50,7 @@ pub fn save(name: &str, run: &RunToSave) {
     let Some(storage) = storage() else {
         return;
     };
-    let replaced = run.from.iter().filter(|from| **from != name);
-    for replaced in replaced {
+    if let Some(replaced) = run.from.as_ref().filter(|from| *from != name) {
         let _ = storage.remove_item(&format!("{PREFIX}{replaced}"));
     }
     let mut names = names(&storage);

@@ -1,6 +1,7 @@
 //! The speaker's window: a page without an engine. This page sends it what to show, and it sends back requests, over a channel that only
 //! pages of the same site can use. Both can be reloaded: the window keeps the name of the channel in its address, this page in its session
 //! storage.
+use super::saved_runs::session_storage;
 use gloo_events::EventListener;
 use js_sys::{Date, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
@@ -27,7 +28,7 @@ impl Speaker {
     pub fn new(ask: Callback<String>) -> Option<Self> {
         let speaker = Self::on(format!("raftglass-{}", Date::now() as u64), ask)?;
         speaker.show()?;
-        if let Some(tab) = super::saved_runs::session_storage() {
+        if let Some(tab) = session_storage() {
             let _ = tab.set_item(KEY, &speaker.name);
         }
         Some(speaker)
@@ -35,10 +36,7 @@ impl Speaker {
 
     /// Reconnects to a window that was open before this page was reloaded.
     pub fn reconnect(ask: Callback<String>) -> Option<Self> {
-        let name = super::saved_runs::session_storage()?
-            .get_item(KEY)
-            .ok()
-            .flatten()?;
+        let name = session_storage()?.get_item(KEY).ok()??;
         let speaker = Self::on(name, ask)?;
         speaker.send("back", &true.into());
         Some(speaker)

@@ -13,13 +13,6 @@ pub enum Effect {
     FetchTranslation(&'static str, String, &'static str),
     /// Fetches a lesson or a script from an address and opens it.
     FetchSource(String),
-    /// Puts a text on the clipboard.
-    Copy(String),
-    /// Downloads a file: name, type, text.
-    Download(&'static str, &'static str, String),
-    /// Downloads the shown pictures with these lines above them.
-    Picture(Form, Vec<String>),
-    OpenWindow(String),
     /// Opens the speaker's window, or brings it to the front.
     Speaker,
     SaveRun(RunToSave),
@@ -29,11 +22,4 @@ pub enum Effect {
     FocusValue,
     /// Writes down what is shown, as a view model reads it.
     Export(Export),
-}
-
-/// The form of a picture.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Form {
-    Svg,
-    Png,
 }

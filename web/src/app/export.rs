@@ -1,0 +1,59 @@
+//! Exports: pictures, texts, files, addresses.
+
+use super::{App, Msg};
+use crate::action::{Export, View};
+use crate::effects::{self, files, picture};
+use crate::view_model::{share, text};
+use web_sys::Element;
+use yew::Context;
+
+const TOO_LONG: &str = "notice.too_long";
+
+impl App {
+    /// Carries out an export. An error is the key of a notice.
+    pub(super) fn export(&self, ctx: &Context<Self>, export: Export) -> Result<(), &'static str> {
+        let store = &self.store;
+        let root: Element = self.root.cast().ok_or("notice.no_picture")?;
+        let picture = || picture::svg(&root, &text::caption(store)).ok_or("notice.no_picture");
+        let download = |name, text: &str| files::download_text(&root, name, "text/plain", text);
+        let address = |end: &str| store.view.address.clone() + end;
+        match export {
+            Export::Svg => {
+                files::download_text(&root, "raftglass.svg", "image/svg+xml", &picture()?.text);
+            }
+            Export::Png => {
+                picture()?.draw_png(move |address| {
+                    files::download(&root, "raftglass.png", &address);
+                });
+            }
+            Export::Text => self.copy(ctx, text::moment(store)),
+            Export::Script => download("raftglass.raft", &store.view.script.text),
+            Export::Run => download("raftglass.raft", &store.run_text()),
+            Export::LessonProgress => {
+                let text = store.study.lesson_progress.write();
+                download("raftglass-learned.txt", &text);
+            }
+            Export::Result => self.copy(ctx, address(store.result_link().ok_or(TOO_LONG)?)),
+            Export::Whole => {
+                effects::open_window(&address(&store.moment_address().or(Err(TOO_LONG))?))
+            }
+            Export::Share(shared) => {
+                let mut texts = share::texts(store).into_iter().flatten();
+                let (_, text) = texts.find(|(form, _)| *form == shared).ok_or(TOO_LONG)?;
+                self.copy(ctx, text);
+            }
+        }
+        Ok(())
+    }
+
+    fn copy(&self, ctx: &Context<Self>, text: String) {
+        let root = self.root.cast();
+        ctx.link().send_future(async move {
+            let key = match files::copy(root, text).await {
+                true => "notice.copied",
+                false => "notice.not_copied",
+            };
+            Msg::Act(View::Notify(key).into())
+        });
+    }
+}
