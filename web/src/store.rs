@@ -35,7 +35,7 @@ mod tests;
 pub mod thumbnail;
 pub mod view;
 
-use crate::action::{Action, Study, Time};
+use crate::action::{Action, Run, Study, Time};
 use client::ClientState;
 use effect::Effect;
 use frame::Start;
@@ -108,9 +108,7 @@ impl Store {
         }
         let path = options.path.map(|path| Study::Follow(path, None));
         let lesson = path.or(options.lesson.map(Study::Open)).map(Action::Study);
-        let source = options
-            .src
-            .map(|address| Action::Run(crate::action::Run::OpenSource(address)));
+        let source = options.src.map(|address| Run::OpenSource(address).into());
         let pending = PendingStart {
             start: options.start,
             autoplay: options.autoplay,
@@ -189,19 +187,13 @@ impl Store {
 
     /// Seeks to the requested start, and plays if requested.
     fn apply_start(&mut self, pending: PendingStart) {
-        let PendingStart {
-            start,
-            autoplay,
-            saved,
-            ..
-        } = pending;
-        if let Some(saved) = saved {
+        if let Some(saved) = pending.saved {
             return self.resume_lesson(&saved);
         }
-        if let Some(start) = start {
+        if let Some(start) = pending.start {
             self.start_at(&start);
         }
-        if autoplay && !self.playback.reduced_motion && !self.playback.playing {
+        if pending.autoplay && !self.playback.reduced_motion && !self.playback.playing {
             let touched = self.run.touched;
             self.toggle_play();
             self.run.touched = touched;
@@ -276,13 +268,10 @@ impl Store {
     /// Records the events of the step that led here.
     fn record_step(&mut self) {
         let timeline = &self.run.timeline;
+        let (position, events) = (timeline.position(), timeline.events());
         let at_ms = timeline.lab().now_ms();
-        self.run
-            .recent
-            .push(timeline.position(), at_ms, timeline.events());
-        self.run
-            .causes
-            .record(timeline.position(), timeline.events());
+        self.run.recent.push(position, at_ms, events);
+        self.run.causes.record(position, events);
         self.sync_comparison();
         self.check_goal();
     }

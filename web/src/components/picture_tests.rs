@@ -10,24 +10,12 @@ use std::path::Path;
 use timeline::{Stop, Timeline};
 
 async fn logs_of(run: &Timeline) -> String {
-    let vm = logs::of_moment(
-        &moment(run),
-        Size {
-            width: 756.0,
-            height: 640.0,
-        },
-    );
+    let vm = logs::of_moment(&moment(run), Size::new(756.0, 640.0));
     markup(vm, super::logs::pane).await
 }
 
 async fn pictures_of(run: &Timeline) -> String {
-    let vm = ring::of_moment(
-        &moment(run),
-        Size {
-            width: 266.0,
-            height: 250.0,
-        },
-    );
+    let vm = ring::of_moment(&moment(run), Size::new(266.0, 250.0));
     let ring = markup(vm, super::ring::ring).await;
     let vm = strip::of_timeline(run, (900, 92), Locale::EN, strip::Look::default());
     let strip = markup(vm, super::strip::pane).await;

@@ -11,18 +11,13 @@ impl Store {
     /// The current moment as query and fragment of the page's address: a card of a lesson by its name, everything else as a link.
     pub fn moment_address(&self) -> Result<String, LinkError> {
         let locale = self.view.prefs.locale.tag();
-        let lesson = self
-            .study
-            .lesson
-            .as_ref()
-            .and_then(|lesson| catalogue::files(&lesson.id).map(|(id, _)| (id, lesson)));
-        match lesson {
-            Some((id, lesson)) => {
-                let card = &lesson.place().name;
-                Ok(format!("?locale={locale}&lesson={id}&mark={card}"))
-            }
-            None => Ok(format!("?locale={locale}{}", self.moment_link()?)),
+        if let Some(lesson) = &self.study.lesson
+            && let Some((id, _)) = catalogue::files(&lesson.id)
+        {
+            let card = &lesson.place().name;
+            return Ok(format!("?locale={locale}&lesson={id}&mark={card}"));
         }
+        Ok(format!("?locale={locale}{}", self.moment_link()?))
     }
 
     /// The current moment as the fragment of an address.

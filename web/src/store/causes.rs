@@ -3,33 +3,14 @@ use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use raft_core::{MessageType, ProgressState, StateType};
 use std::collections::BTreeMap;
 
-/// Why a Progress changed its state.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Cause {
-    /// The leader was just elected, and knows nothing about its followers.
-    Elected,
-    /// The follower acknowledged what the leader probed for.
-    Acknowledged,
-    Rejected,
-    /// The entries that the follower needs are compacted, so it gets a snapshot.
-    Compacted,
-    /// The follower acknowledged an index that ends the snapshot state.
-    SnapshotApplied,
-    /// The transport reported how a snapshot transfer ended.
-    SnapshotReported {
-        arrived: bool,
-    },
-    Unreachable,
-    Other,
-}
-
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Change {
     /// The position after the step.
     pub position: usize,
     pub from: ProgressState,
     pub to: ProgressState,
-    pub cause: Cause,
+    /// The key of the text that says why.
+    pub cause: &'static str,
 }
 
 /// Changes by leader and follower, in order of position.
@@ -66,11 +47,6 @@ impl Causes {
     pub fn last(&self, leader: u64, follower: u64) -> Option<Change> {
         self.0.get(&(leader, follower))?.last().copied()
     }
-
-    /// For a new run.
-    pub fn clear(&mut self) {
-        self.0.clear();
-    }
 }
 
 fn cause(
@@ -79,30 +55,31 @@ fn cause(
     follower: u64,
     from: ProgressState,
     to: ProgressState,
-) -> Cause {
+) -> &'static str {
     let reported = events.iter().find_map(|event| match event {
         Event::Node(NodeEvent::RoleChanged {
             node,
             to: StateType::Leader,
             ..
-        }) if *node == leader => Some(Cause::Elected),
+        }) if *node == leader => Some("cause.elected"),
         Event::Log(LogEvent::RejectHandled {
             leader: at,
             follower: peer,
             stale: false,
             ..
-        }) if (*at, *peer) == (leader, follower) => Some(Cause::Rejected),
+        }) if (*at, *peer) == (leader, follower) => Some("cause.rejected"),
         Event::Node(NodeEvent::SnapshotReported {
             node,
             peer,
             arrived,
-        }) if (*node, *peer) == (leader, follower) => {
-            Some(Cause::SnapshotReported { arrived: *arrived })
-        }
+        }) if (*node, *peer) == (leader, follower) => Some(match arrived {
+            true => "cause.snapshot_arrived",
+            false => "cause.snapshot_failed",
+        }),
         Event::Node(NodeEvent::UnreachableReported { node, peer })
             if (*node, *peer) == (leader, follower) =>
         {
-            Some(Cause::Unreachable)
+            Some("cause.unreachable")
         }
         _ => None,
     });
@@ -111,9 +88,9 @@ fn cause(
             if message.kind == MessageType::MsgAppResp && message.from == follower && message.to == leader && !message.reject)
     });
     reported.unwrap_or(match (from, to) {
-        (_, ProgressState::Snapshot) => Cause::Compacted,
-        (ProgressState::Snapshot, _) if answered => Cause::SnapshotApplied,
-        _ if answered => Cause::Acknowledged,
-        _ => Cause::Other,
+        (_, ProgressState::Snapshot) => "cause.compacted",
+        (ProgressState::Snapshot, _) if answered => "cause.snapshot_applied",
+        _ if answered => "cause.acknowledged",
+        _ => "cause.other",
     })
 }

@@ -1,9 +1,9 @@
 //! Requests of clients and proposals: their drafts, what is suggested, and who gets them.
 use super::commands::refusal_notice;
+use super::selection::leader_of;
 use super::{Store, replace};
 use crate::action::Client;
 use cluster::input::{Input, NodeInput, ReadMode, Refusal, Request};
-use cluster::view::NodeView;
 use raft_core::StateType;
 
 /// Upper limit for keys and values in the fields. Larger than what the simulator accepts, so that its refusal can be shown.
@@ -85,9 +85,7 @@ impl RequestDraft {
             Operation::Delete => Request::Delete { key },
             Operation::Cas => Request::Cas {
                 key,
-                expected: Some(self.expected.as_str())
-                    .filter(|text| !text.is_empty())
-                    .map(Into::into),
+                expected: (!self.expected.is_empty()).then(|| self.expected.as_str().into()),
                 value,
             },
         }
@@ -111,7 +109,7 @@ impl Store {
                 let short = text.chars().take(MAX_DRAFT_CHARS).collect();
                 replace(&mut self.client.draft, short)
             }
-            Client::ProposeDraft => self.propose_draft(),
+            Client::ProposeDraft => self.propose(None, self.proposal()),
             Client::Propose { via, text } => self.propose(via, text),
             Client::Edit(edit) => self.edit_request(edit),
             Client::Ask => self.ask(),
@@ -124,33 +122,27 @@ impl Store {
         let values = nodes.iter().flat_map(|node| node.kv.iter());
         let numbers =
             values.filter_map(|(key, value)| (&**key == "x").then(|| value.parse().ok())?);
-        format!(
-            "x={}",
-            numbers.max().unwrap_or(0).max(self.run.proposals) + 1
-        )
+        let last = numbers.max().unwrap_or(0).max(self.run.proposals);
+        format!("x={}", last + 1)
     }
 
     /// The node that gets a request if none is chosen: the leader, or else the first that runs.
     pub fn default_via(&self) -> Option<u64> {
         let nodes = self.run.timeline.lab().nodes();
-        let leads = |node: &&NodeView| node.up && node.role == StateType::Leader;
-        let selected = nodes
-            .iter()
-            .filter(leads)
-            .find(|node| Some(node.id) == self.selection.node);
-        selected
-            .map(|node| node.id)
-            .or_else(|| self.leader())
-            .or_else(|| nodes.iter().find(|node| node.up).map(|node| node.id))
+        let mut running = nodes.iter().filter(|node| node.up);
+        let mut leaders = running
+            .clone()
+            .filter(|node| node.role == StateType::Leader);
+        let selected = leaders.find(|node| Some(node.id) == self.selection.node);
+        Some(selected.or(leader_of(&nodes)).or(running.next())?.id)
     }
 
-    fn propose_draft(&mut self) -> bool {
-        let text = if self.client.draft.is_empty() {
-            self.suggestion()
-        } else {
-            self.client.draft.clone()
-        };
-        self.propose(None, text)
+    /// The drafted proposal, or else the suggestion.
+    pub fn proposal(&self) -> String {
+        match self.client.draft.as_str() {
+            "" => self.suggestion(),
+            draft => draft.to_owned(),
+        }
     }
 
     /// Sends the text `x=1` as a put request; without `=` it is a key with an empty value.
@@ -168,8 +160,7 @@ impl Store {
             key: key.into(),
             value: value.into(),
         };
-        let accepted = self.try_push(Input::Node(node, NodeInput::Ask { request }));
-        if accepted {
+        if self.push_all([Input::Node(node, NodeInput::Ask { request })]) {
             self.run.proposals += 1;
             self.client.draft.clear();
         }

@@ -3,9 +3,10 @@ use super::Store;
 use super::history::Cursor;
 use super::notice::NoticeText;
 use crate::action::{Command, Verb};
+use crate::i18n::args;
 use cluster::input::{Input, MessageId, MessageInput, NetworkInput, NodeInput, Refusal};
 use raft_core::raftpb::conf_changes_from_str;
-use raft_core::{ConfChangeSingle, ConfChangeType, ConfChangeV2, StateType};
+use raft_core::{ConfChangeType, ConfChangeV2, StateType};
 
 impl Store {
     pub(super) fn reduce_command(&mut self, deed: Command) -> bool {
@@ -24,30 +25,26 @@ impl Store {
         let Some(node) = self.default_via() else {
             return self.view.notices.show("notice.nobody_up", Vec::new());
         };
-        match conf_changes_from_str(text) {
-            Ok(changes) if !changes.is_empty() => {
-                let is_unknown = |change: &&ConfChangeSingle| {
-                    change.change_type != ConfChangeType::ConfChangeRemoveNode
-                        && self.node(change.node_id).is_none()
-                };
-                if let Some(change) = changes.iter().find(is_unknown) {
-                    let node = change.node_id;
-                    let (key, args) = refusal_notice(&Refusal::UnknownNode { node });
-                    return self.view.notices.show(key, args);
-                }
-                let change = ConfChangeV2 {
-                    changes,
-                    ..ConfChangeV2::default()
-                };
-                self.push(Input::Node(node, NodeInput::ProposeConfChange { change }))
-            }
-            _ => {
-                let text = text.chars().take(40).collect();
-                self.view
-                    .notices
-                    .show("notice.changes", vec![("text", text)])
+        let changes = conf_changes_from_str(text).unwrap_or_default();
+        if changes.is_empty() {
+            let text = text.chars().take(40).collect();
+            return self
+                .view
+                .notices
+                .show("notice.changes", vec![("text", text)]);
+        }
+        for change in &changes {
+            let (node, kind) = (change.node_id, change.change_type);
+            if kind != ConfChangeType::ConfChangeRemoveNode && self.node(node).is_none() {
+                let (key, args) = refusal_notice(&Refusal::UnknownNode { node });
+                return self.view.notices.show(key, args);
             }
         }
+        let change = ConfChangeV2 {
+            changes,
+            ..ConfChangeV2::default()
+        };
+        self.push(Input::Node(node, NodeInput::ProposeConfChange { change }))
     }
 
     fn on_selected(&mut self, verb: Verb) -> bool {
@@ -79,16 +76,12 @@ impl Store {
         let selected = self.selection.node;
         let nodes = self.run.timeline.lab().nodes();
         let mut down = nodes.iter().filter(|node| !node.up).map(|node| node.id);
-        let is_down = down.clone().any(|node| Some(node) == selected);
-        if is_down {
-            selected
-        } else {
-            down.next().or(selected)
-        }
+        let selected_down = down.clone().find(|node| Some(*node) == selected);
+        selected_down.or(down.next()).or(selected)
     }
 
     pub(super) fn push(&mut self, input: Input) -> bool {
-        self.try_push(input);
+        self.push_all([input]);
         true
     }
 
@@ -115,21 +108,13 @@ impl Store {
         let cuts = self.run.timeline.lab().cuts();
         let mut restored: Vec<_> = cuts.into_iter().filter(is_own).collect();
         cluster::arrange(&mut restored, |(from, _)| *from == node);
-        self.push_all(
-            restored
-                .into_iter()
-                .map(|(from, to)| Input::Network(NetworkInput::Uncut { from, to })),
-        )
-    }
-
-    /// Applies an input. Returns whether it was accepted.
-    pub(super) fn try_push(&mut self, input: Input) -> bool {
-        self.push_all([input])
+        let uncut = |(from, to)| Input::Network(NetworkInput::Uncut { from, to });
+        self.push_all(restored.into_iter().map(uncut))
     }
 
     /// Applies inputs as one undoable action. Returns whether they were accepted. In the past this forks: the old future is kept as a
     /// branch, and a notice says so.
-    fn push_all(&mut self, inputs: impl IntoIterator<Item = Input>) -> bool {
+    pub(super) fn push_all(&mut self, inputs: impl IntoIterator<Item = Input>) -> bool {
         if self.view.frame.readonly {
             self.view.notices.show("refusal.readonly", Vec::new());
             return false;
@@ -183,12 +168,9 @@ impl Store {
     }
 
     fn why_no_campaign(&self, node: u64) -> NoticeText {
-        let leads = self
-            .node(node)
-            .is_some_and(|view| view.role == StateType::Leader);
-        let key = match leads {
-            true => "notice.leads_already",
-            false => "notice.may_not_stand",
+        let key = match self.node(node).map(|view| view.role) {
+            Some(StateType::Leader) => "notice.leads_already",
+            _ => "notice.may_not_stand",
         };
         (key, vec![("node", node.to_string())])
     }
@@ -207,7 +189,7 @@ impl Store {
     }
 }
 
-pub fn refusal_notice(refusal: &Refusal) -> (&'static str, Vec<(&'static str, String)>) {
+pub fn refusal_notice(refusal: &Refusal) -> NoticeText {
     let node_arg = |node: &u64| vec![("node", node.to_string())];
     match refusal {
         Refusal::UnknownNode { node } => ("refusal.unknown_node", node_arg(node)),
@@ -216,38 +198,27 @@ pub fn refusal_notice(refusal: &Refusal) -> (&'static str, Vec<(&'static str, St
         Refusal::UnknownMessage { .. } => ("refusal.unknown_message", Vec::new()),
         Refusal::NothingToDo { node } => ("refusal.nothing_to_do", node_arg(node)),
         Refusal::EmptyProposal => ("refusal.empty_proposal", Vec::new()),
-        Refusal::ProposalTooLong { bytes, limit } => (
-            "refusal.proposal_too_long",
-            vec![("bytes", bytes.to_string()), ("limit", limit.to_string())],
-        ),
+        Refusal::ProposalTooLong { bytes, limit } => {
+            ("refusal.proposal_too_long", args![bytes, limit].to_vec())
+        }
         Refusal::NothingScheduled => ("refusal.nothing_scheduled", Vec::new()),
-        Refusal::RunIsFull { limit } => ("refusal.run_is_full", vec![("limit", limit.to_string())]),
+        Refusal::RunIsFull { limit } => ("refusal.run_is_full", args![limit].to_vec()),
         Refusal::NothingToSet => ("refusal.nothing_to_set", Vec::new()),
         Refusal::NotYet => ("refusal.not_yet", Vec::new()),
         Refusal::ScriptRuns => ("refusal.script_runs", Vec::new()),
         Refusal::TraceIsOver => ("refusal.trace_is_over", Vec::new()),
-        Refusal::NoSuchLink { from, to } => (
-            "refusal.no_such_link",
-            vec![("from", from.to_string()), ("to", to.to_string())],
-        ),
+        Refusal::NoSuchLink { from, to } => ("refusal.no_such_link", args![from, to].to_vec()),
         Refusal::NodePaused { node } => ("machine.refused_paused", node_arg(node)),
         Refusal::NotPaused { node } => ("machine.refused_not_paused", node_arg(node)),
         Refusal::DiskStalled { node } => ("machine.refused_stalled", node_arg(node)),
-        Refusal::NothingToSnapshot { node, index } => (
-            "machine.refused_snapshot",
-            vec![("node", node.to_string()), ("index", index.to_string())],
-        ),
-        Refusal::TooManyNodes { limit } => {
-            ("machine.refused_nodes", vec![("limit", limit.to_string())])
+        Refusal::NothingToSnapshot { node, index } => {
+            ("machine.refused_snapshot", args![node, index].to_vec())
         }
-        Refusal::NoSuchMember { node, limit } => (
-            "machine.refused_member",
-            vec![("node", node.to_string()), ("limit", limit.to_string())],
-        ),
-        Refusal::BadSetting(error) => (
-            "machine.refused_setting",
-            vec![("error", error.to_string())],
-        ),
+        Refusal::TooManyNodes { limit } => ("machine.refused_nodes", args![limit].to_vec()),
+        Refusal::NoSuchMember { node, limit } => {
+            ("machine.refused_member", args![node, limit].to_vec())
+        }
+        Refusal::BadSetting(error) => ("machine.refused_setting", args![error].to_vec()),
         Refusal::MessageHeld { .. } => ("refusal.message_held", Vec::new()),
         Refusal::MessageNotHeld { .. } => ("refusal.message_not_held", Vec::new()),
         Refusal::ClockOff => ("refusal.clock_off", Vec::new()),
@@ -259,12 +230,7 @@ pub fn refusal_notice(refusal: &Refusal) -> (&'static str, Vec<(&'static str, St
             allowed: (low, high),
         } => (
             "refusal.out_of_range",
-            vec![
-                ("name", (*name).to_owned()),
-                ("value", value.to_string()),
-                ("low", low.to_string()),
-                ("high", high.to_string()),
-            ],
+            args![name, value, low, high].to_vec(),
         ),
         Refusal::NoRange {
             name,
@@ -272,13 +238,7 @@ pub fn refusal_notice(refusal: &Refusal) -> (&'static str, Vec<(&'static str, St
             allowed: (low, high),
         } => (
             "refusal.no_range",
-            vec![
-                ("name", (*name).to_owned()),
-                ("from", from.to_string()),
-                ("to", to.to_string()),
-                ("low", low.to_string()),
-                ("high", high.to_string()),
-            ],
+            args![name, from, to, low, high].to_vec(),
         ),
         Refusal::BadKey => ("refusal.bad_key", Vec::new()),
         Refusal::NoLease => ("refusal.no_lease", Vec::new()),

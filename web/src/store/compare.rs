@@ -1,8 +1,9 @@
 //! Comparisons: the three probe strategies on the same logs, and this run with a branch.
 use super::Store;
+use super::selection::leader_of;
 use super::setup::Setup;
 use cluster::event::{Event, LogEvent, NetworkEvent};
-use raft_core::{ProbeStrategy, StateType};
+use raft_core::ProbeStrategy;
 use timeline::Timeline;
 use timeline::lab::Lab;
 
@@ -32,12 +33,7 @@ pub struct Comparison {
 impl Store {
     /// Plays the opening of this run under every strategy until the logs agree.
     pub(super) fn compare_strategies(&mut self) -> bool {
-        let all = [
-            ProbeStrategy::Decrement,
-            ProbeStrategy::LastIndex,
-            ProbeStrategy::TermHint,
-        ];
-        self.run.comparison.repairs = all
+        self.run.comparison.repairs = ProbeStrategy::ALL
             .into_iter()
             .filter_map(|probe| repair(&self.run.setup, probe))
             .collect();
@@ -103,10 +99,7 @@ fn repair(setup: &Setup, probe: ProbeStrategy) -> Option<Repair> {
 /// Whether the leader knows that all running nodes have its log.
 fn agree(lab: &Lab) -> bool {
     let nodes = lab.nodes();
-    let leaders = nodes
-        .iter()
-        .filter(|node| node.up && node.role == StateType::Leader);
-    let Some(leader) = leaders.max_by_key(|node| node.term) else {
+    let Some(leader) = leader_of(&nodes) else {
         return false;
     };
     let is_up = |id: u64| nodes.iter().any(|node| node.id == id && node.up);

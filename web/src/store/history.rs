@@ -5,7 +5,6 @@ mod tests;
 use super::Store;
 use super::lesson::Lesson;
 use super::run::RunState;
-use script;
 use std::sync::Arc;
 
 /// Number of replaced runs that are kept.
@@ -79,15 +78,9 @@ impl Store {
 
     /// Replaces the run. One can return to the old run if it was touched.
     pub(super) fn switch_run(&mut self, mut run: RunState) {
-        self.save_run();
-        self.view.notices.remove_offers();
-        self.view.notices.go_on();
         self.history.runs_begun += 1;
         run.number = self.history.runs_begun;
-        let stashed = StashedRun {
-            run: std::mem::replace(&mut self.run, run),
-            lesson: self.study.lesson.take(),
-        };
+        let stashed = self.exchange(StashedRun { run, lesson: None });
         if stashed.run.touched {
             self.history.before.push(stashed);
         }
@@ -100,20 +93,15 @@ impl Store {
     /// Undoes the last action; without one in this run, returns to the previous run.
     pub(super) fn undo(&mut self) -> bool {
         self.pause();
-        let act = self
-            .run
-            .acts
-            .done
-            .pop()
-            .or_else(|| self.last_recorded_act());
-        if let Some(act) = act {
+        let done = self.run.acts.done.pop();
+        if let Some(act) = done.or_else(|| self.last_recorded_act()) {
             self.revert(&act);
             self.run.acts.undone.push(act);
             return true;
         }
         match self.history.before.pop() {
             Some(stashed) => {
-                let current = self.return_to(stashed);
+                let current = self.exchange(stashed);
                 self.history.after.push(current);
                 true
             }
@@ -131,7 +119,7 @@ impl Store {
         }
         match self.history.after.pop() {
             Some(stashed) => {
-                let current = self.return_to(stashed);
+                let current = self.exchange(stashed);
                 self.history.before.push(current);
                 true
             }
@@ -213,23 +201,24 @@ impl Store {
     /// Another branch or position is shown.
     pub(super) fn timeline_changed(&mut self) {
         self.run.update_notes_until();
-        self.run.recent.clear();
-        self.run.causes.clear();
-        self.run.comparison = super::compare::Comparison::default();
+        self.run.recent = Default::default();
+        self.run.causes = Default::default();
+        self.run.comparison = Default::default();
         self.show_position();
     }
 
-    /// Shows a stashed run, and returns the one that was shown.
-    fn return_to(&mut self, stashed: StashedRun) -> StashedRun {
+    /// Makes a run the current one, and returns the one that was.
+    fn exchange(&mut self, stashed: StashedRun) -> StashedRun {
         self.save_run();
-        let current = StashedRun {
+        self.pause();
+        self.view.notices.remove_offers();
+        self.view.notices.go_on();
+        let before = StashedRun {
             run: std::mem::replace(&mut self.run, stashed.run),
             lesson: std::mem::replace(&mut self.study.lesson, stashed.lesson),
         };
-        self.view.notices.remove_offers();
-        self.view.notices.go_on();
         self.select_leader();
         self.show_position();
-        current
+        before
     }
 }

@@ -16,6 +16,12 @@ pub struct Size {
     pub height: f64,
 }
 
+impl Size {
+    pub const fn new(width: f64, height: f64) -> Self {
+        Size { width, height }
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Sizes {
     pub page: Size,
@@ -28,22 +34,10 @@ impl Default for Sizes {
     /// The sizes at 1440×900, so that the first frame is close before anything is measured.
     fn default() -> Self {
         Sizes {
-            page: Size {
-                width: 1440.0,
-                height: 900.0,
-            },
-            logs: Size {
-                width: 780.0,
-                height: 620.0,
-            },
-            ring: Size {
-                width: 276.0,
-                height: 260.0,
-            },
-            strip: Size {
-                width: 820.0,
-                height: 92.0,
-            },
+            page: Size::new(1440.0, 900.0),
+            logs: Size::new(780.0, 620.0),
+            ring: Size::new(276.0, 260.0),
+            strip: Size::new(820.0, 92.0),
         }
     }
 }
@@ -57,14 +51,7 @@ impl Sizes {
             Pane::Ring => &mut self.ring,
             Pane::Strip => &mut self.strip,
         };
-        let size = Size {
-            width: size.width.floor(),
-            height: size.height.floor(),
-        };
-        if size.width < 1.0 || size.height < 1.0 || *slot == size {
-            return false;
-        }
-        *slot = size;
-        true
+        let size = Size::new(size.width.floor(), size.height.floor());
+        size.width >= 1.0 && size.height >= 1.0 && super::replace(slot, size)
     }
 }

@@ -5,8 +5,11 @@ use crate::action::Action;
 /// At most this many are shown. The oldest goes first, those with an offer last.
 const MAX_SHOWN: usize = 2;
 
+/// The values of a text's placeholders, by name.
+pub type Args = Vec<(&'static str, String)>;
+
 /// The key of a text, and its arguments.
-pub type NoticeText = (&'static str, Vec<(&'static str, String)>);
+pub type NoticeText = (&'static str, Args);
 
 /// The key of a button's label, and its action.
 pub type Offer = (&'static str, Action);
@@ -17,7 +20,7 @@ pub struct Notice {
     /// Unique within a page.
     pub id: u32,
     pub key: &'static str,
-    pub args: Vec<(&'static str, String)>,
+    pub args: Args,
     /// Further texts of the same notice.
     pub more: Vec<NoticeText>,
     pub offer: Option<Offer>,
@@ -41,12 +44,12 @@ impl Notices {
     }
 
     /// Shows a notice. Returns `true`, because that always changes the page.
-    pub fn show(&mut self, key: &'static str, args: Vec<(&'static str, String)>) -> bool {
+    pub fn show(&mut self, key: &'static str, args: Args) -> bool {
         self.push(key, args, None)
     }
 
     /// Shows a notice with an offer, replacing earlier offers.
-    pub fn offer(&mut self, key: &'static str, args: Vec<(&'static str, String)>, offer: Offer) {
+    pub fn offer(&mut self, key: &'static str, args: Args, offer: Offer) {
         self.remove_offers();
         self.push(key, args, Some(offer));
     }
@@ -86,12 +89,7 @@ impl Notices {
         self.list.retain(|notice| notice.offer.is_none());
     }
 
-    fn push(
-        &mut self,
-        key: &'static str,
-        args: Vec<(&'static str, String)>,
-        offer: Option<Offer>,
-    ) -> bool {
+    fn push(&mut self, key: &'static str, args: Args, offer: Option<Offer>) -> bool {
         let same = self.list.iter().position(|notice| notice.key == key);
         let times = match same.map(|at| self.list.remove(at)) {
             Some(notice) if notice.args == args => notice.times + 1,

@@ -27,13 +27,7 @@ impl Recent {
 
     /// Adds a step and drops those after it, which time going back or a fork made invalid.
     pub fn push(&mut self, position: usize, at_ms: u64, events: &[Event]) {
-        while self
-            .steps
-            .back()
-            .is_some_and(|step| step.position >= position)
-        {
-            self.steps.pop_back();
-        }
+        self.steps.retain(|step| step.position < position);
         self.steps.push_back(RecentStep {
             position,
             at_ms,
@@ -42,10 +36,5 @@ impl Recent {
         if self.steps.len() > MAX_STEPS {
             self.steps.pop_front();
         }
-    }
-
-    /// For a new run.
-    pub fn clear(&mut self) {
-        self.steps.clear();
     }
 }

@@ -5,7 +5,8 @@ use super::compare::Comparison;
 use super::history::Acts;
 use super::options::Options;
 use super::recent::Recent;
-use super::setup::Setup;
+use super::setup::{OPENING, Setup, Source, is_builtin};
+use script::library::DEFAULT_NODES;
 use timeline::Timeline;
 
 pub struct RunState {
@@ -59,13 +60,17 @@ impl RunState {
         self.setup.notes_until = inputs.common_prefix(self.timeline.inputs());
     }
 
+    /// Starts the scenario of the options; falls back to the opening scenario if it is unknown or fails.
     pub fn open(options: &Options) -> Self {
-        let (setup, timeline) = Setup::open(
-            options.scenario.clone(),
-            options.nodes,
-            options.seed,
-            options.probe,
-        );
+        let id = options.scenario.as_deref().filter(|id| is_builtin(id));
+        let source = Source::BuiltIn(id.unwrap_or(OPENING).to_owned());
+        let mut setup = Setup::new(source, options.nodes, options.seed, options.probe);
+        let timeline = setup.start().unwrap_or_else(|_| {
+            setup.source = Source::BuiltIn(OPENING.to_owned());
+            setup.nodes = DEFAULT_NODES;
+            script::fresh(DEFAULT_NODES, setup.seed, setup.probe)
+                .expect("the opening scenario runs with 3 nodes and any seed")
+        });
         Self::new(setup, timeline)
     }
 }

@@ -8,14 +8,12 @@ use super::effect::Effect;
 use super::lesson::{Files, Reached};
 use super::path::Plan;
 use super::run::RunState;
-use super::setup::{Setup, Source, is_builtin};
+use super::setup::{NODES, Setup, Source, is_builtin};
 use super::thumbnail;
 use crate::action::{Run, Study};
 use course::lesson::Kind;
-use raft_core::ProbeStrategy;
 use script::{self, OpenOptions};
 use std::fmt::Write;
-use std::rc::Rc;
 use timeline::{INPUT_LIMIT, Timeline};
 
 /// First line of the text: format and version.
@@ -195,9 +193,6 @@ impl Store {
         run.changed = saved.value("changed") != Some("false");
         self.run.touched = true;
         self.switch_run(run);
-        self.pause();
-        self.select_leader();
-        self.show_position();
         true
     }
 
@@ -302,17 +297,9 @@ impl<'a> SavedText<'a> {
             _ => return None,
         };
         let nodes = self.number("nodes")?;
-        let probe: ProbeStrategy = self.number("probe")?;
-        (1..=9).contains(&nodes).then_some(Setup {
-            source,
-            nodes,
-            seed: self.number("seed")?,
-            probe,
-            uses_script_seed: false,
-            start: self.number("start")?,
-            notes: Rc::default(),
-            notes_until: 0,
-        })
+        let mut setup = Setup::new(source, nodes, self.number("seed")?, self.number("probe")?);
+        setup.start = self.number("start")?;
+        NODES.contains(&nodes).then_some(setup)
     }
 
     fn timeline(&self) -> Option<Timeline> {

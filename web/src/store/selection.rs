@@ -73,13 +73,8 @@ impl Store {
             .find(|node| node.id == id)
     }
 
-    /// The running leader with the highest term.
     pub fn leader(&self) -> Option<u64> {
-        let nodes = self.run.timeline.lab().nodes();
-        let leaders = nodes
-            .iter()
-            .filter(|node| node.up && node.role == StateType::Leader);
-        leaders.max_by_key(|node| node.term).map(|node| node.id)
+        leader_of(&self.run.timeline.lab().nodes()).map(|node| node.id)
     }
 
     pub(super) fn select_leader(&mut self) {
@@ -90,22 +85,21 @@ impl Store {
     }
 
     fn select_next_message(&mut self) -> bool {
-        let mut ids: Vec<u64> = self
-            .run
-            .timeline
-            .lab()
-            .messages()
-            .iter()
-            .map(|message| message.id.0)
-            .collect();
-        ids.sort_unstable();
+        let messages = self.run.timeline.lab().messages();
+        let ids = messages.iter().map(|message| message.id.0);
         let after = self.selection.message.unwrap_or(0);
-        let next = ids.iter().find(|id| **id > after).or(ids.first()).copied();
+        let next = ids.clone().filter(|id| *id > after).min().or(ids.min());
         if next.is_none() {
             return self.view.notices.show("notice.no_message", Vec::new());
         }
         replace(&mut self.selection.message, next)
     }
+}
+
+/// The running leader with the highest term.
+pub fn leader_of(nodes: &[NodeView]) -> Option<&NodeView> {
+    let leads = |node: &&NodeView| node.up && node.role == StateType::Leader;
+    nodes.iter().filter(leads).max_by_key(|node| node.term)
 }
 
 #[cfg(test)]

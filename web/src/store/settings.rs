@@ -72,8 +72,10 @@ fn fit<T: TryFrom<u64>>(value: u64, most: T) -> T {
     T::try_from(value).unwrap_or(most)
 }
 
-fn links(settings: LinkSettings) -> Setting {
-    let link = None;
+/// Changes one thing of all links.
+fn links(change: impl FnOnce(&mut LinkSettings)) -> Setting {
+    let (link, mut settings) = (None, LinkSettings::default());
+    change(&mut settings);
     Setting::Link { link, settings }
 }
 
@@ -126,36 +128,19 @@ impl Store {
                 Setting::Supervisor,
             ),
         ];
-        let thousandths = |share: Option<u16>| share.map(u64::from);
+        let (loss, duplication) = (link.loss.map(u64::from), link.duplication.map(u64::from));
         let network = vec![
             range("delay", "unit.ms", link.delay_ms, |ms| {
-                links(LinkSettings {
-                    delay_ms: Some(ms),
-                    ..LinkSettings::default()
-                })
+                links(|all| all.delay_ms = Some(ms))
             }),
-            number("loss", "unit.thousandths", thousandths(link.loss), |loss| {
-                links(LinkSettings {
-                    loss: Some(fit(loss, u16::MAX)),
-                    ..LinkSettings::default()
-                })
+            number("loss", "unit.thousandths", loss, |share| {
+                links(|all| all.loss = Some(fit(share, u16::MAX)))
             }),
-            number(
-                "duplication",
-                "unit.thousandths",
-                thousandths(link.duplication),
-                |share| {
-                    links(LinkSettings {
-                        duplication: Some(fit(share, u16::MAX)),
-                        ..LinkSettings::default()
-                    })
-                },
-            ),
+            number("duplication", "unit.thousandths", duplication, |share| {
+                links(|all| all.duplication = Some(fit(share, u16::MAX)))
+            }),
             switch("reorder", link.reorder.unwrap_or(false), |on| {
-                links(LinkSettings {
-                    reorder: Some(on),
-                    ..LinkSettings::default()
-                })
+                links(|all| all.reorder = Some(on))
             }),
         ];
         let client = vec![
@@ -172,19 +157,13 @@ impl Store {
                 }
             }),
         ];
-        let group = |title, knobs| Group {
-            title,
-            note: None,
-            knobs,
-        };
+        let group = |title, note, knobs| Group { title, note, knobs };
+        let differ = common.is_none().then_some("settings.links_differ");
         Some([
-            group("settings.raft", raft),
-            group("settings.host", host),
-            Group {
-                note: common.is_none().then_some("settings.links_differ"),
-                ..group("settings.network", network)
-            },
-            group("settings.client", client),
+            group("settings.raft", None, raft),
+            group("settings.host", None, host),
+            group("settings.network", differ, network),
+            group("settings.client", None, client),
         ])
     }
 

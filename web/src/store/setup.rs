@@ -13,7 +13,6 @@ use script::{self, Caption, OpenOptions, ScriptError};
 use std::rc::Rc;
 use timeline::lab::Lab;
 use timeline::{Inputs, Timeline};
-use trace;
 
 /// The scenario that the page opens with.
 pub const OPENING: &str = FIRST_LIGHT;
@@ -108,33 +107,14 @@ impl ScenarioNotes {
 pub struct ScriptDraft {
     pub text: String,
     /// Found when the text was last opened.
-    pub problem: Option<Problem>,
-}
-
-/// An error in a script.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Problem {
-    /// From 1; 0: concerns the whole script.
-    pub line: usize,
-    /// From 1; 0: concerns the whole line.
-    pub column: usize,
-    /// In English, from the simulator.
-    pub message: String,
+    pub problem: Option<ScriptError>,
 }
 
 impl Setup {
-    /// Starts a scenario; falls back to the opening scenario if it is unknown or fails.
-    pub fn open(
-        scenario: Option<String>,
-        nodes: u64,
-        seed: u64,
-        probe: ProbeStrategy,
-    ) -> (Setup, Timeline) {
-        let id = scenario
-            .filter(|id| is_builtin(id))
-            .unwrap_or_else(|| OPENING.to_owned());
-        let mut setup = Setup {
-            source: Source::BuiltIn(id),
+    /// What is not started yet.
+    pub fn new(source: Source, nodes: u64, seed: u64, probe: ProbeStrategy) -> Self {
+        Setup {
+            source,
             nodes,
             seed,
             probe,
@@ -142,25 +122,14 @@ impl Setup {
             start: 0,
             notes: Rc::default(),
             notes_until: 0,
-        };
-        let timeline = setup.start().unwrap_or_else(|_| {
-            setup.source = Source::BuiltIn(OPENING.to_owned());
-            setup.nodes = DEFAULT_NODES;
-            script::fresh(DEFAULT_NODES, seed, probe)
-                .expect("the opening scenario runs with 3 nodes and any seed")
-        });
-        (setup, timeline)
+        }
     }
 
     /// Starts the run, and records the scenario's notes and the opening position.
     pub(super) fn start(&mut self) -> Result<Timeline, ScriptError> {
-        let nodes = match &self.source {
-            Source::BuiltIn(id) if id == OPENING => Some(self.nodes),
-            _ => None,
-        };
-        let source = match &self.source {
-            Source::BuiltIn(id) => scripts::script(id),
-            Source::Own(text) => text.clone(),
+        let (source, nodes) = match &self.source {
+            Source::BuiltIn(id) => (scripts::script(id), (id == OPENING).then_some(self.nodes)),
+            Source::Own(text) => (text.clone(), None),
         };
         let options = OpenOptions {
             probe: (!self.uses_script_seed).then_some(self.probe),
@@ -208,40 +177,25 @@ pub fn is_builtin(id: &str) -> bool {
 
 impl Store {
     pub(super) fn reduce_run(&mut self, run: Run) -> bool {
-        let setup = &self.run.setup;
+        let opening = || Source::BuiltIn(OPENING.to_owned());
         match run {
             Run::Load(id) if is_builtin(&id) => {
-                let setup = Setup {
-                    source: Source::BuiltIn(id),
-                    ..setup.clone()
-                };
                 self.view.dialog = None;
-                self.restart(setup)
+                self.restart(&|setup| setup.source = Source::BuiltIn(id.clone()))
             }
             Run::Load(id) => self
                 .view
                 .notices
                 .show("notice.unknown_scenario", vec![("id", id)]),
-            Run::SetNodes(nodes) => self.restart(Setup {
-                source: Source::BuiltIn(OPENING.to_owned()),
-                nodes: nodes.clamp(*NODES.start(), *NODES.end()),
-                ..setup.clone()
+            Run::SetNodes(nodes) => self.restart(&|setup| {
+                setup.source = opening();
+                setup.nodes = nodes.clamp(*NODES.start(), *NODES.end());
             }),
-            Run::SetSeed(seed) => self.restart(Setup {
-                seed,
-                ..setup.clone()
-            }),
+            Run::SetSeed(seed) => self.restart(&|setup| setup.seed = seed),
             Run::SeedText(text) => self.seed_text(text.trim()),
-            Run::SetProbe(probe) => self.restart(Setup {
-                probe,
-                ..setup.clone()
-            }),
-            Run::Fresh => self.restart(Setup {
-                source: Source::BuiltIn(OPENING.to_owned()),
-                nodes: DEFAULT_NODES,
-                seed: DEFAULT_SEED,
-                probe: ProbeStrategy::default(),
-                ..setup.clone()
+            Run::SetProbe(probe) => self.restart(&|setup| setup.probe = probe),
+            Run::Fresh => self.restart(&|setup| {
+                *setup = Setup::new(opening(), DEFAULT_NODES, DEFAULT_SEED, Default::default());
             }),
             Run::Undo => self.undo(),
             Run::Redo => self.redo(),
@@ -321,12 +275,11 @@ impl Store {
 
     /// Opens the run of a link at its moment, and shows notices about it.
     pub(super) fn open_link(&mut self, link: &Link) {
-        let setup = Setup {
+        let mut opened = Setup {
             source: Source::Own(link.script.clone()),
             uses_script_seed: true,
             ..self.run.setup.clone()
         };
-        let mut opened = setup.clone();
         let mut departure = None;
         let started = opened.start().or_else(|_| {
             let run = link.open().map_err(|mut errors| errors.swap_remove(0))?;
@@ -381,7 +334,10 @@ impl Store {
         }
     }
 
-    fn restart(&mut self, mut setup: Setup) -> bool {
+    /// Starts another run, from a change of what this one was started from.
+    fn restart(&mut self, change: &dyn Fn(&mut Setup)) -> bool {
+        let mut setup = self.run.setup.clone();
+        change(&mut setup);
         setup.uses_script_seed = false;
         match setup.start() {
             Ok(timeline) => self.replace_run(setup, timeline),
@@ -400,9 +356,6 @@ impl Store {
             let undo = ("notice.undo", Run::Undo.into());
             self.view.notices.offer("notice.new_run", Vec::new(), undo);
         }
-        self.pause();
-        self.select_leader();
-        self.show_position();
         true
     }
 
@@ -424,12 +377,7 @@ impl Store {
                 self.replace_run(setup, timeline)
             }
             Err(error) => {
-                let problem = Problem {
-                    line: error.line(),
-                    column: error.column().unwrap_or(0),
-                    message: error.reason(),
-                };
-                self.view.script.problem = Some(problem);
+                self.view.script.problem = Some(error);
                 true
             }
         }

@@ -331,13 +331,8 @@ fn an_invalid_script_shows_its_line_and_keeps_the_run() {
         "cluster nodes=3\n\nfly to the moon\n".to_owned(),
     ));
     store.reduce(Run::OpenScript);
-    let problem = store
-        .view
-        .script
-        .problem
-        .clone()
-        .expect("the problem is shown");
-    assert_eq!(problem.line, 3);
+    let problem = store.view.script.problem.as_ref();
+    assert_eq!(problem.map(|problem| problem.line()), Some(3));
     assert_eq!(store.view.dialog, Some(Dialog::Script));
     assert_eq!(store.run.timeline.position(), position);
 }

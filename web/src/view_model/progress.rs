@@ -1,9 +1,8 @@
 //! The Progress panel: what leaders believe about their followers (etcd's `tracker.Progress`).
 use super::words::{self, Field};
 use crate::action::{Action, Select};
-use crate::i18n::{Locale, args};
+use crate::i18n::args;
 use crate::store::Store;
-use crate::store::causes::Cause;
 use crate::store::prefs::Depth;
 use ::story::latest;
 use cluster::view::{NodeView, ProgressView};
@@ -189,10 +188,9 @@ fn detail(store: &Store, leader: u64, row: &ProgressView) -> DetailVm {
                 last: last_move == Some((from, to)),
             })
             .to_vec(),
-        cause: change.map_or_else(
-            || locale.text("progress.cause_unseen").into_owned(),
-            |change| cause(locale, change.cause),
-        ),
+        cause: locale
+            .text(change.map_or("progress.cause_unseen", |change| change.cause))
+            .into_owned(),
         slots: window
             .slots
             .iter()
@@ -210,21 +208,6 @@ fn detail(store: &Store, leader: u64, row: &ProgressView) -> DetailVm {
             })
             .into_owned(),
     }
-}
-
-fn cause(locale: Locale, cause: Cause) -> String {
-    let key = match cause {
-        Cause::Elected => "cause.elected",
-        Cause::Acknowledged => "cause.acknowledged",
-        Cause::Rejected => "cause.rejected",
-        Cause::Compacted => "cause.compacted",
-        Cause::SnapshotApplied => "cause.snapshot_applied",
-        Cause::SnapshotReported { arrived: true } => "cause.snapshot_arrived",
-        Cause::SnapshotReported { arrived: false } => "cause.snapshot_failed",
-        Cause::Unreachable => "cause.unreachable",
-        Cause::Other => "cause.other",
-    };
-    locale.text(key).into_owned()
 }
 
 /// Why a leader has paused sending to a follower (etcd's `Progress.IsPaused`).
@@ -271,7 +254,7 @@ mod tests {
             }
         }
         let locale = store.view.prefs.locale;
-        let expected = cause(locale, Cause::Acknowledged);
+        let expected = locale.text("cause.acknowledged").into_owned();
         assert!(seen.contains(&expected), "never: {expected}");
         assert_eq!(progress(&store)[0].rejections, 4);
     }

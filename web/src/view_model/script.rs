@@ -1,8 +1,8 @@
 //! Scripts: the one being played with its output next to etcd's recording, and the panel that opens one.
 use crate::i18n::args;
 use crate::store::Store;
-use crate::store::setup::{OPENING, Problem, ScriptDraft, Source};
-use ::script::Caption;
+use crate::store::setup::{OPENING, ScriptDraft, Source};
+use ::script::{Caption, ScriptError};
 use cluster::event::{Event, LabEvent};
 
 /// Number of lines shown around an error.
@@ -147,29 +147,26 @@ pub fn dialog(store: &Store) -> ScriptDialogVm {
     }
 }
 
-fn message(store: &Store, problem: &Problem) -> String {
-    let key = match (problem.line, problem.column) {
+fn message(store: &Store, problem: &ScriptError) -> String {
+    let (line, column) = (problem.line(), problem.column().unwrap_or(0));
+    let key = match (line, column) {
         (0, _) => "script.problem",
         (_, 0) => "script.problem_line",
         _ => "script.problem_column",
     };
-    let args = args![
-        line = problem.line,
-        column = problem.column,
-        message = problem.message
-    ];
+    let args = args![line, column, message = problem.reason()];
     store.view.prefs.locale.fill(key, args)
 }
 
-fn around(text: &str, problem: &Problem) -> Vec<(usize, String, bool)> {
+fn around(text: &str, problem: &ScriptError) -> Vec<(usize, String, bool)> {
     let numbered = text.lines().enumerate().map(|(at, line)| (at + 1, line));
     numbered
-        .filter(|(number, _)| number.abs_diff(problem.line) <= CONTEXT && problem.line > 0)
+        .filter(|(number, _)| number.abs_diff(problem.line()) <= CONTEXT && problem.line() > 0)
         .map(|(number, line)| {
             (
                 number,
                 line.chars().take(MAX_CHARS).collect(),
-                number == problem.line,
+                number == problem.line(),
             )
         })
         .collect()

@@ -190,11 +190,7 @@ mod tests {
         assert_eq!(store.view.dialog, Some(Dialog::Script));
         assert!(store.run.timeline.lab() == &before);
         let problem = store.view.script.problem.expect("it cannot be played");
-        assert_eq!(problem.line, 14);
-        assert!(
-            problem.message.contains("found \"King\""),
-            "{}",
-            problem.message
-        );
+        assert_eq!(problem.line(), 14);
+        assert!(problem.reason().contains("found \"King\""), "{problem}");
     }
 }

@@ -14,10 +14,7 @@ use std::cell::Cell;
 use std::fmt::Write;
 use timeline::Timeline;
 
-const SIZE: Size = Size {
-    width: 756.0,
-    height: 640.0,
-};
+const SIZE: Size = Size::new(756.0, 640.0);
 
 /// The lanes as text: role, then each entry as `term:text`, with `?` for unstable, `~` for written, `*` for highlighted.
 fn sketch(vm: &LogsVm) -> String {
@@ -325,10 +322,7 @@ fn long_logs_read_few_entries_and_show_the_important_ones() {
 #[test]
 fn a_log_that_nearly_fits_shows_every_term_instead_of_folding() {
     let run = figure_7();
-    let size = Size {
-        width: 540.0,
-        height: 500.0,
-    };
+    let size = Size::new(540.0, 500.0);
     let vm = of_moment(&moment(&run), size);
     assert_eq!(vm.frame.text, CellText::Digit);
     let leader = &vm.lanes[0];

@@ -109,7 +109,7 @@ pub(super) fn more(store: &Store, view: &NodeView) -> Vec<ActionVm> {
     let make = Builder { store, node };
     let propose = Client::Propose {
         via: Some(node),
-        text: proposal(store),
+        text: store.proposal(),
     };
     let mut actions = Vec::new();
     if view.up {
@@ -178,12 +178,4 @@ pub(super) fn membership(store: &Store, view: &NodeView) -> String {
         "node.is_no_member"
     };
     locale.fill(key, args![node = words::node(view.id)])
-}
-
-fn proposal(store: &Store) -> String {
-    if store.client.draft.is_empty() {
-        store.suggestion()
-    } else {
-        store.client.draft.clone()
-    }
 }

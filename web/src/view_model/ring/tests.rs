@@ -4,10 +4,7 @@ use crate::view_model::fixture::{act, elected, leader, moment};
 use cluster::input::{Input, NetworkInput, NodeInput};
 use timeline::Timeline;
 
-const SIZE: Size = Size {
-    width: 266.0,
-    height: 250.0,
-};
+const SIZE: Size = Size::new(266.0, 250.0);
 
 fn shown(run: &Timeline) -> RingVm {
     of_moment(&moment(run), SIZE)

@@ -18,10 +18,7 @@ fn seven_lanes_fit_into_the_design_sizes_without_scrolling() {
 fn a_short_log_is_drawn_larger_and_more_so_for_an_audience() {
     let run = elected(3);
     let mut moment = moment(&run);
-    let size = Size {
-        width: 1280.0,
-        height: 560.0,
-    };
+    let size = Size::new(1280.0, 560.0);
     let zoom = |moment: &Moment| of_moment(moment, size).frame.zoom;
     assert_eq!(zoom(&moment), 140);
     moment.presenting = true;
@@ -66,10 +63,7 @@ fn an_entry_lost_in_a_crash_keeps_its_value_on_a_narrow_projector() {
     act(&mut run, Input::Node(node, NodeInput::Crash));
     let mut moment = moment(&run);
     moment.big = true;
-    let size = Size {
-        width: 498.0,
-        height: 480.0,
-    };
+    let size = Size::new(498.0, 480.0);
     let vm = of_moment(&moment, size);
     let gone = vm.lanes[node as usize - 1]
         .ghosts
