@@ -79,8 +79,8 @@ fn branch(vm: &BranchVm, props: &Props) -> Html {
                 <tbody>{ for vm.rows.iter().map(|row| html! {
                     <tr key={row.node.clone()} class={row.differs.then_some("differs")}>
                         <th scope="row">{ row.node.clone() }{ if row.differs { " ≠" } else { "" } }</th>
-                        <td>{ row.here.clone() }{ line(&row.logs.here) }</td>
-                        <td>{ row.there.clone() }{ line(&row.logs.there) }</td>
+                        <td>{ row.here.clone() }{ line(&row.logs[0]) }</td>
+                        <td>{ row.there.clone() }{ line(&row.logs[1]) }</td>
                     </tr>
                 }) }</tbody>
             </table>

@@ -113,7 +113,7 @@ fn disk(vm: &DiskVm, locale: Locale) -> Html {
             if let Some(torn) = &vm.torn {
                 <p class="problem">{ torn.clone() }</p>
             }
-            { for vm.snapshots.iter().map(|file| html! { <p class="note">{ file.text.clone() }</p> }) }
+            { for vm.snapshots.iter().map(|file| html! { <p class="note">{ file.clone() }</p> }) }
         </>
     }
 }

@@ -3,7 +3,7 @@ use super::button::press;
 use super::node::fields;
 use crate::i18n::{Locale, args};
 use crate::tenths::Tenths;
-use crate::view_model::progress::{DetailVm, ProgressVm, RowVm};
+use crate::view_model::progress::{DetailVm, MOVES, ProgressVm, RowVm};
 use yew::prelude::*;
 
 type Props = super::props::Props<Vec<ProgressVm>>;
@@ -101,14 +101,14 @@ const PLACES: [(i32, i32); 3] = [(44, 18), (196, 18), (120, 66)];
 fn graph(vm: &DetailVm, locale: Locale) -> Html {
     html! {
         <svg class="states" viewBox="0 0 240 84" role="img" aria-label={locale.text("progress.graph").into_owned()}>
-            { for vm.moves.iter().map(|step| html! {
-                <path class={classes!("state-move", step.last.then_some("last"))} d={arrow(PLACES[step.from], PLACES[step.to])} />
+            { for MOVES.map(|(from, to)| html! {
+                <path class={classes!("state-move", (vm.last_move == Some((from, to))).then_some("last"))} d={arrow(PLACES[from], PLACES[to])} />
             }) }
             { for vm.states.iter().zip(PLACES).map(|(state, (x, y))| html! {
-                <g class={classes!("state", state.is_current.then_some("now"))}>
+                <g class={classes!("state", (*state == vm.current).then_some("now"))}>
                     <rect x={(x - STATE.0).to_string()} y={(y - STATE.1 / 2).to_string()} width={(2 * STATE.0).to_string()}
                         height={STATE.1.to_string()} rx="11" />
-                    <text x={x.to_string()} y={(y + 4).to_string()} text-anchor="middle">{ state.name }</text>
+                    <text x={x.to_string()} y={(y + 4).to_string()} text-anchor="middle">{ *state }</text>
                 </g>
             }) }
         </svg>

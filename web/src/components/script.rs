@@ -53,8 +53,8 @@ pub fn output(props: &Props<OutputVm>) -> Html {
             }
             <code class="command">{ vm.command.clone() }</code>
             if let Some(actual) = &vm.actual {
-                <p class={if vm.matches { "verdict good" } else { "verdict bad" }} data-name="verdict">
-                    { props.text(if vm.matches { "script.matches" } else { "script.differs" }) }
+                <p class={if vm.expected.is_none() { "verdict good" } else { "verdict bad" }} data-name="verdict">
+                    { props.text(if vm.expected.is_none() { "script.matches" } else { "script.differs" }) }
                 </p>
                 <pre class="printed" tabindex="0" aria-label={props.text("script.ours")}>{ actual.clone() }</pre>
             }

@@ -3,16 +3,16 @@ use super::button::press;
 use super::handlers::typed;
 use super::picker::{Picker, picker};
 use crate::action::{Action, Command};
-use crate::view_model::settings::{Control, GroupVm, RowVm, SettingsVm};
+use crate::view_model::settings::{Control, GroupVm, RowVm};
 use yew::prelude::*;
 
-type Props = super::props::Props<SettingsVm>;
+type Props = super::props::Props<Vec<GroupVm>>;
 
 pub fn panel(props: &Props) -> Html {
     let body = html! {
         <>
-            <p class="note">{ props.text(if props.vm.groups.is_empty() { "settings.closed" } else { "settings.help" }) }</p>
-            { for props.vm.groups.iter().map(|group| self::group(group, &props.dispatch)) }
+            <p class="note">{ props.text(if props.vm.is_empty() { "settings.closed" } else { "settings.help" }) }</p>
+            { for props.vm.iter().map(|group| self::group(group, &props.dispatch)) }
         </>
     };
     props.panel("settings", "settings-dialog", "settings.title", body)

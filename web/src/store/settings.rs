@@ -2,7 +2,7 @@
 use super::Store;
 use cluster::input::{Input, LinkSettings, Setting};
 use cluster::view::LinkView;
-use raft_core::{NO_LIMIT, ProbeStrategy};
+use raft_core::NO_LIMIT;
 
 /// Both ends of a value; a single number is both.
 type Range = (u64, u64);
@@ -23,7 +23,7 @@ pub struct Knob {
 pub enum Kind {
     /// Whether it is on, and what changes that.
     Switch(bool, Setting),
-    Probe(ProbeStrategy),
+    Probe,
     Field(Field),
 }
 
@@ -97,7 +97,7 @@ impl Store {
             switch("async_writes", config.async_writes, Setting::AsyncWrites),
             Knob {
                 name: "probe",
-                kind: Kind::Probe(config.probe),
+                kind: Kind::Probe,
             },
             number(
                 "max_inflight_msgs",

@@ -1,5 +1,6 @@
 //! The invariants of the paper's Figure 3, checked after every input.
 use crate::store::Store;
+use cluster::event::Violation;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ChecksVm {
@@ -10,33 +11,30 @@ pub struct ChecksVm {
 }
 
 /// The key of an invariant's name.
-pub fn key(name: &str) -> String {
+fn key(name: &str) -> String {
     format!("check.{name}")
 }
 
 pub fn checks(store: &Store) -> ChecksVm {
     let locale = store.view.prefs.locale;
-    let violations = store.run.timeline.lab().violations();
+    let lab = store.run.timeline.lab();
+    let name = |invariant| locale.text(&key(invariant)).into_owned();
+    let broken = lab.violations().iter().map(|each| sentence(store, each));
     ChecksVm {
-        broken: violations
-            .iter()
-            .map(|violation| {
-                format!(
-                    "{}: {}",
-                    locale.text(&key(violation.invariant)),
-                    violation.evidence
-                )
-            })
-            .collect(),
-        checked: store
-            .run
-            .timeline
-            .lab()
-            .checked()
-            .into_iter()
-            .map(|name| locale.text(&key(name)).into_owned())
-            .collect(),
+        broken: broken.collect(),
+        checked: lab.checked().into_iter().map(name).collect(),
     }
+}
+
+/// The name of the invariant, and the evidence.
+pub fn sentence(store: &Store, violation: &Violation) -> String {
+    let name = store
+        .view
+        .prefs
+        .locale
+        .text(&key(violation.invariant))
+        .into_owned();
+    format!("{name}: {}", violation.evidence)
 }
 
 #[cfg(test)]

@@ -56,15 +56,13 @@ const MAX_ENDED: usize = 8;
 
 pub fn client(store: &Store) -> ClientVm {
     let locale = store.view.prefs.locale;
-    let suggestion = store.suggestion();
-    let via = store.default_via();
-    let button = match via {
+    let button = match store.default_via() {
         Some(node) => locale.fill("client.propose_to", args![node = words::node(node)]),
         None => locale.text("client.propose").into_owned(),
     };
     ClientVm {
         draft: store.client.draft.clone(),
-        suggestion,
+        suggestion: store.suggestion(),
         button,
         answer: answer(store),
         open: store.may_act(),

@@ -8,7 +8,7 @@ use crate::i18n::{Locale, args};
 use crate::store::Store;
 use crate::view_model::menu::branch_name;
 use cluster::view::NodeView;
-use pair::{PairVm, Window};
+use pair::{LineVm, Window};
 use timeline::Timeline;
 use timeline::diff;
 
@@ -40,7 +40,8 @@ pub struct RowVm {
     /// Its state in the branch.
     pub there: String,
     pub differs: bool,
-    pub logs: PairVm,
+    /// Its log in this run, and in the branch.
+    pub logs: [LineVm; 2],
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -56,7 +57,8 @@ pub struct RepairVm {
 pub fn compare(store: &Store) -> CompareVm {
     let locale = store.view.prefs.locale;
     let comparison = &store.run.comparison;
-    let chosen = comparison.branch.as_ref().map(|(number, _)| *number);
+    let compared = comparison.branch.as_ref();
+    let chosen = compared.map(|(number, _)| *number);
     let none = Choice {
         label: locale.text("compare.none").into_owned(),
         selected: chosen.is_none(),
@@ -68,30 +70,21 @@ pub fn compare(store: &Store) -> CompareVm {
         selected: chosen == Some(number),
         action: Action::Run(Run::CompareBranch(Some(number))),
     });
-    let most = comparison
-        .repairs
-        .iter()
-        .map(|repair| repair.rejections)
-        .max();
+    let repairs = comparison.repairs.iter();
+    let most = repairs.clone().map(|repair| repair.rejections).max();
+    let repairs = repairs.map(|repair| RepairVm {
+        name: locale.text(::story::probe_key(repair.probe)).into_owned(),
+        rejections: repair.rejections,
+        appends: repair.appends,
+        time: repair
+            .ms
+            .map_or_else(|| locale.text("compare.never").into_owned(), time),
+        bar: repair.rejections * 100 / most.unwrap_or(1).max(1),
+    });
     CompareVm {
         branches: std::iter::once(none).chain(branches).collect(),
-        branch: comparison
-            .branch
-            .as_ref()
-            .map(|(_, branch)| self::branch(store, branch)),
-        repairs: comparison
-            .repairs
-            .iter()
-            .map(|repair| RepairVm {
-                name: locale.text(::story::probe_key(repair.probe)).into_owned(),
-                rejections: repair.rejections,
-                appends: repair.appends,
-                time: repair
-                    .ms
-                    .map_or_else(|| locale.text("compare.never").into_owned(), time),
-                bar: repair.rejections * 100 / most.unwrap_or(1).max(1),
-            })
-            .collect(),
+        branch: compared.map(|(_, timeline)| branch(store, timeline)),
+        repairs: repairs.collect(),
     }
 }
 
@@ -103,16 +96,14 @@ fn branch(store: &Store, branch: &Timeline) -> BranchVm {
     let window = Window::of(nodes.iter().chain(&others));
     for node in nodes {
         let other = others.iter().find(|other| other.id == node.id);
-        let (left, right) = (
-            state(locale, &node),
-            other.map_or_else(|| "–".to_owned(), |other| state(locale, other)),
-        );
+        let left = state(locale, &node);
+        let right = other.map_or_else(|| "–".to_owned(), |other| state(locale, other));
         rows.push(RowVm {
             node: words::node(node.id),
             differs: left != right,
             here: left,
             there: right,
-            logs: pair::pair((here, &node), (there, other), window),
+            logs: pair::pair([(here, Some(&node)), (there, other)], window),
         });
     }
     let first = diff::runs(&store.run.timeline, branch);
@@ -120,19 +111,14 @@ fn branch(store: &Store, branch: &Timeline) -> BranchVm {
         let sentence = narration::step(locale, events).into_iter().next();
         sentence.map_or_else(|| "–".to_owned(), |sentence| sentence.text)
     };
-    let divergence = first.as_ref().map_or_else(
-        || locale.text("compare.same").into_owned(),
-        |first| {
-            locale.fill(
-                "compare.parts",
-                args![
-                    event = store.run.timeline.mark_at(first.position).ordinal,
-                    here = sentence(&first.left),
-                    there = sentence(&first.right)
-                ],
-            )
-        },
-    );
+    let divergence = match &first {
+        None => locale.text("compare.same").into_owned(),
+        Some(first) => {
+            let event = store.run.timeline.mark_at(first.position).ordinal;
+            let (here, there) = (sentence(&first.left), sentence(&first.right));
+            locale.fill("compare.parts", args![event, here, there])
+        }
+    };
     BranchVm {
         divergence,
         seek: first.map(|first| Action::Time(Time::Seek(first.position))),
@@ -177,24 +163,17 @@ mod tests {
             shown.divergence
         );
         assert_eq!(shown.seek, Some(Action::Time(Time::Seek(fork + 1))));
-        let differs: Vec<&str> = shown
-            .rows
-            .iter()
-            .filter(|row| row.differs)
-            .map(|row| row.node.as_str())
-            .collect();
-        assert!(differs.contains(&"n2"), "{:?}", shown.rows);
+        assert!(shown.rows[1].differs, "{:?}", shown.rows);
         for _ in 0..30 {
             store.reduce(Time::Step);
         }
         let shown = compare(&store).branch.expect("it stands beside");
-        let lines = |row: &RowVm| (row.logs.here.cells.clone(), row.logs.there.cells.clone());
-        let only_there = shown
+        let mut logs = shown
             .rows
-            .iter()
-            .map(lines)
-            .find(|(here, there)| there.len() > here.len());
-        let (here, there) = only_there.expect("the proposal is in the other run only");
+            .into_iter()
+            .map(|row| row.logs.map(|log| log.cells));
+        let only_there = logs.find(|[here, there]| there.len() > here.len());
+        let [here, there] = only_there.expect("the proposal is in the other run only");
         assert!(there.iter().any(|cell| cell.differs) && here.iter().all(|cell| !cell.differs));
     }
 }

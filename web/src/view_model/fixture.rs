@@ -2,27 +2,35 @@
 use super::moment::{Entries, Moment};
 use crate::i18n::Locale;
 use crate::store::prefs::Depth;
+use crate::store::selection::leader_of;
 use cluster::event::Event;
 use cluster::input::{Input, NodeInput};
-use cluster::view::{CellView, Durability, LogView, NodeView};
-use raft_core::{Index, NodeId, ProbeStrategy, StateType};
+use cluster::view::{CellView, Durability};
+use raft_core::{Index, NodeId, ProbeStrategy};
 use script::{self, OpenOptions, library};
 use std::cell::Cell;
 use std::ops::RangeInclusive;
-use std::rc::Rc;
 use timeline::{Stop, Timeline};
 
 /// The current moment of a run, in English and with all details.
 pub fn moment(run: &Timeline) -> Moment<'_> {
     let lab = run.lab();
     Moment {
-        nodes: Rc::new(lab.nodes()),
-        messages: Rc::new(lab.messages()),
-        cuts: Rc::new(lab.cuts()),
+        nodes: lab.nodes(),
+        messages: lab.messages(),
+        cuts: lab.cuts(),
+        entries: lab,
         events: run.events(),
         display_ms: lab.now_ms() as f64,
         scripted: !lab.is_open(),
-        ..moment_shell(lab)
+        selected: None,
+        message: None,
+        hovered: None,
+        locale: Locale::EN,
+        depth: Depth::Etcd,
+        big: false,
+        presenting: false,
+        pins: Default::default(),
     }
 }
 
@@ -40,12 +48,7 @@ pub fn figure_7() -> Timeline {
 }
 
 pub fn leader(run: &Timeline) -> NodeId {
-    let nodes = run.lab().nodes();
-    nodes
-        .iter()
-        .find(|node| node.up && node.role == StateType::Leader)
-        .expect("somebody leads")
-        .id
+    leader_of(&run.lab().nodes()).expect("somebody leads").id
 }
 
 pub fn act(run: &mut Timeline, input: Input) {
@@ -70,14 +73,23 @@ pub fn step_to(run: &mut Timeline, test: impl Fn(&Event) -> bool) {
 
 /// Long logs that count how many of their entries are read.
 pub struct LongLogs {
-    pub last: Index,
+    run: Timeline,
     pub entries_read: Cell<usize>,
+}
+
+const LAST: Index = 100_000;
+
+pub fn long_logs() -> LongLogs {
+    LongLogs {
+        run: elected(3),
+        entries_read: Cell::new(0),
+    }
 }
 
 impl Entries for LongLogs {
     fn cells(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<CellView> {
         let from = (*range.start()).max(1);
-        let to = (*range.end()).min(self.last);
+        let to = (*range.end()).min(LAST);
         let cells: Vec<CellView> = (from..=to).map(|index| long_cell(node, index)).collect();
         self.entries_read.set(self.entries_read.get() + cells.len());
         cells
@@ -102,48 +114,16 @@ fn long_cell(node: NodeId, index: Index) -> CellView {
 
 /// The moment of three long logs.
 pub fn long_moment(logs: &LongLogs) -> Moment<'_> {
-    let run = elected(3);
-    let mut moment = Moment {
-        nodes: Rc::new(run.lab().nodes()),
-        ..moment_shell(logs)
-    };
-    for node in Rc::make_mut(&mut moment.nodes) {
-        node.log = long_log(node, logs.last);
+    let mut moment = moment(&logs.run);
+    (moment.entries, moment.events) = (logs, &[]);
+    for node in &mut moment.nodes {
+        let log = &mut node.log;
+        (log.last, log.unstable_offset) = (LAST, LAST + 1);
+        log.last_term = long_cell(node.id, LAST).term;
+        (log.committed, log.applying, log.applied) = (59_990, 59_980, 59_980);
         for progress in &mut node.progress {
-            (progress.matched, progress.next) = (41_000 + progress.follower, logs.last + 1);
+            (progress.matched, progress.next) = (41_000 + progress.follower, LAST + 1);
         }
     }
     moment
-}
-
-fn long_log(node: &NodeView, last: Index) -> LogView {
-    LogView {
-        last,
-        last_term: long_cell(node.id, last).term,
-        committed: 59_990,
-        applying: 59_980,
-        applied: 59_980,
-        unstable_offset: last + 1,
-        ..node.log
-    }
-}
-
-fn moment_shell(entries: &dyn Entries) -> Moment<'_> {
-    Moment {
-        nodes: Rc::default(),
-        messages: Rc::default(),
-        cuts: Rc::default(),
-        events: &[],
-        entries,
-        display_ms: 0.0,
-        scripted: false,
-        selected: None,
-        message: None,
-        hovered: None,
-        locale: Locale::EN,
-        depth: Depth::Etcd,
-        big: false,
-        presenting: false,
-        pins: Default::default(),
-    }
 }

@@ -1,13 +1,14 @@
 //! The sections under the story. Each has a summary line and can be opened; sections without content are left out.
 
 use super::narration;
+use super::progress::followers;
 use super::words::{self, progress_state};
 use crate::i18n::args;
 use crate::store::Store;
 use crate::store::prefs::Depth;
 use crate::store::view::Fold;
 use ::story::latest;
-use cluster::view::{HostStage, NodeView, RequestOutcome, RequestView};
+use cluster::view::{Durability, HostStage, NodeView, RequestOutcome, RequestView};
 use raft_core::StateType;
 use timeline::lab::Lab;
 
@@ -48,10 +49,8 @@ pub fn folds(store: &Store) -> Vec<FoldVm> {
         lines.push(line(Fold::Majority, title, majority(store, lab, node)));
     }
     if store.depth() == Depth::Etcd {
-        let leaders = counting
-            .iter()
-            .filter(|node| node.role == StateType::Leader);
-        for leader in leaders.filter(|leader| leader.progress.len() > 1) {
+        let leaders = latest(&nodes, |role| role == StateType::Leader);
+        for leader in leaders.iter().filter(|leader| leader.progress.len() > 1) {
             let title = locale.fill("fold.beliefs", args![node = words::node(leader.id)]);
             lines.push(line(Fold::Beliefs, title, beliefs(leader)));
         }
@@ -70,16 +69,17 @@ pub fn folds(store: &Store) -> Vec<FoldVm> {
     }
     let open = lab.open_requests();
     if !open.is_empty() || lab.finished_request_count() > 0 {
-        lines.push(line(
-            Fold::Clients,
-            text("fold.clients"),
-            clients(store, &open),
-        ));
+        let summary = clients(store, &open);
+        lines.push(line(Fold::Clients, text("fold.clients"), summary));
     }
-    lines.push(rules(
-        store,
-        line(Fold::Rules, text("fold.rules"), String::new()),
-    ));
+    let (key, count, good) = match (lab.violations().len(), lab.checked().len()) {
+        (0, 0) => ("fold.not_checked", 0, None),
+        (0, checked) => ("fold.all_hold", checked, Some(true)),
+        (broken, _) => ("fold.broken", broken, Some(false)),
+    };
+    let summary = locale.fill(key, args![count]);
+    let rules = line(Fold::Rules, text("fold.rules"), summary);
+    lines.push(FoldVm { good, ..rules });
     lines
 }
 
@@ -107,15 +107,10 @@ fn majority(store: &Store, lab: &Lab, node: &NodeView) -> String {
         return locale.fill("fold.all_committed", args![index = log.last]);
     }
     let index = log.committed + 1;
-    let term = lab
-        .cells(node.id, index..=index)
-        .first()
-        .map(|cell| cell.term);
+    let entry = |id| lab.cells(id, index..=index).pop();
+    let stored = entry(node.id).map(|cell| (cell.term, Durability::Stored));
     let holds = |voter: &&u64| {
-        let cells = lab.cells(**voter, index..=index);
-        cells.first().is_some_and(|cell| {
-            Some(cell.term) == term && cell.durability == cluster::view::Durability::Stored
-        })
+        entry(**voter).is_some_and(|cell| Some((cell.term, cell.durability)) == stored)
     };
     let have = node.config.voters.iter().filter(holds).count();
     locale.fill("fold.disks", args![index, have, all])
@@ -124,11 +119,7 @@ fn majority(store: &Store, lab: &Lab, node: &NodeView) -> String {
 /// The number of followers in each state: `2 Replicate · 1 Probe`.
 fn beliefs(leader: &NodeView) -> String {
     let mut counts: Vec<(&'static str, usize)> = Vec::new();
-    for row in leader
-        .progress
-        .iter()
-        .filter(|row| row.follower != leader.id)
-    {
+    for row in followers(leader) {
         let state = progress_state(row.state);
         match counts.iter_mut().find(|(other, _)| *other == state) {
             Some((_, count)) => *count += 1,
@@ -177,26 +168,4 @@ fn unanswered(store: &Store) -> usize {
     outcomes
         .filter(|ending| matches!(ending.outcome, RequestOutcome::Unknown { .. }))
         .count()
-}
-
-fn rules(store: &Store, line: FoldVm) -> FoldVm {
-    let locale = store.view.prefs.locale;
-    let lab = store.run.timeline.lab();
-    let (broken, checked) = (lab.violations().len(), lab.checked().len());
-    let (summary, good) = match (broken, checked) {
-        (0, 0) => (locale.text("fold.not_checked").into_owned(), None),
-        (0, _) => (
-            locale.fill("fold.all_hold", args![count = checked]),
-            Some(true),
-        ),
-        _ => (
-            locale.fill("fold.broken", args![count = broken]),
-            Some(false),
-        ),
-    };
-    FoldVm {
-        summary,
-        good,
-        ..line
-    }
 }

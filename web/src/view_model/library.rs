@@ -279,20 +279,12 @@ fn choice(store: &Store, one: &CatalogueEntry) -> ChoiceVm {
     let (title, watch) = title_and_watch(locale, one);
     let record = store.study.lesson_progress.of(id);
     let done = is_done(store, id);
-    let note = match record {
-        Some(Record {
-            inputs: Some(inputs),
-            ..
-        }) if id.starts_with(|c: char| c.is_ascii_digit())
-            && CHALLENGES.iter().any(|c| c.0 == *id) =>
-        {
-            locale.fill("library.reached", args![inputs])
-        }
+    let is_challenge =
+        id.starts_with(|c: char| c.is_ascii_digit()) && CHALLENGES.iter().any(|c| c.0 == *id);
+    let note = match record.map(|record| (record.inputs, record.cards)) {
+        Some((Some(inputs), _)) if is_challenge => locale.fill("library.reached", args![inputs]),
         _ if done => watch.to_owned(),
-        Some(record) if record.cards.0 > 0 => locale.fill(
-            "lesson.step",
-            args![at = record.cards.0, all = record.cards.1],
-        ),
+        Some((_, (at @ 1.., all))) => locale.fill("lesson.step", args![at, all]),
         _ => locale.fill("lesson.minutes", args![minutes]),
     };
     ChoiceVm {

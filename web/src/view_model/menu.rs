@@ -7,7 +7,6 @@ use crate::store::Store;
 use crate::store::prefs::{Depth, Theme};
 use crate::store::setup::{NODES, OPENING, Source};
 use raft_core::ProbeStrategy;
-use script;
 use timeline::Branch;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -21,7 +20,6 @@ pub struct MenuVm {
     pub depths: Vec<Choice>,
     pub themes: Vec<Choice>,
     pub locales: Vec<Choice>,
-    pub big: bool,
 }
 
 pub fn menu(store: &Store) -> MenuVm {
@@ -32,7 +30,7 @@ pub fn menu(store: &Store) -> MenuVm {
         nodes_fixed: (store.run.setup.source != Source::BuiltIn(OPENING.to_owned()))
             .then(|| locale.text("menu.nodes_fixed").into_owned()),
         seed: store.run.setup.seed,
-        probes: probes(store),
+        probes: probes(store, |probe| Run::SetProbe(probe).into()),
         depths: if store.view.is_small() {
             depths(store)
         } else {
@@ -52,19 +50,19 @@ pub fn menu(store: &Store) -> MenuVm {
                 action: Action::View(View::Locale(each)),
             })
             .collect(),
-        big: prefs.big,
     }
 }
 
 pub fn depths(store: &Store) -> Vec<Choice> {
-    let prefs = store.view.prefs;
-    Depth::ALL
-        .map(|depth| Choice {
-            label: prefs.locale.text(depth_key(depth)).into_owned(),
-            selected: depth == prefs.depth,
-            action: Action::View(View::Depth(depth)),
-        })
-        .to_vec()
+    let choice = |depth, key| Choice {
+        label: store.view.prefs.locale.text(key).into_owned(),
+        selected: depth == store.view.prefs.depth,
+        action: View::Depth(depth).into(),
+    };
+    vec![
+        choice(Depth::Paper, "depth.paper"),
+        choice(Depth::Etcd, "depth.etcd"),
+    ]
 }
 
 fn nodes(store: &Store) -> Vec<Choice> {
@@ -85,24 +83,18 @@ fn nodes(store: &Store) -> Vec<Choice> {
     NODES.map(count).collect()
 }
 
-fn probes(store: &Store) -> Vec<Choice> {
-    let all = [
-        ProbeStrategy::Decrement,
-        ProbeStrategy::LastIndex,
-        ProbeStrategy::TermHint,
-    ];
-    let current = store.run.timeline.lab().probe();
-    all.map(|probe| Choice {
+pub fn probes(store: &Store, choose: fn(ProbeStrategy) -> Action) -> Vec<Choice> {
+    let choice = |probe| Choice {
         label: store
             .view
             .prefs
             .locale
             .text(::story::probe_key(probe))
             .into_owned(),
-        selected: probe == current,
-        action: Action::Run(Run::SetProbe(probe)),
-    })
-    .to_vec()
+        selected: probe == store.run.timeline.lab().probe(),
+        action: choose(probe),
+    };
+    ProbeStrategy::ALL.map(choice).to_vec()
 }
 
 /// The branches to switch to; empty if time was never forked.
@@ -123,13 +115,6 @@ pub fn branch_name(store: &Store, branch: &Branch) -> String {
     match branch.first_action() {
         Some(input) => locale.fill("time.branch", args![at, deed = script::command_text(input)]),
         None => locale.fill("time.branch_quiet", args![at]),
-    }
-}
-
-fn depth_key(depth: Depth) -> &'static str {
-    match depth {
-        Depth::Paper => "depth.paper",
-        Depth::Etcd => "depth.etcd",
     }
 }
 

@@ -49,29 +49,19 @@ pub struct InspectorVm {
 pub fn messages(store: &Store) -> MessagesVm {
     let mut in_flight = store.run.timeline.lab().messages();
     cluster::arrange(&mut in_flight, |message| message.id);
-    let selected = store
-        .selection
-        .message
-        .and_then(|id| in_flight.iter().find(|message| message.id.0 == id));
-    let inspector = selected.map(|message| inspector(store, message));
-    MessagesVm {
-        gone: store.selection.message.is_some() && inspector.is_none(),
-        selected: inspector,
-        more: in_flight.len().saturating_sub(MAX_LISTED),
-        list: in_flight
-            .iter()
-            .take(MAX_LISTED)
-            .map(|message| listed(store, message))
-            .collect(),
-    }
-}
-
-fn listed(store: &Store, message: &MessageView) -> MessageVm {
-    MessageVm {
+    let is_selected = |message: &&MessageView| store.selection.message == Some(message.id.0);
+    let selected = in_flight.iter().find(is_selected);
+    let listed = in_flight.iter().take(MAX_LISTED).map(|message| MessageVm {
         id: message.id.0,
         label: label(store, message),
-        selected: store.selection.message == Some(message.id.0),
+        selected: is_selected(&message),
         held: message.held,
+    });
+    MessagesVm {
+        gone: store.selection.message.is_some() && selected.is_none(),
+        selected: selected.map(|message| inspector(store, message)),
+        more: in_flight.len().saturating_sub(MAX_LISTED),
+        list: listed.collect(),
     }
 }
 
@@ -91,6 +81,7 @@ fn inspector(store: &Store, message: &MessageView) -> InspectorVm {
 
 /// What can be done to a message: the usual and the rare.
 pub(super) fn actions(store: &Store, view: &MessageView) -> [Vec<ActionVm>; 2] {
+    use MessageInput::{Delay, Deliver, Drop, Duplicate, Hold, Release};
     let action = |name, label: &str, key, input| ActionVm {
         name,
         label: store.view.prefs.locale.text(label).into_owned(),
@@ -98,28 +89,23 @@ pub(super) fn actions(store: &Store, view: &MessageView) -> [Vec<ActionVm>; 2] {
         key,
         action: Action::from(Input::Message(view.id, input)),
     };
-    let later = MessageInput::Delay { ms: LATER_MS };
-    let duplicate = action(
-        "duplicate",
-        "messages.duplicate",
-        "",
-        MessageInput::Duplicate,
-    );
-    let (hold, rare) = match view.held {
-        true => (
-            action("release", "messages.release", "", MessageInput::Release),
-            vec![duplicate],
-        ),
-        false => (
-            action("hold", "messages.hold", "", MessageInput::Hold),
-            vec![action("delay", "messages.delay", "", later), duplicate],
-        ),
-    };
-    let usual = vec![
-        action("deliver", "messages.deliver", "D", MessageInput::Deliver),
-        action("drop", "messages.drop", "⌫", MessageInput::Drop),
-        hold,
+    let mut usual = vec![
+        action("deliver", "messages.deliver", "D", Deliver),
+        action("drop", "messages.drop", "⌫", Drop),
     ];
+    let mut rare = Vec::new();
+    if view.held {
+        usual.push(action("release", "messages.release", "", Release));
+    } else {
+        usual.push(action("hold", "messages.hold", "", Hold));
+        rare.push(action(
+            "delay",
+            "messages.delay",
+            "",
+            Delay { ms: LATER_MS },
+        ));
+    }
+    rare.push(action("duplicate", "messages.duplicate", "", Duplicate));
     [usual, rare]
 }
 

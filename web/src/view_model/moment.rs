@@ -9,7 +9,6 @@ use cluster::event::Event;
 use cluster::view::{CellView, MessageView, NodeView, ProgressView};
 use raft_core::{Index, NodeId, StateType, Term};
 use std::ops::RangeInclusive;
-use std::rc::Rc;
 use timeline::lab::Lab;
 
 /// Access to log entries. Pictures read only the few that they show.
@@ -44,11 +43,11 @@ impl Entries for Lab {
 
 /// Nodes are in order of id.
 pub struct Moment<'a> {
-    pub nodes: Rc<Vec<NodeView>>,
+    pub nodes: Vec<NodeView>,
     /// In order of sending.
-    pub messages: Rc<Vec<MessageView>>,
+    pub messages: Vec<MessageView>,
     /// Directed links.
-    pub cuts: Rc<Vec<(NodeId, NodeId)>>,
+    pub cuts: Vec<(NodeId, NodeId)>,
     /// The events of the last step.
     pub events: &'a [Event],
     pub entries: &'a dyn Entries,
@@ -71,18 +70,16 @@ pub struct Moment<'a> {
 impl<'a> Moment<'a> {
     pub fn of(store: &'a Store) -> Self {
         let lab = store.run.timeline.lab();
+        // The first picture is a calm one.
+        let (messages, events) = match store.is_first_visit() {
+            true => Default::default(),
+            false => (lab.messages(), store.run.timeline.events()),
+        };
         Moment {
-            nodes: Rc::new(lab.nodes()),
-            // The first picture is a calm one.
-            messages: match store.is_first_visit() {
-                true => Rc::default(),
-                false => Rc::new(lab.messages()),
-            },
-            cuts: Rc::new(lab.cuts()),
-            events: match store.is_first_visit() {
-                true => &[],
-                false => store.run.timeline.events(),
-            },
+            nodes: lab.nodes(),
+            messages,
+            cuts: lab.cuts(),
+            events,
             entries: lab,
             display_ms: store.display_ms(),
             scripted: !store.may_act(),
@@ -100,6 +97,12 @@ impl<'a> Moment<'a> {
     /// Whether etcd's details are shown.
     pub fn is_deep(&self) -> bool {
         self.depth == Depth::Etcd
+    }
+
+    /// The nodes at these positions: `n1, n3`.
+    pub fn names(&self, positions: &[usize]) -> String {
+        let ids: Vec<NodeId> = positions.iter().map(|at| self.nodes[*at].id).collect();
+        super::words::nodes(self.locale, &ids)
     }
 
     /// Running leaders, latest term first. An isolated old leader is one of them.
@@ -144,9 +147,6 @@ impl<'a> Moment<'a> {
     }
 
     pub fn term_at(&self, node: NodeId, index: Index) -> Option<u64> {
-        self.entries
-            .cells(node, index..=index)
-            .first()
-            .map(|cell| cell.term)
+        Some(self.entries.cells(node, index..=index).first()?.term)
     }
 }

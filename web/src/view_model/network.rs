@@ -6,7 +6,7 @@ use super::words;
 use crate::action::{Action, Select};
 use crate::i18n::{Locale, args};
 use crate::store::Store;
-use cluster::input::{Input, LinkSettings, MessageId, MessageInput, NetworkInput};
+use cluster::input::{Input, LinkSettings, MessageInput, NetworkInput};
 use cluster::view::{LinkView, NetworkFault};
 
 #[derive(Clone, Debug, PartialEq)]
@@ -82,7 +82,7 @@ pub fn network(store: &Store) -> NetworkVm {
         .iter()
         .map(|group| words::nodes(locale, group))
         .collect();
-    let settings = super::settings::settings(store).groups.into_iter();
+    let settings = super::settings::settings(store).into_iter();
     let wanted = ["delay", "loss", "duplication", "reorder"];
     NetworkVm {
         open: store.may_act(),
@@ -124,60 +124,48 @@ fn link_vm(locale: Locale, link: &LinkView) -> LinkVm {
         LinkView { loss: 1.., .. } => ("%", "network.link_lossy"),
         _ => ("→", "network.link_whole"),
     };
-    let act = |input| Action::from(input);
+    let ((low, high), loss) = (link.delay_ms, link.loss);
+    let mut args = args![low, high, loss].to_vec();
+    args.extend(args_of(from, to));
     LinkVm {
         name: format!("{from}-{to}"),
         sign,
-        title: locale.fill(
-            key,
-            args![
-                from = words::node(from),
-                to = words::node(to),
-                low = link.delay_ms.0,
-                high = link.delay_ms.1,
-                loss = link.loss
-            ],
-        ),
-        cut: act(if link.cut {
-            Input::Network(NetworkInput::Uncut { from, to })
-        } else {
-            Input::Network(NetworkInput::Cut { from, to })
-        }),
-        hold: act(Input::Network(NetworkInput::HoldLink {
-            from,
-            to,
-            on: !link.held,
-        })),
+        title: locale.fill(key, &args),
+        cut: cut(from, to, !link.cut),
+        hold: hold(from, to, !link.held),
         held: link.held,
         is_cut: link.cut,
     }
 }
 
+/// Cuts a link, or restores it.
+pub fn cut(from: u64, to: u64, on: bool) -> Action {
+    match on {
+        true => Input::Network(NetworkInput::Cut { from, to }).into(),
+        false => Input::Network(NetworkInput::Uncut { from, to }).into(),
+    }
+}
+
+fn hold(from: u64, to: u64, on: bool) -> Action {
+    Input::Network(NetworkInput::HoldLink { from, to, on }).into()
+}
+
 fn fault_vm(locale: Locale, fault: &NetworkFault) -> FaultVm {
-    let act = |input| Some(Action::from(input));
-    let pair = |from: &u64, to: &u64| args_of(*from, *to);
-    match fault {
+    match *fault {
         NetworkFault::Cut { from, to } => FaultVm {
-            text: locale.fill("network.fault_cut", &pair(from, to)),
-            repair: act(Input::Network(NetworkInput::Uncut {
-                from: *from,
-                to: *to,
-            })),
+            text: locale.fill("network.fault_cut", &args_of(from, to)),
+            repair: Some(cut(from, to, false)),
         },
         NetworkFault::LinkHeld { from, to } => FaultVm {
-            text: locale.fill("network.fault_held", &pair(from, to)),
-            repair: act(Input::Network(NetworkInput::HoldLink {
-                from: *from,
-                to: *to,
-                on: false,
-            })),
+            text: locale.fill("network.fault_held", &args_of(from, to)),
+            repair: Some(hold(from, to, false)),
         },
         NetworkFault::MessageHeld { message } => FaultVm {
             text: locale.fill("network.fault_message", args![message = message.0]),
-            repair: act(Input::Message(MessageId(message.0), MessageInput::Release)),
+            repair: Some(Input::Message(message, MessageInput::Release).into()),
         },
         NetworkFault::Rules { link, settings } => FaultVm {
-            text: rules_text(locale, *link, settings),
+            text: rules_text(locale, link, &settings),
             repair: None,
         },
     }
@@ -237,28 +225,20 @@ pub fn fault_line(store: &Store) -> Option<String> {
 
 /// The cut links; `None` if there are none.
 fn cuts(store: &Store) -> Option<String> {
-    let lab = store.run.timeline.lab();
-    let mut pairs = lab.cuts();
-    let locale = store.view.prefs.locale;
-    let nodes = lab.nodes();
-    let isolated: Vec<u64> = nodes
-        .iter()
-        .filter(|node| node.isolated)
-        .map(|node| node.id)
-        .collect();
-    pairs.retain(|(from, to)| !isolated.contains(from) && !isolated.contains(to));
+    let (lab, locale) = (store.run.timeline.lab(), store.view.prefs.locale);
+    let (nodes, cuts) = (lab.nodes(), lab.cuts());
+    let isolated = nodes.iter().filter(|node| node.isolated);
+    let isolated: Vec<u64> = isolated.map(|node| node.id).collect();
     let mut parts = Vec::new();
-    if !isolated.is_empty() && nodes.len() > 1 && !lab.cuts().is_empty() {
-        parts.push(locale.fill(
-            "cuts.isolated",
-            args![nodes = words::nodes(locale, &isolated)],
-        ));
+    if !isolated.is_empty() && nodes.len() > 1 && !cuts.is_empty() {
+        let nodes = words::nodes(locale, &isolated);
+        parts.push(locale.fill("cuts.isolated", args![nodes]));
     }
-    parts.extend(
-        pairs
-            .iter()
-            .map(|(from, to)| format!("{} ↛ {}", words::node(*from), words::node(*to))),
-    );
+    for (from, to) in cuts {
+        if !isolated.contains(&from) && !isolated.contains(&to) {
+            parts.push(format!("{} ↛ {}", words::node(from), words::node(to)));
+        }
+    }
     (!parts.is_empty()).then(|| parts.join(" · "))
 }
 
@@ -271,29 +251,10 @@ fn sides(store: &Store) -> Option<String> {
         return None;
     };
     let is_exact = moment.cuts.len() == 2 * first.len() * second.len();
-    let names = |group: &[usize]| {
-        let ids: Vec<u64> = group
-            .iter()
-            .map(|position| moment.nodes[*position].id)
-            .collect();
-        words::nodes(locale, &ids)
-    };
     (is_exact && first.len().min(second.len()) > 1).then(|| {
-        let sides = format!("{} | {}", names(first), names(second));
+        let sides = format!("{} | {}", moment.names(first), moment.names(second));
         locale.fill("cuts.split", args![sides])
     })
-}
-
-/// Sets the loss of a link.
-#[cfg(test)]
-pub(crate) fn lossy(from: u64, to: u64, loss: u16) -> Action {
-    Action::from(Input::Set(cluster::input::Setting::Link {
-        link: Some((from, to)),
-        settings: LinkSettings {
-            loss: Some(loss),
-            ..LinkSettings::default()
-        },
-    }))
 }
 
 #[cfg(test)]
@@ -323,7 +284,12 @@ mod tests {
     #[test]
     fn all_faults_are_listed_and_one_heal_repairs_them() {
         let mut store = Store::fresh();
-        store.reduce(lossy(1, 2, 250));
+        let settings = LinkSettings {
+            loss: Some(250),
+            ..LinkSettings::default()
+        };
+        let link = Some((1, 2));
+        store.reduce(Input::Set(cluster::input::Setting::Link { link, settings }));
         store.reduce(Input::Network(NetworkInput::Cut { from: 2, to: 3 }));
         let shown = network(&store);
         assert_eq!(shown.faults.len(), 2, "{:?}", shown.faults);

@@ -20,11 +20,9 @@ pub fn notices(store: &Store) -> Vec<NoticeVm> {
             text.push_str(" · ");
             text.push_str(&locale.fill(key, args));
         }
-        let text = if notice.times > 1 {
-            format!("{text} (×{})", notice.times)
-        } else {
-            text
-        };
+        if notice.times > 1 {
+            text.push_str(&format!(" (×{})", notice.times));
+        }
         let offer = notice.offer.clone();
         NoticeVm {
             id: notice.id,

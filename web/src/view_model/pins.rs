@@ -37,7 +37,7 @@ pub struct Pins {
     /// Whether a click on a column answers the question with its index.
     pub asks_index: bool,
     /// Highlighted indexes in all logs.
-    columns: Vec<(Index, Pin)>,
+    pub columns: Vec<(Index, Pin)>,
     nodes: Vec<(NodeId, Pin)>,
     /// The entry that the card is about.
     look: Option<(NodeId, Index)>,
@@ -66,15 +66,9 @@ impl Pins {
             _ => None,
         };
         let given = given.strip_prefix('n').unwrap_or(given).parse().ok();
-        let mut answers: Vec<(u64, Pin)> = right
-            .map(|number| (number, Pin::Right))
-            .into_iter()
-            .collect();
-        answers.extend(
-            given
-                .filter(|given| right != Some(*given))
-                .map(|number| (number, Pin::Wrong)),
-        );
+        let wrong = given.filter(|given| right != Some(*given));
+        let mut answers = Vec::from_iter(right.zip(Some(Pin::Right)));
+        answers.extend(wrong.zip(Some(Pin::Wrong)));
         match ask.kind {
             AnswerKind::Index => pins.columns = answers,
             AnswerKind::Node => pins.nodes = answers,
@@ -93,9 +87,5 @@ impl Pins {
         let look = self.look.filter(|(id, _)| *id == node);
         let look = look.map(|(_, index)| (index, Pin::Look));
         look.into_iter().chain(self.columns.iter().copied())
-    }
-
-    pub fn columns(&self) -> &[(Index, Pin)] {
-        &self.columns
     }
 }

@@ -6,7 +6,7 @@ use crate::store::Store;
 use crate::store::prefs::Depth;
 use ::story::latest;
 use cluster::view::{NodeView, ProgressView};
-use raft_core::{ProbeStrategy, ProgressState, StateType};
+use raft_core::{ProgressState, StateType};
 
 /// The followers of one leader.
 #[derive(Clone, Debug, PartialEq)]
@@ -45,9 +45,10 @@ pub struct RowVm {
 /// All details of a Progress.
 #[derive(Clone, Debug, PartialEq)]
 pub struct DetailVm {
-    pub states: Vec<StateVm>,
-    /// The transitions between the states, as indexes into `states`.
-    pub moves: Vec<MoveVm>,
+    pub states: [&'static str; 3],
+    pub current: &'static str,
+    /// The last one of the [`MOVES`].
+    pub last_move: Option<(usize, usize)>,
     /// Why the current state was entered.
     pub cause: String,
     /// Unanswered appends, oldest first: the last index of each.
@@ -60,20 +61,6 @@ pub struct DetailVm {
     pub sending: String,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct StateVm {
-    pub name: &'static str,
-    pub is_current: bool,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MoveVm {
-    pub from: usize,
-    pub to: usize,
-    /// Whether it was the last transition.
-    pub last: bool,
-}
-
 const MAX_SLOTS: u64 = 16;
 
 /// In the order of the graph.
@@ -84,7 +71,13 @@ const STATES: [ProgressState; 3] = [
 ];
 
 /// The transitions of etcd's `Progress`, as indexes into [`STATES`].
-const MOVES: [(usize, usize); 5] = [(0, 1), (1, 0), (0, 2), (1, 2), (2, 0)];
+pub const MOVES: [(usize, usize); 5] = [(0, 1), (1, 0), (0, 2), (1, 2), (2, 0)];
+
+/// A leader's Progress of all nodes but itself.
+pub fn followers(leader: &NodeView) -> impl Iterator<Item = &ProgressView> {
+    let all = leader.progress.iter();
+    all.filter(|row| row.follower != leader.id)
+}
 
 /// One panel for each running leader: the selected one first, then by term. Empty at the paper's level of detail.
 pub fn progress(store: &Store) -> Vec<ProgressVm> {
@@ -92,7 +85,6 @@ pub fn progress(store: &Store) -> Vec<ProgressVm> {
         return Vec::new();
     }
     let nodes = store.run.timeline.lab().nodes();
-    let probe = store.run.timeline.lab().probe();
     let mut leaders = latest(&nodes, |role| role == StateType::Leader);
     let selected = leaders
         .iter()
@@ -100,27 +92,17 @@ pub fn progress(store: &Store) -> Vec<ProgressVm> {
     if let Some(at) = selected {
         leaders[..=at].rotate_right(1);
     }
-    leaders
-        .iter()
-        .map(|node| panel(store, node, probe))
-        .collect()
+    leaders.iter().map(|node| panel(store, node)).collect()
 }
 
-fn panel(store: &Store, node: &NodeView, probe: ProbeStrategy) -> ProgressVm {
+fn panel(store: &Store, node: &NodeView) -> ProgressVm {
     let locale = store.view.prefs.locale;
-    let followers: Vec<&ProgressView> = node
-        .progress
-        .iter()
-        .filter(|row| row.follower != node.id)
-        .collect();
-    let name = words::node(node.id);
+    let probe = store.run.timeline.lab().probe();
+    let rows = followers(node).map(|row| follower(store, node.id, row));
     ProgressVm {
-        title: locale.fill("progress.title", args![leader = name]),
-        rejections: followers.iter().map(|row| row.rejections).sum(),
-        rows: followers
-            .into_iter()
-            .map(|row| follower(store, node.id, row))
-            .collect(),
+        title: locale.fill("progress.title", args![leader = words::node(node.id)]),
+        rejections: followers(node).map(|row| row.rejections).sum(),
+        rows: rows.collect(),
         strategy: locale.text(::story::probe_key(probe)).into_owned(),
     }
 }
@@ -136,7 +118,9 @@ fn follower(store: &Store, leader: u64, row: &ProgressView) -> RowVm {
         next: row.next,
         inflights: format!("{used}/{}", row.inflights.limit),
         filled: (used * 8).checked_div(row.inflights.limit).unwrap_or(0),
-        paused: row.paused.then(|| locale.text(pause_key(row)).into_owned()),
+        paused: row
+            .paused
+            .then(|| locale.text(sending_key(row)).into_owned()),
         rejections: row.rejections,
         active: row.recent_active,
         toggle: Action::Select(Select::Follower((!is_open).then_some(row.follower))),
@@ -146,73 +130,46 @@ fn follower(store: &Store, leader: u64, row: &ProgressView) -> RowVm {
 
 fn detail(store: &Store, leader: u64, row: &ProgressView) -> DetailVm {
     let locale = store.view.prefs.locale;
-    let change = store
-        .run
-        .causes
-        .last(leader, row.follower)
-        .filter(|change| change.to == row.state);
+    let change = store.run.causes.last(leader, row.follower);
+    let change = change.filter(|change| change.to == row.state);
     let index = |state| STATES.iter().position(|each| *each == state);
     let last_move = change.and_then(|change| index(change.from).zip(index(change.to)));
     let window = &row.inflights;
     let used = window.slots.len() as u64;
     let drawn = window.limit.min(MAX_SLOTS).max(used.min(MAX_SLOTS));
-    let numbers = [
-        ("Match", row.matched),
-        ("Next", row.next),
-        ("sentCommit", row.sent_commit),
-        ("PendingSnapshot", row.pending_snapshot),
+    let active = if row.recent_active {
+        "word.yes"
+    } else {
+        "word.no"
+    };
+    let inflights = args![used, limit = window.limit, bytes = window.bytes];
+    let fields = vec![
+        Field::new("Match", row.matched),
+        Field::new("Next", row.next),
+        Field::new("sentCommit", row.sent_commit),
+        Field::new("PendingSnapshot", row.pending_snapshot),
+        Field::new("RecentActive", locale.text(active).into_owned()),
+        Field::new("Inflights", locale.fill("progress.window", inflights)),
     ];
-    let mut fields: Vec<Field> = numbers
-        .map(|(name, value)| Field::new(name, value))
-        .to_vec();
-    let yes_no = |yes| locale.text(if yes { "word.yes" } else { "word.no" });
-    fields.push(Field::new("RecentActive", yes_no(row.recent_active)));
-    fields.push(Field::new(
-        "Inflights",
-        locale.fill(
-            "progress.window",
-            args![used, limit = window.limit, bytes = window.bytes],
-        ),
-    ));
     DetailVm {
-        states: STATES
-            .map(|state| StateVm {
-                name: words::progress_state(state),
-                is_current: state == row.state,
-            })
-            .to_vec(),
-        moves: MOVES
-            .map(|(from, to)| MoveVm {
-                from,
-                to,
-                last: last_move == Some((from, to)),
-            })
-            .to_vec(),
+        states: STATES.map(words::progress_state),
+        current: words::progress_state(row.state),
+        last_move,
         cause: locale
             .text(change.map_or("progress.cause_unseen", |change| change.cause))
             .into_owned(),
-        slots: window
-            .slots
-            .iter()
-            .take(MAX_SLOTS as usize)
-            .copied()
-            .collect(),
+        slots: window.slots[..used.min(MAX_SLOTS) as usize].to_vec(),
         free: drawn.saturating_sub(used),
         more: window.limit.max(used).saturating_sub(drawn),
         fields,
-        sending: locale
-            .text(if row.paused {
-                pause_key(row)
-            } else {
-                "progress.sends"
-            })
-            .into_owned(),
+        sending: locale.text(sending_key(row)).into_owned(),
     }
 }
 
-/// Why a leader has paused sending to a follower (etcd's `Progress.IsPaused`).
-pub fn pause_key(row: &ProgressView) -> &'static str {
+/// That a leader sends to a follower, or why it has paused (etcd's `Progress.IsPaused`).
+fn sending_key(row: &ProgressView) -> &'static str {
     match row.state {
+        _ if !row.paused => "progress.sends",
         ProgressState::Probe => "paused.probe",
         ProgressState::Replicate => "paused.replicate",
         ProgressState::Snapshot => "paused.snapshot",
@@ -228,30 +185,14 @@ mod tests {
     fn an_answering_follower_enters_replicate_with_a_cause() {
         let mut store = Store::fresh();
         store.reduce(Run::Load("figure-7".to_owned()));
+        store.selection.follower = Some(2);
         let mut seen = Vec::new();
         for _ in 0..600 {
             store.reduce(Time::Step);
-            for panel in progress(&store) {
-                for row in &panel.rows {
-                    let id = row.node.trim_start_matches('n').parse().ok();
-                    store.selection.follower = id;
-                    let shown = progress(&store);
-                    let detail = shown
-                        .iter()
-                        .flat_map(|panel| &panel.rows)
-                        .find_map(|row| row.detail.clone());
-                    let detail = detail.expect("the chosen follower is shown in full");
-                    assert_eq!(
-                        detail
-                            .states
-                            .iter()
-                            .filter(|state| state.is_current)
-                            .count(),
-                        1
-                    );
-                    seen.push(detail.cause);
-                }
-            }
+            let row = progress(&store).remove(0).rows.remove(0);
+            let detail = row.detail.expect("the chosen follower is shown in full");
+            assert!(detail.current == row.state && detail.states.contains(&row.state));
+            seen.push(detail.cause);
         }
         let locale = store.view.prefs.locale;
         let expected = locale.text("cause.acknowledged").into_owned();

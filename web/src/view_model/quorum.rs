@@ -1,5 +1,6 @@
 //! Majorities: the members, how many are needed, and how many there are, for the votes of a candidate and the next commit of a leader.
 //! Joint consensus has two, and needs both.
+use super::moment::Moment;
 use super::words;
 use crate::i18n::{Locale, args};
 use crate::store::Store;
@@ -61,12 +62,9 @@ pub fn quorum(store: &Store) -> QuorumVm {
     let locale = store.view.prefs.locale;
     let lab = store.run.timeline.lab();
     let nodes = lab.nodes();
-    let counting = latest(&nodes, counts);
-    let node = counting
-        .first()
-        .copied()
-        .or_else(|| nodes.iter().find(|node| node.up))
-        .or(nodes.first());
+    let counting = latest(&nodes, |role| role != StateType::Follower);
+    let running = nodes.iter().find(|node| node.up);
+    let node = counting.first().copied().or(running).or(nodes.first());
     let meters = counting
         .iter()
         .map(|node| match node.role {
@@ -79,10 +77,6 @@ pub fn quorum(store: &Store) -> QuorumVm {
         change: node.and_then(|node| change(locale, lab, node)),
         meters,
     }
-}
-
-fn counts(role: StateType) -> bool {
-    role != StateType::Follower
 }
 
 /// The configuration as text: voters, the majority, learners.
@@ -134,34 +128,25 @@ fn halves(
     config: &ConfState,
     seat: impl Fn(NodeId) -> SeatVm,
 ) -> (Vec<HalfVm>, Vec<SeatVm>) {
-    let joint = !config.voters_outgoing.is_empty();
-    let half = |key: &str, voters: &[NodeId]| {
+    let half = |label: String, voters: &[NodeId]| {
         let seats: Vec<SeatVm> = voters.iter().copied().map(&seat).collect();
+        let agreeing = seats.iter().filter(|seat| seat.response == Response::Yes);
         HalfVm {
-            label: if joint {
-                locale.text(key).into_owned()
-            } else {
-                String::new()
-            },
-            have: seats
-                .iter()
-                .filter(|seat| seat.response == Response::Yes)
-                .count(),
+            label,
+            have: agreeing.count(),
             needed: majority(voters.len()),
             seats,
         }
     };
-    let mut all = vec![half("quorum.incoming", &config.voters)];
-    if joint {
-        all.push(half("quorum.outgoing", &config.voters_outgoing));
-    }
-    let learners = config
-        .learners
-        .iter()
-        .chain(&config.learners_next)
-        .copied()
-        .map(seat);
-    (all, learners.collect())
+    let all = match &config.voters_outgoing[..] {
+        [] => vec![half(String::new(), &config.voters)],
+        outgoing => vec![
+            half(locale.text("quorum.incoming").into_owned(), &config.voters),
+            half(locale.text("quorum.outgoing").into_owned(), outgoing),
+        ],
+    };
+    let learners = config.learners.iter().chain(&config.learners_next);
+    (all, learners.copied().map(seat).collect())
 }
 
 /// The replication of the next entry that a leader could commit.
@@ -170,11 +155,7 @@ fn commit(locale: Locale, lab: &Lab, leader: &NodeView) -> MeterVm {
     let is_pending = leader.log.last > committed;
     let index = if is_pending { committed + 1 } else { committed };
     let seat = |id: NodeId| {
-        let matched = leader
-            .progress
-            .iter()
-            .find(|row| row.follower == id)
-            .map_or(0, |row| row.matched);
+        let matched = Moment::belief(leader, id).map_or(0, |row| row.matched);
         let node = words::node(id);
         SeatVm {
             title: locale.fill("quorum.match_title", args![node, matched]),
@@ -238,18 +219,14 @@ fn votes(locale: Locale, candidate: &NodeView) -> MeterVm {
     } else {
         "quorum.vote"
     };
+    let verdict = match won {
+        true => "quorum.won",
+        false => "quorum.more_votes",
+    };
+    let node = words::node(candidate.id);
     MeterVm {
-        title: locale.fill(
-            key,
-            args![node = words::node(candidate.id), term = candidate.term],
-        ),
-        verdict: locale
-            .text(if won {
-                "quorum.won"
-            } else {
-                "quorum.more_votes"
-            })
-            .into_owned(),
+        title: locale.fill(key, args![node, term = candidate.term]),
+        verdict: locale.text(verdict).into_owned(),
         halves,
         learners,
         won,

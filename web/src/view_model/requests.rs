@@ -2,9 +2,9 @@
 use super::client;
 use super::words::{self, Choice};
 use crate::action::{Action, Client};
-use crate::i18n::{Locale, args};
+use crate::i18n::args;
 use crate::store::Store;
-use crate::store::client::{Edit, Operation, RequestDraft};
+use crate::store::client::{Edit, Operation};
 use cluster::event::UnknownReason;
 use cluster::input::ReadMode;
 use cluster::observe::visible;
@@ -71,52 +71,50 @@ pub fn requests(store: &Store) -> RequestsVm {
     list.reverse();
     list.truncate(MAX_LISTED);
     let writes = matches!(operation, Operation::Put | Operation::Cas);
+    let promise = format!("requests.promise_{}", mode_word(draft.mode));
+    let (modes, promise) = match operation {
+        Operation::Get => (modes(store), locale.text(&promise).into_owned()),
+        _ => Default::default(),
+    };
     RequestsVm {
         open: store.may_act(),
-        operations: operations(locale, operation),
+        operations: operations(store),
         via: client::via(store),
-        modes: if operation == Operation::Get {
-            modes(locale, draft)
-        } else {
-            Vec::new()
-        },
-        promise: if operation == Operation::Get {
-            locale
-                .text(&format!("requests.promise_{}", mode_word(draft.mode)))
-                .into_owned()
-        } else {
-            String::new()
-        },
+        modes,
+        promise,
         key: draft.key.clone(),
         value: writes.then(|| draft.value.clone()),
         expected: (operation == Operation::Cas).then(|| draft.expected.clone()),
         request_text: draft.request().to_string(),
-        list: rows(locale, &list, lab),
+        list: list.iter().map(|request| row(store, request)).collect(),
         not_judged: Some(lab.unchecked_answers())
             .filter(|count| *count > 0)
             .map(|count| locale.fill("requests.not_judged", args![count])),
     }
 }
 
-fn operations(locale: Locale, current: Operation) -> Vec<Choice> {
-    Operation::ALL
-        .map(|operation| Choice {
-            label: locale
-                .text(&format!("requests.{}", operation.as_str()))
-                .into_owned(),
-            selected: operation == current,
-            action: Action::Client(Client::Edit(Edit::Operation(operation))),
-        })
-        .to_vec()
+fn operations(store: &Store) -> Vec<Choice> {
+    let choice = |operation: Operation| Choice {
+        label: store
+            .view
+            .prefs
+            .locale
+            .text(&format!("requests.{}", operation.as_str()))
+            .into_owned(),
+        selected: operation == store.client.request.operation,
+        action: Client::Edit(Edit::Operation(operation)).into(),
+    };
+    Operation::ALL.map(choice).to_vec()
 }
 
-fn modes(locale: Locale, draft: &RequestDraft) -> Vec<Choice> {
+fn modes(store: &Store) -> Vec<Choice> {
+    let locale = store.view.prefs.locale;
     [ReadMode::Index, ReadMode::Lease, ReadMode::Local]
         .map(|mode| Choice {
             label: locale
                 .text(&format!("requests.read_{}", mode_word(mode)))
                 .into_owned(),
-            selected: mode == draft.mode,
+            selected: mode == store.client.request.mode,
             action: Action::Client(Client::Edit(Edit::Mode(mode))),
         })
         .to_vec()
@@ -130,18 +128,6 @@ fn mode_word(mode: ReadMode) -> &'static str {
     }
 }
 
-fn rows(locale: Locale, list: &[RequestView], lab: &Lab) -> Vec<RequestVm> {
-    let row = |request: &RequestView| {
-        let mut row = row(locale, request, lab.now_ms());
-        if contradicts_history(lab, request) {
-            row.status = Status::Stale;
-            row.outcome = locale.text("requests.broken").into_owned();
-        }
-        row
-    };
-    list.iter().map(row).collect()
-}
-
 /// Whether the answer contradicts earlier answers.
 fn contradicts_history(lab: &Lab, request: &RequestView) -> bool {
     let prefix = format!("request {} (", request.id.0);
@@ -150,10 +136,12 @@ fn contradicts_history(lab: &Lab, request: &RequestView) -> bool {
         .any(|violation| violation.evidence.starts_with(&prefix))
 }
 
-fn row(locale: Locale, request: &RequestView, now_ms: u64) -> RequestVm {
+fn row(store: &Store, request: &RequestView) -> RequestVm {
+    let locale = store.view.prefs.locale;
     let ending = request.ending.as_ref();
-    let ms = ending.map_or(now_ms, |ending| ending.at_ms) - request.asked_ms;
-    let (status, outcome) = status(locale, request);
+    let ms =
+        ending.map_or(store.run.timeline.lab().now_ms(), |ending| ending.at_ms) - request.asked_ms;
+    let (status, outcome) = status(store, request);
     let mut times = Vec::new();
     if ms > 0 {
         times.push(locale.fill("requests.took", args![ms]));
@@ -170,24 +158,24 @@ fn row(locale: Locale, request: &RequestView, now_ms: u64) -> RequestVm {
     }
 }
 
-fn status(locale: Locale, request: &RequestView) -> (Status, String) {
+fn status(store: &Store, request: &RequestView) -> (Status, String) {
+    let locale = store.view.prefs.locale;
+    if contradicts_history(store.run.timeline.lab(), request) {
+        return (Status::Stale, locale.text("requests.broken").into_owned());
+    }
     let outcome = request.ending.as_ref().map(|ending| &ending.outcome);
     match outcome {
         None => (Status::Open, locale.text("requests.open").into_owned()),
         Some(RequestOutcome::Answered {
             reply,
             index,
-            stale: None,
-        }) => (
-            Status::Answered,
-            locale.fill("requests.answered", args![reply, index]),
-        ),
-        Some(RequestOutcome::Answered {
-            reply,
-            index,
-            stale: Some(stale),
+            stale,
         }) => {
-            let none = locale.text("requests.no_value");
+            let Some(stale) = stale else {
+                let outcome = locale.fill("requests.answered", args![reply, index]);
+                return (Status::Answered, outcome);
+            };
+            let none = locale.text("requests.no_value").into_owned();
             let newest = stale.newest.clone().map(visible);
             let newest = newest.as_deref().unwrap_or(&none).to_owned();
             let args = args![reply, index, newest, committed = stale.committed];

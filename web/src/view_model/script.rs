@@ -11,7 +11,7 @@ const CONTEXT: usize = 2;
 const MAX_CHARS: usize = 160;
 
 /// The last command.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OutputVm {
     /// `line 12`.
     pub place: String,
@@ -22,7 +22,6 @@ pub struct OutputVm {
     pub actual: Option<String>,
     /// The recorded output of etcd, if it differs.
     pub expected: Option<String>,
-    pub matches: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,14 +40,7 @@ pub fn output(store: &Store) -> Option<OutputVm> {
     if !store.run.timeline.lab().is_script() {
         return None;
     }
-    let mut output = OutputVm {
-        place: String::new(),
-        command: String::new(),
-        caption: String::new(),
-        actual: None,
-        expected: None,
-        matches: true,
-    };
+    let mut output = OutputVm::default();
     for event in store.run.recent.steps().flat_map(|step| &step.events) {
         match event {
             Event::Lab(LabEvent::ScriptCommand {
@@ -65,7 +57,6 @@ pub fn output(store: &Store) -> Option<OutputVm> {
                 output.caption = caption.to_string();
                 output.actual = None;
                 output.expected = None;
-                output.matches = true;
             }
             Event::Lab(LabEvent::ScriptOutput {
                 actual,
@@ -75,7 +66,6 @@ pub fn output(store: &Store) -> Option<OutputVm> {
             }) => {
                 output.actual = Some(actual.to_string());
                 output.expected = (!matches).then(|| expected.to_string());
-                output.matches = *matches;
             }
             _ => {}
         }
@@ -87,16 +77,12 @@ pub fn output(store: &Store) -> Option<OutputVm> {
 /// it opened.
 pub fn caption(store: &Store) -> Option<String> {
     let caption = output(store)?.caption;
+    let notes = &store.run.setup.notes;
     if store.is_to_be_told() {
-        return store
-            .run
-            .setup
-            .notes
-            .caption_at(0)
-            .map(|caption| text_of(store, caption));
+        return notes.caption_at(0).map(|caption| text_of(store, caption));
     }
     let position = store.run.timeline.position();
-    let begin = store.run.setup.notes.caption_at(position);
+    let begin = notes.caption_at(position);
     let begin = begin.map_or(position, |caption| caption.position);
     let mut told = store.run.stops.iter();
     let is_new = !told.any(|stop| begin < *stop && *stop < position);
@@ -124,9 +110,7 @@ fn scenario(store: &Store) -> Option<OutputVm> {
         },
         command: command.to_owned(),
         caption: caption.map_or_else(String::new, |caption| text_of(store, caption)),
-        actual: None,
-        expected: None,
-        matches: true,
+        ..OutputVm::default()
     })
 }
 
@@ -137,13 +121,11 @@ fn text_of(store: &Store, caption: &Caption) -> String {
 
 pub fn dialog(store: &Store) -> ScriptDialogVm {
     let ScriptDraft { text, problem } = &store.view.script;
+    let problem = problem.as_ref();
     ScriptDialogVm {
         text: text.clone(),
-        lines: problem
-            .as_ref()
-            .map(|problem| around(text, problem))
-            .unwrap_or_default(),
-        problem: problem.as_ref().map(|problem| message(store, problem)),
+        lines: problem.map_or_else(Vec::new, |problem| around(text, problem.line())),
+        problem: problem.map(|problem| message(store, problem)),
     }
 }
 
@@ -158,16 +140,11 @@ fn message(store: &Store, problem: &ScriptError) -> String {
     store.view.prefs.locale.fill(key, args)
 }
 
-fn around(text: &str, problem: &ScriptError) -> Vec<(usize, String, bool)> {
-    let numbered = text.lines().enumerate().map(|(at, line)| (at + 1, line));
-    numbered
-        .filter(|(number, _)| number.abs_diff(problem.line()) <= CONTEXT && problem.line() > 0)
-        .map(|(number, line)| {
-            (
-                number,
-                line.chars().take(MAX_CHARS).collect(),
-                number == problem.line(),
-            )
-        })
+fn around(text: &str, wrong: usize) -> Vec<(usize, String, bool)> {
+    let short = |line: &str| line.chars().take(MAX_CHARS).collect();
+    (1..)
+        .zip(text.lines())
+        .filter(|(number, _)| wrong.abs_diff(*number) <= CONTEXT && wrong > 0)
+        .map(|(number, line)| (number, short(line), number == wrong))
         .collect()
 }

@@ -1,18 +1,12 @@
 //! The settings panel, and the badge of a modified raft.
+use super::menu::probes;
 use super::words::Choice;
 use crate::action::{Action, Run};
-use crate::i18n::{Locale, args};
+use crate::i18n::args;
 use crate::store::Store;
 use crate::store::settings::{Kind, Knob};
 use cluster::input::{Input, Setting};
 use cluster::rule::Rule;
-use raft_core::ProbeStrategy;
-
-#[derive(Clone, Debug, PartialEq)]
-pub struct SettingsVm {
-    /// Empty while a script of etcd's is played.
-    pub groups: Vec<GroupVm>,
-}
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct GroupVm {
@@ -49,7 +43,8 @@ pub enum Control {
     },
 }
 
-pub fn settings(store: &Store) -> SettingsVm {
+/// Empty while a script of etcd's is played.
+pub fn settings(store: &Store) -> Vec<GroupVm> {
     let locale = store.view.prefs.locale;
     let group = |title: &str, note: Option<&str>, rows| GroupVm {
         title: locale.text(title).into_owned(),
@@ -58,7 +53,7 @@ pub fn settings(store: &Store) -> SettingsVm {
     };
     let mut groups: Vec<GroupVm> = (store.settings().into_iter().flatten())
         .map(|of| {
-            let rows = of.knobs.into_iter().map(|knob| row(locale, knob));
+            let rows = of.knobs.into_iter().map(|knob| row(store, knob));
             group(of.title, of.note, rows.collect())
         })
         .collect();
@@ -68,27 +63,26 @@ pub fn settings(store: &Store) -> SettingsVm {
         let note = Some("settings.rules_note");
         groups.push(group("settings.rules", note, rows.to_vec()));
     }
-    SettingsVm { groups }
+    groups
 }
 
 /// The rules that are off; `None` if raft is unmodified.
 pub fn modified(store: &Store) -> Option<String> {
-    let rules = store.run.timeline.lab().rules();
-    let off: Vec<&str> = Rule::ALL
-        .into_iter()
-        .filter(|rule| !rules.holds(*rule))
+    let locale = store.view.prefs.locale;
+    let off: Vec<&str> = store
+        .run
+        .timeline
+        .lab()
+        .rules()
+        .off()
         .map(Rule::name)
         .collect();
-    let locale = store.view.prefs.locale;
-    (!off.is_empty()).then(|| {
-        locale.fill(
-            "settings.modified",
-            args![rules = off.join(&locale.text("word.list"))],
-        )
-    })
+    let rules = off.join(&locale.text("word.list").into_owned());
+    (!off.is_empty()).then(|| locale.fill("settings.modified", args![rules]))
 }
 
-fn row(locale: Locale, knob: Knob) -> RowVm {
+fn row(store: &Store, knob: Knob) -> RowVm {
+    let locale = store.view.prefs.locale;
     let name = knob.name;
     let text = |key: &str| locale.text(key).into_owned();
     let control = match knob.kind {
@@ -96,7 +90,7 @@ fn row(locale: Locale, knob: Knob) -> RowVm {
             on,
             action: Action::from(Input::Set(setting)),
         },
-        Kind::Probe(current) => Control::Choice(probes(locale, current)),
+        Kind::Probe => Control::Choice(probes(store, |to| Input::Set(Setting::Probe(to)).into())),
         Kind::Field(field) => Control::Text {
             value: field.text,
             unit: text(field.unit),
@@ -114,20 +108,6 @@ fn row(locale: Locale, knob: Knob) -> RowVm {
         control,
         example: None,
     }
-}
-
-fn probes(locale: Locale, current: ProbeStrategy) -> Vec<Choice> {
-    let all = [
-        ProbeStrategy::Decrement,
-        ProbeStrategy::LastIndex,
-        ProbeStrategy::TermHint,
-    ];
-    let choice = |probe| Choice {
-        label: locale.text(::story::probe_key(probe)).into_owned(),
-        selected: probe == current,
-        action: Action::from(Input::Set(Setting::Probe(probe))),
-    };
-    all.map(choice).to_vec()
 }
 
 fn rule_row(store: &Store, rule: Rule, on: bool) -> RowVm {
@@ -151,10 +131,11 @@ fn rule_row(store: &Store, rule: Rule, on: bool) -> RowVm {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::i18n::Locale;
     use ::story::setting_text;
 
     fn rows(store: &Store) -> Vec<RowVm> {
-        let groups = settings(store).groups;
+        let groups = settings(store);
         groups.into_iter().flat_map(|group| group.rows).collect()
     }
 

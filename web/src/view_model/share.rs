@@ -43,11 +43,7 @@ pub struct CodeVm {
 /// `None`: the run does not fit into a link.
 pub fn texts(store: &Store) -> Option<[(Shared, String); 3]> {
     let moment = store.moment_address().ok()?;
-    let base = store
-        .view
-        .address
-        .rsplit_once('/')
-        .map_or("", |(base, _)| base);
+    let (base, _) = store.view.address.rsplit_once('/').unwrap_or_default();
     let title = match &store.study.lesson {
         Some(lesson) => lesson
             .text(store.view.prefs.locale)

@@ -58,36 +58,20 @@ const LESSON_BUTTONS: [(&str, &str); 6] = [
 pub fn speaker(store: &Store) -> SpeakerVm {
     let locale = store.view.prefs.locale;
     let text = |key: &str| locale.text(key).into_owned();
-    let timeline = &store.run.timeline;
-    let ordinal = |position| timeline.mark_at(position).ordinal;
-    let place = locale.fill(
-        "time.position",
-        args![
-            position = ordinal(timeline.position()),
-            len = ordinal(timeline.len())
-        ],
-    );
-    let output = script::output(store);
-    let notes = output.map_or_else(String::new, |output| {
-        let parts = [output.caption, output.command];
-        parts
-            .into_iter()
-            .filter(|part| !part.is_empty())
-            .collect::<Vec<_>>()
-            .join("\n")
+    let notes = lesson_notes(store).or_else(|| {
+        let output = script::output(store)?;
+        let mut parts = vec![output.caption, output.command];
+        parts.retain(|part| !part.is_empty());
+        Some(parts.join("\n"))
     });
-    let notes = lesson_notes(store).unwrap_or(notes);
+    let notes = notes.filter(|notes| !notes.is_empty());
     SpeakerVm {
         title: text("present.speaker_title"),
         lang: locale.lang(),
-        place: format!("{place} · {}", time(timeline.lab().now_ms())),
+        place: super::text::when(store),
         now: super::story::headline(store),
         notes_title: text("present.notes"),
-        notes: if notes.is_empty() {
-            text("present.no_notes")
-        } else {
-            notes
-        },
+        notes: notes.unwrap_or_else(|| text("present.no_notes")),
         next_title: text("present.next"),
         next: next(store),
         clock_title: text("present.clock"),

@@ -19,11 +19,7 @@ pub fn caption(store: &Store) -> Vec<String> {
 pub fn moment(store: &Store) -> String {
     let lab = store.run.timeline.lab();
     let locale = store.view.prefs.locale;
-    let mut text = format!(
-        "Raftglass · {} · {}\n",
-        place(store),
-        words::time(lab.now_ms())
-    );
+    let mut text = format!("Raftglass · {}\n", place(store));
     if let Some(modified) = super::settings::modified(store) {
         text.push_str(&format!("{modified}\n"));
     }
@@ -44,11 +40,7 @@ pub fn moment(store: &Store) -> String {
             locale.text("text.applied"),
             node.log.machine,
         ));
-        for progress in node
-            .progress
-            .iter()
-            .filter(|progress| node.up && progress.follower != node.id)
-        {
+        for progress in super::progress::followers(node).filter(|_| node.up) {
             text.push_str(&format!(
                 "    → {} {} Match {} Next {}{}\n",
                 words::node(progress.follower),
@@ -64,22 +56,22 @@ pub fn moment(store: &Store) -> String {
 
 /// The name of the run, its seed, and its position.
 fn place(store: &Store) -> String {
-    let locale = store.view.prefs.locale;
-    let name = super::header::name(store);
+    let (name, seed) = (super::header::name(store), store.run.setup.seed);
+    let label = store.view.prefs.locale.text("menu.seed").into_owned();
+    format!("{name} · {label} {seed} · {}", when(store))
+}
+
+/// `event 12 of 40`, and virtual time.
+pub fn when(store: &Store) -> String {
     let timeline = &store.run.timeline;
     let ordinal = |position| timeline.mark_at(position).ordinal;
-    let event = locale.fill(
-        "time.position",
-        args![
-            position = ordinal(timeline.position()),
-            len = ordinal(timeline.len())
-        ],
-    );
-    format!(
-        "{name} · {} {} · {event}",
-        locale.text("menu.seed"),
-        store.run.setup.seed
-    )
+    let (position, len) = (ordinal(timeline.position()), ordinal(timeline.len()));
+    let event = store
+        .view
+        .prefs
+        .locale
+        .fill("time.position", args![position, len]);
+    format!("{event} · {}", words::time(timeline.lab().now_ms()))
 }
 
 /// `[≤3 t1] 4:t1 5:t2 6:t2~`: the snapshot, and each entry with its term; `~` marks entries that are not on disk yet.

@@ -1,9 +1,8 @@
 //! The trace panel: its position, and the findings in the whole trace.
 use super::checks;
 use crate::action::{Action, Time};
-use crate::i18n::{Locale, args};
+use crate::i18n::args;
 use crate::store::Store;
-use trace::recording::Finding;
 
 const MAX_FINDINGS: usize = 8;
 /// Number of shown records of a step.
@@ -58,6 +57,13 @@ pub fn trace(store: &Store) -> Option<TraceVm> {
         1 => locale.text("trace.one_finding").into_owned(),
         count => locale.fill("trace.findings", args![count]),
     };
+    let place = |line: usize| locale.fill("script.line", args![line]);
+    let listed = findings.iter().take(MAX_FINDINGS).map(|finding| FindingVm {
+        place: place(finding.line),
+        text: checks::sentence(store, &finding.violation),
+        here: finding.position == position,
+        action: Time::Seek(finding.position).into(),
+    });
     Some(TraceVm {
         place: locale.fill(
             "trace.place",
@@ -71,33 +77,15 @@ pub fn trace(store: &Store) -> Option<TraceVm> {
             .collect(),
         verdict,
         sound: findings.is_empty() && !recording.is_doubtful(),
-        findings: findings
-            .iter()
-            .take(MAX_FINDINGS)
-            .map(|finding| finding_vm(locale, finding, position))
-            .collect(),
+        findings: listed.collect(),
         more: rest(findings.len(), MAX_FINDINGS),
         left_out: recording
             .remarks()
             .iter()
             .take(MAX_FINDINGS)
-            .map(|remark| {
-                let place = locale.fill("script.line", args![line = remark.line()]);
-                format!("{place}: {}", remark.reason())
-            })
+            .map(|remark| format!("{}: {}", place(remark.line()), remark.reason()))
             .collect(),
     })
-}
-
-fn finding_vm(locale: Locale, finding: &Finding, position: usize) -> FindingVm {
-    let violation = &finding.violation;
-    let name = locale.text(&checks::key(violation.invariant)).into_owned();
-    FindingVm {
-        place: locale.fill("script.line", args![line = finding.line]),
-        text: format!("{name}: {}", violation.evidence),
-        here: finding.position == position,
-        action: Action::Time(Time::Seek(finding.position)),
-    }
 }
 
 #[cfg(test)]

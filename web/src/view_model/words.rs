@@ -13,11 +13,6 @@ pub struct Choice {
     pub action: Action,
 }
 
-/// The role of a node.
-pub fn role(locale: Locale, view: &NodeView) -> String {
-    locale.text(role_key(view)).into_owned()
-}
-
 /// The votes of a candidate: `1 of 5 votes`.
 pub fn votes(locale: Locale, view: &NodeView) -> String {
     let have = view.votes.iter().filter(|(_, granted)| *granted).count();
@@ -31,8 +26,8 @@ fn is_outside(view: &NodeView) -> bool {
     !config.voters.is_empty() && !members.any(|member| *member == view.id)
 }
 
-pub fn role_key(view: &NodeView) -> &'static str {
-    match view.role {
+pub fn role(locale: Locale, view: &NodeView) -> String {
+    let key = match view.role {
         _ if !view.up => "role.down",
         StateType::Follower if view.is_learner => "role.learner",
         StateType::Follower if is_outside(view) => "role.outside",
@@ -40,5 +35,6 @@ pub fn role_key(view: &NodeView) -> &'static str {
         StateType::Candidate => "role.candidate",
         StateType::Leader => "role.leader",
         StateType::PreCandidate => "role.pre_candidate",
-    }
+    };
+    locale.text(key).into_owned()
 }

@@ -24,12 +24,6 @@ impl Window {
     }
 }
 
-#[derive(Clone, Debug, PartialEq)]
-pub struct PairVm {
-    pub here: LineVm,
-    pub there: LineVm,
-}
-
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LineVm {
     pub cells: Vec<PairCell>,
@@ -48,28 +42,19 @@ pub struct PairCell {
     pub differs: bool,
 }
 
-pub fn pair(here: (&Lab, &NodeView), there: (&Lab, Option<&NodeView>), window: Window) -> PairVm {
-    let cells = |lab: &Lab, node: Option<&NodeView>| {
-        node.map_or_else(Vec::new, |node| {
-            lab.cells(node.id, window.first..=window.last)
-        })
-    };
-    let (left, right) = (cells(here.0, Some(here.1)), cells(there.0, there.1));
-    let line = |own: &[CellView], other: &[CellView], node: Option<&NodeView>| LineVm {
-        cells: own
-            .iter()
-            .map(|cell| cell_vm(cell, other, window))
-            .collect(),
-        committed: node.map_or(0, |node| {
-            (node.log.committed + 1)
-                .saturating_sub(window.first)
-                .min(MAX_COLUMNS)
-        }),
-    };
-    PairVm {
-        here: line(&left, &right, Some(here.1)),
-        there: line(&right, &left, there.1),
-    }
+pub fn pair(runs: [(&Lab, Option<&NodeView>); 2], window: Window) -> [LineVm; 2] {
+    let logs = runs.map(|(lab, node)| match node {
+        Some(node) => lab.cells(node.id, window.first..=window.last),
+        None => Vec::new(),
+    });
+    [(0, 1), (1, 0)].map(|(own, other)| {
+        let cell = |cell| cell_vm(cell, &logs[other], window);
+        let uncommitted = runs[own].1.map_or(0, |node| node.log.committed + 1);
+        LineVm {
+            cells: logs[own].iter().map(cell).collect(),
+            committed: uncommitted.saturating_sub(window.first).min(MAX_COLUMNS),
+        }
+    })
 }
 
 fn cell_vm(cell: &CellView, other: &[CellView], window: Window) -> PairCell {

@@ -28,14 +28,6 @@ fn row(text: &str) -> RowVm {
         ),
     };
     let entries: Vec<(Hue, bool)> = letters.map(entry).collect();
-    RowVm {
-        role,
-        hue: entries
-            .iter()
-            .map(|(hue, _)| *hue)
-            .max()
-            .unwrap_or(1)
-            .max(1),
-        entries,
-    }
+    let hue = entries.iter().map(|(hue, _)| *hue).fold(1, Hue::max);
+    RowVm { role, hue, entries }
 }

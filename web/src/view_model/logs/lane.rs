@@ -38,7 +38,7 @@ pub(super) fn ruler(moment: &Moment, columns: &Columns) -> RulerVm {
         band: band(moment, columns),
         pins: moment
             .pins
-            .columns()
+            .columns
             .iter()
             .filter(|(index, _)| columns.shows(*index))
             .map(|(index, pin)| (columns.centre(*index), *pin))

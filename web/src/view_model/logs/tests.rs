@@ -5,12 +5,11 @@ mod room;
 use super::*;
 use crate::i18n::Locale;
 use crate::view_model::fixture::{
-    LongLogs, act, elected, figure_7, leader, long_moment, moment, propose, step_to,
+    act, elected, figure_7, leader, long_logs, long_moment, moment, propose, step_to,
 };
 use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::input::{Input, NetworkInput, NodeInput};
 use expect_test::{Expect, expect};
-use std::cell::Cell;
 use std::fmt::Write;
 use timeline::Timeline;
 
@@ -290,10 +289,7 @@ fn markup_in_a_value_stays_text() {
 
 #[test]
 fn long_logs_read_few_entries_and_show_the_important_ones() {
-    let logs = LongLogs {
-        last: 100_000,
-        entries_read: Cell::new(0),
-    };
+    let logs = long_logs();
     let moment = long_moment(&logs);
     let frame = Frame::new(SIZE, (3, 0), true, 0, (100, 100));
     let columns = Columns::choose(&moment, frame.width, frame.widths(0));
@@ -332,10 +328,7 @@ fn a_log_that_nearly_fits_shows_every_term_instead_of_folding() {
 
 #[test]
 fn indexes_are_laid_out_from_left_to_right() {
-    let logs = LongLogs {
-        last: 100_000,
-        entries_read: Cell::new(0),
-    };
+    let logs = long_logs();
     let moment = long_moment(&logs);
     let columns = Columns::choose(
         &moment,
@@ -403,7 +396,7 @@ fn hovering_an_entry_highlights_its_column_everywhere() {
 fn a_compacted_log_begins_with_a_block_instead_of_columns() {
     let run = elected(3);
     let mut moment = moment(&run);
-    for node in std::rc::Rc::make_mut(&mut moment.nodes) {
+    for node in &mut moment.nodes {
         let log = &mut node.log;
         (log.snapshot, log.first, log.last, log.unstable_offset) =
             ((90_000, 1), 90_001, 90_003, 90_004);

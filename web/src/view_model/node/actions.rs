@@ -5,7 +5,7 @@ use crate::store::Store;
 use crate::view_model::words;
 use cluster::input::{Input, NodeInput};
 use cluster::view::NodeView;
-use raft_core::{ConfChangeSingle, ConfChangeTransition, ConfChangeType, ConfChangeV2, StateType};
+use raft_core::{ConfChangeSingle, ConfChangeType, ConfChangeV2, StateType};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct ActionVm {
@@ -27,50 +27,42 @@ struct Builder<'a> {
 impl Builder<'_> {
     fn action(&self, name: &'static str, key: &'static str, action: Action) -> ActionVm {
         let locale = self.store.view.prefs.locale;
-        let title_key = format!("deed_title.{}", name.replace('-', "_"));
-        let tooltip = locale.text(&title_key);
+        let id = name.replace('-', "_");
+        let tooltip = locale.text(&format!("deed_title.{id}")).into_owned();
         ActionVm {
             name,
-            label: locale
-                .text(&format!("deed.{}", name.replace('-', "_")))
-                .into_owned(),
-            title: (!tooltip.is_empty()).then(|| tooltip.into_owned()),
+            label: locale.text(&format!("deed.{id}")).into_owned(),
+            title: (!tooltip.is_empty()).then_some(tooltip),
             key,
             action,
         }
     }
 
-    fn input(&self, name: &'static str, input: Input) -> ActionVm {
+    fn input(&self, name: &'static str, input: NodeInput) -> ActionVm {
         self.keyed(name, "", input)
     }
 
-    fn keyed(&self, name: &'static str, key: &'static str, input: Input) -> ActionVm {
-        self.action(name, key, Action::from(input))
+    fn keyed(&self, name: &'static str, key: &'static str, input: NodeInput) -> ActionVm {
+        self.action(name, key, Input::Node(self.node, input).into())
     }
 
     /// A membership change, proposed through the leader.
     fn change(&self, name: &'static str, changes: Vec<ConfChangeSingle>) -> ActionVm {
         let change = ConfChangeV2 {
-            transition: ConfChangeTransition::default(),
             changes,
             ..ConfChangeV2::default()
         };
         let node = self.store.default_via().unwrap_or(self.node);
-        self.input(
-            name,
-            Input::Node(node, NodeInput::ProposeConfChange { change }),
-        )
+        let input = Input::Node(node, NodeInput::ProposeConfChange { change });
+        self.action(name, "", input.into())
     }
 
     fn single(&self, name: &'static str, change_type: ConfChangeType) -> ActionVm {
-        let node_id = self.node;
-        self.change(
-            name,
-            vec![ConfChangeSingle {
-                change_type,
-                node_id,
-            }],
-        )
+        let change = ConfChangeSingle {
+            change_type,
+            node_id: self.node,
+        };
+        self.change(name, vec![change])
     }
 }
 
@@ -82,11 +74,11 @@ pub(super) fn usual(store: &Store, view: &NodeView) -> Vec<ActionVm> {
         return Vec::new();
     }
     if !view.up {
-        return vec![make.keyed("restart", "R", Input::Node(node, NodeInput::Restart))];
+        return vec![make.keyed("restart", "R", NodeInput::Restart)];
     }
-    let mut actions = vec![make.keyed("crash", "C", Input::Node(node, NodeInput::Crash))];
+    let mut actions = vec![make.keyed("crash", "C", NodeInput::Crash)];
     if view.paused {
-        actions.push(make.input("resume", Input::Node(node, NodeInput::Resume)));
+        actions.push(make.input("resume", NodeInput::Resume));
     }
     let others = store.run.timeline.lab().nodes().len() > 1;
     if others {
@@ -98,7 +90,7 @@ pub(super) fn usual(store: &Store, view: &NodeView) -> Vec<ActionVm> {
         actions.push(make.action(name, "X", Command::OnSelected(Verb::Isolate).into()));
     }
     if view.role != StateType::Leader {
-        actions.push(make.keyed("time-out", "T", Input::Node(node, NodeInput::Campaign)));
+        actions.push(make.keyed("time-out", "T", NodeInput::Campaign));
     }
     actions
 }
@@ -115,23 +107,23 @@ pub(super) fn more(store: &Store, view: &NodeView) -> Vec<ActionVm> {
     if view.up {
         actions.push(make.action("propose-here", "", Action::Client(propose)));
         if !view.paused {
-            actions.push(make.input("pause", Input::Node(node, NodeInput::Pause)));
+            actions.push(make.input("pause", NodeInput::Pause));
         }
         let on = !view.host.disk_stalled;
         let name = if on { "stall-disk" } else { "resume-disk" };
-        actions.push(make.input(name, Input::Node(node, NodeInput::StallDisk { on })));
-        actions.push(make.input("take-snapshot", Input::Node(node, NodeInput::TakeSnapshot)));
-        actions.push(make.input("tick", Input::Node(node, NodeInput::Tick)));
+        actions.push(make.input(name, NodeInput::StallDisk { on }));
+        actions.push(make.input("take-snapshot", NodeInput::TakeSnapshot));
+        actions.push(make.input("tick", NodeInput::Tick));
         if view.role == StateType::Follower && view.lead != 0 {
-            actions.push(make.input("forget-leader", Input::Node(node, NodeInput::ForgetLeader)));
+            actions.push(make.input("forget-leader", NodeInput::ForgetLeader));
         }
         let leader = store.leader().filter(|leader| *leader != node);
         if let Some(leader) = leader {
             let input = Input::Node(leader, NodeInput::TransferLeader { to: node });
-            actions.push(make.input("transfer-here", input));
+            actions.push(make.action("transfer-here", "", input.into()));
         }
     } else {
-        actions.push(make.input("lose-disk", Input::Node(node, NodeInput::LoseDisk)));
+        actions.push(make.input("lose-disk", NodeInput::LoseDisk));
     }
     actions
 }
@@ -159,7 +151,7 @@ pub(super) fn members(store: &Store, view: &NodeView) -> Vec<ActionVm> {
     if !config.voters_outgoing.is_empty() {
         actions.push(make.change("leave-joint", Vec::new()));
     }
-    actions.push(make.input("add-machine", Input::AddNode));
+    actions.push(make.action("add-machine", "", Input::AddNode.into()));
     actions
 }
 

@@ -1,8 +1,8 @@
 //! The disk of a node: the records of its WAL with the fsync boundary, and its snapshot files.
-use crate::i18n::{Locale, args};
+use crate::i18n::args;
 use crate::store::Store;
 use crate::view_model::words;
-use cluster::view::{NodeView, SnapshotView, WalRecordView};
+use cluster::view::{NodeView, WalRecordView};
 
 const MAX_RECORDS: usize = 5;
 
@@ -14,7 +14,7 @@ pub struct DiskVm {
     pub earlier: usize,
     /// A remark if the last record is torn.
     pub torn: Option<String>,
-    pub snapshots: Vec<SnapshotVm>,
+    pub snapshots: Vec<String>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -29,29 +29,22 @@ pub struct RecordVm {
     pub synced: bool,
 }
 
-#[derive(Clone, Debug, PartialEq)]
-pub struct SnapshotVm {
-    pub text: String,
-    /// Whether a restart would use it.
-    pub counts: bool,
-}
-
 pub(super) fn disk(store: &Store, view: &NodeView) -> DiskVm {
     let host = &view.host;
     let locale = store.view.prefs.locale;
     let earlier = host.wal_records.len().saturating_sub(MAX_RECORDS);
     let records = host.wal_records.iter().skip(earlier);
+    let snapshots = host.snapshots.iter().map(|file| {
+        let args = args![index = file.index, term = file.term, bytes = file.bytes];
+        locale.fill("node.snapshot", args)
+    });
     DiskVm {
         records: records.map(|each| record(store, view, each)).collect(),
         earlier,
         torn: host
             .wal_torn
             .then(|| locale.text("node.wal_torn").into_owned()),
-        snapshots: host
-            .snapshots
-            .iter()
-            .map(|file| snapshot(locale, file))
-            .collect(),
+        snapshots: snapshots.collect(),
     }
 }
 
@@ -91,15 +84,5 @@ fn record(store: &Store, view: &NodeView, (record, synced): &(WalRecordView, boo
         term,
         value,
         synced: *synced,
-    }
-}
-
-fn snapshot(locale: Locale, file: &SnapshotView) -> SnapshotVm {
-    SnapshotVm {
-        text: locale.fill(
-            "node.snapshot",
-            args![index = file.index, term = file.term, bytes = file.bytes],
-        ),
-        counts: file.counts,
     }
 }
