@@ -1,6 +1,6 @@
 //! The marks of the picture: the few that are visible now, for the line under the logs, and all of them, for the panel.
 
-use super::logs::{FlightsVm, Ink, LaneVm, Look, RailKind};
+use super::logs::{Durability, FlightsVm, LaneVm, Look, RailKind};
 use super::moment::Moment;
 use super::words;
 use std::rc::Rc;
@@ -103,11 +103,13 @@ const BESIDE: i32 = 260;
 
 /// The most important marks that are in the picture, in the order in which an entry gets them.
 pub fn present(moment: &Moment, lanes: &[Rc<LaneVm>], flights: &FlightsVm, width: i32) -> Marks {
+    use Durability::{Stored, Unstable, Written};
+    use RailKind::{Applied, Committed, Unknown};
     let max_marks = ((width - BESIDE) / MARK).clamp(3, 7) as usize;
     let any = |test: fn(&LaneVm) -> bool| lanes.iter().any(|lane| test(lane));
-    let ink = |ink| {
+    let has = |durability| {
         let mut cells = lanes.iter().flat_map(|lane| &lane.cells);
-        cells.any(|cell| cell.ink == ink)
+        cells.any(|cell| cell.durability == durability)
     };
     let rail = |kind| {
         let mut rails = lanes.iter().flat_map(|lane| &lane.rails);
@@ -128,20 +130,15 @@ pub fn present(moment: &Moment, lanes: &[Rc<LaneVm>], flights: &FlightsVm, width
     let has_empty_entry = |lane: &LaneVm| lane.cells.iter().any(|cell| cell.text == "∅");
     // In the order of the line, with their importance.
     let marks = [
-        (Sign::Unstable, 8, "marks.unstable", ink(Ink::Unstable)),
-        (Sign::Written, 8, "marks.written", ink(Ink::Written)),
-        (Sign::Stored, 1, "marks.stored", ink(Ink::Stored)),
+        (Sign::Unstable, 8, "marks.unstable", has(Unstable)),
+        (Sign::Written, 8, "marks.written", has(Written)),
+        (Sign::Stored, 1, "marks.stored", has(Stored)),
         (Sign::App, 8, "marks.app", flies(Look::Copy)),
         (Sign::Reply, 7, "marks.reply", flies(Look::Answer)),
         (Sign::Disks, 7, "marks.disks", any(has_dots)),
-        (
-            Sign::Committed,
-            6,
-            "marks.committed",
-            rail(RailKind::Committed),
-        ),
-        (Sign::Unknown, 7, "marks.unknown", rail(RailKind::Unknown)),
-        (Sign::Applied, 5, "marks.applied", rail(RailKind::Applied)),
+        (Sign::Committed, 6, "marks.committed", rail(Committed)),
+        (Sign::Unknown, 7, "marks.unknown", rail(Unknown)),
+        (Sign::Applied, 5, "marks.applied", rail(Applied)),
         (Sign::Match, 3, "marks.match", any(has_unlabelled_carets)),
         (Sign::Next, 4, "marks.next", any(has_unlabelled_carets)),
         (Sign::Ghost, 7, "marks.lost", any(has_lost_entries)),

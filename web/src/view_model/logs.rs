@@ -99,14 +99,10 @@ fn longest_value(moment: &Moment) -> usize {
     if moment.nodes.iter().any(|node| node.log.last > SHORT) {
         return 0;
     }
-    let cells = moment
-        .nodes
-        .iter()
-        .flat_map(|node| moment.entries.cells(node.id, 1..=node.log.last));
-    cells
-        .map(|cell| lane::value_of(&cell).chars().count())
-        .max()
-        .unwrap_or(0)
+    let nodes = moment.nodes.iter();
+    let cells = nodes.flat_map(|node| moment.entries.cells(node.id, 1..=node.log.last));
+    let letters = cells.map(|cell| lane::value_of(&cell).chars().count());
+    letters.max().unwrap_or(0)
 }
 
 /// The nodes in order of id. In a network of two sides, one side after the other, with the lane at which the second begins.

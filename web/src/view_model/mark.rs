@@ -1,5 +1,4 @@
 //! Shared by all pictures: the hue of a term, the mark of a role, and the width of a text.
-use cluster::view::NodeView;
 use raft_core::StateType;
 
 /// A hue of the palette: 1 to 8, or 0 for "no term".
@@ -39,17 +38,9 @@ pub enum RoleMark {
 }
 
 impl RoleMark {
-    pub fn of(node: &NodeView) -> Self {
-        if node.up {
-            Self::of_role(node.role)
-        } else {
-            Self::Down
-        }
-    }
-
-    /// The mark for the role of a running process.
-    pub fn of_role(role: StateType) -> Self {
+    pub fn of(up: bool, role: StateType) -> Self {
         match role {
+            _ if !up => Self::Down,
             StateType::Leader => Self::Leader,
             StateType::Candidate => Self::Candidate,
             StateType::PreCandidate => Self::PreCandidate,
@@ -68,16 +59,10 @@ impl RoleMark {
     }
 }
 
-/// The approximate width of a text in ems: pictures place labels before the browser can measure them.
-fn ems(text: &str) -> f64 {
-    text.chars()
-        .map(|c| if is_wide(c) { 1.0 } else { 0.6 })
-        .sum()
-}
-
-/// The approximate width of a text in pixels.
+/// The approximate width of a text in pixels: pictures place labels before the browser can measure them.
 pub fn text_width(text: &str, size: i32) -> i32 {
-    (ems(text) * f64::from(size)).ceil() as i32
+    let ems = text.chars().map(|c| if is_wide(c) { 1.0 } else { 0.6 });
+    (ems.sum::<f64>() * f64::from(size)).ceil() as i32
 }
 
 fn is_wide(c: char) -> bool {

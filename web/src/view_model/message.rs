@@ -53,7 +53,7 @@ pub fn messages(store: &Store) -> MessagesVm {
     let selected = in_flight.iter().find(is_selected);
     let listed = in_flight.iter().take(MAX_LISTED).map(|message| MessageVm {
         id: message.id.0,
-        label: label(store, message),
+        label: label(store.depth(), message),
         selected: is_selected(&message),
         held: message.held,
     });
@@ -67,7 +67,7 @@ pub fn messages(store: &Store) -> MessagesVm {
 
 fn inspector(store: &Store, message: &MessageView) -> InspectorVm {
     InspectorVm {
-        label: label(store, message),
+        label: label(store.depth(), message),
         fields: message_fields(message),
         sent: time(message.sent_ms),
         due: time(message.due_ms),
@@ -109,7 +109,7 @@ pub(super) fn actions(store: &Store, view: &MessageView) -> [Vec<ActionVm>; 2] {
     [usual, rare]
 }
 
-pub(super) fn label(store: &Store, message: &MessageView) -> String {
-    let kind = words::message(store.depth(), message.kind);
+pub(super) fn label(depth: words::Depth, message: &MessageView) -> String {
+    let kind = words::message(depth, message.kind);
     format!("{kind} {} → {}", node(message.from), node(message.to))
 }

@@ -5,7 +5,7 @@ use crate::store::Store;
 use crate::store::prefs::{Depth, Theme};
 use crate::view_model::pins::Pins;
 use ::story::latest;
-use cluster::event::Event;
+use cluster::event::{Event, LogEvent};
 use cluster::view::{CellView, MessageView, NodeView, ProgressView};
 use raft_core::{Index, NodeId, StateType, Term};
 use std::ops::RangeInclusive;
@@ -103,6 +103,14 @@ impl<'a> Moment<'a> {
     pub fn names(&self, positions: &[usize]) -> String {
         let ids: Vec<NodeId> = positions.iter().map(|at| self.nodes[*at].id).collect();
         super::words::nodes(self.locale, &ids)
+    }
+
+    /// What the last step did to logs.
+    pub fn log_events(&self) -> impl DoubleEndedIterator<Item = &LogEvent> {
+        self.events.iter().filter_map(|event| match event {
+            Event::Log(event) => Some(event),
+            _ => None,
+        })
     }
 
     /// Running leaders, latest term first. An isolated old leader is one of them.

@@ -82,7 +82,7 @@ pub fn node(store: &Store) -> NodeVm {
         .find(|message| store.selection.message == Some(message.id.0));
     if let Some(message) = message.filter(|_| store.may_act()) {
         return NodeVm {
-            title: Some((message::label(store, message), String::new())),
+            title: Some((message::label(store.depth(), message), String::new())),
             actions: message::actions(store, message)[0].clone(),
             ..nothing
         };

@@ -15,7 +15,6 @@ use crate::store::frame::Pane;
 use crate::store::layout::Size;
 use crate::tenths::Tenths;
 use crate::view_model::words;
-use cluster::input::{Input, NetworkInput};
 use cluster::view::NodeView;
 use places::Places;
 use raft_core::NodeId;
@@ -27,6 +26,20 @@ use std::rc::Rc;
 pub struct Point {
     pub x: f64,
     pub y: f64,
+}
+
+impl Point {
+    fn new(x: f64, y: f64) -> Self {
+        Point { x, y }
+    }
+
+    /// Moved in the direction of a unit vector, and to the right of that.
+    fn moved(self, unit: Point, ahead: f64, right: f64) -> Self {
+        Point {
+            x: self.x + unit.x * ahead - unit.y * right,
+            y: self.y + unit.y * ahead + unit.x * right,
+        }
+    }
 }
 
 /// Formatted for SVG paths and transforms.
@@ -42,9 +55,9 @@ pub struct RingVm {
     pub height: i32,
     pub links: Rc<LinksVm>,
     /// The sides of a partitioned network, or empty.
-    pub sides: Rc<Vec<SideVm>>,
+    pub sides: Vec<SideVm>,
     /// The line between two sides, as a path.
-    pub cut: Option<Rc<str>>,
+    pub cut: Option<String>,
     pub nodes: Vec<Rc<NodeVm>>,
     /// Messages, if no logs are shown.
     pub flights: Rc<FlightsVm>,
@@ -64,7 +77,7 @@ pub struct SideVm {
 }
 
 /// The links. They change only with cuts and heals.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct LinksVm {
     /// Links that work in both directions.
     pub whole: Vec<(Point, Point)>,
@@ -76,8 +89,6 @@ pub struct LinksVm {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct DirectionVm {
-    pub from: u64,
-    pub to: u64,
     /// At the edge of the sender.
     pub start: Point,
     /// At the edge of the receiver.
@@ -115,15 +126,13 @@ pub struct NodeVm {
 
 /// The network of a page for a pane of this size.
 pub fn ring(store: &Store, size: Size) -> RingVm {
-    let vm = of_moment(&Moment::of(store), size);
-    match store.view.frame.shows(Pane::Logs) {
-        true => vm,
-        false => RingVm {
-            flights: Rc::new(flights(store, size)),
-            tempo: Tempo::of(store),
-            ..vm
-        },
+    let moment = Moment::of(store);
+    let mut vm = of_moment(&moment, size);
+    if !store.view.frame.shows(Pane::Logs) {
+        vm.flights = Rc::new(flights(&moment, size));
+        vm.tempo = Tempo::of(store);
     }
+    vm
 }
 
 pub fn of_moment(moment: &Moment, size: Size) -> RingVm {
@@ -134,8 +143,8 @@ pub fn of_moment(moment: &Moment, size: Size) -> RingVm {
         width: size.width as i32,
         height: size.height as i32,
         links: Rc::new(links(moment, &places)),
-        sides: Rc::new(sides::sides(moment, &places)),
-        cut: sides::cut(moment, &places).map(Rc::from),
+        sides: sides::sides(moment, &places),
+        cut: sides::cut(moment, &places),
         nodes: nodes.collect(),
         flights: Rc::default(),
         tempo: Tempo::default(),
@@ -144,8 +153,7 @@ pub fn of_moment(moment: &Moment, size: Size) -> RingVm {
 }
 
 /// A dot for each message, in front of its receiver.
-fn flights(store: &Store, size: Size) -> FlightsVm {
-    let moment = Moment::of(store);
+fn flights(moment: &Moment, size: Size) -> FlightsVm {
     let places = Places::new(moment.nodes.len(), size.width, size.height, moment.big);
     let place = |id: NodeId| moment.nodes.iter().position(|node| node.id == id);
     let corner = |at: Point| (at.x as i32 - 4, at.y as i32 - 4);
@@ -172,56 +180,36 @@ fn flights(store: &Store, size: Size) -> FlightsVm {
 
 fn node_vm(moment: &Moment, node: &NodeView, place: usize, places: &Places) -> NodeVm {
     let locale = moment.locale;
-    let term = locale.fill("picture.head.term", args![term = node.term]);
+    let (role, term) = (words::role(locale, node), node.term);
     NodeVm {
         id: node.id,
         at: places.at[place.min(8)],
         radius: places.radius,
-        role: RoleMark::of(node),
+        role: RoleMark::of(node.up, node.role),
         hue: hue(node.term),
         name: format!("n{}", node.id),
-        term,
+        term: locale.fill("picture.head.term", args![term]),
         timer: moment.timer(node),
         selected: moment.selected == Some(node.id),
         hovered: matches!(moment.hovered, Some(crate::action::Hover::Node(id)) if id == node.id),
-        title: locale.fill(
-            "picture.ring.node",
-            args![
-                node = node.id,
-                role = words::role(locale, node),
-                term = node.term
-            ],
-        ),
+        title: locale.fill("picture.ring.node", args![node = node.id, role, term]),
     }
 }
 
 fn links(moment: &Moment, places: &Places) -> LinksVm {
-    let mut links = LinksVm {
-        whole: Vec::new(),
-        directions: Vec::new(),
-        targets: Vec::new(),
-    };
-    let ids: Vec<NodeId> = moment.nodes.iter().map(|node| node.id).collect();
+    let mut links = LinksVm::default();
     let sides = groups(moment);
-    let are_separated = |a: usize, b: usize| {
-        let side_of = |place: usize| sides.iter().position(|side_of| side_of.contains(&place));
-        side_of(a) != side_of(b)
-    };
-    for (a, from) in ids.iter().enumerate() {
-        for (b, to) in ids.iter().enumerate().skip(a + 1) {
-            let pair = [
-                direction(moment, places, (a, *from), (b, *to)),
-                direction(moment, places, (b, *to), (a, *from)),
-            ];
+    let side_of = |place| sides.iter().position(|side| side.contains(&place));
+    for a in 0..moment.nodes.len() {
+        for b in a + 1..moment.nodes.len() {
+            let pair = [(a, b), (b, a)].map(|ends| direction(moment, places, ends));
             let pair = pair.into_iter().flatten();
-            if are_separated(a, b) {
+            if side_of(a) != side_of(b) {
                 // Between two sides no line is drawn.
             } else if pair.clone().any(|direction| direction.cut) {
                 links.directions.extend(pair.clone());
-            } else {
-                links
-                    .whole
-                    .extend(places.at.get(a).copied().zip(places.at.get(b).copied()));
+            } else if let Some(end) = places.at.get(b) {
+                links.whole.push((places.at[a], *end));
             }
             if !moment.scripted {
                 links.targets.extend(pair);
@@ -231,39 +219,22 @@ fn links(moment: &Moment, places: &Places) -> LinksVm {
     links
 }
 
-fn direction(
-    moment: &Moment,
-    places: &Places,
-    from: (usize, NodeId),
-    to: (usize, NodeId),
-) -> Option<DirectionVm> {
-    let lane = places.lane(from.0, to.0)?;
-    let cut = moment.cuts.contains(&(from.1, to.1));
+fn direction(moment: &Moment, places: &Places, (a, b): (usize, usize)) -> Option<DirectionVm> {
+    let lane = places.lane(a, b)?;
+    let (from, to) = (moment.nodes[a].id, moment.nodes[b].id);
+    let cut = moment.cuts.contains(&(from, to));
     let key = if cut {
         "picture.ring.restore"
     } else {
         "picture.ring.cut"
     };
-    let (sender, receiver) = (from.1, to.1);
-    let input = match cut {
-        true => Input::Network(NetworkInput::Uncut {
-            from: sender,
-            to: receiver,
-        }),
-        false => Input::Network(NetworkInput::Cut {
-            from: sender,
-            to: receiver,
-        }),
-    };
     Some(DirectionVm {
-        toggle: input.into(),
-        from: from.1,
-        to: to.1,
+        toggle: super::network::cut(from, to, !cut),
         start: lane.start,
         end: lane.end,
         middle: lane.point(0.5),
         degrees: lane.degrees(),
         cut,
-        title: moment.locale.fill(key, args![from = from.1, to = to.1]),
+        title: moment.locale.fill(key, args![from, to]),
     })
 }

@@ -26,8 +26,6 @@ pub struct StripVm {
     pub now: usize,
     /// The last position that can be selected.
     pub end: usize,
-    /// The number of the current event, and of all events.
-    pub events: (usize, usize),
     /// `event 12 of 40, 1,234 ms`.
     pub value: String,
     /// The label of the slider.
@@ -39,8 +37,6 @@ pub struct StripVm {
 pub struct PaintingVm {
     pub width: i32,
     pub height: i32,
-    /// The start of the axis, after the names of the nodes.
-    pub left: i32,
     /// In order of id.
     pub lanes: Vec<LaneVm>,
     /// Messages as paths: class and path data.
@@ -53,13 +49,11 @@ pub struct PaintingVm {
     pub client: Option<(String, i32)>,
     /// Marks as paths: class and path data.
     pub marks: Vec<(&'static str, String)>,
-    /// The extent of the window in the overview; `None` if the window shows the whole run.
-    pub overview: Option<(i32, i32)>,
     /// Leaders in the overview: from, to, hue.
     pub overview_bands: Vec<(i32, i32, Hue)>,
     /// A remark if messages are left out.
     pub thinned: Option<String>,
-    pub axis: AxisVm,
+    pub axis: Axis,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -72,38 +66,6 @@ pub struct LaneVm {
     pub name: String,
     /// Bands: from, to, role, hue.
     pub bands: Vec<(i32, i32, RoleMark, Hue)>,
-}
-
-/// Maps pixels to positions.
-#[derive(Clone, Debug, PartialEq)]
-pub struct AxisVm {
-    pub left: i32,
-    pub right: i32,
-    /// The position of each event in the window; the events are evenly spaced.
-    pub positions: Rc<Vec<usize>>,
-    /// The top of the overview, in which a pointer selects from the whole run.
-    pub overview_top: Option<i32>,
-    /// The positions of evenly spaced events of the whole run, for the overview.
-    pub whole: Rc<Vec<usize>>,
-}
-
-impl AxisVm {
-    /// The position under a pointer.
-    pub fn position(&self, x: f64, y: f64) -> usize {
-        let width = f64::from(self.right - self.left).max(1.0);
-        let fraction = ((x - f64::from(self.left)) / width).clamp(0.0, 1.0);
-        let overview = self.overview_top.is_some_and(|top| y >= f64::from(top));
-        let stops = if overview {
-            &self.whole
-        } else {
-            &self.positions
-        };
-        let last = stops.len().saturating_sub(1);
-        stops
-            .get((fraction * last as f64).round() as usize)
-            .copied()
-            .unwrap_or(0)
-    }
 }
 
 /// The strip of a page in `width` × `height` pixels.
@@ -119,12 +81,8 @@ pub fn strip(store: &Store, width: f64, height: f64) -> StripVm {
         }),
     };
     let height = height as i32 - tracks::height(store);
-    of_timeline(
-        &store.run.timeline,
-        (width as i32, height.max(MIN_HEIGHT)),
-        store.view.prefs.locale,
-        look,
-    )
+    let size = (width as i32, height.max(MIN_HEIGHT));
+    of_timeline(&store.run.timeline, size, store.view.prefs.locale, look)
 }
 
 /// Minimum height of the strip, however many branches there are.
@@ -143,37 +101,19 @@ pub struct Look {
     pub visible_to: Option<usize>,
 }
 
-pub fn of_timeline(
-    timeline: &Timeline,
-    (width, height): (i32, i32),
-    locale: Locale,
-    look: Look,
-) -> StripVm {
-    let axis = Axis::new(timeline, (width, height), look);
+pub fn of_timeline(timeline: &Timeline, size: (i32, i32), locale: Locale, look: Look) -> StripVm {
+    let axis = Axis::new(timeline, size, look);
     let mark = timeline.mark_at(timeline.position());
-    let events = (mark.ordinal, timeline.mark_at(timeline.len()).ordinal);
+    let all = timeline.mark_at(timeline.len()).ordinal;
+    let value = args![event = mark.ordinal, all, ms = mark.at_ms];
+    let hidden_after = look.visible_to.filter(|last| *last < timeline.len());
     StripVm {
         cursor: axis.x(timeline.position()),
         now: timeline.position(),
-        end: look
-            .visible_to
-            .unwrap_or(timeline.len())
-            .min(timeline.len()),
-        future: look
-            .visible_to
-            .filter(|last| *last < timeline.len())
-            .map(|last| axis.x(last)),
-        events,
-        value: locale.fill(
-            "picture.strip.value",
-            args![event = events.0, all = events.1, ms = mark.at_ms],
-        ),
+        end: hidden_after.unwrap_or(timeline.len()),
+        future: hidden_after.map(|last| axis.x(last)),
+        value: locale.fill("picture.strip.value", value),
         label: locale.text("picture.strip.label").into_owned(),
-        painting: Rc::new(paint::paint(
-            timeline,
-            &axis,
-            (width, height),
-            (locale, look),
-        )),
+        painting: Rc::new(paint::paint(timeline, &axis, size, (locale, look))),
     }
 }

@@ -3,7 +3,7 @@
 use crate::components::hatches::hatch_fill;
 use crate::components::px::px;
 use crate::view_model::logs::{
-    BlockVm, CellText, CellVm, FoldVm, Frame, GAP, GhostVm, GhostsVm, Ink,
+    BlockVm, CellText, CellVm, Durability, FoldVm, Frame, GAP, GhostVm, GhostsVm,
 };
 use crate::view_model::mark::{Hue, hue_class};
 use yew::prelude::*;
@@ -16,12 +16,12 @@ fn corner(frame: &Frame) -> String {
 /// An entry: solid if fsynced, dashed if only written, hatched if only in memory.
 pub fn cell(cell: &CellVm, column: i32, frame: &Frame) -> Html {
     let (width, height) = (column - GAP, frame.cell);
-    let ink = match cell.ink {
-        Ink::Unstable => "cell--unstable",
-        Ink::Written => "cell--written",
-        Ink::Stored => "cell--stored",
+    let ink = match cell.durability {
+        Durability::Unstable => "cell--unstable",
+        Durability::Written => "cell--written",
+        Durability::Stored => "cell--stored",
     };
-    let fill = (cell.ink == Ink::Unstable).then(|| hatch_fill(cell.hue));
+    let fill = (cell.durability == Durability::Unstable).then(|| hatch_fill(cell.hue));
     html! {
         <g key={cell.index} class={classes!("cell", ink, hue_class(cell.hue), cell.lit.then_some("is-lit"))}
             transform={format!("translate({} {})", cell.x + GAP / 2, frame.top)}>

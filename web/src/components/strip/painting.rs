@@ -9,19 +9,19 @@ use yew::prelude::*;
 pub fn painting(painting: &Rc<PaintingVm>) -> Html {
     html! {
         <g class="painting">
-            { for painting.lanes.iter().map(|lane| lane_of(lane, painting.left)) }
+            { for painting.lanes.iter().map(|lane| lane_of(lane, painting.axis.left)) }
             { for painting.flights.iter().map(|(class, path)| html! { <path class={*class} d={path.clone()} /> }) }
             { for painting.names.iter().map(|(x, y, name)| html! {
                 <text class="strip-label" x={px(*x)} y={px(*y)}>{ *name }</text>
             }) }
             if let Some((name, y)) = &painting.client {
-                <text class="strip-lane__name" x={px(painting.left - 6)} y={px(y + 4)}>{ name }</text>
-                <path class="strip-lane__base" d={format!("M{} {y}H{}", painting.left, painting.axis.right)} />
+                <text class="strip-lane__name" x={px(painting.axis.left - 6)} y={px(y + 4)}>{ name }</text>
+                <path class="strip-lane__base" d={format!("M{} {y}H{}", painting.axis.left, painting.axis.right)} />
             }
             { for painting.requests.iter().map(|(class, path)| html! { <path class={*class} d={path.clone()} /> }) }
             { for painting.marks.iter().map(|(class, path)| html! { <path class={*class} d={path.clone()} /> }) }
-            if let Some((from, to)) = painting.overview {
-                { overview(painting, from, to) }
+            if let Some(top) = painting.axis.overview_top {
+                { overview(painting, top) }
             }
             if let Some(text) = &painting.thinned {
                 // The cursor is mostly at the end.
@@ -55,9 +55,10 @@ fn band(lane: &LaneVm, (from, to, role, hue): (i32, i32, RoleMark, Hue)) -> Html
     }
 }
 
-fn overview(painting: &PaintingVm, from: i32, to: i32) -> Html {
-    let top = painting.axis.overview_top.unwrap_or(0);
-    let (left, right) = (painting.axis.left, painting.axis.right);
+fn overview(painting: &PaintingVm, top: i32) -> Html {
+    let axis = &painting.axis;
+    let (left, right) = (axis.left, axis.right);
+    let (from, to) = (axis.overview_x(axis.first), axis.overview_x(axis.last));
     html! {
         <g class="overview">
             <rect class="overview__ground" x={px(left)} y={px(top + 1)} width={px(right - left)} height="7" rx="3.5" />

@@ -7,7 +7,7 @@ use crate::i18n::args;
 use crate::view_model::mark::hue;
 use crate::view_model::moment::Moment;
 use crate::view_model::words::progress_state;
-use cluster::event::{Event, LogEvent};
+use cluster::event::LogEvent;
 use cluster::view::{NodeView, ProgressView};
 use raft_core::ProgressState;
 
@@ -27,17 +27,10 @@ fn shown_progress<'m>(
 
 pub(super) fn chip(moment: &Moment, node: &NodeView) -> Option<ChipVm> {
     let (leader, progress) = shown_progress(moment, node)?;
-    let changed = moment.events.iter().any(|event| match event {
-        Event::Log(LogEvent::ProgressChanged {
-            leader: id,
-            before,
-            after,
-            ..
-        }) => {
-            *id == leader.id && after.follower == progress.follower && before.state != after.state
-        }
-        _ => false,
-    });
+    let changed = moment.log_events().any(|event| {
+matches!(event, LogEvent::ProgressChanged { leader: id, before, after, .. }
+            if *id == leader.id && after.follower == progress.follower && before.state != after.state)
+});
     Some(ChipVm {
         text: progress_state(progress.state),
         hue: hue(leader.term),
@@ -49,19 +42,14 @@ pub(super) fn chip(moment: &Moment, node: &NodeView) -> Option<ChipVm> {
 
 /// Why a leader has paused sending to a follower.
 fn cause(moment: &Moment, progress: &ProgressView) -> String {
-    let locale = moment.locale;
-    match progress.state {
-        ProgressState::Probe => locale.text("picture.paused.probe").into_owned(),
-        ProgressState::Replicate if progress.inflights.full => locale.fill(
-            "picture.paused.full",
-            args![limit = progress.inflights.limit],
-        ),
-        ProgressState::Replicate => locale.text("picture.paused.replicate").into_owned(),
-        ProgressState::Snapshot => locale.fill(
-            "picture.paused.snapshot",
-            args![index = progress.pending_snapshot],
-        ),
-    }
+    let key = match progress.state {
+        ProgressState::Probe => "picture.paused.probe",
+        ProgressState::Replicate if progress.inflights.full => "picture.paused.full",
+        ProgressState::Replicate => "picture.paused.replicate",
+        ProgressState::Snapshot => "picture.paused.snapshot",
+    };
+    let (limit, index) = (progress.inflights.limit, progress.pending_snapshot);
+    moment.locale.fill(key, args![limit, index])
 }
 
 pub(super) fn progress_text(moment: &Moment, leader: &NodeView, progress: &ProgressView) -> String {
@@ -81,10 +69,8 @@ pub(super) fn progress_text(moment: &Moment, leader: &NodeView, progress: &Progr
         text.push_str(&locale.fill("picture.belief.inflights", args![count, limit]));
     }
     if progress.paused {
-        text.push_str(&locale.fill(
-            "picture.belief.paused",
-            args![cause = cause(moment, progress)],
-        ));
+        let cause = cause(moment, progress);
+        text.push_str(&locale.fill("picture.belief.paused", args![cause]));
     }
     text
 }
@@ -97,14 +83,12 @@ pub(super) fn belief(
     frame: &Frame,
 ) -> Option<BeliefVm> {
     let (leader, progress) = shown_progress(moment, node).filter(|_| moment.is_deep())?;
-    let (matched, next) = (
-        columns.centre(progress.matched),
-        columns.centre(progress.next),
-    );
-    let is_rejection = |event: &Event| matches!(event, Event::Log(LogEvent::RejectHandled { follower, .. }) if *follower == node.id);
+    let matched = columns.centre(progress.matched);
+    let next = columns.centre(progress.next);
+    let is_rejection = |event: &LogEvent| matches!(event, LogEvent::RejectHandled { follower, .. } if *follower == node.id);
     let has_labels = frame.labels_carets()
         || moment.selected == Some(node.id)
-        || moment.events.iter().any(is_rejection);
+        || moment.log_events().any(is_rejection);
     Some(BeliefVm {
         hue: hue(leader.term),
         y: frame.caret_line(),

@@ -1,8 +1,8 @@
 //! The columns of the logs: which indexes get one, which ranges are folded, and the horizontal position of each. All lanes share them, so
 //! an index has the same column in every log.
 use crate::view_model::moment::Moment;
-use cluster::event::{Event, LogEvent, TruncateReason};
-use cluster::view::NodeView;
+use cluster::event::{LogEvent, TruncateReason};
+use cluster::view::{LogView, NodeView};
 use raft_core::Index;
 use std::collections::BTreeSet;
 
@@ -52,7 +52,6 @@ impl Columns {
     /// Chooses the columns of a moment for `width` pixels.
     pub fn choose(moment: &Moment, width: i32, widths: Widths) -> Self {
         let room = (width - GUTTER - MARGIN).max(widths.min * 3);
-        let divergences = divergences(moment);
         let end = end(moment);
         let reserved = reserve(end, room, widths);
         let fits = (room / widths.min) as Index;
@@ -65,59 +64,43 @@ impl Columns {
         } else if end <= (room / tight.min) as Index {
             ((1..=end).collect(), tight)
         } else {
-            (
-                choose_indexes(moment, &divergences, end, room, widths),
-                widths,
-            )
+            (choose_indexes(moment, end, room, widths), widths)
         };
         Self::lay_out(&chosen, end, room, widths)
     }
 
     fn lay_out(chosen: &BTreeSet<Index>, end: Index, room: i32, widths: Widths) -> Self {
-        let tail = i32::from(chosen.last().is_none_or(|last| *last < end));
-        let folds = fold_count(chosen) + tail;
         let cells = chosen.len().max(1) as i32;
-        let cell = ((room - folds * widths.fold) / cells).clamp(widths.min, widths.max);
-        let mut spans: Vec<Span> = Vec::new();
-        let mut x = GUTTER;
-        let mut next = 1;
+        let room = room - fold_count(chosen, end) * widths.fold;
+        let cell = (room / cells).clamp(widths.min, widths.max);
+        let spans = Vec::new();
+        let mut columns = Columns { spans, cell };
         for &index in chosen {
-            if index > next {
-                spans.push(Span {
-                    first: next,
-                    last: index - 1,
-                    x,
-                    width: widths.fold,
-                    folded: true,
-                });
-                x += widths.fold;
-            }
-            match spans.last_mut() {
-                Some(span) if !span.folded => {
-                    span.last = index;
-                    span.width += cell;
-                }
-                _ => spans.push(Span {
-                    first: index,
-                    last: index,
-                    x,
-                    width: cell,
-                    folded: false,
-                }),
-            }
-            x += cell;
-            next = index + 1;
+            columns.extend_to(index - 1, widths.fold, true);
+            columns.extend_to(index, cell, false);
         }
-        if next <= end {
-            spans.push(Span {
-                first: next,
-                last: end,
+        columns.extend_to(end, widths.fold, true);
+        columns
+    }
+
+    /// Gives this width to the indexes up to `last` that have no span yet.
+    fn extend_to(&mut self, last: Index, width: i32, folded: bool) {
+        let first = self.last() + 1;
+        let x = self.spans.last().map_or(GUTTER, |span| span.x + span.width);
+        match self.spans.last_mut() {
+            _ if first > last => {}
+            Some(span) if !span.folded && !folded => {
+                span.last = last;
+                span.width += width;
+            }
+            _ => self.spans.push(Span {
+                first,
+                last,
                 x,
-                width: widths.fold,
-                folded: true,
-            });
+                width,
+                folded,
+            }),
         }
-        Columns { spans, cell }
     }
 
     /// The left edge of an index; within a folded range proportional.
@@ -139,6 +122,11 @@ impl Columns {
         } else {
             self.left(index + 1).max(self.left(index))
         }
+    }
+
+    /// The left edge and the width of a range of indexes.
+    pub fn extent(&self, first: Index, last: Index) -> (i32, i32) {
+        (self.left(first), self.right(last) - self.left(first))
     }
 
     /// The horizontal centre of an index; for 0 in the gutter.
@@ -194,16 +182,13 @@ fn reserve(end: Index, room: i32, widths: Widths) -> Index {
 
 /// The last index that any node has, compares or would send next.
 pub(super) fn end(moment: &Moment) -> Index {
-    let next = moment
-        .nodes
-        .iter()
-        .flat_map(|node| &node.progress)
-        .map(|progress| progress.next);
+    let beliefs = moment.nodes.iter().flat_map(|node| &node.progress);
+    let next = beliefs.map(|progress| progress.next);
     let logs = moment.nodes.iter().map(|node| node.log.last + 1);
-    let events = moment.events.iter().filter_map(|event| match event {
-        Event::Log(LogEvent::Truncated { removed, .. }) => removed.last().map(|cell| cell.index),
-        Event::Log(LogEvent::AppRejected { index, .. }) => Some(*index),
-        Event::Log(LogEvent::RejectHandled { next_before, .. }) => Some(*next_before),
+    let events = moment.log_events().filter_map(|event| match event {
+        LogEvent::Truncated { removed, .. } => removed.last().map(|cell| cell.index),
+        LogEvent::AppRejected { index, .. } => Some(*index),
+        LogEvent::RejectHandled { next_before, .. } => Some(*next_before),
         _ => None,
     });
     logs.chain(next).chain(events).max().unwrap_or(1)
@@ -212,18 +197,12 @@ pub(super) fn end(moment: &Moment) -> Index {
 /// For every node whose log differs from the most up-to-date one: the first different index. By Log Matching (section 5.3) everything
 /// before it agrees and everything after it differs, so a binary search finds it.
 fn divergences(moment: &Moment) -> Vec<Index> {
-    let Some(reference) = moment
-        .nodes
-        .iter()
-        .max_by_key(|node| (node.log.last_term, node.log.last))
-    else {
-        return Vec::new();
-    };
-    moment
-        .nodes
-        .iter()
-        .filter_map(|node| first_difference(moment, reference, node))
-        .collect()
+    let nodes = moment.nodes.iter();
+    let newest = nodes
+        .clone()
+        .max_by_key(|node| (node.log.last_term, node.log.last));
+    let differences = nodes.filter_map(|node| first_difference(moment, newest?, node));
+    differences.collect()
 }
 
 fn first_difference(moment: &Moment, a: &NodeView, b: &NodeView) -> Option<Index> {
@@ -245,56 +224,38 @@ fn first_difference(moment: &Moment, a: &NodeView, b: &NodeView) -> Option<Index
 }
 
 /// The indexes that should have a column, most important first; each gets one while there is room.
-fn wanted(moment: &Moment, divergences: &[Index]) -> Vec<Index> {
-    let mut wanted = Vec::new();
-    wanted.extend(moment.events.iter().flat_map(event_indexes));
-    wanted.extend(
-        moment
-            .nodes
-            .iter()
-            .flat_map(|node| [node.log.last, node.log.last + 1]),
-    );
-    wanted.extend(
-        moment
-            .nodes
-            .iter()
-            .flat_map(|node| [node.log.committed, node.log.applied]),
-    );
+fn wanted(moment: &Moment) -> Vec<Index> {
+    let of_logs = |indexes: fn(&LogView) -> [Index; 2]| {
+        moment.nodes.iter().flat_map(move |node| indexes(&node.log))
+    };
+    let mut wanted: Vec<Index> = moment.log_events().flat_map(event_indexes).collect();
+    wanted.extend(of_logs(|log| [log.last, log.last + 1]));
+    wanted.extend(of_logs(|log| [log.committed, log.applied]));
     for progress in moment.leaders().iter().flat_map(|leader| &leader.progress) {
         wanted.extend([progress.next, progress.matched]);
     }
-    wanted.extend(
-        divergences
-            .iter()
-            .flat_map(|at| [*at, at.saturating_sub(1)]),
-    );
-    wanted.extend(
-        moment
-            .nodes
-            .iter()
-            .flat_map(|node| [node.log.unstable_offset, node.log.snapshot.0]),
-    );
-    wanted.extend(
-        moment
-            .nodes
-            .iter()
-            .flat_map(|node| [node.log.committed + 1, node.log.last.saturating_sub(1)]),
-    );
+    for at in divergences(moment) {
+        wanted.extend([at, at.saturating_sub(1)]);
+    }
+    wanted.extend(of_logs(|log| [log.unstable_offset, log.snapshot.0]));
+    wanted.extend(of_logs(|log| {
+        [log.committed + 1, log.last.saturating_sub(1)]
+    }));
     wanted
 }
 
-fn event_indexes(event: &Event) -> Vec<Index> {
+fn event_indexes(event: &LogEvent) -> Vec<Index> {
     match event {
-        Event::Log(LogEvent::AppRejected { index, hint, .. }) => vec![*index, *hint],
-        Event::Log(LogEvent::RejectHandled {
+        LogEvent::AppRejected { index, hint, .. } => vec![*index, *hint],
+        LogEvent::RejectHandled {
             rejected,
             next_before,
             next_after,
             ..
-        }) => vec![*next_after, *rejected, *next_before],
-        Event::Log(LogEvent::Truncated {
+        } => vec![*next_after, *rejected, *next_before],
+        LogEvent::Truncated {
             removed, reason, ..
-        }) => {
+        } => {
             let from = match reason {
                 TruncateReason::Conflict { index, .. } => Some(*index),
                 _ => None,
@@ -307,13 +268,7 @@ fn event_indexes(event: &Event) -> Vec<Index> {
     }
 }
 
-fn choose_indexes(
-    moment: &Moment,
-    divergences: &[Index],
-    end: Index,
-    room: i32,
-    widths: Widths,
-) -> BTreeSet<Index> {
+fn choose_indexes(moment: &Moment, end: Index, room: i32, widths: Widths) -> BTreeSet<Index> {
     let mut chosen = BTreeSet::new();
     let mut add = |index: Index| {
         if !(1..=end).contains(&index) || chosen.contains(&index) {
@@ -326,13 +281,9 @@ fn choose_indexes(
             chosen = candidate;
         }
     };
-    wanted(moment, divergences).into_iter().for_each(&mut add);
-    let compacted = moment
-        .nodes
-        .iter()
-        .map(|node| node.log.snapshot.0)
-        .min()
-        .unwrap_or(0);
+    wanted(moment).into_iter().for_each(&mut add);
+    let snapshots = moment.nodes.iter().map(|node| node.log.snapshot.0);
+    let compacted = snapshots.min().unwrap_or(0);
     for offset in 1..=(room / widths.min) as Index {
         let index = end.next_multiple_of(STRIDE).saturating_sub(offset);
         if index > compacted {
@@ -355,17 +306,16 @@ fn close_small_gaps(chosen: &mut BTreeSet<Index>, end: Index, widths: Widths) {
     }
 }
 
-fn fold_count(chosen: &BTreeSet<Index>) -> i32 {
+fn fold_count(chosen: &BTreeSet<Index>, end: Index) -> i32 {
     let mut previous = 0;
     let mut folds = 0;
     for &index in chosen {
         folds += i32::from(index > previous + 1);
         previous = index;
     }
-    folds
+    folds + i32::from(previous < end)
 }
 
 fn min_width(chosen: &BTreeSet<Index>, end: Index, widths: Widths) -> i32 {
-    let tail = i32::from(chosen.last().is_none_or(|last| *last < end));
-    chosen.len() as i32 * widths.min + (fold_count(chosen) + tail) * widths.fold
+    chosen.len() as i32 * widths.min + fold_count(chosen, end) * widths.fold
 }

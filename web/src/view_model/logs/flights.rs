@@ -10,7 +10,6 @@ use crate::i18n::args;
 use crate::view_model::mark::{hue, text_width};
 use crate::view_model::moment::Moment;
 use crate::view_model::ring::groups;
-use crate::view_model::words;
 use cluster::event::{Event, LossReason, NetworkEvent};
 use cluster::view::{MessageView, NodeView};
 use raft_core::{Index, MessageType, NodeId, StateType};
@@ -46,21 +45,12 @@ struct Letter<'m> {
 
 pub(super) fn flights(picture: &Picture) -> FlightsVm {
     let mut letters: Vec<Letter> = Vec::new();
-    let lost = picture
-        .moment
-        .events
-        .iter()
-        .filter_map(|event| match event {
-            Event::Network(NetworkEvent::Lost { message, reason }) => {
-                Some((message, Some(*reason)))
-            }
-            _ => None,
-        });
-    let flying = picture
-        .moment
-        .messages
-        .iter()
-        .map(|message| (message, None));
+    let moment = picture.moment;
+    let lost = moment.events.iter().filter_map(|event| match event {
+        Event::Network(NetworkEvent::Lost { message, reason }) => Some((message, Some(*reason))),
+        _ => None,
+    });
+    let flying = moment.messages.iter().map(|message| (message, None));
     for (message, lost) in lost.chain(flying) {
         let same = |letter: &&mut Letter| is_copy(letter.message, message) && letter.lost == lost;
         match letters.iter_mut().find(same) {
@@ -96,6 +86,15 @@ pub(super) fn flights(picture: &Picture) -> FlightsVm {
         }));
     }
     flights
+}
+
+fn tag(x: i32, width: i32, term: u64, text: String) -> TagVm {
+    TagVm {
+        x,
+        width,
+        hue: hue(term),
+        text,
+    }
 }
 
 /// Whether two messages say the same to the same node.
@@ -218,14 +217,10 @@ impl Picture<'_> {
         };
         let height = (own - 4).clamp((bottom - top - 3).clamp(3, 16), 32);
         let gap = ((own - height) / 2).clamp(1, 24);
-        (
-            if above {
-                bottom - height - gap
-            } else {
-                top + gap
-            },
-            height,
-        )
+        match above {
+            true => (bottom - height - gap, height),
+            false => (top + gap, height),
+        }
     }
 
     /// A message about entries.
@@ -272,12 +267,7 @@ impl Picture<'_> {
                     _ if message.reject => "✗".to_owned(),
                     _ => "✓".to_owned(),
                 };
-                vec![TagVm {
-                    x: 0,
-                    width,
-                    hue: hue(message.term),
-                    text,
-                }]
+                vec![tag(0, width, message.term, text)]
             }
         };
         let hint = message.reject && message.reject_hint != message.index;
@@ -300,10 +290,8 @@ impl Picture<'_> {
             }),
             ..self.flight(letter, look)
         };
-        (
-            flight,
-            Some(self.thread_to_entry(letter, last, y + height / 2)),
-        )
+        let thread = self.thread_to_entry(letter, last, y + height / 2);
+        (flight, Some(thread))
     }
 
     /// A tag for each entry; one for all of a folded range.
@@ -323,12 +311,7 @@ impl Picture<'_> {
                 if folded != span.first {
                     folded = span.first;
                     let width = self.width(index, span.last.min(last));
-                    tags.push(TagVm {
-                        x,
-                        width,
-                        hue: hue(cell.term),
-                        text: String::new(),
-                    });
+                    tags.push(tag(x, width, cell.term, String::new()));
                 }
                 continue;
             }
@@ -340,12 +323,7 @@ impl Picture<'_> {
             } else {
                 value.to_owned()
             };
-            tags.push(TagVm {
-                x,
-                width,
-                hue: hue(cell.term),
-                text,
-            });
+            tags.push(tag(x, width, cell.term, text));
         }
         tags
     }
@@ -385,11 +363,7 @@ impl Picture<'_> {
                 text("picture.flight.lead")
             }
             _ => {
-                let candidate = if letter.is_reply {
-                    message.to
-                } else {
-                    message.from
-                };
+                let candidate = self.nodes[letter.other].id;
                 let key = match frame.head {
                     ..160 => "picture.flight.vote_short",
                     _ => "picture.flight.vote",
@@ -418,12 +392,7 @@ impl Picture<'_> {
             points_down: above != starts_here,
             tags: match is_beat {
                 true => Vec::new(),
-                false => vec![TagVm {
-                    x: 0,
-                    width,
-                    hue: hue(message.term),
-                    text,
-                }],
+                false => vec![self::tag(0, width, message.term, text)],
             },
             ..self.flight(letter, look)
         };
@@ -435,12 +404,7 @@ impl Picture<'_> {
     fn flight(&self, letter: &Letter, look: Look) -> FlightVm {
         let message = letter.message;
         let locale = self.moment.locale;
-        let mut title = format!(
-            "{} n{} → n{}",
-            words::message(self.moment.depth, message.kind),
-            message.from,
-            message.to
-        );
+        let mut title = crate::view_model::message::label(self.moment.depth, message);
         if let Some(reason) = letter.lost {
             title = format!("{title}: {}", locale.text(loss_key(reason)));
         }

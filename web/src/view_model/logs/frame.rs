@@ -124,10 +124,9 @@ impl Frame {
 
     /// Chooses what cells show for this width of columns.
     pub(super) fn for_columns(self, column: i32) -> Self {
-        let cell_width = column - GAP;
-        let text = match () {
-            () if cell_width < 36 => CellText::Digit,
-            () => self.text_with_value(),
+        let text = match column - GAP {
+            ..36 => CellText::Digit,
+            _ => self.text_with_value(),
         };
         Frame { text, ..self }
     }

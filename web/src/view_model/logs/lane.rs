@@ -2,9 +2,7 @@
 
 use super::columns::{Columns, GUTTER, Span};
 use super::frame::{CellText, GAP, RULER};
-use super::{
-    BlockVm, CellVm, FoldVm, Frame, HeadVm, Ink, LaneVm, RailKind, RailVm, RulerVm, TickVm,
-};
+use super::{BlockVm, CellVm, FoldVm, Frame, HeadVm, LaneVm, RailKind, RailVm, RulerVm, TickVm};
 use super::{beliefs, dots, outcome, speech};
 use crate::action::Hover;
 use crate::i18n::args;
@@ -12,7 +10,7 @@ use crate::view_model::mark::{RoleMark, hue, text_width};
 use crate::view_model::moment::Moment;
 use crate::view_model::words;
 use cluster::event::{Event, MachineEvent, NodeEvent};
-use cluster::view::{CellView, Durability, NodeView};
+use cluster::view::{CellView, NodeView};
 use raft_core::{Index, StateType};
 
 pub(super) fn ruler(moment: &Moment, columns: &Columns) -> RulerVm {
@@ -28,13 +26,15 @@ pub(super) fn ruler(moment: &Moment, columns: &Columns) -> RulerVm {
         text: index.to_string(),
         lit: lit == Some(index),
     });
+    let folds = columns.folded().map(|span| {
+        let count = span.last - span.first + 1;
+        let text = moment.locale.fill("picture.logs.fold", args![count]);
+        (span.x + span.width / 2, text)
+    });
     RulerVm {
         height: RULER,
         ticks: ticks.collect(),
-        folds: columns
-            .folded()
-            .map(|span| (span.x + span.width / 2, count_text(moment, span)))
-            .collect(),
+        folds: folds.collect(),
         band: band(moment, columns),
         pins: moment
             .pins
@@ -44,13 +44,6 @@ pub(super) fn ruler(moment: &Moment, columns: &Columns) -> RulerVm {
             .map(|(index, pin)| (columns.centre(*index), *pin))
             .collect(),
     }
-}
-
-fn count_text(moment: &Moment, span: &Span) -> String {
-    moment.locale.fill(
-        "picture.logs.fold",
-        args![count = span.last - span.first + 1],
-    )
 }
 
 /// The highlighted index: the one under the pointer, or the one that a rejection compared.
@@ -114,7 +107,7 @@ fn is_candidate(moment: &Moment, voter: &NodeView) -> bool {
 
 fn head(moment: &Moment, node: &NodeView, frame: &Frame) -> HeadVm {
     let locale = moment.locale;
-    let role = RoleMark::of(node);
+    let role = RoleMark::of(node.up, node.role);
     let term = locale.fill("picture.head.term", args![term = node.term]);
     let meta = match role {
         RoleMark::Candidate | RoleMark::PreCandidate => words::votes(locale, node),
@@ -127,10 +120,8 @@ fn head(moment: &Moment, node: &NodeView, frame: &Frame) -> HeadVm {
         _ => term,
     };
     let changed = |node_of: fn(&Event) -> Option<u64>| {
-        moment
-            .events
-            .iter()
-            .any(|event| node_of(event) == Some(node.id))
+        let mut nodes = moment.events.iter().filter_map(node_of);
+        nodes.any(|id| id == node.id)
     };
     HeadVm {
         name: format!("n{}", node.id),
@@ -188,21 +179,14 @@ fn waiting(
     }
     let count = waiting.len();
     let text = moment.locale.fill("picture.ring.waiting", args![count]);
-    let title = moment
+    let mut title = moment
         .locale
         .fill("picture.ring.outbox", args![node = node.id, count]);
-    let lines = waiting
-        .iter()
-        .take(6)
-        .map(|message| message.text.to_string());
-    let lines: Vec<String> = std::iter::once(title).chain(lines).collect();
+    for message in waiting.iter().take(6) {
+        title.push_str(&format!("\n{}", message.text));
+    }
     let width = text_width(&text, 12) + 14;
-    Some((
-        columns.right(node.log.last) + 4,
-        width,
-        text,
-        lines.join("\n"),
-    ))
+    Some((columns.right(node.log.last) + 4, width, text, title))
 }
 
 /// Maximum number of terms that are distinguished within a fold.
@@ -222,17 +206,11 @@ fn fold(moment: &Moment, node: &NodeView, span: &Span, columns: &Columns) -> Opt
         } else {
             run_end(moment, node.id, at, last, term)
         };
-        runs.push((
-            columns.left(at),
-            columns.right(to) - columns.left(at),
-            hue(term),
-        ));
+        let (x, width) = columns.extent(at, to);
+        runs.push((x, width, hue(term)));
         at = to + 1;
     }
-    let (x, width) = (
-        columns.left(first),
-        columns.right(last) - columns.left(first),
-    );
+    let (x, width) = columns.extent(first, last);
     Some(FoldVm {
         x,
         width,
@@ -308,11 +286,7 @@ fn cell_vm(
         term: cell.term.to_string(),
         hue: hue(cell.term),
         text: value_text(cell, columns, frame),
-        ink: match cell.durability {
-            Durability::Unstable => Ink::Unstable,
-            Durability::Written => Ink::Written,
-            Durability::Stored => Ink::Stored,
-        },
+        durability: cell.durability,
         lit: outcome::cell_changed(moment, node.id, cell.index),
         title: locale.fill(
             "picture.cell.title",
@@ -328,41 +302,24 @@ fn cell_vm(
 }
 
 fn rails(moment: &Moment, node: &NodeView, columns: &Columns) -> Vec<RailVm> {
-    let rail = |kind, after: Index, index: Index, key| RailVm {
-        kind,
-        x: columns.right(after),
-        width: columns.right(index) - columns.right(after) - GAP,
-        title: moment.locale.fill(key, args![index]),
+    use RailKind::{Applied, Committed, Unknown};
+    let mut rails = Vec::new();
+    let mut add = |kind, after: Index, index: Index, key| {
+        if index > after {
+            rails.push(RailVm {
+                kind,
+                x: columns.right(after),
+                width: columns.right(index) - columns.right(after) - GAP,
+                title: moment.locale.fill(key, args![index]),
+            });
+        }
     };
-    let log = &node.log;
-    let actual = moment.holds_committed_to(node);
     // The dots of a leader say how far it is.
-    let is_leader = node.up && node.role == StateType::Leader;
-    let actual = if actual > log.committed && !is_leader {
-        actual
-    } else {
-        0
-    };
-    let unknown = rail(
-        RailKind::Unknown,
-        log.committed,
-        actual,
-        "picture.rail.unknown",
-    );
-    let committed = rail(
-        RailKind::Committed,
-        0,
-        log.committed,
-        "picture.rail.committed",
-    );
-    let applied = rail(RailKind::Applied, 0, log.machine, "picture.rail.applied");
-    let rails = [
-        (actual, unknown),
-        (log.committed, committed),
-        (log.machine, applied),
-    ];
+    if !node.up || node.role != StateType::Leader {
+        let actual = moment.holds_committed_to(node);
+        add(Unknown, node.log.committed, actual, "picture.rail.unknown");
+    }
+    add(Committed, 0, node.log.committed, "picture.rail.committed");
+    add(Applied, 0, node.log.machine, "picture.rail.applied");
     rails
-        .into_iter()
-        .filter_map(|(index, rail)| (index > 0).then_some(rail))
-        .collect()
 }

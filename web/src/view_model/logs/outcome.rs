@@ -12,33 +12,29 @@ use raft_core::{Index, MessageType, NodeId};
 
 /// Whether an entry was added or changed its durability in this step.
 pub(super) fn cell_changed(moment: &Moment, at: NodeId, index: Index) -> bool {
-    moment.events.iter().any(|event| match event {
-        Event::Log(LogEvent::Appended { node, first, last }) => {
-            *node == at && (*first..=*last).contains(&index)
+    let mut changed = moment.events.iter().filter_map(|event| match event {
+        Event::Log(LogEvent::Appended { node, first, last }) if *node == at => {
+            Some((*first, *last))
         }
         Event::Node(NodeEvent::StageDone {
             node,
             stage: HostStage::WalSave | HostStage::WalSync | HostStage::StorageAppend,
             work,
-        }) => {
-            *node == at
-                && work
-                    .entries
-                    .is_some_and(|(first, last)| (first..=last).contains(&index))
-        }
-        _ => false,
-    })
+        }) if *node == at => work.entries,
+        _ => None,
+    });
+    changed.any(|(first, last)| (first..=last).contains(&index))
 }
 
 /// The index that a rejection of this step compared; its column is highlighted in all lanes.
 pub(super) fn compared(moment: &Moment) -> Option<Index> {
-    moment.events.iter().rev().find_map(|event| match event {
-        Event::Log(LogEvent::AppRejected { index, .. }) => Some(*index),
-        Event::Log(LogEvent::RejectHandled {
+    moment.log_events().rev().find_map(|event| match event {
+        LogEvent::AppRejected { index, .. } => Some(*index),
+        LogEvent::RejectHandled {
             rejected,
             stale: false,
             ..
-        }) => Some(*rejected),
+        } => Some(*rejected),
         _ => None,
     })
 }
@@ -49,9 +45,7 @@ pub(super) fn rejection(
     node: &NodeView,
     columns: &Columns,
 ) -> Option<RejectionVm> {
-    let mut events = moment.events.iter().rev();
-    events
-        .find_map(|event| handled(moment, event, node.id, columns))
+    handled(moment, node.id, columns)
         .or_else(|| refused(moment, node.id, columns))
         .or_else(|| in_flight(moment, node, columns))
 }
@@ -72,14 +66,14 @@ fn mismatch(moment: &Moment, own: Option<u64>, leader: u64) -> String {
 }
 
 fn refused(moment: &Moment, at: NodeId, columns: &Columns) -> Option<RejectionVm> {
-    moment.events.iter().rev().find_map(|event| match event {
-        Event::Log(LogEvent::AppRejected {
+    moment.log_events().rev().find_map(|event| match event {
+        LogEvent::AppRejected {
             follower,
             index,
             leader_term,
             follower_term,
             ..
-        }) if *follower == at => Some(RejectionVm {
+        } if *follower == at => Some(RejectionVm {
             compared: column(columns, *index),
             in_flight: false,
             arc: None,
@@ -89,39 +83,37 @@ fn refused(moment: &Moment, at: NodeId, columns: &Columns) -> Option<RejectionVm
     })
 }
 
-fn handled(moment: &Moment, event: &Event, at: NodeId, columns: &Columns) -> Option<RejectionVm> {
-    let Event::Log(LogEvent::RejectHandled {
-        leader,
-        follower,
-        rejected,
-        next_before,
-        next_after,
-        stale: false,
-        ..
-    }) = event
-    else {
-        return None;
-    };
-    if *follower != at {
-        return None;
-    }
-    let (from, to) = (columns.centre(*next_before), columns.centre(*next_after));
-    let leader_term = moment.term_at(*leader, *rejected).unwrap_or(0);
-    Some(RejectionVm {
-        compared: column(columns, *rejected),
-        in_flight: false,
-        arc: (from != to).then_some((from, to)),
-        text: mismatch(moment, moment.term_at(at, *rejected), leader_term),
+fn handled(moment: &Moment, at: NodeId, columns: &Columns) -> Option<RejectionVm> {
+    moment.log_events().rev().find_map(|event| match *event {
+        LogEvent::RejectHandled {
+            leader,
+            follower,
+            rejected,
+            next_before,
+            next_after,
+            stale: false,
+            ..
+        } if follower == at => {
+            let (from, to) = (columns.centre(next_before), columns.centre(next_after));
+            let leader_term = moment.term_at(leader, rejected).unwrap_or(0);
+            Some(RejectionVm {
+                compared: column(columns, rejected),
+                in_flight: false,
+                arc: (from != to).then_some((from, to)),
+                text: mismatch(moment, moment.term_at(at, rejected), leader_term),
+            })
+        }
+        _ => None,
     })
 }
 
 /// A rejection that is in the outbox or in flight: its compared index stays marked.
 fn in_flight(moment: &Moment, node: &NodeView, columns: &Columns) -> Option<RejectionVm> {
     // Only the rejection of this step is drawn, if there is one.
-    if moment.events.iter().any(|event| {
+    if moment.log_events().any(|event| {
         matches!(
             event,
-            Event::Log(LogEvent::AppRejected { .. }) | Event::Log(LogEvent::RejectHandled { .. })
+            LogEvent::AppRejected { .. } | LogEvent::RejectHandled { .. }
         )
     }) {
         return None;
@@ -141,15 +133,15 @@ fn in_flight(moment: &Moment, node: &NodeView, columns: &Columns) -> Option<Reje
 
 /// The range that a leader searched in its own log after a hint with a term (`RaftLog::find_conflict_by_term`).
 pub(super) fn search(moment: &Moment, node: &NodeView, columns: &Columns) -> Option<SearchVm> {
-    moment.events.iter().rev().find_map(|event| match event {
-        Event::Log(LogEvent::RejectHandled {
+    moment.log_events().rev().find_map(|event| match event {
+        LogEvent::RejectHandled {
             leader,
             hint,
             hint_term,
             search,
             stale: false,
             ..
-        }) if *leader == node.id && *hint_term > 0 && 0 < *search && search < hint => {
+        } if *leader == node.id && *hint_term > 0 && 0 < *search && search < hint => {
             Some(SearchVm {
                 from: column(columns, *hint),
                 to: column(columns, *search),
@@ -169,10 +161,10 @@ pub(super) fn ghosts(
     columns: &Columns,
     frame: &Frame,
 ) -> Option<GhostsVm> {
-    let removed = moment.events.iter().find_map(|event| match event {
-        Event::Log(LogEvent::Truncated {
+    let removed = moment.log_events().find_map(|event| match event {
+        LogEvent::Truncated {
             node: at, removed, ..
-        }) if *at == node.id => Some(removed),
+        } if *at == node.id => Some(removed),
         _ => None,
     })?;
     let first = removed.first()?.index;

@@ -21,17 +21,9 @@ pub(super) fn sentence(moment: &Moment, node: &NodeView) -> String {
     let role = words::role(locale, node);
     let log = extent(moment, &node.log);
     let (committed, applied) = (node.log.committed, node.log.machine);
-    locale.fill(
-        "picture.lane.sentence",
-        args![
-            node = node.id,
-            role,
-            term = node.term,
-            log,
-            committed,
-            applied
-        ],
-    )
+    let (term, node) = (node.term, node.id);
+    let args = args![node, role, term, log, committed, applied];
+    locale.fill("picture.lane.sentence", args)
 }
 
 fn extent(moment: &Moment, log: &LogView) -> String {
@@ -51,16 +43,9 @@ pub(super) fn facts(moment: &Moment, node: &NodeView, cells: &[CellView]) -> Vec
         0 => locale.fill("picture.head.no_vote", args![term = node.term]),
         vote => locale.fill("picture.head.vote", args![term = node.term, vote]),
     };
-    let beliefs = moment
-        .leaders()
-        .into_iter()
-        .filter(|leader| leader.id != node.id);
-    let beliefs = beliefs.filter_map(|leader| {
-        Some(beliefs::progress_text(
-            moment,
-            leader,
-            Moment::belief(leader, node.id)?,
-        ))
+    let beliefs = moment.leaders().into_iter().filter_map(|leader| {
+        let progress = Moment::belief(leader, node.id).filter(|_| leader.id != node.id)?;
+        Some(beliefs::progress_text(moment, leader, progress))
     });
     vec![
         format!("n{}", node.id),
@@ -112,10 +97,7 @@ pub(super) fn table(locale: Locale, lanes: &[Rc<LaneVm>]) -> TableVm {
     ];
     TableVm {
         caption: locale.text("picture.logs.caption").into_owned(),
-        columns: COLUMNS
-            .iter()
-            .map(|key| locale.text(key).into_owned())
-            .collect(),
+        columns: COLUMNS.map(|key| locale.text(key).into_owned()).to_vec(),
         rows: lanes.iter().map(|lane| lane.facts.clone()).collect(),
     }
 }

@@ -27,10 +27,10 @@ fn sketch(vm: &LogsVm) -> String {
         }
         let _ = write!(text, " |");
         for cell in &lane.cells {
-            let ink = match cell.ink {
-                Ink::Unstable => "?",
-                Ink::Written => "~",
-                Ink::Stored => "",
+            let ink = match cell.durability {
+                Durability::Unstable => "?",
+                Durability::Written => "~",
+                Durability::Stored => "",
             };
             let lit = if cell.lit { "*" } else { "" };
             let _ = write!(text, " {}:{}{ink}{lit}", cell.term, cell.text);

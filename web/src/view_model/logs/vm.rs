@@ -3,6 +3,7 @@ use super::frame::Frame;
 use crate::view_model::legend::Sign;
 use crate::view_model::mark::{Hue, RoleMark};
 use crate::view_model::pins::Pin;
+pub use cluster::view::Durability;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -236,17 +237,6 @@ pub struct FoldVm {
     pub title: String,
 }
 
-/// The durability of an entry as drawn.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ink {
-    /// Hatched and dashed: in memory only.
-    Unstable,
-    /// Plain and dashed: written, not fsynced.
-    Written,
-    /// Plain and solid: fsynced.
-    Stored,
-}
-
 #[derive(Clone, Debug, PartialEq)]
 pub struct CellVm {
     pub index: u64,
@@ -256,7 +246,7 @@ pub struct CellVm {
     pub hue: Hue,
     /// The part of the value that fits.
     pub text: String,
-    pub ink: Ink,
+    pub durability: Durability,
     /// Whether it changed in this step.
     pub lit: bool,
     /// The tooltip.

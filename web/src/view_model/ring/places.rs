@@ -69,10 +69,7 @@ pub(super) const SHIFT: f64 = 6.0;
 pub(super) struct Places {
     /// The centres of the nodes, in order.
     pub at: Vec<Point>,
-    /// Unit vectors from the centre of the ring.
-    pub outward: Vec<Point>,
     pub radius: f64,
-    pub width: f64,
 }
 
 impl Places {
@@ -101,24 +98,12 @@ impl Places {
         let wide = half_extent(width, 14.0).min(high * 1.3);
         let high = high.min(wide * 1.15);
         let middle = height / 2.0 - high * f64::from(top + bottom) / 2000.0;
-        let unit = |place: &(i32, i32)| Point {
-            x: f64::from(place.0) / 1000.0,
-            y: f64::from(place.1) / 1000.0,
-        };
-        let outward: Vec<Point> = table.iter().map(unit).collect();
-        let at: Vec<Point> = outward
-            .iter()
-            .map(|p| Point {
-                x: width / 2.0 + p.x * wide,
-                y: middle + p.y * high,
-            })
-            .collect();
-        Places {
-            at,
-            outward,
-            radius,
-            width,
-        }
+        let at = table.iter().map(|(x, y)| Point {
+            x: width / 2.0 + f64::from(*x) / 1000.0 * wide,
+            y: middle + f64::from(*y) / 1000.0 * high,
+        });
+        let at = at.collect();
+        Places { at, radius }
     }
 
     /// The lane from one node to another, from edge to edge, shifted to its right-hand side.
@@ -129,24 +114,12 @@ impl Places {
         if length < 1.0 {
             return None;
         }
-        let along = Point {
-            x: dx / length,
-            y: dy / length,
-        };
-        let side = Point {
-            x: -along.y,
-            y: along.x,
-        };
+        let along = Point::new(dx / length, dy / length);
         let rim = self.radius + 9.0;
-        let shift = |p: Point, by: f64| Point {
-            x: p.x + along.x * by + side.x * SHIFT,
-            y: p.y + along.y * by + side.y * SHIFT,
-        };
         Some(Lane {
-            start: shift(a, rim),
-            end: shift(b, -rim),
+            start: a.moved(along, rim, SHIFT),
+            end: b.moved(along, -rim, SHIFT),
             along,
-            side,
         })
     }
 }
@@ -171,8 +144,6 @@ pub(super) struct Lane {
     pub end: Point,
     /// The unit vector of its direction.
     pub along: Point,
-    /// The unit vector to its right.
-    pub side: Point,
 }
 
 impl Lane {

@@ -3,29 +3,22 @@ use super::places::Places;
 use super::{Point, SideVm};
 use crate::i18n::args;
 use crate::view_model::moment::Moment;
-use crate::view_model::words;
 use raft_core::NodeId;
 
 /// The sides of a partitioned network, in order of their lowest node; empty while all nodes are connected.
 pub(super) fn sides(moment: &Moment, places: &Places) -> Vec<SideVm> {
-    let ids: Vec<NodeId> = moment.nodes.iter().map(|node| node.id).collect();
     let groups = groups(moment);
     if groups.len() < 2 {
         return Vec::new();
     }
     let side = |(number, group): (usize, &Vec<usize>)| {
         let at = |place: &usize| places.at[(*place).min(places.at.len() - 1)];
-        let members: Vec<NodeId> = group.iter().map(|place| ids[*place]).collect();
+        let args = args![number = number + 1, nodes = moment.names(group)];
         SideVm {
-            outline: outline(group.iter().map(at).collect()),
+            // Nodes are on a ring, so in order they form a convex shape. A path without length has round caps only if it is closed.
+            outline: path(group.iter().map(at)) + "Z",
             width: places.radius * 2.0 + 22.0,
-            title: moment.locale.fill(
-                "picture.ring.side",
-                args![
-                    number = number + 1,
-                    nodes = words::nodes(moment.locale, &members)
-                ],
-            ),
+            title: moment.locale.fill("picture.ring.side", args),
         }
     };
     groups.iter().enumerate().map(side).collect()
@@ -45,28 +38,18 @@ pub(super) fn cut(moment: &Moment, places: &Places) -> Option<String> {
         let at = group.iter().filter_map(|place| places.at.get(*place));
         let count = group.len().max(1) as f64;
         let (x, y) = at.fold((0.0, 0.0), |(x, y), at| (x + at.x, y + at.y));
-        Point {
-            x: x / count,
-            y: y / count,
-        }
+        Point::new(x / count, y / count)
     };
     let (a, b) = (middle(first), middle(second));
     let length = (b.x - a.x).hypot(b.y - a.y).max(1.0);
-    let (ux, uy) = ((b.x - a.x) / length, (b.y - a.y) / length);
+    let centre = Point::new((a.x + b.x) / 2.0, (a.y + b.y) / 2.0);
+    let towards = Point::new((b.x - a.x) / length, (b.y - a.y) / length);
     // Closer to the smaller side.
     let off = (first.len() as f64 - second.len() as f64) * places.radius * 0.2;
-    let mut path = String::new();
-    for tooth in -TEETH..=TEETH {
-        let along = f64::from(tooth) * TOOTH;
+    Some(path((-TEETH..=TEETH).map(|tooth| {
         let across = off + if tooth % 2 == 0 { -3.0 } else { 3.0 };
-        let point = Point {
-            x: (a.x + b.x) / 2.0 + ux * across - uy * along,
-            y: (a.y + b.y) / 2.0 + uy * across + ux * along,
-        };
-        let step = if path.is_empty() { 'M' } else { 'L' };
-        path.push_str(&format!("{step}{point}"));
-    }
-    Some(path)
+        centre.moved(towards, across, f64::from(tooth) * TOOTH)
+    })))
 }
 
 /// Teeth of the line on either side of its middle, and their width.
@@ -107,16 +90,10 @@ fn connected_groups(ids: &[NodeId], cuts: &[(NodeId, NodeId)]) -> Vec<Vec<usize>
     groups
 }
 
-/// A path through the points. They are on a ring, so in order they form a convex shape.
-fn outline(points: Vec<Point>) -> String {
-    let mut path = String::new();
-    for (place, point) in points.iter().enumerate() {
-        let step = if place == 0 { 'M' } else { 'L' };
-        path.push_str(&format!("{step}{point}"));
-    }
-    // A path without length has round caps only if it is closed.
-    path.push('Z');
-    path
+/// Straight lines through the points.
+fn path(points: impl Iterator<Item = Point>) -> String {
+    let points: Vec<String> = points.map(|point| point.to_string()).collect();
+    format!("M{}", points.join("L"))
 }
 
 #[cfg(test)]

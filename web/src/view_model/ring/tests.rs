@@ -1,6 +1,7 @@
 //! The network pane.
 use super::*;
 use crate::view_model::fixture::{act, elected, leader, moment};
+use crate::view_model::network::cut;
 use cluster::input::{Input, NetworkInput, NodeInput};
 use timeline::Timeline;
 
@@ -57,14 +58,12 @@ fn a_one_way_cut_leaves_the_other_direction_open() {
         &mut run,
         Input::Network(NetworkInput::Cut { from: 1, to: 3 }),
     );
-    let vm = shown(&run);
-    let cuts: Vec<_> = vm
-        .links
+    let links = shown(&run).links;
+    let toggles = links
         .directions
         .iter()
-        .map(|d| (d.from, d.to, d.cut))
-        .collect();
-    assert_eq!(cuts, [(1, 3, true), (3, 1, false)]);
+        .map(|it| (it.cut, it.toggle.clone()));
+    assert!(toggles.eq([(true, cut(1, 3, false)), (false, cut(3, 1, true))]));
 }
 
 #[test]

@@ -1,6 +1,5 @@
 //! The axis of the strip: the visible events, and the x coordinate of each position.
 use super::Look;
-use std::rc::Rc;
 use timeline::{Marks, Timeline};
 
 /// Space for the names of the nodes.
@@ -23,7 +22,7 @@ const OVERVIEW: i32 = 9;
 
 /// The window and its scale.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Axis {
+pub struct Axis {
     pub left: i32,
     /// The right edge of the used space.
     pub right: i32,
@@ -35,14 +34,13 @@ pub(super) struct Axis {
     /// The last event of the run.
     pub all: usize,
     /// The position of each event of the window.
-    pub positions: Rc<Vec<usize>>,
+    positions: Vec<usize>,
     /// The event of each position of the window.
     from: usize,
     ordinals: Vec<usize>,
     /// The positions of evenly spaced events of the whole run.
-    pub whole: Rc<Vec<usize>>,
-    /// Whether the window shows only a part of the run.
-    pub is_partial: bool,
+    whole: Vec<usize>,
+    /// The top of the overview, in which a pointer selects from the whole run; `None` if the window shows all of it, or there is no room.
     pub overview_top: Option<i32>,
 }
 
@@ -62,15 +60,12 @@ impl Axis {
         let max_right = (width - RIGHT).max(left + 40);
         let capacity = ((max_right - left) / min_event).max(2) as usize;
         let is_partial = all > capacity;
-        let (first, last) = if is_partial {
-            window(current, all, capacity)
+        let ((first, last), right, whole) = if is_partial {
+            let stops = overview_stops(marks, all);
+            (window(current, all, capacity), max_right, stops)
         } else {
-            (0, all)
-        };
-        let right = if is_partial {
-            max_right
-        } else {
-            left + ((max_right - left).min(all.max(1) as i32 * MAX_EVENT.max(min_event)))
+            let widest = all.max(1) as i32 * MAX_EVENT.max(min_event);
+            ((0, all), max_right.min(left + widest), Vec::new())
         };
         let from = marks.partition_point(|mark| mark.ordinal < first);
         let to = marks.partition_point(|mark| mark.ordinal <= last);
@@ -82,15 +77,10 @@ impl Axis {
             first,
             last,
             all,
-            positions: Rc::new(stops(&ordinals, from, first, last)),
+            positions: stops(&ordinals, from, first, last),
             from,
             ordinals,
-            whole: Rc::new(if is_partial {
-                overview_stops(marks, all)
-            } else {
-                Vec::new()
-            }),
-            is_partial,
+            whole,
             overview_top: (is_partial && height > MIN_HEIGHT_OF_OVERVIEW)
                 .then_some(height - OVERVIEW),
         }
@@ -98,22 +88,24 @@ impl Axis {
 
     /// The x coordinate of a position, clamped to the window.
     pub fn x(&self, position: usize) -> i32 {
-        self.x_of(self.ordinal(position))
-    }
-
-    /// The event of a position, clamped to the window.
-    pub fn ordinal(&self, position: usize) -> usize {
-        match position.checked_sub(self.from) {
+        let ordinal = match position.checked_sub(self.from) {
             None => self.first,
             Some(at) => self.ordinals.get(at).copied().unwrap_or(self.last),
-        }
+        };
+        let count = (self.last - self.first).max(1);
+        self.left + ((self.right - self.left) as usize * (ordinal - self.first) / count) as i32
     }
 
-    /// The x coordinate of an event.
-    pub fn x_of(&self, ordinal: usize) -> i32 {
-        let count = (self.last - self.first).max(1);
-        let at = ordinal.clamp(self.first, self.last) - self.first;
-        self.left + ((self.right - self.left) as usize * at / count) as i32
+    /// The position under a pointer.
+    pub fn position(&self, x: f64, y: f64) -> usize {
+        let width = f64::from(self.right - self.left).max(1.0);
+        let fraction = ((x - f64::from(self.left)) / width).clamp(0.0, 1.0);
+        let stops = match self.overview_top {
+            Some(top) if y >= f64::from(top) => &self.whole,
+            _ => &self.positions,
+        };
+        let at = fraction * stops.len().saturating_sub(1) as f64;
+        stops.get(at.round() as usize).copied().unwrap_or(0)
     }
 
     /// The average width of a step in hundredths of a pixel, at least 1.

@@ -1,12 +1,12 @@
 //! Draws the strip with few paths, however long the run is.
 use super::axis::{Axis, LOW};
 use super::requests;
-use super::{AxisVm, LaneVm, Look, PaintingVm};
+use super::{LaneVm, Look, PaintingVm};
 use crate::i18n::{Locale, args};
 use crate::view_model::mark::{Hue, RoleMark, hue};
 use raft_core::{MessageType, NodeId, StateType};
 use std::fmt::Write;
-use timeline::{Chronicle, Fate, Flight, Kind, Kinds, Span, Timeline};
+use timeline::{Chronicle, Fate, Flight, Kind, Kinds, Timeline};
 
 /// Maximum number of drawn messages. Beyond it heartbeats are left out first, then replies, with a remark.
 const MAX_MESSAGES: usize = 420;
@@ -36,44 +36,26 @@ pub(super) fn paint(
     let bottom = axis.overview_top.map_or(height, |top| top - 3);
     let rows = Rows::new(chronicle, bottom, look.tall);
     let (flights, names, thinned) = flights(chronicle, axis, &rows, (locale, event_filter));
+    let lanes = (0..rows.ids.len()).map(|row| lane(chronicle, row, axis, &rows));
+    let client = rows.client;
     PaintingVm {
         width,
         height,
-        left: axis.left,
-        lanes: rows
-            .ids
-            .iter()
-            .enumerate()
-            .map(|(row, id)| lane(chronicle, (row, *id), axis, &rows))
-            .collect(),
+        lanes: lanes.collect(),
         flights,
         names,
-        requests: rows
-            .client
-            .map(|lane| requests::paths(chronicle, axis, lane))
-            .unwrap_or_default(),
-        client: rows
-            .client
-            .map(|(y, _)| (locale.text("time.client").into_owned(), y)),
+        requests: client.map_or_else(Vec::new, |lane| requests::paths(chronicle, axis, lane)),
+        client: client.map(|(y, _)| (locale.text("time.client").into_owned(), y)),
         marks: match event_filter.and_then(Kind::kinds) {
             Some(kinds) => filtered_marks(timeline, axis, &rows, kinds),
             None if event_filter.is_some() => Vec::new(),
             None => marks(timeline, axis, &rows),
         },
-        overview: axis
-            .overview_top
-            .map(|_| (axis.overview_x(axis.first), axis.overview_x(axis.last))),
         overview_bands: axis
             .overview_top
             .map_or_else(Vec::new, |_| overview(timeline, axis)),
         thinned,
-        axis: AxisVm {
-            left: axis.left,
-            right: axis.right,
-            positions: axis.positions.clone(),
-            overview_top: axis.overview_top,
-            whole: axis.whole.clone(),
-        },
+        axis: axis.clone(),
     }
 }
 
@@ -112,22 +94,17 @@ impl Rows {
     }
 }
 
-fn lane(chronicle: &Chronicle, (row, id): (usize, NodeId), axis: &Axis, rows: &Rows) -> LaneVm {
+fn lane(chronicle: &Chronicle, row: usize, axis: &Axis, rows: &Rows) -> LaneVm {
+    let id = rows.ids[row];
     let (from, to) = axis.covers();
     let spans = chronicle.spans(id);
-    let first = spans
-        .partition_point(|span| span.from <= from)
-        .saturating_sub(1);
+    let begun = |position| spans.partition_point(|span| span.from <= position);
     let mut bands: Vec<(i32, i32, RoleMark, Hue)> = Vec::new();
-    for (place, span) in spans
-        .iter()
-        .enumerate()
-        .skip(first)
-        .take_while(|(_, span)| span.from <= to)
-    {
+    for place in begun(from).saturating_sub(1)..begun(to) {
+        let span = &spans[place];
         let end = spans.get(place + 1).map_or(to, |next| next.from.min(to));
         let (a, b) = (axis.x(span.from), axis.x(end));
-        let look = (mark_of(span), hue(span.term));
+        let look = (RoleMark::of(span.up, span.role), hue(span.term));
         match bands.last_mut() {
             Some(last) if (last.2, last.3) == look => last.1 = b,
             _ if b > a => bands.push((a, b, look.0, look.1)),
@@ -137,7 +114,7 @@ fn lane(chronicle: &Chronicle, (row, id): (usize, NodeId), axis: &Axis, rows: &R
     LaneVm {
         y: rows.y(id).unwrap_or(TOP),
         height: rows.band,
-        name: if rows.has_names && row % rows.every == 0 {
+        name: if rows.has_names && row.is_multiple_of(rows.every) {
             format!("n{id}")
         } else {
             String::new()
@@ -146,20 +123,11 @@ fn lane(chronicle: &Chronicle, (row, id): (usize, NodeId), axis: &Axis, rows: &R
     }
 }
 
-fn mark_of(span: &Span) -> RoleMark {
-    if span.up {
-        RoleMark::of_role(span.role)
-    } else {
-        RoleMark::Down
-    }
-}
+/// Class and path data.
+type Paths = Vec<(&'static str, String)>;
 
 /// Paths of messages, labels, and a remark if some are left out.
-type Flights = (
-    Vec<(&'static str, String)>,
-    Vec<(i32, i32, &'static str)>,
-    Option<String>,
-);
+type Flights = (Paths, Vec<(i32, i32, &'static str)>, Option<String>);
 
 fn flights(
     chronicle: &Chronicle,
@@ -188,21 +156,13 @@ fn flights(
     }
     if shown.len() > MAX_MESSAGES {
         let every = shown.len().div_ceil(MAX_MESSAGES);
-        let mut at = 0;
-        shown.retain(|_| {
-            at += 1;
-            at % every == 0
-        });
+        shown = shown.into_iter().skip(every - 1).step_by(every).collect();
     }
     let thinned = (shown.len() < all)
         .then(|| locale.fill("picture.strip.thinned", args![shown = shown.len(), all]));
-    let mut paths: Vec<(&'static str, String)> = Vec::new();
-    let has_names = rows.pitch >= LABELLED.0
-        && shown
-            .iter()
-            .filter(|flight| !is_heartbeat(flight.kind))
-            .count()
-            <= LABELLED.1;
+    let mut paths: Paths = Vec::new();
+    let others = shown.iter().filter(|flight| is_other(flight)).count();
+    let has_names = rows.pitch >= LABELLED.0 && others <= LABELLED.1;
     let mut names = Vec::new();
     for flight in shown {
         let end = flight.end.map_or(to, |(end, _)| end.min(to));
@@ -277,14 +237,11 @@ fn short(kind: MessageType) -> &'static str {
     }
 }
 
-fn path_of<'p>(paths: &'p mut Vec<(&'static str, String)>, class: &'static str) -> &'p mut String {
-    let at = match paths.iter().position(|(other, _)| *other == class) {
-        Some(at) => at,
-        None => {
-            paths.push((class, String::new()));
-            paths.len() - 1
-        }
-    };
+fn path_of<'p>(paths: &'p mut Paths, class: &'static str) -> &'p mut String {
+    let at = paths.iter().take_while(|path| path.0 != class).count();
+    if at == paths.len() {
+        paths.push((class, String::new()));
+    }
     &mut paths[at].1
 }
 
@@ -314,16 +271,16 @@ fn class_of(flight: &Flight, lost: bool) -> &'static str {
 }
 
 /// Marks for important events, at the lane of their node.
-fn marks(timeline: &Timeline, axis: &Axis, rows: &Rows) -> Vec<(&'static str, String)> {
+fn marks(timeline: &Timeline, axis: &Axis, rows: &Rows) -> Paths {
     let (from, to) = axis.covers();
-    let mut paths: Vec<(&'static str, String)> = Vec::new();
+    let mut paths = Paths::new();
     let mut last_marks = LastMarks::default();
     for (at, mark) in timeline.marks().range(from..to + 1).enumerate() {
         let x = axis.x(from + at);
         let y = rows.y(mark.node).unwrap_or(TOP);
         for (kind, class, shape) in MARKS {
             if mark.kinds.intersects(*kind) && last_marks.first(class, x, y) {
-                shape(path_of(&mut paths, class), x, y, rows.band);
+                shape(path_of(&mut paths, class), x, y);
             }
         }
     }
@@ -331,12 +288,7 @@ fn marks(timeline: &Timeline, axis: &Axis, rows: &Rows) -> Vec<(&'static str, St
 }
 
 /// A tall tick for each step that the filter matches, and all violations.
-fn filtered_marks(
-    timeline: &Timeline,
-    axis: &Axis,
-    rows: &Rows,
-    kinds: Kinds,
-) -> Vec<(&'static str, String)> {
+fn filtered_marks(timeline: &Timeline, axis: &Axis, rows: &Rows, kinds: Kinds) -> Paths {
     let (from, to) = axis.covers();
     let (mut matches, mut violations) = (String::new(), String::new());
     let mut last_marks = LastMarks::default();
@@ -347,44 +299,33 @@ fn filtered_marks(
             tick(&mut matches, x, y, rows.pitch - 8);
         }
         if mark.kinds.intersects(Kinds::VIOLATION) {
-            pole(&mut violations, x, y, 0);
+            pole(&mut violations, x, y);
         }
     }
-    let paths = [
+    let mut paths = vec![
         ("strip-mark strip-mark--sought", matches),
         ("strip-mark strip-mark--violation", violations),
     ];
+    paths.retain(|(_, path)| !path.is_empty());
     paths
-        .into_iter()
-        .filter(|(_, path)| !path.is_empty())
-        .collect()
 }
 
-/// The last mark of each class and lane, so that a pixel gets only one.
+/// The marks at the last x coordinate, so that a pixel gets only one of a class. Marks are drawn from left to right.
 #[derive(Default)]
 struct LastMarks(Vec<(&'static str, i32, i32)>);
 
 impl LastMarks {
     fn first(&mut self, class: &'static str, x: i32, y: i32) -> bool {
-        match self
-            .0
-            .iter_mut()
-            .find(|(other, _, row)| *other == class && *row == y)
-        {
-            Some(last) if last.1 == x => false,
-            Some(last) => {
-                last.1 = x;
-                true
-            }
-            None => {
-                self.0.push((class, x, y));
-                true
-            }
+        self.0.retain(|mark| mark.1 == x);
+        let is_new = !self.0.contains(&(class, x, y));
+        if is_new {
+            self.0.push((class, x, y));
         }
+        is_new
     }
 }
 
-type Mark = (Kinds, &'static str, fn(&mut String, i32, i32, i32));
+type Mark = (Kinds, &'static str, fn(&mut String, i32, i32));
 
 const MARKS: &[Mark] = &[
     (Kinds::CRASH, "strip-mark strip-mark--crash", cross),
@@ -396,15 +337,15 @@ fn tick(path: &mut String, x: i32, y: i32, band: i32) {
     let _ = write!(path, "M{x} {}v{}", y - band / 2 - 3, band + 6);
 }
 
-fn ring(path: &mut String, x: i32, y: i32, _: i32) {
+fn ring(path: &mut String, x: i32, y: i32) {
     let _ = write!(path, "M{} {y}a4 4 0 1 0 8 0a4 4 0 1 0 -8 0", x - 4);
 }
 
-fn cross(path: &mut String, x: i32, y: i32, _: i32) {
+fn cross(path: &mut String, x: i32, y: i32) {
     let _ = write!(path, "M{} {}l8 8M{} {}l8 -8", x - 4, y - 4, x - 4, y + 4);
 }
 
-fn pole(path: &mut String, x: i32, _: i32, _: i32) {
+fn pole(path: &mut String, x: i32, _: i32) {
     let _ = write!(path, "M{x} 0V400");
 }
 

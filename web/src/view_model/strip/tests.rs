@@ -92,7 +92,6 @@ fn ten_thousand_steps_need_few_paths_and_have_an_overview() {
     let run = long_run(10_000);
     let vm = strip_of(&run);
     assert!(size_of(&vm) < 60_000, "{} bytes of paths", size_of(&vm));
-    assert!(vm.painting.overview.is_some());
     let axis = &vm.painting.axis;
     let top = axis.overview_top.expect("an overview");
     let middle = f64::from((axis.left + axis.right) / 2);
@@ -163,10 +162,7 @@ fn a_tall_strip_shows_requests_and_a_filter_marks_its_events() {
 fn the_slider_has_a_readable_value() {
     let run = elected(3);
     let vm = strip_of(&run);
-    assert!(
-        vm.value
-            .starts_with(&format!("event {} of {}", vm.events.0, vm.events.1)),
-        "{}",
-        vm.value
-    );
+    let event = run.mark_at(run.len()).ordinal;
+    let start = format!("event {event} of {event}");
+    assert!(vm.value.starts_with(&start), "{}", vm.value);
 }

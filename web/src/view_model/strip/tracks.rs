@@ -59,15 +59,9 @@ pub fn tracks(store: &Store, width: f64) -> Option<TracksVm> {
         ..Look::default()
     };
     let axis = Axis::new(timeline, (width as i32, TRACK), look);
-    let latest = timeline
-        .branches()
-        .iter()
-        .enumerate()
-        .rev()
-        .take(MAX_TRACKS);
-    let list = latest
-        .enumerate()
-        .map(|(row, (number, branch))| track(store, &axis, row as i32, (number, branch)));
+    let latest = timeline.branches().iter().enumerate().rev();
+    let rows = (0..).zip(latest.take(MAX_TRACKS));
+    let list = rows.map(|(row, branch)| track(store, &axis, row, branch));
     Some(TracksVm {
         width: width as i32,
         height: height(store),
