@@ -223,11 +223,11 @@ fn input(store: &mut Store, text: &str) -> Result<(), ApiError> {
 
 impl State {
     fn of(store: &Store) -> Self {
-        let lab = store.run.timeline.lab();
+        let lab = store.lab();
         let lesson = store.study.lesson.as_ref();
         let names = store.run.timeline.names().iter();
         Self {
-            position: store.run.timeline.position(),
+            position: store.position(),
             length: store.run.timeline.len(),
             ms: lab.now_ms(),
             playing: store.playback.playing,
@@ -327,16 +327,16 @@ mod tests {
             store.reduce(Run::ScriptText(script.to_owned()));
             store.reduce(Run::OpenScript);
             call(&mut store, "seek", Some(Argument::Number(9.0))).expect("a position");
-            assert_eq!(store.run.timeline.position(), 9);
-            let there = store.run.timeline.lab().nodes();
+            assert_eq!(store.position(), 9);
+            let there = store.lab().nodes();
             let link = Link::parse(&store.moment_link().expect("it fits")).expect("it is one");
             let options = Options {
                 link: Some(link),
                 ..Options::default()
             };
             let other = Store::new(options, Prefs::by_event(), true);
-            assert_eq!(other.run.timeline.position(), 9);
-            assert_eq!(other.run.timeline.lab().nodes(), there);
+            assert_eq!(other.position(), 9);
+            assert_eq!(other.lab().nodes(), there);
         }
     }
 

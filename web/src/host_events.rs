@@ -143,7 +143,7 @@ impl Reported {
             ),
             lesson: lesson.map(|lesson| lesson.id.clone()),
             reached: lesson.is_some_and(|lesson| lesson.reached.is_some()),
-            violations: store.run.timeline.lab().violations().len(),
+            violations: store.lab().violations().len(),
             notice: newest_notice.map_or(0, |notice| notice.id),
         }
     }
@@ -153,9 +153,9 @@ fn events_between(before: &Reported, now: &Reported, store: &Store) -> Vec<HostE
     let mut events = Vec::new();
     if before.cursor != now.cursor {
         events.push(HostEvent::Step {
-            position: store.run.timeline.position(),
+            position: store.position(),
             length: store.run.timeline.len(),
-            ms: store.run.timeline.lab().now_ms(),
+            ms: store.lab().now_ms(),
         });
     }
     let same_lesson = before.lesson == now.lesson;
@@ -179,19 +179,18 @@ fn events_between(before: &Reported, now: &Reported, store: &Store) -> Vec<HostE
             });
         }
     }
-    let violations = store.run.timeline.lab().violations();
+    let violations = store.lab().violations();
     let new = violations.iter().skip(before.violations);
     events.extend(new.map(|violation| HostEvent::Violation {
         invariant: violation.invariant,
         evidence: violation.evidence.clone(),
     }));
-    let locale = store.view.prefs.locale;
     let notices = store.view.notices.list().iter();
     let new = notices.filter(|notice| notice.id > before.notice);
     events.extend(new.filter_map(|notice| {
         Some(HostEvent::Error {
             code: code(notice.key)?,
-            message: locale.fill(notice.key, &notice.args),
+            message: store.fill(notice.key, &notice.args),
         })
     }));
     events
@@ -228,7 +227,7 @@ mod tests {
     #[test]
     fn reports_steps_but_not_selections() {
         let mut store = Store::fresh();
-        let position = store.run.timeline.position();
+        let position = store.position();
         let events = reduce(&mut store, Time::Back);
         let [HostEvent::Step { position: now, .. }] = events[..] else {
             panic!("{events:?}");

@@ -36,6 +36,7 @@ pub mod thumbnail;
 pub mod view;
 
 use crate::action::{Action, Run, Study, Time};
+use crate::i18n::Locale;
 use client::ClientState;
 use effect::Effect;
 use frame::Start;
@@ -48,6 +49,7 @@ use prefs::Prefs;
 use run::RunState;
 use saved_run::SavedRun;
 use selection::Selection;
+use timeline::lab::Lab;
 use view::ViewState;
 
 /// Upper limit of steps played to reach the requested start.
@@ -153,17 +155,44 @@ impl Store {
         std::mem::take(&mut self.effects)
     }
 
+    /// The laboratory at the current position.
+    pub fn lab(&self) -> &Lab {
+        self.run.timeline.lab()
+    }
+
+    pub fn position(&self) -> usize {
+        self.run.timeline.position()
+    }
+
+    pub fn locale(&self) -> Locale {
+        self.view.prefs.locale
+    }
+
+    /// A text in the language of the page.
+    pub fn text(&self, key: &str) -> String {
+        self.locale().text(key).into_owned()
+    }
+
+    pub fn fill(&self, key: &str, args: &[(&str, String)]) -> String {
+        self.locale().fill(key, args)
+    }
+
+    /// Shows a notice. Returns `true`, because that always changes the page.
+    fn notify(&mut self, key: &'static str, args: notice::Args) -> bool {
+        self.view.notices.show(key, args)
+    }
+
     /// Whether the laboratory accepts input.
     pub fn may_act(&self) -> bool {
-        self.run.timeline.lab().is_open() && !self.view.frame.readonly
+        self.lab().is_open() && !self.view.frame.readonly
     }
 
     pub(super) fn apply(&mut self, action: Action) {
         let changed = match action {
             Action::Time(Time::Elapsed(ms)) => {
-                let position = self.run.timeline.position();
+                let position = self.position();
                 self.elapsed(ms);
-                position != self.run.timeline.position()
+                position != self.position()
             }
             Action::Time(time) => self.reduce_time(time),
             Action::Select(select) => self.reduce_selection(select),
@@ -234,9 +263,7 @@ impl Store {
                     Start::Mark(name) => name.chars().take(40).collect(),
                     Start::Step(number) => number.to_string(),
                 };
-                self.view
-                    .notices
-                    .show("option.start", vec![("value", value)]);
+                self.notify("option.start", vec![("value", value)]);
             }
         }
     }

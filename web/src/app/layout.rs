@@ -63,12 +63,12 @@ pub fn page(
     let (drop, over) = on_drop(&dropped);
     html! {
         <div ref={root} class={parts.classes()} ondrop={drop} ondragover={over} data-theme={prefs.theme.as_str()} lang={prefs.locale.lang()}
-            role="group" aria-label={parts.text("app.label")} tabindex="-1">
+            role="group" aria-label={store.text("app.label")} tabindex="-1">
             <Measured pane={Pane::Page} class="measured-page" dispatch={dispatch.clone()} />
             { parts.content() }
             <p class="hidden" role="status" aria-live="polite" data-name="live">{ parts.news() }</p>
             if store.view.presentation.black {
-                <button type="button" class="black-screen" data-name="black-screen" aria-label={parts.text("present.white")}
+                <button type="button" class="black-screen" data-name="black-screen" aria-label={store.text("present.white")}
                     onclick={press(dispatch, View::Black)}></button>
             }
         </div>
@@ -90,10 +90,6 @@ fn on_drop(dropped: &Callback<Dropped>) -> (Callback<DragEvent>, Callback<DragEv
 }
 
 impl Parts<'_> {
-    fn text(&self, key: &str) -> String {
-        self.locale.text(key).into_owned()
-    }
-
     fn props<T: PartialEq>(&self, vm: T) -> Props<T> {
         self.shared(&Rc::new(vm))
     }
@@ -175,7 +171,12 @@ impl Parts<'_> {
     /// In another page: all nodes, the sentence or card, one row of controls.
     fn embedded(&self) -> Html {
         let controls = self.store.view.frame.controls;
-        let whole = Button::new("open-whole", self.text("time.whole"), "↗", Export::Whole);
+        let whole = Button::new(
+            "open-whole",
+            self.store.text("time.whole"),
+            "↗",
+            Export::Whole,
+        );
         let may_propose =
             controls == Controls::Full && self.store.may_act() && self.shows(Shown::Client);
         let value = may_propose.then(|| self.store.suggestion());
@@ -185,7 +186,7 @@ impl Parts<'_> {
                 { self.notices() }
                 { header::modified(view_model::settings::modified(self.store).as_deref(), self.locale) }
                 <div class="bench">
-                    if let Some(ring) = self.ring() { <section class="net" aria-label={self.text("app.network")}>{ ring }</section> }
+                    if let Some(ring) = self.ring() { <section class="net" aria-label={self.store.text("app.network")}>{ ring }</section> }
                     if self.shows(Shown::Logs) { { self.logs() } }
                     if let Some(card) = &self.card {
                         <LessonCard ..self.shared(card) />
@@ -232,7 +233,7 @@ impl Parts<'_> {
         let small = self.store.view.is_small();
         let first = self.store.is_first_visit();
         html! {
-            <section class="sheet" aria-label={self.text("app.logs")}>
+            <section class="sheet" aria-label={self.store.text("app.logs")}>
                 if !(in_lesson || small && first) {
                     <div class="sheet-bar">
                         if !small { { self.node() } }
@@ -245,9 +246,9 @@ impl Parts<'_> {
                 <div class="marks-line">
                     { memo(self.logs.marks.clone(), legend::line) }
                     if !in_lesson {
-                        { segment("depth", self.text("depth.label"), &depths, self.dispatch) }
+                        { segment("depth", self.store.text("depth.label"), &depths, self.dispatch) }
                         <button type="button" class="all-marks" data-name="all-marks" onclick={press(self.dispatch, View::Open(Dialog::Marks))}>
-                            <u>{ self.text("marks.all") }</u><kbd aria-hidden="true">{ "L" }</kbd>
+                            <u>{ self.store.text("marks.all") }</u><kbd aria-hidden="true">{ "L" }</kbd>
                         </button>
                     }
                 </div>
@@ -276,7 +277,7 @@ impl Parts<'_> {
     fn column(&self) -> Html {
         let inner = match (self.panel(), &self.card) {
             (Some(panel), _) => {
-                html! { <div key="panel" class="scrolls" tabindex="0" role="group" aria-label={self.text("app.panel")}>{ panel }</div> }
+                html! { <div key="panel" class="scrolls" tabindex="0" role="group" aria-label={self.store.text("app.panel")}>{ panel }</div> }
             }
             (None, Some(card)) => html! { <LessonCard ..self.shared(card) /> },
             (None, None) => self.story(),
@@ -289,7 +290,7 @@ impl Parts<'_> {
             return story::welcome(&self.props(vm));
         }
         html! {
-            <div key="story" class="story scrolls" tabindex="0" role="group" aria-label={self.text("story.title")}>
+            <div key="story" class="story scrolls" tabindex="0" role="group" aria-label={self.store.text("story.title")}>
                 { memo(self.shared(&self.story), story::story) }
                 { self.output() }
                 if self.store.view.is_small() { { self.node() } }
@@ -303,7 +304,7 @@ impl Parts<'_> {
 
     fn time(&self) -> Html {
         html! {
-            <footer class="time" aria-label={self.text("app.time")}>
+            <footer class="time" aria-label={self.store.text("app.time")}>
                 { self.transport(self.card.is_none()) }
                 { self.strip() }
             </footer>
@@ -349,11 +350,11 @@ mod tests {
         for script in scripts {
             let mut store = Store::fresh();
             store.reduce(Run::ScriptLoaded(script.to_owned(), true));
-            assert!(store.run.timeline.lab().is_script());
+            assert!(store.lab().is_script());
             while store.run.timeline.step() {
-                let nodes = store.run.timeline.lab().nodes();
+                let nodes = store.lab().nodes();
                 let is_inconsistent = nodes.iter().any(|node| node.log.committed > node.log.last);
-                if is_inconsistent || store.run.timeline.position().is_multiple_of(16) {
+                if is_inconsistent || store.position().is_multiple_of(16) {
                     store.selection.node = nodes.first().map(|node| node.id);
                     store.selection.follower = nodes.last().map(|node| node.id);
                     let root = NodeRef::default();

@@ -10,7 +10,7 @@ impl Store {
 
     /// The current moment as query and fragment of the page's address: a card of a lesson by its name, everything else as a link.
     pub fn moment_address(&self) -> Result<String, LinkError> {
-        let locale = self.view.prefs.locale.tag();
+        let locale = self.locale().tag();
         if let Some(lesson) = &self.study.lesson
             && let Some((id, _)) = catalogue::files(&lesson.id)
         {
@@ -23,7 +23,7 @@ impl Store {
     /// The current moment as the fragment of an address.
     pub fn moment_link(&self) -> Result<String, LinkError> {
         let link = Link {
-            position: Some(self.run.timeline.position()),
+            position: Some(self.position()),
             script: self.run_text(),
             ..Link::default()
         };

@@ -118,7 +118,7 @@ impl Store {
 
     /// The proposal if nothing was drafted: `x=1`, then `x=2`, ...
     pub fn suggestion(&self) -> String {
-        let nodes = self.run.timeline.lab().nodes();
+        let nodes = self.lab().nodes();
         let values = nodes.iter().flat_map(|node| node.kv.iter());
         let numbers =
             values.filter_map(|(key, value)| (&**key == "x").then(|| value.parse().ok())?);
@@ -128,7 +128,7 @@ impl Store {
 
     /// The node that gets a request if none is chosen: the leader, or else the first that runs.
     pub fn default_via(&self) -> Option<u64> {
-        let nodes = self.run.timeline.lab().nodes();
+        let nodes = self.lab().nodes();
         let mut running = nodes.iter().filter(|node| node.up);
         let mut leaders = running
             .clone()
@@ -148,12 +148,12 @@ impl Store {
     /// Sends the text `x=1` as a put request; without `=` it is a key with an empty value.
     pub(super) fn propose(&mut self, via: Option<u64>, text: String) -> bool {
         let Some(node) = via.or_else(|| self.default_via()) else {
-            return self.view.notices.show("notice.nobody_up", Vec::new());
+            return self.notify("notice.nobody_up", Vec::new());
         };
         let text = text.trim();
         if text.is_empty() {
             let (key, args) = refusal_notice(&Refusal::EmptyProposal);
-            return self.view.notices.show(key, args);
+            return self.notify(key, args);
         }
         let (key, value) = text.split_once('=').unwrap_or((text, ""));
         let request = Request::Put {
@@ -183,7 +183,7 @@ impl Store {
     /// Sends the request through the chosen node, or through the leader.
     pub(super) fn ask(&mut self) -> bool {
         let Some(node) = self.client.request.via.or_else(|| self.default_via()) else {
-            return self.view.notices.show("notice.nobody_up", Vec::new());
+            return self.notify("notice.nobody_up", Vec::new());
         };
         let request = self.client.request.request();
         self.push(Input::Node(node, NodeInput::Ask { request }))

@@ -23,21 +23,18 @@ impl Store {
     /// Proposes membership changes as typed: `v4 r3`.
     pub(super) fn change_members(&mut self, text: &str) -> bool {
         let Some(node) = self.default_via() else {
-            return self.view.notices.show("notice.nobody_up", Vec::new());
+            return self.notify("notice.nobody_up", Vec::new());
         };
         let changes = conf_changes_from_str(text).unwrap_or_default();
         if changes.is_empty() {
             let text = text.chars().take(40).collect();
-            return self
-                .view
-                .notices
-                .show("notice.changes", vec![("text", text)]);
+            return self.notify("notice.changes", vec![("text", text)]);
         }
         for change in &changes {
             let (node, kind) = (change.node_id, change.change_type);
             if kind != ConfChangeType::ConfChangeRemoveNode && self.node(node).is_none() {
                 let (key, args) = refusal_notice(&Refusal::UnknownNode { node });
-                return self.view.notices.show(key, args);
+                return self.notify(key, args);
             }
         }
         let change = ConfChangeV2 {
@@ -64,17 +61,15 @@ impl Store {
         };
         match (input, verb) {
             (Some(input), _) => self.push(input),
-            (None, Verb::Deliver | Verb::Drop) => {
-                self.view.notices.show("notice.select_message", Vec::new())
-            }
-            (None, _) => self.view.notices.show("notice.select_node", Vec::new()),
+            (None, Verb::Deliver | Verb::Drop) => self.notify("notice.select_message", Vec::new()),
+            (None, _) => self.notify("notice.select_node", Vec::new()),
         }
     }
 
     /// The selected node, unless it runs and another one is down.
     fn node_to_restart(&self) -> Option<u64> {
         let selected = self.selection.node;
-        let nodes = self.run.timeline.lab().nodes();
+        let nodes = self.lab().nodes();
         let mut down = nodes.iter().filter(|node| !node.up).map(|node| node.id);
         let selected_down = down.clone().find(|node| Some(*node) == selected);
         selected_down.or(down.next()).or(selected)
@@ -92,7 +87,7 @@ impl Store {
 
     /// Restores the links of a node, except those to other isolated nodes.
     fn reconnect(&mut self, node: u64) -> bool {
-        let position = self.run.timeline.position();
+        let position = self.position();
         let inputs = self.run.timeline.inputs().actions();
         let isolated: Vec<u64> = inputs
             .filter_map(|(at, input)| match input {
@@ -105,7 +100,7 @@ impl Store {
             let apart = isolated.contains(from) || isolated.contains(to);
             (*from == node || *to == node) && !apart
         };
-        let cuts = self.run.timeline.lab().cuts();
+        let cuts = self.lab().cuts();
         let mut restored: Vec<_> = cuts.into_iter().filter(is_own).collect();
         cluster::arrange(&mut restored, |(from, _)| *from == node);
         let uncut = |(from, to)| Input::Network(NetworkInput::Uncut { from, to });
@@ -116,7 +111,7 @@ impl Store {
     /// branch, and a notice says so.
     pub(super) fn push_all(&mut self, inputs: impl IntoIterator<Item = Input>) -> bool {
         if self.view.frame.readonly {
-            self.view.notices.show("refusal.readonly", Vec::new());
+            self.notify("refusal.readonly", Vec::new());
             return false;
         }
         // While a step is played the picture is still behind: nobody means to act in that past.
@@ -138,7 +133,7 @@ impl Store {
                 true
             }
             Err((key, args)) => {
-                self.view.notices.show(key, args);
+                self.notify(key, args);
                 false
             }
         }
@@ -146,7 +141,7 @@ impl Store {
 
     /// Rejects an input that would change nothing: its event would have no sentence.
     fn has_effect(&self, input: &Input) -> Result<(), NoticeText> {
-        let lab = self.run.timeline.lab();
+        let lab = self.lab();
         let may_change_nothing = matches!(
             input,
             Input::Network(NetworkInput::Heal)
@@ -182,7 +177,7 @@ impl Store {
         self.run.update_notes_until();
         self.view.notices.go_on();
         if self.run.timeline.branches().len() > branches {
-            self.view.notices.show("notice.forked", Vec::new());
+            self.notify("notice.forked", Vec::new());
         }
         self.show_position();
         self.revision += 1;

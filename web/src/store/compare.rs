@@ -52,7 +52,7 @@ impl Store {
 
     /// Moves the branch next to this run to the current position.
     pub(super) fn sync_comparison(&mut self) {
-        let position = self.run.timeline.position();
+        let position = self.position();
         if let Some((_, branch)) = &mut self.run.comparison.branch {
             while branch.len() < position && branch.step() {}
             branch.seek(position);
@@ -148,7 +148,7 @@ mod tests {
     #[test]
     fn a_compared_branch_follows_the_position() {
         let mut store = store("first-light");
-        let fork = store.run.timeline.position();
+        let fork = store.position();
         store.reduce(Client::ProposeDraft);
         for _ in 0..30 {
             store.reduce(Time::Step);
@@ -165,7 +165,7 @@ mod tests {
                 .branch
                 .as_ref()
                 .expect("it stands beside");
-            assert_eq!(branch.position(), store.run.timeline.position());
+            assert_eq!(branch.position(), store.position());
         }
     }
 }

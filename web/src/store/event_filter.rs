@@ -42,14 +42,12 @@ impl Store {
             return true;
         }
         let filter = EVENT_FILTERS.iter().find(|(other, _)| *other == kind);
-        let name = filter.map_or_else(String::new, |(_, key)| {
-            self.view.prefs.locale.text(key).into_owned()
-        });
+        let name = filter.map_or_else(String::new, |(_, key)| self.text(key));
         let key = match direction {
             Direction::Next => "notice.none_ahead",
             Direction::Previous => "notice.none_before",
         };
-        self.view.notices.show(key, vec![("what", name)])
+        self.notify(key, vec![("what", name)])
     }
 }
 
@@ -74,22 +72,22 @@ mod tests {
         let mut found = Vec::new();
         for _ in 0..3 {
             store.reduce(Time::NextMatch);
-            found.push(store.run.timeline.position());
-            let mark = store.run.timeline.mark_at(store.run.timeline.position());
+            found.push(store.position());
+            let mark = store.run.timeline.mark_at(store.position());
             assert!(mark.kinds.intersects(Kinds::CRASH));
         }
         assert!(found.windows(2).all(|pair| pair[0] < pair[1]), "{found:?}");
         store.reduce(Time::PrevMatch);
-        assert_eq!(store.run.timeline.position(), found[1]);
+        assert_eq!(store.position(), found[1]);
     }
 
     #[test]
     fn a_search_without_a_match_stays_and_shows_a_notice() {
         let mut store = store("first-light");
-        let here = store.run.timeline.position();
+        let here = store.position();
         store.reduce(Time::SetEventFilter(Some(Kind::Violation)));
         store.reduce(Time::PrevMatch);
-        assert_eq!(store.run.timeline.position(), here);
+        assert_eq!(store.position(), here);
         assert_eq!(store.view.notices.list().len(), 1);
     }
 

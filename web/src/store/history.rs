@@ -60,7 +60,7 @@ impl Store {
     pub fn cursor(&self) -> Cursor {
         Cursor {
             line: self.run.timeline.line().clone(),
-            position: self.run.timeline.position(),
+            position: self.position(),
         }
     }
 
@@ -105,7 +105,7 @@ impl Store {
                 self.history.after.push(current);
                 true
             }
-            None => self.view.notices.show("notice.nothing_to_undo", Vec::new()),
+            None => self.notify("notice.nothing_to_undo", Vec::new()),
         }
     }
 
@@ -123,7 +123,7 @@ impl Store {
                 self.history.before.push(current);
                 true
             }
-            None => self.view.notices.show("notice.nothing_to_redo", Vec::new()),
+            None => self.notify("notice.nothing_to_redo", Vec::new()),
         }
     }
 
@@ -132,7 +132,7 @@ impl Store {
         self.pause();
         let before = self.cursor();
         if !self.run.timeline.part() {
-            return self.view.notices.show("notice.no_future", Vec::new());
+            return self.notify("notice.no_future", Vec::new());
         }
         self.record_act(before);
         self.timeline_changed();
@@ -141,7 +141,7 @@ impl Store {
 
     /// The next recorded action of a person after this moment, as a command; playing on repeats it.
     pub fn next_input(&self) -> Option<String> {
-        let from = self.run.timeline.position().max(self.run.setup.notes_until);
+        let from = self.position().max(self.run.setup.notes_until);
         let mut inputs = self.run.timeline.inputs().actions();
         let (_, input) = inputs.find(|(at, _)| *at >= from)?;
         Some(script::command_text(input))

@@ -28,7 +28,7 @@ impl Sides {
 impl Store {
     /// Puts a minority on the other side, unless sides were picked already.
     pub(super) fn pick_sides(&mut self) {
-        let nodes = self.run.timeline.lab().nodes();
+        let nodes = self.lab().nodes();
         let sides = &mut self.selection.sides.0;
         if sides.is_empty() {
             let majority = nodes.len() / 2 + 1;
@@ -44,13 +44,13 @@ impl Store {
 
     /// Partitions the network. That needs nodes on at least two sides.
     pub(super) fn divide(&mut self) -> bool {
-        let nodes = self.run.timeline.lab().nodes();
+        let nodes = self.lab().nodes();
         let groups = self
             .selection
             .sides
             .groups(nodes.iter().map(|node| node.id));
         if groups.len() < 2 {
-            return self.view.notices.show("notice.one_side", Vec::new());
+            return self.notify("notice.one_side", Vec::new());
         }
         self.push(Input::Network(NetworkInput::Partition { groups }))
     }
@@ -66,20 +66,17 @@ mod tests {
     fn links_between_sides_are_cut() {
         let mut store = Store::fresh();
         store.reduce(Command::Divide);
-        assert!(store.run.timeline.lab().cuts().is_empty());
+        assert!(store.lab().cuts().is_empty());
         assert_eq!(store.view.notices.list().len(), 1);
         store.reduce(Select::Side(3));
         store.reduce(Command::Divide);
-        assert_eq!(
-            store.run.timeline.lab().cuts(),
-            [(1, 3), (2, 3), (3, 1), (3, 2)]
-        );
+        assert_eq!(store.lab().cuts(), [(1, 3), (2, 3), (3, 1), (3, 2)]);
         assert!(store.view.notices.list().is_empty());
         for _ in 0..2 {
             store.reduce(Select::Side(3));
         }
         assert_eq!(store.selection.sides.of(3), 0, "three steps lead around");
         store.reduce(Input::Network(NetworkInput::Heal));
-        assert!(store.run.timeline.lab().cuts().is_empty());
+        assert!(store.lab().cuts().is_empty());
     }
 }

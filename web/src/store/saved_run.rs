@@ -171,7 +171,7 @@ impl Store {
             SavedText::parse(&run.text).is_some_and(|saved| self.restore(&saved))
         });
         if !opened {
-            return self.view.notices.show("notice.not_kept", Vec::new());
+            return self.notify("notice.not_kept", Vec::new());
         }
         self.run.from = Some(name.to_owned());
         self.view.dialog = None;

@@ -65,16 +65,11 @@ impl Store {
     }
 
     pub fn node(&self, id: u64) -> Option<NodeView> {
-        self.run
-            .timeline
-            .lab()
-            .nodes()
-            .into_iter()
-            .find(|node| node.id == id)
+        self.lab().nodes().into_iter().find(|node| node.id == id)
     }
 
     pub fn leader(&self) -> Option<u64> {
-        leader_of(&self.run.timeline.lab().nodes()).map(|node| node.id)
+        leader_of(&self.lab().nodes()).map(|node| node.id)
     }
 
     pub(super) fn select_leader(&mut self) {
@@ -85,12 +80,12 @@ impl Store {
     }
 
     fn select_next_message(&mut self) -> bool {
-        let messages = self.run.timeline.lab().messages();
+        let messages = self.lab().messages();
         let ids = messages.iter().map(|message| message.id.0);
         let after = self.selection.message.unwrap_or(0);
         let next = ids.clone().filter(|id| *id > after).min().or(ids.min());
         if next.is_none() {
-            return self.view.notices.show("notice.no_message", Vec::new());
+            return self.notify("notice.no_message", Vec::new());
         }
         replace(&mut self.selection.message, next)
     }

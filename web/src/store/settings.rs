@@ -82,7 +82,7 @@ fn links(change: impl FnOnce(&mut LinkSettings)) -> Setting {
 impl Store {
     /// `None` while a script of etcd's is played.
     pub fn settings(&self) -> Option<[Group; 4]> {
-        let lab = self.run.timeline.lab();
+        let lab = self.lab();
         let config = lab.config()?;
         let (timeout_ms, retries) = lab.retry_policy()?;
         let (every, keep) = (config.snapshot_every, config.snapshot_keep);
@@ -171,7 +171,7 @@ impl Store {
     pub(super) fn set_typed(&mut self, name: &str, text: &str) -> bool {
         let text = text.trim();
         let Some(groups) = self.settings() else {
-            return self.view.notices.show("refusal.script_runs", Vec::new());
+            return self.notify("refusal.script_runs", Vec::new());
         };
         let mut knobs = groups.into_iter().flat_map(|group| group.knobs);
         let knob = knobs.find(|knob| knob.name == name);
@@ -196,7 +196,7 @@ impl Store {
             false => "settings.bad_number",
         };
         let shown = text.chars().take(40).collect();
-        self.view.notices.show(key, vec![("text", shown)])
+        self.notify(key, vec![("text", shown)])
     }
 }
 
@@ -253,7 +253,7 @@ mod tests {
             let before = texts(&store);
             store.reduce(Command::Set(name, format!(" {value} ")));
             assert_eq!(texts(&store)[name], value, "{name}");
-            let here = store.run.timeline.position();
+            let here = store.position();
             store.reduce(Time::Seek(here - 1));
             assert_eq!(texts(&store), before, "{name}");
             store.reduce(Time::Seek(here));
@@ -263,11 +263,11 @@ mod tests {
     #[test]
     fn rejects_text_that_is_no_number_and_changes_nothing() {
         let mut store = Store::fresh();
-        let position = store.run.timeline.position();
+        let position = store.position();
         for name in texts(&store).into_keys() {
             for typed in ["x", "1..2..3", "-1", "99999999999999999999", "9..x"] {
                 store.reduce(Command::Set(name, typed.to_owned()));
-                assert_eq!(store.run.timeline.position(), position, "{name} {typed}");
+                assert_eq!(store.position(), position, "{name} {typed}");
                 let notice = store.view.notices.list().last().expect("a notice");
                 let bad = ["settings.bad_number", "settings.bad_range"];
                 assert!(bad.contains(&notice.key), "{}", notice.key);
@@ -278,7 +278,7 @@ mod tests {
     #[test]
     fn values_out_of_range_are_refused() {
         let mut store = Store::fresh();
-        let position = store.run.timeline.position();
+        let position = store.position();
         for (name, typed) in [
             ("max_inflight_msgs", "0"),
             ("fsync", "9..3"),
@@ -286,7 +286,7 @@ mod tests {
             ("loss", "70000"),
         ] {
             store.reduce(Command::Set(name, typed.to_owned()));
-            assert_eq!(store.run.timeline.position(), position, "{name} {typed}");
+            assert_eq!(store.position(), position, "{name} {typed}");
             assert!(!store.view.notices.list().is_empty());
         }
     }

@@ -183,10 +183,7 @@ impl Store {
                 self.view.dialog = None;
                 self.restart(&|setup| setup.source = Source::BuiltIn(id.clone()))
             }
-            Run::Load(id) => self
-                .view
-                .notices
-                .show("notice.unknown_scenario", vec![("id", id)]),
+            Run::Load(id) => self.notify("notice.unknown_scenario", vec![("id", id)]),
             Run::SetNodes(nodes) => self.restart(&|setup| {
                 setup.source = opening();
                 setup.nodes = nodes.clamp(*NODES.start(), *NODES.end());
@@ -215,13 +212,13 @@ impl Store {
                 // The library would hide the notice.
                 self.view.dialog = None;
                 self.fetch_ended();
-                self.view.notices.show("notice.file", Vec::new())
+                self.notify("notice.file", Vec::new())
             }
             Run::OpenSource(address) => self.effect(Effect::FetchSource(address)),
             Run::SourceMissing(address) => {
                 self.fetch_ended();
                 let args = vec![("address", address)];
-                self.view.notices.show("notice.no_source", args)
+                self.notify("notice.no_source", args)
             }
             Run::CompareStrategies => self.compare_strategies(),
             Run::CompareBranch(branch) => self.compare_branch(branch),
@@ -251,9 +248,7 @@ impl Store {
             self.run.is_given = is_dropped;
         }
         if is_dropped && self.to_text().is_none() {
-            self.view
-                .notices
-                .show("notice.too_long_to_keep", Vec::new());
+            self.notify("notice.too_long_to_keep", Vec::new());
         }
         if !at_once || self.view.script.problem.is_some() {
             self.view.show_panel(Dialog::Script);
@@ -270,7 +265,7 @@ impl Store {
         };
         let (size, limit) = (text.len(), size_limit(text));
         let args = vec![("size", megabytes(size)), ("limit", megabytes(limit))];
-        size > limit && self.view.notices.show("notice.too_big", args)
+        size > limit && self.notify("notice.too_big", args)
     }
 
     /// Opens the run of a link at its moment, and shows notices about it.
@@ -297,27 +292,21 @@ impl Store {
                 self.show_position();
             }
             Err(error) => {
-                self.view
-                    .notices
-                    .show("notice.link", vec![("why", error.to_string())]);
+                self.notify("notice.link", vec![("why", error.to_string())]);
                 return;
             }
         }
         if let Some(error) = departure {
             let args = vec![("why", error.to_string())];
-            self.view.notices.show("notice.link_departs", args);
+            self.notify("notice.link_departs", args);
         }
         if !link.is_current_engine() {
             let engine = link.engine.chars().take(20).collect();
-            self.view
-                .notices
-                .show("notice.link_engine", vec![("engine", engine)]);
+            self.notify("notice.link_engine", vec![("engine", engine)]);
         }
         if let Some(id) = challenge::named(link) {
             let id = id.chars().take(60).collect();
-            self.view
-                .notices
-                .show("notice.link_result", vec![("id", id)]);
+            self.notify("notice.link_result", vec![("id", id)]);
         }
     }
 
@@ -326,7 +315,7 @@ impl Store {
             Ok(seed) => self.reduce_run(Run::SetSeed(seed)),
             Err(_) => {
                 let shown = text.chars().take(40).collect();
-                self.view.notices.show(
+                self.notify(
                     "option.seed",
                     vec![("value", shown), ("used", self.run.setup.seed.to_string())],
                 )
@@ -341,10 +330,7 @@ impl Store {
         setup.uses_script_seed = false;
         match setup.start() {
             Ok(timeline) => self.replace_run(setup, timeline),
-            Err(error) => self
-                .view
-                .notices
-                .show("notice.cannot_start", vec![("why", error.to_string())]),
+            Err(error) => self.notify("notice.cannot_start", vec![("why", error.to_string())]),
         }
     }
 
@@ -385,7 +371,7 @@ impl Store {
 
     /// The run as a script; for a script of etcd's or a trace, the original text.
     pub fn run_text(&self) -> String {
-        match self.run.timeline.lab().is_open() {
+        match self.lab().is_open() {
             true => script::write(&self.run.timeline),
             false => self.run.setup.notes.text.clone(),
         }

@@ -15,14 +15,11 @@ fn run_until(store: &mut Store, action: Action, done: impl Fn(&Store) -> bool) {
         }
         store.reduce(action.clone());
     }
-    panic!(
-        "not reached in 400 steps: position {}",
-        store.run.timeline.position()
-    );
+    panic!("not reached in 400 steps: position {}", store.position());
 }
 
 fn applied_everywhere(store: &Store, key: &str, value: &str) -> bool {
-    let nodes = store.run.timeline.lab().nodes();
+    let nodes = store.lab().nodes();
     nodes.iter().all(|node| {
         node.kv
             .iter()
@@ -33,12 +30,12 @@ fn applied_everywhere(store: &Store, key: &str, value: &str) -> bool {
 #[test]
 fn opens_paused_with_the_leader_selected_and_recorded_steps() {
     let store = Store::fresh();
-    assert_eq!(store.run.timeline.lab().nodes().len(), 3);
+    assert_eq!(store.lab().nodes().len(), 3);
     assert!(store.leader().is_some());
     assert_eq!(store.selection.node, store.leader());
     assert!(!store.moving() && !store.run.touched);
-    assert!(store.run.timeline.position() > 0);
-    assert_eq!(store.run.setup.start, store.run.timeline.position());
+    assert!(store.position() > 0);
+    assert_eq!(store.run.setup.start, store.position());
 }
 
 #[test]
@@ -61,16 +58,16 @@ fn stepping_back_from_anywhere_reaches_the_start() {
         store.reduce(Time::Step);
     }
     run_until(&mut store, Action::Time(Time::Back), |store| {
-        store.run.timeline.position() == 0
+        store.position() == 0
     });
-    assert_eq!(store.run.timeline.lab().nodes()[0].log.last, 0);
+    assert_eq!(store.lab().nodes()[0].log.last, 0);
 }
 
 #[test]
 fn refusals_show_a_notice_and_keep_the_draft() {
     let mut store = Store::fresh();
     let leader = store.leader().expect("the page opens with a leader");
-    let position = store.run.timeline.position();
+    let position = store.position();
     store.reduce(Input::Node(leader, NodeInput::Restart));
     store.reduce(Client::Propose {
         via: Some(leader),
@@ -93,7 +90,7 @@ fn refusals_show_a_notice_and_keep_the_draft() {
         10_240,
         "the draft is kept for a second try"
     );
-    assert_eq!(store.run.timeline.position(), position);
+    assert_eq!(store.position(), position);
 }
 
 #[test]
@@ -104,7 +101,7 @@ fn a_client_of_a_crashed_node_gets_no_answer() {
         via: Some(2),
         text: "x=1".to_owned(),
     });
-    let ended = store.run.timeline.lab().finished_requests(1);
+    let ended = store.lab().finished_requests(1);
     let outcome = ended[0].ending.as_ref().map(|ending| &ending.outcome);
     let unknown = matches!(outcome, Some(cluster::view::RequestOutcome::Unknown { .. }));
     assert!(unknown, "{ended:?}");
@@ -164,11 +161,11 @@ fn home_goes_to_the_opening_and_then_to_position_0() {
     let opening = store.run.setup.start;
     store.reduce(Client::ProposeDraft);
     store.reduce(Time::Home);
-    assert_eq!(store.run.timeline.position(), opening);
+    assert_eq!(store.position(), opening);
     store.reduce(Time::Home);
-    assert_eq!(store.run.timeline.position(), 0);
+    assert_eq!(store.position(), 0);
     store.reduce(Time::End);
-    assert_eq!(store.run.timeline.position(), store.run.timeline.len());
+    assert_eq!(store.position(), store.run.timeline.len());
 }
 
 #[test]
@@ -214,11 +211,9 @@ fn selecting_walks_through_the_messages_in_flight() {
     let mut store = Store::fresh();
     store.reduce(Client::ProposeDraft);
     run_until(&mut store, Action::Time(Time::Step), |store| {
-        store.run.timeline.lab().messages().len() > 1
+        store.lab().messages().len() > 1
     });
     let ids: Vec<u64> = store
-        .run
-        .timeline
         .lab()
         .messages()
         .iter()
@@ -230,11 +225,9 @@ fn selecting_walks_through_the_messages_in_flight() {
     assert!(first < store.selection.message);
     assert!(ids.contains(&store.selection.message.expect("one is selected")));
     store.reduce(Command::OnSelected(Verb::Drop));
-    assert_eq!(store.run.timeline.lab().messages().len(), ids.len() - 1);
+    assert_eq!(store.lab().messages().len(), ids.len() - 1);
     assert!(
         store
-            .run
-            .timeline
             .lab()
             .messages()
             .iter()
@@ -285,9 +278,9 @@ fn a_search_that_finds_nothing_shows_a_notice() {
 fn the_number_of_nodes_is_clamped() {
     let mut store = Store::fresh();
     store.reduce(Run::SetNodes(300));
-    assert_eq!(store.run.timeline.lab().nodes().len(), 9);
+    assert_eq!(store.lab().nodes().len(), 9);
     store.reduce(Run::SetNodes(0));
-    assert_eq!(store.run.timeline.lab().nodes().len(), 1);
+    assert_eq!(store.lab().nodes().len(), 1);
     assert_eq!(store.leader(), Some(1));
 }
 
@@ -315,7 +308,7 @@ fn the_strategy_can_be_switched_before_the_run() {
     let mut choices = crate::view_model::menu::menu(&store).probes.into_iter();
     let decrement = choices.find(|choice| choice.label == "Decrement (paper)");
     store.reduce(decrement.expect("it is on the menu").action);
-    assert_eq!(store.run.timeline.lab().probe(), ProbeStrategy::Decrement);
+    assert_eq!(store.lab().probe(), ProbeStrategy::Decrement);
     assert_eq!(
         store.run.setup.source,
         Source::BuiltIn("figure-7".to_owned())
@@ -325,7 +318,7 @@ fn the_strategy_can_be_switched_before_the_run() {
 #[test]
 fn an_invalid_script_shows_its_line_and_keeps_the_run() {
     let mut store = Store::fresh();
-    let position = store.run.timeline.position();
+    let position = store.position();
     store.reduce(View::Open(Dialog::Script));
     store.reduce(Run::ScriptText(
         "cluster nodes=3\n\nfly to the moon\n".to_owned(),
@@ -334,7 +327,7 @@ fn an_invalid_script_shows_its_line_and_keeps_the_run() {
     let problem = store.view.script.problem.as_ref();
     assert_eq!(problem.map(|problem| problem.line()), Some(3));
     assert_eq!(store.view.dialog, Some(Dialog::Script));
-    assert_eq!(store.run.timeline.position(), position);
+    assert_eq!(store.position(), position);
 }
 
 #[test]
@@ -344,12 +337,12 @@ fn scripts_of_both_kinds_open() {
         "cluster nodes=5 seed=3\n\nrun until quiet\n".to_owned(),
     ));
     store.reduce(Run::OpenScript);
-    assert_eq!(store.run.timeline.lab().nodes().len(), 5);
+    assert_eq!(store.lab().nodes().len(), 5);
     store.reduce(Run::ScriptText(
         "add-nodes 3 voters=(1,2,3) index=2\n----\nok\n\ncampaign 1\n----\n".to_owned(),
     ));
     store.reduce(Run::OpenScript);
-    assert!(store.run.timeline.lab().is_script());
+    assert!(store.lab().is_script());
     assert!(store.view.script.problem.is_none());
 }
 
@@ -371,7 +364,7 @@ fn no_script_text_panics() {
         store.reduce(Run::OpenScript);
         store.reduce(Time::Step);
         assert!(
-            !store.run.timeline.lab().nodes().is_empty() || store.run.timeline.lab().is_script(),
+            !store.lab().nodes().is_empty() || store.lab().is_script(),
             "{text:?}"
         );
     }
@@ -401,7 +394,7 @@ fn no_action_on_any_node_or_message_panics() {
             store.reduce(Time::Step);
         }
     }
-    assert!(store.run.timeline.lab().violations().is_empty());
+    assert!(store.lab().violations().is_empty());
 }
 
 #[test]
@@ -409,10 +402,10 @@ fn a_step_goes_to_the_next_sentence_and_back_the_same_way() {
     let mut store = Store::new(Options::default(), Prefs::default(), true);
     store.reduce(Client::ProposeDraft);
     let headline = |store: &Store| crate::view_model::story::headline(store);
-    let mut stops = vec![(store.run.timeline.position(), headline(&store))];
+    let mut stops = vec![(store.position(), headline(&store))];
     while !stops.iter().any(|(_, text)| text.contains("the client")) {
         store.reduce(Time::Step);
-        stops.push((store.run.timeline.position(), headline(&store)));
+        stops.push((store.position(), headline(&store)));
         assert!(stops.len() < 12, "{stops:#?}");
     }
     assert!(
@@ -421,7 +414,7 @@ fn a_step_goes_to_the_next_sentence_and_back_the_same_way() {
     );
     for stop in stops.iter().rev().skip(1) {
         store.reduce(Time::Back);
-        assert_eq!(&(store.run.timeline.position(), headline(&store)), stop);
+        assert_eq!(&(store.position(), headline(&store)), stop);
     }
 }
 
@@ -446,7 +439,7 @@ fn runs_without_a_rule_break_whatever_seed_and_strategy_the_page_has() {
         store.reduce(Run::SetProbe(ProbeStrategy::Decrement));
         store.reduce(Run::ScriptLoaded(script, true));
         assert_eq!(store.view.script.problem, None, "{rule}");
-        assert!(!store.run.timeline.lab().violations().is_empty(), "{rule}");
+        assert!(!store.lab().violations().is_empty(), "{rule}");
     }
 }
 
@@ -461,10 +454,10 @@ fn a_script_that_is_too_big_is_refused_in_words() {
 #[test]
 fn only_machines_that_exist_can_become_members() {
     let mut store = Store::fresh();
-    let position = store.run.timeline.position();
+    let position = store.position();
     store.reduce(Command::ChangeMembers("r2 v5".to_owned()));
     assert_eq!(store.notice_keys(), ["refusal.unknown_node"]);
-    assert_eq!(store.run.timeline.position(), position);
+    assert_eq!(store.position(), position);
 }
 
 #[test]
@@ -484,11 +477,11 @@ fn every_candidacy_of_an_isolated_node_is_found() {
 fn a_search_back_returns_to_the_proposal() {
     let mut store = Store::fresh();
     store.reduce(Client::ProposeDraft);
-    let here = store.run.timeline.position();
+    let here = store.position();
     store.reduce(Time::NextMatch);
-    assert!(store.run.timeline.position() > here);
+    assert!(store.position() > here);
     store.reduce(Time::PrevMatch);
-    assert_eq!(store.run.timeline.position(), here);
+    assert_eq!(store.position(), here);
 }
 
 #[test]
@@ -497,7 +490,7 @@ fn the_node_chosen_for_requests_gets_no_proposals() {
     let leader = store.leader().expect("the page opens with a leader");
     store.reduce(Client::Edit(Edit::Via(Some(leader % 3 + 1))));
     store.reduce(Client::ProposeDraft);
-    let asked = store.run.timeline.lab().open_requests();
+    let asked = store.lab().open_requests();
     assert_eq!(asked[0].node, leader);
 }
 
@@ -506,7 +499,7 @@ fn time_goes_on_after_an_act_in_a_scenario_without_a_clock() {
     for action in [Time::Step, Time::TogglePlay, Time::NextMatch] {
         let mut store = Store::opened_with(&[("scenario", "two-leaders")]);
         store.reduce(Client::ProposeDraft);
-        let asked = store.run.timeline.position();
+        let asked = store.position();
         store.reduce(action.clone());
         for _ in 0..100 {
             store.reduce(Time::Elapsed(100.0));
@@ -515,7 +508,7 @@ fn time_goes_on_after_an_act_in_a_scenario_without_a_clock() {
         assert!(applied_everywhere(&store, "x", "1"), "{action:?}");
         assert!(store.run_text().contains("clock on"));
         store.reduce(Run::Undo);
-        assert_eq!(store.run.timeline.position(), asked, "{action:?}");
+        assert_eq!(store.position(), asked, "{action:?}");
         assert!(!store.run_text().contains("clock on"));
     }
 }

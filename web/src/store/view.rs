@@ -206,10 +206,8 @@ impl Store {
                 self.effect(Effect::Speaker)
             }
             View::Resized(pane, size) => state.sizes.set(pane, size),
-            View::Notify(key) => state.notices.show(key, Vec::new()),
-            View::OnlyOpened(name) => state
-                .notices
-                .show("notice.only_opened", vec![("name", name)]),
+            View::Notify(key) => self.notify(key, Vec::new()),
+            View::OnlyOpened(name) => self.notify("notice.only_opened", vec![("name", name)]),
         }
     }
 

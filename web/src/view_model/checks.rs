@@ -16,9 +16,8 @@ fn key(name: &str) -> String {
 }
 
 pub fn checks(store: &Store) -> ChecksVm {
-    let locale = store.view.prefs.locale;
-    let lab = store.run.timeline.lab();
-    let name = |invariant| locale.text(&key(invariant)).into_owned();
+    let lab = store.lab();
+    let name = |invariant| store.text(&key(invariant));
     let broken = lab.violations().iter().map(|each| sentence(store, each));
     ChecksVm {
         broken: broken.collect(),
@@ -28,12 +27,7 @@ pub fn checks(store: &Store) -> ChecksVm {
 
 /// The name of the invariant, and the evidence.
 pub fn sentence(store: &Store, violation: &Violation) -> String {
-    let name = store
-        .view
-        .prefs
-        .locale
-        .text(&key(violation.invariant))
-        .into_owned();
+    let name = store.text(&key(violation.invariant));
     format!("{name}: {}", violation.evidence)
 }
 

@@ -29,7 +29,7 @@ pub struct AnswerVm {
 
 /// The outcome of the last write.
 fn answer(store: &Store) -> Option<AnswerVm> {
-    let lab = store.run.timeline.lab();
+    let lab = store.lab();
     let is_write = |request: &&RequestView| !matches!(request.request, Request::Get { .. });
     let (open, ended) = (lab.open_requests(), lab.finished_requests(MAX_ENDED));
     let all = open.iter().chain(&ended).filter(is_write);
@@ -46,7 +46,7 @@ fn answer(store: &Store) -> Option<AnswerVm> {
     let value: String = last.request.to_string().chars().take(20).collect();
     let args = args![value, count = waiting];
     Some(AnswerVm {
-        text: store.view.prefs.locale.fill(key, args),
+        text: store.fill(key, args),
         good,
     })
 }
@@ -55,10 +55,9 @@ fn answer(store: &Store) -> Option<AnswerVm> {
 const MAX_ENDED: usize = 8;
 
 pub fn client(store: &Store) -> ClientVm {
-    let locale = store.view.prefs.locale;
     let button = match store.default_via() {
-        Some(node) => locale.fill("client.propose_to", args![node = words::node(node)]),
-        None => locale.text("client.propose").into_owned(),
+        Some(node) => store.fill("client.propose_to", args![node = words::node(node)]),
+        None => store.text("client.propose"),
     };
     ClientVm {
         draft: store.client.draft.clone(),
@@ -71,7 +70,6 @@ pub fn client(store: &Store) -> ClientVm {
 
 /// The nodes to choose from: the leader, or one by name.
 pub fn via(store: &Store) -> Vec<Choice> {
-    let locale = store.view.prefs.locale;
     let default = store
         .default_via()
         .map_or_else(|| "–".to_owned(), words::node);
@@ -81,13 +79,17 @@ pub fn via(store: &Store) -> Vec<Choice> {
         "client.via_any"
     };
     let automatic = Choice {
-        label: locale.fill(key, args![node = default]),
+        label: store.fill(key, args![node = default]),
         selected: store.client.request.via.is_none(),
         action: Action::Client(Client::Edit(Edit::Via(None))),
     };
-    let nodes = store.run.timeline.lab().nodes();
+    let nodes = store.lab().nodes();
     let each = nodes.iter().map(|node| Choice {
-        label: format!("{} · {}", words::node(node.id), words::role(locale, node)),
+        label: format!(
+            "{} · {}",
+            words::node(node.id),
+            words::role(store.locale(), node)
+        ),
         selected: store.client.request.via == Some(node.id),
         action: Action::Client(Client::Edit(Edit::Via(Some(node.id)))),
     });

@@ -55,12 +55,11 @@ pub struct RepairVm {
 }
 
 pub fn compare(store: &Store) -> CompareVm {
-    let locale = store.view.prefs.locale;
     let comparison = &store.run.comparison;
     let compared = comparison.branch.as_ref();
     let chosen = compared.map(|(number, _)| *number);
     let none = Choice {
-        label: locale.text("compare.none").into_owned(),
+        label: store.text("compare.none"),
         selected: chosen.is_none(),
         action: Action::Run(Run::CompareBranch(None)),
     };
@@ -73,12 +72,10 @@ pub fn compare(store: &Store) -> CompareVm {
     let repairs = comparison.repairs.iter();
     let most = repairs.clone().map(|repair| repair.rejections).max();
     let repairs = repairs.map(|repair| RepairVm {
-        name: locale.text(::story::probe_key(repair.probe)).into_owned(),
+        name: store.text(::story::probe_key(repair.probe)),
         rejections: repair.rejections,
         appends: repair.appends,
-        time: repair
-            .ms
-            .map_or_else(|| locale.text("compare.never").into_owned(), time),
+        time: repair.ms.map_or_else(|| store.text("compare.never"), time),
         bar: repair.rejections * 100 / most.unwrap_or(1).max(1),
     });
     CompareVm {
@@ -89,8 +86,8 @@ pub fn compare(store: &Store) -> CompareVm {
 }
 
 fn branch(store: &Store, branch: &Timeline) -> BranchVm {
-    let locale = store.view.prefs.locale;
-    let (here, there) = (store.run.timeline.lab(), branch.lab());
+    let locale = store.locale();
+    let (here, there) = (store.lab(), branch.lab());
     let mut rows: Vec<RowVm> = Vec::new();
     let (nodes, others) = (here.nodes(), there.nodes());
     let window = Window::of(nodes.iter().chain(&others));
@@ -112,11 +109,11 @@ fn branch(store: &Store, branch: &Timeline) -> BranchVm {
         sentence.map_or_else(|| "–".to_owned(), |sentence| sentence.text)
     };
     let divergence = match &first {
-        None => locale.text("compare.same").into_owned(),
+        None => store.text("compare.same"),
         Some(first) => {
             let event = store.run.timeline.mark_at(first.position).ordinal;
             let (here, there) = (sentence(&first.left), sentence(&first.right));
-            locale.fill("compare.parts", args![event, here, there])
+            store.fill("compare.parts", args![event, here, there])
         }
     };
     BranchVm {
@@ -150,7 +147,7 @@ mod tests {
     #[test]
     fn names_the_first_difference_and_marks_differing_nodes() {
         let mut store = Store::fresh();
-        let fork = store.run.timeline.position();
+        let fork = store.position();
         store.reduce(Client::ProposeDraft);
         store.reduce(Time::Step);
         store.reduce(Time::Seek(fork));

@@ -25,9 +25,8 @@ pub struct FoldVm {
 }
 
 pub fn folds(store: &Store) -> Vec<FoldVm> {
-    let lab = store.run.timeline.lab();
+    let lab = store.lab();
     let nodes = lab.nodes();
-    let locale = store.view.prefs.locale;
     let line = |fold, title: String, summary: String| FoldVm {
         fold,
         title,
@@ -35,76 +34,73 @@ pub fn folds(store: &Store) -> Vec<FoldVm> {
         good: None,
         open: store.view.is_open(fold),
     };
-    let text = |key: &str| locale.text(key).into_owned();
     let mut lines = Vec::new();
     if let Some(source) = source(store) {
-        lines.push(line(Fold::Source, text("fold.source"), source));
+        lines.push(line(Fold::Source, store.text("fold.source"), source));
     }
     let counting = latest(&nodes, |role| role != StateType::Follower);
     for node in &counting {
         let title = match counting.len() {
-            1 => text("fold.majority"),
-            _ => locale.fill("fold.majority_of", args![node = words::node(node.id)]),
+            1 => store.text("fold.majority"),
+            _ => store.fill("fold.majority_of", args![node = words::node(node.id)]),
         };
         lines.push(line(Fold::Majority, title, majority(store, lab, node)));
     }
     if store.depth() == Depth::Etcd {
         let leaders = latest(&nodes, |role| role == StateType::Leader);
         for leader in leaders.iter().filter(|leader| leader.progress.len() > 1) {
-            let title = locale.fill("fold.beliefs", args![node = words::node(leader.id)]);
+            let title = store.fill("fold.beliefs", args![node = words::node(leader.id)]);
             lines.push(line(Fold::Beliefs, title, beliefs(leader)));
         }
         let selected = nodes
             .iter()
             .find(|node| store.selection.node == Some(node.id));
         if let Some(node) = selected.or(counting.first().copied()) {
-            let title = locale.fill("fold.inside", args![node = words::node(node.id)]);
-            lines.push(line(Fold::Inside, title, text(inside(node))));
+            let title = store.fill("fold.inside", args![node = words::node(node.id)]);
+            lines.push(line(Fold::Inside, title, store.text(inside(node))));
         }
     }
     let in_flight = lab.messages().len();
     if in_flight > 0 && (store.selection.message.is_some() || store.view.is_open(Fold::Messages)) {
-        let summary = locale.fill("fold.flying", args![count = in_flight]);
-        lines.push(line(Fold::Messages, text("fold.messages"), summary));
+        let summary = store.fill("fold.flying", args![count = in_flight]);
+        lines.push(line(Fold::Messages, store.text("fold.messages"), summary));
     }
     let open = lab.open_requests();
     if !open.is_empty() || lab.finished_request_count() > 0 {
         let summary = clients(store, &open);
-        lines.push(line(Fold::Clients, text("fold.clients"), summary));
+        lines.push(line(Fold::Clients, store.text("fold.clients"), summary));
     }
     let (key, count, good) = match (lab.violations().len(), lab.checked().len()) {
         (0, 0) => ("fold.not_checked", 0, None),
         (0, checked) => ("fold.all_hold", checked, Some(true)),
         (broken, _) => ("fold.broken", broken, Some(false)),
     };
-    let summary = locale.fill(key, args![count]);
-    let rules = line(Fold::Rules, text("fold.rules"), summary);
+    let summary = store.fill(key, args![count]);
+    let rules = line(Fold::Rules, store.text("fold.rules"), summary);
     lines.push(FoldVm { good, ..rules });
     lines
 }
 
 /// The section of the paper behind the sentence.
 fn source(store: &Store) -> Option<String> {
-    let locale = store.view.prefs.locale;
     let events = store.run.timeline.events();
-    let first = narration::step(locale, events).into_iter().next()?;
+    let first = narration::step(store.locale(), events).into_iter().next()?;
     let section = first.source.map_or("", |source| source.section);
     Some(match section {
         "" => String::new(),
-        _ => locale.fill("fold.section", args![section]),
+        _ => store.fill("fold.section", args![section]),
     })
 }
 
 /// The replication of the next entry, or the votes of a candidate.
 fn majority(store: &Store, lab: &Lab, node: &NodeView) -> String {
-    let locale = store.view.prefs.locale;
     let all = node.config.voters.len();
     if node.role != StateType::Leader {
-        return words::votes(locale, node);
+        return words::votes(store.locale(), node);
     }
     let log = &node.log;
     if log.last == log.committed {
-        return locale.fill("fold.all_committed", args![index = log.last]);
+        return store.fill("fold.all_committed", args![index = log.last]);
     }
     let index = log.committed + 1;
     let entry = |id| lab.cells(id, index..=index).pop();
@@ -113,7 +109,7 @@ fn majority(store: &Store, lab: &Lab, node: &NodeView) -> String {
         entry(**voter).is_some_and(|cell| Some((cell.term, cell.durability)) == stored)
     };
     let have = node.config.voters.iter().filter(holds).count();
-    locale.fill("fold.disks", args![index, have, all])
+    store.fill("fold.disks", args![index, have, all])
 }
 
 /// The number of followers in each state: `2 Replicate · 1 Probe`.
@@ -150,20 +146,19 @@ fn inside(node: &NodeView) -> &'static str {
 }
 
 fn clients(store: &Store, open: &[RequestView]) -> String {
-    let locale = store.view.prefs.locale;
     match open {
         [] => match unanswered(store) {
-            0 => locale.text("fold.answered").into_owned(),
-            count => locale.fill("fold.unanswered", args![count]),
+            0 => store.text("fold.answered"),
+            count => store.fill("fold.unanswered", args![count]),
         },
-        [one] => locale.fill("fold.one_waits", args![request = one.request]),
-        _ => locale.fill("fold.waiting", args![count = open.len()]),
+        [one] => store.fill("fold.one_waits", args![request = one.request]),
+        _ => store.fill("fold.waiting", args![count = open.len()]),
     }
 }
 
 /// Requests whose clients gave up, or lost the node that they had asked.
 fn unanswered(store: &Store) -> usize {
-    let ended = store.run.timeline.lab().finished_requests(usize::MAX);
+    let ended = store.lab().finished_requests(usize::MAX);
     let outcomes = ended.iter().filter_map(|request| request.ending.as_ref());
     outcomes
         .filter(|ending| matches!(ending.outcome, RequestOutcome::Unknown { .. }))

@@ -19,19 +19,18 @@ pub struct HeaderVm {
 }
 
 pub fn header(store: &Store) -> HeaderVm {
-    let locale = store.view.prefs.locale;
     let lesson = store.study.lesson.as_ref();
     let number = lesson.and_then(|lesson| catalogue::number(&lesson.id));
     let plan = lesson.and_then(|lesson| lesson.plan.as_ref());
-    let plan = plan.map(|plan| place(locale, plan));
+    let plan = plan.map(|plan| place(store.locale(), plan));
     HeaderVm {
         name: name(store),
         kind: match (number, lesson.map(|lesson| lesson.kind)) {
             (Some(_), _) if plan.is_some() => plan.unwrap_or_default(),
             (Some(number), Some(course::lesson::Kind::Lesson)) => {
-                locale.fill("header.lesson", args![number])
+                store.fill("header.lesson", args![number])
             }
-            (Some(_), Some(_)) => locale.text("header.challenge").into_owned(),
+            (Some(_), Some(_)) => store.text("header.challenge"),
             _ => String::new(),
         },
         modified: super::settings::modified(store),
@@ -50,16 +49,14 @@ fn place(locale: Locale, plan: &path::Plan) -> String {
 
 /// The name of what is open: a lesson, a scenario, or the number of nodes.
 pub fn name(store: &Store) -> String {
-    let locale = store.view.prefs.locale;
+    let locale = store.locale();
     let lesson = store.study.lesson.as_ref();
     if let Some(text) = lesson.and_then(|lesson| lesson.text(locale)) {
         return text.title.clone();
     }
     match &store.run.setup.source {
-        Source::Own(_) if store.run.timeline.lab().recording().is_some() => {
-            locale.text("scenario.trace").into_owned()
-        }
-        source => run_name(locale, source, store.run.timeline.lab().nodes().len()),
+        Source::Own(_) if store.lab().recording().is_some() => store.text("scenario.trace"),
+        source => run_name(locale, source, store.lab().nodes().len()),
     }
 }
 

@@ -155,7 +155,7 @@ pub fn present(moment: &Moment, lanes: &[Rc<LaneVm>], flights: &FlightsVm, width
         .into_iter()
         .filter(|(_, weight, _, is_present)| *is_present && *weight >= min_weight);
     shown
-        .map(|(sign, _, key, _)| (sign, moment.locale.text(key).into_owned()))
+        .map(|(sign, _, key, _)| (sign, moment.text(key)))
         .take(max_marks)
         .collect()
 }

@@ -160,7 +160,6 @@ pub fn next(store: &Store) -> (&'static str, Option<&'static CatalogueEntry>) {
 }
 
 pub fn run(store: &Store, run: &SavedRun) -> RunVm {
-    let locale = store.view.prefs.locale;
     let saved = SavedText::parse(&run.text);
     let value = |name| saved.as_ref().and_then(|saved| saved.value(name));
     let source = match value("source") {
@@ -175,29 +174,28 @@ pub fn run(store: &Store, run: &SavedRun) -> RunVm {
     });
     RunVm {
         name: run.name.clone(),
-        title: header::run_name(locale, &source, nodes.unwrap_or(0)),
-        note: age.map_or_else(String::new, |(key, count)| locale.fill(key, args![count])),
+        title: header::run_name(store.locale(), &source, nodes.unwrap_or(0)),
+        note: age.map_or_else(String::new, |(key, count)| store.fill(key, args![count])),
         // The first release kept no picture.
         picture: thumb::parse(value("picture").unwrap_or("o o o")),
     }
 }
 
 pub fn library(store: &Store) -> LibraryVm {
-    let locale = store.view.prefs.locale;
     let done = |one: &&CatalogueEntry| is_done(store, one.0);
     let (path, next) = next(store);
     let count = LESSONS.iter().filter(done).count();
-    let (title, watch) = next.map_or(("", ""), |one| title_and_watch(locale, one));
+    let (title, watch) = next.map_or(("", ""), |one| title_and_watch(store.locale(), one));
     let minutes = next.map_or(0, |one| one.1);
     let topic = |(key, ids): &(&str, &[&str])| TopicVm {
-        title: locale.text(key).into_owned(),
+        title: store.text(key),
         scenarios: ids.iter().map(|id| scenario(store, id)).collect(),
     };
     let headline = match count {
-        0 => locale.fill("library.first", args![title]),
-        1 => locale.fill("library.one_done", args![title]),
-        _ if count == LESSONS.len() => locale.text("library.all_done").into_owned(),
-        _ => locale.fill("library.some_done", args![count, title]),
+        0 => store.fill("library.first", args![title]),
+        1 => store.fill("library.one_done", args![title]),
+        _ if count == LESSONS.len() => store.text("library.all_done"),
+        _ => store.fill("library.some_done", args![count, title]),
     };
     let delete_key = match store.study.confirm_delete {
         true => "library.forget_sure",
@@ -218,8 +216,8 @@ pub fn library(store: &Store) -> LibraryVm {
         start: (
             path,
             match store.study.lesson_progress.is_empty() {
-                true => locale.fill("library.start", args![minutes]),
-                false => locale.fill("library.continue", args![minutes]),
+                true => store.fill("library.start", args![minutes]),
+                false => store.fill("library.continue", args![minutes]),
             },
         ),
         lessons: others.map(|one| choice(store, one)).collect(),
@@ -233,12 +231,11 @@ pub fn library(store: &Store) -> LibraryVm {
         challenges: CHALLENGES.iter().map(|one| choice(store, one)).collect(),
         topics: TOPICS.iter().map(topic).collect(),
         lesson_progress: !store.study.lesson_progress.is_empty() || !store.saved_runs.is_empty(),
-        delete_label: locale.text(delete_key).into_owned(),
+        delete_label: store.text(delete_key),
     }
 }
 
 fn path(store: &Store, name: &'static str, picture: &str) -> PathVm {
-    let locale = store.view.prefs.locale;
     let steps = path::steps(name).unwrap_or_default();
     let record = store.study.lesson_progress.of(&path::record_name(name));
     let opened = record.map_or(0, |record| record.cards.0);
@@ -254,8 +251,8 @@ fn path(store: &Store, name: &'static str, picture: &str) -> PathVm {
     });
     PathVm {
         name,
-        title: locale.text(&format!("path.{name}")).into_owned(),
-        about: locale.text(&format!("path.{name}_about")).into_owned(),
+        title: store.text(&format!("path.{name}")),
+        about: store.text(&format!("path.{name}_about")),
         picture: thumb::parse(picture),
         steps: steps.collect(),
     }
@@ -274,18 +271,17 @@ fn is_done(store: &Store, id: &str) -> bool {
 }
 
 fn choice(store: &Store, one: &CatalogueEntry) -> ChoiceVm {
-    let locale = store.view.prefs.locale;
     let (id, minutes, _) = one;
-    let (title, watch) = title_and_watch(locale, one);
+    let (title, watch) = title_and_watch(store.locale(), one);
     let record = store.study.lesson_progress.of(id);
     let done = is_done(store, id);
     let is_challenge =
         id.starts_with(|c: char| c.is_ascii_digit()) && CHALLENGES.iter().any(|c| c.0 == *id);
     let note = match record.map(|record| (record.inputs, record.cards)) {
-        Some((Some(inputs), _)) if is_challenge => locale.fill("library.reached", args![inputs]),
+        Some((Some(inputs), _)) if is_challenge => store.fill("library.reached", args![inputs]),
         _ if done => watch.to_owned(),
-        Some((_, (at @ 1.., all))) => locale.fill("lesson.step", args![at, all]),
-        _ => locale.fill("lesson.minutes", args![minutes]),
+        Some((_, (at @ 1.., all))) => store.fill("lesson.step", args![at, all]),
+        _ => store.fill("lesson.minutes", args![minutes]),
     };
     ChoiceVm {
         id: (*id).to_owned(),
@@ -296,11 +292,10 @@ fn choice(store: &Store, one: &CatalogueEntry) -> ChoiceVm {
 }
 
 fn scenario(store: &Store, id: &str) -> ChoiceVm {
-    let locale = store.view.prefs.locale;
     ChoiceVm {
         id: id.to_owned(),
-        title: locale.text(&format!("scenario.{id}")).into_owned(),
-        note: locale.text(&format!("watch.{id}")).into_owned(),
+        title: store.text(&format!("scenario.{id}")),
+        note: store.text(&format!("watch.{id}")),
         done: store.run.setup.source == Source::BuiltIn(id.to_owned()),
     }
 }

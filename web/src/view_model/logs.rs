@@ -38,8 +38,8 @@ impl Tempo {
             Some(pace) => FLIGHT_MS.min(FLIGHT_VIRTUAL_MS / pace),
         };
         Tempo {
-            position: store.run.timeline.position(),
-            now_ms: store.run.timeline.lab().now_ms(),
+            position: store.position(),
+            now_ms: store.lab().now_ms(),
             flight_ms: flight_ms as u32,
         }
     }
@@ -79,12 +79,12 @@ pub fn of_moment(moment: &Moment, size: Size) -> LogsVm {
     let lanes: Vec<Rc<LaneVm>> = lanes.collect();
     LogsVm {
         marks: Rc::new(legend::present(moment, &lanes, &flights, size.width as i32)),
-        cut: cut.map(|at| (at, moment.locale.text("picture.logs.cut").into_owned())),
+        cut: cut.map(|at| (at, moment.text("picture.logs.cut"))),
         scrolls: frame.height_of(count) > size.height as i32 * 100 / frame.zoom,
         table: Rc::new(speech::table(moment.locale, &lanes)),
         ruler: Rc::new(lane::ruler(moment, &columns)),
         lanes,
-        label: moment.locale.text("picture.logs.label").into_owned(),
+        label: moment.text("picture.logs.label"),
         flights,
         tempo: Tempo::default(),
         frame,

@@ -55,7 +55,7 @@ pub fn menu(store: &Store) -> MenuVm {
 
 pub fn depths(store: &Store) -> Vec<Choice> {
     let choice = |depth, key| Choice {
-        label: store.view.prefs.locale.text(key).into_owned(),
+        label: store.text(key),
         selected: depth == store.view.prefs.depth,
         action: View::Depth(depth).into(),
     };
@@ -66,8 +66,7 @@ pub fn depths(store: &Store) -> Vec<Choice> {
 }
 
 fn nodes(store: &Store) -> Vec<Choice> {
-    let locale = store.view.prefs.locale;
-    let current = store.run.timeline.lab().nodes().len() as u64;
+    let current = store.lab().nodes().len() as u64;
     let count = |nodes: u64| {
         let key = if nodes == 1 {
             "menu.one_node"
@@ -75,7 +74,7 @@ fn nodes(store: &Store) -> Vec<Choice> {
             "menu.nodes"
         };
         Choice {
-            label: locale.fill(key, args![count = nodes]),
+            label: store.fill(key, args![count = nodes]),
             selected: nodes == current,
             action: Action::Run(Run::SetNodes(nodes)),
         }
@@ -85,13 +84,8 @@ fn nodes(store: &Store) -> Vec<Choice> {
 
 pub fn probes(store: &Store, choose: fn(ProbeStrategy) -> Action) -> Vec<Choice> {
     let choice = |probe| Choice {
-        label: store
-            .view
-            .prefs
-            .locale
-            .text(::story::probe_key(probe))
-            .into_owned(),
-        selected: probe == store.run.timeline.lab().probe(),
+        label: store.text(::story::probe_key(probe)),
+        selected: probe == store.lab().probe(),
         action: choose(probe),
     };
     ProbeStrategy::ALL.map(choice).to_vec()
@@ -110,11 +104,10 @@ pub fn branches(store: &Store) -> Vec<Choice> {
 
 /// The name of a branch: where it leaves this run, and its first input.
 pub fn branch_name(store: &Store, branch: &Branch) -> String {
-    let locale = store.view.prefs.locale;
     let at = store.run.timeline.mark_at(branch.at).ordinal;
     match branch.first_action() {
-        Some(input) => locale.fill("time.branch", args![at, deed = script::command_text(input)]),
-        None => locale.fill("time.branch_quiet", args![at]),
+        Some(input) => store.fill("time.branch", args![at, deed = script::command_text(input)]),
+        None => store.fill("time.branch_quiet", args![at]),
     }
 }
 

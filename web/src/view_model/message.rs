@@ -47,7 +47,7 @@ pub struct InspectorVm {
 }
 
 pub fn messages(store: &Store) -> MessagesVm {
-    let mut in_flight = store.run.timeline.lab().messages();
+    let mut in_flight = store.lab().messages();
     cluster::arrange(&mut in_flight, |message| message.id);
     let is_selected = |message: &&MessageView| store.selection.message == Some(message.id.0);
     let selected = in_flight.iter().find(is_selected);
@@ -84,7 +84,7 @@ pub(super) fn actions(store: &Store, view: &MessageView) -> [Vec<ActionVm>; 2] {
     use MessageInput::{Delay, Deliver, Drop, Duplicate, Hold, Release};
     let action = |name, label: &str, key, input| ActionVm {
         name,
-        label: store.view.prefs.locale.text(label).into_owned(),
+        label: store.text(label),
         title: None,
         key,
         action: Action::from(Input::Message(view.id, input)),

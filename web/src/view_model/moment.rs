@@ -69,7 +69,7 @@ pub struct Moment<'a> {
 
 impl<'a> Moment<'a> {
     pub fn of(store: &'a Store) -> Self {
-        let lab = store.run.timeline.lab();
+        let lab = store.lab();
         // The first picture is a calm one.
         let (messages, events) = match store.is_first_visit() {
             true => Default::default(),
@@ -86,12 +86,20 @@ impl<'a> Moment<'a> {
             selected: store.shown_selection(),
             message: store.selection.message,
             hovered: store.selection.hovered,
-            locale: store.view.prefs.locale,
+            locale: store.locale(),
             depth: store.depth(),
             big: store.view.prefs.big || store.view.prefs.theme == Theme::Projector,
             presenting: store.view.presentation.presenting,
             pins: Pins::of(store),
         }
+    }
+
+    pub fn text(&self, key: &str) -> String {
+        self.locale.text(key).into_owned()
+    }
+
+    pub fn fill(&self, key: &str, args: &[(&str, String)]) -> String {
+        self.locale.fill(key, args)
     }
 
     /// Whether etcd's details are shown.

@@ -65,13 +65,13 @@ pub struct FaultVm {
 }
 
 pub fn network(store: &Store) -> NetworkVm {
-    let locale = store.view.prefs.locale;
-    let lab = store.run.timeline.lab();
+    let locale = store.locale();
+    let lab = store.lab();
     let ids: Vec<u64> = lab.nodes().iter().map(|node| node.id).collect();
     let side = |id: &u64| {
         let (node, side) = (words::node(*id), letter(store.selection.sides.of(*id)));
         SideVm {
-            title: locale.fill("network.side", args![node, side]),
+            title: store.fill("network.side", args![node, side]),
             node,
             side,
             action: Action::Select(Select::Side(*id)),
@@ -201,15 +201,15 @@ fn rules_text(locale: Locale, link: Option<(u64, u64)>, settings: &LinkSettings)
 
 /// What is wrong with the network. Cut links are one row, however many they are.
 fn faults(store: &Store) -> Vec<FaultVm> {
-    let locale = store.view.prefs.locale;
-    let faults = store.run.timeline.lab().network_faults();
+    let locale = store.locale();
+    let faults = store.lab().network_faults();
     let (links, others): (Vec<_>, Vec<_>) = faults
         .iter()
         .partition(|fault| matches!(fault, NetworkFault::Cut { .. }));
     let cuts = match links[..] {
         [one] => Some(fault_vm(locale, one)),
         _ => cuts(store).map(|links| FaultVm {
-            text: sides(store).unwrap_or_else(|| locale.fill("cuts.links", args![links])),
+            text: sides(store).unwrap_or_else(|| store.fill("cuts.links", args![links])),
             repair: None,
         }),
     };
@@ -225,7 +225,7 @@ pub fn fault_line(store: &Store) -> Option<String> {
 
 /// The cut links; `None` if there are none.
 fn cuts(store: &Store) -> Option<String> {
-    let (lab, locale) = (store.run.timeline.lab(), store.view.prefs.locale);
+    let (lab, locale) = (store.lab(), store.locale());
     let (nodes, cuts) = (lab.nodes(), lab.cuts());
     let isolated = nodes.iter().filter(|node| node.isolated);
     let isolated: Vec<u64> = isolated.map(|node| node.id).collect();
@@ -244,7 +244,6 @@ fn cuts(store: &Store) -> Option<String> {
 
 /// Two separate sides of several nodes each, if no other link is cut: `Split: n1, n2, n3 | n4, n5`.
 fn sides(store: &Store) -> Option<String> {
-    let locale = store.view.prefs.locale;
     let moment = Moment::of(store);
     let groups = groups(&moment);
     let [first, second] = &groups[..] else {
@@ -253,7 +252,7 @@ fn sides(store: &Store) -> Option<String> {
     let is_exact = moment.cuts.len() == 2 * first.len() * second.len();
     (is_exact && first.len().min(second.len()) > 1).then(|| {
         let sides = format!("{} | {}", moment.names(first), moment.names(second));
-        locale.fill("cuts.split", args![sides])
+        store.fill("cuts.split", args![sides])
     })
 }
 

@@ -65,7 +65,6 @@ pub struct InsideVm {
 }
 
 pub fn node(store: &Store) -> NodeVm {
-    let locale = store.view.prefs.locale;
     let help = match store.is_first_visit() {
         true => "welcome.network",
         false => "node.none",
@@ -74,9 +73,9 @@ pub fn node(store: &Store) -> NodeVm {
         title: None,
         actions: Vec::new(),
         has_more: false,
-        help: locale.text(help).into_owned(),
+        help: store.text(help),
     };
-    let messages = store.run.timeline.lab().messages();
+    let messages = store.lab().messages();
     let message = messages
         .iter()
         .find(|message| store.selection.message == Some(message.id.0));
@@ -90,7 +89,7 @@ pub fn node(store: &Store) -> NodeVm {
     match store.shown_selection().and_then(|id| store.node(id)) {
         None => nothing,
         Some(view) => NodeVm {
-            title: Some((words::node(view.id), state_text(locale, &view))),
+            title: Some((words::node(view.id), state_text(store.locale(), &view))),
             actions: actions::usual(store, &view),
             has_more: store.may_act() && store.has_bar(),
             ..nothing
@@ -121,7 +120,6 @@ pub fn more(store: &Store) -> Option<MoreVm> {
 
 /// The inside of the selected node, or else of the leader.
 pub fn inside(store: &Store) -> Option<InsideVm> {
-    let locale = store.view.prefs.locale;
     let id = store.selection.node.or_else(|| store.leader())?;
     let view = store.node(id)?;
     Some(InsideVm {
@@ -140,9 +138,9 @@ pub fn inside(store: &Store) -> Option<InsideVm> {
             .take(MAX_PAIRS)
             .map(|(key, value)| Field::new(key.as_ref(), value))
             .collect(),
-        applied: locale.fill("node.after", args![index = view.log.machine]),
+        applied: store.fill("node.after", args![index = view.log.machine]),
         more_pairs: view.kv.len().saturating_sub(MAX_PAIRS),
-        state: state(locale, &view),
+        state: state(store.locale(), &view),
     })
 }
 

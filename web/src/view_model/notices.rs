@@ -12,13 +12,12 @@ pub struct NoticeVm {
 
 /// Oldest first.
 pub fn notices(store: &Store) -> Vec<NoticeVm> {
-    let locale = store.view.prefs.locale;
     let notices = store.view.notices.list().iter();
     let vms = notices.map(|notice| {
-        let mut text = locale.fill(notice.key, &notice.args);
+        let mut text = store.fill(notice.key, &notice.args);
         for (key, args) in &notice.more {
             text.push_str(" · ");
-            text.push_str(&locale.fill(key, args));
+            text.push_str(&store.fill(key, args));
         }
         if notice.times > 1 {
             text.push_str(&format!(" (×{})", notice.times));
@@ -27,7 +26,7 @@ pub fn notices(store: &Store) -> Vec<NoticeVm> {
         NoticeVm {
             id: notice.id,
             text,
-            offer: offer.map(|(label, action)| (locale.text(label).into_owned(), action)),
+            offer: offer.map(|(label, action)| (store.text(label), action)),
         }
     });
     vms.collect()

@@ -84,7 +84,7 @@ pub fn progress(store: &Store) -> Vec<ProgressVm> {
     if store.depth() == Depth::Paper {
         return Vec::new();
     }
-    let nodes = store.run.timeline.lab().nodes();
+    let nodes = store.lab().nodes();
     let mut leaders = latest(&nodes, |role| role == StateType::Leader);
     let selected = leaders
         .iter()
@@ -96,19 +96,17 @@ pub fn progress(store: &Store) -> Vec<ProgressVm> {
 }
 
 fn panel(store: &Store, node: &NodeView) -> ProgressVm {
-    let locale = store.view.prefs.locale;
-    let probe = store.run.timeline.lab().probe();
+    let probe = store.lab().probe();
     let rows = followers(node).map(|row| follower(store, node.id, row));
     ProgressVm {
-        title: locale.fill("progress.title", args![leader = words::node(node.id)]),
+        title: store.fill("progress.title", args![leader = words::node(node.id)]),
         rejections: followers(node).map(|row| row.rejections).sum(),
         rows: rows.collect(),
-        strategy: locale.text(::story::probe_key(probe)).into_owned(),
+        strategy: store.text(::story::probe_key(probe)),
     }
 }
 
 fn follower(store: &Store, leader: u64, row: &ProgressView) -> RowVm {
-    let locale = store.view.prefs.locale;
     let is_open = store.selection.follower == Some(row.follower);
     let used = row.inflights.slots.len() as u64;
     RowVm {
@@ -118,9 +116,7 @@ fn follower(store: &Store, leader: u64, row: &ProgressView) -> RowVm {
         next: row.next,
         inflights: format!("{used}/{}", row.inflights.limit),
         filled: (used * 8).checked_div(row.inflights.limit).unwrap_or(0),
-        paused: row
-            .paused
-            .then(|| locale.text(sending_key(row)).into_owned()),
+        paused: row.paused.then(|| store.text(sending_key(row))),
         rejections: row.rejections,
         active: row.recent_active,
         toggle: Action::Select(Select::Follower((!is_open).then_some(row.follower))),
@@ -129,7 +125,6 @@ fn follower(store: &Store, leader: u64, row: &ProgressView) -> RowVm {
 }
 
 fn detail(store: &Store, leader: u64, row: &ProgressView) -> DetailVm {
-    let locale = store.view.prefs.locale;
     let change = store.run.causes.last(leader, row.follower);
     let change = change.filter(|change| change.to == row.state);
     let index = |state| STATES.iter().position(|each| *each == state);
@@ -148,21 +143,19 @@ fn detail(store: &Store, leader: u64, row: &ProgressView) -> DetailVm {
         Field::new("Next", row.next),
         Field::new("sentCommit", row.sent_commit),
         Field::new("PendingSnapshot", row.pending_snapshot),
-        Field::new("RecentActive", locale.text(active).into_owned()),
-        Field::new("Inflights", locale.fill("progress.window", inflights)),
+        Field::new("RecentActive", store.text(active)),
+        Field::new("Inflights", store.fill("progress.window", inflights)),
     ];
     DetailVm {
         states: STATES.map(words::progress_state),
         current: words::progress_state(row.state),
         last_move,
-        cause: locale
-            .text(change.map_or("progress.cause_unseen", |change| change.cause))
-            .into_owned(),
+        cause: store.text(change.map_or("progress.cause_unseen", |change| change.cause)),
         slots: window.slots[..used.min(MAX_SLOTS) as usize].to_vec(),
         free: drawn.saturating_sub(used),
         more: window.limit.max(used).saturating_sub(drawn),
         fields,
-        sending: locale.text(sending_key(row)).into_owned(),
+        sending: store.text(sending_key(row)),
     }
 }
 
@@ -194,8 +187,7 @@ mod tests {
             assert!(detail.current == row.state && detail.states.contains(&row.state));
             seen.push(detail.cause);
         }
-        let locale = store.view.prefs.locale;
-        let expected = locale.text("cause.acknowledged").into_owned();
+        let expected = store.text("cause.acknowledged");
         assert!(seen.contains(&expected), "never: {expected}");
         assert_eq!(progress(&store)[0].rejections, 4);
     }

@@ -59,8 +59,8 @@ pub enum Response {
 }
 
 pub fn quorum(store: &Store) -> QuorumVm {
-    let locale = store.view.prefs.locale;
-    let lab = store.run.timeline.lab();
+    let locale = store.locale();
+    let lab = store.lab();
     let nodes = lab.nodes();
     let counting = latest(&nodes, |role| role != StateType::Follower);
     let running = nodes.iter().find(|node| node.up);
@@ -256,9 +256,9 @@ mod tests {
             if holds(&shown) {
                 return shown;
             }
-            let here = store.run.timeline.position();
+            let here = store.position();
             store.reduce(Time::Seek(here + 1));
-            if store.run.timeline.position() == here {
+            if store.position() == here {
                 store.run.timeline.step();
             }
         }

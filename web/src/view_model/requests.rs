@@ -61,10 +61,9 @@ pub enum Status {
 }
 
 pub fn requests(store: &Store) -> RequestsVm {
-    let locale = store.view.prefs.locale;
     let draft = &store.client.request;
     let operation = draft.operation;
-    let lab = store.run.timeline.lab();
+    let lab = store.lab();
     let mut list = lab.finished_requests(MAX_LISTED);
     list.extend(lab.open_requests());
     cluster::arrange(&mut list, |request| request.id);
@@ -73,7 +72,7 @@ pub fn requests(store: &Store) -> RequestsVm {
     let writes = matches!(operation, Operation::Put | Operation::Cas);
     let promise = format!("requests.promise_{}", mode_word(draft.mode));
     let (modes, promise) = match operation {
-        Operation::Get => (modes(store), locale.text(&promise).into_owned()),
+        Operation::Get => (modes(store), store.text(&promise)),
         _ => Default::default(),
     };
     RequestsVm {
@@ -89,18 +88,13 @@ pub fn requests(store: &Store) -> RequestsVm {
         list: list.iter().map(|request| row(store, request)).collect(),
         not_judged: Some(lab.unchecked_answers())
             .filter(|count| *count > 0)
-            .map(|count| locale.fill("requests.not_judged", args![count])),
+            .map(|count| store.fill("requests.not_judged", args![count])),
     }
 }
 
 fn operations(store: &Store) -> Vec<Choice> {
     let choice = |operation: Operation| Choice {
-        label: store
-            .view
-            .prefs
-            .locale
-            .text(&format!("requests.{}", operation.as_str()))
-            .into_owned(),
+        label: store.text(&format!("requests.{}", operation.as_str())),
         selected: operation == store.client.request.operation,
         action: Client::Edit(Edit::Operation(operation)).into(),
     };
@@ -108,12 +102,9 @@ fn operations(store: &Store) -> Vec<Choice> {
 }
 
 fn modes(store: &Store) -> Vec<Choice> {
-    let locale = store.view.prefs.locale;
     [ReadMode::Index, ReadMode::Lease, ReadMode::Local]
         .map(|mode| Choice {
-            label: locale
-                .text(&format!("requests.read_{}", mode_word(mode)))
-                .into_owned(),
+            label: store.text(&format!("requests.read_{}", mode_word(mode))),
             selected: mode == store.client.request.mode,
             action: Action::Client(Client::Edit(Edit::Mode(mode))),
         })
@@ -137,17 +128,15 @@ fn contradicts_history(lab: &Lab, request: &RequestView) -> bool {
 }
 
 fn row(store: &Store, request: &RequestView) -> RequestVm {
-    let locale = store.view.prefs.locale;
     let ending = request.ending.as_ref();
-    let ms =
-        ending.map_or(store.run.timeline.lab().now_ms(), |ending| ending.at_ms) - request.asked_ms;
+    let ms = ending.map_or(store.lab().now_ms(), |ending| ending.at_ms) - request.asked_ms;
     let (status, outcome) = status(store, request);
     let mut times = Vec::new();
     if ms > 0 {
-        times.push(locale.fill("requests.took", args![ms]));
+        times.push(store.fill("requests.took", args![ms]));
     }
     if request.attempts > 1 {
-        times.push(locale.fill("requests.attempts", args![count = request.attempts]));
+        times.push(store.fill("requests.attempts", args![count = request.attempts]));
     }
     RequestVm {
         id: request.id.0,
@@ -159,37 +148,34 @@ fn row(store: &Store, request: &RequestView) -> RequestVm {
 }
 
 fn status(store: &Store, request: &RequestView) -> (Status, String) {
-    let locale = store.view.prefs.locale;
-    if contradicts_history(store.run.timeline.lab(), request) {
-        return (Status::Stale, locale.text("requests.broken").into_owned());
+    if contradicts_history(store.lab(), request) {
+        return (Status::Stale, store.text("requests.broken"));
     }
     let outcome = request.ending.as_ref().map(|ending| &ending.outcome);
     match outcome {
-        None => (Status::Open, locale.text("requests.open").into_owned()),
+        None => (Status::Open, store.text("requests.open")),
         Some(RequestOutcome::Answered {
             reply,
             index,
             stale,
         }) => {
             let Some(stale) = stale else {
-                let outcome = locale.fill("requests.answered", args![reply, index]);
+                let outcome = store.fill("requests.answered", args![reply, index]);
                 return (Status::Answered, outcome);
             };
-            let none = locale.text("requests.no_value").into_owned();
+            let none = store.text("requests.no_value");
             let newest = stale.newest.clone().map(visible);
             let newest = newest.as_deref().unwrap_or(&none).to_owned();
             let args = args![reply, index, newest, committed = stale.committed];
-            (Status::Stale, locale.fill("requests.stale", args))
+            (Status::Stale, store.fill("requests.stale", args))
         }
-        Some(RequestOutcome::Failed) => {
-            (Status::Failed, locale.text("requests.failed").into_owned())
-        }
+        Some(RequestOutcome::Failed) => (Status::Failed, store.text("requests.failed")),
         Some(RequestOutcome::Unknown { reason }) => {
             let key = match reason {
                 UnknownReason::TimedOut => "requests.timed_out",
                 UnknownReason::Crashed => "requests.node_died",
             };
-            (Status::Unknown, locale.text(key).into_owned())
+            (Status::Unknown, store.text(key))
         }
     }
 }

@@ -148,7 +148,7 @@ pub fn of_moment(moment: &Moment, size: Size) -> RingVm {
         nodes: nodes.collect(),
         flights: Rc::default(),
         tempo: Tempo::default(),
-        label: moment.locale.text("picture.ring.label").into_owned(),
+        label: moment.text("picture.ring.label"),
     }
 }
 
@@ -179,8 +179,7 @@ fn flights(moment: &Moment, size: Size) -> FlightsVm {
 }
 
 fn node_vm(moment: &Moment, node: &NodeView, place: usize, places: &Places) -> NodeVm {
-    let locale = moment.locale;
-    let (role, term) = (words::role(locale, node), node.term);
+    let (role, term) = (words::role(moment.locale, node), node.term);
     NodeVm {
         id: node.id,
         at: places.at[place.min(8)],
@@ -188,11 +187,11 @@ fn node_vm(moment: &Moment, node: &NodeView, place: usize, places: &Places) -> N
         role: RoleMark::of(node.up, node.role),
         hue: hue(node.term),
         name: format!("n{}", node.id),
-        term: locale.fill("picture.head.term", args![term]),
+        term: moment.fill("picture.head.term", args![term]),
         timer: moment.timer(node),
         selected: moment.selected == Some(node.id),
         hovered: matches!(moment.hovered, Some(crate::action::Hover::Node(id)) if id == node.id),
-        title: locale.fill("picture.ring.node", args![node = node.id, role, term]),
+        title: moment.fill("picture.ring.node", args![node = node.id, role, term]),
     }
 }
 
@@ -235,6 +234,6 @@ fn direction(moment: &Moment, places: &Places, (a, b): (usize, usize)) -> Option
         middle: lane.point(0.5),
         degrees: lane.degrees(),
         cut,
-        title: moment.locale.fill(key, args![from, to]),
+        title: moment.fill(key, args![from, to]),
     })
 }

@@ -34,10 +34,10 @@ pub struct ScriptDialogVm {
 
 /// The last command of the script or scenario that is played.
 pub fn output(store: &Store) -> Option<OutputVm> {
-    if store.run.timeline.lab().is_open() {
+    if store.lab().is_open() {
         return scenario(store);
     }
-    if !store.run.timeline.lab().is_script() {
+    if !store.lab().is_script() {
         return None;
     }
     let mut output = OutputVm::default();
@@ -48,11 +48,7 @@ pub fn output(store: &Store) -> Option<OutputVm> {
                 text,
                 caption,
             }) => {
-                output.place = store
-                    .view
-                    .prefs
-                    .locale
-                    .fill("script.line", args![line = line]);
+                output.place = store.fill("script.line", args![line = line]);
                 output.command = text.to_string();
                 output.caption = caption.to_string();
                 output.actual = None;
@@ -81,7 +77,7 @@ pub fn caption(store: &Store) -> Option<String> {
     if store.is_to_be_told() {
         return notes.caption_at(0).map(|caption| text_of(store, caption));
     }
-    let position = store.run.timeline.position();
+    let position = store.position();
     let begin = notes.caption_at(position);
     let begin = begin.map_or(position, |caption| caption.position);
     let mut told = store.run.stops.iter();
@@ -92,7 +88,7 @@ pub fn caption(store: &Store) -> Option<String> {
 /// The command and caption of a scenario at the current position. Not for the opening, which has no captions, and not beyond the end of the
 /// scenario.
 fn scenario(store: &Store) -> Option<OutputVm> {
-    let (setup, position) = (&store.run.setup, store.run.timeline.position());
+    let (setup, position) = (&store.run.setup, store.position());
     if position > setup.notes_until || setup.source == Source::BuiltIn(OPENING.to_owned()) {
         return None;
     }
@@ -100,11 +96,7 @@ fn scenario(store: &Store) -> Option<OutputVm> {
     let caption = setup.notes.caption_at(position);
     Some(OutputVm {
         place: if line > 0 {
-            store
-                .view
-                .prefs
-                .locale
-                .fill("script.line", args![line = line])
+            store.fill("script.line", args![line = line])
         } else {
             String::new()
         },
@@ -115,7 +107,7 @@ fn scenario(store: &Store) -> Option<OutputVm> {
 }
 
 fn text_of(store: &Store, caption: &Caption) -> String {
-    let text = caption.text_in(store.view.prefs.locale.tag());
+    let text = caption.text_in(store.locale().tag());
     text.replace('\n', " ")
 }
 
@@ -137,7 +129,7 @@ fn message(store: &Store, problem: &ScriptError) -> String {
         _ => "script.problem_column",
     };
     let args = args![line, column, message = problem.reason()];
-    store.view.prefs.locale.fill(key, args)
+    store.fill(key, args)
 }
 
 fn around(text: &str, wrong: usize) -> Vec<(usize, String, bool)> {

@@ -45,10 +45,9 @@ pub enum Control {
 
 /// Empty while a script of etcd's is played.
 pub fn settings(store: &Store) -> Vec<GroupVm> {
-    let locale = store.view.prefs.locale;
     let group = |title: &str, note: Option<&str>, rows| GroupVm {
-        title: locale.text(title).into_owned(),
-        note: note.map(|note| locale.text(note).into_owned()),
+        title: store.text(title),
+        note: note.map(|note| store.text(note)),
         rows,
     };
     let mut groups: Vec<GroupVm> = (store.settings().into_iter().flatten())
@@ -58,7 +57,7 @@ pub fn settings(store: &Store) -> Vec<GroupVm> {
         })
         .collect();
     if !groups.is_empty() {
-        let rules = store.run.timeline.lab().rules();
+        let rules = store.lab().rules();
         let rows = Rule::ALL.map(|rule| rule_row(store, rule, rules.holds(rule)));
         let note = Some("settings.rules_note");
         groups.push(group("settings.rules", note, rows.to_vec()));
@@ -68,23 +67,13 @@ pub fn settings(store: &Store) -> Vec<GroupVm> {
 
 /// The rules that are off; `None` if raft is unmodified.
 pub fn modified(store: &Store) -> Option<String> {
-    let locale = store.view.prefs.locale;
-    let off: Vec<&str> = store
-        .run
-        .timeline
-        .lab()
-        .rules()
-        .off()
-        .map(Rule::name)
-        .collect();
-    let rules = off.join(&locale.text("word.list").into_owned());
-    (!off.is_empty()).then(|| locale.fill("settings.modified", args![rules]))
+    let off: Vec<&str> = store.lab().rules().off().map(Rule::name).collect();
+    let rules = off.join(&store.text("word.list"));
+    (!off.is_empty()).then(|| store.fill("settings.modified", args![rules]))
 }
 
 fn row(store: &Store, knob: Knob) -> RowVm {
-    let locale = store.view.prefs.locale;
     let name = knob.name;
-    let text = |key: &str| locale.text(key).into_owned();
     let control = match knob.kind {
         Kind::Switch(on, setting) => Control::Switch {
             on,
@@ -93,25 +82,25 @@ fn row(store: &Store, knob: Knob) -> RowVm {
         Kind::Probe => Control::Choice(probes(store, |to| Input::Set(Setting::Probe(to)).into())),
         Kind::Field(field) => Control::Text {
             value: field.text,
-            unit: text(field.unit),
+            unit: store.text(field.unit),
             placeholder: match name {
-                "max_size_per_msg" => text("settings.no_limit"),
-                "delay" | "loss" | "duplication" => text("settings.differ"),
+                "max_size_per_msg" => store.text("settings.no_limit"),
+                "delay" | "loss" | "duplication" => store.text("settings.differ"),
                 _ => String::new(),
             },
         },
     };
     RowVm {
         name,
-        label: text(&format!("setting.{name}")),
-        help: text(&format!("setting_help.{name}")),
+        label: store.text(&format!("setting.{name}")),
+        help: store.text(&format!("setting_help.{name}")),
         control,
         example: None,
     }
 }
 
 fn rule_row(store: &Store, rule: Rule, on: bool) -> RowVm {
-    let (name, locale) = (rule.name(), store.view.prefs.locale);
+    let (name, locale) = (rule.name(), store.locale());
     let script = format!("{}scenarios/modified/{name}.raft", store.view.base);
     RowVm {
         name,

@@ -46,7 +46,7 @@ pub fn texts(store: &Store) -> Option<[(Shared, String); 3]> {
     let (base, _) = store.view.address.rsplit_once('/').unwrap_or_default();
     let title = match &store.study.lesson {
         Some(lesson) => lesson
-            .text(store.view.prefs.locale)
+            .text(store.locale())
             .map_or_else(|| lesson.id.clone(), |text| text.title.clone()),
         None => "Raft".to_owned(),
     };
@@ -86,11 +86,10 @@ fn escaped(text: &str) -> String {
 }
 
 pub fn share(store: &Store) -> ShareVm {
-    let locale = store.view.prefs.locale;
     let Some(texts) = texts(store) else {
         return ShareVm {
             rows: Vec::new(),
-            note: locale.text("notice.too_long").into_owned(),
+            note: store.text("notice.too_long"),
             code: None,
         };
     };
@@ -99,7 +98,7 @@ pub fn share(store: &Store) -> ShareVm {
         |lab: &Lab| matches!(lab, Lab::Cluster(cluster) if !cluster.config().disks.is_empty());
     let key = match store.study.lesson {
         Some(_) => "share.holds_lesson",
-        None if has_disks(store.run.timeline.lab()) => "share.holds_logs",
+        None if has_disks(store.lab()) => "share.holds_logs",
         None => "share.holds_run",
     };
     let label = |shared: Shared| match shared {
@@ -108,13 +107,13 @@ pub fn share(store: &Store) -> ShareVm {
         Shared::Tag => ("tag", "share.tag"),
     };
     ShareVm {
-        note: locale.fill(key, args![count = address.chars().count()]),
+        note: store.fill(key, args![count = address.chars().count()]),
         code: code(&address),
         rows: texts
             .into_iter()
             .map(|(shared, text)| RowVm {
                 name: label(shared).0,
-                label: locale.text(label(shared).1).into_owned(),
+                label: store.text(label(shared).1),
                 text,
                 export: Export::Share(shared),
             })
@@ -163,7 +162,7 @@ mod tests {
             "{link}"
         );
         let read = Link::parse(link).expect("it is a link");
-        assert_eq!(read.position, Some(store.run.timeline.position()));
+        assert_eq!(read.position, Some(store.position()));
         assert!(
             vm.rows[1]
                 .text

@@ -56,8 +56,6 @@ const LESSON_BUTTONS: [(&str, &str); 6] = [
 ];
 
 pub fn speaker(store: &Store) -> SpeakerVm {
-    let locale = store.view.prefs.locale;
-    let text = |key: &str| locale.text(key).into_owned();
     let notes = lesson_notes(store).or_else(|| {
         let output = script::output(store)?;
         let mut parts = vec![output.caption, output.command];
@@ -66,29 +64,29 @@ pub fn speaker(store: &Store) -> SpeakerVm {
     });
     let notes = notes.filter(|notes| !notes.is_empty());
     SpeakerVm {
-        title: text("present.speaker_title"),
-        lang: locale.lang(),
+        title: store.text("present.speaker_title"),
+        lang: store.locale().lang(),
         place: super::text::when(store),
         now: super::story::headline(store),
-        notes_title: text("present.notes"),
-        notes: notes.unwrap_or_else(|| text("present.no_notes")),
-        next_title: text("present.next"),
+        notes_title: store.text("present.notes"),
+        notes: notes.unwrap_or_else(|| store.text("present.no_notes")),
+        next_title: store.text("present.next"),
         next: next(store),
-        clock_title: text("present.clock"),
+        clock_title: store.text("present.clock"),
         buttons: match store.study.lesson {
             Some(_) => LESSON_BUTTONS,
             None => BUTTONS,
         }
-        .map(|(name, key)| (name, text(key)))
+        .map(|(name, key)| (name, store.text(key)))
         .to_vec(),
-        lost: text("present.lost"),
+        lost: store.text("present.lost"),
         picture: String::new(),
     }
 }
 
 /// The title of the shown card, the answer to its question, and the speaker notes.
 fn lesson_notes(store: &Store) -> Option<String> {
-    let (lesson, locale) = (store.study.lesson.as_ref()?, store.view.prefs.locale);
+    let (lesson, locale) = (store.study.lesson.as_ref()?, store.locale());
     let card = lesson.card(locale)?;
     let answer = super::lesson::right_answer(lesson, card);
     let answer = answer.map(|answer| locale.fill("present.answer", args![answer]));
@@ -102,7 +100,7 @@ fn lesson_notes(store: &Store) -> Option<String> {
 /// In a lesson the next cards. Else the next events when stepping on, found on a copy of the run: first the recorded ones, then what would
 /// happen without input.
 fn next(store: &Store) -> Vec<(String, String)> {
-    let locale = store.view.prefs.locale;
+    let locale = store.locale();
     if let Some(lesson) = &store.study.lesson {
         let titles = lesson.next_titles(locale).take(MAX_EVENTS);
         return titles.map(|title| (String::new(), title)).collect();
@@ -150,20 +148,14 @@ mod tests {
     fn upcoming_events_come_true_and_looking_ahead_changes_nothing() {
         let mut store = Store::fresh();
         store.reduce(Client::ProposeDraft);
-        let before = store.run.timeline.lab().clone();
+        let before = store.lab().clone();
         let shown = speaker(&store);
         assert_eq!(shown.next.len(), MAX_EVENTS);
-        assert!(
-            store.run.timeline.lab() == &before,
-            "looking ahead changes nothing"
-        );
+        assert!(store.lab() == &before, "looking ahead changes nothing");
         let mut happened = Vec::new();
         for _ in 0..MAX_STEPS {
             store.reduce(Time::Step);
-            happened.extend(main_sentence(
-                store.view.prefs.locale,
-                store.run.timeline.events(),
-            ));
+            happened.extend(main_sentence(store.locale(), store.run.timeline.events()));
         }
         for (at, (_, sentence)) in shown.next.iter().enumerate() {
             assert_eq!(&happened[at], sentence);

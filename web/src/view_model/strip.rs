@@ -76,13 +76,13 @@ pub fn strip(store: &Store, width: f64, height: f64) -> StripVm {
         event_filter: store.playback.event_filter,
         tall: presentation.time_big,
         visible_to: store.study.lesson.as_ref().map(|lesson| {
-            let position = store.run.timeline.position();
+            let position = store.position();
             position.max(lesson.place().position)
         }),
     };
     let height = height as i32 - tracks::height(store);
     let size = (width as i32, height.max(MIN_HEIGHT));
-    of_timeline(&store.run.timeline, size, store.view.prefs.locale, look)
+    of_timeline(&store.run.timeline, size, store.locale(), look)
 }
 
 /// Minimum height of the strip, however many branches there are.

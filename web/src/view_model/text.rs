@@ -17,8 +17,7 @@ pub fn caption(store: &Store) -> Vec<String> {
 
 /// The run and its position, what just happened, every log, and every Progress.
 pub fn moment(store: &Store) -> String {
-    let lab = store.run.timeline.lab();
-    let locale = store.view.prefs.locale;
+    let lab = store.lab();
     let mut text = format!("Raftglass · {}\n", place(store));
     if let Some(modified) = super::settings::modified(store) {
         text.push_str(&format!("{modified}\n"));
@@ -32,12 +31,12 @@ pub fn moment(store: &Store) -> String {
         text.push_str(&format!(
             "{} {} t{}  {}\n    {} {}  {} {}\n",
             words::node(node.id),
-            words::role(locale, node),
+            words::role(store.locale(), node),
             node.term,
             log(store, node),
-            locale.text("text.committed"),
+            store.text("text.committed"),
             node.log.committed,
-            locale.text("text.applied"),
+            store.text("text.applied"),
             node.log.machine,
         ));
         for progress in super::progress::followers(node).filter(|_| node.up) {
@@ -57,7 +56,7 @@ pub fn moment(store: &Store) -> String {
 /// The name of the run, its seed, and its position.
 fn place(store: &Store) -> String {
     let (name, seed) = (super::header::name(store), store.run.setup.seed);
-    let label = store.view.prefs.locale.text("menu.seed").into_owned();
+    let label = store.text("menu.seed");
     format!("{name} · {label} {seed} · {}", when(store))
 }
 
@@ -66,17 +65,13 @@ pub fn when(store: &Store) -> String {
     let timeline = &store.run.timeline;
     let ordinal = |position| timeline.mark_at(position).ordinal;
     let (position, len) = (ordinal(timeline.position()), ordinal(timeline.len()));
-    let event = store
-        .view
-        .prefs
-        .locale
-        .fill("time.position", args![position, len]);
+    let event = store.fill("time.position", args![position, len]);
     format!("{event} · {}", words::time(timeline.lab().now_ms()))
 }
 
 /// `[≤3 t1] 4:t1 5:t2 6:t2~`: the snapshot, and each entry with its term; `~` marks entries that are not on disk yet.
 fn log(store: &Store, node: &NodeView) -> String {
-    let lab = store.run.timeline.lab();
+    let lab = store.lab();
     let (snapshot, last) = (node.log.snapshot, node.log.last);
     let first = node.log.first.max(last.saturating_sub(MAX_ENTRIES - 1));
     let mut parts = Vec::new();

@@ -42,22 +42,21 @@ pub struct FindingVm {
 
 /// `None` if no trace is played.
 pub fn trace(store: &Store) -> Option<TraceVm> {
-    let locale = store.view.prefs.locale;
-    let recording = store.run.timeline.lab().recording()?;
-    let position = store.run.timeline.position();
+    let recording = store.lab().recording()?;
+    let position = store.position();
     let records = recording.last_step();
     let findings = recording.findings();
     let rest = |all: usize, shown: usize| match all > shown {
-        true => locale.fill("trace.more", args![count = all - shown]),
+        true => store.fill("trace.more", args![count = all - shown]),
         false => String::new(),
     };
     let verdict = match findings.len() {
-        0 if recording.is_doubtful() => locale.text("trace.doubtful").into_owned(),
-        0 => locale.text("trace.sound").into_owned(),
-        1 => locale.text("trace.one_finding").into_owned(),
-        count => locale.fill("trace.findings", args![count]),
+        0 if recording.is_doubtful() => store.text("trace.doubtful"),
+        0 => store.text("trace.sound"),
+        1 => store.text("trace.one_finding"),
+        count => store.fill("trace.findings", args![count]),
     };
-    let place = |line: usize| locale.fill("script.line", args![line]);
+    let place = |line: usize| store.fill("script.line", args![line]);
     let listed = findings.iter().take(MAX_FINDINGS).map(|finding| FindingVm {
         place: place(finding.line),
         text: checks::sentence(store, &finding.violation),
@@ -65,7 +64,7 @@ pub fn trace(store: &Store) -> Option<TraceVm> {
         action: Time::Seek(finding.position).into(),
     });
     Some(TraceVm {
-        place: locale.fill(
+        place: store.fill(
             "trace.place",
             args![step = position, steps = recording.steps()],
         ),
@@ -115,7 +114,7 @@ mod tests {
     fn a_trace_opens_at_its_beginning_and_lists_all_findings() {
         let mut store = opened(example());
         assert_eq!(store.view.dialog, None);
-        assert_eq!(store.run.timeline.position(), 0);
+        assert_eq!(store.position(), 0);
         let end = store.run.timeline.len();
         let vm = trace(&store).expect("a trace is played");
         assert!(!vm.sound && vm.records.is_empty());
@@ -155,7 +154,7 @@ mod tests {
     #[test]
     fn a_trace_accepts_no_input() {
         let mut store = opened(example());
-        let before = store.run.timeline.lab().clone();
+        let before = store.lab().clone();
         for action in [
             Action::Client(Client::Propose {
                 via: None,
@@ -165,18 +164,18 @@ mod tests {
             Action::from(Input::Message(MessageId(1), MessageInput::Deliver)),
         ] {
             store.reduce(action);
-            assert_eq!(*store.run.timeline.lab(), before);
+            assert_eq!(*store.lab(), before);
         }
     }
 
     #[test]
     fn an_invalid_trace_shows_its_line_and_keeps_the_run() {
         let mut store = Store::fresh();
-        let before = store.run.timeline.lab().clone();
+        let before = store.lab().clone();
         let invalid = example().replace("StateLeader", "King");
         store.reduce(Run::ScriptLoaded(invalid, false));
         assert_eq!(store.view.dialog, Some(Dialog::Script));
-        assert!(store.run.timeline.lab() == &before);
+        assert!(store.lab() == &before);
         let problem = store.view.script.problem.expect("it cannot be played");
         assert_eq!(problem.line(), 14);
         assert!(problem.reason().contains("found \"King\""), "{problem}");

@@ -45,7 +45,7 @@ pub fn transport(store: &Store, clock: bool, forward: bool) -> TransportVm {
         can_go_back: position > 0,
         forward,
         clock,
-        position: store.view.prefs.locale.fill(key, args![position = shown]),
+        position: store.fill(key, args![position = shown]),
         time: match timeline.lab().now_ms() {
             0 if position > 0 => String::new(),
             now => time(now),
@@ -54,7 +54,6 @@ pub fn transport(store: &Store, clock: bool, forward: bool) -> TransportVm {
 }
 
 pub fn pace(store: &Store) -> PaceVm {
-    let locale = store.view.prefs.locale;
     let speeds = (Speed::SLOWEST..=Speed::FASTEST).map(Speed::new);
     PaceVm {
         speeds: speeds
@@ -66,7 +65,7 @@ pub fn pace(store: &Store) -> PaceVm {
             .collect(),
         stops: StopAt::ALL
             .map(|stop| Choice {
-                label: locale.text(stop_key(stop)).into_owned(),
+                label: store.text(stop_key(stop)),
                 selected: stop == store.view.prefs.stop,
                 action: Action::View(View::Stop(stop)),
             })
@@ -78,7 +77,7 @@ pub fn pace(store: &Store) -> PaceVm {
 
 fn event_filter(store: &Store) -> Vec<Choice> {
     let choice = |kind: Option<Kind>, key: &str| Choice {
-        label: store.view.prefs.locale.text(key).into_owned(),
+        label: store.text(key),
         selected: store.playback.event_filter == kind,
         action: Action::Time(Time::SetEventFilter(kind)),
     };

@@ -76,7 +76,7 @@ impl Parts<'_> {
 
     /// The output of the script or trace that is being played.
     pub(super) fn output(&self) -> Html {
-        let is_script = self.store.run.timeline.lab().is_script();
+        let is_script = self.store.lab().is_script();
         html! {
             <>
                 if let Some(output) = vm::script::output(self.store).filter(|_| is_script || self.is_deep()) {

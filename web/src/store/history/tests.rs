@@ -20,7 +20,7 @@ fn act(store: &mut Store) -> Vec<(Lab, Lab)> {
         Input::Node(1, NodeInput::Restart).into(),
         Input::Network(NetworkInput::Isolate { node: 2 }).into(),
     ];
-    let lab = |store: &Store| store.run.timeline.lab().clone();
+    let lab = |store: &Store| store.lab().clone();
     let mut labs = Vec::new();
     for action in actions {
         steps(store, 7);
@@ -39,18 +39,12 @@ fn every_action_can_be_undone_and_redone() {
     for round in 0..2 {
         for (at, (before, _)) in labs.iter().enumerate().rev() {
             store.reduce(Run::Undo);
-            assert!(
-                store.run.timeline.lab() == before,
-                "{round}: deed {at} is taken back"
-            );
-            assert_eq!(store.run.timeline.position(), store.run.timeline.len());
+            assert!(store.lab() == before, "{round}: deed {at} is taken back");
+            assert_eq!(store.position(), store.run.timeline.len());
         }
         for (at, (_, after)) in labs.iter().enumerate() {
             store.reduce(Run::Redo);
-            assert!(
-                store.run.timeline.lab() == after,
-                "{round}: deed {at} is done again"
-            );
+            assert!(store.lab() == after, "{round}: deed {at} is done again");
         }
     }
 }
@@ -70,27 +64,24 @@ fn undone_actions_are_not_replayed() {
 #[test]
 fn undoing_an_action_in_the_past_restores_the_replaced_future() {
     let mut store = Store::fresh();
-    let here = store.run.timeline.position();
+    let here = store.position();
     store.reduce(Client::ProposeDraft);
     steps(&mut store, 30);
     let len = store.run.timeline.len();
     store.reduce(Time::Seek(here));
     store.reduce(Input::Node(1, NodeInput::Crash));
     store.reduce(Run::Undo);
-    assert_eq!(
-        (store.run.timeline.position(), store.run.timeline.len()),
-        (here, len)
-    );
+    assert_eq!((store.position(), store.run.timeline.len()), (here, len));
 }
 
 #[test]
 fn a_fork_drops_the_recorded_actions() {
     let mut store = Store::fresh();
-    let here = store.run.timeline.position();
+    let here = store.position();
     store.reduce(Input::Node(1, NodeInput::Crash));
     assert_eq!(store.next_input(), None);
     store.reduce(Time::Back);
-    assert_eq!(store.run.timeline.position(), here);
+    assert_eq!(store.position(), here);
     assert_eq!(store.next_input().as_deref(), Some("crash 1"));
     store.reduce(Run::Fork);
     assert_eq!(store.next_input(), None);
@@ -127,22 +118,19 @@ fn running_to_a_stage_in_the_past_does_not_repeat_the_crash() {
 fn a_run_that_was_replaced_twice_can_be_restored() {
     let mut store = Store::fresh();
     store.reduce(Client::ProposeDraft);
-    let before = store.run.timeline.lab().clone();
+    let before = store.lab().clone();
     store.reduce(Run::Load("partition".to_owned()));
     store.reduce(Time::Step);
     store.reduce(Run::Load("check-quorum".to_owned()));
     let effects = store.take_effects();
     store.reduce(Run::Undo);
-    assert_eq!(store.run.timeline.lab().nodes().len(), 5);
+    assert_eq!(store.lab().nodes().len(), 5);
     let source = |id: &str| crate::store::setup::Source::BuiltIn(id.to_owned());
     assert_eq!(store.run.setup.source, source("partition"));
     store.reduce(Run::Undo);
-    assert!(store.run.timeline.lab() == &before, "{effects:?}");
+    assert!(store.lab() == &before, "{effects:?}");
     store.reduce(Run::Undo);
-    assert!(
-        store.run.timeline.lab() != &before,
-        "then the proposal itself"
-    );
+    assert!(store.lab() != &before, "then the proposal itself");
     for _ in 0..3 {
         store.reduce(Run::Redo);
     }
@@ -187,7 +175,7 @@ fn playback_is_fast_without_a_leader_until_a_node_campaigns() {
     store.reduce(Input::Node(leader, NodeInput::Crash));
     store.reduce(Time::TogglePlay);
     let candidate = |store: &Store| {
-        let nodes = store.run.timeline.lab().nodes();
+        let nodes = store.lab().nodes();
         nodes.iter().any(|node| node.role == StateType::Candidate)
     };
     let mut waited_ms = 0.0;

@@ -28,7 +28,7 @@ fn bad_options_keep_their_defaults_and_show_a_notice() {
     ] {
         let store = Store::opened_with(&[(name, value)]);
         assert_eq!(store.notice_keys(), [key], "{name}={value}");
-        assert_eq!(store.run.timeline.lab().nodes().len(), 3);
+        assert_eq!(store.lab().nodes().len(), 3);
     }
 }
 
@@ -128,13 +128,13 @@ fn good_options_are_applied() {
     ];
     let store = Store::opened_with(&options);
     assert!(store.view.notices.list().is_empty());
-    assert_eq!(store.run.timeline.lab().nodes().len(), 5);
-    assert_eq!(store.run.timeline.lab().seed(), 9);
-    assert_eq!(store.run.timeline.lab().probe(), ProbeStrategy::Decrement);
+    assert_eq!(store.lab().nodes().len(), 5);
+    assert_eq!(store.lab().seed(), 9);
+    assert_eq!(store.lab().probe(), ProbeStrategy::Decrement);
     assert_eq!(
         (
             store.view.prefs.theme,
-            store.view.prefs.locale,
+            store.locale(),
             store.view.prefs.depth
         ),
         (Theme::Dark, Locale::ZH, Depth::Paper)
@@ -157,7 +157,7 @@ fn a_link_whose_run_goes_another_way_opens_and_says_so() {
             ..Link::default()
         };
         let store = Store::opened_with(&[("link", &link.encode().expect("it fits"))]);
-        let nodes = store.run.timeline.lab().nodes();
+        let nodes = store.lab().nodes();
         assert_eq!((nodes.len(), nodes[0].log.last), (1, 2), "{rest}");
         let keys = store.notice_keys();
         assert_eq!(keys.is_empty(), runs, "{rest}: {keys:?}");

@@ -64,7 +64,7 @@ fn a_long_run_is_saved_and_shared() {
     assert!(before.run.timeline.len() > 25_000);
     let mut after = Store::fresh();
     assert!(after.resume(&text(&before)));
-    assert!(after.run.timeline.lab() == before.run.timeline.lab());
+    assert!(after.lab() == before.lab());
     assert!(before.moment_link().is_ok_and(|link| link.len() < 300));
 }
 
@@ -155,7 +155,7 @@ fn a_reload_restores_the_card_the_answers_and_the_inputs_of_a_lesson() {
         (lesson.at, answers.collect::<Vec<_>>())
     };
     assert_eq!(answers(&after), answers(&store));
-    assert!(after.run.timeline.lab() == store.run.timeline.lab());
+    assert!(after.lab() == store.lab());
     after.reduce(Study::Turn(false));
     after.reduce(Study::Turn(true));
     assert!(
@@ -206,9 +206,9 @@ fn foreign_and_truncated_texts_change_nothing() {
     bad.push(text.replace("raftglass-work 1", "raftglass-work 9"));
     for text in bad {
         let mut store = Store::fresh();
-        let before = store.run.timeline.lab().clone();
+        let before = store.lab().clone();
         if !store.resume(&text) {
-            assert!(store.run.timeline.lab() == &before);
+            assert!(store.lab() == &before);
             assert!(store.view.notices.list().is_empty());
         }
     }
@@ -223,7 +223,7 @@ fn a_restored_scenario_can_be_started_anew() {
     after.reduce(offer.expect("it is offered").1);
     let mut fresh = Store::fresh();
     fresh.reduce(Run::Load("split-vote".to_owned()));
-    assert!(after.run.timeline.lab() == fresh.run.timeline.lab());
+    assert!(after.lab() == fresh.lab());
 }
 
 #[test]

@@ -49,12 +49,11 @@ fn cause(moment: &Moment, progress: &ProgressView) -> String {
         ProgressState::Snapshot => "picture.paused.snapshot",
     };
     let (limit, index) = (progress.inflights.limit, progress.pending_snapshot);
-    moment.locale.fill(key, args![limit, index])
+    moment.fill(key, args![limit, index])
 }
 
 pub(super) fn progress_text(moment: &Moment, leader: &NodeView, progress: &ProgressView) -> String {
-    let locale = moment.locale;
-    let mut text = locale.fill(
+    let mut text = moment.fill(
         "picture.belief.title",
         args![
             leader = leader.id,
@@ -66,11 +65,11 @@ pub(super) fn progress_text(moment: &Moment, leader: &NodeView, progress: &Progr
     );
     if progress.state == ProgressState::Replicate {
         let (count, limit) = (progress.inflights.slots.len(), progress.inflights.limit);
-        text.push_str(&locale.fill("picture.belief.inflights", args![count, limit]));
+        text.push_str(&moment.fill("picture.belief.inflights", args![count, limit]));
     }
     if progress.paused {
         let cause = cause(moment, progress);
-        text.push_str(&locale.fill("picture.belief.paused", args![cause]));
+        text.push_str(&moment.fill("picture.belief.paused", args![cause]));
     }
     text
 }
@@ -109,7 +108,7 @@ fn labels(moment: &Moment, frame: &Frame, (matched, next): (i32, i32)) -> Vec<La
         x,
         y,
         anchor,
-        text: moment.locale.text(key).into_owned(),
+        text: moment.text(key),
     };
     let is_close = next - matched < 46;
     if frame.labels_carets() && !is_close && matched > 20 {

@@ -37,9 +37,7 @@ pub(super) fn dots(moment: &Moment, node: &NodeView, columns: &Columns) -> Vec<D
         let (have, needed) = rows[0];
         DotsVm {
             x: columns.centre(index),
-            title: moment
-                .locale
-                .fill("picture.dots", args![index, have, needed]),
+            title: moment.fill("picture.dots", args![index, have, needed]),
             rows,
         }
     });

@@ -350,7 +350,7 @@ impl Picture<'_> {
         };
         let far = (centre - tip, middle_of(letter.other) - height / 2);
         let near = (centre - tip, middle_of(letter.place) - height / 2);
-        let text = |key: &str| self.moment.locale.text(key).into_owned();
+        let text = |key: &str| self.moment.text(key);
         let sign = match letter.is_reply {
             false => "?",
             true if message.reject => " ✗",
@@ -369,7 +369,7 @@ impl Picture<'_> {
                     _ => "picture.flight.vote",
                 };
                 let args = args![node = candidate, sign];
-                self.moment.locale.fill(key, args)
+                self.moment.fill(key, args)
             }
         };
         let look = match letter.is_reply {

@@ -28,7 +28,7 @@ pub(super) fn ruler(moment: &Moment, columns: &Columns) -> RulerVm {
     });
     let folds = columns.folded().map(|span| {
         let count = span.last - span.first + 1;
-        let text = moment.locale.fill("picture.logs.fold", args![count]);
+        let text = moment.fill("picture.logs.fold", args![count]);
         (span.x + span.width / 2, text)
     });
     RulerVm {
@@ -108,14 +108,14 @@ fn is_candidate(moment: &Moment, voter: &NodeView) -> bool {
 fn head(moment: &Moment, node: &NodeView, frame: &Frame) -> HeadVm {
     let locale = moment.locale;
     let role = RoleMark::of(node.up, node.role);
-    let term = locale.fill("picture.head.term", args![term = node.term]);
+    let term = moment.fill("picture.head.term", args![term = node.term]);
     let meta = match role {
         RoleMark::Candidate | RoleMark::PreCandidate => words::votes(locale, node),
         RoleMark::Follower if node.lead == 0 && is_candidate(moment, node) => {
-            locale.fill("picture.head.voted", args![vote = node.vote])
+            moment.fill("picture.head.voted", args![vote = node.vote])
         }
         _ if node.isolated && node.up && frame.head >= 160 => {
-            locale.fill("picture.head.isolated", args![term])
+            moment.fill("picture.head.isolated", args![term])
         }
         _ => term,
     };
@@ -142,7 +142,7 @@ fn head(moment: &Moment, node: &NodeView, frame: &Frame) -> HeadVm {
             Event::Node(NodeEvent::TermChanged { node, .. }) => Some(*node),
             _ => None,
         }),
-        title: locale.fill("picture.head.title", args![node = node.id]),
+        title: moment.fill("picture.head.title", args![node = node.id]),
     }
 }
 
@@ -153,8 +153,8 @@ fn snapshot(moment: &Moment, node: &NodeView, columns: &Columns) -> Option<Block
     }
     let (x, width) = (GUTTER, columns.right(index) - GUTTER);
     let args = args![index, term];
-    let title = moment.locale.fill("picture.logs.snapshot", args);
-    let short = moment.locale.fill("picture.logs.snapshot_short", args);
+    let title = moment.fill("picture.logs.snapshot", args);
+    let short = moment.fill("picture.logs.snapshot_short", args);
     let room = width - GAP - 4;
     let text = [title.clone(), short]
         .into_iter()
@@ -178,10 +178,8 @@ fn waiting(
         return None;
     }
     let count = waiting.len();
-    let text = moment.locale.fill("picture.ring.waiting", args![count]);
-    let mut title = moment
-        .locale
-        .fill("picture.ring.outbox", args![node = node.id, count]);
+    let text = moment.fill("picture.ring.waiting", args![count]);
+    let mut title = moment.fill("picture.ring.outbox", args![node = node.id, count]);
     for message in waiting.iter().take(6) {
         title.push_str(&format!("\n{}", message.text));
     }
@@ -216,9 +214,7 @@ fn fold(moment: &Moment, node: &NodeView, span: &Span, columns: &Columns) -> Opt
         width,
         runs,
         text: count_or_dots(last - first + 1, width),
-        title: moment
-            .locale
-            .fill("picture.logs.fold_title", args![first, last]),
+        title: moment.fill("picture.logs.fold_title", args![first, last]),
     })
 }
 
@@ -274,10 +270,9 @@ fn cell_vm(
     columns: &Columns,
     frame: &Frame,
 ) -> CellVm {
-    let locale = moment.locale;
     let value = match (cell.text.is_empty(), cell.conf_change) {
-        (_, true) => locale.fill("picture.cell.conf", args![text = cell.text]),
-        (true, false) => locale.text("picture.cell.empty").into_owned(),
+        (_, true) => moment.fill("picture.cell.conf", args![text = cell.text]),
+        (true, false) => moment.text("picture.cell.empty"),
         (false, false) => cell.text.to_string(),
     };
     CellVm {
@@ -288,14 +283,14 @@ fn cell_vm(
         text: value_text(cell, columns, frame),
         durability: cell.durability,
         lit: outcome::cell_changed(moment, node.id, cell.index),
-        title: locale.fill(
+        title: moment.fill(
             "picture.cell.title",
             args![
                 node = node.id,
                 index = cell.index,
                 term = cell.term,
                 value = value,
-                state = locale.text(speech::durability_key(cell.durability))
+                state = moment.text(speech::durability_key(cell.durability))
             ],
         ),
     }
@@ -310,7 +305,7 @@ fn rails(moment: &Moment, node: &NodeView, columns: &Columns) -> Vec<RailVm> {
                 kind,
                 x: columns.right(after),
                 width: columns.right(index) - columns.right(after) - GAP,
-                title: moment.locale.fill(key, args![index]),
+                title: moment.fill(key, args![index]),
             });
         }
     };

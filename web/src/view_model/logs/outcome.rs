@@ -58,10 +58,8 @@ fn column(columns: &Columns, index: Index) -> (i32, i32) {
 /// The compared terms: `3, not 6`.
 fn mismatch(moment: &Moment, own: Option<u64>, leader: u64) -> String {
     match own {
-        Some(own) => moment
-            .locale
-            .fill("picture.reject.term", args![own, leader]),
-        None => moment.locale.text("picture.reject.missing").into_owned(),
+        Some(own) => moment.fill("picture.reject.term", args![own, leader]),
+        None => moment.text("picture.reject.missing"),
     }
 }
 
@@ -145,9 +143,7 @@ pub(super) fn search(moment: &Moment, node: &NodeView, columns: &Columns) -> Opt
             Some(SearchVm {
                 from: column(columns, *hint),
                 to: column(columns, *search),
-                text: moment
-                    .locale
-                    .fill("picture.reject.search", args![leader, term = hint_term]),
+                text: moment.fill("picture.reject.search", args![leader, term = hint_term]),
             })
         }
         _ => None,

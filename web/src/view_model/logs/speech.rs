@@ -17,31 +17,27 @@ pub(super) fn durability_key(durability: Durability) -> &'static str {
 
 /// A node in a sentence or two.
 pub(super) fn sentence(moment: &Moment, node: &NodeView) -> String {
-    let locale = moment.locale;
-    let role = words::role(locale, node);
+    let role = words::role(moment.locale, node);
     let log = extent(moment, &node.log);
     let (committed, applied) = (node.log.committed, node.log.machine);
     let (term, node) = (node.term, node.id);
     let args = args![node, role, term, log, committed, applied];
-    locale.fill("picture.lane.sentence", args)
+    moment.fill("picture.lane.sentence", args)
 }
 
 fn extent(moment: &Moment, log: &LogView) -> String {
     if log.last < log.first && log.snapshot.0 == 0 {
-        return moment.locale.text("picture.lane.empty").into_owned();
+        return moment.text("picture.lane.empty");
     }
     let first = if log.snapshot.0 > 0 { 1 } else { log.first };
-    moment
-        .locale
-        .fill("picture.lane.extent", args![first, last = log.last])
+    moment.fill("picture.lane.extent", args![first, last = log.last])
 }
 
 /// The node's row in the table: node, role, term and vote, entries, prefixes, Progress.
 pub(super) fn facts(moment: &Moment, node: &NodeView, cells: &[CellView]) -> Vec<String> {
-    let locale = moment.locale;
     let vote = match node.vote {
-        0 => locale.fill("picture.head.no_vote", args![term = node.term]),
-        vote => locale.fill("picture.head.vote", args![term = node.term, vote]),
+        0 => moment.fill("picture.head.no_vote", args![term = node.term]),
+        vote => moment.fill("picture.head.vote", args![term = node.term, vote]),
     };
     let beliefs = moment.leaders().into_iter().filter_map(|leader| {
         let progress = Moment::belief(leader, node.id).filter(|_| leader.id != node.id)?;
@@ -49,10 +45,10 @@ pub(super) fn facts(moment: &Moment, node: &NodeView, cells: &[CellView]) -> Vec
     });
     vec![
         format!("n{}", node.id),
-        words::role(locale, node),
+        words::role(moment.locale, node),
         vote,
         entries(moment, node, cells),
-        locale.fill(
+        moment.fill(
             "picture.lane.prefixes",
             args![committed = node.log.committed, applied = node.log.machine],
         ),
@@ -61,23 +57,22 @@ pub(super) fn facts(moment: &Moment, node: &NodeView, cells: &[CellView]) -> Vec
 }
 
 fn entries(moment: &Moment, node: &NodeView, cells: &[CellView]) -> String {
-    let locale = moment.locale;
     let mut parts = Vec::new();
     if node.log.snapshot.0 > 0 {
         let (index, term) = node.log.snapshot;
-        parts.push(locale.fill("picture.logs.snapshot", args![index, term]));
+        parts.push(moment.fill("picture.logs.snapshot", args![index, term]));
     }
     let mut expected: Index = node.log.first;
     for cell in cells {
         if cell.index > expected {
-            parts.push(locale.fill(
+            parts.push(moment.fill(
                 "picture.logs.fold_title",
                 args![first = expected, last = cell.index - 1],
             ));
         }
         let value = lane::value_of(cell);
-        let state = locale.text(durability_key(cell.durability));
-        parts.push(locale.fill(
+        let state = moment.text(durability_key(cell.durability));
+        parts.push(moment.fill(
             "picture.lane.entry",
             args![index = cell.index, term = cell.term, value, state],
         ));

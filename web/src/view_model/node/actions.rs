@@ -26,7 +26,7 @@ struct Builder<'a> {
 
 impl Builder<'_> {
     fn action(&self, name: &'static str, key: &'static str, action: Action) -> ActionVm {
-        let locale = self.store.view.prefs.locale;
+        let locale = self.store.locale();
         let id = name.replace('-', "_");
         let tooltip = locale.text(&format!("deed_title.{id}")).into_owned();
         ActionVm {
@@ -80,7 +80,7 @@ pub(super) fn usual(store: &Store, view: &NodeView) -> Vec<ActionVm> {
     if view.paused {
         actions.push(make.input("resume", NodeInput::Resume));
     }
-    let others = store.run.timeline.lab().nodes().len() > 1;
+    let others = store.lab().nodes().len() > 1;
     if others {
         let name = if view.isolated {
             "reconnect"
@@ -157,7 +157,6 @@ pub(super) fn members(store: &Store, view: &NodeView) -> Vec<ActionVm> {
 
 /// The role of a node in the leader's configuration.
 pub(super) fn membership(store: &Store, view: &NodeView) -> String {
-    let locale = store.view.prefs.locale;
     let leader = store.leader().and_then(|id| store.node(id));
     let config = &leader.as_ref().unwrap_or(view).config;
     let key = if config.voters.contains(&view.id) {
@@ -169,5 +168,5 @@ pub(super) fn membership(store: &Store, view: &NodeView) -> String {
     } else {
         "node.is_no_member"
     };
-    locale.fill(key, args![node = words::node(view.id)])
+    store.fill(key, args![node = words::node(view.id)])
 }

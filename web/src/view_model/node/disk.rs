@@ -31,50 +31,46 @@ pub struct RecordVm {
 
 pub(super) fn disk(store: &Store, view: &NodeView) -> DiskVm {
     let host = &view.host;
-    let locale = store.view.prefs.locale;
     let earlier = host.wal_records.len().saturating_sub(MAX_RECORDS);
     let records = host.wal_records.iter().skip(earlier);
     let snapshots = host.snapshots.iter().map(|file| {
         let args = args![index = file.index, term = file.term, bytes = file.bytes];
-        locale.fill("node.snapshot", args)
+        store.fill("node.snapshot", args)
     });
     DiskVm {
         records: records.map(|each| record(store, view, each)).collect(),
         earlier,
-        torn: host
-            .wal_torn
-            .then(|| locale.text("node.wal_torn").into_owned()),
+        torn: host.wal_torn.then(|| store.text("node.wal_torn")),
         snapshots: snapshots.collect(),
     }
 }
 
 fn record(store: &Store, view: &NodeView, (record, synced): &(WalRecordView, bool)) -> RecordVm {
-    let locale = store.view.prefs.locale;
-    let of_term = |term: u64| locale.fill("picture.head.term", args![term]);
+    let of_term = |term: u64| store.fill("picture.head.term", args![term]);
     let (name, term, value) = match record {
         WalRecordView::Entry { index, term } => {
-            let cells = store.run.timeline.lab().cells(view.id, *index..=*index);
+            let cells = store.lab().cells(view.id, *index..=*index);
             let cell = cells.into_iter().find(|cell| cell.term == *term);
             let value = cell.map_or_else(String::new, |cell| match cell.text.is_empty() {
                 true => "∅".to_owned(),
                 false => cell.text.chars().take(12).collect(),
             });
             (
-                words::entries(locale, *index, *index),
+                words::entries(store.locale(), *index, *index),
                 of_term(*term),
                 value,
             )
         }
         WalRecordView::HardState { term, vote, commit } => (
-            locale.text("node.record_state").into_owned(),
-            locale.fill(
+            store.text("node.record_state"),
+            store.fill(
                 "node.record_vote",
                 args![term, vote = words::node_or_none(*vote)],
             ),
-            locale.fill("node.record_commit", args![commit]),
+            store.fill("node.record_commit", args![commit]),
         ),
         WalRecordView::Snapshot { index, term } => (
-            locale.text("node.record_snapshot").into_owned(),
+            store.text("node.record_snapshot"),
             of_term(*term),
             format!("≤ {index}"),
         ),

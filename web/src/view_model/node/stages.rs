@@ -75,7 +75,6 @@ fn is_of_thread(stage: HostStage) -> bool {
 }
 
 fn row(store: &Store, view: &NodeView, thread: &ThreadView) -> RowVm {
-    let locale = store.view.prefs.locale;
     let key = match thread.thread {
         HostThread::Append => "node.thread_append",
         HostThread::Apply => "node.thread_apply",
@@ -87,12 +86,12 @@ fn row(store: &Store, view: &NodeView, thread: &ThreadView) -> RowVm {
         .map(|range| range.map_or_else(|| "–".to_owned(), words::range))
         .collect();
     RowVm {
-        title: locale.text(key).into_owned(),
+        title: store.text(key),
         queue: if waiting.is_empty() {
             String::new()
         } else {
-            let list = waiting.join(&locale.text("word.list"));
-            locale.fill("node.thread_queue", args![list])
+            let list = waiting.join(&store.text("word.list"));
+            store.fill("node.thread_queue", args![list])
         },
         stages: thread
             .stages
@@ -128,11 +127,7 @@ fn stage_vm(
         name: format!("stage-{stage:?}"),
         label,
         progress,
-        title: store
-            .view
-            .prefs
-            .locale
-            .fill(key, args![node, stage = label]),
+        title: store.fill(key, args![node, stage = label]),
         action: store.may_act().then_some(action),
         armed: view.host.crash_after == Some(stage),
     }

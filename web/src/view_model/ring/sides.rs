@@ -18,7 +18,7 @@ pub(super) fn sides(moment: &Moment, places: &Places) -> Vec<SideVm> {
             // Nodes are on a ring, so in order they form a convex shape. A path without length has round caps only if it is closed.
             outline: path(group.iter().map(at)) + "Z",
             width: places.radius * 2.0 + 22.0,
-            title: moment.locale.fill("picture.ring.side", args),
+            title: moment.fill("picture.ring.side", args),
         }
     };
     groups.iter().enumerate().map(side).collect()

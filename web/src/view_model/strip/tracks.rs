@@ -66,7 +66,7 @@ pub fn tracks(store: &Store, width: f64) -> Option<TracksVm> {
         width: width as i32,
         height: height(store),
         list: list.collect(),
-        label: store.view.prefs.locale.text("time.branches").into_owned(),
+        label: store.text("time.branches"),
     })
 }
 
@@ -97,7 +97,7 @@ mod tests {
         let mut store = Store::fresh();
         store.reduce(View::TimeBig);
         assert_eq!(tracks(&store, 900.0), None);
-        let fork = store.run.timeline.position();
+        let fork = store.position();
         for _ in 0..30 {
             store.reduce(Time::Step);
         }
