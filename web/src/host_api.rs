@@ -267,10 +267,6 @@ impl State {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::action::Run;
-    use crate::store::options::Options;
-    use crate::store::prefs::Prefs;
-    use course::link::Link;
 
     fn text(text: &str) -> Option<Argument> {
         Some(Argument::Text(text.to_owned()))
@@ -324,17 +320,11 @@ mod tests {
             trace.expect("the page has it"),
         ] {
             let mut store = Store::fresh();
-            store.reduce(Run::ScriptText(script.to_owned()));
-            store.reduce(Run::OpenScript);
+            store.open_text(script);
             call(&mut store, "seek", Some(Argument::Number(9.0))).expect("a position");
             assert_eq!(store.position(), 9);
             let there = store.lab().nodes();
-            let link = Link::parse(&store.moment_link().expect("it fits")).expect("it is one");
-            let options = Options {
-                link: Some(link),
-                ..Options::default()
-            };
-            let other = Store::new(options, Prefs::by_event(), true);
+            let other = Store::opened_with(&[("link", &store.moment_link().expect("it fits"))]);
             assert_eq!(other.position(), 9);
             assert_eq!(other.lab().nodes(), there);
         }

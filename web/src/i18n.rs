@@ -76,9 +76,7 @@ mod tests {
                 "path.",
                 "_",
             ];
-            groups
-                .iter()
-                .any(|is_generated| key.starts_with(is_generated))
+            groups.iter().any(|group| key.starts_with(group))
         };
         let unused: Vec<&String> = keys
             .iter()

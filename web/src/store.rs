@@ -10,7 +10,7 @@ pub mod compare;
 pub mod effect;
 pub mod event_filter;
 #[cfg(test)]
-mod fixture;
+pub mod fixture;
 pub mod frame;
 pub mod history;
 pub mod layout;

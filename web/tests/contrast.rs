@@ -101,12 +101,9 @@ fn luminance(colour: [f64; 3]) -> f64 {
 }
 
 fn contrast(theme: &Theme, a: &str, b: &str) -> f64 {
-    let of = |name: &str| {
-        luminance(
-            *theme
-                .get(name)
-                .unwrap_or_else(|| panic!("--{name} is not a colour")),
-        )
+    let of = |name: &str| match theme.get(name) {
+        Some(colour) => luminance(*colour),
+        None => panic!("--{name} is not a colour"),
     };
     let (a, b) = (of(a), of(b));
     (a.max(b) + 0.05) / (a.min(b) + 0.05)

@@ -6,15 +6,10 @@ use std::path::Path;
 fn assert_free_of(below: &str, words: &[&str]) {
     let src = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
     for (path, text) in sources(&src.join(below)) {
-        for (number, line) in text.lines().enumerate() {
+        for (number, line) in (1..).zip(text.lines()) {
             let code = line.split("//").next().unwrap_or_default();
             for word in words {
-                assert!(
-                    !code.contains(word),
-                    "{}:{}: {line}",
-                    path.display(),
-                    number + 1
-                );
+                assert!(!code.contains(word), "{}:{number}: {line}", path.display());
             }
         }
     }

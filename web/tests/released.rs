@@ -104,16 +104,16 @@ impl Expected {
     }
 }
 
+fn require(is_so: bool, problem: String) -> Checked {
+    is_so.then_some(()).ok_or(problem)
+}
+
 fn holds(condition: &str, timeline: &Timeline) -> Checked {
     let predicate = Predicate::parse(condition).map_err(|error| error.to_string())?;
     let (lab, marks) = (timeline.lab(), timeline.names());
-    match predicate.holds(lab, marks) {
-        true => Ok(()),
-        false => Err(format!(
-            "{condition} does not hold: {:?}",
-            predicate.readings(lab, marks)
-        )),
-    }
+    let readings = predicate.readings(lab, marks);
+    let problem = format!("{condition} does not hold: {readings:?}");
+    require(predicate.holds(lab, marks), problem)
 }
 
 /// Checks each line: what was made, a space, and what has to come out.
@@ -181,10 +181,8 @@ fn address(query: &str, expected: &str) -> Checked {
         return holds(expected, &store.run.timeline);
     };
     let opened = format!("{}/{}", lesson.id, lesson.place().name);
-    match opened == expected {
-        true => Ok(()),
-        false => Err(format!("{query} opened {opened}, not {expected}")),
-    }
+    let problem = format!("{query} opened {opened}, not {expected}");
+    require(opened == expected, problem)
 }
 
 /// A lesson has its cards, those with another name today as `THEN=TODAY`.
@@ -258,11 +256,9 @@ fn folder_of_lesson(folder: &Path) -> Checked {
 fn progress(text: &str, expected: &Expected) -> Checked {
     let progress = LessonProgress::parse(text);
     let written = progress.write();
-    if let Some(lost) = text
-        .lines()
-        .find(|line| !written.lines().any(|other| other == *line))
-    {
-        return Err(format!("{lost} is not written back"));
+    for line in text.lines() {
+        let is_kept = written.lines().any(|other| other == line);
+        require(is_kept, format!("{line} is not written back"))?;
     }
     let all = LESSONS.iter().chain(CHALLENGES).map(|(id, ..)| *id);
     let is_finished = |id: &&str| progress.of(id).is_some_and(|record| record.is_finished());
@@ -271,11 +267,6 @@ fn progress(text: &str, expected: &Expected) -> Checked {
         .of("learned.txt")
         .flat_map(|ids| ids.split(' '))
         .collect();
-    match finished == expected {
-        true => Ok(()),
-        false => Err(format!(
-            "these differ: {:?}",
-            finished.symmetric_difference(&expected).collect::<Vec<_>>()
-        )),
-    }
+    let differing = &finished ^ &expected;
+    require(differing.is_empty(), format!("these differ: {differing:?}"))
 }

@@ -48,11 +48,8 @@ fn sheets() -> Vec<(String, String)> {
 fn without_comments(css: &str) -> String {
     let mut parts = css.split("/*");
     let start = parts.next().unwrap_or_default().to_owned();
-    start
-        + &parts
-            .filter_map(|part| part.split_once("*/"))
-            .map(|(_, rest)| rest)
-            .collect::<String>()
+    let rests = parts.filter_map(|part| part.split_once("*/"));
+    rests.fold(start, |css, (_, rest)| css + rest)
 }
 
 /// The rules of a sheet. Those of a media query are a sheet of their own.

@@ -1,11 +1,10 @@
 //! Tests of the markup of the panels, rendered without a browser.
 use super::memo;
 use super::props::Props;
-use crate::action::{Action, Client, Dialog, Run, Select, Study, Time, View};
+use crate::action::{Action, Client, Run, Select, Study, Time};
 use crate::i18n::Locale;
 use crate::keyboard::bindings;
 use crate::store::Store;
-use crate::store::lesson::Files;
 use crate::store::options::Options;
 use crate::store::prefs::Prefs;
 use crate::view_model::{lesson, node, notices, progress, script, story};
@@ -47,10 +46,7 @@ async fn the_sentence_has_its_section_and_function() {
 
 #[tokio::test]
 async fn the_next_stage_is_marked() {
-    let store = after(&[
-        Action::Client(Client::ProposeDraft),
-        Action::Time(Time::Step),
-    ]);
+    let store = after(&[Client::ProposeDraft.into(), Time::Step.into()]);
     let vm = node::inside(&store).expect("a node is selected");
     let html = markup(vm, super::inside::inside).await;
     assert!(html.contains("aria-current=\"step\""), "{html}");
@@ -70,33 +66,22 @@ async fn a_crashed_node_offers_a_restart_and_no_crash() {
 
 #[tokio::test]
 async fn a_probed_follower_is_paused_with_a_cause() {
-    let store = Store::opened_with(&[("scenario", "figure-7")]);
+    let store = Store::showing("figure-7");
     let html = markup(progress::progress(&store), super::progress::panel).await;
-    assert!(
-        html.contains("What n1 believes") && html.contains("class=\"chip probe\""),
-        "{html}"
-    );
-    assert!(
-        html.contains("aria-label=\"paused: a probe is under way\""),
-        "{html}"
-    );
+    let paused = "aria-label=\"paused: a probe is under way\"";
+    for part in ["What n1 believes", "class=\"chip probe\"", paused] {
+        assert!(html.contains(part), "{html}");
+    }
 }
 
 #[tokio::test]
 async fn the_invalid_line_of_a_script_is_marked() {
-    let store = after(&[
-        Action::View(View::Open(Dialog::Script)),
-        Action::Run(Run::ScriptText("cluster nodes=3\n\nfly\n".to_owned())),
-        Action::Run(Run::OpenScript),
-    ]);
+    let mut store = Store::fresh();
+    store.open_text("cluster nodes=3\n\nfly\n");
     let dialog = super::script::dialog(&props(script::dialog(&store)), &Callback::noop());
     let html = memo::markup(dialog).await;
-    assert!(
-        html.contains(
-            "<li class=\"here\"><span class=\"line-number\">3</span><code>fly</code></li>"
-        ),
-        "{html}"
-    );
+    let line = "<li class=\"here\"><span class=\"line-number\">3</span><code>fly</code></li>";
+    assert!(html.contains(line), "{html}");
     assert!(html.contains("aria-invalid=\"true\""), "{html}");
 }
 
@@ -125,25 +110,14 @@ async fn the_dialog_of_keys_has_a_row_for_every_key() {
 
 #[tokio::test]
 async fn a_notice_with_an_offer_has_a_button() {
-    let store = after(&[
-        Action::Client(Client::ProposeDraft),
-        Action::Run(Run::SetNodes(5)),
-    ]);
+    let store = after(&[Client::ProposeDraft.into(), Run::SetNodes(5).into()]);
     let html = markup(notices::notices(&store), super::notices::notices).await;
     assert!(html.contains("data-name=\"offer\""), "{html}");
 }
 
 #[tokio::test]
 async fn an_answered_card_has_question_answer_and_explanation() {
-    let script = include_str!("../../../lessons/02-an-election/lesson.raft");
-    let text = include_str!("../../../lessons/02-an-election/en.md");
-    let files = Files {
-        id: "02-an-election".to_owned(),
-        kind: course::lesson::Kind::Lesson,
-        script: script.to_owned(),
-        texts: vec![("en".to_owned(), text.to_owned())],
-        is_built_in: true,
-    };
+    let files = crate::store::fixture::lesson_files("02-an-election");
     let mut store = after(&[Action::Study(Study::Start(Box::new(files)))]);
     let is_asked = |store: &Store| {
         let lesson = store.study.lesson.as_ref();

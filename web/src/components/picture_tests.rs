@@ -2,9 +2,8 @@
 use super::panel_tests::markup;
 use crate::i18n::Locale;
 use crate::store::layout::Size;
-use crate::view_model::fixture::{act, elected, figure_7, leader, moment};
+use crate::view_model::fixture::{elected, figure_7, moment, proposed};
 use crate::view_model::{logs, ring, strip};
-use cluster::input::{Input, NodeInput};
 use script::{self, OpenOptions};
 use std::path::Path;
 use timeline::{Stop, Timeline};
@@ -28,17 +27,7 @@ fn count(text: &str, part: &str) -> usize {
 
 #[tokio::test]
 async fn a_value_with_markup_is_escaped() {
-    let mut run = elected(3);
-    let node = leader(&run);
-    act(
-        &mut run,
-        Input::Node(
-            node,
-            NodeInput::Propose {
-                data: "<b>x".into(),
-            },
-        ),
-    );
+    let (run, _) = proposed("<b>x");
     let markup = pictures_of(&run).await;
     assert!(!markup.contains("<b>") && markup.contains("&lt;b&gt;x"));
 }

@@ -116,55 +116,31 @@ mod tests {
     use crate::action::{Client, Run, Time};
     use cluster::input::{Input, NodeInput};
 
-    fn store(scenario: &str) -> Store {
-        let mut store = Store::fresh();
-        store.reduce(Run::Load(scenario.to_owned()));
-        store
-    }
-
     #[test]
     fn figure_7_needs_fewer_probes_the_more_a_rejection_says() {
-        let mut store = store("figure-7");
+        let mut store = Store::showing("figure-7");
         store.reduce(Run::CompareStrategies);
-        let counts: Vec<u64> = store
-            .run
-            .comparison
-            .repairs
-            .iter()
-            .map(|repair| repair.rejections)
-            .collect();
-        assert_eq!(counts.len(), 3);
-        assert!(counts[0] > counts[1] && counts[1] > counts[2], "{counts:?}");
-        assert!(
-            store
-                .run
-                .comparison
-                .repairs
-                .iter()
-                .all(|repair| repair.ms.is_some())
-        );
+        let repairs = store.run.comparison.repairs;
+        assert_eq!(repairs.len(), 3);
+        let is_falling = repairs.is_sorted_by(|a, b| a.rejections > b.rejections);
+        assert!(is_falling, "{repairs:?}");
+        assert!(repairs.iter().all(|repair| repair.ms.is_some()));
     }
 
     #[test]
     fn a_compared_branch_follows_the_position() {
-        let mut store = store("first-light");
+        let mut store = Store::showing("first-light");
         let fork = store.position();
         store.reduce(Client::ProposeDraft);
-        for _ in 0..30 {
-            store.reduce(Time::Step);
-        }
+        store.repeat(30, Time::Step);
         store.reduce(Time::Seek(fork));
         store.reduce(Input::Node(2, NodeInput::Crash));
         store.reduce(Run::CompareBranch(Some(0)));
         // Longer than the branch was recorded.
         for _ in 0..90 {
             store.reduce(Time::Step);
-            let (_, branch) = store
-                .run
-                .comparison
-                .branch
-                .as_ref()
-                .expect("it stands beside");
+            let compared = store.run.comparison.branch.as_ref();
+            let (_, branch) = compared.expect("it stands beside");
             assert_eq!(branch.position(), store.position());
         }
     }

@@ -54,19 +54,12 @@ impl Store {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::action::{Run, Time};
-    use crate::i18n::Locale;
+    use crate::action::Time;
     use timeline::Kinds;
-
-    fn store(scenario: &str) -> Store {
-        let mut store = Store::fresh();
-        store.reduce(Run::Load(scenario.to_owned()));
-        store
-    }
 
     #[test]
     fn bigger_steps_stop_only_at_matching_events() {
-        let mut store = store("figure-8");
+        let mut store = Store::showing("figure-8");
         store.reduce(Time::Seek(0));
         store.reduce(Time::SetEventFilter(Some(Kind::Crash)));
         let mut found = Vec::new();
@@ -83,20 +76,11 @@ mod tests {
 
     #[test]
     fn a_search_without_a_match_stays_and_shows_a_notice() {
-        let mut store = store("first-light");
+        let mut store = Store::showing("first-light");
         let here = store.position();
         store.reduce(Time::SetEventFilter(Some(Kind::Violation)));
         store.reduce(Time::PrevMatch);
         assert_eq!(store.position(), here);
         assert_eq!(store.view.notices.list().len(), 1);
-    }
-
-    #[test]
-    fn every_kind_has_a_name_in_every_language() {
-        for (_, key) in EVENT_FILTERS {
-            for locale in Locale::all() {
-                assert_ne!(locale.text(key), *key);
-            }
-        }
     }
 }

@@ -1,7 +1,10 @@
 //! Pages for tests. They step by event, and nothing moves.
 use super::Store;
+use super::lesson::Files;
 use super::options::Options;
 use super::prefs::Prefs;
+use crate::action::{Action, Run};
+use course::lesson::Kind;
 
 impl Store {
     pub fn fresh() -> Self {
@@ -15,8 +18,37 @@ impl Store {
         Store::new(Options::parse(entries), Prefs::by_event(), true)
     }
 
+    pub fn showing(scenario: &str) -> Self {
+        Store::opened_with(&[("scenario", scenario)])
+    }
+
+    /// Types a script into its panel and opens it.
+    pub fn open_text(&mut self, script: &str) {
+        self.reduce(Run::ScriptText(script.to_owned()));
+        self.reduce(Run::OpenScript);
+    }
+
+    pub fn repeat(&mut self, times: usize, action: impl Into<Action> + Clone) {
+        for _ in 0..times {
+            self.reduce(action.clone());
+        }
+    }
+
     pub fn notice_keys(&self) -> Vec<&'static str> {
         let notices = self.view.notices.list().iter();
         notices.map(|notice| notice.key).collect()
+    }
+}
+
+/// A lesson of this repository, in English.
+pub fn lesson_files(id: &str) -> Files {
+    let folder = format!("{}/../lessons/{id}", env!("CARGO_MANIFEST_DIR"));
+    let file = |name| std::fs::read_to_string(format!("{folder}/{name}")).expect("it is there");
+    Files {
+        is_built_in: true,
+        id: id.to_owned(),
+        kind: Kind::Lesson,
+        script: file(Kind::Lesson.script()),
+        texts: vec![("en".to_owned(), file("en.md"))],
     }
 }

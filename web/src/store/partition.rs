@@ -72,9 +72,7 @@ mod tests {
         store.reduce(Command::Divide);
         assert_eq!(store.lab().cuts(), [(1, 3), (2, 3), (3, 1), (3, 2)]);
         assert!(store.view.notices.list().is_empty());
-        for _ in 0..2 {
-            store.reduce(Select::Side(3));
-        }
+        store.repeat(2, Select::Side(3));
         assert_eq!(store.selection.sides.of(3), 0, "three steps lead around");
         store.reduce(Input::Network(NetworkInput::Heal));
         assert!(store.lab().cuts().is_empty());

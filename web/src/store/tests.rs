@@ -8,7 +8,7 @@ use crate::store::setup::Source;
 use cluster::input::{Input, MessageId, MessageInput, NetworkInput, NodeInput};
 use raft_core::ProbeStrategy;
 
-fn run_until(store: &mut Store, action: Action, done: impl Fn(&Store) -> bool) {
+fn run_until(store: &mut Store, action: Time, done: impl Fn(&Store) -> bool) {
     for _ in 0..400 {
         if done(store) {
             return;
@@ -19,12 +19,9 @@ fn run_until(store: &mut Store, action: Action, done: impl Fn(&Store) -> bool) {
 }
 
 fn applied_everywhere(store: &Store, key: &str, value: &str) -> bool {
+    let pair = (key.into(), value.into());
     let nodes = store.lab().nodes();
-    nodes.iter().all(|node| {
-        node.kv
-            .iter()
-            .any(|(k, v)| k.as_ref() == key && v.as_ref() == value)
-    })
+    nodes.iter().all(|node| node.kv.contains(&pair))
 }
 
 #[test]
@@ -45,7 +42,7 @@ fn stepping_applies_a_proposal_on_every_node() {
     store.reduce(Client::ProposeDraft);
     assert!(store.view.notices.list().is_empty());
     assert_eq!(store.suggestion(), "x=2");
-    run_until(&mut store, Action::Time(Time::Step), |store| {
+    run_until(&mut store, Time::Step, |store| {
         applied_everywhere(store, "x", "1")
     });
 }
@@ -54,12 +51,8 @@ fn stepping_applies_a_proposal_on_every_node() {
 fn stepping_back_from_anywhere_reaches_the_start() {
     let mut store = Store::fresh();
     store.reduce(Client::ProposeDraft);
-    for _ in 0..10 {
-        store.reduce(Time::Step);
-    }
-    run_until(&mut store, Action::Time(Time::Back), |store| {
-        store.position() == 0
-    });
+    store.repeat(10, Time::Step);
+    run_until(&mut store, Time::Back, |store| store.position() == 0);
     assert_eq!(store.lab().nodes()[0].log.last, 0);
 }
 
@@ -110,18 +103,9 @@ fn a_client_of_a_crashed_node_gets_no_answer() {
 #[test]
 fn a_repeated_notice_is_counted() {
     let mut store = Store::fresh();
-    store.reduce(Input::Node(1, NodeInput::Restart));
-    store.reduce(Input::Node(1, NodeInput::Restart));
-    assert_eq!(
-        store
-            .view
-            .notices
-            .list()
-            .iter()
-            .map(|notice| notice.times)
-            .collect::<Vec<_>>(),
-        [2]
-    );
+    store.repeat(2, Input::Node(1, NodeInput::Restart));
+    let list = store.view.notices.list();
+    assert_eq!((list.len(), list[0].times), (1, 2));
 }
 
 #[test]
@@ -175,9 +159,7 @@ fn virtual_time_runs_at_the_chosen_speed() {
     let before = store.display_ms();
     store.reduce(Time::TogglePlay);
     assert!(store.moving());
-    for _ in 0..20 {
-        store.reduce(Time::Elapsed(50.0));
-    }
+    store.repeat(20, Time::Elapsed(50.0));
     assert_eq!(store.display_ms() - before, 1000.0);
     assert!(store.now_ms() <= store.display_ms());
     store.reduce(Time::TogglePlay);
@@ -196,13 +178,9 @@ fn a_paused_page_ignores_elapsed_time() {
 #[test]
 fn speeds_are_clamped_and_have_labels() {
     let mut store = Store::fresh();
-    for _ in 0..20 {
-        store.reduce(Time::Slower);
-    }
+    store.repeat(20, Time::Slower);
     assert_eq!(store.playback.speed.label(), "1/64×");
-    for _ in 0..20 {
-        store.reduce(Time::Faster);
-    }
+    store.repeat(20, Time::Faster);
     assert_eq!(store.playback.speed.label(), "8×");
 }
 
@@ -210,29 +188,19 @@ fn speeds_are_clamped_and_have_labels() {
 fn selecting_walks_through_the_messages_in_flight() {
     let mut store = Store::fresh();
     store.reduce(Client::ProposeDraft);
-    run_until(&mut store, Action::Time(Time::Step), |store| {
+    run_until(&mut store, Time::Step, |store| {
         store.lab().messages().len() > 1
     });
-    let ids: Vec<u64> = store
-        .lab()
-        .messages()
-        .iter()
-        .map(|message| message.id.0)
-        .collect();
+    let mut flying = store.lab().messages();
     store.reduce(Select::NextMessage);
     let first = store.selection.message;
     store.reduce(Select::NextMessage);
     assert!(first < store.selection.message);
-    assert!(ids.contains(&store.selection.message.expect("one is selected")));
+    let is_selected = |id: MessageId| Some(id.0) == store.selection.message;
+    let selected = flying.iter().position(|message| is_selected(message.id));
+    flying.remove(selected.expect("it is in flight"));
     store.reduce(Command::OnSelected(Verb::Drop));
-    assert_eq!(store.lab().messages().len(), ids.len() - 1);
-    assert!(
-        store
-            .lab()
-            .messages()
-            .iter()
-            .all(|message| Some(message.id.0) != store.selection.message)
-    );
+    assert_eq!(store.lab().messages(), flying);
 }
 
 #[test]
@@ -241,10 +209,8 @@ fn escape_closes_one_thing_at_a_time() {
     store.reduce(View::Open(Dialog::Keys));
     store.reduce(Select::Message(Some(1)));
     store.reduce(View::Leave);
-    assert_eq!(
-        (store.view.dialog, store.selection.message),
-        (None, Some(1))
-    );
+    assert_eq!(store.view.dialog, None);
+    assert_eq!(store.selection.message, Some(1));
     store.reduce(View::Leave);
     assert_eq!(store.selection.message, None);
     assert!(store.selection.node.is_some());
@@ -262,14 +228,11 @@ fn escape_closes_one_thing_at_a_time() {
 #[test]
 fn a_search_that_finds_nothing_shows_a_notice() {
     let mut store = Store::fresh();
-    run_until(&mut store, Action::Time(Time::NextMatch), |store| {
+    run_until(&mut store, Time::NextMatch, |store| {
         !store.view.notices.list().is_empty()
     });
     assert_eq!(store.notice_keys(), ["notice.nothing_found"]);
-    store.reduce(Run::ScriptText(
-        "cluster nodes=1 seed=3 clock=off\n".to_owned(),
-    ));
-    store.reduce(Run::OpenScript);
+    store.open_text("cluster nodes=1 seed=3 clock=off\n");
     store.reduce(Time::Step);
     assert!(store.notice_keys().contains(&"refusal.nothing_scheduled"));
 }
@@ -304,7 +267,7 @@ fn a_seed_that_is_no_number_is_refused() {
 
 #[test]
 fn the_strategy_can_be_switched_before_the_run() {
-    let mut store = Store::opened_with(&[("scenario", "figure-7")]);
+    let mut store = Store::showing("figure-7");
     let mut choices = crate::view_model::menu::menu(&store).probes.into_iter();
     let decrement = choices.find(|choice| choice.label == "Decrement (paper)");
     store.reduce(decrement.expect("it is on the menu").action);
@@ -320,10 +283,7 @@ fn an_invalid_script_shows_its_line_and_keeps_the_run() {
     let mut store = Store::fresh();
     let position = store.position();
     store.reduce(View::Open(Dialog::Script));
-    store.reduce(Run::ScriptText(
-        "cluster nodes=3\n\nfly to the moon\n".to_owned(),
-    ));
-    store.reduce(Run::OpenScript);
+    store.open_text("cluster nodes=3\n\nfly to the moon\n");
     let problem = store.view.script.problem.as_ref();
     assert_eq!(problem.map(|problem| problem.line()), Some(3));
     assert_eq!(store.view.dialog, Some(Dialog::Script));
@@ -333,15 +293,9 @@ fn an_invalid_script_shows_its_line_and_keeps_the_run() {
 #[test]
 fn scripts_of_both_kinds_open() {
     let mut store = Store::fresh();
-    store.reduce(Run::ScriptText(
-        "cluster nodes=5 seed=3\n\nrun until quiet\n".to_owned(),
-    ));
-    store.reduce(Run::OpenScript);
+    store.open_text("cluster nodes=5 seed=3\n\nrun until quiet\n");
     assert_eq!(store.lab().nodes().len(), 5);
-    store.reduce(Run::ScriptText(
-        "add-nodes 3 voters=(1,2,3) index=2\n----\nok\n\ncampaign 1\n----\n".to_owned(),
-    ));
-    store.reduce(Run::OpenScript);
+    store.open_text("add-nodes 3 voters=(1,2,3) index=2\n----\nok\n\ncampaign 1\n----\n");
     assert!(store.lab().is_script());
     assert!(store.view.script.problem.is_none());
 }
@@ -360,8 +314,7 @@ fn no_script_text_panics() {
         "🐢 🐢",
     ] {
         let mut store = Store::fresh();
-        store.reduce(Run::ScriptText(text.to_owned()));
-        store.reduce(Run::OpenScript);
+        store.open_text(text);
         store.reduce(Time::Step);
         assert!(
             !store.lab().nodes().is_empty() || store.lab().is_script(),
@@ -497,7 +450,7 @@ fn the_node_chosen_for_requests_gets_no_proposals() {
 #[test]
 fn time_goes_on_after_an_act_in_a_scenario_without_a_clock() {
     for action in [Time::Step, Time::TogglePlay, Time::NextMatch] {
-        let mut store = Store::opened_with(&[("scenario", "two-leaders")]);
+        let mut store = Store::showing("two-leaders");
         store.reduce(Client::ProposeDraft);
         let asked = store.position();
         store.reduce(action.clone());

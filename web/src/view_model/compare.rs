@@ -161,9 +161,7 @@ mod tests {
         );
         assert_eq!(shown.seek, Some(Action::Time(Time::Seek(fork + 1))));
         assert!(shown.rows[1].differs, "{:?}", shown.rows);
-        for _ in 0..30 {
-            store.reduce(Time::Step);
-        }
+        store.repeat(30, Time::Step);
         let shown = compare(&store).branch.expect("it stands beside");
         let mut logs = shown
             .rows

@@ -60,6 +60,14 @@ pub fn propose(run: &mut Timeline, node: NodeId, data: &str) {
     act(run, Input::Node(node, NodeInput::Propose { data }));
 }
 
+/// Three nodes whose leader has just got a proposal, and that leader.
+pub fn proposed(data: &str) -> (Timeline, NodeId) {
+    let mut run = elected(3);
+    let node = leader(&run);
+    propose(&mut run, node, data);
+    (run, node)
+}
+
 /// Steps until an event matches.
 pub fn step_to(run: &mut Timeline, test: impl Fn(&Event) -> bool) {
     for _ in 0..2_000 {

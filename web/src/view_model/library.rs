@@ -351,10 +351,7 @@ mod tests {
 
     #[test]
     fn every_scenario_has_one_topic_and_a_text() {
-        let listed: Vec<&str> = TOPICS
-            .iter()
-            .flat_map(|(_, ids)| ids.iter().copied())
-            .collect();
+        let listed = TOPICS.map(|(_, ids)| ids).concat();
         let all: BTreeSet<&str> = script::library::ALL.iter().copied().collect();
         assert_eq!(listed.iter().copied().collect::<BTreeSet<_>>(), all);
         assert_eq!(listed.len(), all.len());

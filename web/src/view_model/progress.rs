@@ -195,9 +195,7 @@ mod tests {
     #[test]
     fn the_window_shows_used_and_free_slots() {
         let mut store = Store::fresh();
-        for _ in 0..3 {
-            store.reduce(Client::ProposeDraft);
-        }
+        store.repeat(3, Client::ProposeDraft);
         let leader = store.leader().expect("the page opens with a leader");
         store.selection.follower = (1..=3).find(|id| *id != leader);
         for _ in 0..60 {

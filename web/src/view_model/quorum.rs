@@ -236,38 +236,27 @@ fn votes(locale: Locale, candidate: &NodeView) -> MeterVm {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::action::{Client, Run, Time};
+    use crate::action::{Client, Time};
     use crate::store::view::Fold;
     use crate::view_model::folds::folds;
 
-    fn open(scenario: Option<&str>) -> Store {
-        let mut store = Store::fresh();
-        if let Some(id) = scenario {
-            store.reduce(Run::Load(id.to_owned()));
-        }
-        store
-    }
-
-    /// Steps until a condition holds.
-    fn until(store: &mut Store, holds: impl Fn(&QuorumVm) -> bool) -> QuorumVm {
+    /// Plays a scenario from its beginning until a condition holds for a meter.
+    fn until(scenario: &str, holds: impl Fn(&MeterVm) -> bool) -> QuorumVm {
+        let mut store = Store::showing(scenario);
         store.reduce(Time::Seek(0));
         for _ in 0..20_000 {
-            let shown = quorum(store);
-            if holds(&shown) {
+            let shown = quorum(&store);
+            if shown.meters.iter().any(&holds) {
                 return shown;
             }
-            let here = store.position();
-            store.reduce(Time::Seek(here + 1));
-            if store.position() == here {
-                store.run.timeline.step();
-            }
+            store.run.timeline.step();
         }
         panic!("it never happens");
     }
 
     #[test]
     fn a_proposal_fills_the_meter_until_a_majority_has_it() {
-        let mut store = open(None);
+        let mut store = Store::fresh();
         store.reduce(Client::ProposeDraft);
         let shown = quorum(&store);
         let meter = &shown.meters[0];
@@ -295,49 +284,24 @@ mod tests {
 
     #[test]
     fn a_candidate_counts_its_own_vote_first() {
-        let mut store = open(None);
-        let shown = until(&mut store, |shown| {
-            shown.meters.iter().any(|meter| {
-                meter.halves[0]
-                    .seats
-                    .iter()
-                    .all(|seat| seat.value.is_empty())
-            })
-        });
-        let meter = &shown.meters[0];
-        assert!(
-            meter.halves[0]
-                .seats
-                .iter()
-                .any(|s| s.response == Response::Pending)
-        );
+        let counts_votes = |meter: &MeterVm| meter.halves[0].seats[0].value.is_empty();
+        let shown = until("first-light", counts_votes);
+        let seats = &shown.meters[0].halves[0].seats;
+        assert!(seats.iter().any(|seat| seat.response == Response::Pending));
     }
 
     #[test]
     fn joint_consensus_has_two_majorities_and_a_pending_change() {
-        let mut store = open(Some("joint-auto-leave"));
-        let shown = until(&mut store, |shown| {
-            shown.meters.iter().any(|meter| meter.halves.len() == 2)
-        });
+        let shown = until("joint-auto-leave", |meter| meter.halves.len() == 2);
         assert!(shown.change.is_some());
-        let labels: Vec<&str> = shown.meters[0]
-            .halves
-            .iter()
-            .map(|half| half.label.as_str())
-            .collect();
-        assert!(labels.iter().all(|label| !label.is_empty()), "{labels:?}");
+        let halves = &shown.meters[0].halves;
+        assert!(halves.iter().all(|half| !half.label.is_empty()));
     }
 
     #[test]
     fn an_older_entry_on_a_majority_waits_for_a_newer_one() {
-        let mut store = open(Some("figure-8"));
         let text = "of an older term";
-        let shown = until(&mut store, |shown| {
-            shown
-                .meters
-                .iter()
-                .any(|meter| meter.verdict.contains(text))
-        });
+        let shown = until("figure-8", |meter| meter.verdict.contains(text));
         assert!(shown.meters.iter().any(|meter| !meter.won));
     }
 }

@@ -225,41 +225,20 @@ mod tests {
         store.reduce(Client::Ask);
         assert!(requests(&store).list.is_empty());
         assert_eq!(requests(&store).key, "a=b");
-        assert!(
-            store
-                .view
-                .notices
-                .list()
-                .iter()
-                .any(|n| n.key == "refusal.bad_key")
-        );
+        assert_eq!(store.notice_keys(), ["refusal.bad_key"]);
     }
 
     #[test]
     fn only_relevant_fields_are_shown() {
+        use Operation::{Cas, Get, Put};
         let mut store = Store::fresh();
-        let fields = |store: &Store| {
-            let shown = requests(store);
-            (
-                shown.value.is_some(),
-                shown.expected.is_some(),
-                !shown.modes.is_empty(),
-            )
-        };
-        let mut seen = Vec::new();
         for operation in Operation::ALL {
             store.reduce(Client::Edit(Edit::Operation(operation)));
-            seen.push(fields(&store));
+            let shown = requests(&store);
+            assert_eq!(shown.value.is_some(), matches!(operation, Put | Cas));
+            assert_eq!(shown.expected.is_some(), operation == Cas);
+            assert_eq!(shown.modes.is_empty(), operation != Get);
         }
-        assert_eq!(
-            seen,
-            [
-                (true, false, false),
-                (false, false, true),
-                (true, true, false),
-                (false, false, false)
-            ]
-        );
     }
 
     #[test]

@@ -163,23 +163,12 @@ mod tests {
         );
         let read = Link::parse(link).expect("it is a link");
         assert_eq!(read.position, Some(store.position()));
-        assert!(
-            vm.rows[1]
-                .text
-                .contains("src=\"https://example.org/raft/embed.html?locale=en#r1.")
-        );
-        assert!(
-            vm.rows[2]
-                .text
-                .contains("<raft-glass locale=\"en\" link=\"#r1.")
-        );
-        assert!(
-            vm.rows[2]
-                .text
-                .contains("src=\"https://example.org/raft/raft-glass.js\"")
-        );
+        let (frame, tag) = (&vm.rows[1].text, &vm.rows[2].text);
+        assert!(frame.contains("src=\"https://example.org/raft/embed.html?locale=en#r1."));
+        assert!(tag.contains("<raft-glass locale=\"en\" link=\"#r1."));
+        assert!(tag.contains("src=\"https://example.org/raft/raft-glass.js\""));
         let inside = format!("<a href=\"{link}\">");
-        assert!(vm.rows[2].text.contains(&inside), "where no script runs");
+        assert!(tag.contains(&inside), "where no script runs");
     }
 
     /// A run of an hour in class: a few dozen inputs and their consequences.
@@ -191,9 +180,7 @@ mod tests {
                 via: None,
                 text: format!("x={turn}"),
             });
-            for _ in 0..25 {
-                store.reduce(Time::Step);
-            }
+            store.repeat(25, Time::Step);
             match turn % 10 {
                 3 => store.reduce(Input::Node(3, NodeInput::Crash)),
                 6 => store.reduce(Input::Node(3, NodeInput::Restart)),

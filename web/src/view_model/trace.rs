@@ -105,8 +105,7 @@ mod tests {
     fn opened(text: &str) -> Store {
         let mut store = Store::fresh();
         store.reduce(View::Open(Dialog::Script));
-        store.reduce(Run::ScriptText(text.to_owned()));
-        store.reduce(Run::OpenScript);
+        store.open_text(text);
         store
     }
 
@@ -156,10 +155,7 @@ mod tests {
         let mut store = opened(example());
         let before = store.lab().clone();
         for action in [
-            Action::Client(Client::Propose {
-                via: None,
-                text: "x=1".to_owned(),
-            }),
+            Action::Client(Client::ProposeDraft),
             Action::from(Input::Node(1, NodeInput::Crash)),
             Action::from(Input::Message(MessageId(1), MessageInput::Deliver)),
         ] {

@@ -102,16 +102,11 @@ fn stop_key(stop: StopAt) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::store::options::Options;
-    use crate::store::prefs::Prefs;
 
     #[test]
     fn the_counter_moves_with_every_step() {
-        let prefs = Prefs {
-            stop: StopAt::Input,
-            ..Prefs::default()
-        };
-        let mut store = Store::new(Options::default(), prefs, true);
+        let mut store = Store::fresh();
+        store.reduce(View::Stop(StopAt::Input));
         for _ in 0..14 {
             let before = transport(&store, true, false).position;
             store.reduce(Time::Step);

@@ -5,12 +5,6 @@ use cluster::input::{Input, NetworkInput, NodeInput};
 use raft_core::StateType;
 use timeline::lab::Lab;
 
-fn steps(store: &mut Store, count: usize) {
-    for _ in 0..count {
-        store.reduce(Time::Step);
-    }
-}
-
 /// Performs actions with steps in between. Returns the laboratory before and after each.
 fn act(store: &mut Store) -> Vec<(Lab, Lab)> {
     let actions: [Action; 5] = [
@@ -23,7 +17,7 @@ fn act(store: &mut Store) -> Vec<(Lab, Lab)> {
     let lab = |store: &Store| store.lab().clone();
     let mut labs = Vec::new();
     for action in actions {
-        steps(store, 7);
+        store.repeat(7, Time::Step);
         let before = lab(store);
         store.reduce(action);
         labs.push((before, lab(store)));
@@ -35,7 +29,7 @@ fn act(store: &mut Store) -> Vec<(Lab, Lab)> {
 fn every_action_can_be_undone_and_redone() {
     let mut store = Store::fresh();
     let labs = act(&mut store);
-    steps(&mut store, 9);
+    store.repeat(9, Time::Step);
     for round in 0..2 {
         for (at, (before, _)) in labs.iter().enumerate().rev() {
             store.reduce(Run::Undo);
@@ -53,9 +47,9 @@ fn every_action_can_be_undone_and_redone() {
 fn undone_actions_are_not_replayed() {
     let mut store = Store::fresh();
     store.reduce(Input::Node(1, NodeInput::Crash));
-    steps(&mut store, 5);
+    store.repeat(5, Time::Step);
     store.reduce(Run::Undo);
-    steps(&mut store, 40);
+    store.repeat(40, Time::Step);
     assert!(store.node(1).is_some_and(|node| node.up));
     store.reduce(Run::Redo);
     assert!(store.node(1).is_some_and(|node| !node.up));
@@ -66,7 +60,7 @@ fn undoing_an_action_in_the_past_restores_the_replaced_future() {
     let mut store = Store::fresh();
     let here = store.position();
     store.reduce(Client::ProposeDraft);
-    steps(&mut store, 30);
+    store.repeat(30, Time::Step);
     let len = store.run.timeline.len();
     store.reduce(Time::Seek(here));
     store.reduce(Input::Node(1, NodeInput::Crash));
@@ -85,7 +79,7 @@ fn a_fork_drops_the_recorded_actions() {
     assert_eq!(store.next_input().as_deref(), Some("crash 1"));
     store.reduce(Run::Fork);
     assert_eq!(store.next_input(), None);
-    steps(&mut store, 20);
+    store.repeat(20, Time::Step);
     assert!(store.node(1).is_some_and(|node| node.up));
     store.reduce(Run::Undo);
     assert_eq!(
@@ -100,18 +94,13 @@ fn running_to_a_stage_in_the_past_does_not_repeat_the_crash() {
     let mut store = Store::fresh();
     let leader = store.leader().expect("the page opens with a leader");
     store.reduce(Client::ProposeDraft);
-    steps(&mut store, 2);
+    store.repeat(2, Time::Step);
     store.reduce(Input::Node(leader, NodeInput::Crash));
     store.reduce(Time::Back);
     store.reduce(Time::RunTo(leader, cluster::view::HostStage::WalSync));
     let node = store.node(leader).expect("it is there");
     assert!(node.up && node.host.wal_synced == node.log.last);
-    let notices = store.view.notices.list().iter();
-    assert!(
-        notices
-            .into_iter()
-            .all(|notice| notice.key != "notice.stage_far")
-    );
+    assert!(!store.notice_keys().contains(&"notice.stage_far"));
 }
 
 #[test]
@@ -131,9 +120,7 @@ fn a_run_that_was_replaced_twice_can_be_restored() {
     assert!(store.lab() == &before, "{effects:?}");
     store.reduce(Run::Undo);
     assert!(store.lab() != &before, "then the proposal itself");
-    for _ in 0..3 {
-        store.reduce(Run::Redo);
-    }
+    store.repeat(3, Run::Redo);
     assert_eq!(store.run.setup.source, source("check-quorum"));
 }
 

@@ -4,6 +4,12 @@ use crate::action::Run;
 use crate::store::Store;
 use crate::view_model;
 
+/// What the page says about an option.
+fn notices(name: &str, value: &str) -> Vec<String> {
+    let shown = view_model::notices::notices(&Store::opened_with(&[(name, value)]));
+    shown.into_iter().map(|notice| notice.text).collect()
+}
+
 #[test]
 fn bad_options_keep_their_defaults_and_show_a_notice() {
     for (name, value, key) in [
@@ -47,15 +53,9 @@ fn parameters_of_course_systems_are_ignored() {
         "ref",
         "_ga",
     ] {
-        assert_eq!(
-            Store::opened_with(&[(name, "1")]).notice_keys(),
-            [""; 0],
-            "{name}"
-        );
+        assert_eq!(notices(name, "1"), [""; 0], "{name}");
     }
-    let store = Store::opened_with(&[("scenaro", "figure-8")]);
-    let notice = &store.view.notices.list()[0];
-    let text = Locale::EN.fill(notice.key, &notice.args);
+    let text = notices("scenaro", "figure-8").concat();
     assert_eq!(text, "scenaro: did you mean scenario?");
 }
 
@@ -74,11 +74,7 @@ fn a_number_that_means_another_lesson_today_is_explained() {
         "11-snapshots-and-compaction",
         "11-partitions-prevote-checkquorum",
     ] {
-        assert_eq!(
-            Store::opened_with(&[("lesson", clear)]).notice_keys(),
-            [""; 0],
-            "{clear}"
-        );
+        assert_eq!(notices("lesson", clear), [""; 0], "{clear}");
     }
 }
 
@@ -89,29 +85,22 @@ fn the_page_itself_shows_the_parts_that_are_asked_for() {
         ("controls", "mini", true),
         ("controls", "full", false),
     ] {
-        assert_eq!(
-            Store::opened_with(&[(name, value)]).view.frame.is_embedded,
-            is_part,
-            "{name}={value}"
-        );
+        let store = Store::opened_with(&[(name, value)]);
+        assert_eq!(store.view.frame.is_embedded, is_part, "{name}={value}");
     }
 }
 
 #[test]
 fn the_pane_of_beliefs_has_them_at_every_depth() {
     for depth in ["paper", "etcd"] {
-        let options = [("panes", "progress"), ("depth", depth)];
-        let options = options.map(|(name, value)| (name.to_owned(), value.to_owned()));
-        let store = Store::new(Options::parse(options), Prefs::default(), true);
+        let store = Store::opened_with(&[("panes", "progress"), ("depth", depth)]);
         assert_eq!(view_model::progress::progress(&store).len(), 1, "{depth}");
     }
 }
 
 #[test]
 fn the_notice_for_300_nodes_names_the_number_in_use() {
-    let store = Store::opened_with(&[("nodes", "300")]);
-    let notice = &store.view.notices.list()[0];
-    let text = Locale::EN.fill(notice.key, &notice.args);
+    let text = notices("nodes", "300").concat();
     assert_eq!(text, "nodes=300: 1 to 9 nodes can be shown; 3 are used");
 }
 
@@ -131,14 +120,9 @@ fn good_options_are_applied() {
     assert_eq!(store.lab().nodes().len(), 5);
     assert_eq!(store.lab().seed(), 9);
     assert_eq!(store.lab().probe(), ProbeStrategy::Decrement);
-    assert_eq!(
-        (
-            store.view.prefs.theme,
-            store.locale(),
-            store.view.prefs.depth
-        ),
-        (Theme::Dark, Locale::ZH, Depth::Paper)
-    );
+    assert_eq!(store.view.prefs.theme, Theme::Dark);
+    assert_eq!(store.locale(), Locale::ZH);
+    assert_eq!(store.view.prefs.depth, Depth::Paper);
     assert_eq!(store.playback.speed.label(), "1/4×");
 }
 

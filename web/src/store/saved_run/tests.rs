@@ -1,30 +1,27 @@
 use super::*;
-use crate::action::{Action, Client, Time, View};
-use crate::store::lesson::Files;
+use crate::action::{Client, Time, View};
+use crate::store::lesson::{Files, Lesson};
 use cluster::input::{Input, NodeInput};
-use course::lesson::Kind;
 
 fn played() -> Store {
     let mut store = Store::fresh();
     store.reduce(Run::Load("split-vote".to_owned()));
-    for action in [
-        Action::Client(Client::ProposeDraft),
-        Action::Time(Time::Step),
-        Action::from(Input::Node(2, NodeInput::Crash)),
-    ] {
-        store.reduce(action);
-    }
-    for _ in 0..50 {
-        store.reduce(Time::Step);
-    }
-    for _ in 0..7 {
-        store.reduce(Time::Back);
-    }
+    store.reduce(Client::ProposeDraft);
+    store.reduce(Time::Step);
+    store.reduce(Input::Node(2, NodeInput::Crash));
+    store.repeat(50, Time::Step);
+    store.repeat(7, Time::Back);
     store
 }
 
 fn text(store: &Store) -> String {
     store.to_text().expect("it is short enough")
+}
+
+fn reloaded(store: &Store) -> Store {
+    let mut after = Store::fresh();
+    assert!(after.resume(&text(store)));
+    after
 }
 
 fn runs_to_save(store: &mut Store) -> Vec<RunToSave> {
@@ -39,8 +36,7 @@ fn runs_to_save(store: &mut Store) -> Vec<RunToSave> {
 #[test]
 fn a_reload_restores_the_run_and_its_position() {
     let before = played();
-    let mut after = Store::fresh();
-    assert!(after.resume(&text(&before)));
+    let mut after = reloaded(&before);
     let (old, new) = (&before.run, &after.run);
     assert_eq!(new.timeline.position(), old.timeline.position());
     assert_eq!(new.timeline.len(), old.timeline.len());
@@ -62,8 +58,7 @@ fn a_long_run_is_saved_and_shared() {
     before.reduce(Run::ScriptLoaded(script, true));
     before.reduce(Input::Node(1, NodeInput::Crash));
     assert!(before.run.timeline.len() > 25_000);
-    let mut after = Store::fresh();
-    assert!(after.resume(&text(&before)));
+    let after = reloaded(&before);
     assert!(after.lab() == before.lab());
     assert!(before.moment_link().is_ok_and(|link| link.len() < 300));
 }
@@ -107,41 +102,21 @@ fn only_changed_runs_are_saved_and_each_separately() {
 
 /// The files of the first lesson.
 fn lesson() -> Files {
-    let file = |name: &str| {
-        let folder = concat!(
-            env!("CARGO_MANIFEST_DIR"),
-            "/../lessons/01-one-leader-one-log/"
-        );
-        std::fs::read_to_string(format!("{folder}{name}")).expect("a file of the lesson")
-    };
-    Files {
-        is_built_in: true,
-        id: "01-one-leader-one-log".to_owned(),
-        kind: Kind::Lesson,
-        script: file(Kind::Lesson.script()),
-        texts: vec![("en".to_owned(), file("en.md"))],
-    }
+    crate::store::fixture::lesson_files("01-one-leader-one-log")
 }
 
 #[test]
 fn a_reload_restores_the_card_the_answers_and_the_inputs_of_a_lesson() {
     let mut store = Store::fresh();
     store.reduce(Study::Start(Box::new(lesson())));
-    while !store
-        .study
-        .lesson
-        .as_ref()
-        .is_some_and(|lesson| lesson.is_goal())
-    {
+    while !store.study.lesson.as_ref().is_some_and(Lesson::is_goal) {
         store.reduce(Study::Answer("3".to_owned()));
         store.reduce(Study::Answer("no".to_owned()));
         store.reduce(Study::Turn(true));
     }
     store.reduce(Input::Node(1, NodeInput::Crash));
     store.reduce(Time::Step);
-    let saved = text(&store);
-    let mut after = Store::fresh();
-    assert!(after.resume(&saved));
+    let mut after = reloaded(&store);
     assert!(matches!(
         after.take_effects()[..],
         [Effect::FetchLesson(..)]
@@ -174,8 +149,7 @@ fn a_reload_restores_a_lesson_that_was_dropped() {
     let mut store = Store::fresh();
     store.reduce(Study::Start(Box::new(own)));
     store.reduce(Study::Turn(true));
-    let mut after = Store::fresh();
-    assert!(after.resume(&text(&store)));
+    let mut after = reloaded(&store);
     assert_eq!(after.take_effects(), []);
     let card = |store: &Store| {
         let lesson = store.study.lesson.as_ref().expect("it is under way");
@@ -216,14 +190,11 @@ fn foreign_and_truncated_texts_change_nothing() {
 
 #[test]
 fn a_restored_scenario_can_be_started_anew() {
-    let mut after = Store::fresh();
-    assert!(after.resume(&text(&played())));
+    let mut after = reloaded(&played());
     let notices = after.view.notices.list();
     let offer = notices.last().and_then(|notice| notice.offer.clone());
     after.reduce(offer.expect("it is offered").1);
-    let mut fresh = Store::fresh();
-    fresh.reduce(Run::Load("split-vote".to_owned()));
-    assert!(after.lab() == fresh.lab());
+    assert!(after.lab() == Store::showing("split-vote").lab());
 }
 
 #[test]

@@ -5,7 +5,7 @@ mod room;
 use super::*;
 use crate::i18n::Locale;
 use crate::view_model::fixture::{
-    act, elected, figure_7, leader, long_logs, long_moment, moment, propose, step_to,
+    act, elected, figure_7, leader, long_logs, long_moment, moment, propose, proposed, step_to,
 };
 use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::input::{Input, NetworkInput, NodeInput};
@@ -46,25 +46,18 @@ fn sketch(vm: &LogsVm) -> String {
 fn marks(lane: &LaneVm) -> Vec<String> {
     let mut marks: Vec<String> = lane.rails.iter().map(|rail| rail.title.clone()).collect();
     marks.extend(lane.belief.iter().map(|belief| belief.title.clone()));
-    marks.extend(
-        lane.rejection
-            .iter()
-            .map(|refusal| format!("✗ {}", refusal.text)),
-    );
-    marks.extend(
-        lane.search
-            .iter()
-            .map(|search| format!("looks for {}", search.text)),
-    );
-    marks.extend(lane.ghosts.iter().map(|gone| {
-        let cells: Vec<String> = gone
-            .cells
-            .iter()
-            .map(|ghost| format!("{}:{}", ghost.term, ghost.text))
-            .collect();
+    if let Some(refusal) = &lane.rejection {
+        marks.push(format!("✗ {}", refusal.text));
+    }
+    if let Some(search) = &lane.search {
+        marks.push(format!("looks for {}", search.text));
+    }
+    if let Some(gone) = &lane.ghosts {
+        let cell = |ghost: &GhostVm| format!(" {}:{}", ghost.term, ghost.text);
+        let cells: String = gone.cells.iter().map(cell).collect();
         let replaced = if gone.replaced { ", replaced" } else { "" };
-        format!("gone {}{replaced}", cells.join(" "))
-    }));
+        marks.push(format!("gone{cells}{replaced}"));
+    }
     marks
 }
 
@@ -94,11 +87,8 @@ fn an_idle_cluster_has_one_committed_and_applied_entry_everywhere() {
 
 #[test]
 fn a_proposal_is_unstable_at_the_leader_and_highlighted() {
-    let mut run = elected(3);
-    let node = leader(&run);
-    propose(&mut run, node, "x=1");
     check(
-        &run,
+        &proposed("x=1").0,
         expect![[r#"
             n1 Follower term 1 [Replicate] | 1:∅
                committed to 1
@@ -117,9 +107,7 @@ fn a_proposal_is_unstable_at_the_leader_and_highlighted() {
 
 #[test]
 fn a_crash_shows_the_lost_unstable_tail() {
-    let mut run = elected(3);
-    let node = leader(&run);
-    propose(&mut run, node, "x=1");
+    let (mut run, node) = proposed("x=1");
     act(&mut run, Input::Node(node, NodeInput::Crash));
     check(
         &run,
@@ -167,11 +155,8 @@ fn an_arc_shows_how_the_leader_moves_next() {
         applied to 3
         n1 believes of n7: Probe, Match 0, Next 4. Paused: one append is under way, and a probe waits for its answer.
         ✗ 3, not 6"#]].assert_eq(&marks(lane).join("\n"));
-    let (from, to) = lane
-        .rejection
-        .as_ref()
-        .and_then(|refusal| refusal.arc)
-        .expect("an arc");
+    let arc = lane.rejection.as_ref().and_then(|refusal| refusal.arc);
+    let (from, to) = arc.expect("an arc");
     assert!(
         to < from && lane.belief.as_ref().is_some_and(|belief| belief.next == to),
         "the arc ends at Next: {from} to {to}"
@@ -207,17 +192,11 @@ fn shows_the_progress_of_the_selected_or_else_the_latest_leader() {
     for (selected, shown) in [(None, latest), (Some(isolated), isolated)] {
         moment.selected = selected;
         let vm = of_moment(&moment, SIZE);
-        let followers = vm.lanes.iter().filter(|lane| lane.id != shown);
-        let hue = vm
-            .lanes
-            .iter()
-            .find(|lane| lane.id == shown)
-            .map(|lane| lane.head.hue);
-        assert!(
-            followers
-                .clone()
-                .all(|lane| lane.belief.as_ref().map(|belief| belief.hue) == hue)
-        );
+        let (leader, followers): (Vec<_>, _) = vm.lanes.iter().partition(|lane| lane.id == shown);
+        for lane in followers {
+            let hue = lane.belief.as_ref().map(|belief| belief.hue);
+            assert_eq!(hue, Some(leader[0].head.hue));
+        }
     }
 }
 
@@ -237,12 +216,9 @@ fn paper_depth_hides_the_progress() {
     let run = elected(3);
     let mut moment = moment(&run);
     moment.depth = crate::store::prefs::Depth::Paper;
-    let vm = of_moment(&moment, SIZE);
-    assert!(
-        vm.lanes
-            .iter()
-            .all(|lane| lane.belief.is_none() && lane.head.chip.is_none())
-    );
+    for lane in of_moment(&moment, SIZE).lanes {
+        assert!(lane.belief.is_none() && lane.head.chip.is_none());
+    }
 }
 
 #[test]
@@ -255,35 +231,19 @@ fn an_unaffected_lane_stays_equal() {
     let before = of_moment(&moment(&run), SIZE);
     act(&mut run, Input::Node(node, NodeInput::Crash));
     let after = of_moment(&moment(&run), SIZE);
-    assert_ne!(
-        before.lanes[node as usize - 1],
-        after.lanes[node as usize - 1]
-    );
-    let same = before
-        .lanes
-        .iter()
-        .zip(&after.lanes)
-        .filter(|(a, b)| a == b)
-        .count();
-    assert_eq!(same, 2);
+    for (before, after) in before.lanes.iter().zip(&after.lanes) {
+        assert_eq!(before == after, before.id != node, "n{}", before.id);
+    }
 }
 
 #[test]
 fn markup_in_a_value_stays_text() {
-    let mut run = elected(3);
-    let node = leader(&run);
     let value = "<img src=x onerror=alert(1)>";
-    propose(&mut run, node, value);
+    let (run, node) = proposed(value);
     let vm = of_moment(&moment(&run), SIZE);
-    let cell = vm.lanes[node as usize - 1]
-        .cells
-        .last()
-        .expect("the proposed entry");
-    assert!(
-        cell.text.ends_with('…') && value.starts_with(cell.text.trim_end_matches('…')),
-        "{}",
-        cell.text
-    );
+    let cell = &vm.lanes[node as usize - 1].cells[1];
+    let start = cell.text.strip_suffix('…').expect("it is too long");
+    assert!(value.starts_with(start), "{start}");
     assert!(cell.title.contains(value));
 }
 
@@ -296,23 +256,13 @@ fn long_logs_read_few_entries_and_show_the_important_ones() {
     for index in [59_980, 59_990, 60_000, 100_000, 100_001] {
         assert!(columns.shows(index), "{index} in {:?}", columns.spans);
     }
-    assert!(
-        columns.left(columns.last() + 1) <= frame.width,
-        "{} of {}",
-        columns.left(columns.last() + 1),
-        frame.width
-    );
-    let vm = of_moment(&moment, SIZE);
-    assert!(
-        logs.entries_read.get() < 1_000,
-        "{} entries were asked for",
-        logs.entries_read.get()
-    );
-    assert!(
-        vm.lanes
-            .iter()
-            .all(|lane| lane.cells.len() + lane.folds.len() < 24)
-    );
+    let right = columns.left(columns.last() + 1);
+    assert!(right <= frame.width, "{right} of {}", frame.width);
+    for lane in of_moment(&moment, SIZE).lanes {
+        assert!(lane.cells.len() + lane.folds.len() < 24);
+    }
+    let read = logs.entries_read.get();
+    assert!(read < 1_000, "{read} entries were asked for");
 }
 
 #[test]
@@ -329,12 +279,8 @@ fn a_log_that_nearly_fits_shows_every_term_instead_of_folding() {
 #[test]
 fn indexes_are_laid_out_from_left_to_right() {
     let logs = long_logs();
-    let moment = long_moment(&logs);
-    let columns = Columns::choose(
-        &moment,
-        500,
-        Frame::new(SIZE, (3, 0), true, 0, (100, 100)).widths(0),
-    );
+    let frame = Frame::new(SIZE, (3, 0), true, 0, (100, 100));
+    let columns = Columns::choose(&long_moment(&logs), 500, frame.widths(0));
     let mut before = 0;
     for index in (0..=100_010).step_by(7) {
         let (left, right) = (columns.left(index), columns.right(index));
@@ -359,18 +305,10 @@ fn every_lane_has_a_text_in_every_language() {
         moment.locale = locale;
         let vm = of_moment(&moment, SIZE);
         for lane in &vm.lanes {
-            assert!(
-                lane.sentence.contains(&lane.head.name) && !lane.sentence.contains("picture."),
-                "{}",
-                lane.sentence
-            );
-            assert!(
-                lane.facts
-                    .iter()
-                    .all(|fact| !fact.contains("picture.") && !fact.contains("%{")),
-                "{:?}",
-                lane.facts
-            );
+            assert!(lane.sentence.contains(&lane.head.name), "{}", lane.sentence);
+            for text in lane.facts.iter().chain([&lane.sentence]) {
+                assert!(!text.contains("picture.") && !text.contains("%{"), "{text}");
+            }
         }
         assert_eq!(vm.table.rows.len(), 7);
     }
@@ -409,19 +347,14 @@ fn a_compacted_log_begins_with_a_block_instead_of_columns() {
     let block = vm.lanes[0].snapshot.as_ref().expect("a block");
     assert_eq!(block.title, "≤ 90000 in a snapshot (t1)");
     assert!(block.width < 120, "{block:?}");
-    assert!(
-        vm.ruler
-            .ticks
-            .iter()
-            .all(|tick| tick.text.parse::<u64>().expect("an index") >= 90_000)
-    );
+    for tick in &vm.ruler.ticks {
+        assert!(tick.text.parse::<u64>().expect("an index") >= 90_000);
+    }
 }
 
 #[test]
 fn the_rail_moves_when_an_entry_is_applied() {
-    let mut run = elected(3);
-    let node = leader(&run);
-    propose(&mut run, node, "x=1");
+    let (mut run, node) = proposed("x=1");
     let is_applied = |event: &Event| matches!(event, Event::Log(LogEvent::Applied { node: at, index: 2, .. }) if *at == node);
     step_to(&mut run, is_applied);
     let vm = of_moment(&moment(&run), SIZE);

@@ -42,10 +42,8 @@ fn nodes_stay_inside_the_pane_and_do_not_overlap() {
 #[test]
 fn the_two_directions_of_a_link_do_not_overlap() {
     let places = Places::new(3, 266.0, 250.0, false);
-    let (there, back) = (
-        places.lane(0, 1).expect("a lane"),
-        places.lane(1, 0).expect("a lane"),
-    );
+    let there = places.lane(0, 1).expect("a lane");
+    let back = places.lane(1, 0).expect("a lane");
     let (a, b) = (there.point(0.5), back.point(0.5));
     assert!((a.x - b.x).hypot(a.y - b.y) > 10.0);
     assert!((there.along.x + back.along.x).abs() < 1e-9);
@@ -71,21 +69,14 @@ fn only_nodes_that_can_time_out_have_an_election_timer() {
     let mut run = elected(3);
     let node = leader(&run);
     let mut moment = moment(&run);
+    let timers = |moment: &Moment| -> Vec<_> {
+        let nodes = of_moment(moment, SIZE).nodes;
+        nodes.iter().map(|node| node.timer).collect()
+    };
+    let now = timers(&moment);
+    assert_eq!(now[node as usize - 1], None);
     moment.display_ms -= 60.0;
-    let before: Vec<_> = of_moment(&moment, SIZE)
-        .nodes
-        .iter()
-        .map(|node| node.timer)
-        .collect();
-    assert_eq!(before[node as usize - 1], None);
-    moment.display_ms += 60.0;
-    let after: Vec<_> = of_moment(&moment, SIZE)
-        .nodes
-        .iter()
-        .map(|node| node.timer)
-        .collect();
-    assert!(before != after, "{before:?} {after:?}");
-    drop(moment);
+    assert_ne!(timers(&moment), now);
     act(&mut run, Input::Node(node, NodeInput::Crash));
     assert_eq!(shown(&run).nodes[node as usize - 1].timer, None);
     assert_eq!(shown(&run).nodes[node as usize - 1].role, RoleMark::Down);

@@ -21,19 +21,13 @@ fn long_run(steps: usize) -> Timeline {
 }
 
 fn size_of(vm: &StripVm) -> usize {
-    let painting = &vm.painting;
-    let paths = painting
-        .flights
-        .iter()
-        .chain(&painting.marks)
-        .map(|(_, path)| path.len())
-        .sum::<usize>();
-    paths
-        + painting
-            .lanes
-            .iter()
-            .map(|lane| lane.bands.len() * 60)
-            .sum::<usize>()
+    let paths = vm.painting.flights.iter().chain(&vm.painting.marks);
+    let bands = vm.painting.lanes.iter().map(|lane| lane.bands.len() * 60);
+    paths.map(|(_, path)| path.len()).chain(bands).sum()
+}
+
+fn has_class(paths: &[(&str, String)], class: &str) -> bool {
+    paths.iter().any(|(classes, _)| classes.ends_with(class))
 }
 
 #[test]
@@ -43,10 +37,7 @@ fn lanes_show_the_roles_and_terms_of_their_node() {
     assert_eq!(vm.painting.lanes.len(), 7);
     let first = &vm.painting.lanes[0];
     let last = first.bands.last().expect("n1 has a story");
-    assert_eq!(
-        (last.2, last.3),
-        (RoleMark::Leader, crate::view_model::mark::hue(8))
-    );
+    assert_eq!((last.2, last.3), (RoleMark::Leader, 8));
     assert!(
         first.bands.windows(2).all(|pair| pair[0].1 <= pair[1].0),
         "bands do not overlap: {:?}",
@@ -96,11 +87,9 @@ fn ten_thousand_steps_need_few_paths_and_have_an_overview() {
     let top = axis.overview_top.expect("an overview");
     let middle = f64::from((axis.left + axis.right) / 2);
     let found = axis.position(middle, f64::from(top) + 2.0);
+    let (event, all) = (run.mark_at(found).ordinal, run.mark_at(run.len()).ordinal);
     assert!(
-        run.mark_at(found)
-            .ordinal
-            .abs_diff(run.mark_at(run.len()).ordinal / 2)
-            < 10,
+        event.abs_diff(all / 2) < 10,
         "the overview spans the whole run"
     );
 }
@@ -124,17 +113,8 @@ fn crashes_and_rejections_are_marked() {
     }
     act(&mut run, Input::Node(3, NodeInput::Crash));
     let vm = strip_of(&run);
-    let classes: Vec<&str> = vm.painting.marks.iter().map(|(class, _)| *class).collect();
-    assert!(
-        classes.contains(&"strip-mark strip-mark--crash"),
-        "{classes:?}"
-    );
-    assert!(
-        vm.painting
-            .flights
-            .iter()
-            .any(|(class, _)| *class == "strip-line strip-line--reject")
-    );
+    assert!(has_class(&vm.painting.marks, "strip-mark--crash"));
+    assert!(has_class(&vm.painting.flights, "strip-line--reject"));
 }
 
 #[test]
@@ -147,15 +127,9 @@ fn a_tall_strip_shows_requests_and_a_filter_marks_its_events() {
         ..Look::default()
     };
     let vm = of_timeline(&run, (900, 300), Locale::EN, look);
-    let paths = vm.painting.requests.iter().chain(&vm.painting.marks);
-    let classes: Vec<&str> = paths.map(|(class, _)| *class).collect();
-    for class in [
-        "strip-asked is-answered",
-        "strip-asked is-stale",
-        "strip-mark strip-mark--sought",
-    ] {
-        assert!(classes.contains(&class), "{class} in {classes:?}");
-    }
+    assert!(has_class(&vm.painting.requests, "is-answered"));
+    assert!(has_class(&vm.painting.requests, "is-stale"));
+    assert!(has_class(&vm.painting.marks, "strip-mark--sought"));
 }
 
 #[test]

@@ -98,9 +98,7 @@ mod tests {
         store.reduce(View::TimeBig);
         assert_eq!(tracks(&store, 900.0), None);
         let fork = store.position();
-        for _ in 0..30 {
-            store.reduce(Time::Step);
-        }
+        store.repeat(30, Time::Step);
         let end = store.run.timeline.len();
         store.reduce(Time::Seek(fork));
         store.reduce(Input::Node(2, NodeInput::Crash));

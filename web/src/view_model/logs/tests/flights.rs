@@ -1,8 +1,6 @@
 //! Messages stand in front of what they will change.
 use super::*;
-use crate::view_model::fixture::step_to;
-use cluster::event::{Event, LogEvent, NetworkEvent};
-use cluster::input::NetworkInput;
+use cluster::event::NetworkEvent;
 use raft_core::NodeId;
 use timeline::Stop;
 
@@ -20,21 +18,14 @@ fn lane_of(vm: &LogsVm, flight: &FlightVm) -> NodeId {
 
 #[test]
 fn the_copy_of_an_entry_stands_in_the_column_that_it_will_fill() {
-    let mut run = elected(3);
-    let node = leader(&run);
-    propose(&mut run, node, "x=1");
+    let (mut run, node) = proposed("x=1");
     step_to(&mut run, |event| {
         message(event).is_some_and(|it| it.entries.is_some())
     });
     let vm = of_moment(&moment(&run), SIZE);
     let entry = vm.lanes[node as usize - 1].cells.last().expect("x=1");
-    let copies: Vec<&FlightVm> = vm
-        .flights
-        .list
-        .iter()
-        .filter(|it| !it.tags.is_empty())
-        .collect();
-    assert_eq!(copies.len(), 2);
+    let copies = vm.flights.list.iter().filter(|it| !it.tags.is_empty());
+    assert_eq!(copies.clone().count(), 2);
     for copy in copies {
         assert_eq!(copy.tags[0].text, "x=1");
         assert_eq!(copy.at.0, vm.frame.head + entry.x + GAP / 2);
@@ -105,9 +96,7 @@ fn every_message_is_within_the_picture_and_all_but_answers_to_heartbeats_are_dra
 
 #[test]
 fn dots_count_the_disks_until_the_entry_is_committed() {
-    let mut run = elected(3);
-    let node = leader(&run);
-    propose(&mut run, node, "x=1");
+    let (mut run, node) = proposed("x=1");
     let mut seen = Vec::new();
     for _ in 0..200 {
         let vm = of_moment(&moment(&run), SIZE);

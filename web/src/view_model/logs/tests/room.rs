@@ -42,24 +42,16 @@ fn each_caret_has_its_own_label() {
     for _ in 0..60 {
         run.step_until(timeline::Stop::Event);
         let vm = of_moment(&moment(&run), SIZE);
-        for belief in vm.lanes.iter().flat_map(|lane| &lane.belief) {
-            assert!(
-                belief
-                    .labels
-                    .iter()
-                    .all(|label| !(label.text.contains("match") && label.text.contains("next"))),
-                "{:?}",
-                belief.labels
-            );
+        let beliefs = vm.lanes.iter().flat_map(|lane| &lane.belief);
+        for LabelVm { text, .. } in beliefs.flat_map(|belief| &belief.labels) {
+            assert!(!(text.contains("match") && text.contains("next")), "{text}");
         }
     }
 }
 
 #[test]
 fn an_entry_lost_in_a_crash_keeps_its_value_on_a_narrow_projector() {
-    let mut run = elected(3);
-    let node = leader(&run);
-    propose(&mut run, node, "x=1");
+    let (mut run, node) = proposed("x=1");
     act(&mut run, Input::Node(node, NodeInput::Crash));
     let mut moment = moment(&run);
     moment.big = true;
