@@ -1,4 +1,7 @@
 //! What a run is started from: a built-in scenario or a person's script, the number of nodes, the seed, the probe strategy.
+#[cfg(test)]
+mod tests;
+
 use super::Store;
 use super::effect::Effect;
 use super::run::RunState;

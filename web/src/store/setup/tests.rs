@@ -1,0 +1,111 @@
+//! How a run is started: nodes, seed, strategy, and scripts that are good or bad.
+use super::*;
+use crate::action::{Time, View};
+
+#[test]
+fn the_number_of_nodes_is_clamped() {
+    let mut store = Store::fresh();
+    store.reduce(Run::SetNodes(300));
+    assert_eq!(store.lab().nodes().len(), 9);
+    store.reduce(Run::SetNodes(0));
+    assert_eq!(store.lab().nodes().len(), 1);
+    assert_eq!(store.leader(), Some(1));
+}
+
+#[test]
+fn the_seed_determines_the_run() {
+    let leaders = |seed| {
+        let mut store = Store::fresh();
+        store.reduce(Run::SetSeed(seed));
+        (store.leader(), store.now_ms())
+    };
+    assert_eq!(leaders(4), leaders(4));
+    assert!((1..12).any(|seed| leaders(seed) != leaders(0)));
+}
+
+#[test]
+fn a_seed_that_is_no_number_is_refused() {
+    let mut store = Store::fresh();
+    store.reduce(Run::SeedText("five".to_owned()));
+    assert_eq!(store.notice_keys(), ["option.seed"]);
+}
+
+#[test]
+fn the_strategy_can_be_switched_before_the_run() {
+    let mut store = Store::showing("figure-7");
+    let mut choices = crate::view_model::menu::menu(&store).probes.into_iter();
+    let decrement = choices.find(|choice| choice.label == "Decrement (paper)");
+    store.reduce(decrement.expect("it is on the menu").action);
+    assert_eq!(store.lab().probe(), ProbeStrategy::Decrement);
+    assert_eq!(
+        store.run.setup.source,
+        Source::BuiltIn("figure-7".to_owned())
+    );
+}
+
+#[test]
+fn an_invalid_script_shows_its_line_and_keeps_the_run() {
+    let mut store = Store::fresh();
+    let position = store.position();
+    store.reduce(View::Open(Dialog::Script));
+    store.open_text("cluster nodes=3\n\nfly to the moon\n");
+    let problem = store.view.script.problem.as_ref();
+    assert_eq!(problem.map(|problem| problem.line()), Some(3));
+    assert_eq!(store.view.dialog, Some(Dialog::Script));
+    assert_eq!(store.position(), position);
+}
+
+#[test]
+fn scripts_of_both_kinds_open() {
+    let mut store = Store::fresh();
+    store.open_text("cluster nodes=5 seed=3\n\nrun until quiet\n");
+    assert_eq!(store.lab().nodes().len(), 5);
+    store.open_text("add-nodes 3 voters=(1,2,3) index=2\n----\nok\n\ncampaign 1\n----\n");
+    assert!(store.lab().is_script());
+    assert!(store.view.script.problem.is_none());
+}
+
+#[test]
+fn no_script_text_panics() {
+    for text in [
+        "",
+        "\n\n",
+        "----",
+        "cluster",
+        "cluster nodes=300",
+        "add-nodes",
+        "add-nodes x",
+        "\u{0}",
+        "🐢 🐢",
+    ] {
+        let mut store = Store::fresh();
+        store.open_text(text);
+        store.reduce(Time::Step);
+        assert!(
+            !store.lab().nodes().is_empty() || store.lab().is_script(),
+            "{text:?}"
+        );
+    }
+}
+
+#[test]
+fn runs_without_a_rule_break_whatever_seed_and_strategy_the_page_has() {
+    for rule in cluster::rule::Rule::ALL {
+        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../sim/scenarios/modified");
+        let script = std::fs::read_to_string(format!("{folder}/{rule}.raft")).expect("it is kept");
+        let mut store = Store::fresh();
+        store.reduce(Run::SetSeed(77));
+        store.reduce(Run::SetProbe(ProbeStrategy::Decrement));
+        store.reduce(Run::ScriptLoaded(script, true));
+        assert_eq!(store.view.script.problem, None, "{rule}");
+        assert!(!store.lab().violations().is_empty(), "{rule}");
+    }
+}
+
+#[test]
+fn a_script_that_is_too_big_is_refused_in_words() {
+    let mut store = Store::fresh();
+    store.reduce(Run::ScriptLoaded("#".repeat(3_000_000), false));
+    assert_eq!(store.notice_keys(), ["notice.too_big"]);
+    assert_eq!((store.view.dialog, &*store.view.script.text), (None, ""));
+}
