@@ -402,3 +402,13 @@ fn what_is_wrong_with_the_options_outlasts_the_opening_of_a_run() {
     store.reduce(Run::Load("partition".to_owned()));
     assert_eq!(store.notice_keys(), keys);
 }
+
+#[test]
+fn the_panel_goes_when_it_opens_the_speakers_window() {
+    let mut store = Store::fresh();
+    store.reduce(View::Open(Dialog::Present));
+    let drawn = store.revision;
+    assert_eq!(store.reduce(View::Speaker), [Effect::Speaker]);
+    assert_eq!(store.view.dialog, None);
+    assert_ne!(store.revision, drawn);
+}

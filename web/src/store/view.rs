@@ -202,8 +202,8 @@ impl Store {
             View::CrashMode(on) => replace(&mut state.crash_mode, on),
             View::FocusValue => self.effect(Effect::FocusValue),
             View::Speaker => {
-                state.dialog = None;
-                self.effect(Effect::Speaker)
+                self.effect(Effect::Speaker);
+                replace(&mut self.view.dialog, None)
             }
             View::Resized(pane, size) => state.sizes.set(pane, size),
             View::Notify(key) => self.notify(key, Vec::new()),
