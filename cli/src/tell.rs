@@ -6,7 +6,6 @@ use std::path::PathBuf;
 use story::prose::plain;
 use story::texts::Locale;
 use story::words::{Depth, time};
-use story::{Moment, tell};
 
 #[derive(Debug, Args)]
 pub struct Options {
@@ -37,15 +36,13 @@ pub fn run(options: &Options) -> Result<Outcome, Outcome> {
     timeline.seek(0);
     while timeline.position() < end {
         timeline.step();
-        let moment = Moment::new(timeline.lab(), timeline.events(), depth);
-        let told = tell(&moment);
-        let news = told.news(&moment, locale);
+        let told = story::tell(timeline.lab(), timeline.events(), depth);
+        let news = told.news();
         if news.is_none() || news == last {
             continue;
         }
         last = news;
-        let headline = plain(&told.prose(&moment, locale, told.headline));
-        let why = plain(&told.reasons(&moment, locale));
+        let (headline, why) = (told.text(locale), plain(&told.reasons(locale)));
         let at = time(timeline.lab().now_ms());
         println!("{at}  {}", [headline, why].join(" ").trim_end());
     }

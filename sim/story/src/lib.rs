@@ -3,7 +3,11 @@
 //!
 //! Nothing here knows a browser or the state of a page.
 
+mod arg;
+mod claims;
+mod draft;
 mod election_wait;
+mod moment;
 pub mod narration;
 pub mod prose;
 mod setting;
@@ -12,5 +16,6 @@ mod told;
 pub mod words;
 
 pub use election_wait::ms_until_election;
+pub use moment::latest;
 pub use setting::{probe_key, setting_text};
-pub use told::{Arg, Moment, News, Told, latest, tell};
+pub use told::{News, Told, tell};

@@ -1,6 +1,6 @@
 //! What each sentence claims, compared with the [`World`].
 
-use crate::world::{Entry, World};
+use crate::world::{Entry, World, voters};
 use cluster::event::{ClientEvent, Event, NetworkEvent, NodeEvent};
 use cluster::input::{Input, NodeInput};
 use cluster::view::{Durability, MessageView, NodeView};
@@ -41,7 +41,7 @@ fn id(text: &str) -> NodeId {
 
 /// The votes that a node has, with the one that is just being counted.
 fn granted(node: &NodeView, more: u64) -> u64 {
-    node.votes.iter().filter(|(_, yes)| *yes).count() as u64 + more
+    voters(&node.config, |id| node.votes.contains(&(id, true))).len() as u64 + more
 }
 
 impl Said<'_> {
@@ -72,6 +72,13 @@ impl Said<'_> {
         self.world.earlier(self.id(name))
     }
 
+    /// Whether a node reaches enough voters, and how many.
+    fn reaches(&self, name: &str) -> Option<(bool, u64)> {
+        let node = self.node(name)?;
+        let reached = voters(&node.config, |id| self.world.answers(node, id));
+        Some((self.world.reaches_enough(node), reached.len() as u64))
+    }
+
     /// Whether a client's request of this step passes a test.
     fn asked(&self, test: impl Fn(&str) -> bool) -> bool {
         self.world.events.iter().any(|event| {
@@ -93,7 +100,13 @@ impl Said<'_> {
         let value = self.arg("value");
         let named = || world.named(value);
         let removed = || world.removed().iter().map(|cell| (cell.index, cell.term));
-        let needed = world.config().voters.len() as u64 / 2 + 1;
+        let is_committed = |entry: &Entry| world.is_committed(*entry);
+        let can_elect = || {
+            world
+                .nodes
+                .iter()
+                .any(|node| !node.is_learner && world.reaches_enough(node))
+        };
         let have = self.number("have");
         // A crash after a stage: the process was no longer as it was before the step.
         let by_hand = matches!(self.input, Input::Node(_, NodeInput::Crash));
@@ -124,7 +137,7 @@ impl Said<'_> {
                 let (disk, memory) = (self.node("node")?, self.earlier("node")?);
                 (disk.term, disk.vote) == (memory.term, memory.vote)
             }
-            "told.restarted_forgot" => {
+            "told.restarted_forgot" | "told.elected_with" => {
                 let node = self.node("node")?.id;
                 let held = |entry: &Entry| world.entry(node, *entry).is_some();
                 named()
@@ -134,16 +147,28 @@ impl Said<'_> {
             "told.restarted_empty" => self.node("node")?.log.last == 0,
             // That side can go on, and only its voters are counted.
             "told.split_why" => {
-                let mut voters = self.ids("side");
-                voters.retain(|id| world.config().voters.contains(id));
-                let works = |id: &&NodeId| {
-                    let node = world.node(**id);
+                let side = voters(world.config(), |id| self.ids("side").contains(&id));
+                let works = |id| {
+                    let node = world.node(id).filter(|_| side.contains(&id));
                     node.is_some_and(|node| node.up && !node.host.disk_stalled)
                 };
-                voters.len() as u64 == have && voters.iter().filter(works).count() as u64 >= needed
+                side.len() as u64 == have && world.decide(world.config(), works)
             }
-            "told.leader_cut_why" => self.node("node")?.config.voters.len() > 1,
-            "told.isolated_why" => self.node("leader")?.role == StateType::Leader,
+            "told.leader_cut_why" => !world.reaches_enough(self.node("node")?),
+            "told.isolated_why" => self.reaches("leader")? == (true, have),
+            "told.cannot_win" | "told.takes_alone_why" | "told.read_asked_alone" => {
+                self.reaches("node")? == (false, have)
+            }
+            "told.votes_next" => self.reaches("node")?.0,
+            "told.crash_led_next" | "told.play_next" => can_elect(),
+            "told.too_few" => !can_elect(),
+            "told.nobody" => world.leader().is_none(),
+            "told.leads" => world.leader()?.term == self.number("term"),
+            "told.restart_next" => {
+                let restart = Input::Node(self.id("node"), NodeInput::Restart);
+                world.lab.check(&restart).is_ok()
+            }
+            "told.heal_next" => !world.lab.network_faults().is_empty(),
             "told.link_cut_why" => self.node("from")?.up && self.node("to")?.up,
             "told.healed" => world.lab.cuts().is_empty(),
             "told.healed_term" => self.node("node")?.term > self.node("leader")?.term,
@@ -187,7 +212,10 @@ impl Said<'_> {
                         .iter()
                         .any(|node| world.has_text(node.id, value))
             }
-            "told.elected" | "told.stands_pre" => have == granted(self.earlier("node")?, 1),
+            "told.elected" | "told.stands_pre" => {
+                let is_yes = world.delivered().all(|answer| !answer.reject);
+                have == granted(self.earlier("node")?, is_yes.into())
+            }
             "told.counts" => have == granted(self.node("node")?, 0),
             "told.two_lead_why" => self.node("old")?.term < self.node("new")?.term,
             "told.deposed" => {
@@ -212,18 +240,40 @@ impl Said<'_> {
                     && self.node("leader")?.lead_transferee == self.id("peer")
             }
             "told.drops" => {
-                let dropped = removed().find(|(index, _)| *index == self.number("index"))?;
-                world.entry(self.id("leader"), dropped).is_none()
+                let (index, term) = removed().find(|(index, _)| *index == self.number("index"))?;
+                let sent = world.delivered().filter(|m| m.from == self.id("leader"));
+                let mut sent = sent.flat_map(|message| message.text.entries());
+                sent.any(|entry| entry.index == index && entry.term != term)
+            }
+            "told.drops_committed_why" => removed().any(|entry| is_committed(&entry)),
+            "told.survived" => named().iter().any(|entry| {
+                let leader = self.id("leader");
+                let is_inherited = world.leaders.get(&entry.1).is_some_and(|by| by.0 != leader);
+                is_committed(entry) && world.has(leader, *entry) && (is_inherited || !world.is_raft)
+            }),
+            "told.knows_all_why" => {
+                let leader = self.node("leader")?;
+                world.cell(leader.id, self.number("last"))?.term == leader.term
+            }
+            "told.older_why" => self.number("old") < self.node("leader")?.term,
+            "told.in_memory" => {
+                let node = self.id("node");
+                let is_new = |entry: &Entry| world.has(node, *entry) && !world.stored(node, *entry);
+                named().iter().any(is_new)
             }
             "told.drops_why" | "told.drops_all_why" => !removed().any(|e| world.is_committed(e)),
             "told.committed" => {
-                named().iter().any(|entry| world.is_committed(*entry))
+                named().iter().any(is_committed)
                     && named().iter().any(|entry| world.holders(*entry) == have)
             }
-            "told.knows" | "told.learns" => {
-                named().is_empty() || named().iter().any(|entry| world.is_committed(*entry))
+            "told.knows" | "told.knows_all" | "told.learns" | "told.gave_up_committed" => {
+                named().iter().any(is_committed)
             }
-            "told.knows_why" => have >= needed,
+            "told.knows_why" => {
+                let (config, holders) = (&self.node("leader")?.config, self.ids("holders"));
+                let hold = |entry: &Entry| holders.iter().all(|id| world.stored(*id, *entry));
+                named().iter().any(hold) && world.decide(config, |id| holders.contains(&id))
+            }
             "told.learns_why" => {
                 let leader = self.id("leader");
                 leader > 0 && world.delivered().next().is_none_or(|m| m.from == leader)
@@ -244,13 +294,8 @@ impl Said<'_> {
             "told.on_disk_leader" => {
                 let leader = world.node(self.id("node"))?;
                 let waits = |entry: &Entry| {
-                    let config = &leader.config;
-                    let lacks = |voters: &[NodeId]| {
-                        let stored = voters.iter().filter(|id| world.stored(**id, *entry));
-                        !voters.is_empty() && 2 * stored.count() <= voters.len()
-                    };
                     entry.0 > leader.log.committed
-                        && (lacks(&config.voters) || lacks(&config.voters_outgoing))
+                        && !world.decide(&leader.config, |id| world.stored(id, *entry))
                 };
                 named().is_empty() || named().iter().any(waits)
             }
@@ -286,11 +331,7 @@ impl Said<'_> {
             }
             "told.stands_why" | "told.stands_told" => {
                 let node = self.node("node")?;
-                let mut voters = node.config.voters.clone();
-                voters.extend(&node.config.voters_outgoing);
-                voters.retain(|id| *id != node.id);
-                voters.sort_unstable();
-                voters.dedup();
+                let voters = Vec::from_iter(voters(&node.config, |id| id != node.id));
                 let by_hand = matches!(self.input, Input::Node(_, NodeInput::Campaign));
                 !voters.is_empty()
                     && voters == self.ids("others")
@@ -300,13 +341,12 @@ impl Said<'_> {
                 let node = self.earlier("node")?;
                 (node.role, node.term) == (StateType::Candidate, self.number("old"))
             }
-            "told.votes_why" => {
+            "told.votes_why" | "told.would_vote_why" | "told.refuses_why" => {
                 let (message, log) = (world.delivered().next()?, self.earlier("node")?.log);
-                (message.log_term, message.index) >= (log.last_term, log.last)
+                let is_behind = (message.log_term, message.index) < (log.last_term, log.last);
+                is_behind == (key == "told.refuses_why")
             }
-            "told.would_vote" | "told.would_vote_why" => {
-                world.delivered().next()?.kind == MessageType::MsgPreVote
-            }
+            "told.would_vote" => world.delivered().next()?.kind == MessageType::MsgPreVote,
             "told.ignores" => self.id("leader") > 0,
             "told.refuses_voted" => {
                 let (message, node) = (world.delivered().next()?, self.node("node")?);
@@ -336,7 +376,8 @@ impl Said<'_> {
                 members.all(|id| {
                     let node = world.node(*id);
                     let counts = node.filter(|node| node.up || key == "told.quiet");
-                    counts.is_none_or(|node| node.log.last >= leader.log.last)
+                    let last = (leader.log.last, leader.log.last_term);
+                    counts.is_none_or(|node| (node.log.last, node.log.last_term) == last)
                 })
             }
             "told.quiet_why" => {
@@ -349,7 +390,10 @@ impl Said<'_> {
                 world.holders((log.last, log.last_term)) == have
             }
             // No other leader can.
-            "told.stuck" => self.node("leader")?.term >= world.leader()?.term,
+            "told.stuck" => {
+                self.node("leader")?.term >= world.leader()?.term
+                    && self.reaches("leader")? == (false, have)
+            }
             "told.read_asked_why" => !self.asked(|text| !text.contains("read=index")),
             _ => return None,
         })

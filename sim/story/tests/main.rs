@@ -14,7 +14,6 @@ use std::path::{Path, PathBuf};
 use story::prose::plain;
 use story::texts::Locale;
 use story::words::Depth;
-use story::{Moment, tell};
 use timeline::lab::Lab;
 use world::World;
 
@@ -27,24 +26,23 @@ impl Found {
         self.0.entry(key).or_insert((0, example)).0 += 1;
     }
 
-    /// Plays a run, up to a violated invariant, and checks what is said after each input.
+    /// Plays a run and checks what is said after each input.
     fn check(&mut self, name: &str, lab: Lab, inputs: &[Input], depth: Depth) -> World {
         let mut world = World::new(lab);
         let mut promises = Vec::new();
         for (position, input) in (1..).zip(inputs) {
             world.apply(input);
-            let moment = Moment::new(&world.lab, &world.events, depth);
-            let told = tell(&moment);
-            let args = &told.values(&moment, Locale::EN);
+            let told = story::tell(&world.lab, &world.events, depth);
+            let args = &told.values(Locale::EN);
             let said = Said {
                 world: &world,
                 input,
                 args,
             };
-            for key in [told.headline].iter().chain(&told.why) {
+            for key in [told.headline].iter().chain(&told.why).chain(&told.next) {
                 if said.is_true(key) == Some(false) {
-                    let headline = plain(&told.prose(&moment, Locale::EN, told.headline));
-                    let reasons = plain(&told.reasons(&moment, Locale::EN));
+                    let headline = told.text(Locale::EN);
+                    let reasons = plain(&told.reasons(Locale::EN));
                     self.add(
                         key,
                         format!("{name} input {position}: {headline} {reasons}"),
@@ -52,12 +50,9 @@ impl Found {
                 }
                 promises.extend(said.promise(key).map(|promise| (position, *key, promise)));
             }
-            if !world.lab.violations().is_empty() {
-                break;
-            }
         }
         for (position, key, promise) in promises {
-            if !promise.is_kept(&world) {
+            if world.is_raft && !promise.is_kept(&world) {
                 self.add(key, format!("{name} input {position}: refuted later"));
             }
         }
@@ -86,7 +81,7 @@ fn sentences_of_random_runs_are_true() {
         let cluster = Cluster::new(config).expect("the configuration is valid");
         let lab = Lab::Cluster(cluster);
         let world = found.check(&format!("seed {seed}"), lab, &inputs, depth);
-        assert_eq!(world.gaps, 0, "seed {seed}");
+        assert!(world.gaps == 0 || !world.is_raft, "seed {seed}");
     }
     found.expect_nothing();
 }

@@ -1,7 +1,9 @@
-//! Random runs: the clicks of a person, or with `wild` everything that scripts can do.
+//! Random runs: the clicks of a person, or with `wild` everything that scripts can do. In every third run rules are switched off and
+//! disks are lost.
 
-use cluster::input::{Input, NetworkInput, NodeInput, ReadMode, Request};
+use cluster::input::{Input, NetworkInput, NodeInput, ReadMode, Request, Setting};
 use cluster::prng::Prng;
+use cluster::rule::Rule;
 use cluster::{Cluster, ClusterConfig};
 use raft_core::StateType;
 
@@ -62,6 +64,17 @@ fn click(rng: &mut Prng, cluster: &Cluster) -> Input {
     choice.unwrap_or(Input::Next)
 }
 
+/// Takes away something that Raft counts on.
+fn sabotage(rng: &mut Prng, cluster: &Cluster) -> Input {
+    let down = cluster.nodes().into_iter().find(|node| !node.up);
+    let rule = Rule::ALL[rng.below(Rule::ALL.len() as u64) as usize];
+    let on = !cluster.rules().holds(rule);
+    match down.filter(|_| rng.below(4) == 0) {
+        Some(node) => Input::Node(node.id, NodeInput::LoseDisk),
+        None => Input::Set(Setting::Rule { rule, on }),
+    }
+}
+
 /// Makes the value of a proposal unique, so that it names one entry.
 fn name(input: &mut Input, serial: usize) {
     match input {
@@ -97,6 +110,7 @@ pub fn inputs(seed: u64, wild: bool, length: usize) -> (ClusterConfig, Vec<Input
             }
         }
         let mut input = match wild {
+            _ if seed % 3 == 2 && rng.below(200) == 0 => sabotage(&mut rng, &cluster),
             true if rng.below(100) < 4 => swarm::random_machine_input(&mut rng, &cluster),
             true => swarm::random_input(&mut rng, cluster.node_count(), sent, 92),
             false if rng.below(1000) < calm => click(&mut rng, &cluster),

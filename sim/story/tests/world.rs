@@ -3,13 +3,20 @@
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::input::Input;
 use cluster::view::{CellView, Durability, MessageView, NodeView};
-use raft_core::{ConfState, Index, MessageType, NodeId, StateType, Term};
-use std::collections::BTreeMap;
+use raft_core::{ConfState, Index, MessageType, NodeId, Rule, StateType, Term};
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
 use std::sync::Arc;
 use timeline::lab::Lab;
 
 pub type Entry = (Index, Term);
+
+/// The old and the new voters that pass a test.
+pub fn voters(config: &ConfState, test: impl Fn(NodeId) -> bool) -> BTreeSet<NodeId> {
+    let all = config.voters.iter().chain(&config.voters_outgoing);
+    all.copied().filter(|id| test(*id)).collect()
+}
 
 pub struct World {
     pub lab: Lab,
@@ -22,12 +29,14 @@ pub struct World {
     replaced: Vec<CellView>,
     /// The term of each entry, and that in which the node took it.
     taken: BTreeMap<(NodeId, Index), (Term, Term)>,
-    /// The configuration of each term's leader.
-    configs: BTreeMap<Term, ConfState>,
+    /// The leader of each term, and its configuration.
+    pub leaders: BTreeMap<Term, (NodeId, ConfState)>,
     /// What is committed, whether or not anybody knows it.
     pub committed: BTreeMap<Index, (Term, Arc<str>)>,
     /// How many entries the laboratory knew to be committed first: 0 while all rules of Raft hold.
     pub gaps: u64,
+    /// Whether all rules were in force so far, and no disk was lost.
+    pub is_raft: bool,
 }
 
 impl World {
@@ -40,9 +49,10 @@ impl World {
             logs: BTreeMap::new(),
             replaced: Vec::new(),
             taken: BTreeMap::new(),
-            configs: BTreeMap::new(),
+            leaders: BTreeMap::new(),
             committed: BTreeMap::new(),
             gaps: 0,
+            is_raft: true,
         };
         world.follow();
         world.before = world.nodes.clone();
@@ -53,6 +63,7 @@ impl World {
         self.events = self.lab.apply(input);
         self.before = mem::replace(&mut self.nodes, self.lab.nodes());
         self.replaced.clear();
+        self.is_raft &= self.lab.rules().all_hold() && self.lab.nodes_without_disk().is_empty();
         self.follow();
     }
 
@@ -70,12 +81,37 @@ impl World {
             .nodes
             .iter()
             .filter(|n| n.up && n.role == StateType::Leader);
-        leaders.max_by_key(|node| node.term)
+        leaders.rev().max_by_key(|node| node.term)
     }
 
-    /// The configuration of the newest leader, or else of the first node.
+    /// The configuration of the newest leader, or else of the first node among those that applied most.
     pub fn config(&self) -> &ConfState {
-        &self.leader().unwrap_or(&self.nodes[0]).config
+        let nodes = self.nodes.iter();
+        let furthest = nodes.min_by_key(|node| (!node.up, Reverse(node.log.machine)));
+        &self.leader().or(furthest).expect("there are nodes").config
+    }
+
+    /// Whether the voters that pass a test are enough, by the rules in force.
+    pub fn decide(&self, config: &ConfState, test: impl Fn(NodeId) -> bool) -> bool {
+        let rules = self.lab.rules().raft();
+        let enough = |voters: &[NodeId]| {
+            let yes = voters.iter().filter(|id| test(**id)).count();
+            let may_be_half = !rules.holds(Rule::QuorumSize) && yes > 0;
+            2 * yes > voters.len() || may_be_half && 2 * yes + 1 >= voters.len()
+        };
+        let old = &config.voters_outgoing;
+        enough(&config.voters) && (old.is_empty() || !rules.holds(Rule::JointQuorum) || enough(old))
+    }
+
+    /// Whether the second would answer the first.
+    pub fn answers(&self, node: &NodeView, other: NodeId) -> bool {
+        let cuts = self.lab.cuts();
+        let is_cut = cuts.contains(&(node.id, other)) || cuts.contains(&(other, node.id));
+        node.up && !is_cut && self.node(other).is_some_and(|one| one.up && !one.paused)
+    }
+
+    pub fn reaches_enough(&self, node: &NodeView) -> bool {
+        self.decide(&node.config, |id| self.answers(node, id))
     }
 
     pub fn cell(&self, node: NodeId, index: Index) -> Option<&CellView> {
@@ -90,24 +126,24 @@ impl World {
         self.cell(node, index).filter(|cell| cell.term == term)
     }
 
-    fn in_snapshot(&self, node: NodeId, index: Index) -> bool {
-        self.node(node).is_some_and(|n| n.log.snapshot.0 >= index)
+    fn in_snapshot(&self, node: NodeId, entry: Entry) -> bool {
+        let covers = self.node(node).is_some_and(|n| n.log.snapshot.0 >= entry.0);
+        covers && self.cell(node, entry.0).is_none() && self.is_committed(entry)
     }
 
     pub fn has(&self, node: NodeId, entry: Entry) -> bool {
-        self.entry(node, entry).is_some() || self.in_snapshot(node, entry.0)
+        self.entry(node, entry).is_some() || self.in_snapshot(node, entry)
     }
 
     pub fn stored(&self, node: NodeId, entry: Entry) -> bool {
         let cell = self.entry(node, entry);
         cell.is_some_and(|cell| cell.durability == Durability::Stored)
-            || self.in_snapshot(node, entry.0)
+            || self.in_snapshot(node, entry)
     }
 
     /// How many voters have an entry on disk.
     pub fn holders(&self, entry: Entry) -> u64 {
-        let voters = self.config().voters.iter();
-        voters.filter(|id| self.stored(**id, entry)).count() as u64
+        voters(self.config(), |id| self.stored(id, entry)).len() as u64
     }
 
     pub fn has_text(&self, node: NodeId, text: &str) -> bool {
@@ -116,6 +152,10 @@ impl World {
     }
 
     pub fn is_committed(&self, (index, term): Entry) -> bool {
+        if !self.is_raft {
+            // Nothing is certain then: committed is what a node first took to be.
+            return self.lab.chosen(index).is_some_and(|first| first.0 == term);
+        }
         self.committed
             .get(&index)
             .is_some_and(|(chosen, _)| *chosen == term)
@@ -165,7 +205,8 @@ impl World {
     fn follow(&mut self) {
         for node in &self.nodes {
             if node.up && node.role == StateType::Leader {
-                self.configs.insert(node.term, node.config.clone());
+                self.leaders
+                    .insert(node.term, (node.id, node.config.clone()));
             }
         }
         let is_change = |event: &Event| {
@@ -226,7 +267,7 @@ impl World {
     fn commit(&mut self) {
         let known = self.committed.keys().next_back().copied().unwrap_or(0);
         let mut newest = (known, None);
-        for (term, config) in &self.configs {
+        for (term, (_, config)) in &self.leaders {
             let majority = |voters: &[NodeId]| {
                 let mut reached: Vec<_> = voters
                     .iter()

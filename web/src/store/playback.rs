@@ -218,16 +218,15 @@ impl Store {
         true
     }
 
-    /// The present step, to be told.
-    pub fn moment(&self) -> story::Moment<'_> {
+    /// What is said of the present step.
+    pub fn told(&self) -> story::Told {
         let timeline = &self.run.timeline;
-        story::Moment::new(timeline.lab(), timeline.events(), self.depth())
+        story::tell(timeline.lab(), timeline.events(), self.depth())
     }
 
     /// What the present step has to say that is worth a stop.
     pub fn news(&self) -> Option<News> {
-        let moment = self.moment();
-        story::tell(&moment).news(&moment, self.view.prefs.locale)
+        self.told().news()
     }
 
     /// Stops time for a moment when there is a new sentence, so that it can be read.

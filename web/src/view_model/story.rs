@@ -13,7 +13,7 @@ use crate::store::recent::RecentStep;
 use crate::store::{Store, catalogue};
 use ::script::library::DEFAULT_NODES;
 use ::story::narration::{self, DETAIL, Sentence};
-use ::story::prose::{self, Piece, Prose};
+use ::story::prose::{Piece, Prose};
 
 /// Number of earlier steps that are listed.
 const MAX_PAST: usize = 3;
@@ -121,13 +121,12 @@ pub struct PastVm {
 
 /// The story column.
 pub fn story(store: &Store) -> StoryVm {
-    let (moment, locale) = (store.moment(), store.view.prefs.locale);
-    let mut told = ::story::tell(&moment);
+    let (mut told, locale) = (store.told(), store.view.prefs.locale);
     let is_at_end = store.run.timeline.position() == store.run.timeline.len();
     if store.is_to_be_told() {
-        told = told.forward("told.from_start_next");
+        (told.forward, told.next) = (true, Some("told.from_start_next"));
     } else if store.next_stop().is_some() {
-        told = told.forward("told.on_next");
+        (told.forward, told.next) = (true, Some("told.on_next"));
     } else if told.forward
         && is_at_end
         && !store.run.changed
@@ -135,14 +134,14 @@ pub fn story(store: &Store) -> StoryVm {
     {
         (told.forward, told.next) = (false, None);
     }
-    let text = |key: &str| told.prose(&moment, locale, key);
+    let text = |key: &str| told.prose(locale, key);
     let starts_time = |key: &&str| ["told.play_next", "told.crash_led_next"].contains(key);
     let is_running = store.playback.playing;
     let next = told.next.filter(|key| !is_running || !starts_time(key));
     // The author of a scenario knows better, except why a promise is broken.
     let why = match super::script::caption(store).filter(|_| !told.bad) {
         Some(caption) => vec![Piece::Plain(caption)],
-        None => told.reasons(&moment, locale),
+        None => told.reasons(locale),
     };
     StoryVm {
         headline: text(told.headline),
@@ -164,9 +163,7 @@ pub fn story(store: &Store) -> StoryVm {
 
 /// The headline alone, for the speaker's window and for exported texts.
 pub fn headline(store: &Store) -> String {
-    let (moment, locale) = (store.moment(), store.view.prefs.locale);
-    let told = ::story::tell(&moment);
-    prose::plain(&told.prose(&moment, locale, told.headline))
+    store.told().text(store.view.prefs.locale)
 }
 
 fn facts(store: &Store) -> FactsVm {

@@ -1,19 +1,11 @@
 //! Clients: proposals, requests, answers.
 
-use super::{Arg, IntoArg, Moment, Told, facts};
-use crate::words;
-use cluster::event::{ClientEvent, Event, LogEvent, NetworkEvent, NodeEvent, RetryReason};
+use super::*;
+use cluster::event::{ClientEvent, LogEvent, NetworkEvent, NodeEvent, RetryReason};
 use cluster::kv::Reply;
-use cluster::view::CellView;
 use raft_core::{MessageType, NodeId, StateType};
 
-pub(super) fn summary(step: &Moment) -> Option<Told> {
-    step.find(|event| answered(step, event))
-        .or_else(|| step.find(|event| ended(step, event)))
-        .or_else(|| step.find(|event| asked(step, event)))
-}
-
-fn answered(step: &Moment, event: &Event) -> Option<Told> {
+pub(super) fn answered(step: &Moment, event: &Event) -> Option<Draft> {
     let Event::Client(ClientEvent::RequestAnswered {
         node,
         text,
@@ -25,7 +17,7 @@ fn answered(step: &Moment, event: &Event) -> Option<Told> {
         return None;
     };
     let mut args = facts![
-        node = words::node(*node),
+        node = Node(*node),
         value = text,
         reply = Arg::Reply(given.clone())
     ]
@@ -34,72 +26,45 @@ fn answered(step: &Moment, event: &Event) -> Option<Told> {
         let newest = Arg::Reply(Reply::Value(stale.newest.clone()));
         args.push(("newest", newest));
         return Some(
-            Told::new("told.stale", &args)
+            Draft::new("told.stale", &args)
                 .why("told.stale_why")
                 .next("told.stale_next"),
         );
     }
     Some(match given {
-        Reply::Value(_) => Told::new("told.read", &args).why("told.read_why"),
+        Reply::Value(_) => Draft::new("told.read", &args).why("told.read_why"),
         Reply::Swapped { swapped: false } => {
-            Told::new("told.not_swapped", &args).why("told.not_swapped_why")
+            Draft::new("told.not_swapped", &args).why("told.not_swapped_why")
         }
         _ => {
-            let leader = step.leaders().first().map(|leader| words::node(leader.id));
-            let summary = Told::new("told.done", &args).why("told.done_why");
+            let leader = step.leaders().first().map(|leader| Node(leader.id));
+            let draft = Draft::new("told.done", &args).why("told.done_why");
             match leader {
-                Some(leader) => summary.with(facts![leader]).next("told.done_next"),
-                None => summary,
+                Some(leader) => draft.with(facts![leader]).next("told.done_next"),
+                None => draft,
             }
         }
     })
 }
 
-fn ended(step: &Moment, event: &Event) -> Option<Told> {
+pub(super) fn ended(step: &Moment, event: &Event) -> Option<Draft> {
     match event {
-        Event::Client(ClientEvent::RequestUnknown { text, .. }) => {
-            let held: Vec<(NodeId, CellView)> = step
-                .nodes
-                .iter()
-                .filter_map(|node| {
-                    let cells = step.lab.cells(node.id, node.log.first..=node.log.last);
-                    let cell = cells.into_iter().find(|cell| *cell.text == **text)?;
-                    Some((node.id, cell))
-                })
-                .collect();
-            let is_replaced = |(_, cell): &(NodeId, CellView)| {
-                let chosen = step.lab.chosen(cell.index);
-                chosen.is_some_and(|(term, _)| term != cell.term)
-            };
-            let holders: Vec<NodeId> = held.iter().map(|(node, _)| *node).collect();
-            let args = facts![value = text, holders = Arg::Nodes(holders.to_vec())];
-            let summary = Told::new("told.gave_up", args);
-            let is_committed = |(_, cell): &(NodeId, CellView)| {
-                let chosen = step.lab.chosen(cell.index);
-                chosen.is_some_and(|(term, _)| term == cell.term)
-            };
-            Some(summary.why(match () {
-                () if held.is_empty() => "told.gave_up_unknown",
-                () if held.iter().any(is_committed) => "told.gave_up_committed",
-                () if held.iter().all(is_replaced) => "told.gave_up_replaced",
-                () => "told.gave_up_held",
-            }))
-        }
+        Event::Client(ClientEvent::RequestUnknown { text, .. }) => Some(gave_up(step, text)),
         Event::Client(ClientEvent::RequestFailed { node, text, .. }) => {
-            let args = facts![node = words::node(*node), value = text];
-            Some(Told::new("told.refused", args).why("told.refused_told"))
+            let args = facts![node = Node(*node), value = text];
+            Some(Draft::new("told.refused", args).why("told.refused_told"))
         }
         Event::Client(ClientEvent::RequestRetried {
             node, text, reason, ..
         }) => {
-            let args = facts![node = words::node(*node), value = text];
+            let args = facts![node = Node(*node), value = text];
             let why = match reason {
                 RetryReason::Dropped => "told.retry_refused",
                 RetryReason::TimedOut => "told.retry_late",
                 RetryReason::Crashed => "told.retry_crashed",
             };
             Some(
-                Told::new("told.retry", args)
+                Draft::new("told.retry", args)
                     .why(why)
                     .why("told.retry_once"),
             )
@@ -108,7 +73,26 @@ fn ended(step: &Moment, event: &Event) -> Option<Told> {
     }
 }
 
-fn asked(step: &Moment, event: &Event) -> Option<Told> {
+fn gave_up(step: &Moment, text: &str) -> Draft {
+    let logs = step.nodes.iter();
+    let entries = logs.flat_map(|node| step.lab.cells(node.id, node.log.first..=node.log.last));
+    // A client that asked again may have left several entries: the one that came furthest tells its fate.
+    let entry = entries
+        .filter(|entry| *entry.text == *text)
+        .max_by_key(|entry| (step.is_committed(entry), !step.is_replaced(entry)));
+    let Some(entry) = entry else {
+        return Draft::new("told.gave_up", facts![value = text]).why("told.gave_up_unknown");
+    };
+    let holders = Nodes(step.those(&|node| step.copy(node, &entry).is_some()));
+    Draft::new("told.gave_up", facts![value = Arg::entry(&entry), holders]).why_of(&[
+        "told.gave_up_committed",
+        "told.gave_up_replaced",
+        "told.gave_up_held",
+        "told.gave_up_unknown",
+    ])
+}
+
+pub(super) fn asked(step: &Moment, event: &Event) -> Option<Draft> {
     let (node, value) = match event {
         Event::Node(NodeEvent::Proposed { node, data }) => (*node, data),
         Event::Node(NodeEvent::ProposalDropped { node, data }) => {
@@ -125,53 +109,37 @@ fn asked(step: &Moment, event: &Event) -> Option<Told> {
         Event::Log(LogEvent::Appended { node: at, last, .. }) if *at == node => Some(*last),
         _ => None,
     });
-    let name = words::node(node);
-    if let Some(index) = appended {
-        let reach = step.reach(node);
-        let summary =
-            Told::new("told.takes", facts![node = name, value, index]).with(&step.count(reach));
-        return Some(match reach >= step.needed() {
-            true => summary.why("told.takes_why").forward("told.takes_next"),
-            false => summary
-                .headline("told.takes_alone")
-                .why("told.takes_alone_why")
-                .next("told.takes_alone_next"),
-        });
-    }
     let view = step.node(node)?;
-    if view.role == StateType::Leader {
-        let reach = step.reach(node);
-        let summary = Told::new("told.read_asked", facts![node = name, value]);
-        let why = match reach >= step.needed() {
-            true => "told.read_asked_why",
-            false => "told.read_asked_alone",
-        };
-        let has_to_ask = value.contains("read=index");
-        return Some(summary.with(&step.count(reach)).why_if(has_to_ask, why));
-    }
-    let leader = step.node(view.lead)?;
-    let args = facts![node = name, value, leader = words::node(leader.id)];
-    let cut = step.cuts.contains(&(node, leader.id));
-    let summary = Told::new("told.forwards", args);
-    let leads = leader.role == StateType::Leader;
-    Some(match leader.up && !cut {
-        true if leads => summary
+    let args = facts![node = Node(node), value, leader = Node(view.lead)];
+    let draft = |headline| Draft::new(headline, args).count(step.reach(view));
+    Some(match appended {
+        Some(index) => draft("told.takes")
+            .with(facts![value = Arg::at(step, node, index), index])
+            .why("told.takes_why")
+            .forward("told.takes_next")
+            .otherwise("told.takes_alone")
+            .why("told.takes_alone_why")
+            .next("told.takes_alone_next"),
+        None if view.paused => draft("told.read_asked"),
+        None if view.role == StateType::Leader => match value.contains("read=index") {
+            true => {
+                draft("told.read_asked").why_of(&["told.read_asked_alone", "told.read_asked_why"])
+            }
+            false => draft("told.read_asked"),
+        },
+        None if view.lead == 0 => return None,
+        None => draft("told.forwards")
             .why_if(!value.starts_with("get "), "told.forwards_why")
+            .why_of(&["told.forwards_deposed", "told.forwards_lost"])
             .forward("told.forwards_next"),
-        true => summary.why("told.forwards_deposed"),
-        false => summary.why("told.forwards_lost"),
     })
 }
 
-fn refused(step: &Moment, node: NodeId, value: &str) -> Told {
+fn refused(step: &Moment, node: NodeId, value: &str) -> Draft {
     let view = step.node(node);
     let is_leader = view.is_some_and(|view| view.role == StateType::Leader);
     let transferee = view.map_or(0, |view| view.lead_transferee);
-    let args = facts![
-        node = words::node(node),
-        value,
-        peer = words::node_or_none(transferee)
-    ];
+    let args = facts![node = Node(node), value, peer = Node(transferee)];
     // A forwarded proposal: the client hears nothing.
     let is_forwarded = step.any(|event| match event {
         Event::Network(NetworkEvent::Delivered { message }) => {
@@ -180,13 +148,13 @@ fn refused(step: &Moment, node: NodeId, value: &str) -> Told {
         _ => false,
     });
     let lead = view.map_or(0, |view| view.lead);
-    let summary = match () {
-        () if transferee > 0 => Told::new("told.refused_transfer", args),
-        () if !is_leader && lead != 0 => Told::new("told.refused_not_leading", args),
-        () if !is_leader => Told::new("told.refused_leaderless", args),
-        () => Told::new("told.refused", args),
+    let draft = match () {
+        () if transferee > 0 => Draft::new("told.refused_transfer", args),
+        () if !is_leader && lead != 0 => Draft::new("told.refused_not_leading", args),
+        () if !is_leader => Draft::new("told.refused_leaderless", args),
+        () => Draft::new("told.refused", args),
     };
-    summary.why(if is_forwarded {
+    draft.why(if is_forwarded {
         "told.refused_untold"
     } else {
         "told.refused_told"

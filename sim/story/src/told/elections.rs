@@ -1,182 +1,142 @@
 //! Elections: campaigns, votes, refusals, and their reasons.
 
-use super::{Arg, IntoArg, Moment, Told, facts};
-use crate::words;
-use cluster::event::{Event, NetworkEvent, NodeEvent};
-use cluster::rule::Rule;
+use super::*;
+use cluster::event::{NetworkEvent, NodeEvent};
+use cluster::view::{MessageView, NodeView};
 use raft_core::{MessageType, NodeId, RaftEvent, StateType, Term};
-use std::collections::BTreeSet;
 
-pub(super) fn summary(step: &Moment) -> Option<Told> {
-    step.find(|event| match event {
+pub(super) fn stands_or_votes(step: &Moment, event: &Event) -> Option<Draft> {
+    match *event {
         Event::Node(NodeEvent::RoleChanged {
             node,
             term,
             from,
-            to: StateType::Candidate,
-        }) => Some(campaigns(step, *node, *term, *from)),
-        Event::Node(NodeEvent::RoleChanged {
-            node,
-            term,
-            to: StateType::PreCandidate,
-            ..
+            to,
         }) => {
-            let args = facts![node = words::node(*node), term, next_term = term + 1];
-            Some(
-                Told::new("told.pre_stands", args)
-                    .why("told.pre_stands_why")
-                    .forward("told.votes_next"),
-            )
+            let view = step.node(node)?;
+            let (headline, why) = match to {
+                StateType::Candidate => cause(step, view, from),
+                StateType::PreCandidate => ("told.pre_stands", "told.pre_stands_why"),
+                _ => return None,
+            };
+            Some(stands(step, view, term, headline).why_of(&["told.cannot_win", why]))
         }
         Event::Node(NodeEvent::VoteCast {
             node,
             term,
             candidate,
         }) if node != candidate => {
-            let args = facts![
-                node = words::node(*node),
-                from = words::node(*candidate),
-                term
-            ];
-            let is_checked = step
-                .lab
-                .rules()
-                .holds(Rule::Raft(raft_core::Rule::UpToDateVote));
-            Some(Told::new("told.votes", args).why(match is_checked {
-                true => "told.votes_why",
-                false => "told.votes_unchecked_why",
-            }))
+            let args = facts![node = Node(node), from = Node(candidate), term];
+            let why = ["told.votes_why", "told.votes_unchecked_why"];
+            Some(Draft::new("told.votes", args).why_of(&why))
+        }
+        _ => None,
+    }
+}
+
+fn handed_over_by(step: &Moment) -> Option<NodeId> {
+    step.find(|event| match event {
+        Event::Network(NetworkEvent::Delivered { message }) => {
+            (message.kind == MessageType::MsgTimeoutNow).then_some(message.from)
         }
         _ => None,
     })
-    .or_else(|| step.find(|event| answers(step, event)))
-    .or_else(|| step.find(|event| follows(step, event)))
 }
 
-fn campaigns(step: &Moment, node: NodeId, term: Term, from: StateType) -> Told {
-    let config = step.node(node).map(|node| &node.config);
-    let voters = config.map(|config| config.voters.iter().chain(&config.voters_outgoing));
-    let others: BTreeSet<NodeId> = cluster::gather(voters.into_iter().flatten().copied());
-    let others: Vec<NodeId> = others.into_iter().filter(|id| *id != node).collect();
-    let is_alone = others.is_empty();
-    let transferred_by = step.find(|event| match event {
-        Event::Network(NetworkEvent::Delivered { message })
-            if message.kind == MessageType::MsgTimeoutNow =>
-        {
-            Some(message.from)
-        }
-        _ => None,
-    });
-    let by_hand = !step
-        .any(|event| matches!(event, Event::Node(NodeEvent::Ticked { node: at }) if *at == node));
-    let args = facts![
-        node = words::node(node),
-        term,
-        old = term - 1,
-        others = Arg::Nodes(others.to_vec()),
-        leader = words::node_or_none(transferred_by.unwrap_or(0))
-    ];
-    let summary = Told::new("told.stands", args).forward("told.votes_next");
-    let granted = step.granted();
-    match (transferred_by, from) {
-        (Some(_), _) => summary
-            .headline("told.stands_handed")
-            .why("told.stands_handed_why"),
-        (_, StateType::PreCandidate) if granted.is_some() => summary
-            .with(&step.count(granted.unwrap_or_default()))
-            .why("told.stands_pre"),
-        (_, StateType::Candidate) => summary.headline("told.again").why("told.again_why"),
-        _ if is_alone => summary.why("told.stands_alone"),
-        _ if by_hand => summary.why("told.stands_told"),
-        _ => summary.why("told.stands_why"),
+/// Why a node stands for election: the headline and its reason.
+fn cause(step: &Moment, node: &NodeView, from: StateType) -> (&'static str, &'static str) {
+    let ticked = Event::Node(NodeEvent::Ticked { node: node.id });
+    match from {
+        _ if handed_over_by(step).is_some() => ("told.stands_handed", "told.stands_handed_why"),
+        StateType::PreCandidate if step.granted().is_some() => ("told.stands", "told.stands_pre"),
+        StateType::Candidate => ("told.again", "told.again_why"),
+        _ if voters(node).len() == 1 => ("told.stands", "told.stands_alone"),
+        _ if step.events.contains(&ticked) => ("told.stands", "told.stands_why"),
+        _ => ("told.stands", "told.stands_told"),
     }
 }
 
-/// A refused request for a vote, or an answer that arrived.
-fn answers(step: &Moment, event: &Event) -> Option<Told> {
+fn stands(step: &Moment, node: &NodeView, term: Term, headline: &'static str) -> Draft {
+    let others = voters(node).into_iter().filter(|id| *id != node.id);
+    let args = facts![
+        node = Node(node.id),
+        term,
+        old = term.saturating_sub(1),
+        next_term = term.saturating_add(1),
+        others = Nodes(others.collect()),
+        leader = Node(handed_over_by(step).unwrap_or(0))
+    ];
+    let too_few = Some(step.reach(node)).filter(|reach| !reach.is_enough);
+    Draft::new(headline, args)
+        .count(too_few.unwrap_or_else(|| tally(step, node)))
+        .forward("told.votes_next")
+        .next("told.stuck_next")
+        .next("told.play_next")
+}
+
+/// The votes with which a node wins in this step.
+pub(super) fn tally(step: &Moment, node: &NodeView) -> Count {
+    let count = step.count(node, &[]);
+    let have = step.granted().unwrap_or(count.needed);
+    Count { have, ..count }
+}
+
+pub(super) fn counts(step: &Moment, node: &NodeView) -> Draft {
+    let votes = step.those(&|voter| node.votes.contains(&(voter.id, true)));
+    Draft::new("told.counts", facts![node = Node(node.id)]).count(step.count(node, &votes))
+}
+
+/// A request for a vote that gets no new one, or an answer that arrived.
+pub(super) fn answers(step: &Moment, event: &Event) -> Option<Draft> {
     let Event::Network(NetworkEvent::Delivered { message }) = event else {
         return None;
     };
-    let (to, from) = (step.node(message.to)?, message.from);
+    let to = step.node(message.to)?;
     match message.kind {
-        MessageType::MsgVote | MessageType::MsgPreVote => Some(refuses(
-            step,
-            to,
-            from,
-            (message.term, message.log_term, message.index),
-        )),
-        MessageType::MsgVoteResp | MessageType::MsgPreVoteResp
-            if matches!(to.role, StateType::Candidate | StateType::PreCandidate) =>
-        {
-            let have = to.votes.iter().filter(|(_, granted)| *granted).count();
-            let summary = Told::new("told.counts", facts![node = words::node(to.id)]);
-            Some(summary.with(&step.count(have)))
+        MessageType::MsgVote | MessageType::MsgPreVote => Some(decides(step, to, message)),
+        MessageType::MsgVoteResp | MessageType::MsgPreVoteResp => {
+            let stands = matches!(to.role, StateType::Candidate | StateType::PreCandidate);
+            stands.then(|| counts(step, to))
         }
         _ => None,
     }
 }
 
-fn refuses(
-    step: &Moment,
-    to: &cluster::view::NodeView,
-    from: NodeId,
-    (term, log_term, index): (Term, Term, u64),
-) -> Told {
-    let log = &to.log;
+fn decides(step: &Moment, to: &NodeView, request: &MessageView) -> Draft {
+    let (behind, own, theirs) = match request.log_term == to.log.last_term {
+        true => ("told.refuses_short", to.log.last, request.index),
+        false => ("told.refuses_term", to.log.last_term, request.log_term),
+    };
     let args = facts![
-        node = words::node(to.id),
-        from = words::node(from),
-        other = words::node_or_none(to.vote),
-        leader = words::node_or_none(to.lead),
-        own = if log_term == log.last_term {
-            log.last
-        } else {
-            log.last_term
-        },
-        theirs = if log_term == log.last_term {
-            index
-        } else {
-            log_term
-        },
-        term,
-        ms = to.timers.tick_ms * to.timers.heartbeat_timeout.max(1) * 10
+        node = Node(to.id),
+        from = Node(request.from),
+        other = Node(to.vote),
+        leader = Node(to.lead),
+        own,
+        theirs,
+        term = request.term
     ];
-    let decision = step.find(|event| match event {
-        Event::Node(NodeEvent::Raft { node, event }) if *node == to.id => Some(event),
-        _ => None,
-    });
-    match () {
-        () if matches!(decision, Some(RaftEvent::LeaseNotExpired { .. })) => {
-            let leads = to.role == StateType::Leader;
-            let headline = if leads {
-                "told.ignores_leads"
-            } else {
-                "told.ignores"
-            };
-            Told::new(headline, args).why("told.ignores_why")
-        }
-        () if matches!(decision, Some(RaftEvent::CastVote(vote)) if vote.msg_type == MessageType::MsgVote) => {
-            Told::new("told.votes_again", args)
-        }
-        () if matches!(decision, Some(RaftEvent::CastVote(_))) => {
-            Told::new("told.would_vote", args).why("told.would_vote_why")
-        }
-        () if to.term > term => Told::new("told.old_term", args),
-        () if log_term < log.last_term => {
-            Told::new("told.refuses_term", args).why("told.refuses_why")
-        }
-        () if log_term == log.last_term && index < log.last => {
-            Told::new("told.refuses_short", args).why("told.refuses_why")
-        }
-        () if to.vote != 0 && to.vote != from => {
-            Told::new("told.refuses_voted", args).why("told.refuses_voted_why")
-        }
-        () => Told::new("told.refuses", args),
-    }
+    let draft = |headline| Draft::new(headline, args);
+    let has_voted = to.term == request.term && ![0, request.from].contains(&to.vote);
+    let decision = match step.raft_events().next() {
+        Some(RaftEvent::LeaseNotExpired { .. }) => draft("told.ignores_leads")
+            .why("told.ignores_why")
+            .otherwise("told.ignores")
+            .why("told.ignores_why"),
+        Some(RaftEvent::CastVote(vote)) => match vote.msg_type {
+            MessageType::MsgVote => draft("told.votes_again"),
+            _ => draft("told.would_vote").why("told.would_vote_why"),
+        },
+        _ if to.term > request.term => draft("told.old_term"),
+        _ if theirs < own => draft(behind).why("told.refuses_why"),
+        _ if has_voted => draft("told.refuses_voted").why("told.refuses_voted_why"),
+        _ => return draft("told.refuses"),
+    };
+    decision.otherwise("told.refuses")
 }
 
 /// A node follows the leader of a new term.
-fn follows(step: &Moment, event: &Event) -> Option<Told> {
+pub(super) fn follows(step: &Moment, event: &Event) -> Option<Draft> {
     let (Event::Node(NodeEvent::RoleChanged {
         node,
         term,
@@ -192,13 +152,14 @@ fn follows(step: &Moment, event: &Event) -> Option<Told> {
         Event::Node(NodeEvent::RoleChanged { from, .. }) => *from,
         _ => StateType::Follower,
     };
-    let args = facts![
-        node = words::node(*node),
-        leader = words::node_or_none(lead),
-        term
-    ];
+    let args = facts![node = Node(*node), leader = Node(lead), term];
     (lead != 0).then(|| {
-        let summary = Told::new("told.follows", args);
-        summary.why_if(from == StateType::Candidate, "told.follows_why")
+        let draft = Draft::new("told.follows", args);
+        let is_later =
+            step.any(|event| matches!(event, Event::Node(NodeEvent::TermChanged { .. })));
+        draft.why_if(
+            from == StateType::Candidate && !is_later,
+            "told.follows_why",
+        )
     })
 }

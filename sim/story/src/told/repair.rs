@@ -1,16 +1,30 @@
 //! Log repair: an append is refused, and the leader searches for the index up to which both logs agree.
 
-use super::{IntoArg, Moment, Told, facts};
-use crate::words;
-use cluster::event::{Event, LogEvent};
+use super::*;
+use cluster::event::{LogEvent, TruncateReason};
 use raft_core::{ProbeStrategy, ProgressState};
 
-pub(super) fn summary(step: &Moment) -> Option<Told> {
-    step.find(|event| refused(step, event))
-        .or_else(|| step.find(next_moved))
+pub(super) fn replaced(_: &Moment, event: &Event) -> Option<Draft> {
+    let Event::Log(LogEvent::Truncated {
+        node,
+        removed,
+        reason: TruncateReason::Conflict { leader, index, .. },
+    }) = event
+    else {
+        return None;
+    };
+    let (value, harmless) = match removed.len() {
+        0 => (Arg::Indexes(*index, *index), "told.drops_why"),
+        1 => (Arg::Entries(removed.clone()), "told.drops_why"),
+        _ => (Arg::Entries(removed.clone()), "told.drops_all_why"),
+    };
+    let args = facts![node = Node(*node), value, leader = Node(*leader), index];
+    let why = [harmless, "told.drops_committed_why"];
+    let draft = Draft::new("told.drops", args).why_of(&why);
+    Some(draft.otherwise("told.drops_unchecked").why_of(&why))
 }
 
-fn refused(step: &Moment, event: &Event) -> Option<Told> {
+pub(super) fn refused(step: &Moment, event: &Event) -> Option<Draft> {
     let Event::Log(LogEvent::AppRejected {
         follower,
         leader,
@@ -24,8 +38,8 @@ fn refused(step: &Moment, event: &Event) -> Option<Told> {
         return None;
     };
     let args = facts![
-        node = words::node(*follower),
-        leader = words::node(*leader),
+        node = Node(*follower),
+        leader = Node(*leader),
         index,
         theirs = leader_term,
         own = follower_term.unwrap_or(0),
@@ -33,19 +47,19 @@ fn refused(step: &Moment, event: &Event) -> Option<Told> {
         hint,
         hint_term
     ];
-    let summary = match follower_term {
-        Some(_) => Told::new("told.refuses_append", args),
-        None => Told::new("told.too_short", args).why("told.too_short_why"),
+    let draft = match follower_term {
+        Some(_) => Draft::new("told.refuses_append", args),
+        None => Draft::new("told.too_short", args).why("told.too_short_why"),
     };
     let hinted = *hint_term > 0;
     Some(
-        summary
+        draft
             .why_if(hinted, "told.hint")
             .forward("told.refuses_next"),
     )
 }
 
-fn next_moved(event: &Event) -> Option<Told> {
+pub(super) fn next_moved(_: &Moment, event: &Event) -> Option<Draft> {
     let Event::Log(LogEvent::RejectHandled {
         leader,
         follower,
@@ -63,8 +77,8 @@ fn next_moved(event: &Event) -> Option<Told> {
         return None;
     };
     let args = facts![
-        leader = words::node(*leader),
-        node = words::node(*follower),
+        leader = Node(*leader),
+        node = Node(*follower),
         next = next_after,
         matched = next_after.saturating_sub(1),
         hint,
@@ -72,18 +86,18 @@ fn next_moved(event: &Event) -> Option<Told> {
         search
     ];
     let by_one = next_before.saturating_sub(*next_after) == 1;
-    let summary = match () {
+    let draft = match () {
         () if *state == ProgressState::Replicate => {
-            Told::new("told.back_sure", args).why("told.back_sure_why")
+            Draft::new("told.back_sure", args).why("told.back_sure_why")
         }
         () if *strategy == ProbeStrategy::Decrement => {
-            Told::new("told.back_one", args).why("told.back_one_paper")
+            Draft::new("told.back_one", args).why("told.back_one_paper")
         }
-        () if by_one => Told::new("told.back_one", args),
+        () if by_one => Draft::new("told.back_one", args),
         () if search < hint && *search > 0 => {
-            Told::new("told.back", args).why("told.back_searched")
+            Draft::new("told.back", args).why("told.back_searched")
         }
-        () => Told::new("told.back", args).why("told.back_hint"),
+        () => Draft::new("told.back", args).why("told.back_hint"),
     };
-    Some(summary.forward("told.back_next"))
+    Some(draft.forward("told.back_next"))
 }

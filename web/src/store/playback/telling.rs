@@ -37,9 +37,9 @@ impl Store {
                 stops.extend((shown != last_caption).then_some(stop));
                 shown = caption;
             }
-            small = small.or_else(|| story::tell(&self.moment()).is_event.then_some(position));
+            small = small.or_else(|| self.told().is_event.then_some(position));
             let news = self.news().filter(|news| last.as_ref() != Some(news));
-            if let Some(news) = news.filter(|news| !news.is_routine || caption != last_caption) {
+            if let Some(news) = news.filter(|news| !news.is_routine() || caption != last_caption) {
                 stops.push(position);
                 (last, last_caption) = (Some(news), caption);
             }

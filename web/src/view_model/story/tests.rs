@@ -3,6 +3,7 @@ use super::*;
 use crate::action::{Client, Command, Run, Select, Verb};
 use crate::i18n::Locale;
 use ::script;
+use ::story::prose;
 use cluster::input::{Input, MessageInput, NetworkInput, NodeInput};
 use cluster::view::NodeView;
 use expect_test::{Expect, expect};
