@@ -296,8 +296,8 @@ impl Store {
     fn record_step(&mut self) {
         let timeline = &self.run.timeline;
         let (position, events) = (timeline.position(), timeline.events());
-        let at_ms = timeline.lab().now_ms();
-        self.run.recent.push(position, at_ms, events);
+        let depth = self.depth();
+        self.run.recent.record(timeline, depth);
         self.run.causes.record(position, events);
         self.sync_comparison();
         self.check_goal();

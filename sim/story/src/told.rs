@@ -155,6 +155,11 @@ impl Told {
         pieces
     }
 
+    /// Whether it is still worth reading when later steps have taken its place: news, and every commit of a leader.
+    pub fn matters(&self) -> bool {
+        self.headline == "told.knows" || self.news().is_some_and(|news| !news.is_routine())
+    }
+
     /// The headline if it is worth a stop; `None` for one that only shows the state of the cluster, and for small stages.
     pub fn news(&self) -> Option<News> {
         let is_routine = ROUTINE.contains(&self.headline);

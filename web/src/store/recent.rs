@@ -1,40 +1,34 @@
-//! The events of the last few steps, newest last. The simulator keeps only those of the current step.
+//! What is remembered of the last few steps. The simulator keeps only the current one.
 use cluster::event::Event;
-use std::collections::VecDeque;
+use story::Told;
+use story::words::Depth;
+use timeline::{Stop, Timeline};
 
 const MAX_STEPS: usize = 24;
 
-#[derive(Clone, Debug, PartialEq)]
-pub struct RecentStep {
-    /// The position after it.
-    pub position: usize,
-    /// Virtual time after it.
-    pub at_ms: u64,
-    pub events: Vec<Event>,
-}
-
-/// Positions increase.
+/// Each with the position after it, oldest first.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Recent {
-    steps: VecDeque<RecentStep>,
+    pub events: Vec<(usize, Vec<Event>)>,
+    /// What nobody should miss, however many steps came after it.
+    pub headlines: Vec<(usize, Told)>,
 }
 
 impl Recent {
-    /// Oldest first; the last one led to the current position.
-    pub fn steps(&self) -> impl DoubleEndedIterator<Item = &RecentStep> {
-        self.steps.iter()
+    pub fn record(&mut self, timeline: &Timeline, depth: Depth) {
+        let (position, events) = (timeline.position(), timeline.events());
+        let told = (Stop::Interesting.at(&timeline.mark_at(position)))
+            .then(|| story::tell(timeline.lab(), events, depth));
+        put(&mut self.events, position, Some(events.to_vec()));
+        put(&mut self.headlines, position, told.filter(Told::matters));
     }
+}
 
-    /// Adds a step and drops those after it, which time going back or a fork made invalid.
-    pub fn push(&mut self, position: usize, at_ms: u64, events: &[Event]) {
-        self.steps.retain(|step| step.position < position);
-        self.steps.push_back(RecentStep {
-            position,
-            at_ms,
-            events: events.to_vec(),
-        });
-        if self.steps.len() > MAX_STEPS {
-            self.steps.pop_front();
-        }
+/// Also drops the later steps, which time going back or a fork made invalid.
+fn put<T>(steps: &mut Vec<(usize, T)>, position: usize, step: Option<T>) {
+    steps.retain(|(earlier, _)| *earlier < position);
+    steps.extend(step.map(|step| (position, step)));
+    if steps.len() > MAX_STEPS {
+        steps.remove(0);
     }
 }

@@ -16,7 +16,6 @@ pub struct RunState {
     pub setup: Setup,
     /// For undo.
     pub acts: Acts,
-    /// The events of the last few steps.
     pub recent: Recent,
     /// Why the Progress of followers changed.
     pub causes: Causes,

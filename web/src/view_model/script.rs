@@ -41,7 +41,7 @@ pub fn output(store: &Store) -> Option<OutputVm> {
         return None;
     }
     let mut output = OutputVm::default();
-    for event in store.run.recent.steps().flat_map(|step| &step.events) {
+    for event in store.run.recent.events.iter().flat_map(|(_, step)| step) {
         match event {
             Event::Lab(LabEvent::ScriptCommand {
                 line,

@@ -1,15 +1,13 @@
 //! The content of the speaker's window: what just happened, the notes, and what comes next.
-use super::narration;
 use super::script;
 use super::words::time;
 use crate::i18n::args;
 use crate::store::Store;
-use cluster::event::Event;
 use course::lesson::Block;
 use timeline::Stop;
 
 /// Maximum number of steps to look ahead, and of upcoming events to show.
-const MAX_STEPS: usize = 12;
+const MAX_STEPS: usize = 30;
 const MAX_EVENTS: usize = 4;
 
 #[derive(Clone, Debug, Default, PartialEq, serde::Serialize)]
@@ -97,7 +95,7 @@ fn lesson_notes(store: &Store) -> Option<String> {
     Some(lines.collect::<Vec<_>>().join("\n"))
 }
 
-/// In a lesson the next cards. Else the next events when stepping on, found on a copy of the run: first the recorded ones, then what would
+/// In a lesson the next cards. Else the next headlines when stepping on, found on a copy of the run: first the recorded ones, then what would
 /// happen without input.
 fn next(store: &Store) -> Vec<(String, String)> {
     let locale = store.locale();
@@ -106,21 +104,18 @@ fn next(store: &Store) -> Vec<(String, String)> {
         return titles.map(|title| (String::new(), title)).collect();
     }
     let mut ahead = store.run.timeline.clone();
-    let mut events = Vec::new();
+    let (mut events, mut last) = (Vec::new(), store.news());
     for _ in 0..MAX_STEPS {
         if events.len() == MAX_EVENTS || !ahead.step_until(Stop::Event) {
             break;
         }
-        if let Some(sentence) = main_sentence(locale, ahead.events()) {
-            events.push((time(ahead.lab().now_ms()), sentence));
+        let told = story::tell(ahead.lab(), ahead.events(), store.depth());
+        if told.news().is_some() && told.news() != last {
+            events.push((time(ahead.lab().now_ms()), told.text(locale)));
+            last = told.news();
         }
     }
     events
-}
-
-fn main_sentence(locale: crate::i18n::Locale, events: &[Event]) -> Option<String> {
-    let first = narration::step(locale, events).into_iter().next()?;
-    (first.weight >= narration::DETAIL).then_some(first.text)
 }
 
 /// The action of a button, by name.
@@ -152,13 +147,10 @@ mod tests {
         let shown = speaker(&store);
         assert_eq!(shown.next.len(), MAX_EVENTS);
         assert!(store.lab() == &before, "looking ahead changes nothing");
-        let mut happened = Vec::new();
-        for _ in 0..MAX_STEPS {
+        store.view.prefs.stop = crate::store::prefs::StopAt::News;
+        for (_, sentence) in shown.next {
             store.reduce(Time::Step);
-            happened.extend(main_sentence(store.locale(), store.run.timeline.events()));
-        }
-        for (at, (_, sentence)) in shown.next.iter().enumerate() {
-            assert_eq!(&happened[at], sentence);
+            assert_eq!(store.told().text(store.locale()), sentence);
         }
     }
 

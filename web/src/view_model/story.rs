@@ -9,7 +9,6 @@ use super::words::{self, Field, time};
 use crate::action::{Action, Time};
 use crate::i18n::args;
 use crate::store::prefs::Depth;
-use crate::store::recent::RecentStep;
 use crate::store::{Store, catalogue};
 use ::script::library::DEFAULT_NODES;
 use ::story::narration::{self, DETAIL, Sentence};
@@ -17,8 +16,6 @@ use ::story::prose::{Piece, Prose};
 
 /// Number of earlier steps that are listed.
 const MAX_PAST: usize = 3;
-/// Minimum weight of an event for listing an earlier step.
-const MIN_WEIGHT: u8 = 60;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct StoryVm {
@@ -189,21 +186,21 @@ fn facts(store: &Store) -> FactsVm {
     }
 }
 
-/// Earlier steps that had an important event.
+/// Earlier headlines. Of several of one kind in a row the last is enough.
 fn past(store: &Store) -> Vec<PastVm> {
-    let locale = store.view.prefs.locale;
-    // Of several events of one kind in a row the last is enough.
-    let mut later_weight = 0;
-    let line = |step: &RecentStep| {
-        let first = narration::step(locale, &step.events).into_iter().next()?;
-        let is_news = first.weight >= MIN_WEIGHT
-            && std::mem::replace(&mut later_weight, first.weight) != first.weight;
-        is_news.then(|| PastVm {
-            time: time(step.at_ms).trim_end_matches(" s").to_owned(),
-            text: first.text,
-            action: Action::Time(Time::Seek(step.position)),
+    let mut later = "";
+    let steps = store.run.recent.headlines.iter().rev();
+    steps
+        .filter(|(position, _)| *position < store.position())
+        .filter(|(_, told)| std::mem::replace(&mut later, told.headline) != told.headline)
+        .take(MAX_PAST)
+        .map(|(position, told)| {
+            let at = time(store.run.timeline.mark_at(*position).at_ms);
+            PastVm {
+                time: at.trim_end_matches(" s").to_owned(),
+                text: told.text(store.locale()),
+                action: Action::Time(Time::Seek(*position)),
+            }
         })
-    };
-    let steps = store.run.recent.steps().rev().skip(1);
-    steps.filter_map(line).take(MAX_PAST).collect()
+        .collect()
 }

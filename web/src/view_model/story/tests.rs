@@ -122,7 +122,7 @@ fn a_refusal_names_the_compared_entries_and_the_new_next() {
             The empty entry of term 8 is on 1 of 7 disks. | 4 are needed to commit it. | Press → to follow it.
             n1 sends the empty entry of term 8 to n2, n3, n4, n5, n6, n7. | Press → to follow it.
             The empty entry of term 8 is on 1 of 7 disks. | 4 are needed to commit it. | Press → to follow it.
-            n4 drops o=6: n1 has another entry 11. | It was not committed. Every answer that a client got still holds.
+            n4 drops o=6: n1 sent another entry 11. | It was not committed. Every answer that a client got still holds.
             n4 is about to write the empty entry of term 8 to its disk. | Messages that wait until it is there: 1. | Press → to follow it.
             n4 has written the empty entry of term 8, but the disk has not answered. | If the power fails now, it may be gone. fsync comes next. | C crashes n4 right here.
             n3 refuses the append: its log ends at 4. | The new entries would go after 10, and leave a gap. Its answer carries a hint: at 4 it has term 4. | Press → to see where n1 tries next.
@@ -135,7 +135,7 @@ fn a_refusal_names_the_compared_entries_and_the_new_next() {
             The empty entry of term 8 is on 2 of 7 disks. | 4 are needed to commit it. | Press → to follow it.
             n2 refuses the append: its log ends at 9. | The new entries would go after 10, and leave a gap. Its answer carries a hint: at 9 it has term 6. | Press → to see where n1 tries next.
             The empty entry of term 8 is on 2 of 7 disks. | 4 are needed to commit it. | Press → to follow it.
-            n5 drops entries 11–12: n1 has another entry 11. | They were not committed. Every answer that a client got still holds.
+            n5 drops entries 11–12: n1 sent another entry 11. | They were not committed. Every answer that a client got still holds.
             The empty entry of term 8 is on 2 of 7 disks. | 4 are needed to commit it. | Press → to follow it.
             n5 is about to write the empty entry of term 8 to its disk. | Messages that wait until it is there: 1. | Press → to follow it.
             The empty entry of term 8 is on 2 of 7 disks. | 4 are needed to commit it. | Press → to follow it.
@@ -290,6 +290,44 @@ fn a_value_passed_to_a_leader_of_the_past_may_get_lost() {
 }
 
 #[test]
+fn who_plays_fast_still_reads_the_election_and_what_survived() {
+    let mut store = store(&[("speed", "8")]);
+    for deed in [
+        Client::ProposeDraft.into(),
+        Action::from(Command::OnSelected(Verb::Crash)),
+    ] {
+        store.reduce(deed);
+        store.reduce(Time::TogglePlay);
+        for _ in 0..10 {
+            store.reduce(Time::Elapsed(100.0));
+        }
+        store.pause();
+    }
+    let past: Vec<_> = past(&store).into_iter().map(|step| step.text).collect();
+    check(
+        past.join("\n"),
+        expect![[r#"
+        x=1 has outlived its leader: it is committed, and n1 has it.
+        n1 leads term 2, with 2 of 3 votes.
+        n1 stands for election in term 2."#]],
+    );
+}
+
+#[test]
+fn a_candidate_that_cannot_win_is_promised_no_votes() {
+    let mut store = store(&[]);
+    store.reduce(Input::Node(2, NodeInput::Crash));
+    store.reduce(Input::Node(3, NodeInput::Crash));
+    store.reduce(Time::NextMatch);
+    check(
+        sentences(&store),
+        expect![
+            "n1 stands for election in term 2. | As things are, it cannot win: it reaches 1 of 3, itself included; 2 are needed. | R restarts a node; H heals the network."
+        ],
+    );
+}
+
+#[test]
 fn a_single_node_has_a_sentence() {
     let mut store = store(&[]);
     store.reduce(Run::SetNodes(1));
@@ -403,7 +441,7 @@ fn names_the_actual_cause_of_an_election() {
         expect![[r#"
             n1 stands for election in term 1. | 2 of 3 would vote for it, itself included. Now it asks for real votes. | Press → to see who votes for it.
             n1 stands for election in term 5. | It was told not to wait for its ring. It votes for itself, which counts once it is on disk, and asks n2, n3. | Press → to see who votes for it.
-            n3 stands for election in term 2. | It was told not to wait for its ring. It votes for itself, which counts once it is on disk, and asks n1, n2. | Press → to see who votes for it."#]],
+            n3 stands for election in term 2. | As things are, it cannot win: it reaches 1 of 3, itself included; 2 are needed. | Press Space to let time run."#]],
     );
 }
 
