@@ -15,12 +15,11 @@ mod play;
 mod process_ready;
 mod read;
 mod script;
-mod stabilize;
 mod storage;
 mod storage_threads;
-mod task;
 mod verdict;
 mod views;
+mod work;
 
 use add_nodes::MAX_NODES;
 pub use arguments::{is_command, names};
@@ -146,7 +145,7 @@ impl Interaction {
         let script = self.script.clone();
         let (directive, command) = script.command(self.position);
         let result = match self.running.take() {
-            Some(running) => play::resume(&mut self.env, running),
+            Some(running) => running.resume(&mut self.env, command),
             None => {
                 self.env.line = directive.line;
                 let (text, caption) = (directive.text.clone(), directive.caption.clone());

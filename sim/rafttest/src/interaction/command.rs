@@ -1,11 +1,11 @@
 //! The typed commands of etcd's interaction tests. Where etcd's harness answers with a text, the command is
 //! [`Command::Answer`]; where it would stop the test, reading returns an error with its position.
 use super::output::Threshold;
-use super::task::Kind;
+use super::work::Work;
 use super::{arguments, read};
 use datadriven::{Answer, Directive, ScriptError, missing_separator};
 use raft_core::{
-    ConfChange, ConfChangeV2, Index, MessageType, NodeId, ReadOnlyOption, Snapshot, SnapshotStatus,
+    ConfChange, ConfChangeV2, Index, NodeId, ReadOnlyOption, Snapshot, SnapshotStatus,
 };
 
 /// A command with its arguments. Ids are as written: whether a node exists is checked when the command runs.
@@ -17,8 +17,9 @@ pub(crate) enum Command {
     AddNodes(AddNodes),
     OnNode(NodeId, NodeCommand),
     /// Each of these nodes does the same work.
-    Process(Kind, Vec<NodeId>),
-    DeliverMsgs(Vec<Recipient>, Option<MessageType>),
+    Process(Work, Vec<NodeId>),
+    /// The nodes whose messages are delivered or dropped.
+    DeliverMsgs(Vec<(NodeId, Work)>),
     Stabilize(Vec<NodeId>, Option<Threshold>),
     RaftState,
     LogLevel(Threshold),
@@ -82,13 +83,6 @@ pub(crate) struct Limits {
 pub(crate) enum Change {
     V1(ConfChange),
     V2(ConfChangeV2),
-}
-
-/// A node whose messages `deliver-msgs` delivers or drops.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Recipient {
-    pub(crate) id: NodeId,
-    pub(crate) dropped: bool,
 }
 
 impl Command {

@@ -125,14 +125,6 @@ impl Env {
         })
     }
 
-    /// The indexes of several nodes; of all when none is given.
-    pub(crate) fn indexes_or_all(&self, ids: &[NodeId]) -> Result<Vec<usize>, Halt> {
-        if ids.is_empty() {
-            return Ok((0..self.nodes.len()).collect());
-        }
-        ids.iter().map(|id| self.index(*id)).collect()
-    }
-
     /// An error that ends the script.
     pub(crate) fn failed(&self, reason: impl ToString) -> Halt {
         Halt::Error(ScriptError::new(self.line, reason.to_string()))

@@ -1,16 +1,26 @@
-//! Runs a command from its first step to its last.
+//! Runs a command from its first step to its last, so that a script can be played one Ready and one message at a time.
+//!
+//! Source of `stabilize`: `rafttest/interaction_env_handler_stabilize.go`.
 use super::command::Command;
 use super::env::{Env, Halt};
 use super::output::Threshold;
-use super::stabilize::Stabilize;
-use super::task::{Step, Task, perform};
+use super::work::Work;
 use super::{add_nodes, drive, inspect};
+use raft_core::NodeId;
 
 /// A command between two of its steps.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Running {
-    task: Task,
-    step: Step,
+    /// Who does what in one pass, in order. `stabilize` makes passes until one finds nothing to do.
+    jobs: Vec<(NodeId, Work)>,
+    /// The current job.
+    at: usize,
+    /// Whether the current job had a step.
+    begun: bool,
+    /// Whether anything was done in this pass.
+    busy: bool,
+    /// Whether the output of each job is indented below a header.
+    has_headers: bool,
     /// The log level to restore after the command.
     restore: Option<Threshold>,
     /// Number of steps taken so far.
@@ -23,87 +33,96 @@ const STEP_LIMIT: usize = 100_000;
 
 /// Starts a command and runs its first step. `None` when the command is done.
 pub(crate) fn begin(env: &mut Env, command: &Command) -> Result<Option<Running>, Halt> {
-    let Some(mut task) = simple_or_task(env, command)? else {
-        return Ok(None);
-    };
-    let mut restore = None;
-    if let Command::Stabilize(_, Some(level)) = command {
-        restore = Some(std::mem::replace(&mut env.out.threshold, *level));
-    }
-    match task.next(env) {
-        Some(step) => resume(
-            env,
-            Running {
-                task,
-                step,
-                restore,
-                taken: 0,
-            },
-        ),
-        None => {
-            if matches!(task, Task::Deliver { .. }) {
-                env.out.print_line("no messages");
-            }
-            env.out.threshold = restore.unwrap_or(env.out.threshold);
-            Ok(None)
-        }
-    }
-}
-
-/// Runs the next step of a command. `None` when the command is done.
-pub(crate) fn resume(env: &mut Env, mut running: Running) -> Result<Option<Running>, Halt> {
-    running.taken += 1;
-    let result = match running.taken {
-        0..=STEP_LIMIT => perform(env, &running.step),
-        _ => Err(env.failed(format!(
-            "the command does not end: {STEP_LIMIT} steps are taken"
-        ))),
-    };
-    let next = if result.is_ok() {
-        running.task.next(env)
-    } else {
-        None
-    };
-    match next {
-        Some(step) => Ok(Some(Running { step, ..running })),
-        None => {
-            env.out.threshold = running.restore.unwrap_or(env.out.threshold);
-            result.map(|()| None)
-        }
-    }
-}
-
-fn simple_or_task(env: &mut Env, command: &Command) -> Result<Option<Task>, Halt> {
+    let mut running = Running::default();
     match command {
-        Command::Process(kind, nodes) => {
-            let nodes = nodes.iter().map(|id| env.index(*id));
-            return Ok(Some(Task::Each {
-                kind: *kind,
-                nodes: nodes.collect::<Result<_, _>>()?,
-                at: 0,
-            }));
-        }
-        Command::DeliverMsgs(recipients, kind) => {
-            return Ok(Some(Task::Deliver {
-                recipients: recipients.clone(),
-                kind: *kind,
-                at: 0,
-            }));
-        }
-        Command::Stabilize(nodes, _) => {
-            let nodes = env.indexes_or_all(nodes)?;
-            return Ok(Some(Task::Stabilize(Stabilize::new(nodes))));
-        }
         Command::Answer(text) => return Err(Halt::Answer(text.clone())),
         Command::Breakpoint => {}
         Command::LogLevel(threshold) => env.out.threshold = *threshold,
         Command::AddNodes(options) => add_nodes::add_nodes(env, options)?,
         Command::RaftState => inspect::raft_state(env),
         Command::ExtConfig(limits) => drive::ext_config(env, limits),
-        Command::OnNode(node, command) => {
-            let at = env.index(*node)?;
-            drive::run(env, at, command)?;
+        Command::OnNode(node, command) => drive::run(env, env.index(*node)?, command)?,
+        Command::DeliverMsgs(jobs) => running.jobs.clone_from(jobs),
+        Command::Process(work, nodes) => {
+            running.add_jobs(env, *work, nodes)?;
+            running.has_headers = nodes.len() > 1;
+        }
+        Command::Stabilize(nodes, level) => {
+            let all = (1..=env.nodes.len() as NodeId).collect();
+            let nodes = if nodes.is_empty() { &all } else { nodes };
+            for work in [Work::Ready, Work::Deliver(None), Work::Append, Work::Apply] {
+                running.add_jobs(env, work, nodes)?;
+            }
+            running.has_headers = true;
+            running.restore = level.map(|level| std::mem::replace(&mut env.out.threshold, level));
         }
     }
+    if running.find_job(env, command) {
+        return running.resume(env, command);
+    }
+    if matches!(command, Command::DeliverMsgs(_)) {
+        env.out.print_line("no messages");
+    }
+    env.out.threshold = running.restore.unwrap_or(env.out.threshold);
     Ok(None)
+}
+
+impl Running {
+    fn add_jobs(&mut self, env: &Env, work: Work, nodes: &[NodeId]) -> Result<(), Halt> {
+        for &id in nodes {
+            env.index(id)?;
+            self.jobs.push((id, work));
+        }
+        Ok(())
+    }
+
+    /// Runs the next step of the command. `None` when it is done.
+    pub(crate) fn resume(mut self, env: &mut Env, command: &Command) -> Result<Option<Self>, Halt> {
+        let result = self.step(env);
+        if result.is_ok() && self.find_job(env, command) {
+            return Ok(Some(self));
+        }
+        env.out.threshold = self.restore.unwrap_or(env.out.threshold);
+        result.map(|()| None)
+    }
+
+    fn step(&mut self, env: &mut Env) -> Result<(), Halt> {
+        self.taken += 1;
+        if self.taken > STEP_LIMIT {
+            let reason = format!("the command does not end: {STEP_LIMIT} steps are taken");
+            return Err(env.failed(reason));
+        }
+        let (id, work) = self.jobs[self.at];
+        if self.has_headers {
+            if !self.begun {
+                env.out.print_line(&work.header(id));
+            }
+            env.out.open_section();
+        }
+        (self.begun, self.busy) = (true, true);
+        let result = work.perform(env, id);
+        env.out.close_section();
+        result
+    }
+
+    /// Moves on to the job of the next step, if there is one.
+    fn find_job(&mut self, env: &Env, command: &Command) -> bool {
+        while let Some(&(id, work)) = self.jobs.get(self.at) {
+            let has_step = match (command, work) {
+                (Command::Process(..), _) => !self.begun,
+                // One Ready per node and pass, but all messages and all work of its threads.
+                (_, Work::Ready) if self.begun => false,
+                _ => work.waits(env, id),
+            };
+            if has_step {
+                return true;
+            }
+            (self.at, self.begun) = (self.at + 1, false);
+            if self.at == self.jobs.len() && self.busy && matches!(command, Command::Stabilize(..))
+            {
+                (self.at, self.busy) = (0, false);
+            }
+        }
+        false
+    }
 }

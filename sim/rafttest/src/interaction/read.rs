@@ -2,9 +2,9 @@
 //!
 //! Source: the `handle…` functions of `rafttest/interaction_env_handler_*.go`.
 use super::add_nodes::MAX_START_INDEX;
-use super::command::{AddNodes, Change, Command, Limits, NodeCommand, Recipient};
+use super::command::{AddNodes, Change, Command, Limits, NodeCommand};
 use super::output::Threshold;
-use super::task::Kind;
+use super::work::Work;
 use datadriven::args::{Args, arg_text, parse_bool};
 use datadriven::{Arg, Directive};
 use datadriven::{ScriptError, UNKNOWN_COMMAND};
@@ -36,16 +36,16 @@ pub(super) fn command(directive: &Directive) -> Result<Command, ScriptError> {
 
 fn read(directive: &Directive, args: Args<'_>) -> Result<Command, Stop> {
     let on_node = |command| Ok::<_, Stop>(Command::OnNode(args.node(0)?, command));
-    let process = |kind| Ok::<_, Stop>(Command::Process(kind, args.nodes()?));
+    let process = |work| Ok::<_, Stop>(Command::Process(work, args.nodes()?));
     match directive.command.as_str() {
         "_breakpoint" => Ok(Command::Breakpoint),
         "add-nodes" => add_nodes(args).map(Command::AddNodes),
         "campaign" => on_node(NodeCommand::Campaign),
         "propose" => propose(args),
         "propose-conf-change" => conf_change(args, &directive.input),
-        "process-ready" => process(Kind::Ready),
-        "process-append-thread" => process(Kind::Append),
-        "process-apply-thread" => process(Kind::Apply),
+        "process-ready" => process(Work::Ready),
+        "process-append-thread" => process(Work::Append),
+        "process-apply-thread" => process(Work::Apply),
         "deliver-msgs" => deliver(args),
         "stabilize" => stabilize(args),
         "tick-election" => on_node(NodeCommand::TickElection),
@@ -229,30 +229,30 @@ fn go_transition(value: &str) -> Result<ConfChangeTransition, Stop> {
 }
 
 fn deliver(args: Args<'_>) -> Result<Command, Stop> {
-    let (mut recipients, mut kind) = (Vec::<Recipient>::new(), None);
-    for arg in args.all() {
+    let (mut recipients, mut kind) = (Vec::new(), None);
+    for (position, arg) in args.all().iter().enumerate() {
         if arg.vals.is_empty() {
-            let id = arg
-                .key
-                .parse()
-                .map_err(|_| args.wrong(arg, "the id of a node"))?;
-            recipients.push(Recipient { id, dropped: false });
+            recipients.push((args.node(position)?, false));
         }
         for value in &arg.vals {
             match arg.key.as_str() {
                 "drop" => {
                     let id: NodeId = args.parse(arg, value, "the id of a node")?;
-                    if recipients.iter().any(|recipient| recipient.id == id) {
+                    if recipients.iter().any(|(other, _)| *other == id) {
                         return Err(args.wrong_value(arg, value, "a node named once").into());
                     }
-                    recipients.push(Recipient { id, dropped: true });
+                    recipients.push((id, true));
                 }
                 "type" => kind = Some(message_type(args, arg, value)?),
                 _ => {}
             }
         }
     }
-    Ok(Command::DeliverMsgs(recipients, kind))
+    let jobs = recipients.into_iter().map(|(id, dropped)| match dropped {
+        true => (id, Work::Drop(kind)),
+        false => (id, Work::Deliver(kind)),
+    });
+    Ok(Command::DeliverMsgs(jobs.collect()))
 }
 
 fn message_type(args: Args<'_>, arg: &Arg, value: &str) -> Result<MessageType, ScriptError> {
