@@ -21,7 +21,6 @@ mod verdict;
 mod views;
 mod work;
 
-use add_nodes::MAX_NODES;
 pub use arguments::{is_command, names};
 pub use script::Script;
 pub use storage::HistoryStorage;
@@ -29,8 +28,7 @@ pub use verdict::{judge, outputs};
 
 use cluster::event::{Event, LabEvent, Violation};
 use cluster::input::{Input, Refusal, Setting};
-use datadriven::Directive;
-use datadriven::ScriptError;
+use datadriven::{Directive, ScriptError};
 use env::{Env, Halt};
 use play::Running;
 use raft_core::ProbeStrategy;

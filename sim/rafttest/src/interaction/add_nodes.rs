@@ -24,8 +24,8 @@ pub(crate) fn add_nodes(env: &mut Env, options: &AddNodes) -> Result<(), Halt> {
         let mut snapshot = options.snapshot.clone();
         if options.bootstraps {
             if snapshot.metadata.index <= 1 {
-                return Err(Halt::Answer(
-                    "index must be specified as > 1 due to bootstrap".to_string(),
+                return Err(Halt::answer(
+                    "index must be specified as > 1 due to bootstrap",
                 ));
             }
             snapshot.metadata.term = 1;
@@ -48,21 +48,13 @@ fn config(env: &Env, id: NodeId, options: &AddNodes) -> Config {
         election_tick: 3,
         heartbeat_tick: 1,
         max_size_per_msg: limits.max_size_per_msg.unwrap_or(NO_LIMIT),
-        max_inflight_msgs: options.inflight.unwrap_or(i32::MAX as usize),
-        max_committed_size_per_ready: options.max_committed_size_per_ready.unwrap_or(0),
         max_uncommitted_entries_size: limits.max_uncommitted_size.unwrap_or(0),
         max_inflight_bytes: limits.max_inflight_bytes.unwrap_or(0),
         disable_proposal_forwarding: limits.disable_proposal_forwarding.unwrap_or(false),
-        async_storage_writes: options.async_storage_writes,
-        pre_vote: options.pre_vote,
-        check_quorum: options.check_quorum,
-        step_down_on_removal: options.step_down_on_removal,
-        disable_conf_change_validation: options.disable_conf_change_validation,
-        read_only_option: options.read_only,
         probe_strategy: env.probe,
         record_events: true,
         election_seed: id,
-        ..Config::default()
+        ..options.config.clone()
     }
 }
 
@@ -121,12 +113,8 @@ pub(crate) fn restart(env: &mut Env, at: usize) -> Result<(), Halt> {
 }
 
 fn drop_messages_to(env: &mut Env, node: NodeId) {
-    let (lost, kept) = std::mem::take(&mut env.queue)
-        .into_iter()
-        .partition(|flight| flight.message.to == node);
-    env.queue = kept;
-    let lost: Vec<super::env::Flight> = lost;
-    for flight in lost.iter().filter(|flight| !flight.is_local()) {
+    let lost = env.queue.extract_if(.., |flight| flight.message.to == node);
+    for flight in lost.filter(|flight| !flight.is_local()) {
         env.events.push(Event::Network(NetworkEvent::Lost {
             message: flight.view(),
             reason: LossReason::Down,

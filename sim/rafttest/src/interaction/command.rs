@@ -4,9 +4,7 @@ use super::output::Threshold;
 use super::work::Work;
 use super::{arguments, read};
 use datadriven::{Answer, Directive, ScriptError, missing_separator};
-use raft_core::{
-    ConfChange, ConfChangeV2, Index, NodeId, ReadOnlyOption, Snapshot, SnapshotStatus,
-};
+use raft_core::{ConfChange, ConfChangeV2, Config, Index, NodeId, Snapshot, SnapshotStatus};
 
 /// A command with its arguments. Ids are as written: whether a node exists is checked when the command runs.
 #[derive(Clone, Debug, PartialEq)]
@@ -31,7 +29,8 @@ pub(crate) enum Command {
 pub(crate) enum NodeCommand {
     Campaign,
     Propose(String),
-    ProposeConfChange(Change),
+    ProposeConfChange(ConfChange),
+    ProposeConfChangeV2(ConfChangeV2),
     TickElection,
     TickHeartbeat,
     SetRandomizedElectionTimeout(u64),
@@ -50,7 +49,7 @@ pub(crate) enum NodeCommand {
     Restart,
 }
 
-/// Arguments of `add-nodes`, in the terms of raft's `Config`.
+/// Arguments of `add-nodes`.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct AddNodes {
     pub(crate) count: u64,
@@ -58,15 +57,8 @@ pub(crate) struct AddNodes {
     pub(crate) bootstraps: bool,
     /// The snapshot that new nodes start from; empty for blank nodes.
     pub(crate) snapshot: Snapshot,
-    /// `MaxInflightMsgs`.
-    pub(crate) inflight: Option<usize>,
-    pub(crate) async_storage_writes: bool,
-    pub(crate) pre_vote: bool,
-    pub(crate) check_quorum: bool,
-    pub(crate) step_down_on_removal: bool,
-    pub(crate) disable_conf_change_validation: bool,
-    pub(crate) max_committed_size_per_ready: Option<u64>,
-    pub(crate) read_only: ReadOnlyOption,
+    /// Without the id, and what `ext-config` sets.
+    pub(crate) config: Config,
 }
 
 /// Fields of raft's `Config` that etcd's harness cannot set; `None` leaves a field unchanged.
@@ -76,13 +68,6 @@ pub(crate) struct Limits {
     pub(crate) max_uncommitted_size: Option<u64>,
     pub(crate) max_inflight_bytes: Option<u64>,
     pub(crate) disable_proposal_forwarding: Option<bool>,
-}
-
-/// A proposed membership change.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Change {
-    V1(ConfChange),
-    V2(ConfChangeV2),
 }
 
 impl Command {

@@ -1,7 +1,7 @@
 //! Commands that act on one node.
 //!
 //! Source: `rafttest/interaction_env_handler_{campaign,propose,propose_conf_change,tick,…}.go`.
-use super::command::{Change, Limits, NodeCommand};
+use super::command::{Limits, NodeCommand};
 use super::env::{Env, Halt, Node};
 use super::{add_nodes, inspect};
 use cluster::event::{Event, NodeEvent};
@@ -13,7 +13,12 @@ pub(super) fn run(env: &mut Env, at: usize, command: &NodeCommand) -> Result<(),
     match command {
         NodeCommand::Campaign => return answer(env.act(at, |node| node.raw.campaign())),
         NodeCommand::Propose(data) => return propose(env, at, data),
-        NodeCommand::ProposeConfChange(change) => return propose_conf_change(env, at, change),
+        NodeCommand::ProposeConfChange(change) => {
+            return answer(env.act(at, |node| node.raw.propose_conf_change(change.clone())));
+        }
+        NodeCommand::ProposeConfChangeV2(change) => {
+            return answer(env.act(at, |node| node.raw.propose_conf_change(change.clone())));
+        }
         NodeCommand::TickElection => tick(env, at, |node| node.config.election_tick),
         NodeCommand::TickHeartbeat => tick(env, at, |node| node.config.heartbeat_tick),
         NodeCommand::SetRandomizedElectionTimeout(timeout) => env.act(at, |node| {
@@ -57,13 +62,6 @@ fn propose(env: &mut Env, at: usize, data: &str) -> Result<(), Halt> {
             .push(Event::Node(NodeEvent::ProposalDropped { node, data: text }));
     }
     answer(result)
-}
-
-fn propose_conf_change(env: &mut Env, at: usize, change: &Change) -> Result<(), Halt> {
-    answer(match change.clone() {
-        Change::V1(change) => env.act(at, |node| node.raw.propose_conf_change(change)),
-        Change::V2(change) => env.act(at, |node| node.raw.propose_conf_change(change)),
-    })
 }
 
 /// `tick-election` and `tick-heartbeat`: ticks as often as the setting of the node requires.

@@ -1,47 +1,40 @@
 //! Reads directives as commands, with the argument rules of etcd's handlers.
 //!
 //! Source: the `handle…` functions of `rafttest/interaction_env_handler_*.go`.
-use super::add_nodes::MAX_START_INDEX;
-use super::command::{AddNodes, Change, Command, Limits, NodeCommand};
+use super::add_nodes::{MAX_NODES, MAX_START_INDEX};
+use super::command::{AddNodes, Command, Limits, NodeCommand};
+use super::env::Halt;
 use super::output::Threshold;
 use super::work::Work;
 use datadriven::args::{Args, arg_text, parse_bool};
-use datadriven::{Arg, Directive};
-use datadriven::{ScriptError, UNKNOWN_COMMAND};
+use datadriven::{Arg, Directive, ScriptError, UNKNOWN_COMMAND};
+use raft_core::describe::quote;
 use raft_core::raftpb::conf_changes_from_str;
 use raft_core::{
     ConfChange, ConfChangeTransition, ConfChangeV2, Index, MessageType, NodeId, ReadOnlyOption,
     SnapshotStatus,
 };
 
-/// Why there is no command: etcd answers with a text, or its test would stop.
-enum Stop {
-    Answer(String),
-    Error(ScriptError),
-}
-
-impl From<ScriptError> for Stop {
-    fn from(error: ScriptError) -> Self {
-        Self::Error(error)
-    }
-}
-
 pub(super) fn command(directive: &Directive) -> Result<Command, ScriptError> {
     match read(directive, Args::of(directive)) {
         Ok(command) => Ok(command),
-        Err(Stop::Answer(text)) => Ok(Command::Answer(text)),
-        Err(Stop::Error(error)) => Err(error),
+        Err(Halt::Answer(text)) => Ok(Command::Answer(text)),
+        Err(Halt::Error(error)) => Err(error),
     }
 }
 
-fn read(directive: &Directive, args: Args<'_>) -> Result<Command, Stop> {
-    let on_node = |command| Ok::<_, Stop>(Command::OnNode(args.node(0)?, command));
-    let process = |work| Ok::<_, Stop>(Command::Process(work, args.nodes()?));
+fn read(directive: &Directive, args: Args<'_>) -> Result<Command, Halt> {
+    let on_node = |command| Ok::<_, Halt>(Command::OnNode(args.node(0)?, command));
+    let process = |work| Ok::<_, Halt>(Command::Process(work, args.nodes()?));
     match directive.command.as_str() {
         "_breakpoint" => Ok(Command::Breakpoint),
         "add-nodes" => add_nodes(args).map(Command::AddNodes),
         "campaign" => on_node(NodeCommand::Campaign),
-        "propose" => propose(args),
+        "propose" => with_text(
+            args,
+            "the data of one entry, without blanks",
+            NodeCommand::Propose,
+        ),
         "propose-conf-change" => conf_change(args, &directive.input),
         "process-ready" => process(Work::Ready),
         "process-append-thread" => process(Work::Append),
@@ -65,27 +58,27 @@ fn read(directive: &Directive, args: Args<'_>) -> Result<Command, Stop> {
         "status" => on_node(NodeCommand::Status),
         "log-level" => threshold(&args.at(0, "a log level")?.key).map(Command::LogLevel),
         "ext-config" => limits(args).map(Command::ExtConfig),
-        "read-index" => read_index(args),
+        "read-index" => with_text(args, "the context of the read", NodeCommand::ReadIndex),
         "report-snapshot" => report_snapshot(args),
         "restart" => on_node(NodeCommand::Restart),
-        _ => Err(Stop::Answer(UNKNOWN_COMMAND.to_string())),
+        _ => Err(Halt::Answer(UNKNOWN_COMMAND.to_string())),
     }
 }
 
-fn threshold(name: &str) -> Result<Threshold, Stop> {
-    Threshold::parse(name).map_err(Stop::Answer)
+fn threshold(name: &str) -> Result<Threshold, Halt> {
+    Threshold::parse(name).map_err(Halt::Answer)
 }
 
-fn add_nodes(args: Args<'_>) -> Result<AddNodes, Stop> {
+fn add_nodes(args: Args<'_>) -> Result<AddNodes, Halt> {
     let mut nodes = AddNodes {
         count: args.number(0, "a number of nodes")?,
         ..AddNodes::default()
     };
-    if nodes.count > super::MAX_NODES {
-        let arg = args.at(0, "a number of nodes")?;
-        return Err(args
-            .wrong(arg, &format!("at most {} nodes", super::MAX_NODES))
-            .into());
+    // As in `raftConfigStub`.
+    nodes.config.max_inflight_msgs = i32::MAX as usize;
+    if nodes.count > MAX_NODES {
+        let expected = format!("at most {MAX_NODES} nodes");
+        return Err(args.wrong(&args.all()[0], &expected).into());
     }
     for arg in &args.all()[1..] {
         for value in &arg.vals {
@@ -93,11 +86,9 @@ fn add_nodes(args: Args<'_>) -> Result<AddNodes, Stop> {
         }
         let conf_state = &nodes.snapshot.metadata.conf_state;
         let members = conf_state.voters.len() + conf_state.learners.len();
-        if members as u64 > super::MAX_NODES {
-            let expected = format!("at most {} members", super::MAX_NODES);
-            return Err(args
-                .wrong_value(arg, &members.to_string(), &expected)
-                .into());
+        if members as u64 > MAX_NODES {
+            let (found, expected) = (members.to_string(), format!("at most {MAX_NODES} members"));
+            return Err(args.wrong_value(arg, &found, &expected).into());
         }
     }
     Ok(nodes)
@@ -109,37 +100,28 @@ fn add_nodes_option(
     args: Args<'_>,
     arg: &Arg,
     value: &str,
-) -> Result<(), Stop> {
+) -> Result<(), Halt> {
     nodes.bootstraps |= matches!(arg.key.as_str(), "voters" | "learners" | "index");
-    let metadata = &mut nodes.snapshot.metadata;
+    let (metadata, config) = (&mut nodes.snapshot.metadata, &mut nodes.config);
+    let id = || args.parse(arg, value, "the id of a node");
+    let truth = || args.truth(arg, value);
     match arg.key.as_str() {
-        "voters" => metadata
-            .conf_state
-            .voters
-            .push(args.parse(arg, value, "the id of a node")?),
-        "learners" => {
-            metadata
-                .conf_state
-                .learners
-                .push(args.parse(arg, value, "the id of a node")?)
-        }
+        "voters" => metadata.conf_state.voters.push(id()?),
+        "learners" => metadata.conf_state.learners.push(id()?),
         "index" => metadata.index = start_index(args, arg, value)?,
-        "inflight" => nodes.inflight = Some(args.parse(arg, value, "a number of messages")?),
-        "async-storage-writes" => nodes.async_storage_writes = args.truth(arg, value)?,
-        "prevote" => nodes.pre_vote = args.truth(arg, value)?,
-        "checkquorum" => nodes.check_quorum = args.truth(arg, value)?,
-        "step-down-on-removal" => nodes.step_down_on_removal = args.truth(arg, value)?,
-        "disable-conf-change-validation" => {
-            nodes.disable_conf_change_validation = args.truth(arg, value)?;
-        }
+        "inflight" => config.max_inflight_msgs = args.parse(arg, value, "a number of messages")?,
+        "async-storage-writes" => config.async_storage_writes = truth()?,
+        "prevote" => config.pre_vote = truth()?,
+        "checkquorum" => config.check_quorum = truth()?,
+        "step-down-on-removal" => config.step_down_on_removal = truth()?,
+        "disable-conf-change-validation" => config.disable_conf_change_validation = truth()?,
         "max-committed-size-per-ready" => {
-            nodes.max_committed_size_per_ready = Some(args.parse(arg, value, "a size in bytes")?);
+            config.max_committed_size_per_ready = args.parse(arg, value, "a size in bytes")?;
         }
-        "read-only" => nodes.read_only = read_only(value)?,
+        "read-only" => config.read_only_option = read_only(value)?,
         "content" => {
-            return Err(args
-                .wrong(arg, "no `content`, which etcd cannot read")
-                .into());
+            let expected = "no `content`, which etcd cannot read";
+            return Err(args.wrong(arg, expected).into());
         }
         _ => {}
     }
@@ -155,26 +137,26 @@ fn start_index(args: Args<'_>, arg: &Arg, value: &str) -> Result<Index, ScriptEr
     Ok(index)
 }
 
-fn read_only(value: &str) -> Result<ReadOnlyOption, Stop> {
+fn read_only(value: &str) -> Result<ReadOnlyOption, Halt> {
     match value {
         "safe" => Ok(ReadOnlyOption::Safe),
         "lease-based" => Ok(ReadOnlyOption::LeaseBased),
-        other => Err(Stop::Answer(format!(
+        other => Err(Halt::Answer(format!(
             "invalid read-only option {}",
-            raft_core::describe::quote(other.as_bytes())
+            quote(other.as_bytes())
         ))),
     }
 }
 
-/// `propose`: the data is the second argument as written; etcd's tests only use data without `=`.
-fn propose(args: Args<'_>) -> Result<Command, Stop> {
+/// A node and a text, which is the second argument as written; etcd's tests only use texts without `=`.
+fn with_text(args: Args<'_>, what: &str, new: fn(String) -> NodeCommand) -> Result<Command, Halt> {
     let node = args.node(0)?;
-    let data = arg_text(args.at(1, "the data of one entry, without blanks")?);
+    let text = arg_text(args.at(1, what)?);
     args.at_most(2)?;
-    Ok(Command::OnNode(node, NodeCommand::Propose(data)))
+    Ok(Command::OnNode(node, new(text)))
 }
 
-fn conf_change(args: Args<'_>, input: &str) -> Result<Command, Stop> {
+fn conf_change(args: Args<'_>, input: &str) -> Result<Command, Halt> {
     let node = args.node(0)?;
     let (mut v1, mut transition) = (false, ConfChangeTransition::default());
     for arg in &args.all()[1..] {
@@ -182,53 +164,51 @@ fn conf_change(args: Args<'_>, input: &str) -> Result<Command, Stop> {
             match arg.key.as_str() {
                 "v1" => v1 = go_bool(value)?,
                 "transition" => transition = go_transition(value)?,
-                key => return Err(Stop::Answer(format!("unknown command {key}"))),
+                key => return Err(Halt::Answer(format!("unknown command {key}"))),
             }
         }
     }
-    let changes = conf_changes_from_str(input).map_err(|error| Stop::Answer(error.to_string()))?;
-    let change = if !v1 {
-        Change::V2(ConfChangeV2 {
+    let changes = conf_changes_from_str(input).map_err(Halt::answer)?;
+    let command = match changes[..] {
+        _ if !v1 => NodeCommand::ProposeConfChangeV2(ConfChangeV2 {
             transition,
             changes,
             ..ConfChangeV2::default()
-        })
-    } else if let ([one], ConfChangeTransition::ConfChangeTransitionAuto) =
-        (&changes[..], transition)
-    {
-        let change = ConfChange {
-            change_type: one.change_type,
-            node_id: one.node_id,
-            ..ConfChange::default()
-        };
-        Change::V1(change)
-    } else {
-        let text = "v1 conf change can only have one operation and no transition";
-        return Err(Stop::Answer(text.to_string()));
+        }),
+        [one] if transition == ConfChangeTransition::ConfChangeTransitionAuto => {
+            NodeCommand::ProposeConfChange(ConfChange {
+                change_type: one.change_type,
+                node_id: one.node_id,
+                ..ConfChange::default()
+            })
+        }
+        _ => {
+            let text = "v1 conf change can only have one operation and no transition";
+            return Err(Halt::answer(text));
+        }
     };
-    let command = NodeCommand::ProposeConfChange(change);
     Ok(Command::OnNode(node, command))
 }
 
-fn go_bool(value: &str) -> Result<bool, Stop> {
+fn go_bool(value: &str) -> Result<bool, Halt> {
     parse_bool(value).ok_or_else(|| {
-        let quoted = raft_core::describe::quote(value.as_bytes());
-        Stop::Answer(format!(
+        let quoted = quote(value.as_bytes());
+        Halt::Answer(format!(
             "strconv.ParseBool: parsing {quoted}: invalid syntax"
         ))
     })
 }
 
-fn go_transition(value: &str) -> Result<ConfChangeTransition, Stop> {
+fn go_transition(value: &str) -> Result<ConfChangeTransition, Halt> {
     match value {
         "auto" => Ok(ConfChangeTransition::ConfChangeTransitionAuto),
         "implicit" => Ok(ConfChangeTransition::ConfChangeTransitionJointImplicit),
         "explicit" => Ok(ConfChangeTransition::ConfChangeTransitionJointExplicit),
-        other => Err(Stop::Answer(format!("unknown transition {other}"))),
+        other => Err(Halt::Answer(format!("unknown transition {other}"))),
     }
 }
 
-fn deliver(args: Args<'_>) -> Result<Command, Stop> {
+fn deliver(args: Args<'_>) -> Result<Command, Halt> {
     let (mut recipients, mut kind) = (Vec::new(), None);
     for (position, arg) in args.all().iter().enumerate() {
         if arg.vals.is_empty() {
@@ -262,7 +242,7 @@ fn message_type(args: Args<'_>, arg: &Arg, value: &str) -> Result<MessageType, S
     found.ok_or_else(|| args.wrong_value(arg, value, "the type of a message, such as MsgApp"))
 }
 
-fn stabilize(args: Args<'_>) -> Result<Command, Stop> {
+fn stabilize(args: Args<'_>) -> Result<Command, Halt> {
     let mut log_level = None;
     for arg in args.all().iter().filter(|arg| arg.key == "log-level") {
         for value in &arg.vals {
@@ -272,7 +252,7 @@ fn stabilize(args: Args<'_>) -> Result<Command, Stop> {
     Ok(Command::Stabilize(args.nodes()?, log_level))
 }
 
-fn set_timeout(args: Args<'_>) -> Result<Command, Stop> {
+fn set_timeout(args: Args<'_>) -> Result<Command, Halt> {
     let node = args.node(0)?;
     let timeout: u64 = args.value("timeout", "a number of ticks")?;
     if timeout == 0 {
@@ -282,17 +262,16 @@ fn set_timeout(args: Args<'_>) -> Result<Command, Stop> {
     Ok(Command::OnNode(node, command))
 }
 
-fn report_unreachable(args: Args<'_>) -> Result<Command, Stop> {
+fn report_unreachable(args: Args<'_>) -> Result<Command, Halt> {
     match args.nodes()?[..] {
         [node, peer] => Ok(Command::OnNode(node, NodeCommand::ReportUnreachable(peer))),
-        _ => Err(Stop::Answer(
-            "must specify exactly two node indexes: node on which to report, and reported node"
-                .to_string(),
+        _ => Err(Halt::answer(
+            "must specify exactly two node indexes: node on which to report, and reported node",
         )),
     }
 }
 
-fn send_snapshot(args: Args<'_>) -> Result<Command, Stop> {
+fn send_snapshot(args: Args<'_>) -> Result<Command, Halt> {
     match args.nodes()?[..] {
         [from, to] => Ok(Command::OnNode(from, NodeCommand::SendSnapshot(to))),
         _ => Err(args
@@ -301,12 +280,12 @@ fn send_snapshot(args: Args<'_>) -> Result<Command, Stop> {
     }
 }
 
-fn compact(args: Args<'_>) -> Result<Command, Stop> {
+fn compact(args: Args<'_>) -> Result<Command, Halt> {
     let node = args.node(0)?;
     let key = &args.at(1, "an index")?.key;
-    let quoted = || raft_core::describe::quote(key.as_bytes());
+    let quoted = || quote(key.as_bytes());
     let answer =
-        |why: &str| Stop::Answer(format!("strconv.ParseUint: parsing {}: {why}", quoted()));
+        |why: &str| Halt::Answer(format!("strconv.ParseUint: parsing {}: {why}", quoted()));
     if key.is_empty() || !key.bytes().all(|byte| byte.is_ascii_digit()) {
         return Err(answer("invalid syntax"));
     }
@@ -314,7 +293,7 @@ fn compact(args: Args<'_>) -> Result<Command, Stop> {
     Ok(Command::OnNode(node, NodeCommand::Compact(index)))
 }
 
-fn limits(args: Args<'_>) -> Result<Limits, Stop> {
+fn limits(args: Args<'_>) -> Result<Limits, Halt> {
     let mut limits = Limits::default();
     for arg in args.all() {
         let [value] = &arg.vals[..] else {
@@ -322,16 +301,11 @@ fn limits(args: Args<'_>) -> Result<Limits, Stop> {
                 .wrong(arg, "an option with one value, such as max-size-per-msg=0")
                 .into());
         };
+        let size = || args.parse(arg, value, "a size in bytes");
         match arg.key.as_str() {
-            "max-size-per-msg" => {
-                limits.max_size_per_msg = Some(args.parse(arg, value, "a size in bytes")?)
-            }
-            "max-uncommitted-size" => {
-                limits.max_uncommitted_size = Some(args.parse(arg, value, "a size in bytes")?);
-            }
-            "max-inflight-bytes" => {
-                limits.max_inflight_bytes = Some(args.parse(arg, value, "a size in bytes")?)
-            }
+            "max-size-per-msg" => limits.max_size_per_msg = Some(size()?),
+            "max-uncommitted-size" => limits.max_uncommitted_size = Some(size()?),
+            "max-inflight-bytes" => limits.max_inflight_bytes = Some(size()?),
             "disable-proposal-forwarding" => {
                 limits.disable_proposal_forwarding = Some(args.truth(arg, value)?);
             }
@@ -345,14 +319,7 @@ fn limits(args: Args<'_>) -> Result<Limits, Stop> {
     Ok(limits)
 }
 
-fn read_index(args: Args<'_>) -> Result<Command, Stop> {
-    let node = args.node(0)?;
-    let context = arg_text(args.at(1, "the context of the read")?);
-    args.at_most(2)?;
-    Ok(Command::OnNode(node, NodeCommand::ReadIndex(context)))
-}
-
-fn report_snapshot(args: Args<'_>) -> Result<Command, Stop> {
+fn report_snapshot(args: Args<'_>) -> Result<Command, Halt> {
     let (node, peer) = (args.node(0)?, args.node(1)?);
     let arg = args.at(2, "finish or failure")?;
     let status = match arg.key.as_str() {
