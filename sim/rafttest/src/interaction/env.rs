@@ -4,14 +4,14 @@
 use super::command::Limits;
 use super::output::Output;
 use super::storage::HistoryStorage;
-use cluster::event::{Event, LossReason, MachineEvent, NetworkEvent};
+use cluster::event::{Event, LossReason, MachineEvent, NetworkEvent, NodeEvent, StageWork};
 use cluster::input::MessageId;
 use cluster::observe::{Observer, heartbeat_answer, message_view};
-use cluster::view::MessageView;
+use cluster::view::{HostStage, MessageView};
 use datadriven::ScriptError;
 use raft_core::describe::describe_message;
 use raft_core::{
-    Config, Entry, Error, Message, NodeId, ProbeStrategy, RaftEvent, RawNode, StorageError,
+    Config, Entry, Message, NodeId, ProbeStrategy, RaftEvent, RawNode, StorageError,
     is_local_msg_target,
 };
 use std::collections::VecDeque;
@@ -114,15 +114,13 @@ impl Env {
     /// The index of a node in `nodes`.
     pub(crate) fn index(&self, id: NodeId) -> Result<usize, Halt> {
         let nodes = self.nodes.len();
-        let found = usize::try_from(id)
-            .ok()
-            .filter(|id| (1..=nodes).contains(id));
-        found.map(|id| id - 1).ok_or_else(|| {
-            self.failed(match nodes {
-                0 => format!("there is no node {id}: no node exists yet"),
-                _ => format!("there is no node {id}: nodes are 1 to {nodes}"),
-            })
-        })
+        match usize::try_from(id) {
+            Ok(id) if (1..=nodes).contains(&id) => Ok(id - 1),
+            _ if nodes == 0 => {
+                Err(self.failed(format!("there is no node {id}: no node exists yet")))
+            }
+            _ => Err(self.failed(format!("there is no node {id}: nodes are 1 to {nodes}"))),
+        }
     }
 
     /// An error that ends the script.
@@ -150,9 +148,10 @@ impl Env {
         self.observe(at, None, action)
     }
 
-    fn step(&mut self, at: usize, message: Message) -> Result<(), Error> {
-        let heartbeat_from = heartbeat_answer(&message);
-        self.observe(at, heartbeat_from, |node| node.raw.step(message))
+    pub(crate) fn stage_done(&mut self, at: usize, stage: HostStage, work: StageWork) {
+        let node = at as u64 + 1;
+        self.events
+            .push(Event::Node(NodeEvent::StageDone { node, stage, work }));
     }
 
     fn observe<R>(
@@ -215,7 +214,8 @@ impl Env {
                 message: flight.view(),
             }));
         }
-        if let Err(error) = self.step(at, flight.message)
+        let heartbeat_from = heartbeat_answer(&flight.message);
+        if let Err(error) = self.observe(at, heartbeat_from, |node| node.raw.step(flight.message))
             && self.panic.is_none()
         {
             self.out.print_line(&error.to_string());

@@ -4,7 +4,7 @@
 //! Source: `rafttest/interaction_env_handler_process_ready.go`.
 use super::env::{Env, Halt};
 use super::storage_threads::{append_to_storage, apply_entries, entry_range};
-use cluster::event::{Event, NodeEvent, StageWork};
+use cluster::event::StageWork;
 use cluster::view::HostStage;
 use raft_core::describe::describe_ready;
 use raft_core::{Message, MessageType, Ready, is_local_msg_target};
@@ -16,79 +16,45 @@ pub(crate) fn process_ready(env: &mut Env, at: usize) -> Result<(), Halt> {
     }
     let mut ready = env.act(at, |node| node.raw.ready());
     env.out.print(&describe_ready(&ready));
-    let node = at as u64 + 1;
-    stage(
-        env,
-        at,
-        HostStage::TakeReady,
-        StageWork {
-            entries: entry_range(&ready.entries),
-            hard_state: ready.hard_state.is_some(),
-            messages: ready.messages.len(),
-            snapshot: ready.snapshot.as_ref().map(|s| s.metadata.index),
-            heartbeats_only: is_heartbeats_only(&ready),
-        },
-    );
+    let work = StageWork {
+        entries: entry_range(&ready.entries),
+        hard_state: ready.hard_state.is_some(),
+        messages: ready.messages.len(),
+        snapshot: ready.snapshot.as_ref().map(|s| s.metadata.index),
+        heartbeats_only: is_heartbeats_only(&ready),
+    };
+    env.stage_done(at, HostStage::TakeReady, work);
     if env.nodes[at].config.async_storage_writes {
         return send_all(env, at, ready.messages);
     }
     env.nodes[at].ready_failed = true;
-    store(env, at, &ready)?;
+    let snapshot = ready.snapshot.as_deref();
+    append_to_storage(env, at, ready.hard_state, &ready.entries, snapshot)?;
     apply_entries(env, at, &ready.committed_entries)?;
     let messages = ready.messages.len();
     send_all(env, at, std::mem::take(&mut ready.messages))?;
     if messages > 0 {
-        stage(
-            env,
-            at,
-            HostStage::Send,
-            StageWork {
-                messages,
-                ..StageWork::default()
-            },
-        );
+        let work = StageWork {
+            messages,
+            ..StageWork::default()
+        };
+        env.stage_done(at, HostStage::Send, work);
     }
     env.act(at, |node| node.raw.advance(ready));
     env.nodes[at].ready_failed = false;
-    env.events.push(Event::Node(NodeEvent::StageDone {
-        node,
-        stage: HostStage::Advance,
-        work: StageWork::default(),
-    }));
+    env.stage_done(at, HostStage::Advance, StageWork::default());
     Ok(())
 }
 
-fn store(env: &mut Env, at: usize, ready: &Ready) -> Result<(), Halt> {
-    let snapshot = ready.snapshot.as_deref();
-    append_to_storage(
-        env,
-        at,
-        ready.hard_state.unwrap_or_default(),
-        &ready.entries,
-        snapshot,
-    )
-}
-
-fn stage(env: &mut Env, at: usize, stage: HostStage, work: StageWork) {
-    env.events.push(Event::Node(NodeEvent::StageDone {
-        node: at as u64 + 1,
-        stage,
-        work,
-    }));
-}
-
 fn is_heartbeats_only(ready: &Ready) -> bool {
-    let rest_is_empty = ready.hard_state.is_none()
+    let is_heartbeat = |message: &Message| message.msg_type.is_heartbeat();
+    ready.hard_state.is_none()
         && ready.entries.is_empty()
         && ready.snapshot.is_none()
         && ready.committed_entries.is_empty()
         && ready.soft_state.is_none()
-        && ready.read_states.is_empty();
-    rest_is_empty
-        && ready
-            .messages
-            .iter()
-            .all(|message| message.msg_type.is_heartbeat())
+        && ready.read_states.is_empty()
+        && ready.messages.iter().all(is_heartbeat)
 }
 
 /// Messages to the storage threads become their work, all others are queued. A member that has the id of a storage

@@ -2,13 +2,10 @@
 //!
 //! Source: `rafttest/interaction_env_handler_process_append_thread.go` and `…_process_apply_thread.go`.
 use super::env::{Env, Halt};
-use cluster::event::{Event, LogEvent, NodeEvent, StageWork};
+use cluster::event::{Event, LogEvent, StageWork};
 use cluster::view::{EntryText, HostStage};
 use raft_core::describe::describe_message;
-use raft_core::{
-    ConfChange, ConfChangeV2, ConfState, Entry, EntryType, HardState, Index, Message, Responses,
-    Snapshot,
-};
+use raft_core::{Entry, EntryType, HardState, Index, Message, Responses, Snapshot};
 
 /// Handles one message of the append thread.
 pub(crate) fn process_append(env: &mut Env, at: usize) -> Result<(), Halt> {
@@ -17,14 +14,8 @@ pub(crate) fn process_append(env: &mut Env, at: usize) -> Result<(), Halt> {
         return Ok(());
     };
     let responses = begin(env, &mut message);
-    let hard_state = message.hard_state().unwrap_or_default();
-    append_to_storage(
-        env,
-        at,
-        hard_state,
-        &message.entries,
-        message.snapshot.as_deref(),
-    )?;
+    let snapshot = message.snapshot.as_deref();
+    append_to_storage(env, at, message.hard_state(), &message.entries, snapshot)?;
     respond(env, responses);
     Ok(())
 }
@@ -50,10 +41,8 @@ fn begin(env: &mut Env, message: &mut Message) -> Responses {
 
 fn respond(env: &mut Env, responses: Responses) {
     env.out.print_line("Responses:");
-    for message in &responses {
-        env.out.print_line(&describe_message(message));
-    }
     for message in responses {
+        env.out.print_line(&describe_message(&message));
         env.send(message);
     }
 }
@@ -62,10 +51,11 @@ fn respond(env: &mut Env, responses: Responses) {
 pub(crate) fn append_to_storage(
     env: &mut Env,
     at: usize,
-    hard_state: HardState,
+    hard_state: Option<HardState>,
     entries: &[Entry],
     snapshot: Option<&Snapshot>,
 ) -> Result<(), Halt> {
+    let hard_state = hard_state.unwrap_or_default();
     let memory = &mut env.nodes[at].raw.storage_mut().memory;
     if !hard_state.is_empty() {
         memory.set_hard_state(hard_state);
@@ -90,11 +80,7 @@ pub(crate) fn append_to_storage(
             hard_state: !hard_state.is_empty(),
             ..StageWork::default()
         };
-        env.events.push(Event::Node(NodeEvent::StageDone {
-            node: at as u64 + 1,
-            stage: HostStage::StorageAppend,
-            work,
-        }));
+        env.stage_done(at, HostStage::StorageAppend, work);
     }
     Ok(())
 }
@@ -118,46 +104,22 @@ pub(crate) fn apply_entries(env: &mut Env, at: usize, entries: &[Entry]) -> Resu
             entries: Some(range),
             ..StageWork::default()
         };
-        env.events.push(Event::Node(NodeEvent::StageDone {
-            node: at as u64 + 1,
-            stage: HostStage::Apply,
-            work,
-        }));
+        env.stage_done(at, HostStage::Apply, work);
     }
     Ok(())
 }
 
 fn apply_entry(env: &mut Env, at: usize, entry: &Entry) -> Result<(), Halt> {
-    let change = match entry.entry_type {
-        EntryType::EntryNormal => None,
-        EntryType::EntryConfChange => Some(
-            ConfChange::decode(entry.data.as_slice())
-                .map_err(Halt::answer)?
-                .to_v2(),
-        ),
-        EntryType::EntryConfChangeV2 => {
-            Some(ConfChangeV2::decode(entry.data.as_slice()).map_err(Halt::answer)?)
-        }
-    };
-    let update = change
-        .as_ref()
-        .map_or(&entry.data, |change| &change.context)
-        .clone();
-    let conf_state = match change {
-        Some(change) => Some(apply_change(env, at, change)?),
-        None => None,
-    };
-    env.nodes[at]
-        .raw
-        .storage_mut()
-        .apply(entry, update.as_slice(), conf_state);
+    let (mut update, mut conf_state) = (entry.data.clone(), None);
+    if let Some(change) = entry.conf_change().map_err(Halt::answer)? {
+        update = change.context.clone();
+        let applied = env.act(at, |node| node.raw.try_apply_conf_change(change));
+        // An invalid change would stop etcd's test.
+        conf_state = Some(applied.map_err(|error| env.panics(error))?);
+    }
+    let storage = env.nodes[at].raw.storage_mut();
+    storage.apply(entry, update.as_slice(), conf_state);
     Ok(())
-}
-
-/// Applies a membership change; an invalid one would stop etcd's test.
-fn apply_change(env: &mut Env, at: usize, change: ConfChangeV2) -> Result<ConfState, Halt> {
-    let result = env.act(at, |node| node.raw.try_apply_conf_change(change));
-    result.map_err(|error| env.panics(error))
 }
 
 /// First and last index, both inclusive.
