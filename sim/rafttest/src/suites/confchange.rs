@@ -2,59 +2,56 @@
 //! last one that succeeded.
 //!
 //! Source: `confchange/datadriven_test.go`.
-use datadriven::Directive;
 use datadriven::args::Args;
-use datadriven::{Answer, ScriptError, UNKNOWN_COMMAND};
+use datadriven::{Answer, Directive, ScriptError, UNKNOWN_COMMAND};
 use raft_core::confchange::Changer;
-use raft_core::{ConfChangeSingle, Index, ProgressTracker, conf_changes_from_str};
+use raft_core::{Index, ProgressTracker, conf_changes_from_str};
 
 /// Messages in flight per member, as in etcd's test.
 const MAX_INFLIGHT: usize = 10;
-
-#[derive(Clone, Debug, PartialEq)]
-enum Command {
-    Simple(Vec<ConfChangeSingle>),
-    EnterJoint {
-        auto_leave: bool,
-        changes: Vec<ConfChangeSingle>,
-    },
-    LeaveJoint,
-    /// etcd answers with this text and changes nothing.
-    Answer(String),
-}
 
 /// The commands of the suite.
 const NAMES: [&str; 3] = ["simple", "enter-joint", "leave-joint"];
 
 pub(super) fn answers(directives: &[Directive]) -> Result<Vec<Answer>, ScriptError> {
-    let commands = directives.iter().map(read).collect::<Result<Vec<_>, _>>()?;
     let mut tracker = ProgressTracker::new(MAX_INFLIGHT, 0);
     // The leader's log grows by an entry with every command, even a failed one.
-    let rounds = directives.iter().zip(commands).zip(0..);
-    let answers = rounds.map(|((directive, command), last_index)| match command {
-        Command::Answer(text) => Answer::to_mistake(directive, &text, &NAMES),
-        command => Answer::right(run(&mut tracker, last_index, &command)),
-    });
-    Ok(answers.collect())
+    let rounds = directives.iter().zip(0..);
+    let answers = rounds.map(|(directive, last_index)| run(directive, &mut tracker, last_index));
+    answers.collect()
 }
 
-/// Reads a command. The changes come first: etcd reports a mistake in them whatever the command is. Arguments of
+/// Runs a command. The changes come first: etcd reports a mistake in them whatever the command is. Arguments of
 /// `simple` and `leave-joint` are ignored, as in etcd.
-fn read(directive: &Directive) -> Result<Command, ScriptError> {
+fn run(
+    directive: &Directive,
+    tracker: &mut ProgressTracker,
+    last_index: Index,
+) -> Result<Answer, ScriptError> {
+    let mistake = |text: &str| Ok(Answer::to_mistake(directive, text, &NAMES));
     let changes = match conf_changes_from_str(&directive.input) {
         Ok(changes) => changes,
-        Err(error) => return Ok(Command::Answer(error.to_string())),
+        Err(error) => return mistake(&error.to_string()),
     };
-    Ok(match directive.command.as_str() {
-        "simple" => Command::Simple(changes),
-        "enter-joint" => Command::EnterJoint {
-            auto_leave: auto_leave(Args::of(directive))?,
-            changes,
-        },
-        "leave-joint" if changes.is_empty() => Command::LeaveJoint,
-        "leave-joint" => Command::Answer("this command takes no input".to_string()),
-        _ => Command::Answer(UNKNOWN_COMMAND.to_string()),
-    })
+    let changer = Changer {
+        tracker,
+        last_index,
+    };
+    let changed = match directive.command.as_str() {
+        "simple" => changer.simple(&changes),
+        "enter-joint" => changer.enter_joint(auto_leave(Args::of(directive))?, &changes),
+        "leave-joint" if changes.is_empty() => changer.leave_joint(),
+        "leave-joint" => return mistake("this command takes no input"),
+        _ => return mistake(UNKNOWN_COMMAND),
+    };
+    Ok(Answer::right(match changed {
+        Ok((config, progress)) => {
+            let text = format!("{config}\n{progress}");
+            tracker.set_config(config, progress);
+            text
+        }
+        Err(error) => error.to_string(),
+    }))
 }
 
 /// `autoleave=`, which is required as soon as there are arguments; others are ignored.
@@ -68,29 +65,5 @@ fn auto_leave(args: Args<'_>) -> Result<bool, ScriptError> {
     match &arg.vals[..] {
         [value] => args.truth(arg, value),
         _ => Err(args.wrong(arg, expected)),
-    }
-}
-
-fn run(tracker: &mut ProgressTracker, last_index: Index, command: &Command) -> String {
-    let changer = Changer {
-        tracker,
-        last_index,
-    };
-    let changed = match command {
-        Command::Simple(changes) => changer.simple(changes),
-        Command::EnterJoint {
-            auto_leave,
-            changes,
-        } => changer.enter_joint(*auto_leave, changes),
-        Command::LeaveJoint => changer.leave_joint(),
-        Command::Answer(text) => return text.clone(),
-    };
-    match changed {
-        Ok((config, progress)) => {
-            let text = format!("{config}\n{progress}");
-            tracker.set_config(config, progress);
-            text
-        }
-        Err(error) => error.to_string(),
     }
 }

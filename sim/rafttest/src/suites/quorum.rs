@@ -5,8 +5,7 @@ mod checks;
 mod read;
 
 use checks::Rules;
-use datadriven::Directive;
-use datadriven::{Answer, ScriptError};
+use datadriven::{Answer, Directive, ScriptError};
 use raft_core::quorum::{JointConfig, MajorityConfig};
 use raft_core::{Index, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,79 +19,46 @@ type Votes = BTreeMap<NodeId, bool>;
 /// The commands of the suite.
 const NAMES: [&str; 2] = ["committed", "vote"];
 
-/// A command of the suite.
-#[derive(Clone, Debug, PartialEq)]
-struct Query {
-    /// Voters of `cfg`, then of `cfgj`, as written.
-    ids: Vec<NodeId>,
-    /// The configuration; its outgoing half is that of `cfgj`.
-    config: JointConfig,
-    /// Whether `cfgj` is given, so that the rules of a joint configuration apply even if it is empty.
-    joint: bool,
-    operation: Operation,
-}
-
-/// What to compute. Values belong to the voters in order of their first appearance; `None` = unknown.
-#[derive(Clone, Debug, PartialEq)]
-enum Operation {
-    Committed(Vec<Option<Index>>),
-    Vote(Vec<Option<bool>>),
-    /// Not a command of the suite. etcd reports missing values before it reports that.
-    Unknown(ScriptError, Vec<Option<Index>>),
-}
-
 pub(super) fn answers(directives: &[Directive]) -> Result<Vec<Answer>, ScriptError> {
-    let read = |directive| {
-        let query = read::query(directive)?;
-        match query.mismatch() {
-            Some(text) => Ok(Answer::to_mistake(directive, &text, &NAMES)),
-            None => query.answer(&Rules::RAFT).map(Answer::right),
-        }
-    };
-    directives.iter().map(read).collect()
+    directives.iter().map(answer).collect()
 }
 
-impl Query {
-    /// etcd's answer when there is not one value for each voter. A vote is printed as 2 (yes), 1 (no) or 0 (unknown).
-    fn mismatch(&self) -> Option<String> {
-        let values: Vec<Index> = match &self.operation {
-            Operation::Committed(values) | Operation::Unknown(_, values) => {
-                values.iter().map(|value| value.unwrap_or(0)).collect()
-            }
-            Operation::Vote(votes) => votes
-                .iter()
-                .map(|vote| vote.map_or(0, |yes| 1 + Index::from(yes)))
-                .collect(),
-        };
-        let voters = self.config.ids();
-        (voters.len() != values.len()).then(|| {
-            let voters: Vec<_> = voters.iter().map(|id| format!("{id}:{{}}")).collect();
-            let values: Vec<_> = values.into_iter().map(index_text).collect();
-            format!(
-                "error: mismatched input (explicit or _) for voters map[{}]: [{}]",
-                voters.join(" "),
-                values.join(" ")
-            )
-        })
+fn answer(directive: &Directive) -> Result<Answer, ScriptError> {
+    let query = read::query(directive)?;
+    let config = JointConfig {
+        incoming: query.incoming.iter().copied().collect(),
+        outgoing: query.outgoing.iter().copied().collect(),
+    };
+    // etcd reports missing values before it reports an unknown command.
+    if let Some(text) = mismatch(&directive.command, &query, &config) {
+        return Ok(Answer::to_mistake(directive, &text, &NAMES));
     }
+    let ids = [query.incoming, query.outgoing].concat();
+    let (acked, votes) = (by_voter(&ids, query.indexes), by_voter(&ids, query.votes));
+    Ok(Answer::right(
+        match (directive.command.as_str(), query.joint) {
+            ("committed", false) => committed_by_majority(&Rules::RAFT, &config.incoming, &acked),
+            ("committed", true) => committed_jointly(&Rules::RAFT, &config, &acked),
+            ("vote", false) => config.incoming.vote_result(&votes).to_string(),
+            ("vote", true) => vote_jointly(&Rules::RAFT, &config, &votes),
+            _ => return Err(ScriptError::unknown_command(directive, &NAMES)),
+        },
+    ))
+}
 
-    fn answer(self, rules: &Rules) -> Result<String, ScriptError> {
-        match (self.operation, self.joint) {
-            (Operation::Committed(values), false) => {
-                let acked = by_voter(&self.ids, values);
-                Ok(committed_by_majority(rules, &self.config.incoming, &acked))
-            }
-            (Operation::Committed(values), true) => {
-                let acked = by_voter(&self.ids, values);
-                Ok(committed_jointly(rules, &self.config, &acked))
-            }
-            (Operation::Vote(votes), _) => {
-                let votes = by_voter(&self.ids, votes);
-                Ok(vote(rules, &self.config, &votes, self.joint))
-            }
-            (Operation::Unknown(error, _), _) => Err(error),
-        }
-    }
+/// etcd's answer when there is not one value for each voter. A vote is printed as 2 (yes), 1 (no) or 0 (unknown).
+fn mismatch(command: &str, query: &read::Query, config: &JointConfig) -> Option<String> {
+    let vote = |vote: &Option<bool>| index_text(vote.map_or(0, |yes| 1 + Index::from(yes)));
+    let index = |index: &Option<Index>| index_text(index.unwrap_or(0));
+    let values: Vec<_> = match command {
+        "vote" => query.votes.iter().map(vote).collect(),
+        _ => query.indexes.iter().map(index).collect(),
+    };
+    let voters: Vec<_> = config.ids().iter().map(|id| format!("{id}:{{}}")).collect();
+    (voters.len() != values.len()).then(|| {
+        let (voters, values) = (voters.join(" "), values.join(" "));
+        format!("error: mismatched input (explicit or _) for voters map[{voters}]: [{values}]")
+    })
 }
 
 /// Assigns the values to the voters; a repeated id counts once.
@@ -105,29 +71,16 @@ fn by_voter<T>(ids: &[NodeId], values: Vec<Option<T>>) -> BTreeMap<NodeId, T> {
 
 fn committed_by_majority(rules: &Rules, config: &MajorityConfig, acked: &Acked) -> String {
     let index = (rules.majority)(config, acked);
-    let mut text = config.describe(acked);
-    text.push_str(&checks::majority(rules, config, acked, index));
-    text.push_str(&index_text(index));
-    text
+    config.describe(acked) + &checks::majority(rules, config, acked, index) + &index_text(index)
 }
 
 fn committed_jointly(rules: &Rules, config: &JointConfig, acked: &Acked) -> String {
-    let index = (rules.joint)(config, acked);
-    let mut text = config.describe(acked);
-    text.push_str(&checks::index_symmetry(rules, config, acked, index));
-    text.push_str(&index_text(index));
-    text
+    let index = checks::with_symmetry(config, &|config| index_text((rules.joint)(config, acked)));
+    config.describe(acked) + &index
 }
 
-fn vote(rules: &Rules, config: &JointConfig, votes: &Votes, joint: bool) -> String {
-    if !joint {
-        return config.incoming.vote_result(votes).to_string();
-    }
-    let result = (rules.vote)(config, votes);
-    format!(
-        "{}{result}",
-        checks::vote_symmetry(rules, config, votes, result)
-    )
+fn vote_jointly(rules: &Rules, config: &JointConfig, votes: &Votes) -> String {
+    checks::with_symmetry(config, &|config| (rules.vote)(config, votes).to_string())
 }
 
 /// An index as etcd prints it: an empty configuration commits everything, which is the maximum.

@@ -71,37 +71,15 @@ fn by_counting(config: &MajorityConfig, acked: &Acked) -> Index {
     known.get(config.len() / 2).map_or(0, |index| **index)
 }
 
-/// Checks the commit index with the halves swapped.
-pub(super) fn index_symmetry(
-    rules: &Rules,
-    config: &JointConfig,
-    acked: &Acked,
-    index: Index,
-) -> String {
-    let other = (rules.joint)(&swapped(config), acked);
-    match other == index {
-        true => String::new(),
-        false => format!("{} <-- via symmetry\n", index_text(other)),
-    }
-}
-
-/// Checks the result of a vote with the halves swapped.
-pub(super) fn vote_symmetry(
-    rules: &Rules,
-    config: &JointConfig,
-    votes: &Votes,
-    result: VoteResult,
-) -> String {
-    let other = (rules.vote)(&swapped(config), votes);
-    match other == result {
-        true => String::new(),
-        false => format!("{other} <-- via symmetry\n"),
-    }
-}
-
-fn swapped(config: &JointConfig) -> JointConfig {
-    JointConfig {
+/// A result, behind the one with the halves swapped if that differs.
+pub(super) fn with_symmetry(config: &JointConfig, text: &dyn Fn(&JointConfig) -> String) -> String {
+    let swapped = JointConfig {
         incoming: config.outgoing.clone(),
         outgoing: config.incoming.clone(),
+    };
+    let (result, other) = (text(config), text(&swapped));
+    match other == result {
+        true => result,
+        false => format!("{other} <-- via symmetry\n{result}"),
     }
 }

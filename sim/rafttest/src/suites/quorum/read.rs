@@ -1,22 +1,22 @@
 //! Reads directives as queries.
-use super::{Operation, Query};
 use datadriven::args::Args;
-use datadriven::{Arg, Directive};
-use datadriven::{ScriptError, missing_separator};
-use raft_core::quorum::JointConfig;
+use datadriven::{Arg, Directive, ScriptError, missing_separator};
 use raft_core::{Index, NodeId};
 
 /// Maximum number of voters in a command: the table of a commit index has a bar for each, as wide as there are voters.
 const MAX_VOTERS: usize = 1000;
 
-/// The arguments of a command, as written.
+/// The arguments of a command, as written. Values belong to the voters in order of their first appearance; `None` = unknown.
 #[derive(Default)]
-struct ParsedArgs {
-    incoming: Vec<NodeId>,
-    outgoing: Vec<NodeId>,
-    joint: bool,
-    indexes: Vec<Option<Index>>,
-    votes: Vec<Option<bool>>,
+pub(super) struct Query {
+    /// Voters of `cfg`.
+    pub(super) incoming: Vec<NodeId>,
+    /// Voters of `cfgj`.
+    pub(super) outgoing: Vec<NodeId>,
+    /// Whether `cfgj` is given, so that the rules of a joint configuration apply even if it is empty.
+    pub(super) joint: bool,
+    pub(super) indexes: Vec<Option<Index>>,
+    pub(super) votes: Vec<Option<bool>>,
 }
 
 /// Reads a command. Mistakes that would stop etcd's test are errors.
@@ -25,7 +25,7 @@ pub(super) fn query(directive: &Directive) -> Result<Query, ScriptError> {
         return Err(missing);
     }
     let args = Args::of(directive);
-    let mut parsed = ParsedArgs::default();
+    let mut parsed = Query::default();
     for arg in args.all() {
         for value in &arg.vals {
             parsed.take(args, arg, value)?;
@@ -36,10 +36,10 @@ pub(super) fn query(directive: &Directive) -> Result<Query, ScriptError> {
             return Err(args.wrong_value(arg, &voters.to_string(), &expected));
         }
     }
-    Ok(parsed.query(directive))
+    Ok(parsed)
 }
 
-impl ParsedArgs {
+impl Query {
     /// Reads one value of an argument; an argument without values is ignored.
     fn take(&mut self, args: Args<'_>, arg: &Arg, value: &str) -> Result<(), ScriptError> {
         match arg.key.as_str() {
@@ -60,26 +60,6 @@ impl ParsedArgs {
             _ => return Err(args.wrong(arg, "cfg=, cfgj=, idx= or votes=")),
         }
         Ok(())
-    }
-
-    fn query(self, directive: &Directive) -> Query {
-        let operation = match directive.command.as_str() {
-            "committed" => Operation::Committed(self.indexes),
-            "vote" => Operation::Vote(self.votes),
-            _ => {
-                let error = ScriptError::unknown_command(directive, &super::NAMES);
-                Operation::Unknown(error, self.indexes)
-            }
-        };
-        Query {
-            config: JointConfig {
-                incoming: self.incoming.iter().copied().collect(),
-                outgoing: self.outgoing.iter().copied().collect(),
-            },
-            ids: [self.incoming, self.outgoing].concat(),
-            joint: self.joint,
-            operation,
-        }
     }
 }
 

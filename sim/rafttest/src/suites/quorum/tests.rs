@@ -1,6 +1,5 @@
 use super::*;
 use datadriven::{Form, parse};
-use raft_core::quorum::VoteResult;
 
 fn printed(source: &str) -> Result<Vec<String>, String> {
     let directives = parse(source, Form::Strict).map_err(|error| error.to_string())?;
@@ -90,10 +89,8 @@ fn three(acked: [Index; 3]) -> (MajorityConfig, Acked) {
 
 #[test]
 fn a_wrong_commit_index_is_detected_by_every_cross_check() {
-    let highest: fn(&MajorityConfig, &Acked) -> Index =
-        |_, acked| acked.values().copied().max().unwrap_or(0);
     let rules = Rules {
-        majority: highest,
+        majority: |_, acked| acked.values().copied().max().unwrap_or(0),
         ..Rules::RAFT
     };
     let (config, acked) = three([5, 6, 12]);
@@ -104,9 +101,8 @@ fn a_wrong_commit_index_is_detected_by_every_cross_check() {
 
 #[test]
 fn a_result_that_depends_on_lower_indexes_is_detected() {
-    let sum: fn(&MajorityConfig, &Acked) -> Index = |_, acked| acked.values().sum();
     let rules = Rules {
-        majority: sum,
+        majority: |_, acked| acked.values().sum(),
         ..Rules::RAFT
     };
     let (config, acked) = three([5, 6, 12]);
@@ -129,9 +125,6 @@ fn an_ignored_half_is_detected_when_the_halves_are_swapped() {
     };
     let text = committed_jointly(&rules, &config, &[(1, 7), (2, 3)].into());
     assert!(text.ends_with("3 <-- via symmetry\n7"), "{text}");
-    let text = vote(&rules, &config, &[(1, true), (2, false)].into(), true);
-    assert_eq!(
-        text,
-        format!("VoteLost <-- via symmetry\n{}", VoteResult::VoteWon)
-    );
+    let text = vote_jointly(&rules, &config, &[(1, true), (2, false)].into());
+    assert_eq!(text, "VoteLost <-- via symmetry\nVoteWon");
 }
