@@ -2,13 +2,15 @@
 use crate::corpus::{self, File};
 use cluster::event::{Event, LabEvent, LogEvent, NetworkEvent, NodeEvent};
 use cluster::input::{Input, NodeInput};
+use cluster::view::HostStage;
 use datadriven::Form;
 use raft_core::ProbeStrategy;
-use rafttest::interaction::{Interaction, Script, judge};
+use rafttest::interaction::{Interaction, Script, judge, outputs};
 use std::path::Path;
 
-fn ours() -> Vec<File> {
-    corpus::ours("")
+/// A script without recorded outputs, at its beginning.
+fn unrecorded(text: &str) -> Interaction {
+    Interaction::new(Script::parse(text, Form::Loose).expect("the script can be read"))
 }
 
 fn etcds() -> Option<Vec<File>> {
@@ -36,7 +38,7 @@ fn assert_passes(scripts: &[File]) {
 
 #[test]
 fn our_scripts_reproduce_their_recorded_output() {
-    let scripts = ours();
+    let scripts = corpus::ours("");
     assert!(scripts.len() >= 5, "{} scripts", scripts.len());
     assert_passes(&scripts);
 }
@@ -48,54 +50,24 @@ fn etcds_scripts_reproduce_their_recorded_output() {
     }
 }
 
-/// The output of a command, with its line.
-type Printed = (usize, String);
-
-/// Runs a script; calls `look` with the laboratory after every micro-step.
-fn play(script: Script, mut look: impl FnMut(&Interaction)) -> Vec<Printed> {
-    let mut printed = Vec::new();
-    let mut interaction = Interaction::new(script);
-    while interaction.check(&Input::Next).is_ok() {
-        for event in interaction.apply(&Input::Next) {
-            if let Event::Lab(LabEvent::ScriptOutput { line, actual, .. }) = event {
-                printed.push((line, actual.to_string()));
-            }
-        }
-        look(&interaction);
-    }
-    printed
-}
-
 #[test]
 fn a_script_viewed_and_resumed_from_copies_prints_the_same() {
-    for (path, text) in ours().into_iter().chain(etcds().unwrap_or_default()) {
-        let at_once = play(script(&path, &text), |_| ());
-        assert_eq!(at_once.len(), script(&path, &text).len());
-        let mut steps = 0;
-        let mut resumed = Vec::new();
+    for (path, text) in [corpus::ours(""), etcds().unwrap_or_default()].concat() {
         let mut copy = Interaction::new(script(&path, &text));
-        while copy.check(&Input::Next).is_ok() {
+        let mut as_recorded = 0;
+        while let Some(line) = copy.current().map(|directive| directive.line) {
             let mut other = copy.clone();
             let events = copy.apply(&Input::Next);
-            assert_eq!(
-                events,
-                other.apply(&Input::Next),
-                "{}: step {steps}",
-                path.display()
-            );
-            assert_eq!(copy, other, "{}: step {steps}", path.display());
+            assert_eq!(events, other.apply(&Input::Next), "{path:?}:{line}");
+            assert_eq!(copy, other, "{path:?}:{line}");
             check_views(&copy);
-            resumed.extend(events.into_iter().filter_map(|event| match event {
-                Event::Lab(LabEvent::ScriptOutput { line, actual, .. }) => {
-                    Some((line, actual.to_string()))
-                }
-                _ => None,
-            }));
+            if let Some(Event::Lab(LabEvent::ScriptOutput { matches, .. })) = events.last() {
+                assert!(matches, "{path:?}:{line}");
+                as_recorded += 1;
+            }
             copy = other;
-            steps += 1;
         }
-        assert_eq!(resumed, at_once, "{}", path.display());
-        assert!(steps >= at_once.len());
+        assert_eq!(as_recorded, copy.script().len(), "{path:?}");
     }
 }
 
@@ -109,65 +81,42 @@ fn check_views(interaction: &Interaction) {
         let odd = node.log.unstable_offset > node.log.last + 1;
         assert!(odd || node.log.committed <= node.log.last);
         let cells = interaction.cells(node.id, node.log.first..=node.log.last);
-        assert_eq!(cells.len() as u64, node.log.last + 1 - node.log.first);
-        assert!(
-            cells
-                .iter()
-                .zip(node.log.first..)
-                .all(|(cell, index)| cell.index == index)
-        );
+        let indexes = cells.iter().map(|cell| cell.index);
+        assert!(indexes.eq(node.log.first..=node.log.last));
     }
-    let ids: Vec<_> = interaction
-        .messages()
-        .iter()
-        .map(|message| message.id)
-        .collect();
-    assert!(ids.windows(2).all(|pair| pair[0] < pair[1]));
+    assert!(interaction.messages().is_sorted_by(|a, b| a.id < b.id));
 }
 
 #[test]
 fn one_step_handles_one_ready_or_one_message() {
     let text = "log-level none\n\nadd-nodes 3 voters=(1,2,3) index=2\n\ncampaign 1\n\nstabilize\n";
-    let script = Script::parse(text, Form::Loose).expect("the script can be read");
-    let mut interaction = Interaction::new(script);
+    let mut interaction = unrecorded(text);
     let (mut readies, mut deliveries) = (0, 0);
     while interaction.check(&Input::Next).is_ok() {
         let events = interaction.apply(&Input::Next);
-        let taken = events.iter().filter(|event| is_take_ready(event)).count();
-        let delivered = events
-            .iter()
-            .filter(|event| matches!(event, Event::Network(NetworkEvent::Delivered { .. })))
-            .count();
-        assert!(taken + delivered <= 1, "{events:?}");
-        readies += taken;
-        deliveries += delivered;
+        let before = readies + deliveries;
+        for event in &events {
+            match event {
+                Event::Node(NodeEvent::StageDone { stage, .. }) => {
+                    readies += usize::from(*stage == HostStage::TakeReady)
+                }
+                Event::Network(NetworkEvent::Delivered { .. }) => deliveries += 1,
+                _ => {}
+            }
+        }
+        assert!(readies + deliveries <= before + 1, "{events:?}");
     }
     assert!(readies >= 9 && deliveries >= 12, "{readies} {deliveries}");
     assert!(interaction.messages().is_empty());
 }
 
-fn is_take_ready(event: &Event) -> bool {
-    matches!(
-        event,
-        Event::Node(NodeEvent::StageDone {
-            stage: cluster::view::HostStage::TakeReady,
-            ..
-        })
-    )
-}
-
 #[test]
 fn other_inputs_do_not_disturb_a_script() {
     let text = "add-nodes 1 voters=(1) index=2\n\ncampaign 1\n";
-    let script = Script::parse(text, Form::Loose).expect("the script can be read");
-    let mut interaction = Interaction::new(script);
+    let mut interaction = unrecorded(text);
     interaction.apply(&Input::Next);
     let before = interaction.clone();
-    assert!(
-        interaction
-            .apply(&Input::Node(1, NodeInput::Crash))
-            .is_empty()
-    );
+    assert_eq!(interaction.apply(&Input::Node(1, NodeInput::Crash)), []);
     assert_eq!(interaction, before);
 }
 
@@ -209,15 +158,10 @@ fn a_command_that_does_not_end_is_stopped() {
     // Snapshots sent by hand make n1 and n2 take each other for the leader; they forward a proposal back and forth.
     let text = "log-level none\n\nadd-nodes 2 voters=(1,2) index=2\n\nsend-snapshot 1 2\nsend-snapshot 2 1\n\n\
                 stabilize\n\npropose 1 x\n\nstabilize\n";
-    let script = Script::parse(text, Form::Loose).expect("the script can be read");
-    let difference = judge(&mut Interaction::new(script)).expect_err("it does not end");
+    let difference = judge(&mut unrecorded(text)).expect_err("it does not end");
     assert_eq!(&*difference.command, "stabilize");
-    let error = difference
-        .error
-        .expect("the script cannot go on")
-        .to_string();
     assert_eq!(
-        error,
+        difference.error.expect("it cannot go on").to_string(),
         "line 12: the command does not end: 100000 steps are taken"
     );
 }
@@ -228,14 +172,7 @@ fn compacting_unapplied_entries_only_fails_the_script() {
     let text = "add-nodes 1 voters=(1) index=2\n----\n\ncampaign 1\n----\n\nprocess-ready 1\n----\n\n\
                 process-ready 1\n----\n\ncompact 1 3\n----\n\nprocess-ready 1\n----\n";
     let script = Script::parse(text, Form::Strict).expect("it can be read");
-    let mut interaction = Interaction::new(script);
-    while interaction.check(&Input::Next).is_ok() {
-        interaction.apply(&Input::Next);
-    }
-    let failure = interaction.failure().expect("the script fails").to_string();
-    assert!(
-        failure.contains("16")
-            && failure.contains("unexpected error when getting unapplied entries"),
-        "{failure}"
-    );
+    let failure = outputs(&mut Interaction::new(script)).expect_err("the script fails");
+    let expected = "line 16: etcd panics: unexpected error when getting unapplied entries";
+    assert!(failure.to_string().starts_with(expected), "{failure}");
 }
