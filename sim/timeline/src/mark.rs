@@ -168,14 +168,10 @@ impl StepMark {
         if quiet {
             kinds |= Kinds::QUIET;
         }
-        let node = events
-            .iter()
-            .map(main_node)
-            .find(|node| *node != 0)
-            .unwrap_or(0);
+        let mut nodes = events.iter().map(|event| classify(event).0);
         Self {
             at_ms,
-            node,
+            node: nodes.find(|node| *node != 0).unwrap_or(0),
             kinds,
             ordinal: previous + usize::from(!quiet),
         }
@@ -183,33 +179,21 @@ impl StepMark {
 
     /// Whether a heartbeat or its answer arrived and changed nothing.
     pub(super) fn is_idle_heartbeat(&self) -> bool {
-        self.kinds.contains(Kinds::QUIET) && self.kinds.contains(Kinds::DELIVERED)
+        self.kinds.contains(Kinds::QUIET | Kinds::DELIVERED)
     }
 
     /// Turns a quiet step into one to stop at.
     pub(super) fn make_event(&mut self) {
-        assert!(
-            self.kinds.contains(Kinds::QUIET),
-            "{:?} is an event",
-            self.kinds
-        );
+        assert!(self.kinds.contains(Kinds::QUIET), "{self:?} is an event");
         self.kinds = self.kinds.without(Kinds::QUIET);
         self.ordinal += 1;
-    }
-}
-
-fn message_kinds(message: &MessageView, kind: Kinds) -> Kinds {
-    match message.kind {
-        MessageType::MsgSnap => kind | Kinds::TRANSFER,
-        other if other.is_heartbeat() => kind | Kinds::HEARTBEAT,
-        _ => kind,
     }
 }
 
 pub(super) fn kinds_of_all(events: &[Event]) -> Kinds {
     let mut kinds = Kinds::default();
     for event in events {
-        kinds |= kinds_of(event);
+        kinds |= classify(event).1;
     }
     // A process that starts logs its configuration, but that is not a new one.
     match kinds.contains(Kinds::RESTART) {
@@ -218,109 +202,121 @@ pub(super) fn kinds_of_all(events: &[Event]) -> Kinds {
     }
 }
 
-fn kinds_of(event: &Event) -> Kinds {
+/// The main node of an event (0 = none), and its kinds.
+fn classify(event: &Event) -> (NodeId, Kinds) {
     match event {
-        Event::Node(NodeEvent::Ticked { .. }) => Kinds::TICK,
-        Event::Node(NodeEvent::Raft {
-            event: RaftEvent::SwitchedConfig { .. },
+        Event::Node(event) => of_node(event),
+        Event::Log(event) => of_log(event),
+        Event::Machine(event) => of_machine(event),
+        Event::Network(event) => of_network(event),
+        Event::Client(
+            ClientEvent::RequestSent { node, .. }
+            | ClientEvent::RequestRetried { node, .. }
+            | ClientEvent::RequestAnswered { node, .. }
+            | ClientEvent::RequestFailed { node, .. }
+            | ClientEvent::RequestUnknown { node, .. },
+        ) => (*node, Kinds::CLIENT),
+        Event::Lab(event) => (0, of_lab(event)),
+    }
+}
+
+fn of_node(event: &NodeEvent) -> (NodeId, Kinds) {
+    use NodeEvent::*;
+    match *event {
+        Ticked { node } => (node, Kinds::TICK),
+        Raft { node, ref event } => match event {
+            RaftEvent::SwitchedConfig { .. } => (node, Kinds::CONFIG),
+            RaftEvent::RestoredSnapshot { .. } => (node, Kinds::TRANSFER),
+            _ => (node, Kinds::default()),
+        },
+        RoleChanged { node, to, .. } => match to {
+            StateType::Leader => (node, Kinds::ROLE | Kinds::ELECTION),
+            _ => (node, Kinds::ROLE),
+        },
+        Proposed { node, .. } | ProposalDropped { node, .. } => (node, Kinds::CLIENT),
+        TransferAsked { node, .. } | ForgetAsked { node } => (node, Kinds::CLIENT),
+        StageDone { node, .. } => (node, Kinds::STAGE),
+        SnapshotReported { node, .. } => (node, Kinds::SNAPSHOT),
+        VoteCast { node, .. } | TermChanged { node, .. } => (node, Kinds::default()),
+        UnreachableReported { node, .. } => (node, Kinds::default()),
+    }
+}
+
+fn of_log(event: &LogEvent) -> (NodeId, Kinds) {
+    use LogEvent::*;
+    match *event {
+        Appended { node, .. } | Compacted { node, .. } => (node, Kinds::default()),
+        Truncated { node, .. } => (node, Kinds::TRUNCATE),
+        Committed { node, .. } => (node, Kinds::COMMIT),
+        Applied { node, .. } => (node, Kinds::APPLY),
+        AppRejected { follower, .. } => (follower, Kinds::REJECT),
+        RejectHandled { leader, .. } => (leader, Kinds::REJECT),
+        ProgressChanged {
+            leader,
+            ref before,
+            ref after,
             ..
-        }) => Kinds::CONFIG,
-        Event::Node(NodeEvent::Raft {
-            event: RaftEvent::RestoredSnapshot { .. },
-            ..
-        }) => Kinds::TRANSFER,
-        Event::Node(NodeEvent::Raft { .. })
-        | Event::Node(NodeEvent::VoteCast { .. })
-        | Event::Log(LogEvent::Appended { .. }) => Kinds::default(),
-        Event::Node(NodeEvent::TermChanged { .. })
-        | Event::Lab(LabEvent::ProbeSet { .. })
-        | Event::Lab(LabEvent::ClockSet { .. }) => Kinds::default(),
-        Event::Node(NodeEvent::Proposed { .. })
-        | Event::Node(NodeEvent::ProposalDropped { .. }) => Kinds::CLIENT,
-        Event::Node(NodeEvent::RoleChanged {
-            to: StateType::Leader,
-            ..
-        }) => Kinds::ROLE | Kinds::ELECTION,
-        Event::Node(NodeEvent::RoleChanged { .. }) => Kinds::ROLE,
-        Event::Log(LogEvent::Truncated { .. }) => Kinds::TRUNCATE,
-        Event::Log(LogEvent::AppRejected { .. }) | Event::Log(LogEvent::RejectHandled { .. }) => {
-            Kinds::REJECT
+        } if before.state != after.state => (leader, Kinds::PROGRESS | Kinds::STATE),
+        ProgressChanged { leader, .. } | Resumed { leader, .. } => (leader, Kinds::PROGRESS),
+        ConfChangeProposed { node, .. } | ConfChangeDropped { node, .. } => (node, Kinds::CLIENT),
+        ConfChanged { node, .. } => (node, Kinds::MEMBERS),
+        SnapshotTaken { node, .. } | SnapshotInstalled { node, .. } => (node, Kinds::SNAPSHOT),
+    }
+}
+
+fn of_machine(event: &MachineEvent) -> (NodeId, Kinds) {
+    use MachineEvent::*;
+    match *event {
+        Crashed { node, .. } | Panicked { node, .. } => (node, Kinds::CRASH),
+        Restarted { node, .. } => (node, Kinds::RESTART),
+        NodeAdded { node } => (node, Kinds::MEMBERS),
+        CrashArmed { node, .. } => (node, Kinds::FAULT),
+        ProcessPaused { node } | ProcessResumed { node, .. } => (node, Kinds::FAULT),
+        DiskLost { node } | DiskStalled { node, .. } | TornTailCut { node } => (node, Kinds::FAULT),
+    }
+}
+
+fn of_network(event: &NetworkEvent) -> (NodeId, Kinds) {
+    use NetworkEvent::*;
+    let of_type = |message: &MessageView| match message.kind {
+        MessageType::MsgSnap => Kinds::TRANSFER,
+        other if other.is_heartbeat() => Kinds::HEARTBEAT,
+        _ => Kinds::default(),
+    };
+    let at_sender = |message: &MessageView, kinds| (message.from, of_type(message) | kinds);
+    let at_receiver = |message: &MessageView, kinds| (message.to, of_type(message) | kinds);
+    match event {
+        Duplicated {
+            message, chance, ..
+        } if !chance => at_sender(message, Kinds::SENT | Kinds::FAULT),
+        Sent { message } | Duplicated { message, .. } => at_sender(message, Kinds::SENT),
+        Held { message } | Released { message } | Delayed { message, .. } => {
+            at_sender(message, Kinds::FAULT)
         }
-        Event::Log(LogEvent::ProgressChanged { before, after, .. })
-            if before.state != after.state =>
-        {
-            Kinds::PROGRESS | Kinds::STATE
+        Queued { message } => at_receiver(message, Kinds::default()),
+        Delivered { message } => at_receiver(message, Kinds::DELIVERED),
+        Lost { message, reason } => match reason {
+            LossReason::Dropped => at_receiver(message, Kinds::LOST | Kinds::FAULT),
+            _ => at_receiver(message, Kinds::LOST),
+        },
+        LinkCut { from, .. } | LinkRestored { from, .. } | LinkHeld { from, .. } => {
+            (*from, Kinds::FAULT)
         }
-        Event::Log(LogEvent::ProgressChanged { .. }) | Event::Log(LogEvent::Resumed { .. }) => {
-            Kinds::PROGRESS
+        LinkSet { link, .. } => (link.map_or(0, |(from, _)| from), Kinds::FAULT),
+        Isolated { node } => (*node, Kinds::FAULT),
+        Partitioned { .. } | Healed => (0, Kinds::FAULT),
+    }
+}
+
+fn of_lab(event: &LabEvent) -> Kinds {
+    use LabEvent::*;
+    match event {
+        RuleSet { .. } => Kinds::FAULT,
+        ScriptCommand { .. } | ScriptOutput { .. } => Kinds::SCRIPT,
+        Violated { .. } => Kinds::VIOLATION,
+        ProbeSet { .. } | ClockSet { .. } | ClientSet { .. } | SettingChanged { .. } => {
+            Kinds::default()
         }
-        Event::Log(LogEvent::Committed { .. }) => Kinds::COMMIT,
-        Event::Node(NodeEvent::StageDone { .. }) => Kinds::STAGE,
-        Event::Log(LogEvent::Applied { .. }) => Kinds::APPLY,
-        Event::Network(NetworkEvent::Sent { message }) => message_kinds(message, Kinds::SENT),
-        Event::Network(NetworkEvent::Duplicated {
-            message,
-            chance: true,
-            ..
-        }) => message_kinds(message, Kinds::SENT),
-        Event::Network(NetworkEvent::Duplicated { message, .. }) => {
-            message_kinds(message, Kinds::SENT | Kinds::FAULT)
-        }
-        Event::Network(NetworkEvent::Held { message })
-        | Event::Network(NetworkEvent::Released { message })
-        | Event::Network(NetworkEvent::Delayed { message, .. }) => {
-            message_kinds(message, Kinds::FAULT)
-        }
-        Event::Network(NetworkEvent::Partitioned { .. })
-        | Event::Network(NetworkEvent::LinkSet { .. })
-        | Event::Network(NetworkEvent::LinkHeld { .. }) => Kinds::FAULT,
-        Event::Client(ClientEvent::RequestSent { .. })
-        | Event::Client(ClientEvent::RequestRetried { .. })
-        | Event::Client(ClientEvent::RequestAnswered { .. })
-        | Event::Client(ClientEvent::RequestFailed { .. })
-        | Event::Client(ClientEvent::RequestUnknown { .. }) => Kinds::CLIENT,
-        Event::Lab(LabEvent::ClientSet { .. }) => Kinds::default(),
-        Event::Network(NetworkEvent::Delivered { message }) => {
-            message_kinds(message, Kinds::DELIVERED)
-        }
-        Event::Network(NetworkEvent::Lost {
-            message,
-            reason: LossReason::Dropped,
-        }) => message_kinds(message, Kinds::LOST | Kinds::FAULT),
-        Event::Network(NetworkEvent::Lost { message, .. }) => message_kinds(message, Kinds::LOST),
-        Event::Machine(MachineEvent::Crashed { .. })
-        | Event::Machine(MachineEvent::Panicked { .. }) => Kinds::CRASH,
-        Event::Machine(MachineEvent::Restarted { .. }) => Kinds::RESTART,
-        Event::Network(NetworkEvent::LinkCut { .. })
-        | Event::Network(NetworkEvent::LinkRestored { .. }) => Kinds::FAULT,
-        Event::Network(NetworkEvent::Isolated { .. })
-        | Event::Network(NetworkEvent::Healed)
-        | Event::Lab(LabEvent::RuleSet { .. }) => Kinds::FAULT,
-        Event::Machine(MachineEvent::CrashArmed { .. })
-        | Event::Machine(MachineEvent::ProcessPaused { .. })
-        | Event::Machine(MachineEvent::ProcessResumed { .. })
-        | Event::Machine(MachineEvent::DiskLost { .. })
-        | Event::Machine(MachineEvent::DiskStalled { .. })
-        | Event::Machine(MachineEvent::TornTailCut { .. }) => Kinds::FAULT,
-        Event::Network(NetworkEvent::Queued { message }) => {
-            message_kinds(message, Kinds::default())
-        }
-        Event::Log(LogEvent::ConfChangeProposed { .. })
-        | Event::Log(LogEvent::ConfChangeDropped { .. })
-        | Event::Node(NodeEvent::TransferAsked { .. })
-        | Event::Node(NodeEvent::ForgetAsked { .. }) => Kinds::CLIENT,
-        Event::Machine(MachineEvent::NodeAdded { .. })
-        | Event::Log(LogEvent::ConfChanged { .. }) => Kinds::MEMBERS,
-        Event::Log(LogEvent::SnapshotTaken { .. })
-        | Event::Log(LogEvent::SnapshotInstalled { .. })
-        | Event::Node(NodeEvent::SnapshotReported { .. }) => Kinds::SNAPSHOT,
-        Event::Log(LogEvent::Compacted { .. })
-        | Event::Node(NodeEvent::UnreachableReported { .. }) => Kinds::default(),
-        Event::Lab(LabEvent::SettingChanged { .. }) => Kinds::default(),
-        Event::Lab(LabEvent::ScriptCommand { .. }) | Event::Lab(LabEvent::ScriptOutput { .. }) => {
-            Kinds::SCRIPT
-        }
-        Event::Lab(LabEvent::Violated { .. }) => Kinds::VIOLATION,
     }
 }
 
@@ -355,72 +351,4 @@ fn only_recent_active_changed(before: &ProgressView, after: &ProgressView) -> bo
         ..before.clone()
     };
     same == *after
-}
-
-fn main_node(event: &Event) -> NodeId {
-    match event {
-        Event::Node(NodeEvent::Ticked { node })
-        | Event::Node(NodeEvent::Raft { node, .. })
-        | Event::Node(NodeEvent::Proposed { node, .. })
-        | Event::Node(NodeEvent::ProposalDropped { node, .. })
-        | Event::Node(NodeEvent::RoleChanged { node, .. })
-        | Event::Node(NodeEvent::TermChanged { node, .. })
-        | Event::Node(NodeEvent::VoteCast { node, .. })
-        | Event::Log(LogEvent::Appended { node, .. })
-        | Event::Log(LogEvent::Truncated { node, .. })
-        | Event::Log(LogEvent::Committed { node, .. })
-        | Event::Node(NodeEvent::StageDone { node, .. })
-        | Event::Log(LogEvent::Applied { node, .. })
-        | Event::Machine(MachineEvent::Crashed { node, .. })
-        | Event::Machine(MachineEvent::Restarted { node, .. })
-        | Event::Network(NetworkEvent::Isolated { node })
-        | Event::Machine(MachineEvent::TornTailCut { node })
-        | Event::Machine(MachineEvent::CrashArmed { node, .. })
-        | Event::Machine(MachineEvent::ProcessPaused { node })
-        | Event::Machine(MachineEvent::ProcessResumed { node, .. })
-        | Event::Machine(MachineEvent::DiskLost { node })
-        | Event::Machine(MachineEvent::DiskStalled { node, .. })
-        | Event::Machine(MachineEvent::NodeAdded { node })
-        | Event::Log(LogEvent::ConfChangeProposed { node, .. })
-        | Event::Log(LogEvent::ConfChangeDropped { node, .. })
-        | Event::Log(LogEvent::ConfChanged { node, .. })
-        | Event::Machine(MachineEvent::Panicked { node, .. })
-        | Event::Log(LogEvent::SnapshotTaken { node, .. })
-        | Event::Log(LogEvent::SnapshotInstalled { node, .. })
-        | Event::Log(LogEvent::Compacted { node, .. })
-        | Event::Node(NodeEvent::SnapshotReported { node, .. })
-        | Event::Node(NodeEvent::UnreachableReported { node, .. })
-        | Event::Node(NodeEvent::TransferAsked { node, .. })
-        | Event::Node(NodeEvent::ForgetAsked { node })
-        | Event::Client(ClientEvent::RequestSent { node, .. })
-        | Event::Client(ClientEvent::RequestRetried { node, .. })
-        | Event::Client(ClientEvent::RequestAnswered { node, .. })
-        | Event::Client(ClientEvent::RequestFailed { node, .. })
-        | Event::Client(ClientEvent::RequestUnknown { node, .. }) => *node,
-        Event::Log(LogEvent::AppRejected { follower, .. }) => *follower,
-        Event::Log(LogEvent::RejectHandled { leader, .. })
-        | Event::Log(LogEvent::Resumed { leader, .. })
-        | Event::Log(LogEvent::ProgressChanged { leader, .. }) => *leader,
-        Event::Network(NetworkEvent::Sent { message })
-        | Event::Network(NetworkEvent::Duplicated { message, .. }) => message.from,
-        Event::Network(NetworkEvent::Held { message })
-        | Event::Network(NetworkEvent::Released { message })
-        | Event::Network(NetworkEvent::Delayed { message, .. }) => message.from,
-        Event::Network(NetworkEvent::Delivered { message })
-        | Event::Network(NetworkEvent::Queued { message })
-        | Event::Network(NetworkEvent::Lost { message, .. }) => message.to,
-        Event::Network(NetworkEvent::LinkCut { from, .. })
-        | Event::Network(NetworkEvent::LinkRestored { from, .. })
-        | Event::Network(NetworkEvent::LinkHeld { from, .. }) => *from,
-        Event::Network(NetworkEvent::LinkSet { link, .. }) => link.map_or(0, |(from, _)| from),
-        Event::Lab(LabEvent::SettingChanged { .. }) | Event::Lab(LabEvent::RuleSet { .. }) => 0,
-        Event::Network(NetworkEvent::Partitioned { .. })
-        | Event::Lab(LabEvent::ClientSet { .. }) => 0,
-        Event::Network(NetworkEvent::Healed)
-        | Event::Lab(LabEvent::ProbeSet { .. })
-        | Event::Lab(LabEvent::ClockSet { .. }) => 0,
-        Event::Lab(LabEvent::ScriptCommand { .. })
-        | Event::Lab(LabEvent::ScriptOutput { .. })
-        | Event::Lab(LabEvent::Violated { .. }) => 0,
-    }
 }
