@@ -43,10 +43,3 @@ impl Branch {
         self.at = at;
     }
 }
-
-/// Removes and returns the names after `at`.
-pub(super) fn split_names(names: &mut Vec<(Arc<str>, usize)>, at: usize) -> Vec<(Arc<str>, usize)> {
-    let (kept, removed) = names.drain(..).partition(|(_, position)| *position <= at);
-    *names = kept;
-    removed
-}

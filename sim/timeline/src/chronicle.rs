@@ -6,7 +6,7 @@ use crate::requests::{RequestSpan, RequestSpans};
 use cluster::event::{Event, LossReason, MachineEvent, NetworkEvent, NodeEvent};
 use cluster::input::MessageId;
 use cluster::log_tail::truncate;
-use cluster::view::{MessageView, NodeView};
+use cluster::view::MessageView;
 use imbl::Vector;
 use raft_core::{MessageType, NodeId, StateType, Term};
 use std::collections::BTreeMap;
@@ -93,19 +93,9 @@ impl Chronicle {
     /// The chronicle of a line that starts with `lab`.
     pub(super) fn new(lab: &Lab) -> Self {
         let mut chronicle = Self::default();
-        for NodeView {
-            id, role, term, up, ..
-        } in lab.nodes()
-        {
-            chronicle.spans.insert(
-                id,
-                vec![Span {
-                    from: 0,
-                    role,
-                    term,
-                    up,
-                }],
-            );
+        for node in lab.nodes() {
+            let span = chronicle.span_from(0, node.id);
+            (span.role, span.term, span.up) = (node.role, node.term, node.up);
         }
         for message in lab.messages() {
             chronicle.sent(0, &message);
@@ -139,26 +129,25 @@ impl Chronicle {
             self.asked.record(position, event);
             match event {
                 Event::Node(NodeEvent::TermChanged { node, to, .. }) => {
-                    self.start_span(position, *node, |span| span.term = *to);
+                    self.span_from(position, *node).term = *to;
                 }
                 Event::Node(NodeEvent::RoleChanged { node, term, to, .. }) => {
-                    self.start_span(position, *node, |span| {
-                        (span.role, span.term) = (*to, *term)
-                    });
+                    let span = self.span_from(position, *node);
+                    (span.role, span.term) = (*to, *term);
                 }
                 Event::Machine(MachineEvent::Crashed { node, .. }) => {
-                    self.start_span(position, *node, |span| {
-                        (span.up, span.role) = (false, StateType::Follower);
-                    })
+                    let span = self.span_from(position, *node);
+                    (span.up, span.role) = (false, StateType::Follower);
                 }
                 Event::Machine(MachineEvent::NodeAdded { node }) => {
-                    self.start_span(position, *node, |_| {})
+                    self.span_from(position, *node);
                 }
                 Event::Machine(MachineEvent::DiskLost { node }) => {
-                    self.start_span(position, *node, |span| span.term = 0)
+                    self.span_from(position, *node).term = 0;
                 }
                 Event::Machine(MachineEvent::Restarted { node, term, .. }) => {
-                    self.start_span(position, *node, |span| (span.up, span.term) = (true, *term));
+                    let span = self.span_from(position, *node);
+                    (span.up, span.term) = (true, *term);
                 }
                 Event::Network(NetworkEvent::Sent { message })
                 | Event::Network(NetworkEvent::Duplicated { message, .. }) => {
@@ -185,38 +174,27 @@ impl Chronicle {
         let kept = partition_point(&self.flights, |flight| flight.sent <= position);
         truncate(&mut self.flights, kept);
         self.open.retain(|_, index| *index < kept);
-        let reopened: Vec<usize> = (0..kept)
-            .filter(|index| {
-                self.flights[*index]
-                    .end
-                    .is_some_and(|(end, _)| end > position)
-            })
-            .collect();
-        for index in reopened {
-            self.flights[index].end = None;
-            self.open.insert(self.flights[index].id, index);
+        for index in 0..kept {
+            let Flight { id, end, .. } = self.flights[index];
+            if end.is_some_and(|(end, _)| end > position) {
+                self.flights[index].end = None;
+                self.open.insert(id, index);
+            }
         }
     }
 
-    /// Starts a new period of a node that differs from the last by `change`; a step has at most one.
-    fn start_span(&mut self, position: usize, node: NodeId, change: impl FnOnce(&mut Span)) {
+    /// The period of a node that starts at a position; a new one is a copy of the last. A step has at most one.
+    fn span_from(&mut self, from: usize, node: NodeId) -> &mut Span {
         let first = Span {
-            from: position,
+            from,
             role: StateType::Follower,
             term: 0,
             up: true,
         };
         let spans = self.spans.entry(node).or_default();
-        let mut span = spans.last().copied().unwrap_or(first);
-        change(&mut span);
-        span.from = position;
-        if spans
-            .last()
-            .is_some_and(|last| last.from == position && position > 0)
-        {
-            spans.pop();
-        }
-        spans.push(span);
+        let last = spans.last().copied().unwrap_or(first);
+        spans.pop_if(|last| last.from == from);
+        spans.push_mut(Span { from, ..last })
     }
 
     fn sent(&mut self, position: usize, message: &MessageView) {

@@ -1,6 +1,6 @@
 //! Finds the next or previous step in which something of a kind happened.
 use super::mark::kinds_of_all;
-use super::{Kinds, StepMark, Timeline};
+use super::{Kinds, Timeline};
 use cluster::event::{Event, NetworkEvent};
 use raft_core::MessageType;
 
@@ -80,19 +80,11 @@ impl Timeline {
         let Some(kinds) = kind.kinds() else {
             return self.find_recorded_message(kind, direction);
         };
-        let has = |(_, mark): &(usize, StepMark)| mark.kinds.intersects(kinds);
-        let found = match direction {
-            Direction::Next => (here + 1..end + 1)
-                .zip(self.marks().range(here + 1..end + 1))
-                .find(has),
-            Direction::Previous => (0..here)
-                .rev()
-                .zip(self.marks().range(0..here).rev())
-                .find(has),
-        };
-        found
-            .map(|(position, _)| position)
-            .filter(|position| *position > 0)
+        let has = |position: &usize| self.mark_at(*position).kinds.intersects(kinds);
+        match direction {
+            Direction::Next => (here + 1..=end).find(has),
+            Direction::Previous => (1..here).rfind(has),
+        }
     }
 
     fn find_recorded_message(&self, kind: Kind, direction: Direction) -> Option<usize> {

@@ -4,7 +4,6 @@ use crate::timeline::Timeline;
 use cluster::event::{
     Event, LabEvent, LogEvent, MachineEvent, NetworkEvent, NodeEvent, TruncateReason,
 };
-use cluster::gather;
 use cluster::view::CellView;
 use raft_core::{Index, MessageType, NodeId, RaftEvent, Term};
 use std::collections::BTreeMap;
@@ -17,15 +16,12 @@ impl Timeline {
     pub fn trace(&mut self, from: usize, to: usize) -> Trace {
         self.seek(from);
         let nodes = nodes(self.lab());
-        let mut collector = Collector {
-            logs: gather(
-                nodes
-                    .iter()
-                    .map(|node| (node.node, RecordedLog::of(self.lab(), node.node))),
-            ),
-            terms: gather(nodes.iter().map(|node| (node.node, node.term))),
-            records: Vec::new(),
-        };
+        let mut collector = Collector::default();
+        for NodeAtStart { node, term, .. } in &nodes {
+            collector.terms.insert(*node, *term);
+            let log = collector.logs.entry(*node).or_default();
+            log.put(&self.lab().cells(*node, 1..=Index::MAX));
+        }
         let to = to.min(self.len());
         while self.position() < to && self.step() {
             collector.step(self);
@@ -51,6 +47,7 @@ fn nodes(lab: &Lab) -> Vec<NodeAtStart> {
     at_start.collect()
 }
 
+#[derive(Default)]
 struct Collector {
     terms: BTreeMap<NodeId, Term>,
     /// The log of each node, according to the records so far.
@@ -62,15 +59,11 @@ impl Collector {
     fn step(&mut self, timeline: &Timeline) {
         let (position, ms) = (timeline.position(), timeline.lab().now_ms());
         for (at, event) in timeline.events().iter().enumerate() {
-            match event {
-                Event::Node(NodeEvent::TermChanged { node, to, .. }) => {
-                    self.terms.insert(*node, *to);
-                }
-                Event::Node(NodeEvent::RoleChanged { node, term, .. })
-                | Event::Machine(MachineEvent::Restarted { node, term, .. }) => {
-                    self.terms.insert(*node, *term);
-                }
-                _ => {}
+            if let Event::Node(NodeEvent::TermChanged { node, to: term, .. })
+            | Event::Node(NodeEvent::RoleChanged { node, term, .. })
+            | Event::Machine(MachineEvent::Restarted { node, term, .. }) = event
+            {
+                self.terms.insert(*node, *term);
             }
             let later = &timeline.events()[at + 1..];
             let Some((mut node, mut what)) = record_of(event, later, timeline.lab()) else {
@@ -101,12 +94,6 @@ impl Collector {
 struct RecordedLog(BTreeMap<Index, Term>);
 
 impl RecordedLog {
-    /// The log at the start of the trace.
-    fn of(lab: &Lab, node: NodeId) -> Self {
-        let cells = lab.cells(node, 1..=Index::MAX);
-        Self(gather(cells.iter().map(|cell| (cell.index, cell.term))))
-    }
-
     /// Applies a record. A start gets the entries that no record has contained so far.
     fn follow(&mut self, node: NodeId, what: &mut What, lab: &Lab) {
         match what {
@@ -136,27 +123,19 @@ impl RecordedLog {
 /// in the step, and `lab` is the state after the step.
 fn record_of(event: &Event, later: &[Event], lab: &Lab) -> Option<(NodeId, What)> {
     let start = |node: NodeId, commit, last| {
-        let nodes = lab.nodes();
-        let vote = nodes
-            .iter()
-            .find(|view| view.id == node)
-            .map_or(0, |view| view.vote);
-        let entries = Vec::new();
-        (
-            node,
-            What::Start {
-                commit,
-                last,
-                vote,
-                entries,
-            },
-        )
+        let view = lab.nodes().into_iter().find(|view| view.id == node);
+        What::Start {
+            commit,
+            last,
+            vote: view.map_or(0, |view| view.vote),
+            entries: Vec::new(),
+        }
     };
     Some(match event.clone() {
         Event::Machine(MachineEvent::Restarted {
             node, commit, last, ..
-        }) => start(node, commit, last),
-        Event::Machine(MachineEvent::NodeAdded { node }) => start(node, 0, 0),
+        }) => (node, start(node, commit, last)),
+        Event::Machine(MachineEvent::NodeAdded { node }) => (node, start(node, 0, 0)),
         Event::Machine(MachineEvent::Crashed { node, .. }) => (node, What::Crash),
         Event::Node(NodeEvent::TermChanged { node, .. }) => (node, What::Term),
         Event::Node(NodeEvent::RoleChanged { node, to: role, .. }) => (node, What::Role { role }),

@@ -41,8 +41,9 @@ pub(crate) struct RequestSpans {
 impl RequestSpans {
     /// Records an event of the step that led to `position`.
     pub(crate) fn record(&mut self, position: usize, event: &Event) {
-        match event {
-            Event::Client(ClientEvent::RequestSent { request, node, .. }) => {
+        let Event::Client(event) = event else { return };
+        let (request, fate) = match event {
+            ClientEvent::RequestSent { request, node, .. } => {
                 self.open.insert(*request, self.spans.len());
                 self.spans.push_back(RequestSpan {
                     id: *request,
@@ -50,25 +51,17 @@ impl RequestSpans {
                     from: position,
                     end: None,
                 });
+                return;
             }
-            Event::Client(ClientEvent::RequestAnswered { request, stale, .. }) => {
-                let fate = stale
-                    .as_ref()
-                    .map_or(RequestFate::Answered, |_| RequestFate::Stale);
-                self.end(position, *request, fate);
-            }
-            Event::Client(ClientEvent::RequestFailed { request, .. }) => {
-                self.end(position, *request, RequestFate::Failed)
-            }
-            Event::Client(ClientEvent::RequestUnknown { request, .. }) => {
-                self.end(position, *request, RequestFate::Unknown);
-            }
-            _ => {}
-        }
-    }
-
-    fn end(&mut self, position: usize, request: RequestId, fate: RequestFate) {
-        let index = self.open.remove(&request);
+            ClientEvent::RequestRetried { .. } => return,
+            ClientEvent::RequestAnswered { request, stale, .. } => match stale {
+                Some(_) => (request, RequestFate::Stale),
+                None => (request, RequestFate::Answered),
+            },
+            ClientEvent::RequestFailed { request, .. } => (request, RequestFate::Failed),
+            ClientEvent::RequestUnknown { request, .. } => (request, RequestFate::Unknown),
+        };
+        let index = self.open.remove(request);
         if let Some(span) = index.and_then(|index| self.spans.get_mut(index)) {
             span.end = Some((position, fate));
         }
@@ -79,16 +72,12 @@ impl RequestSpans {
         let kept = partition_point(&self.spans, |span| span.from <= position);
         truncate(&mut self.spans, kept);
         self.open.retain(|_, index| *index < kept);
-        let reopened: Vec<usize> = (0..kept)
-            .filter(|index| {
-                self.spans[*index]
-                    .end
-                    .is_some_and(|(end, _)| end > position)
-            })
-            .collect();
-        for index in reopened {
-            self.spans[index].end = None;
-            self.open.insert(self.spans[index].id, index);
+        for index in 0..kept {
+            let RequestSpan { id, end, .. } = self.spans[index];
+            if end.is_some_and(|(end, _)| end > position) {
+                self.spans[index].end = None;
+                self.open.insert(id, index);
+            }
         }
     }
 

@@ -5,7 +5,7 @@
 //! inputs. Acting in the past starts a new line; the old future stays as a [`Branch`].
 use crate::checkpoints::Checkpoints;
 use crate::lab::Lab;
-use crate::{Branch, Chronicle, Inputs, Kinds, Marks, StepMark, Stop, branch};
+use crate::{Branch, Chronicle, Inputs, Kinds, Marks, StepMark, Stop};
 use cluster::event::Event;
 use cluster::input::{Input, Refusal};
 use std::sync::Arc;
@@ -92,9 +92,7 @@ impl Timeline {
 
     /// The input that led to the current position; `None` at 0.
     pub fn last_input(&self) -> Option<Input> {
-        self.position
-            .checked_sub(1)
-            .and_then(|at| self.inputs.get(at))
+        self.inputs.get(self.position.checked_sub(1)?)
     }
 
     /// The mark of a position; for positions after the record, the last mark.
@@ -281,9 +279,7 @@ impl Timeline {
         if self.position == 0 {
             return false;
         }
-        let found = (1..self.position)
-            .rev()
-            .find(|&p| stop.at(&self.marks.at(p)));
+        let found = (1..self.position).rfind(|&p| stop.at(&self.marks.at(p)));
         self.seek(found.unwrap_or(0));
         true
     }
@@ -299,13 +295,8 @@ impl Timeline {
         self.seek(taken.at);
         self.set_aside(taken.at, left_at);
         self.line = taken.name.clone();
-        for at in 0..taken.inputs.len() {
-            self.record(
-                taken
-                    .inputs
-                    .get(at)
-                    .expect("a branch holds all of its inputs"),
-            );
+        for input in taken.inputs.iter() {
+            self.record(input);
         }
         self.names.extend(taken.names);
         self.seek(taken.left_at.max(taken.at));
@@ -346,11 +337,8 @@ impl Timeline {
     /// Virtual time of the last recorded step that is not quiet, ms.
     fn last_event_ms(&self) -> u64 {
         let is_event = |mark: &StepMark| !mark.kinds.contains(Kinds::QUIET);
-        self.marks
-            .iter()
-            .rev()
-            .find(is_event)
-            .map_or(0, |mark| mark.at_ms)
+        let last = self.marks.iter().rfind(is_event);
+        last.map_or(0, |mark| mark.at_ms)
     }
 
     /// Sets the future aside and names a new line.
@@ -367,7 +355,8 @@ impl Timeline {
         for branch in &mut self.branches {
             branch.fork_at(at, &self.inputs, &self.names);
         }
-        let names = branch::split_names(&mut self.names, at);
+        let later = self.names.extract_if(.., |(_, position)| *position > at);
+        let names = later.collect();
         let inputs = self.inputs.split_off(at);
         if !inputs.is_empty() {
             self.branches.push(Branch {
