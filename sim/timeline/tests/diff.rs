@@ -1,23 +1,7 @@
 //! The first difference between two runs, checked against a naive comparison.
 use crate::support::*;
-use cluster::prng::Prng;
 use proptest::prelude::*;
-use swarm::{last_sent, random_input};
-use timeline::Timeline;
-use timeline::diff;
-use timeline::lab::Lab;
-
-/// A run of random inputs.
-fn recorded(seed: u64, count: usize) -> Timeline {
-    let mut timeline = Timeline::new(Lab::Cluster(cluster(3, seed)));
-    let (mut draws, mut sent) = (Prng::new(seed), 0);
-    while timeline.len() < count {
-        if timeline.push(random_input(&mut draws, 3, sent, 90)).is_ok() {
-            sent = last_sent(timeline.events(), sent);
-        }
-    }
-    timeline
-}
+use timeline::{Timeline, diff};
 
 /// The first position at which two runs differ, by walking through all of both.
 fn naive(left: &Timeline, right: &Timeline) -> Option<usize> {
@@ -41,14 +25,9 @@ proptest! {
 
     #[test]
     fn the_first_difference_of_two_branches_is_really_the_first(seed: u64, at in 0usize..300, other: u64) {
-        let mut timeline = recorded(seed, 300);
+        let mut timeline = faulty_run(seed, 300);
         timeline.seek(at);
-        let (mut draws, mut sent) = (Prng::new(other), 0);
-        for _ in 0..60 {
-            if timeline.push(random_input(&mut draws, 3, sent, 70)).is_ok() {
-                sent = last_sent(timeline.events(), sent);
-            }
-        }
+        act_at_random(&mut timeline, other, 60, 70);
         for branch in 0..timeline.branches().len() {
             let right = timeline.on_branch(branch).expect("it exists");
             let found = diff::runs(&timeline, &right);
@@ -62,16 +41,12 @@ proptest! {
 
 #[test]
 fn a_run_does_not_differ_from_itself() {
-    let timeline = recorded(1, 50);
+    let timeline = faulty_run(1, 50);
     assert_eq!(diff::runs(&timeline, &timeline), None);
 }
 
 #[test]
 fn other_seeds_differ_from_the_beginning() {
-    let left = Timeline::new(Lab::Cluster(cluster(3, 1)));
-    let right = Timeline::new(Lab::Cluster(cluster(3, 2)));
-    assert_eq!(
-        diff::runs(&left, &right).map(|first| first.position),
-        Some(0)
-    );
+    let first = diff::runs(&unstarted(1), &unstarted(2));
+    assert_eq!(first.map(|first| first.position), Some(0));
 }

@@ -2,23 +2,8 @@
 use crate::support::*;
 use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent};
 use cluster::input::{Input, NodeInput};
-use cluster::prng::Prng;
 use raft_core::MessageType;
-use swarm::{last_sent, random_input};
-use timeline::lab::Lab;
-use timeline::{Direction, Kind, Kinds, Timeline};
-
-fn faulty_run(seed: u64) -> Timeline {
-    let mut timeline = Timeline::new(Lab::Cluster(cluster(3, seed)));
-    let (mut draws, mut sent) = (Prng::new(seed), 0);
-    for _ in 0..1_500 {
-        let input = random_input(&mut draws, 3, sent, 92);
-        if timeline.push(input).is_ok() {
-            sent = last_sent(timeline.events(), sent);
-        }
-    }
-    timeline
-}
+use timeline::{Direction, Kind, Kinds};
 
 /// Whether the events of a step match a kind.
 fn is_of(kind: Kind, events: &[Event]) -> bool {
@@ -57,7 +42,7 @@ const KINDS: [Kind; 8] = [
 #[test]
 fn find_visits_every_matching_step_once_in_both_directions() {
     for seed in 1..4 {
-        let mut timeline = faulty_run(seed);
+        let mut timeline = faulty_run(seed, 1_500);
         let end = timeline.len();
         for kind in KINDS {
             timeline.seek(0);
@@ -88,31 +73,22 @@ fn find_visits_every_matching_step_once_in_both_directions() {
 
 #[test]
 fn find_continues_with_new_steps_after_the_record() {
-    let mut timeline = Timeline::new(Lab::Cluster(cluster(3, 1)));
+    let mut timeline = unstarted(1);
     assert!(timeline.find(Kind::Election, Direction::Next));
     assert_eq!(timeline.position(), timeline.len());
     assert!(is_of(Kind::Election, timeline.events()));
-    assert!(
-        timeline
-            .mark_at(timeline.position())
-            .kinds
-            .contains(Kinds::ELECTION)
-    );
+    assert!(timeline.marks().last().kinds.contains(Kinds::ELECTION));
     assert!(timeline.find(Kind::Message(MessageType::MsgHeartbeat), Direction::Next));
 }
 
 #[test]
 fn find_without_a_match_changes_nothing() {
-    let mut timeline = faulty_run(5);
+    let mut timeline = faulty_run(5, 1_500);
     timeline
         .push(Input::SetClock { on: true })
         .expect("it is always possible");
     timeline.seek(700);
-    let before = (
-        timeline.lab().clone(),
-        timeline.events().to_vec(),
-        timeline.len(),
-    );
+    let before = (moment(&timeline), timeline.len());
     let (marks, chronicle) = (timeline.marks().clone(), timeline.chronicle().clone());
     for kind in [
         Kind::Violation,
@@ -121,16 +97,9 @@ fn find_without_a_match_changes_nothing() {
     ] {
         for direction in [Direction::Next, Direction::Previous] {
             assert!(!timeline.find(kind, direction), "{kind:?}");
-            let after = (
-                timeline.lab().clone(),
-                timeline.events().to_vec(),
-                timeline.len(),
-            );
-            assert_eq!(after, before);
-            assert_eq!(
-                (timeline.marks(), timeline.chronicle()),
-                (&marks, &chronicle)
-            );
+            assert_eq!((moment(&timeline), timeline.len()), before);
+            assert_eq!(timeline.marks(), &marks);
+            assert_eq!(timeline.chronicle(), &chronicle);
         }
     }
     assert!(timeline.branches().is_empty());

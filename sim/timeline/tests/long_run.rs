@@ -2,13 +2,11 @@
 use crate::support::*;
 use cluster::input::{Input, NodeInput};
 use cluster::prng::Prng;
-use timeline::Timeline;
-use timeline::lab::Lab;
 
 /// Long enough for many checkpoints, and for a restart whose one stage applies more than a thousand entries.
 #[test]
 fn seeking_in_a_long_run_restores_the_recorded_states() {
-    let mut timeline = Timeline::new(Lab::Cluster(cluster(3, 4)));
+    let mut timeline = unstarted(4);
     let mut draws = Prng::new(4);
     let mut seen = Vec::new();
     let mut longest = 0;
@@ -29,20 +27,13 @@ fn seeking_in_a_long_run_restores_the_recorded_states() {
         let events = timeline.events().len();
         longest = longest.max(events);
         if events > 500 || draws.below(300) == 0 {
-            seen.push((
-                timeline.position(),
-                timeline.lab().clone(),
-                timeline.events().to_vec(),
-            ));
+            seen.push((timeline.position(), moment(&timeline)));
         }
     }
     assert!(longest > 1_000, "no expensive step occurred: {longest}");
     for round in 0..2 * seen.len() {
-        let (position, lab, events) = &seen[draws.below(seen.len() as u64) as usize];
+        let (position, then) = &seen[draws.below(seen.len() as u64) as usize];
         timeline.seek(*position);
-        assert!(
-            timeline.lab() == lab && timeline.events() == &events[..],
-            "position {position}, round {round}"
-        );
+        assert!(moment(&timeline) == *then, "at {position}, round {round}");
     }
 }

@@ -2,7 +2,6 @@
 mod diff;
 mod find;
 mod long_run;
-#[path = "../../cluster/tests/support.rs"]
 mod support;
 mod timeline;
 mod trace;

@@ -1,57 +1,50 @@
 //! Time travel: marks, stops, branches, the chronicle.
 use crate::support::*;
-use cluster::event::{Event, LogEvent, LossReason, MachineEvent, NetworkEvent, NodeEvent};
+use cluster::event::{Event, LogEvent, LossReason, NetworkEvent, NodeEvent};
 use cluster::input::{Input, MessageInput, NetworkInput, NodeInput};
-use raft_core::StateType;
-use std::sync::Arc;
-use timeline::lab::Lab;
-use timeline::{Fate, Kinds, Stop, Timeline};
+use cluster::view::NodeView;
+use timeline::{Fate, Kinds, StepMark, Stop, Timeline};
 
 /// A timeline of a cluster that has elected a leader, and that leader.
 fn calm_timeline() -> (Timeline, u64) {
-    let mut timeline = Timeline::new(Lab::Cluster(cluster(3, 1)));
-    while !timeline
-        .lab()
-        .nodes()
-        .iter()
-        .all(|n| n.log.applied == 1 && n.host.stage.is_none())
-    {
+    let mut timeline = unstarted(1);
+    let is_calm = |node: &NodeView| node.log.applied == 1 && node.host.stage.is_none();
+    while !timeline.lab().nodes().iter().all(is_calm) {
         assert!(timeline.step());
     }
-    let leads = |n: &cluster::view::NodeView| n.role == StateType::Leader;
-    let leader = timeline
-        .lab()
-        .nodes()
-        .into_iter()
-        .find(leads)
-        .expect("a leader")
-        .id;
+    let leader = timeline.lab().nodes()[0].lead;
     (timeline, leader)
 }
 
+#[track_caller]
+fn act(timeline: &mut Timeline, input: Input) {
+    timeline.push(input).expect("it is possible");
+}
+
+fn steps(timeline: &mut Timeline, count: usize) {
+    (0..count).for_each(|_| assert!(timeline.step()));
+}
+
 fn proposal(node: u64, data: &str) -> Input {
-    Input::Node(
-        node,
-        NodeInput::Propose {
-            data: Arc::from(data),
-        },
-    )
+    Input::Node(node, NodeInput::Propose { data: data.into() })
+}
+
+fn isolation(node: u64) -> Input {
+    Input::Network(NetworkInput::Isolate { node })
 }
 
 /// Drops an append that is on its way to a node, or else makes a step.
 fn lose_appends(timeline: &mut Timeline, to: u64) {
     let mut messages = timeline.lab().messages().into_iter();
     match messages.find(|m| m.to == to && m.kind == raft_core::MessageType::MsgApp) {
-        Some(message) => timeline
-            .push(Input::Message(message.id, MessageInput::Drop))
-            .expect("it flies"),
+        Some(message) => act(timeline, Input::Message(message.id, MessageInput::Drop)),
         None => assert!(timeline.step()),
     }
 }
 
 #[test]
 fn a_new_timeline_is_at_its_start() {
-    let mut timeline = Timeline::new(Lab::Cluster(cluster(3, 1)));
+    let mut timeline = unstarted(1);
     assert_eq!((timeline.position(), timeline.len()), (0, 0));
     assert!(timeline.is_empty() && timeline.events().is_empty());
     assert!(!timeline.back() && !timeline.back_until(Stop::Event));
@@ -76,48 +69,26 @@ fn marks_count_the_steps_that_are_not_quiet() {
 #[test]
 fn an_idle_cluster_is_quiet_except_for_occasional_heartbeats() {
     let (mut timeline, _) = calm_timeline();
-    for _ in 0..20 {
-        timeline.step();
-    }
+    steps(&mut timeline, 20);
     let from = timeline.position();
-    for _ in 0..300 {
-        timeline.step();
+    steps(&mut timeline, 300);
+    let has = |kinds| move |mark: &StepMark| mark.kinds.contains(kinds);
+    let marks = timeline.marks().range(from + 1..timeline.len() + 1);
+    let (quiet, events): (Vec<_>, Vec<_>) = marks.partition(has(Kinds::QUIET));
+    assert!(quiet.len() >= 280 && events.len() > 5);
+    assert!(quiet.iter().any(has(Kinds::HEARTBEAT | Kinds::DELIVERED)));
+    assert!(quiet.iter().any(has(Kinds::TICK)));
+    assert!(events.iter().all(has(Kinds::HEARTBEAT)));
+    for pair in events.windows(2) {
+        assert!((100..300).contains(&(pair[1].at_ms - pair[0].at_ms)));
     }
-    let marks: Vec<_> = timeline.marks().range(from..timeline.len() + 1).collect();
-    let quiet = marks
-        .iter()
-        .filter(|mark| mark.kinds.contains(Kinds::QUIET));
-    assert!(quiet.clone().count() > 280);
-    assert!(
-        quiet
-            .clone()
-            .any(|mark| mark.kinds.contains(Kinds::HEARTBEAT | Kinds::DELIVERED))
-    );
-    assert!(quiet.clone().any(|mark| mark.kinds.contains(Kinds::TICK)));
-    let events: Vec<_> = marks[1..]
-        .iter()
-        .filter(|mark| !mark.kinds.contains(Kinds::QUIET))
-        .collect();
-    assert!(
-        events.len() > 5
-            && events
-                .iter()
-                .all(|mark| mark.kinds.contains(Kinds::HEARTBEAT))
-    );
-    assert!(
-        events
-            .windows(2)
-            .all(|pair| (100..300).contains(&(pair[1].at_ms - pair[0].at_ms)))
-    );
 }
 
 #[test]
 fn a_heartbeat_that_commits_is_not_quiet() {
     let (mut timeline, leader) = calm_timeline();
     let behind = leader % 3 + 1;
-    timeline
-        .push(proposal(leader, "x=1"))
-        .expect("the leader runs");
+    act(&mut timeline, proposal(leader, "x=1"));
     // The follower acknowledges the entry, but never gets the append that carries the new commit index.
     let appended = |t: &Timeline| t.lab().nodes()[behind as usize - 1].log.last == 2;
     while !appended(&timeline) {
@@ -139,9 +110,7 @@ fn a_heartbeat_that_commits_is_not_quiet() {
 #[test]
 fn in_an_idle_cluster_a_step_goes_to_the_next_occasional_heartbeat() {
     let (mut timeline, _) = calm_timeline();
-    for _ in 0..20 {
-        timeline.step();
-    }
+    steps(&mut timeline, 20);
     for _ in 0..10 {
         let before = timeline.mark_at(timeline.position());
         assert!(timeline.step_until(Stop::Event));
@@ -155,9 +124,7 @@ fn in_an_idle_cluster_a_step_goes_to_the_next_occasional_heartbeat() {
 #[test]
 fn longer_steps_stop_where_they_should() {
     let (mut timeline, leader) = calm_timeline();
-    timeline
-        .push(proposal(leader, "x=1"))
-        .expect("the leader runs");
+    act(&mut timeline, proposal(leader, "x=1"));
     assert!(timeline.step_until(Stop::Interesting));
     let mark = timeline.mark_at(timeline.position());
     assert!(
@@ -170,18 +137,13 @@ fn longer_steps_stop_where_they_should() {
     let moved = |event: &Event| {
         matches!(
             event,
-            Event::Network(NetworkEvent::Delivered { .. })
-                | Event::Network(NetworkEvent::Lost { .. })
+            Event::Network(NetworkEvent::Delivered { .. } | NetworkEvent::Lost { .. })
         )
     };
     assert!(timeline.events().iter().any(moved));
     assert!(timeline.step_until(Stop::Stage));
-    assert!(
-        timeline
-            .events()
-            .iter()
-            .any(|event| matches!(event, Event::Node(NodeEvent::StageDone { .. })))
-    );
+    let staged = |event: &Event| matches!(event, Event::Node(NodeEvent::StageDone { .. }));
+    assert!(timeline.events().iter().any(staged));
     while timeline.position() > committed {
         assert!(timeline.back_until(Stop::Event));
     }
@@ -193,9 +155,7 @@ fn longer_steps_stop_where_they_should() {
 #[test]
 fn a_step_until_without_a_match_changes_nothing() {
     let (mut timeline, leader) = calm_timeline();
-    for _ in 0..20 {
-        timeline.step();
-    }
+    steps(&mut timeline, 20);
     let (from, lab) = (timeline.position(), timeline.lab().clone());
     assert!(timeline.back());
     assert!(
@@ -207,9 +167,7 @@ fn a_step_until_without_a_match_changes_nothing() {
     assert!(timeline.step());
     assert_eq!(*timeline.lab(), lab);
     for node in 1..=3 {
-        timeline
-            .push(Input::Node(node, NodeInput::Crash))
-            .expect("it runs");
+        act(&mut timeline, Input::Node(node, NodeInput::Crash));
     }
     while timeline.step() {}
     assert!(!timeline.step_until(Stop::Input), "nothing is scheduled");
@@ -220,43 +178,30 @@ fn a_step_until_without_a_match_changes_nothing() {
 fn acting_in_the_past_keeps_the_old_future() {
     let (mut timeline, leader) = calm_timeline();
     let fork = timeline.position();
-    timeline
-        .push(proposal(leader, "x=old"))
-        .expect("the leader runs");
-    for _ in 0..200 {
-        timeline.step();
-    }
+    act(&mut timeline, proposal(leader, "x=old"));
+    steps(&mut timeline, 200);
     timeline.name_position("end");
-    let old = (
-        timeline.lab().clone(),
-        timeline.len(),
-        timeline.chronicle().clone(),
-    );
-    let old_marks = timeline.marks().clone();
+    let old = timeline.clone();
 
     timeline.seek(fork);
-    timeline
-        .push(Input::Node(leader, NodeInput::Crash))
-        .expect("it runs");
+    act(&mut timeline, Input::Node(leader, NodeInput::Crash));
     assert_eq!((timeline.len(), &**timeline.line()), (fork + 1, "b1"));
     let branch = &timeline.branches()[0];
     assert_eq!(
         (&*branch.name, branch.at, branch.len()),
-        ("main", fork, old.1 - fork)
+        ("main", fork, old.len() - fork)
     );
     assert!(timeline.names().is_empty());
 
-    for _ in 0..100 {
-        timeline.step();
-    }
+    steps(&mut timeline, 100);
     let new = timeline.lab().clone();
     assert!(timeline.switch(0));
     assert_eq!(&**timeline.line(), "main");
-    assert_eq!(timeline.marks(), &old_marks);
-    assert_eq!(timeline.chronicle(), &old.2);
-    assert_eq!(timeline.named("end"), Some(old.1));
+    assert_eq!(timeline.marks(), old.marks());
+    assert_eq!(timeline.chronicle(), old.chronicle());
+    assert_eq!(timeline.named("end"), Some(old.len()));
     timeline.seek(usize::MAX);
-    assert_eq!(timeline.lab(), &old.0);
+    assert_eq!(timeline.lab(), old.lab());
 
     assert!(timeline.switch(0));
     assert_eq!(&**timeline.line(), "b1");
@@ -269,41 +214,20 @@ fn acting_in_the_past_keeps_the_old_future() {
 fn a_branch_of_a_branch_is_kept_when_both_are_left() {
     let (mut timeline, leader) = calm_timeline();
     let start = timeline.position();
-    for _ in 0..60 {
-        timeline.step();
-    }
+    steps(&mut timeline, 60);
     let main = timeline.lab().clone();
     timeline.seek(start + 40);
-    timeline
-        .push(Input::Node(leader, NodeInput::Crash))
-        .expect("it runs");
-    for _ in 0..10 {
-        timeline.step();
-    }
+    act(&mut timeline, Input::Node(leader, NodeInput::Crash));
+    steps(&mut timeline, 10);
     let first = timeline.lab().clone();
     timeline.seek(start + 20);
-    timeline
-        .push(Input::Network(NetworkInput::Isolate { node: leader }))
-        .expect("it exists");
-    let names: Vec<_> = timeline
-        .branches()
-        .iter()
-        .map(|b| (b.name.to_string(), b.at, b.len()))
-        .collect();
-    assert_eq!(
-        names,
-        [
-            ("main".to_owned(), start + 20, 40),
-            ("b1".to_owned(), start + 20, 31)
-        ]
-    );
+    act(&mut timeline, isolation(leader));
+    let branches = timeline.branches().iter();
+    let found: Vec<_> = branches.map(|b| (&*b.name, b.at, b.len())).collect();
+    assert_eq!(found, [("main", start + 20, 40), ("b1", start + 20, 31)]);
     for (name, lab) in [("b1", first), ("main", main)] {
-        let index = timeline
-            .branches()
-            .iter()
-            .position(|b| &*b.name == name)
-            .expect("it is kept");
-        assert!(timeline.switch(index));
+        let index = timeline.branches().iter().position(|b| &*b.name == name);
+        assert!(timeline.switch(index.expect("it is kept")));
         timeline.seek(usize::MAX);
         assert_eq!(timeline.lab(), &lab, "{name}");
     }
@@ -313,14 +237,10 @@ fn a_branch_of_a_branch_is_kept_when_both_are_left() {
 #[test]
 fn repeating_the_recorded_input_does_not_fork() {
     let (mut timeline, leader) = calm_timeline();
-    timeline
-        .push(proposal(leader, "x=1"))
-        .expect("the leader runs");
+    act(&mut timeline, proposal(leader, "x=1"));
     let len = timeline.len();
     timeline.back();
-    timeline
-        .push(proposal(leader, "x=1"))
-        .expect("the leader runs");
+    act(&mut timeline, proposal(leader, "x=1"));
     assert_eq!((timeline.position(), timeline.len()), (len, len));
     assert!(timeline.branches().is_empty());
 }
@@ -329,12 +249,8 @@ fn repeating_the_recorded_input_does_not_fork() {
 fn the_chronicle_contains_roles_and_flights_of_the_whole_line() {
     let (mut timeline, leader) = calm_timeline();
     let crash = timeline.len() + 1;
-    timeline
-        .push(Input::Node(leader, NodeInput::Crash))
-        .expect("it runs");
-    for _ in 0..300 {
-        timeline.step();
-    }
+    act(&mut timeline, Input::Node(leader, NodeInput::Crash));
+    steps(&mut timeline, 300);
     let chronicle = timeline.chronicle();
     assert_eq!(chronicle.nodes().collect::<Vec<_>>(), [1, 2, 3]);
     for id in 1..=3 {
@@ -352,31 +268,16 @@ fn the_chronicle_contains_roles_and_flights_of_the_whole_line() {
             "n{id}"
         );
     }
-    assert!(
-        chronicle
-            .spans(leader)
-            .iter()
-            .any(|span| span.from == crash && !span.up)
-    );
-    let open = chronicle
-        .flights()
-        .iter()
-        .filter(|flight| flight.end.is_none())
-        .count();
+    let (spans, flights) = (chronicle.spans(leader), chronicle.flights());
+    assert!(spans.iter().any(|span| span.from == crash && !span.up));
+    let open = flights.iter().filter(|flight| flight.end.is_none()).count();
     assert_eq!(open, timeline.lab().messages().len());
-    let down = |fate: &Fate| *fate == Fate::Lost(LossReason::Down);
-    assert!(
-        chronicle
-            .flights()
-            .iter()
-            .any(|f| f.end.is_some_and(|(_, fate)| down(&fate)))
-    );
+    let mut ends = flights.iter().filter_map(|flight| flight.end);
+    assert!(ends.any(|(_, fate)| fate == Fate::Lost(LossReason::Down)));
 
     let mut again = timeline.clone();
     again.seek(crash - 1);
-    again
-        .push(Input::Network(NetworkInput::Isolate { node: leader }))
-        .expect("it exists");
+    act(&mut again, isolation(leader));
     let flights = again.chronicle().flights();
     assert!(
         flights
@@ -405,9 +306,7 @@ fn names_can_be_found_and_moved() {
 fn a_heartbeat_answer_that_triggers_an_append_is_not_quiet() {
     let (mut timeline, leader) = calm_timeline();
     let behind = leader % 3 + 1;
-    timeline
-        .push(proposal(leader, "x=1"))
-        .expect("the leader runs");
+    act(&mut timeline, proposal(leader, "x=1"));
     // Every append to the follower is lost, so that only a heartbeat answer makes the leader try again.
     let resumed = |event: &Event| matches!(event, Event::Log(LogEvent::Resumed { leader: l, follower }) if (*l, *follower) == (leader, behind));
     for _ in 0..2_000 {
@@ -427,15 +326,11 @@ fn the_recorded_future_can_be_set_aside_so_that_the_run_continues_by_itself() {
     let (mut timeline, leader) = calm_timeline();
     assert!(!timeline.part(), "there is no future yet");
     let here = timeline.position();
-    timeline
-        .push(Input::Node(leader, NodeInput::Crash))
-        .expect("it runs");
+    act(&mut timeline, Input::Node(leader, NodeInput::Crash));
     timeline.seek(here);
     assert!(timeline.part());
     assert_eq!((timeline.position(), timeline.len()), (here, here));
-    for _ in 0..50 {
-        timeline.step();
-    }
+    steps(&mut timeline, 50);
     assert!(timeline.lab().nodes().iter().all(|node| node.up));
     let kept = &timeline.branches()[0];
     assert_eq!((kept.at, kept.len()), (here, 1));
@@ -449,18 +344,10 @@ fn the_recorded_future_can_be_set_aside_so_that_the_run_continues_by_itself() {
 fn a_search_without_a_match_changes_nothing() {
     let (mut timeline, leader) = calm_timeline();
     let (here, len) = (timeline.position(), timeline.len());
-    let crashed = |events: &[Event]| {
-        events
-            .iter()
-            .any(|e| matches!(e, Event::Machine(MachineEvent::Crashed { .. })))
-    };
-    assert!(!timeline.search(crashed));
+    assert!(!timeline.search(|_| false));
     assert_eq!((timeline.position(), timeline.len()), (here, len));
-    timeline.push(proposal(leader, "x=1")).expect("it runs");
-    let applied = |events: &[Event]| {
-        events
-            .iter()
-            .any(|e| matches!(e, Event::Log(LogEvent::Applied { .. })))
-    };
-    assert!(timeline.search(applied) && applied(timeline.events()));
+    act(&mut timeline, proposal(leader, "x=1"));
+    let applied = |event: &Event| matches!(event, Event::Log(LogEvent::Applied { .. }));
+    assert!(timeline.search(|events| events.iter().any(applied)));
+    assert!(timeline.events().iter().any(applied));
 }

@@ -1,11 +1,10 @@
 //! Traces of runs, and their logs for ShiViz.
-use script::{OpenOptions, open};
+use crate::support::opened;
+use std::collections::BTreeMap;
 use trace::{Record, Trace, shiviz};
 
 fn trace(script: &str) -> Trace {
-    let mut timeline = open(script, &OpenOptions::default()).expect("it can be read");
-    let end = timeline.len();
-    timeline.trace(0, end)
+    opened(script).trace(0, usize::MAX)
 }
 
 const FAULTS: &str = "cluster nodes=3 clock=off
@@ -35,12 +34,12 @@ fn the_vector_clocks_for_shiviz_are_valid() {
         Some(r"(?<ms>\d+)ms step (?<step>\d+): (?<event>.*)\n(?<host>\S+) (?<clock>\{.*\})")
     );
     assert_eq!(lines.next(), Some(""));
-    let mut own = std::collections::BTreeMap::new();
+    let mut own = BTreeMap::new();
     let mut received = false;
     while let (Some(event), Some(clock)) = (lines.next(), lines.next()) {
         assert!(event.starts_with("0ms step "), "{event}");
         let (host, clock) = clock.split_once(' ').expect("a host and a clock");
-        let counts: Vec<(&str, u64)> = clock
+        let counts: BTreeMap<&str, u64> = clock
             .trim_matches(['{', '}'])
             .split(',')
             .map(|pair| {
@@ -48,18 +47,12 @@ fn the_vector_clocks_for_shiviz_are_valid() {
                 (name.trim_matches('"'), count.parse().expect("a number"))
             })
             .collect();
-        let of = |name: &str| {
-            counts
-                .iter()
-                .find(|(node, _)| *node == name)
-                .map(|pair| pair.1)
-        };
         let last = own.entry(host.to_string()).or_insert(0);
         *last += 1;
-        assert_eq!(of(host), Some(*last), "its own count grows by one");
+        assert_eq!(counts[host], *last, "its own count grows by one");
         if event.contains("receives 1->2 MsgVote") {
             received = true;
-            assert!(of("n1") >= Some(4), "{clock}");
+            assert!(counts["n1"] >= 4, "{clock}");
         }
     }
     assert!(received);
@@ -69,17 +62,14 @@ fn the_vector_clocks_for_shiviz_are_valid() {
 fn a_trace_of_a_part_starts_with_the_state_of_its_nodes() {
     let script =
         "cluster nodes=3 clock=off\ncampaign 1\nstabilize\nmark led\npropose 1 x=1\nstabilize\n";
-    let mut timeline = open(script, &OpenOptions::default()).expect("it can be read");
+    let mut timeline = opened(script);
     let led = timeline.named("led").expect("it is marked");
     let trace = timeline.trace(led, usize::MAX);
     let leader = trace.nodes[0];
     assert_eq!((leader.term, leader.last, leader.commit), (1, 1, 1));
-    assert!(
-        trace
-            .records
-            .iter()
-            .all(|record| record.position > led && record.term == 1)
-    );
+    for record in trace.records {
+        assert!(record.position > led && record.term == 1, "{record:?}");
+    }
 }
 
 #[test]

@@ -1,0 +1,36 @@
+//! Timelines of three nodes.
+use cluster::event::Event;
+use cluster::prng::Prng;
+use swarm::{last_sent, random_input};
+use timeline::Timeline;
+use timeline::lab::Lab;
+
+pub fn opened(script: &str) -> Timeline {
+    script::open(script, &Default::default()).expect("it runs")
+}
+
+pub fn unstarted(seed: u64) -> Timeline {
+    opened(&format!("cluster nodes=3 seed={seed}"))
+}
+
+/// Tries random inputs, of which `idle` in a hundred only let time pass.
+pub fn act_at_random(timeline: &mut Timeline, seed: u64, tries: usize, idle: u64) {
+    let (mut draws, mut sent) = (Prng::new(seed), 0);
+    for _ in 0..tries {
+        let input = random_input(&mut draws, 3, sent, idle);
+        if timeline.push(input).is_ok() {
+            sent = last_sent(timeline.events(), sent);
+        }
+    }
+}
+
+pub fn faulty_run(seed: u64, tries: usize) -> Timeline {
+    let mut timeline = unstarted(seed);
+    act_at_random(&mut timeline, seed, tries, 92);
+    timeline
+}
+
+/// All that a seek has to restore.
+pub fn moment(timeline: &Timeline) -> (Lab, Vec<Event>) {
+    (timeline.lab().clone(), timeline.events().to_vec())
+}
