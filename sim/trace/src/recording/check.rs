@@ -4,7 +4,7 @@ use super::state::{Effects, State};
 use crate::{NodeAtStart, Record, What};
 use cluster::event::Violation;
 use cluster::invariants::{Checker, Delta, NodeState, Scene, Voters};
-use raft_core::{Entry, Index, NodeId, Payload, StateType, Term};
+use raft_core::{Entry, Index, NodeId, Payload, Term};
 use std::collections::BTreeMap;
 
 /// Names of the invariants that are checked: those of [`cluster::invariants::TABLE`] that need no disks, no Progress
@@ -89,18 +89,12 @@ impl Checks {
             });
         };
         if let Some(before) = effects.fell_from {
-            report(
-                TERM_NEVER_FALLS,
-                "5.1",
-                format!("the term of n{node} falls from {before} to {term}"),
-            );
+            let evidence = format!("the term of n{node} falls from {before} to {term}");
+            report(TERM_NEVER_FALLS, "5.1", evidence);
         }
         if let Some((expected, index)) = effects.skipped {
-            report(
-                APPLIED_IN_ORDER,
-                "5.3",
-                format!("n{node} applies {index}, where {expected} is next"),
-            );
+            let evidence = format!("n{node} applies {index}, where {expected} is next");
+            report(APPLIED_IN_ORDER, "5.3", evidence);
         }
         let vote = match &record.what {
             What::Vote { candidate } => Some((effects.voted_before, *candidate)),
@@ -116,11 +110,8 @@ impl Checks {
             && before != 0
             && before != now
         {
-            report(
-                VOTE_ONCE,
-                "5.2",
-                format!("n{node} votes for n{now} in term {term}, after n{before}"),
-            );
+            let evidence = format!("n{node} votes for n{now} in term {term}, after n{before}");
+            report(VOTE_ONCE, "5.2", evidence);
         }
         found
     }
@@ -146,30 +137,19 @@ impl Checks {
 /// Shows the nodes of a trace to the invariant checker, without disks, configurations and Progress.
 struct Nodes<'a>(&'a State);
 
-impl Nodes<'_> {
-    fn node(&self, node: NodeId) -> Option<&Node> {
-        self.0.nodes.get(&node)
-    }
-}
-
 impl Scene for Nodes<'_> {
     fn node_count(&self) -> u64 {
         self.0.nodes.keys().next_back().copied().unwrap_or(0)
     }
 
     fn state(&self, node: NodeId) -> NodeState {
-        let Some(node) = self.node(node) else {
-            return NodeState {
-                up: false,
-                role: StateType::Follower,
-                term: 0,
-                first: 1,
-                last: 0,
-                last_term: 0,
-                committed: 0,
-                applied: 0,
-                stored: (0, 0),
-            };
+        let unseen;
+        let node = match self.0.nodes.get(&node) {
+            Some(node) => node,
+            None => {
+                unseen = Node::default();
+                &unseen
+            }
         };
         let last = node.log.last_id();
         NodeState {
@@ -186,7 +166,7 @@ impl Scene for Nodes<'_> {
     }
 
     fn entry(&self, node: NodeId, index: Index) -> Option<(Term, &Payload)> {
-        let entry = self.node(node)?.log.get(index)?;
+        let entry = self.0.nodes.get(&node)?.log.get(index)?;
         Some((entry.term, &entry.data))
     }
 

@@ -124,15 +124,9 @@ impl Flights {
         to: NodeId,
         id: MessageId,
     ) -> Vec<MessageView> {
-        let is_overtaken = |flight: &Flight| {
-            let view = &flight.view;
-            !flight.ends && (view.from, view.to) == (from, to) && view.id < id
-        };
-        let overtaken = self.0.iter().filter(|flight| is_overtaken(flight));
-        let lost: Vec<_> = overtaken.map(|flight| flight.view.clone()).collect();
-        if !lost.is_empty() {
-            self.0.retain(|flight| !is_overtaken(flight));
-        }
-        lost
+        let overtaken = self.0.extract_if(.., |Flight { view, ends }| {
+            !*ends && (view.from, view.to) == (from, to) && view.id < id
+        });
+        overtaken.map(|flight| flight.view).collect()
     }
 }

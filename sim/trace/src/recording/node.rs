@@ -9,7 +9,7 @@ use raft_core::{ConfState, Entry, EntryId, Index, NodeId, Payload, StateType, Te
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Node {
     pub(super) up: bool,
     pub(super) role: StateType,
@@ -41,36 +41,20 @@ pub(super) struct Node {
 }
 
 impl Node {
-    /// A node that the trace does not describe before its first `start`.
-    pub(super) fn unseen(config: ConfState) -> Self {
+    /// A node that is down, with a log up to `last` that the trace does not describe.
+    pub(super) fn unseen(last: Index, config: ConfState) -> Self {
         Self {
-            up: false,
-            role: StateType::Follower,
-            term: 0,
-            vote: 0,
-            lead: 0,
-            log: LogTail::default(),
-            disk_log: None,
-            snapshot_log: None,
-            whole: false,
-            committed: 0,
-            applied: 0,
-            next_apply: None,
-            snapshot: (0, 0),
-            kv: None,
-            kv_in_snapshot: None,
+            log: unknown_up_to(last),
             config,
-            votes: BTreeMap::new(),
-            append: None,
+            ..Self::default()
         }
     }
 
     /// A node at the start of the trace. The entries in its log are unknown.
     pub(super) fn at_start(start: &NodeAtStart, config: ConfState) -> Self {
-        let mut node = Self::unseen(config);
+        let mut node = Self::unseen(start.last, config);
         (node.up, node.role, node.term) = (start.up, start.role, start.term);
         node.vote = start.vote;
-        node.log = unknown_up_to(start.last);
         (node.committed, node.applied) = (start.commit, start.commit);
         if start.role == StateType::Leader {
             node.lead = start.node;
@@ -132,17 +116,6 @@ impl Node {
             }
         }
         Ok(())
-    }
-
-    /// The first start of a node that is new to the trace.
-    pub(super) fn first_start(
-        &mut self,
-        last: Index,
-        commit: Index,
-        entries: &[Entry],
-    ) -> Result<(), String> {
-        self.log = unknown_up_to(last);
-        self.start(last, commit, entries)
     }
 
     /// Starts with an empty state machine.
@@ -340,16 +313,11 @@ impl Node {
     pub(super) fn view(&self, id: NodeId) -> NodeView {
         let last = self.log.last_id();
         let before = self.log.before();
-        let votes = match self.role {
-            StateType::Candidate | StateType::PreCandidate => {
-                let own =
-                    (self.vote == id && self.role == StateType::Candidate).then_some((id, true));
-                let mut votes = self.votes.clone();
-                votes.extend(own);
-                votes.into_iter().collect()
-            }
-            _ => Vec::new(),
-        };
+        // Only candidates have any: every change of the role clears them.
+        let mut votes = self.votes.clone();
+        if self.role == StateType::Candidate && self.vote == id {
+            votes.insert(id, true);
+        }
         NodeView {
             id,
             up: self.up,
@@ -372,7 +340,7 @@ impl Node {
             },
             timers: TimersView::default(),
             progress: Vec::new(),
-            votes,
+            votes: votes.into_iter().collect(),
             host: HostView {
                 wal_last: last.index,
                 wal_synced: last.index,

@@ -63,8 +63,9 @@ impl State {
         events: &mut Vec<Event>,
     ) -> Result<Effects, String> {
         let record = context.record;
+        let mut effects = Effects::default();
         match &record.what {
-            What::Violated { .. } => return Ok(Effects::default()),
+            What::Violated { .. } => {}
             What::Start {
                 commit,
                 last,
@@ -74,42 +75,38 @@ impl State {
                 let entries = raft_entries(entries);
                 self.start(context, (*last, *commit), &entries, events)?;
                 self.node(record)?.vote = *vote;
-                return Ok(Effects {
-                    appended: ends(&entries),
-                    ..Effects::default()
-                });
+                effects.appended = ends(&entries);
             }
             What::Lose { message, reason } => {
-                let message = self.take(context, message);
-                let reason = *reason;
+                let (message, reason) = (self.take(context, message), *reason);
                 events.push(Event::Network(NetworkEvent::Lost { message, reason }));
-                return Ok(Effects::default());
             }
-            _ => {}
+            What::Receive { message } => {
+                self.receive(context, message, events)?;
+                effects.fell_from = keep_term(self.node(record)?, record, events);
+            }
+            What::Send { message } | What::Duplicate { message, .. } => {
+                effects.fell_from = keep_term(self.node(record)?, record, events);
+                self.send(context, message, events)?;
+            }
+            _ => {
+                let state = self.node(record)?;
+                effects.fell_from = keep_term(state, record, events);
+                change(state, record, events, &mut effects)?;
+            }
         }
-        if let What::Receive { message } = &record.what {
-            self.receive(context, message, events)?;
-        }
-        let mut effects = self.keep_term(record, events)?;
-        self.apply_event(context, events, &mut effects)?;
         Ok(effects)
     }
 
+    /// The node of a record. It has to run, except that a crash takes entries from it and the network copies its messages.
     fn node(&mut self, record: &Record) -> Result<&mut Node, String> {
         let id = record.node;
-        self.nodes.get_mut(&id).ok_or_else(|| {
-            format!("n{id} is not there yet: it has to be among the `nodes` of the first line, or `start` before this")
-        })
-    }
-
-    /// The node of a record that needs a running process.
-    fn running(&mut self, record: &Record) -> Result<&mut Node, String> {
-        let node = self.node(record)?;
-        match node.up {
-            true => Ok(node),
-            false => Err(format!(
-                "n{} is down: it has to `start` before this",
-                record.node
+        let may_be_down = matches!(record.what, What::Truncate { .. } | What::Duplicate { .. });
+        match self.nodes.get_mut(&id) {
+            Some(node) if node.up || may_be_down => Ok(node),
+            Some(_) => Err(format!("n{id} is down: it has to `start` before this")),
+            None => Err(format!(
+                "n{id} is not there yet: it has to be among the `nodes` of the first line, or `start` before this"
             )),
         }
     }
@@ -122,19 +119,20 @@ impl State {
         events: &mut Vec<Event>,
     ) -> Result<(), String> {
         let Record { node: id, term, .. } = *context.record;
+        let restarted = Event::Machine(MachineEvent::Restarted {
+            node: id,
+            term,
+            commit,
+            last,
+        });
         let Some(node) = self.nodes.get_mut(&id) else {
-            let mut node = Node::unseen(context.config.clone());
-            node.first_start(last, commit, entries)?;
+            let mut node = Node::unseen(last, context.config.clone());
+            node.start(last, commit, entries)?;
             node.enter(term);
             self.nodes.insert(id, node);
             events.push(Event::Machine(MachineEvent::NodeAdded { node: id }));
             if (last, commit, term) != (0, 0, 0) {
-                events.push(Event::Machine(MachineEvent::Restarted {
-                    node: id,
-                    term,
-                    commit,
-                    last,
-                }));
+                events.push(restarted);
             }
             return Ok(());
         };
@@ -149,42 +147,12 @@ impl State {
             .map_or(last, |first| last.min(first.index.saturating_sub(1)));
         let removed = node.cells(kept.saturating_add(1)..=node.log.last());
         if !removed.is_empty() {
-            let reason = TruncateReason::Crash;
-            events.push(Event::Log(LogEvent::Truncated {
-                node: id,
-                removed,
-                reason,
-            }));
+            events.push(truncated(id, removed, TruncateReason::Crash));
         }
         node.start(last, commit, entries)?;
         node.enter(term);
-        events.push(Event::Machine(MachineEvent::Restarted {
-            node: id,
-            term,
-            commit,
-            last,
-        }));
+        events.push(restarted);
         Ok(())
-    }
-
-    /// Moves a node to the term of its record.
-    fn keep_term(&mut self, record: &Record, events: &mut Vec<Event>) -> Result<Effects, String> {
-        let node = self.node(record)?;
-        let (from, to) = (node.term, record.term);
-        let mut effects = Effects::default();
-        if to == from {
-            return Ok(effects);
-        }
-        node.enter(to);
-        match to > from {
-            true => events.push(Event::Node(NodeEvent::TermChanged {
-                node: record.node,
-                from,
-                to,
-            })),
-            false => effects.fell_from = Some(from),
-        }
-        Ok(effects)
     }
 
     fn receive(
@@ -193,7 +161,7 @@ impl State {
         message: &MessageView,
         events: &mut Vec<Event>,
     ) -> Result<(), String> {
-        self.running(context.record)?;
+        self.node(context.record)?.receive(message);
         if message.to != context.record.node {
             return Err(format!(
                 "`message.to`: expected {}, the node that receives it, found {}",
@@ -204,201 +172,6 @@ impl State {
         let lost = self.flights.overtaken(view.from, view.to, view.id);
         events.extend(lost.into_iter().map(unrecorded_loss));
         events.push(Event::Network(NetworkEvent::Delivered { message: view }));
-        self.running(context.record)?.receive(message);
-        Ok(())
-    }
-
-    /// Applies everything that [`apply`](Self::apply) does not handle itself.
-    fn apply_event(
-        &mut self,
-        context: &RecordContext<'_>,
-        events: &mut Vec<Event>,
-        effects: &mut Effects,
-    ) -> Result<(), String> {
-        let record = context.record;
-        let (id, term) = (record.node, record.term);
-        match &record.what {
-            What::Crash => {
-                let node = self.running(record)?;
-                let was = Was {
-                    role: node.role,
-                    term: node.term,
-                    vote: node.vote,
-                    commit: node.committed,
-                };
-                node.crash();
-                events.push(Event::Machine(MachineEvent::Crashed {
-                    was,
-                    node: id,
-                    outbox_lost: 0,
-                }));
-            }
-            What::Role { role } => {
-                let node = self.running(record)?;
-                let from = node.role;
-                node.set_role(id, *role);
-                // The election timer of a candidate can fire again.
-                if from != *role || *role == StateType::Candidate {
-                    events.push(Event::Node(NodeEvent::RoleChanged {
-                        node: id,
-                        term,
-                        from,
-                        to: *role,
-                    }));
-                }
-            }
-            What::Vote { candidate } => {
-                let node = self.running(record)?;
-                effects.voted_before = std::mem::replace(&mut node.vote, *candidate);
-                events.push(Event::Node(NodeEvent::VoteCast {
-                    node: id,
-                    term,
-                    candidate: *candidate,
-                }));
-            }
-            What::Append { entries } => self.append(record, entries, events, effects)?,
-            What::Truncate { first, last } => {
-                let (removed, reason) = self.node(record)?.truncate(*first, *last)?;
-                events.push(Event::Log(LogEvent::Truncated {
-                    node: id,
-                    removed,
-                    reason,
-                }));
-            }
-            What::Commit { index } => {
-                let node = self.running(record)?;
-                let from = std::mem::replace(&mut node.committed, *index);
-                if *index > from {
-                    events.push(Event::Log(LogEvent::Committed {
-                        node: id,
-                        from,
-                        to: *index,
-                    }));
-                }
-            }
-            What::Apply { index, data } => {
-                let payload = payload(data);
-                let text = EntryText::new(payload.clone());
-                let node = self.running(record)?;
-                let expected = node.next_apply;
-                effects.applied = node.apply(*index, payload);
-                effects.skipped = expected
-                    .filter(|expected| expected != index)
-                    .map(|expected| (expected, *index));
-                events.push(Event::Log(LogEvent::Applied {
-                    node: id,
-                    index: *index,
-                    text,
-                }));
-            }
-            What::Send { message } => self.send(context, message, None, events)?,
-            What::Duplicate { message, .. } => {
-                self.send(context, message, Some(context.route.copy_of), events)?;
-            }
-            What::Snapshot { index, log_term } => {
-                self.running(record)?.take_snapshot(*index, *log_term);
-                let (index, term) = (*index, *log_term);
-                events.push(Event::Log(LogEvent::SnapshotTaken {
-                    node: id,
-                    index,
-                    term,
-                    bytes: 0,
-                }));
-            }
-            What::Restore { index, log_term } => {
-                self.restore(record, (*index, *log_term), events)?
-            }
-            What::Install { index, log_term } => {
-                let (index, term) = (*index, *log_term);
-                if self.running(record)?.log.before().index < index {
-                    self.restore(record, (index, term), events)?;
-                }
-                self.running(record)?.install(index, term);
-                effects.installed = Some((index, term));
-                events.push(Event::Log(LogEvent::SnapshotInstalled {
-                    node: id,
-                    index,
-                    term,
-                }));
-            }
-            What::Compact { first, last } => {
-                self.running(record)?.compact(*last)?;
-                let (first, last) = (*first, *last);
-                events.push(Event::Log(LogEvent::Compacted {
-                    node: id,
-                    first,
-                    last,
-                }));
-            }
-            What::Config { index, config } => {
-                self.running(record)?.config = config.clone();
-                let (index, config) = (*index, config.clone());
-                events.push(Event::Log(LogEvent::ConfChanged {
-                    node: id,
-                    index,
-                    config,
-                }));
-            }
-            What::Term => {
-                self.running(record)?;
-            }
-            What::Start { .. }
-            | What::Receive { .. }
-            | What::Lose { .. }
-            | What::Violated { .. } => {}
-        }
-        Ok(())
-    }
-
-    fn append(
-        &mut self,
-        record: &Record,
-        entries: &[CellView],
-        events: &mut Vec<Event>,
-        effects: &mut Effects,
-    ) -> Result<(), String> {
-        let node = self.running(record)?;
-        let raft = raft_entries(entries);
-        node.append(&raft)?;
-        effects.appended = ends(&raft);
-        if let Some((first, last)) = effects.appended {
-            events.push(Event::Log(LogEvent::Appended {
-                node: record.node,
-                first,
-                last,
-            }));
-        }
-        Ok(())
-    }
-
-    fn restore(
-        &mut self,
-        record: &Record,
-        (index, term): (Index, Term),
-        events: &mut Vec<Event>,
-    ) -> Result<(), String> {
-        let node = self.running(record)?;
-        let (commit, last) = (node.committed, node.log.last_id());
-        let removed = node.restore(index, term);
-        let id = record.node;
-        let snapshot = EntryId { index, term };
-        events.push(Event::Node(NodeEvent::Raft {
-            node: id,
-            event: RaftEvent::Restored {
-                id,
-                commit,
-                last,
-                snapshot,
-            },
-        }));
-        if !removed.is_empty() {
-            let reason = TruncateReason::Snapshot { index, term };
-            events.push(Event::Log(LogEvent::Truncated {
-                node: id,
-                removed,
-                reason,
-            }));
-        }
         Ok(())
     }
 
@@ -406,14 +179,8 @@ impl State {
         &mut self,
         context: &RecordContext<'_>,
         message: &MessageView,
-        of: Option<cluster::input::MessageId>,
         events: &mut Vec<Event>,
     ) -> Result<(), String> {
-        // The network makes copies, even when the sender is down.
-        match of {
-            Some(_) => self.node(context.record)?,
-            None => self.running(context.record)?,
-        };
         // A forwarded `MsgTransferLeader` keeps the transferee in `from`.
         let is_transfer = message.kind == MessageType::MsgTransferLeader;
         if message.from != context.record.node && !is_transfer {
@@ -422,18 +189,17 @@ impl State {
                 context.record.node, message.from
             ));
         }
-        let view = view(context, message, self.now_ms);
-        events.push(match of {
-            None => Event::Network(NetworkEvent::Sent {
-                message: view.clone(),
-            }),
-            Some(of) => Event::Network(NetworkEvent::Duplicated {
-                message: view.clone(),
-                of,
+        let message = view(context, message, self.now_ms);
+        let ends = context.ends_ms.is_some();
+        let gone = self.flights.send(message.clone(), ends);
+        events.push(Event::Network(match context.record.what {
+            What::Duplicate { .. } => NetworkEvent::Duplicated {
+                message,
+                of: context.route.copy_of,
                 chance: false,
-            }),
-        });
-        let gone = self.flights.send(view, context.ends_ms.is_some());
+            },
+            _ => NetworkEvent::Sent { message },
+        }));
         events.extend(gone.map(unrecorded_loss));
         Ok(())
     }
@@ -443,6 +209,152 @@ impl State {
         let in_flight = self.flights.end(context.route.id);
         in_flight.unwrap_or_else(|| view(context, message, self.now_ms))
     }
+}
+
+/// Moves a node to the term of its record. Returns the term before, if it falls.
+fn keep_term(state: &mut Node, record: &Record, events: &mut Vec<Event>) -> Option<Term> {
+    let (node, from, to) = (record.node, state.term, record.term);
+    if to != from {
+        state.enter(to);
+    }
+    if to > from {
+        events.push(Event::Node(NodeEvent::TermChanged { node, from, to }));
+    }
+    (to < from).then_some(from)
+}
+
+/// Applies a record that concerns its node alone.
+fn change(
+    state: &mut Node,
+    record: &Record,
+    events: &mut Vec<Event>,
+    effects: &mut Effects,
+) -> Result<(), String> {
+    let Record { node, term, .. } = *record;
+    match record.what {
+        What::Crash => {
+            let was = Was {
+                role: state.role,
+                term,
+                vote: state.vote,
+                commit: state.committed,
+            };
+            state.crash();
+            events.push(Event::Machine(MachineEvent::Crashed {
+                was,
+                node,
+                outbox_lost: 0,
+            }));
+        }
+        What::Role { role: to } => {
+            let from = state.role;
+            state.set_role(node, to);
+            // The election timer of a candidate can fire again.
+            if from != to || to == StateType::Candidate {
+                events.push(Event::Node(NodeEvent::RoleChanged {
+                    node,
+                    term,
+                    from,
+                    to,
+                }));
+            }
+        }
+        What::Vote { candidate } => {
+            effects.voted_before = std::mem::replace(&mut state.vote, candidate);
+            events.push(Event::Node(NodeEvent::VoteCast {
+                node,
+                term,
+                candidate,
+            }));
+        }
+        What::Append { ref entries } => {
+            let entries = raft_entries(entries);
+            state.append(&entries)?;
+            effects.appended = ends(&entries);
+            if let Some((first, last)) = effects.appended {
+                events.push(Event::Log(LogEvent::Appended { node, first, last }));
+            }
+        }
+        What::Truncate { first, last } => {
+            let (removed, reason) = state.truncate(first, last)?;
+            events.push(truncated(node, removed, reason));
+        }
+        What::Commit { index: to } => {
+            let from = std::mem::replace(&mut state.committed, to);
+            if to > from {
+                events.push(Event::Log(LogEvent::Committed { node, from, to }));
+            }
+        }
+        What::Apply { index, ref data } => {
+            let payload = payload(data);
+            let text = EntryText::new(payload.clone());
+            let skipped = state.next_apply.filter(|expected| *expected != index);
+            effects.skipped = skipped.map(|expected| (expected, index));
+            effects.applied = state.apply(index, payload);
+            events.push(Event::Log(LogEvent::Applied { node, index, text }));
+        }
+        What::Snapshot { index, log_term } => {
+            state.take_snapshot(index, log_term);
+            events.push(Event::Log(LogEvent::SnapshotTaken {
+                node,
+                index,
+                term: log_term,
+                bytes: 0,
+            }));
+        }
+        What::Restore { index, log_term } => restore(state, node, index, log_term, events),
+        What::Install { index, log_term } => {
+            if state.log.before().index < index {
+                restore(state, node, index, log_term, events);
+            }
+            state.install(index, log_term);
+            effects.installed = Some((index, log_term));
+            events.push(Event::Log(LogEvent::SnapshotInstalled {
+                node,
+                index,
+                term: log_term,
+            }));
+        }
+        What::Compact { first, last } => {
+            state.compact(last)?;
+            events.push(Event::Log(LogEvent::Compacted { node, first, last }));
+        }
+        What::Config { index, ref config } => {
+            state.config = config.clone();
+            events.push(Event::Log(LogEvent::ConfChanged {
+                node,
+                index,
+                config: config.clone(),
+            }));
+        }
+        // `State::apply` does all that these need.
+        What::Term | What::Start { .. } | What::Violated { .. } => {}
+        What::Send { .. } | What::Duplicate { .. } | What::Receive { .. } | What::Lose { .. } => {}
+    }
+    Ok(())
+}
+
+fn restore(state: &mut Node, node: NodeId, index: Index, term: Term, events: &mut Vec<Event>) {
+    let event = RaftEvent::Restored {
+        id: node,
+        commit: state.committed,
+        last: state.log.last_id(),
+        snapshot: EntryId { index, term },
+    };
+    events.push(Event::Node(NodeEvent::Raft { node, event }));
+    let removed = state.restore(index, term);
+    if !removed.is_empty() {
+        let reason = TruncateReason::Snapshot { index, term };
+        events.push(truncated(node, removed, reason));
+    }
+}
+
+fn truncated(node: NodeId, removed: Vec<CellView>, reason: TruncateReason) -> Event {
+    Event::Log(LogEvent::Truncated {
+        node,
+        removed,
+        reason,
+    })
 }
 
 /// First and last index of entries.

@@ -53,13 +53,8 @@ impl Tape {
         };
         match tape.analyze() {
             Ok(()) => Ok(tape),
-            Err((record, reason)) => Err(tape.failed(record, reason)),
+            Err((record, reason)) => Err(vec![ScriptError::new(tape.source.lines[record], reason)]),
         }
-    }
-
-    fn failed(&self, record: usize, reason: String) -> Vec<ScriptError> {
-        let line = self.source.lines[record];
-        vec![ScriptError::new(line, reason)]
     }
 
     /// Connects the records of each message, then applies and checks every record once.
