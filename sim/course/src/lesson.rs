@@ -78,35 +78,25 @@ pub struct Place {
 
 /// The cards of a script in order: marks, questions, the goal, and what the lesson leaves out.
 pub fn places(run: &Run) -> Vec<Place> {
-    let look = |line: usize| run.looks.iter().rfind(|look| look.line < line).copied();
-    let mut places: Vec<Place> = run
-        .marks
-        .iter()
-        .map(|(name, line, position)| Place {
-            name: name.to_string(),
-            line: *line,
-            position: *position,
-            look: look(*line),
-        })
-        .chain(run.asks.iter().map(|ask| Place {
-            name: ask.id.to_string(),
-            line: ask.line,
-            position: ask.position,
-            look: look(ask.line),
-        }))
-        .chain(run.goals.first().map(|goal| Place {
-            name: GOAL.to_owned(),
-            line: goal.line,
-            position: goal.position,
-            look: look(goal.line),
-        }))
-        .collect();
+    let place = |name: &str, line, position| Place {
+        name: name.to_owned(),
+        line,
+        position,
+        look: run.looks.iter().rfind(|look| look.line < line).copied(),
+    };
+    let mut places = Vec::new();
+    for (name, line, position) in &run.marks {
+        places.push(place(name, *line, *position));
+    }
+    for ask in &run.asks {
+        places.push(place(&ask.id, ask.line, ask.position));
+    }
+    if let Some(goal) = run.goals.first() {
+        places.push(place(GOAL, goal.line, goal.position));
+    }
     cluster::arrange(&mut places, |place| place.line);
-    if let Some(last) = places.last().cloned() {
-        places.push(Place {
-            name: LEAVES_OUT.to_owned(),
-            ..last
-        });
+    if let Some(last) = places.last() {
+        places.push(place(LEAVES_OUT, last.line, last.position));
     }
     places
 }

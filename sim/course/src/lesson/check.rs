@@ -1,6 +1,6 @@
 //! Finds mistakes in a lesson: in its script, in its texts, and between them.
 use super::markdown::length;
-use super::text::{Card, Text, read};
+use super::text::{Answer, Card, Text, read};
 use super::{GOAL, LEAVES_OUT, Place, Problem, places, run, without_solution};
 use crate::challenge::count_actions;
 use script::{AnswerKind, Ask, Datum, Goal, Predicate, Run, ScriptError, command_text};
@@ -51,10 +51,11 @@ pub fn check(kind: Kind, script: &str, sources: &[(String, String)]) -> Report {
         }
     }
     if sources.iter().all(|(file, _)| file != "en.md") {
-        report.file_problem("en.md", "it is missing");
+        let missing = Problem::new("en.md", 0, "it is missing");
+        report.problems.push(missing);
     }
     match run(script) {
-        Ok(run) => report.run(kind, script, &run),
+        Ok(run) => check_run(kind, script, &run, &mut report),
         Err(errors) => {
             let problems = errors.iter().map(|error| in_script(kind, error));
             report.problems.extend(problems);
@@ -63,269 +64,210 @@ pub fn check(kind: Kind, script: &str, sources: &[(String, String)]) -> Report {
     report
 }
 
-impl Report {
-    fn problem(&mut self, file: &str, line: usize, message: impl Into<String>) {
-        self.problems.push(Problem::new(file, line, message));
+fn check_run(kind: Kind, script: &str, run: &Run, report: &mut Report) {
+    let places = places(run);
+    (report.cards, report.questions) = (places.len(), run.asks.len());
+    for remark in run.remarks.iter().chain(&run.departures) {
+        report.remarks.push(in_script(kind, remark));
+    }
+    let texts = std::mem::take(&mut report.texts);
+    let mut checker = Checker {
+        kind,
+        run,
+        file: kind.script(),
+        report,
+    };
+    checker.script(script, &places);
+    for (file, text) in &texts {
+        checker.file = file;
+        checker.report.words.push((file.clone(), words(text)));
+        checker.text(text, &places);
+    }
+    if let Some((_, english)) = texts.iter().find(|(file, _)| file == "en.md") {
+        for (file, text) in texts.iter().filter(|(file, _)| file != "en.md") {
+            checker.file = file;
+            checker.translation(text, english);
+        }
+    }
+    report.texts = texts;
+}
+
+/// Checks the files of a lesson against its run.
+struct Checker<'a> {
+    kind: Kind,
+    run: &'a Run,
+    /// The file that is being checked.
+    file: &'a str,
+    report: &'a mut Report,
+}
+
+impl Checker<'_> {
+    /// Line 0 stands for the whole file.
+    fn problem(&mut self, line: usize, message: impl Into<String>) {
+        let problem = Problem::new(self.file, line, message);
+        self.report.problems.push(problem);
     }
 
-    fn file_problem(&mut self, file: &str, message: impl Into<String>) {
-        self.problem(file, 0, message);
-    }
-
-    fn run(&mut self, kind: Kind, script: &str, run: &Run) {
-        let places = places(run);
-        self.cards = places.len();
-        self.questions = run.asks.len();
-        let file = kind.script();
-        let remarks = run.remarks.iter().chain(&run.departures);
-        self.remarks
-            .extend(remarks.map(|error| in_script(kind, error)));
-        if let Some(violation) = run.unexpected_violation() {
-            self.file_problem(
-                file,
-                format!(
-                    "{} is violated: {}",
-                    violation.invariant, violation.evidence
-                ),
-            );
+    fn script(&mut self, script: &str, places: &[Place]) {
+        if let Some(violation) = self.run.unexpected_violation() {
+            let (invariant, evidence) = (violation.invariant, &violation.evidence);
+            self.problem(0, format!("{invariant} is violated: {evidence}"));
         }
         let mut names = BTreeSet::new();
-        for place in places.iter().filter(|place| place.name != LEAVES_OUT) {
-            if !names.insert(&place.name) {
-                self.problem(
-                    file,
-                    place.line,
-                    format!("there are two cards named {}", place.name),
-                );
+        for Place { name, line, .. } in places {
+            if name != LEAVES_OUT && !names.insert(name) {
+                self.problem(*line, format!("there are two cards named {name}"));
             }
         }
-        if kind == Kind::Lesson && run.asks.len() < 2 {
-            self.file_problem(
-                file,
-                format!(
-                    "a lesson asks two questions at least, this one {}",
-                    run.asks.len()
-                ),
-            );
+        let asks = self.run.asks.len();
+        if self.kind == Kind::Lesson && asks < 2 {
+            let message = format!("a lesson asks two questions at least, this one {asks}");
+            self.problem(0, message);
         }
-        self.goal(kind, script, run);
-        for ask in run.asks.iter().filter(|ask| ask.right.is_none()) {
-            self.problem(
-                file,
-                ask.line,
-                format!(
-                    "what {} asks for does not exist, so no answer is right",
-                    ask.id
-                ),
-            );
+        self.goal(script);
+        for Ask { id, line, .. } in self.run.asks.iter().filter(|ask| ask.right.is_none()) {
+            let message = format!("what {id} asks for does not exist, so no answer is right");
+            self.problem(*line, message);
         }
-        let texts = std::mem::take(&mut self.texts);
-        for (name, text) in &texts {
-            self.words.push((name.clone(), words(text)));
-            self.text(kind, (name, text), &places, run);
-        }
-        self.compare_languages(&texts);
-        self.texts = texts;
     }
 
-    fn goal(&mut self, kind: Kind, script: &str, run: &Run) {
-        let file = kind.script();
-        let Some(goal) = run.goals.first() else {
-            return self.file_problem(file, "expected one goal, found 0");
+    fn goal(&mut self, script: &str) {
+        let run = self.run;
+        let [goal, others @ ..] = &run.goals[..] else {
+            return self.problem(0, "expected one goal, found 0");
         };
-        let other = run
-            .goals
-            .iter()
-            .find(|other| other.position != goal.position);
-        if let Some(other) = other {
-            self.problem(
-                file,
-                other.line,
-                "expected one goal, or its earlier wordings right behind it",
-            );
+        if let Some(other) = others.iter().find(|other| other.position != goal.position) {
+            let message = "expected one goal, or its earlier wordings right behind it";
+            self.problem(other.line, message);
         }
         if run.marks.iter().any(|(_, line, _)| *line > goal.line)
             || run.asks.iter().any(|ask| ask.line > goal.line)
         {
-            self.problem(
-                file,
-                goal.line,
-                "after the goal comes its solution, without marks and questions",
-            );
+            let message = "after the goal comes its solution, without marks and questions";
+            self.problem(goal.line, message);
         }
         let Ok(before) = super::run(&without_solution(script, run)) else {
             return;
         };
         if goal.is_reached(&before.timeline) {
-            self.problem(file, goal.line, "the goal holds already where it stands");
+            self.problem(goal.line, "the goal holds already where it stands");
         }
         if !goal.is_reached(&run.timeline) {
-            self.problem(file, goal.line, "the goal does not hold after the solution");
+            self.problem(goal.line, "the goal does not hold after the solution");
         }
-        let end = run.timeline.len();
-        let inputs = run.timeline.inputs();
-        let forbidden = (goal.position..end)
-            .filter_map(|at| inputs.get(at))
-            .find(|input| !goal.allowed.permits(input));
-        if let Some(input) = forbidden.filter(|_| kind == Kind::Challenge) {
-            let command = command_text(&input);
-            self.problem(
-                file,
-                goal.line,
-                format!("the solution does `{command}`, which the goal does not allow: expected `allow=(…)`"),
+        let actions = run.timeline.inputs().actions();
+        let mut solution = actions.filter(|(at, _)| *at >= goal.position);
+        let forbidden = solution.find(|(_, input)| !goal.allowed.permits(input));
+        if let Some((_, input)) = forbidden.filter(|_| self.kind == Kind::Challenge) {
+            let command = command_text(input);
+            let message = format!(
+                "the solution does `{command}`, which the goal does not allow: expected `allow=(…)`"
             );
+            self.problem(goal.line, message);
         }
-        self.par = count_actions(&run.timeline, goal.position, end);
+        self.report.par = count_actions(&run.timeline, goal.position, run.timeline.len());
     }
 
-    fn text(&mut self, kind: Kind, (file, text): (&str, &Text), places: &[Place], run: &Run) {
+    fn text(&mut self, text: &Text, places: &[Place]) {
+        let mut wanted: Vec<&str> = places.iter().map(|place| place.name.as_str()).collect();
         // A challenge may omit the card about what it leaves out.
-        let is_optional = |name: &&str| {
-            kind == Kind::Challenge && *name == LEAVES_OUT && text.card(name).is_none()
-        };
-        let names = places.iter().map(|place| place.name.as_str());
-        let wanted: Vec<&str> = names.filter(|name| !is_optional(name)).collect();
-        for card in &text.cards {
-            if !wanted.contains(&card.name.as_str()) {
-                self.problem(
-                    file,
-                    card.line,
-                    format!(
-                        "the script has no {}: it has {}",
-                        card.name,
-                        wanted.join(", ")
-                    ),
-                );
+        if self.kind == Kind::Challenge && text.card(LEAVES_OUT).is_none() {
+            wanted.retain(|name| *name != LEAVES_OUT);
+        }
+        let mut found = Vec::new();
+        for Card { name, line, .. } in &text.cards {
+            if wanted.contains(&name.as_str()) {
+                found.push(name.as_str());
+            } else {
+                let all = wanted.join(", ");
+                self.problem(*line, format!("the script has no {name}: it has {all}"));
             }
         }
         for name in &wanted {
             match text.card(name) {
-                None => self.file_problem(
-                    file,
+                None => self.problem(
+                    0,
                     format!("there is no card for {name}: expected `## {name}: Title`"),
                 ),
-                Some(card) => self.card(kind, file, card, run),
+                Some(card) => self.card(card),
             }
         }
-        let found: Vec<&str> = text
-            .cards
-            .iter()
-            .map(|card| card.name.as_str())
-            .filter(|name| wanted.contains(name))
-            .collect();
-        let in_order: Vec<&str> = wanted
-            .iter()
-            .copied()
-            .filter(|name| found.contains(name))
-            .collect();
-        if found != in_order {
-            self.file_problem(
-                file,
-                format!(
-                    "the cards stand in another order than in the script: {}",
-                    in_order.join(", ")
-                ),
-            );
+        wanted.retain(|name| found.contains(name));
+        if found != wanted {
+            let order = wanted.join(", ");
+            let message = format!("the cards stand in another order than in the script: {order}");
+            self.problem(0, message);
         }
     }
 
-    fn card(&mut self, kind: Kind, file: &str, card: &Card, run: &Run) {
+    fn card(&mut self, card: &Card) {
+        let (name, line) = (&card.name, card.line);
         if card.body.is_empty() {
-            self.problem(file, card.line, format!("{} says nothing", card.name));
+            self.problem(line, format!("{name} says nothing"));
         }
-        if card.notes.is_empty() && card.name != LEAVES_OUT && kind == Kind::Lesson {
-            self.problem(
-                file,
-                card.line,
-                format!("{} has no notes: expected `### Notes`", card.name),
-            );
+        if card.notes.is_empty() && name != LEAVES_OUT && self.kind == Kind::Lesson {
+            self.problem(line, format!("{name} has no notes: expected `### Notes`"));
         }
-        if card.name == GOAL {
-            let wanted = match kind {
-                Kind::Lesson => 1..=3,
-                Kind::Challenge => 3..=3,
-            };
-            if !wanted.contains(&card.hints.len()) {
-                let (least, most) = (wanted.start(), wanted.end());
-                self.problem(
-                    file,
-                    card.line,
-                    format!(
-                        "the goal has {} hints, expected {least} to {most}",
-                        card.hints.len()
-                    ),
-                );
+        if name == GOAL {
+            let least = if self.kind == Kind::Lesson { 1 } else { 3 };
+            let hints = card.hints.len();
+            if !(least..=3).contains(&hints) {
+                let message = format!("the goal has {hints} hints, expected {least} to 3");
+                self.problem(line, message);
             }
-            if let Some(goal) = run.goals.first() {
-                self.missing(file, card, goal);
+            if let Some(goal) = self.run.goals.first() {
+                self.missing(card, goal);
             }
             if card.done.is_empty() {
-                self.problem(
-                    file,
-                    card.line,
-                    "expected `### Done`: what is said when the goal is reached",
-                );
+                let message = "expected `### Done`: what is said when the goal is reached";
+                self.problem(line, message);
             }
         }
-        match run.asks.iter().find(|ask| *ask.id == card.name) {
-            Some(ask) => self.answers(file, card, ask),
-            None => {
-                for answer in &card.answers {
-                    self.problem(file, answer.line, format!("{} is no question", card.name));
-                }
-            }
+        if let Some(ask) = self.run.asks.iter().find(|ask| *ask.id == **name) {
+            return self.answers(card, ask);
+        }
+        for answer in &card.answers {
+            self.problem(answer.line, format!("{name} is no question"));
         }
     }
 
     /// Checks that each condition of the goal has a text for while it does not hold. Several conditions may share one.
-    fn missing(&mut self, file: &str, card: &Card, goal: &Goal) {
-        let conditions: Vec<String> = goal
-            .condition
-            .parts()
-            .iter()
-            .map(Predicate::to_string)
-            .collect();
+    fn missing(&mut self, card: &Card, goal: &Goal) {
+        let parts = goal.condition.parts();
+        let conditions: Vec<String> = parts.iter().map(Predicate::to_string).collect();
         for text in &card.missing {
-            let unknown = text.conditions.iter().find(|one| !conditions.contains(one));
-            if let Some(unknown) = unknown {
+            if let Some(unknown) = text.conditions.iter().find(|one| !conditions.contains(one)) {
                 let all = conditions.join("`, `");
                 let message = format!("the goal has no condition `{unknown}`: it has `{all}`");
-                self.problem(file, text.line, message);
+                self.problem(text.line, message);
             }
         }
         // The first version had no such texts.
         let problems = match card.missing.is_empty() {
-            true => &mut self.remarks,
-            false => &mut self.problems,
+            true => &mut self.report.remarks,
+            false => &mut self.report.problems,
         };
-        for condition in &conditions {
-            if !card
-                .missing
-                .iter()
-                .any(|text| text.conditions.contains(condition))
-            {
-                let message = format!(
-                    "expected `### Missing: {condition}`: what is said while it does not hold"
-                );
-                problems.push(Problem::new(file, card.line, message));
-            }
+        for condition in conditions
+            .iter()
+            .filter(|one| card.while_unmet(one).is_none())
+        {
+            let message =
+                format!("expected `### Missing: {condition}`: what is said while it does not hold");
+            problems.push(Problem::new(self.file, card.line, message));
         }
     }
 
-    fn answers(&mut self, file: &str, card: &Card, ask: &Ask) {
+    fn answers(&mut self, card: &Card, ask: &Ask) {
+        let explanation = |given: &str| card.answers.iter().find(|answer| answer.given == given);
         if let AnswerKind::Choice(options) = &ask.kind {
             for option in options {
-                match card.answers.iter().find(|answer| answer.given == *option) {
+                match explanation(option) {
                     Some(answer) if answer.label.is_none() => {
-                        self.problem(
-                            file,
-                            answer.line,
-                            format!("expected `### {option}: what the choice says`"),
-                        );
+                        let message = format!("expected `### {option}: what the choice says`");
+                        self.problem(answer.line, message);
                     }
                     Some(_) => {}
                     None => self.problem(
-                        file,
                         card.line,
                         format!(
                             "the answer {option} has no explanation: expected `### {option}: …`"
@@ -333,88 +275,49 @@ impl Report {
                     ),
                 }
             }
-            let unknown: Vec<_> = card
-                .answers
-                .iter()
-                .filter(|answer| !options.contains(&answer.given))
-                .collect();
-            for answer in unknown {
-                self.problem(
-                    file,
-                    answer.line,
-                    format!(
-                        "{} is none of the options: {}",
-                        answer.given,
-                        options.join(", ")
-                    ),
-                );
+            for Answer { given, line, .. } in &card.answers {
+                if !options.contains(given) {
+                    let all = options.join(", ");
+                    self.problem(*line, format!("{given} is none of the options: {all}"));
+                }
             }
             return;
         }
         let right = ask.right.as_ref().map(answer_heading);
-        if let Some(right) =
-            right.filter(|right| card.answers.iter().all(|answer| answer.given != *right))
-        {
-            self.problem(
-                file,
-                card.line,
-                format!("the right answer, {right}, has no explanation: expected `### {right}`"),
-            );
+        if let Some(right) = right.filter(|right| explanation(right).is_none()) {
+            let message =
+                format!("the right answer, {right}, has no explanation: expected `### {right}`");
+            self.problem(card.line, message);
         }
-        if card.answers.iter().all(|answer| answer.given != "other") {
-            self.problem(
-                file,
-                card.line,
-                "expected `### other`: what is said to all other answers",
-            );
+        if explanation("other").is_none() {
+            let message = "expected `### other`: what is said to all other answers";
+            self.problem(card.line, message);
         }
     }
 
     /// Checks that the texts agree in everything that does not depend on the language.
-    fn compare_languages(&mut self, texts: &[(String, Text)]) {
-        let Some((first, english)) = texts.iter().find(|(file, _)| file == "en.md") else {
-            return;
-        };
-        for (file, text) in texts.iter().filter(|(file, _)| file != first) {
-            let pairs = [
-                (
-                    "minutes",
-                    english.meta.minutes.to_string(),
-                    text.meta.minutes.to_string(),
-                ),
-                ("paper", english.meta.paper.clone(), text.meta.paper.clone()),
-                (
-                    "functions",
-                    english.meta.functions.clone(),
-                    text.meta.functions.clone(),
-                ),
-            ];
-            for (name, wanted, found) in pairs {
-                if wanted != found {
-                    self.problem(
-                        file,
-                        1,
-                        format!("{name} is {found:?} here and {wanted:?} in {first}"),
-                    );
-                }
+    fn translation(&mut self, text: &Text, english: &Text) {
+        let minutes = |text: &Text| text.meta.minutes.to_string();
+        for (name, wanted, found) in [
+            ("minutes", &minutes(english), &minutes(text)),
+            ("paper", &english.meta.paper, &text.meta.paper),
+            ("functions", &english.meta.functions, &text.meta.functions),
+        ] {
+            if wanted != found {
+                let message = format!("{name} is {found:?} here and {wanted:?} in en.md");
+                self.problem(1, message);
             }
-            for card in &english.cards {
-                let Some(other) = text.card(&card.name) else {
-                    continue;
-                };
-                let answers = |card: &Card| -> BTreeSet<String> {
-                    card.answers
-                        .iter()
-                        .map(|answer| answer.given.clone())
-                        .collect()
-                };
-                if answers(card) != answers(other) || card.hints.len() != other.hints.len() {
-                    self.problem(
-                        file,
-                        other.line,
-                        format!("{} has other answers or hints than in {first}", card.name),
-                    );
-                }
+        }
+        let parts = |card: &Card| {
+            let answers = card.answers.iter().map(|answer| answer.given.clone());
+            (answers.collect::<BTreeSet<_>>(), card.hints.len())
+        };
+        for card in &english.cards {
+            if let Some(other) = text.card(&card.name)
+                && parts(card) != parts(other)
+            {
+                let message = format!("{} has other answers or hints than in en.md", card.name);
+                self.problem(other.line, message);
             }
         }
     }

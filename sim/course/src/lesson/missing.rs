@@ -76,10 +76,5 @@ pub fn missing(goal: &Goal, card: &Card, timeline: &Timeline) -> Option<String> 
     let unmet = conditions
         .iter()
         .find(|part| !part.holds(timeline.lab(), timeline.names()))?;
-    let unmet = unmet.to_string();
-    let text = card
-        .missing
-        .iter()
-        .find(|text| text.conditions.contains(&unmet))?;
-    Some(text.fill_in(timeline))
+    Some(card.while_unmet(&unmet.to_string())?.fill_in(timeline))
 }

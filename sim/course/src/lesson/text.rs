@@ -59,6 +59,12 @@ pub struct Answer {
 }
 
 impl Card {
+    /// What is said while a condition of the goal does not hold.
+    pub(super) fn while_unmet(&self, condition: &String) -> Option<&Missing> {
+        let mut texts = self.missing.iter();
+        texts.find(|text| text.conditions.contains(condition))
+    }
+
     /// The explanation of an answer, or else the one for all other answers.
     pub fn answer(&self, given: &str) -> Option<&Answer> {
         let bare = given.trim().strip_prefix('n').unwrap_or(given.trim());
