@@ -41,6 +41,7 @@ fn headings_may_have_the_marks_of_other_keyboards() {
 fn mistakes_in_the_text_are_reported() {
     for (from, to, expected) in [
         ("minutes: 6", "minutes: six", "minutes"),
+        ("watch:", "see:", "the head has no watch"),
         ("paper: 5, 5.3\n", "", "paper"),
         (
             "## committed:",

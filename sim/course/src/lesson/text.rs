@@ -159,12 +159,7 @@ impl Reader<'_> {
                     format!("{other:?} is unknown: expected minutes, paper, functions or watch"),
                 ),
             }
-            seen.push(match name {
-                "minutes" => "minutes",
-                "paper" => "paper",
-                "functions" => "functions",
-                _ => "watch",
-            });
+            seen.push(name);
         }
         self.problem(1, "the head has no end: a second line ---");
         source.lines().count()
