@@ -5,12 +5,10 @@
 //! goal is taken from our copy of the challenge; goals, marks and expectations in the link are ignored.
 use crate::lesson;
 use crate::link::Link;
-use cluster::input::Input;
+use cluster::Cluster;
 use script::{Goal, Run, ScriptError};
 use std::fmt;
-use std::sync::Arc;
 use timeline::Timeline;
-use timeline::lab::Lab;
 
 /// The view of a result: this and the name of the challenge.
 const VIEW: &str = "challenge=";
@@ -130,14 +128,9 @@ impl Challenge {
     /// # Errors
     /// The result is rejected.
     pub fn judge(&self, link: &Link) -> Result<Verdict, Rejection> {
-        match named(link) {
-            None => return Err(Rejection::NoChallenge),
-            Some(id) if id != self.id => {
-                return Err(Rejection::Other {
-                    found: id.to_owned(),
-                });
-            }
-            Some(_) => {}
+        let found = named(link).ok_or(Rejection::NoChallenge)?.to_owned();
+        if found != self.id {
+            return Err(Rejection::Other { found });
         }
         let played = lesson::run(&link.script);
         let mut run = played.map_err(|mut errors| Rejection::Run(errors.swap_remove(0)))?;
@@ -153,7 +146,6 @@ impl Challenge {
         if end < begin || run.timeline.lab() != self.start.timeline.lab() {
             return Err(Rejection::DifferentStart);
         }
-        let names: Vec<(Arc<str>, usize)> = self.start.timeline.names().to_vec();
         let goals = std::iter::once(&self.goal).chain(&self.earlier_goals);
         let mut goals: Vec<_> = goals.map(|goal| (goal, None)).collect();
         let mut reached = None;
@@ -172,7 +164,7 @@ impl Challenge {
             }
             let lab = run.timeline.lab();
             for (goal, since_ms) in &mut goals {
-                if goal.follow(lab, &names, since_ms) {
+                if goal.follow(lab, self.start.timeline.names(), since_ms) {
                     reached = Some(position + 1);
                 }
             }
@@ -186,19 +178,13 @@ impl Challenge {
 }
 
 fn seed(run: &Run) -> Option<u64> {
-    match run.timeline.lab() {
-        Lab::Cluster(cluster) => Some(cluster.seed()),
-        _ => None,
-    }
+    run.timeline.lab().cluster().map(Cluster::seed)
 }
 
 /// Counts the inputs between two positions, without the passing of time.
 pub fn count_actions(timeline: &Timeline, from: usize, to: usize) -> usize {
-    let inputs = timeline.inputs();
-    (from..to)
-        .filter_map(|at| inputs.get(at))
-        .filter(|input| !matches!(input, Input::Next))
-        .count()
+    let actions = timeline.inputs().actions();
+    actions.filter(|(at, _)| (from..to).contains(at)).count()
 }
 
 #[cfg(test)]
@@ -209,53 +195,40 @@ mod tests {
 
     const SCRIPT: &str = "cluster nodes=3 seed=7\nrun until leader\nmark start\ngoal count(running) == 2 && committed(leader) >= 3\ncrash 3\nput 2 x=1\nput 2 y=1\nrun until committed(leader) >= 3\n";
 
+    const ID: &str = "01-two-of-three";
+    const SOLUTION: &str = "crash 1\nput 2 a=b\nput 2 c=d\nrun until committed(leader) >= 3\n";
+
     fn challenge() -> Challenge {
-        Challenge::read("01-two-of-three", SCRIPT).expect("it can be played")
+        Challenge::read(ID, SCRIPT).expect("it can be played")
     }
 
-    /// The result of a run that continues from the start of the challenge.
-    fn result_of(script: &str) -> Link {
+    /// A run that continues from the start of the challenge, as it is saved.
+    fn saved(commands: &str) -> String {
         let start = SCRIPT.split("goal").next().expect("it has a beginning");
-        let run = lesson::run(&format!("{start}{script}")).expect("it runs");
-        result("01-two-of-three", write(&run.timeline), 0)
+        let run = lesson::run(&format!("{start}{commands}")).expect("it runs");
+        write(&run.timeline)
     }
 
-    fn encoded_and_parsed(link: &Link) -> Link {
-        Link::parse(&link.encode().expect("it fits")).expect("it is read back")
+    /// Sends a script in as a result.
+    fn judged(script: String) -> Result<Verdict, Rejection> {
+        let text = result(ID, script, 0).encode().expect("it fits");
+        challenge().judge(&Link::parse(&text).expect("it is read back"))
     }
 
     #[test]
     fn results_are_graded_by_their_inputs() {
-        let challenge = challenge();
-        assert_eq!(challenge.par, 3);
-        let solved = "crash 1\nput 2 a=b\nput 2 c=d\nrun until committed(leader) >= 3\ncrash 2\n";
-        let verdict = challenge
-            .judge(&encoded_and_parsed(&result_of(solved)))
-            .expect("it counts");
+        assert_eq!(challenge().par, 3);
+        let verdict = judged(saved(&format!("{SOLUTION}crash 2\n"))).expect("it counts");
         assert!(verdict.reached.is_some());
         assert_eq!(verdict.inputs, 3, "inputs after the goal do not count");
-        let idle = challenge.judge(&encoded_and_parsed(&result_of("run 2s\n")));
-        assert_eq!(
-            idle,
-            Ok(Verdict {
-                reached: None,
-                inputs: 0,
-                seed: None
-            })
-        );
+        let idle = judged(saved("run 2s\n")).expect("it is a run");
+        assert_eq!((idle.reached, idle.inputs, idle.seed), (None, 0, None));
     }
 
     #[test]
     fn a_start_with_another_seed_counts_and_its_seed_is_told() {
-        let own = lesson::with_seed(SCRIPT, 4711);
-        let run = lesson::run(&own).expect("it can be played");
-        let verdict = challenge()
-            .judge(&encoded_and_parsed(&result(
-                "01-two-of-three",
-                write(&run.timeline),
-                0,
-            )))
-            .expect("it counts");
+        let run = lesson::run(&lesson::with_seed(SCRIPT, 4711)).expect("it can be played");
+        let verdict = judged(write(&run.timeline)).expect("it counts");
         assert!(verdict.reached.is_some());
         assert_eq!(verdict.seed, Some(4711));
     }
@@ -263,10 +236,9 @@ mod tests {
     #[test]
     fn a_goal_that_has_to_last_counts_when_it_has_lasted() {
         let script = SCRIPT.replace(">= 3\ncrash", ">= 3 for=2s\ncrash") + "run 3s\n";
-        let challenge = Challenge::read("01-two-of-three", &script).expect("it can be played");
+        let challenge = Challenge::read(ID, &script).expect("it can be played");
         let reached = |rest: &str| {
-            let solved = "crash 1\nput 2 a=b\nput 2 c=d\nrun until committed(leader) >= 3\n";
-            let verdict = challenge.judge(&result_of(&format!("{solved}{rest}")));
+            let verdict = challenge.judge(&result(ID, saved(&format!("{SOLUTION}{rest}")), 0));
             verdict.expect("it counts").reached.is_some()
         };
         assert!(!reached("run 1s\nrestart 1\nrun 2s\n"));
@@ -275,80 +247,37 @@ mod tests {
 
     #[test]
     fn other_starts_and_forbidden_inputs_are_rejected() {
-        let challenge = challenge();
-        let rejection = |link: &Link| {
-            challenge
-                .judge(&encoded_and_parsed(link))
-                .expect_err("it is refused")
-        };
-        let solved = "crash 1\nput 2 a=b\nput 2 c=d\nrun until committed(leader) >= 3\n";
-        let other_seed = Link {
-            script: result_of(solved).script.replace("seed=7", "seed=5"),
-            ..result_of(solved)
-        };
-        assert_eq!(rejection(&other_seed), Rejection::DifferentStart);
-        let short = Link {
-            script: "cluster nodes=3 seed=7\n".to_owned(),
-            ..result_of("")
-        };
-        assert_eq!(rejection(&short), Rejection::DifferentStart);
-        let rule = rejection(&result_of(&format!("rule quorum-size off\n{solved}")));
-        assert!(
-            matches!(&rule, Rejection::NotAllowed { command, .. } if command == "rule quorum-size off"),
-            "{rule}"
-        );
-        let setting = rejection(&result_of(&format!("set prevote=true\n{solved}")));
-        assert!(matches!(setting, Rejection::NotAllowed { .. }));
-        let claims = Link {
-            script: format!(
-                "{}goal leader\nexpect leader == 9\n",
-                result_of(solved).script
-            ),
-            ..result_of(solved)
-        };
-        assert!(matches!(rejection(&claims), Rejection::Run(_)));
-        let invalid = Link {
-            script: "win\n".to_owned(),
-            ..result_of(solved)
-        };
-        assert!(matches!(rejection(&invalid), Rejection::Run(_)));
-        let unnamed = Link {
-            view: String::new(),
-            ..result_of(solved)
-        };
-        assert_eq!(rejection(&unnamed), Rejection::NoChallenge);
-        let renamed = Link {
-            view: "challenge=02-other;x".to_owned(),
-            ..result_of(solved)
-        };
-        assert_eq!(
-            rejection(&renamed),
-            Rejection::Other {
-                found: "02-other".to_owned()
+        let other_seed = saved(SOLUTION).replace("seed=7", "seed=5");
+        for script in [other_seed, "cluster nodes=3 seed=7\n".to_owned()] {
+            assert_eq!(judged(script), Err(Rejection::DifferentStart));
+        }
+        for forbidden in ["rule quorum-size off", "set prevote=true"] {
+            match judged(saved(&format!("{forbidden}\n{SOLUTION}"))) {
+                Err(Rejection::NotAllowed { command, .. }) => assert_eq!(command, forbidden),
+                other => panic!("{forbidden}: {other:?}"),
             }
-        );
-        let endless = Link {
-            script: result_of("").script + "run 1000000s\n",
-            ..result_of("")
-        };
-        assert!(matches!(rejection(&endless), Rejection::Run(_)));
+        }
+        let claims = saved(SOLUTION) + "goal leader\nexpect leader == 9\n";
+        let endless = saved("") + "run 1000000s\n";
+        for script in [claims, endless, "win\n".to_owned()] {
+            assert!(matches!(judged(script), Err(Rejection::Run(_))));
+        }
+        let mut link = result("02-other;x", saved(SOLUTION), 0);
+        let found = "02-other".to_owned();
+        assert_eq!(challenge().judge(&link), Err(Rejection::Other { found }));
+        link.view.clear();
+        assert_eq!(challenge().judge(&link), Err(Rejection::NoChallenge));
     }
 
     #[test]
     fn goals_in_the_link_are_ignored() {
-        let own = Link {
-            script: result_of("run 1s\n").script + "goal leader\n",
-            ..result_of("run 1s\n")
-        };
-        let verdict = challenge()
-            .judge(&encoded_and_parsed(&own))
-            .expect("it is a run");
+        let verdict = judged(saved("run 1s\n") + "goal leader\n").expect("it is a run");
         assert_eq!(verdict.reached, None);
     }
 
     #[test]
     fn truncated_links_are_rejected() {
-        let text = result_of("crash 2\n").encode().expect("it fits");
+        let text = result(ID, saved("crash 2\n"), 0).encode().expect("it fits");
         for cut in (4..text.len()).step_by(7) {
             match Link::parse(&text[..cut]) {
                 Err(LinkError::Damaged | LinkError::NoFragment | LinkError::Unknown { .. }) => {}

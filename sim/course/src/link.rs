@@ -109,24 +109,19 @@ impl Link {
         };
         let is_valid =
             |letter: char| letter.is_ascii_alphanumeric() || letter == '-' || letter == '_';
-        if let Some((at, found)) = body
-            .chars()
-            .enumerate()
-            .find(|(_, letter)| !is_valid(*letter))
-        {
+        // All before it is ASCII, so bytes count characters.
+        if let Some((at, found)) = body.char_indices().find(|(_, letter)| !is_valid(*letter)) {
             let place = PREFIX.len() + at + 1;
             return Err(LinkError::Character { place, found });
         }
         let packed = URL_SAFE_NO_PAD
             .decode(body)
             .map_err(|_| LinkError::Damaged)?;
-        let bytes =
-            decompress_to_vec_zlib_with_limit(&packed, TEXT_LIMIT).map_err(|error| match error
-                .status
-            {
-                TINFLStatus::HasMoreOutput => LinkError::TooLarge,
-                _ => LinkError::Damaged,
-            })?;
+        let unpacked = decompress_to_vec_zlib_with_limit(&packed, TEXT_LIMIT);
+        let bytes = unpacked.map_err(|error| match error.status {
+            TINFLStatus::HasMoreOutput => LinkError::TooLarge,
+            _ => LinkError::Damaged,
+        })?;
         let text = String::from_utf8(bytes).map_err(|_| LinkError::Damaged)?;
         Self::unpack(&text).ok_or(LinkError::Damaged)
     }
@@ -294,21 +289,16 @@ mod tests {
     #[test]
     fn links_with_etcds_scripts_open_at_their_position() {
         let script = include_str!("../../tests/testdata/async.txt");
-        for (position, expected) in [(Some(0), 0), (Some(7), 7)] {
+        let opened_at = |position| {
             let link = Link {
-                position,
+                position: Some(position),
                 ..link(script)
             };
-            let run = link.open().expect("it plays");
-            assert_eq!(run.timeline.position(), expected);
-        }
-        let beyond = Link {
-            position: Some(usize::MAX),
-            ..link(script)
+            link.open().expect("it plays").timeline
         };
-        let run = beyond.open().expect("it plays");
-        assert!(run.timeline.len() > 7);
-        assert_eq!(run.timeline.position(), run.timeline.len());
+        assert_eq!((opened_at(0).position(), opened_at(7).position()), (0, 7));
+        let beyond = opened_at(usize::MAX);
+        assert!(beyond.len() > 7 && beyond.position() == beyond.len());
     }
 
     #[test]

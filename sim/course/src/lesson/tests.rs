@@ -17,6 +17,12 @@ fn lesson_problems(script: &str, english: &str) -> Vec<String> {
     problems_of(Kind::Lesson, script, english, CHINESE)
 }
 
+#[track_caller]
+fn assert_reported(problems: &[String], file: &str, expected: &str) {
+    let is_it = |problem: &String| problem.starts_with(file) && problem.contains(expected);
+    assert!(problems.iter().any(is_it), "{expected}: {problems:#?}");
+}
+
 #[test]
 fn a_valid_lesson_has_no_problems() {
     assert_eq!(lesson_problems(SCRIPT, ENGLISH), [""; 0]);
@@ -94,19 +100,11 @@ fn mistakes_in_the_text_are_reported() {
     ] {
         assert!(ENGLISH.contains(from), "{from}");
         let problems = lesson_problems(SCRIPT, &ENGLISH.replacen(from, to, 1));
-        assert!(
-            problems
-                .iter()
-                .any(|problem| problem.starts_with("en.md") && problem.contains(expected)),
-            "{from} -> {to}: {problems:#?}"
-        );
+        assert_reported(&problems, "en.md", expected);
     }
     let other = CHINESE.replacen("minutes: 6", "minutes: 7", 1);
     let problems = problems_of(Kind::Lesson, SCRIPT, ENGLISH, &other);
-    assert!(
-        problems.iter().any(|problem| problem.starts_with("zh.md")),
-        "{problems:?}"
-    );
+    assert_reported(&problems, "zh.md", "minutes");
     let none = check(Kind::Lesson, SCRIPT, &[]);
     assert_eq!(none.problems[0].to_string(), "en.md: it is missing");
 }
@@ -140,21 +138,11 @@ fn mistakes_in_the_script_are_reported() {
     ] {
         assert!(SCRIPT.contains(from), "{from}");
         let problems = lesson_problems(&SCRIPT.replacen(from, to, 1), ENGLISH);
-        assert!(
-            problems.iter().any(|problem| problem.contains(expected)),
-            "{from} -> {to}: {problems:#?}"
-        );
+        assert_reported(&problems, "lesson.raft", expected);
     }
-    let without_questions: Vec<&str> = SCRIPT
-        .lines()
-        .filter(|line| !line.starts_with("ask "))
-        .collect();
-    let problems = lesson_problems(&without_questions.join("\n"), ENGLISH);
-    assert!(
-        problems
-            .iter()
-            .any(|problem| problem.contains("asks two questions at least, this one 0"))
-    );
+    let problems = lesson_problems(&SCRIPT.replace("\nask ", "\n# ask "), ENGLISH);
+    let expected = "asks two questions at least, this one 0";
+    assert_reported(&problems, "lesson.raft", expected);
 }
 
 #[test]
@@ -162,17 +150,10 @@ fn solutions_with_forbidden_inputs_are_reported() {
     let script = "cluster nodes=3 seed=7\nrun until leader\nmark start\ngoal up(1) && !leader\nset prevote=true\nisolate 1\nisolate 2\nisolate 3\ncrash 2\nrun 1s\n";
     let problems = problems_of(Kind::Challenge, script, ENGLISH, CHINESE);
     let expected = "the solution does `set prevote=true`, which the goal does not allow";
-    assert!(
-        problems.iter().any(|problem| problem.contains(expected)),
-        "{problems:#?}"
-    );
+    assert_reported(&problems, "challenge.raft", expected);
     let allowed = script.replace("!leader\n", "!leader allow=(settings)\n");
     let problems = problems_of(Kind::Challenge, &allowed, ENGLISH, CHINESE);
-    assert!(
-        !problems
-            .iter()
-            .any(|problem| problem.contains("does not allow"))
-    );
+    assert!(!problems.concat().contains("does not allow"));
 }
 
 proptest! {
@@ -183,13 +164,7 @@ proptest! {
 
     #[test]
     fn a_damaged_lesson_is_parsed_or_rejected(at in 0..ENGLISH.len(), length in 0..200usize, put in "[-#:`*<&\\[\\]()\n a-z0-9]{0,12}") {
-        let boundary = |mut at: usize| {
-            while !ENGLISH.is_char_boundary(at) {
-                at -= 1;
-            }
-            at
-        };
-        let (from, to) = (boundary(at), boundary((at + length).min(ENGLISH.len())));
+        let (from, to) = (ENGLISH.floor_char_boundary(at), ENGLISH.floor_char_boundary(at + length));
         let text = format!("{}{put}{}", &ENGLISH[..from], &ENGLISH[to..]);
         match read("en.md", &text) {
             Ok(text) => prop_assert!(!text.title.is_empty()),
