@@ -1,10 +1,10 @@
 //! Parses a whole scenario into commands with their comments, or collects its errors.
 use super::command::{self, Command, Setup};
-use super::lex::{In, SyntaxError};
+use super::lex::{self, In, SyntaxError};
 use super::scope::{MarkUse, Need, Scope};
 use super::statement::{COMMAND, Statement};
 use super::{NO_COMMAND, OpenOptions};
-use datadriven::{ERROR_LIMIT, ScriptError, similar};
+use datadriven::{ERROR_LIMIT, ScriptError};
 use std::sync::Arc;
 
 /// The text of a scenario, parsed.
@@ -242,8 +242,8 @@ impl Reader<'_> {
             true => "a mark that is set above",
             false => "a mark of this script",
         };
-        let names = self.marks.iter().map(|name| &**name);
-        let error = SyntaxError::new(mark.at, expected).suggest(similar(&mark.name, names));
+        let names: Vec<_> = self.marks.iter().map(|name| &**name).collect();
+        let error = SyntaxError::new(mark.at, expected).suggest(&mark.name, &names);
         if is_above {
             return Err(error);
         }
@@ -404,17 +404,13 @@ fn script_error(error: SyntaxError, text: &str, pieces: &[Piece]) -> ScriptError
 }
 
 /// Characters of a word that an error quotes.
-const FOUND_LIMIT: usize = 40;
+const FOUND_LIMIT: usize = 41;
 
 /// The first word or punctuation character.
 fn word_at(rest: &str) -> Option<String> {
     let rest = rest.trim_start();
-    let inside = |c: char| !c.is_whitespace() && !"(),".contains(c);
-    let mut chars = rest.chars();
-    let first = chars.next()?;
-    let mut word = String::from(first);
-    if inside(first) {
-        word.extend(chars.take_while(|c| inside(*c)).take(FOUND_LIMIT));
+    match lex::item(&mut In::new(rest)) {
+        Some(word) => Some(word.chars().take(FOUND_LIMIT).collect()),
+        None => rest.chars().next().map(String::from),
     }
-    Some(word)
 }

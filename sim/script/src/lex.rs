@@ -4,10 +4,9 @@ use raft_core::NodeId;
 use std::sync::Arc;
 use winnow::LocatingSlice;
 use winnow::Parser;
-use winnow::combinator::opt;
-use winnow::error::ParserError;
-use winnow::stream::Location;
-use winnow::token::{any, literal, take_while};
+use winnow::error::EmptyError;
+use winnow::stream::{Location, Stream};
+use winnow::token::{literal, take_while};
 
 /// The rest of a command, which knows its byte offset.
 pub(super) type In<'a> = LocatingSlice<&'a str>;
@@ -23,18 +22,6 @@ pub(super) struct SyntaxError {
 }
 
 pub(super) type Parsed<T> = Result<T, SyntaxError>;
-
-impl ParserError<In<'_>> for SyntaxError {
-    type Inner = Self;
-
-    fn from_input(input: &In<'_>) -> Self {
-        Self::here(input, "something else")
-    }
-
-    fn into_inner(self) -> Result<Self, Self> {
-        Ok(self)
-    }
-}
 
 impl SyntaxError {
     pub(super) fn new(at: usize, expected: impl Into<String>) -> Self {
@@ -54,7 +41,9 @@ impl SyntaxError {
         datadriven::suggest(&self.expected, self.similar.as_deref())
     }
 
-    pub(super) fn suggest(self, similar: Option<String>) -> Self {
+    /// Adds the known word that is nearest to the written one.
+    pub(super) fn suggest(self, written: &str, known: &[&str]) -> Self {
+        let similar = datadriven::similar(written, known.iter().copied());
         Self { similar, ..self }
     }
 }
@@ -63,34 +52,34 @@ pub(super) fn offset(input: &In<'_>) -> usize {
     input.current_token_start()
 }
 
-pub(super) fn skip_whitespace(input: &mut In<'_>) {
-    let skipped: Parsed<&str> = take_while(0.., char::is_whitespace).parse_next(input);
-    debug_assert!(skipped.is_ok(), "zero characters match too");
+/// Consumes one or more characters of a kind.
+pub(super) fn token<'a>(input: &mut In<'a>, inside: &dyn Fn(char) -> bool) -> Option<&'a str> {
+    let read: Result<_, EmptyError> = take_while(1.., inside).parse_next(input);
+    read.ok()
 }
 
-pub(super) fn at_end(input: &In<'_>) -> bool {
-    input.is_empty()
+pub(super) fn skip_whitespace(input: &mut In<'_>) {
+    token(input, &char::is_whitespace);
+}
+
+/// Whether whitespace comes next, or nothing.
+pub(super) fn at_gap(input: &In<'_>) -> bool {
+    input.chars().next().is_none_or(char::is_whitespace)
 }
 
 /// Consumes `text` if it comes next.
 pub(super) fn take(input: &mut In<'_>, text: &'static str) -> bool {
-    let taken: Parsed<Option<&str>> = opt(literal(text)).parse_next(input);
-    matches!(taken, Ok(Some(_)))
+    literal::<_, _, EmptyError>(text).parse_next(input).is_ok()
 }
 
 /// The text up to whitespace.
-pub(super) fn word<'a>(input: &mut In<'a>, expected: &str) -> Parsed<&'a str> {
-    let at = offset(input);
-    let read: Parsed<&str> = take_while(1.., |c: char| !c.is_whitespace()).parse_next(input);
-    read.map_err(|_| SyntaxError::new(at, expected))
+pub(super) fn word<'a>(input: &mut In<'a>) -> Option<&'a str> {
+    token(input, &|c| !c.is_whitespace())
 }
 
 /// The text up to whitespace, a comma or a parenthesis.
-pub(super) fn item<'a>(input: &mut In<'a>, expected: &str) -> Parsed<&'a str> {
-    let at = offset(input);
-    let inside = |c: char| !c.is_whitespace() && !"(),".contains(c);
-    let read: Parsed<&str> = take_while(1.., inside).parse_next(input);
-    read.map_err(|_| SyntaxError::new(at, expected))
+pub(super) fn item<'a>(input: &mut In<'a>) -> Option<&'a str> {
+    token(input, &|c| !c.is_whitespace() && !"(),".contains(c))
 }
 
 /// The rest of a list behind its `(`.
@@ -113,44 +102,39 @@ pub(super) fn list<T>(
 }
 
 pub(super) fn is_name(text: &str) -> bool {
-    let mut chars = text.chars();
-    chars.next().is_some_and(char::is_alphabetic) && chars.all(in_name)
-}
-
-fn in_name(c: char) -> bool {
-    c.is_alphanumeric() || c == '-' || c == '_'
+    name(&mut In::new(text)) == Some(text)
 }
 
 /// A name: a letter, then letters, digits, `-` and `_`.
-pub(super) fn name<'a>(input: &mut In<'a>, expected: &str) -> Parsed<&'a str> {
-    let at = offset(input);
-    let head = take_while(1..=1, char::is_alphabetic);
-    let read: Parsed<&str> = (head, take_while(0.., in_name)).take().parse_next(input);
-    read.map_err(|_| SyntaxError::new(at, expected))
+pub(super) fn name<'a>(input: &mut In<'a>) -> Option<&'a str> {
+    let name = token(input, &|c| c.is_alphanumeric() || c == '-' || c == '_')?;
+    name.starts_with(char::is_alphabetic).then_some(name)
 }
 
 pub(super) fn number(input: &mut In<'_>, expected: &str) -> Parsed<u64> {
     let at = offset(input);
-    let read: Parsed<&str> = take_while(1.., |c: char| c.is_ascii_digit()).parse_next(input);
-    let digits = read.map_err(|_| SyntaxError::new(at, expected))?;
-    digits
-        .parse()
-        .map_err(|_| SyntaxError::new(at, format!("{expected} up to {}", u64::MAX)))
+    match token(input, &|c| c.is_ascii_digit()).map(str::parse) {
+        Some(Ok(number)) => Ok(number),
+        Some(Err(_)) => Err(SyntaxError::new(
+            at,
+            format!("{expected} up to {}", u64::MAX),
+        )),
+        None => Err(SyntaxError::new(at, expected)),
+    }
 }
 
-/// A duration with its unit, ms: `500ms`, `0.5s`, `2m`.
-pub(super) fn millis(input: &mut In<'_>, expected: &str) -> Parsed<u64> {
-    let at = offset(input);
-    read_millis(input).ok_or_else(|| SyntaxError::new(at, expected))
+/// A number that is a part of another value, and has no error of its own.
+pub(super) fn digits(input: &mut In<'_>) -> Option<u64> {
+    number(input, "").ok()
 }
 
-/// `None` also for a duration that is not a whole number of ms.
-fn read_millis(input: &mut In<'_>) -> Option<u64> {
-    let whole = number(input, "").ok()?;
+/// A duration with its unit, ms: `500ms`, `0.5s`, `2m`. It has to be a whole number of ms.
+pub(super) fn millis(input: &mut In<'_>) -> Option<u64> {
+    let whole = digits(input)?;
     let (mut part, mut parts) = (0, 1);
     if take(input, ".") {
         let start = offset(input);
-        part = number(input, "").ok()?;
+        part = digits(input)?;
         parts = 10_u64.checked_pow((offset(input) - start) as u32)?;
     }
     let units = [("ms", 1), ("s", 1_000), ("m", 60_000)];
@@ -163,44 +147,38 @@ fn read_millis(input: &mut In<'_>) -> Option<u64> {
 }
 
 /// `20ms..60ms`, or one duration; ms, both ends inclusive.
-pub(super) fn range(input: &mut In<'_>, expected: &str) -> Parsed<(u64, u64)> {
-    let at = offset(input);
-    let from = millis(input, expected)?;
+pub(super) fn range(input: &mut In<'_>) -> Option<(u64, u64)> {
+    let from = millis(input)?;
     let to = if take(input, "..") {
-        millis(input, expected).map_err(|_| SyntaxError::new(at, expected))?
+        millis(input)?
     } else {
         from
     };
-    match from <= to {
-        true => Ok((from, to)),
-        false => Err(SyntaxError::new(at, expected)),
-    }
+    (from <= to).then_some((from, to))
 }
 
 /// The id of a node, or `leader`.
-pub(super) fn node(input: &mut In<'_>, expected: &str) -> Parsed<NodeId> {
+pub(super) fn node(input: &mut In<'_>) -> Option<NodeId> {
     match take(input, "leader") {
-        true => Ok(LEADER),
+        true => Some(LEADER),
         // `LEADER` is reserved.
-        false => number(input, expected).map(|node| node.min(LEADER - 1)),
+        false => Some(digits(input)?.min(LEADER - 1)),
     }
 }
 
-/// `1->3`.
-pub(super) fn link(input: &mut In<'_>, expected: &str) -> Parsed<(NodeId, NodeId)> {
-    let at = offset(input);
-    let error = |_| SyntaxError::new(at, expected);
-    let from = node(input, expected).map_err(error)?;
-    match take(input, "->") {
-        true => Ok((from, node(input, expected).map_err(error)?)),
-        false => Err(SyntaxError::new(at, expected)),
-    }
+/// Two numbers with a sign between them: `1->3`, `100/10`.
+pub(super) fn pair(
+    input: &mut In<'_>,
+    part: fn(&mut In<'_>) -> Option<u64>,
+    sign: &'static str,
+) -> Option<(u64, u64)> {
+    let first = part(input).filter(|_| take(input, sign))?;
+    Some((first, part(input)?))
 }
 
 /// A share in thousandths: `5%`, `0.5%`, `0.005`.
-pub(super) fn share(input: &mut In<'_>, expected: &str) -> Parsed<u16> {
-    let at = offset(input);
-    let text = item(input, expected)?;
+pub(super) fn share(input: &mut In<'_>) -> Option<u16> {
+    let text = item(input)?;
     let (digits, places) = match text.strip_suffix('%') {
         Some(digits) => (digits, 1),
         None => (text, 3),
@@ -208,23 +186,16 @@ pub(super) fn share(input: &mut In<'_>, expected: &str) -> Parsed<u16> {
     let (whole, part) = digits.split_once('.').unwrap_or((digits, "0"));
     let valid =
         |text: &str| (1..=6).contains(&text.len()) && text.bytes().all(|b| b.is_ascii_digit());
-    let thousandths = (valid(whole) && valid(part) && part.len() <= places)
-        .then(|| format!("{whole}{part:0<places$}").parse().ok())
-        .flatten();
-    thousandths
-        .filter(|share| *share <= 1_000)
-        .ok_or_else(|| SyntaxError::new(at, expected))
+    let share = format!("{whole}{part:0<places$}").parse().ok()?;
+    (valid(whole) && valid(part) && part.len() <= places && share <= 1_000).then_some(share)
 }
 
-/// A text in quotes, with `\"`, `\\`, `\n`, `\t`, `\r` and `\u{…}`.
+/// The text in quotes that comes next, with `\"`, `\\`, `\n`, `\t`, `\r` and `\u{…}`.
 pub(super) fn quoted(input: &mut In<'_>) -> Parsed<Arc<str>> {
-    let at = offset(input);
-    if !take(input, "\"") {
-        return Err(SyntaxError::new(at, "a text in quotes"));
-    }
+    take(input, "\"");
     let mut text = String::new();
     loop {
-        match next(input) {
+        match input.next_token() {
             Some('"') => return Ok(text.into()),
             Some('\\') => text.push(escaped(input)?),
             Some(c) => text.push(c),
@@ -233,25 +204,17 @@ pub(super) fn quoted(input: &mut In<'_>) -> Parsed<Arc<str>> {
     }
 }
 
-fn next(input: &mut In<'_>) -> Option<char> {
-    let read: Parsed<char> = any.parse_next(input);
-    read.ok()
-}
-
 fn escaped(input: &mut In<'_>) -> Parsed<char> {
     let at = offset(input);
     let error = || SyntaxError::new(at, "\", \\, n, r, t or u{…} after `\\`");
-    match next(input) {
+    match input.next_token() {
         Some(c @ ('"' | '\\')) => Ok(c),
         Some('n') => Ok('\n'),
         Some('r') => Ok('\r'),
         Some('t') => Ok('\t'),
         Some('u') if take(input, "{") => {
-            let digits: Parsed<&str> =
-                take_while(1..=6, |c: char| c.is_ascii_hexdigit()).parse_next(input);
-            let code = digits
-                .ok()
-                .and_then(|digits| u32::from_str_radix(digits, 16).ok());
+            let digits = token(input, &|c| c.is_ascii_hexdigit()).filter(|hex| hex.len() <= 6);
+            let code = digits.and_then(|digits| u32::from_str_radix(digits, 16).ok());
             let c = code.and_then(char::from_u32).ok_or_else(error)?;
             take(input, "}").then_some(c).ok_or_else(error)
         }

@@ -1,5 +1,5 @@
 //! Lists of nodes, of types of messages, and of other values: `2`, or `(1,2)`.
-use super::lex::{self, SyntaxError};
+use super::lex::{self, In, Parsed, SyntaxError};
 use super::scope::Scope;
 use super::value::LEADER;
 use raft_core::{MessageType, NodeId};
@@ -23,25 +23,17 @@ pub(super) fn message_type(text: &str) -> Option<MessageType> {
 pub(super) const MESSAGE_TYPE: &str = "the type of a message, such as MsgApp";
 
 /// One type, or several in parentheses.
-pub(super) fn message_types(input: &mut lex::In<'_>) -> lex::Parsed<Vec<MessageType>> {
+pub(super) fn message_types(input: &mut In<'_>) -> Parsed<Vec<MessageType>> {
     items(input, MESSAGE_TYPE, |at, text| {
-        let names: Vec<String> = MessageType::ALL
-            .iter()
-            .map(MessageType::to_string)
-            .collect();
         message_type(text).ok_or_else(|| {
-            SyntaxError::new(at, MESSAGE_TYPE)
-                .suggest(datadriven::similar(text, names.iter().map(String::as_str)))
+            let names = MessageType::ALL.map(|kind| kind.to_string());
+            SyntaxError::new(at, MESSAGE_TYPE).suggest(text, &names.each_ref().map(String::as_str))
         })
     })
 }
 
 /// One id, or several in parentheses. Members may have no machine, and messages are sent to them all the same.
-pub(super) fn node_ids(
-    input: &mut lex::In<'_>,
-    expected: &str,
-    scope: &Scope,
-) -> lex::Parsed<Vec<NodeId>> {
+pub(super) fn node_ids(input: &mut In<'_>, expected: &str, scope: &Scope) -> Parsed<Vec<NodeId>> {
     items(input, expected, |at, text| {
         // In `cluster` itself there is no leader yet.
         if text == "leader" && scope.nodes.is_some() {
@@ -59,13 +51,13 @@ pub(super) fn node_id(text: &str) -> Option<NodeId> {
 
 /// One item, or several in parentheses.
 pub(super) fn items<T>(
-    input: &mut lex::In<'_>,
+    input: &mut In<'_>,
     expected: &str,
-    read: impl Fn(usize, &str) -> lex::Parsed<T>,
-) -> lex::Parsed<Vec<T>> {
-    let one = |input: &mut lex::In<'_>| {
+    read: impl Fn(usize, &str) -> Parsed<T>,
+) -> Parsed<Vec<T>> {
+    let one = |input: &mut In<'_>| {
         let at = lex::offset(input);
-        let text = lex::item(input, expected)?;
+        let text = lex::item(input).ok_or_else(|| SyntaxError::new(at, expected))?;
         read(at, text)
     };
     match lex::take(input, "(") {

@@ -207,7 +207,7 @@ fn parse_all<T>(text: &str, read: impl Fn(&mut In<'_>) -> Parsed<T>) -> Result<T
     lex::skip_whitespace(&mut input);
     let found = read(&mut input).and_then(|found| {
         lex::skip_whitespace(&mut input);
-        match lex::at_end(&input) {
+        match input.is_empty() {
             true => Ok(found),
             false => Err(lex::SyntaxError::here(&input, "the end, && or ||")),
         }

@@ -4,7 +4,6 @@ use super::lex::{self, In, Parsed, SyntaxError};
 use super::scope::Scope;
 use super::table::{Arg, Form, Row, one_of};
 use super::value::{self, Value};
-use datadriven::similar;
 use raft_core::NodeId;
 use std::fmt;
 
@@ -31,7 +30,7 @@ impl Statement {
     pub(super) fn read(input: &mut In<'_>, scope: &Scope) -> Parsed<Self> {
         lex::skip_whitespace(input);
         let at = lex::offset(input);
-        let name = lex::word(input, "a command")?;
+        let name = lex::word(input).ok_or_else(|| SyntaxError::new(at, COMMAND))?;
         let row = commands::find(name).ok_or_else(|| unknown_command(at, name))?;
         let mut statement = Self {
             row,
@@ -42,15 +41,18 @@ impl Statement {
         loop {
             statement.end = lex::offset(input);
             lex::skip_whitespace(input);
-            if lex::at_end(input) {
+            if input.is_empty() {
                 break;
             }
             statement.argument(input, scope)?;
         }
-        match statement.missing_argument() {
-            Some(missing) => Err(SyntaxError::new(statement.end, missing.expected())),
-            None => Ok(statement),
-        }
+        let missing = statement.not_given().find(|(_, arg)| !arg.optional);
+        let expected = match missing {
+            Some((_, arg)) if arg.form == Form::Named => arg.usage(),
+            Some((_, arg)) => arg.kind.expected(),
+            None => return Ok(statement),
+        };
+        Err(SyntaxError::new(statement.end, expected))
     }
 
     /// Whether an argument is `leader`.
@@ -60,18 +62,11 @@ impl Statement {
 
     /// Replaces `leader` with the id of a node.
     pub(super) fn with_leader(&self, leader: NodeId) -> Self {
-        let replace = |values: &Vec<Value>| {
-            values
-                .iter()
-                .map(|value| value.with_leader(leader))
-                .collect()
-        };
-        Self {
-            row: self.row,
-            values: self.values.iter().map(replace).collect(),
-            places: self.places.clone(),
-            end: self.end,
+        let mut statement = self.clone();
+        for value in statement.values.iter_mut().flatten() {
+            *value = value.with_leader(leader);
         }
+        statement
     }
 
     /// The first value of an argument, if it was given.
@@ -81,9 +76,7 @@ impl Statement {
 
     /// The values of an argument, in order.
     pub(super) fn all(&self, name: &str) -> &[Value] {
-        let at = self.row.arg(name);
-        at.and_then(|at| self.values.get(at))
-            .map_or(&[], Vec::as_slice)
+        self.row.arg(name).map_or(&[], |at| &self.values[at])
     }
 
     /// The byte offset of the value at a position of an argument; the end of the command if it was not given.
@@ -91,13 +84,6 @@ impl Statement {
         let places = self.row.arg(name).and_then(|at| self.places.get(at));
         let place = places.and_then(|places| places.get(position));
         place.copied().unwrap_or(self.end)
-    }
-
-    /// The first required argument that was not given.
-    fn missing_argument(&self) -> Option<&'static Arg> {
-        self.not_given()
-            .find(|(_, arg)| !arg.optional)
-            .map(|(_, arg)| arg)
     }
 
     fn not_given(&self) -> impl Iterator<Item = (usize, &'static Arg)> {
@@ -133,28 +119,17 @@ impl Statement {
     fn keyed(&self, input: &mut In<'_>) -> Parsed<Option<usize>> {
         let at = lex::offset(input);
         let mut ahead = *input;
-        let Ok(word) = lex::name(&mut ahead, "a name") else {
-            return Ok(None);
-        };
+        let word = lex::name(&mut ahead).unwrap_or_default();
         let Some(index) = self.row.arg(word) else {
             return Ok(None);
         };
         let arg = &self.row.args[index];
-        let ended = lex::at_end(&ahead) || ahead.starts_with(char::is_whitespace);
-        let found = match arg.form {
-            Form::Named => lex::take(&mut ahead, "="),
-            Form::Flag => ended,
-            Form::After => {
-                lex::skip_whitespace(&mut ahead);
-                ended
-            }
-            Form::At | Form::Rest => false,
-        };
-        if !found {
-            return match arg.form {
-                Form::Named => Err(SyntaxError::new(at, arg.usage())),
-                _ => Ok(None),
-            };
+        match arg.form {
+            Form::Named if lex::take(&mut ahead, "=") => {}
+            Form::Named => return Err(SyntaxError::new(at, arg.usage())),
+            Form::Flag if lex::at_gap(&ahead) => {}
+            Form::After if lex::at_gap(&ahead) => lex::skip_whitespace(&mut ahead),
+            _ => return Ok(None),
         }
         if !self.values[index].is_empty() {
             return Err(SyntaxError::new(at, format!("`{word}` once only")));
@@ -164,27 +139,12 @@ impl Statement {
     }
 
     /// The error for a word that fits no argument.
-    fn unexpected(&self, at: usize, input: &In<'_>) -> SyntaxError {
-        let written: String = input
-            .chars()
-            .take_while(|c| !c.is_whitespace() && *c != '=')
-            .collect();
+    fn unexpected(&self, at: usize, input: &mut In<'_>) -> SyntaxError {
+        let written = lex::token(input, &|c| !c.is_whitespace() && c != '=').unwrap_or_default();
         let names: Vec<&str> = self.not_given().map(|(_, arg)| arg.name).collect();
         match names.is_empty() {
             true => SyntaxError::new(at, "the end of the command"),
-            false => {
-                SyntaxError::new(at, one_of(&names)).suggest(similar(&written, names.into_iter()))
-            }
-        }
-    }
-}
-
-impl Arg {
-    /// The expected text if this argument is missing.
-    fn expected(&self) -> String {
-        match self.form {
-            Form::Named => format!("{}={}", self.name, self.kind.short()),
-            _ => self.kind.expected(),
+            false => SyntaxError::new(at, one_of(&names)).suggest(written, &names),
         }
     }
 }
@@ -194,8 +154,8 @@ fn unknown_command(at: usize, name: &str) -> SyntaxError {
         super::SEPARATOR => "a command; a scenario records no output".to_string(),
         _ => COMMAND.to_string(),
     };
-    let names = commands::all().map(|row| row.name);
-    SyntaxError::new(at, expected).suggest(similar(name, names))
+    let names: Vec<_> = commands::all().map(|row| row.name).collect();
+    SyntaxError::new(at, expected).suggest(name, &names)
 }
 
 /// Expected text of the error for an unknown command, by which `file` recognizes it.

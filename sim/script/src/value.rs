@@ -6,7 +6,6 @@ use super::scope::Scope;
 use super::table::Kind;
 use cluster::rule::{NAMES, Rule};
 use cluster::units;
-use datadriven::similar;
 use raft_core::raftpb::{conf_changes_from_str, conf_changes_to_string};
 use raft_core::{ConfChangeSingle, MessageType, NO_LIMIT, NodeId};
 use std::fmt;
@@ -70,8 +69,7 @@ fn node_text(node: &NodeId) -> String {
 pub(super) fn read(input: &mut In<'_>, kind: Kind, scope: &Scope) -> Parsed<Value> {
     let at = lex::offset(input);
     let value = read_kind(input, kind, scope)?;
-    let ended = lex::at_end(input) || input.starts_with(char::is_whitespace);
-    match (ended, kind) {
+    match (lex::at_gap(input), kind) {
         (true, _) => Ok(value),
         (false, Kind::Predicate | Kind::Expression) => Err(SyntaxError::here(
             input,
@@ -84,18 +82,23 @@ pub(super) fn read(input: &mut In<'_>, kind: Kind, scope: &Scope) -> Parsed<Valu
 fn read_kind(input: &mut In<'_>, kind: Kind, scope: &Scope) -> Parsed<Value> {
     let expected = kind.expected();
     let at = lex::offset(input);
+    let wrong = || SyntaxError::new(at, &*expected);
+    let one_of = |input: &mut In<'_>, words: &[&'static str]| {
+        let written = lex::item(input).ok_or_else(wrong)?;
+        let found = words.iter().copied().find(|word| *word == written);
+        found.ok_or_else(|| wrong().suggest(written, words))
+    };
     Ok(match kind {
         Kind::Node => {
-            let node = lex::node(input, &expected)
-                .map_err(|error| SyntaxError::new(error.at, &*expected))?;
+            let node = lex::node(input).ok_or_else(wrong)?;
             scope.check_node(at, node)?;
             Value::Node(node)
         }
         Kind::Nodes => Value::Nodes(list::node_ids(input, &expected, scope)?),
-        Kind::Group if !input.starts_with('(') => return Err(SyntaxError::new(at, expected)),
+        Kind::Group if !input.starts_with('(') => return Err(wrong()),
         Kind::Group => Value::Group(list::node_ids(input, &expected, scope)?),
         Kind::Link => {
-            let (from, to) = lex::link(input, &expected)?;
+            let (from, to) = lex::pair(input, lex::node, "->").ok_or_else(wrong)?;
             scope.check_node(at, from)?;
             let end = at + node_text(&from).len() + 2;
             scope.check_node(end, to)?;
@@ -104,31 +107,28 @@ fn read_kind(input: &mut In<'_>, kind: Kind, scope: &Scope) -> Parsed<Value> {
             }
             Value::Link(from, to)
         }
-        Kind::Duration => Value::Millis(lex::millis(input, &expected)?),
+        Kind::Duration => Value::Millis(lex::millis(input).ok_or_else(wrong)?),
         Kind::Range => {
-            let (from, to) = lex::range(input, &expected)?;
+            let (from, to) = lex::range(input).ok_or_else(wrong)?;
             Value::Range(from, to)
         }
         Kind::Number(_) => Value::Number(lex::number(input, &expected)?),
         Kind::Size if lex::take(input, "unlimited") => Value::Size(NO_LIMIT),
         Kind::Size => Value::Size(lex::number(input, &expected)?),
-        Kind::Share => Value::Share(lex::share(input, &expected)?),
-        Kind::Truth => Value::Truth(truth(input, &expected)?),
-        Kind::Switch => Value::Switch(one_word(input, &["off", "on"], &expected)? == "on"),
-        Kind::Word(words) => Value::Word(one_word(input, words, &expected)?),
+        Kind::Share => Value::Share(lex::share(input).ok_or_else(wrong)?),
+        Kind::Truth => Value::Truth(truth(input).ok_or_else(wrong)?),
+        Kind::Switch => Value::Switch(one_of(input, &["off", "on"])? == "on"),
+        Kind::Word(words) => Value::Word(one_of(input, words)?),
         Kind::Types => Value::Types(list::message_types(input)?),
         Kind::Pair => {
             let key = text(input, &expected, "=")?;
             if !lex::take(input, "=") {
-                return Err(SyntaxError::new(at, expected));
+                return Err(wrong());
             }
-            let blank = lex::at_end(input) || input.starts_with(char::is_whitespace);
-            let value = if blank {
-                "".into()
-            } else {
-                text(input, &expected, "")?
-            };
-            Value::Pair(key, value)
+            match lex::at_gap(input) {
+                true => Value::Pair(key, "".into()),
+                false => Value::Pair(key, text(input, &expected, "")?),
+            }
         }
         Kind::Key | Kind::Data | Kind::Entry | Kind::Name => {
             Value::Text(text(input, &expected, "")?)
@@ -138,56 +138,37 @@ fn read_kind(input: &mut In<'_>, kind: Kind, scope: &Scope) -> Parsed<Value> {
         })?),
         Kind::Snapshots if lex::take(input, "off") => Value::Snapshots(0, 0),
         Kind::Snapshots => {
-            let error = |_| SyntaxError::new(at, &*expected);
-            let every = lex::number(input, &expected).map_err(error)?;
-            if !lex::take(input, "/") {
-                return Err(SyntaxError::new(at, expected));
-            }
-            Value::Snapshots(every, lex::number(input, &expected).map_err(error)?)
+            let (every, keep) = lex::pair(input, lex::digits, "/").ok_or_else(wrong)?;
+            Value::Snapshots(every, keep)
         }
         Kind::Rules => Value::Rules(list::items(input, &expected, |at, text| {
-            text.parse().map_err(|_| {
-                SyntaxError::new(at, &*expected).suggest(similar(text, NAMES.into_iter()))
-            })
+            text.parse()
+                .map_err(|_| SyntaxError::new(at, &*expected).suggest(text, &NAMES))
         })?),
         Kind::Change => {
-            let word = lex::word(input, &expected)?;
+            let word = lex::word(input).ok_or_else(wrong)?;
             let changes = conf_changes_from_str(word).ok().filter(|_| word.len() > 1);
             match changes.as_deref() {
                 Some([change]) => Value::Change(*change),
-                _ => return Err(SyntaxError::new(at, expected)),
+                _ => return Err(wrong()),
             }
         }
         Kind::Predicate => Value::Predicate(Predicate::read(input, scope)?),
         Kind::Expression => Value::Expression(Expression::read(input, scope)?),
-        Kind::Command => {
-            let text = input.to_string();
-            input.next_slice(text.len());
-            match text.trim() {
-                "" => return Err(SyntaxError::new(at, expected)),
-                text => Value::Command(text.into()),
-            }
-        }
+        Kind::Command => match input.finish().trim() {
+            "" => return Err(wrong()),
+            text => Value::Command(text.into()),
+        },
         Kind::Nothing => Value::Flag,
     })
 }
 
-fn truth(input: &mut In<'_>, expected: &str) -> Parsed<bool> {
-    let at = lex::offset(input);
-    match lex::item(input, expected)? {
-        "on" => Ok(true),
-        "off" => Ok(false),
-        word => datadriven::args::parse_bool(word).ok_or_else(|| SyntaxError::new(at, expected)),
+fn truth(input: &mut In<'_>) -> Option<bool> {
+    match lex::item(input)? {
+        "on" => Some(true),
+        "off" => Some(false),
+        word => datadriven::args::parse_bool(word),
     }
-}
-
-fn one_word(input: &mut In<'_>, words: &[&'static str], expected: &str) -> Parsed<&'static str> {
-    let at = lex::offset(input);
-    let written = lex::item(input, expected)?;
-    let found = words.iter().find(|word| **word == written);
-    found.copied().ok_or_else(|| {
-        SyntaxError::new(at, expected).suggest(similar(written, words.iter().copied()))
-    })
 }
 
 /// A text in quotes, or up to whitespace or one of `ends`.
@@ -196,13 +177,9 @@ fn text(input: &mut In<'_>, expected: &str, ends: &str) -> Parsed<Arc<str>> {
         return lex::quoted(input);
     }
     let at = lex::offset(input);
-    let mut ahead = *input;
-    let word = lex::word(&mut ahead, expected)?;
-    let length = word.find(|c| ends.contains(c)).unwrap_or(word.len());
-    let taken = &word[..length];
-    input.next_slice(length);
+    let taken = lex::token(input, &|c| !c.is_whitespace() && !ends.contains(c));
+    let taken = taken.ok_or_else(|| SyntaxError::new(at, expected))?;
     match lex::placeholder(taken) {
-        _ if taken.is_empty() => Err(SyntaxError::new(at, expected)),
         Some(brace) => Err(SyntaxError::new(
             at + brace,
             "`{n}` in `repeat` only, or a text in quotes",

@@ -37,6 +37,12 @@ pub(super) enum Form {
     },
 }
 
+impl Form {
+    fn at(self, at: usize) -> Raw {
+        Raw { at, form: self }
+    }
+}
+
 #[derive(Clone, Debug)]
 pub(super) enum RawArg {
     Expr(Raw),
@@ -79,10 +85,7 @@ fn chain(
     }
     match parts.len() {
         1 => Ok(parts.remove(0)),
-        _ => Ok(Raw {
-            at,
-            form: form(parts),
-        }),
+        _ => Ok(form(parts).at(at)),
     }
 }
 
@@ -113,10 +116,7 @@ fn not(input: &mut In<'_>, depth: usize) -> Parsed<Raw> {
         let depth = deeper(input, depth)?;
         lex::skip_whitespace(input);
         let inner = not(input, depth)?;
-        return Ok(Raw {
-            at,
-            form: Form::Not(Box::new(inner)),
-        });
+        return Ok(Form::Not(Box::new(inner)).at(at));
     }
     let left = sum(input, depth)?;
     for (sign, op) in OPERATORS {
@@ -124,10 +124,7 @@ fn not(input: &mut In<'_>, depth: usize) -> Parsed<Raw> {
             let op_at = lex::offset(input) - sign.len();
             lex::skip_whitespace(input);
             let right = sum(input, depth)?;
-            return Ok(Raw {
-                at,
-                form: Form::Compare(Box::new(left), op, op_at, Box::new(right)),
-            });
+            return Ok(Form::Compare(Box::new(left), op, op_at, Box::new(right)).at(at));
         }
     }
     if followed_by(input, "=") {
@@ -150,10 +147,7 @@ fn sum(input: &mut In<'_>, depth: usize) -> Parsed<Raw> {
     }
     match terms.len() {
         1 => Ok(terms.remove(0).1),
-        _ => Ok(Raw {
-            at,
-            form: Form::Sum(terms),
-        }),
+        _ => Ok(Form::Sum(terms).at(at)),
     }
 }
 
@@ -163,16 +157,16 @@ fn primary(input: &mut In<'_>, depth: usize) -> Parsed<Raw> {
         Some('(') => return parentheses(input, deeper(input, depth)?),
         Some('"') => Form::Text(lex::quoted(input)?),
         Some('0'..='9') => number(input)?,
-        Some(c) if c.is_alphabetic() => return call(input, depth),
+        Some(c) if c.is_alphabetic() => call(input, depth)?,
         _ => return Err(SyntaxError::new(at, "a condition such as leader == 1")),
     };
-    Ok(Raw { at, form })
+    Ok(form.at(at))
 }
 
 fn number(input: &mut In<'_>) -> Parsed<Form> {
     let at = lex::offset(input);
     let mut ahead = *input;
-    if let Ok(ms) = lex::millis(&mut ahead, "a time") {
+    if let Some(ms) = lex::millis(&mut ahead) {
         *input = ahead;
         return Ok(Form::Time(ms));
     }
@@ -208,21 +202,14 @@ fn parentheses(input: &mut In<'_>, depth: usize) -> Parsed<Raw> {
     }
     match numbers.len() {
         0 | 1 => Ok(inner),
-        _ => Ok(Raw {
-            at,
-            form: Form::Numbers(numbers),
-        }),
+        _ => Ok(Form::Numbers(numbers).at(at)),
     }
 }
 
-fn call(input: &mut In<'_>, depth: usize) -> Parsed<Raw> {
-    let at = lex::offset(input);
-    let name: Arc<str> = lex::name(input, "a name")?.into();
+fn call(input: &mut In<'_>, depth: usize) -> Parsed<Form> {
+    let name = lex::name(input).unwrap_or_default().into();
     if !lex::take(input, "(") {
-        return Ok(Raw {
-            at,
-            form: Form::Name(name),
-        });
+        return Ok(Form::Name(name));
     }
     let depth = deeper(input, depth)?;
     lex::skip_whitespace(input);
@@ -230,23 +217,19 @@ fn call(input: &mut In<'_>, depth: usize) -> Parsed<Raw> {
         true => Vec::new(),
         false => lex::list(input, |input| argument(input, depth))?,
     };
-    let field = match lex::take(input, ".") {
-        true => {
-            let at = lex::offset(input);
-            Some((lex::name(input, "the name of a field")?.into(), at))
-        }
-        false => None,
-    };
-    Ok(Raw {
-        at,
-        form: Form::Call { name, args, field },
-    })
+    let mut field = None;
+    if lex::take(input, ".") {
+        let at = lex::offset(input);
+        let name = lex::name(input).ok_or_else(|| SyntaxError::new(at, "the name of a field"))?;
+        field = Some((name.into(), at));
+    }
+    Ok(Form::Call { name, args, field })
 }
 
 fn argument(input: &mut In<'_>, depth: usize) -> Parsed<RawArg> {
     let at = lex::offset(input);
     let mut ahead = *input;
-    if let Ok(key) = lex::name(&mut ahead, "a name")
+    if let Some(key) = lex::name(&mut ahead)
         && lex::take(&mut ahead, "=")
         && !ahead.starts_with('=')
     {

@@ -8,7 +8,6 @@ use crate::list;
 use crate::pattern::Pattern;
 use crate::scope::{Need, Scope};
 use cluster::invariants;
-use datadriven::similar;
 use std::sync::Arc;
 
 const CONDITION: &str = "a condition such as up(1) or committed(1) >= 5";
@@ -133,8 +132,7 @@ fn named(at: usize, name: &Arc<str>, hint: Option<Type>, scope: &Scope) -> Parse
         let word = kind.words().iter().find(|word| **word == &**name);
         return match word {
             Some(word) => Ok((Expr::Literal(Datum::Word(word)), kind)),
-            None => Err(SyntaxError::new(at, kind.expected())
-                .suggest(similar(name, kind.words().iter().copied()))),
+            None => Err(SyntaxError::new(at, kind.expected()).suggest(name, kind.words())),
         };
     }
     match &**name {
@@ -144,23 +142,17 @@ fn named(at: usize, name: &Arc<str>, hint: Option<Type>, scope: &Scope) -> Parse
 }
 
 fn function(at: usize, name: &str) -> Parsed<&'static Function> {
-    let names = || FUNCTIONS.iter().map(|function| function.name);
-    FUNCTIONS
-        .iter()
-        .find(|function| function.name == name)
-        .ok_or_else(|| {
-            // Names may have a `-`: `now-1s` is one.
-            let is_sum = |known: &str| {
-                let rest = name
-                    .strip_prefix(known)
-                    .and_then(|rest| rest.strip_prefix('-'));
-                rest.is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()))
-            };
-            match names().any(is_sum) {
-                true => SyntaxError::new(at, "blanks around `-`"),
-                false => SyntaxError::new(at, CONDITION).suggest(similar(name, names())),
-            }
-        })
+    if let Some(function) = FUNCTIONS.iter().find(|function| function.name == name) {
+        return Ok(function);
+    }
+    let names: Vec<_> = FUNCTIONS.iter().map(|function| function.name).collect();
+    // Names may have a `-`: `now-1s` is one.
+    let after_minus = |known: &&str| name.strip_prefix(known)?.strip_prefix('-')?.chars().next();
+    let mut after_minus = names.iter().filter_map(after_minus);
+    Err(match after_minus.any(|c| c.is_ascii_digit()) {
+        true => SyntaxError::new(at, "blanks around `-`"),
+        false => SyntaxError::new(at, CONDITION).suggest(name, &names),
+    })
 }
 
 fn call(
@@ -187,13 +179,13 @@ fn call(
             return Err(SyntaxError::new(*at, format!("no field after {name}(…)")));
         }
         (written, true) => {
-            let names = || FIELDS.iter().map(|field| field.name);
-            let list = names().collect::<Vec<_>>().join(", .");
+            let names: Vec<_> = FIELDS.iter().map(|field| field.name).collect();
+            let list = names.join(", .");
             let (written, at) = written.map_or(("", at), |(name, at)| (&**name, *at));
             let found = FIELDS.iter().find(|field| field.name == written);
             let expected = format!("a field of progress(leader,follower): .{list}");
-            let found = found
-                .ok_or_else(|| SyntaxError::new(at, expected).suggest(similar(written, names())))?;
+            let found =
+                found.ok_or_else(|| SyntaxError::new(at, expected).suggest(written, &names))?;
             (Some(found), found.result)
         }
     };
@@ -258,12 +250,12 @@ fn argument(raw: &Raw, param: Param, kind: &mut Type, scope: &Scope) -> Parsed<A
         Param::Key => word(raw, "a key, in quotes if it is not a name").map(Argument::Word),
         Param::Mark => word(raw, "a mark, in quotes if it is not a name").map(Argument::Word),
         Param::Invariant => {
-            let names = || invariants::TABLE.iter().map(|invariant| invariant.name);
-            let expected = format!("an invariant: {}", names().collect::<Vec<_>>().join(", "));
+            let names: Vec<_> = invariants::TABLE.iter().map(|known| known.name).collect();
+            let expected = format!("an invariant: {}", names.join(", "));
             let word = word(raw, &expected)?;
-            match names().any(|name| *name == *word) {
+            match names.contains(&&*word) {
                 true => Ok(Argument::Word(word)),
-                false => Err(SyntaxError::new(raw.at, expected).suggest(similar(&word, names()))),
+                false => Err(SyntaxError::new(raw.at, expected).suggest(&word, &names)),
             }
         }
         Param::Messages => Err(SyntaxError::new(raw.at, "from=, to= or type=")),
