@@ -3,7 +3,7 @@ use super::command::{self, Command, Question};
 use super::commands;
 use super::file::{CaptionText, Scenario, Step};
 use super::pattern::Pattern;
-use super::predicate::{Datum, Expression, Predicate, leader};
+use super::predicate::{Predicate, leader};
 use super::run::{Ask, Caption, Expectation, Goal, Look, Print, Run};
 use super::scope::Scope;
 use super::show;
@@ -62,21 +62,6 @@ pub(super) fn continue_run(
         .find_map(|step| player.play(step).err());
     let departure = player.run.departures.into_iter().next();
     (player.run.timeline, failure.or(departure))
-}
-
-/// The value of an expression at a position, where it knows the marks up to there.
-fn value_at(timeline: &mut Timeline, position: usize, value: &Expression) -> Option<Datum> {
-    let here = timeline.position();
-    let value = value.resolve_marks(&mut |mark, value| {
-        let position = timeline.named(mark)?;
-        value_at(timeline, position, value)
-    });
-    timeline.seek(position);
-    let names = timeline.names().iter();
-    let names: Vec<_> = names.filter(|(_, at)| *at <= position).cloned().collect();
-    let value = value.value(timeline.lab(), &names);
-    timeline.seek(here);
-    value
 }
 
 struct Player {
@@ -148,7 +133,7 @@ impl Player {
             Command::StageTo(input, last) => self.stage_to(input, *last),
             Command::Print(expression) => {
                 let position = self.run.timeline.position();
-                let value = value_at(&mut self.run.timeline, position, expression);
+                let value = expression.value_at(&mut self.run.timeline, position);
                 let value = value.map_or("nothing".to_string(), |value| value.to_string());
                 self.print(format!("{expression} is {value}"));
                 Ok(())
@@ -169,7 +154,7 @@ impl Player {
             }
             Command::Goal(condition, allowed, for_ms) => {
                 let (line, position) = (self.line, self.run.timeline.position());
-                let condition = self.resolve_marks(condition);
+                let condition = condition.resolve_marks(&mut self.run.timeline);
                 self.run.goals.push(Goal {
                     line,
                     position,
@@ -262,20 +247,8 @@ impl Player {
         condition.holds(timeline.lab(), timeline.names())
     }
 
-    /// Replaces every `at(MARK,EXPRESSION)` of a condition with its value at the mark.
-    fn resolve_marks(&mut self, condition: &Predicate) -> Predicate {
-        if !condition.refers_to_marks() {
-            return condition.clone();
-        }
-        let timeline = &mut self.run.timeline;
-        condition.resolve_marks(&mut |mark, value| {
-            let position = timeline.named(mark)?;
-            value_at(timeline, position, value)
-        })
-    }
-
     fn expect(&mut self, condition: &Predicate, for_ms: u64) -> Result<(), ScriptError> {
-        let resolved = self.resolve_marks(condition);
+        let resolved = condition.resolve_marks(&mut self.run.timeline);
         let (start_ms, position) = (
             self.run.timeline.lab().now_ms(),
             self.run.timeline.position(),
@@ -341,7 +314,7 @@ impl Player {
                 None => None,
             };
             if let Some(position) = position {
-                ask.right = value_at(timeline, position, &ask.answer);
+                ask.right = ask.answer.value_at(timeline, position);
             }
         }
     }
@@ -456,7 +429,7 @@ impl Player {
     }
 
     fn run_until(&mut self, condition: &Predicate, max_ms: u64) -> Result<(), ScriptError> {
-        let condition = &self.resolve_marks(condition);
+        let condition = &condition.resolve_marks(&mut self.run.timeline);
         let end = self.run.timeline.lab().now_ms().saturating_add(max_ms);
         while !self.holds(condition) {
             let next = self.run.timeline.lab().peek();

@@ -3,10 +3,10 @@
 //! They are typed: comparing a role with a number is a parse error. Evaluation has no side effects. A value that does not
 //! exist (the progress of a node that does not lead, the term of a missing entry) equals nothing and is neither less nor
 //! greater than anything.
-mod back;
 mod datum;
 mod evaluate;
 mod functions;
+mod marks;
 mod print;
 mod raw;
 mod resolve;
@@ -18,13 +18,14 @@ pub(super) use functions::{FIELDS, FUNCTIONS, Param};
 use super::lex::{self, In, Parsed};
 use super::pattern::Pattern;
 use super::scope::Scope;
-pub(super) use back::At;
 use evaluate::Evaluator;
 pub(super) use evaluate::leader;
 use functions::{Field, Function};
 use raft_core::NodeId;
+use std::cmp::Ordering;
 use std::fmt;
 use std::sync::Arc;
+use timeline::Timeline;
 use timeline::lab::Lab;
 
 /// A condition on the state of a laboratory. Parsing its `Display` form gives the same condition.
@@ -71,6 +72,22 @@ enum Expr {
     Call(Call),
 }
 
+impl Expr {
+    /// The expressions right within it, in order.
+    fn operands(&self) -> Vec<&Self> {
+        match self {
+            Self::Or(parts) | Self::And(parts) => parts.iter().collect(),
+            Self::Not(inner) | Self::Exists(inner) => vec![inner],
+            Self::Compare(left, _, right) => vec![left, right],
+            Self::Sum(terms) => terms.iter().map(|(_, term)| term).collect(),
+            Self::Literal(_) => Vec::new(),
+            Self::Call(call) => (0..call.args.len())
+                .filter_map(|at| call.expr(at))
+                .collect(),
+        }
+    }
+}
+
 #[derive(Clone, Debug, PartialEq)]
 struct Call {
     function: &'static Function,
@@ -79,6 +96,14 @@ struct Call {
 }
 
 impl Call {
+    /// An argument that is an expression.
+    fn expr(&self, at: usize) -> Option<&Expr> {
+        match self.args.get(at)? {
+            Argument::Expr(expr) => Some(expr),
+            _ => None,
+        }
+    }
+
     /// An argument that is a key, a mark or an invariant.
     fn word(&self, at: usize) -> Option<&Arc<str>> {
         match self.args.get(at)? {
@@ -96,15 +121,9 @@ enum Argument {
     Messages(Pattern),
 }
 
+/// A comparison: its sign, and the orders of its sides for which it holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Op {
-    Equal,
-    Unequal,
-    Less,
-    AtMost,
-    Greater,
-    AtLeast,
-}
+struct Op(&'static str, &'static [Ordering]);
 
 /// The marks that were reached, with their positions, as in [`Timeline::names`](timeline::Timeline::names).
 pub type Names = [(Arc<str>, usize)];
@@ -126,17 +145,21 @@ impl Predicate {
 
     /// Every function call of the condition with its current value: `("committed(2)", "4")`.
     pub fn readings(&self, lab: &Lab, names: &Names) -> Vec<(String, String)> {
-        Evaluator::new(lab, names).readings(&self.0)
+        let mut found = Vec::new();
+        Evaluator::new(lab, names).add_readings(&self.0, &mut found);
+        found
     }
 
     /// Whether it contains `at` or `reached`, which only a script with marks can answer.
     pub fn refers_to_marks(&self) -> bool {
-        back::refers_to_marks(&self.0)
+        self.0.refers_to_marks()
     }
 
     /// Replaces every `at(MARK,EXPRESSION)` with its value.
-    pub(super) fn resolve_marks(&self, at: &mut At<'_>) -> Self {
-        Self(back::resolve_marks(&self.0, at))
+    pub(super) fn resolve_marks(&self, timeline: &mut Timeline) -> Self {
+        let mut expr = self.0.clone();
+        expr.resolve_marks(timeline);
+        Self(expr)
     }
 
     /// The operands of a top-level `&&`; otherwise the condition itself.
@@ -173,17 +196,16 @@ impl Expression {
         Evaluator::new(lab, names).value(&self.expr)
     }
 
-    /// Replaces every `at(MARK,EXPRESSION)` with its value.
-    pub(super) fn resolve_marks(&self, at: &mut At<'_>) -> Self {
-        Self {
-            expr: back::resolve_marks(&self.expr, at),
-            kind: self.kind,
-        }
+    /// Its value at a position of a timeline, whose marks `at` can read.
+    pub(super) fn value_at(&self, timeline: &mut Timeline, position: usize) -> Option<Datum> {
+        let mut expr = self.expr.clone();
+        expr.resolve_marks(timeline);
+        expr.value_at(timeline, position)
     }
 
     /// Whether it contains `at` or `reached`, which only a script with marks can answer.
     pub fn refers_to_marks(&self) -> bool {
-        back::refers_to_marks(&self.expr)
+        self.expr.refers_to_marks()
     }
 }
 
@@ -220,22 +242,12 @@ fn parse_all<T>(text: &str, read: impl Fn(&mut In<'_>) -> Parsed<T>) -> Result<T
 
 fn nodes(expr: &Expr) -> Vec<NodeId> {
     match expr {
-        Expr::Or(parts) | Expr::And(parts) => parts.iter().flat_map(nodes).collect(),
-        Expr::Not(inner) | Expr::Exists(inner) => nodes(inner),
-        Expr::Compare(left, _, right) => [nodes(left), nodes(right)].concat(),
-        Expr::Sum(terms) => terms.iter().flat_map(|(_, term)| nodes(term)).collect(),
         Expr::Literal(Datum::Node(node)) => vec![*node],
         Expr::Literal(Datum::Nodes(nodes)) => nodes.clone(),
-        Expr::Literal(_) => Vec::new(),
-        Expr::Call(call) => call.args.iter().flat_map(argument_nodes).collect(),
-    }
-}
-
-fn argument_nodes(argument: &Argument) -> Vec<NodeId> {
-    match argument {
-        Argument::Expr(expr) => nodes(expr),
-        Argument::Word(_) => Vec::new(),
-        Argument::Messages(pattern) => [&pattern.from[..], &pattern.to[..]].concat(),
+        Expr::Call(call) if let [Argument::Messages(pattern)] = &call.args[..] => {
+            [&pattern.from[..], &pattern.to[..]].concat()
+        }
+        _ => expr.operands().into_iter().flat_map(nodes).collect(),
     }
 }
 

@@ -1,6 +1,5 @@
 //! Types and values of expressions.
-use crate::lex;
-use crate::words;
+use crate::{lex, list, words};
 use cluster::units;
 use raft_core::{Index, NodeId, Term};
 use std::fmt;
@@ -132,11 +131,7 @@ impl fmt::Display for Datum {
             Self::Truth(truth) => write!(f, "{truth}"),
             Self::Number(number) | Self::Node(number) => write!(f, "{number}"),
             Self::Nodes(nodes) if nodes.is_empty() => f.write_str("nobody"),
-            Self::Nodes(nodes) if nodes.len() == 1 => write!(f, "{}", nodes[0]),
-            Self::Nodes(nodes) => {
-                let ids: Vec<_> = nodes.iter().map(NodeId::to_string).collect();
-                write!(f, "({})", ids.join(","))
-            }
+            Self::Nodes(nodes) => f.write_str(&list::list(nodes)),
             Self::Time(ms) => f.write_str(&units::millis(*ms)),
             Self::Word(word) => f.write_str(word),
             Self::Text(text) => f.write_str(&lex::quote(text)),

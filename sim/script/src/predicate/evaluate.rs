@@ -1,7 +1,7 @@
 //! Evaluates expressions.
 use super::datum::Datum;
 use super::functions::Source;
-use super::{Argument, Call, Expr, Names, Op};
+use super::{Call, Expr, Names, Op};
 use cluster::view::{NodeView, RequestView};
 use raft_core::{NodeId, StateType};
 use std::cell::OnceCell;
@@ -67,33 +67,17 @@ impl<'a> Evaluator<'a> {
         })
     }
 
-    /// Every function call of an expression with its value, without duplicates.
-    pub(super) fn readings(&self, expr: &Expr) -> Vec<(String, String)> {
-        let mut found = Vec::new();
-        self.collect(expr, &mut found);
-        found
-    }
-
-    fn collect(&self, expr: &Expr, found: &mut Vec<(String, String)>) {
-        match expr {
-            Expr::Or(parts) | Expr::And(parts) => {
-                parts.iter().for_each(|part| self.collect(part, found));
-            }
-            Expr::Not(inner) | Expr::Exists(inner) => self.collect(inner, found),
-            Expr::Compare(left, _, right) => {
-                self.collect(left, found);
-                self.collect(right, found);
-            }
-            Expr::Sum(terms) => terms.iter().for_each(|(_, term)| self.collect(term, found)),
-            Expr::Literal(_) => {}
-            Expr::Call(call) => {
-                let text = call.to_string();
-                if found.iter().all(|(other, _)| *other != text) {
-                    let value = self.value(expr);
-                    let value = value.map_or("nothing".to_string(), |datum| datum.to_string());
-                    found.push((text, value));
-                }
-            }
+    /// Adds every function call of an expression with its value, without duplicates.
+    pub(super) fn add_readings(&self, expr: &Expr, found: &mut Vec<(String, String)>) {
+        let Expr::Call(call) = expr else {
+            let operands = expr.operands().into_iter();
+            return operands.for_each(|operand| self.add_readings(operand, found));
+        };
+        let text = call.to_string();
+        if found.iter().all(|(other, _)| *other != text) {
+            let value = self.value(expr);
+            let value = value.map_or("nothing".to_string(), |datum| datum.to_string());
+            found.push((text, value));
         }
     }
 
@@ -103,10 +87,7 @@ impl<'a> Evaluator<'a> {
 
     /// The value of an argument that is an expression.
     pub(super) fn argument(&self, call: &Call, at: usize) -> Option<Datum> {
-        match call.args.get(at)? {
-            Argument::Expr(expr) => self.value(expr),
-            _ => None,
-        }
+        self.value(call.expr(at)?)
     }
 
     pub(super) fn node(&self, call: &Call, at: usize) -> Option<&NodeView> {
@@ -152,15 +133,11 @@ impl<'a> Evaluator<'a> {
     }
 }
 
-fn compare(left: &Datum, op: Op, right: &Datum) -> bool {
-    let order = || left.ordinal().zip(right.ordinal());
-    match op {
-        Op::Equal => left.same(right),
-        Op::Unequal => !left.same(right),
-        Op::Less => order().is_some_and(|(left, right)| left < right),
-        Op::AtMost => order().is_some_and(|(left, right)| left <= right),
-        Op::Greater => order().is_some_and(|(left, right)| left > right),
-        Op::AtLeast => order().is_some_and(|(left, right)| left >= right),
+fn compare(left: &Datum, Op(sign, orders): Op, right: &Datum) -> bool {
+    match left.ordinal().zip(right.ordinal()) {
+        Some((left, right)) => orders.contains(&left.cmp(&right)),
+        // Values without an order are only compared by `==` and `!=`.
+        None => left.same(right) == (sign == "=="),
     }
 }
 

@@ -1,21 +1,7 @@
 //! The text form of expressions, with as few parentheses as possible.
-use super::functions::Param;
 use super::{Argument, Call, Expr, Op};
 use crate::lex;
 use std::fmt::{self, Display, Formatter};
-
-impl Display for Op {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Equal => "==",
-            Self::Unequal => "!=",
-            Self::Less => "<",
-            Self::AtMost => "<=",
-            Self::Greater => ">",
-            Self::AtLeast => ">=",
-        })
-    }
-}
 
 impl Expr {
     /// From 0 for `||` to 4 for expressions that never need parentheses.
@@ -52,8 +38,8 @@ impl Display for Expr {
                 Self::Not(_) => write!(f, "!{inner}"),
                 _ => write!(f, "!{}", Inside(inner, 3)),
             },
-            Self::Compare(left, op, right) => {
-                write!(f, "{} {op} {}", Inside(left, 3), Inside(right, 3))
+            Self::Compare(left, Op(sign, _), right) => {
+                write!(f, "{} {sign} {}", Inside(left, 3), Inside(right, 3))
             }
             Self::Sum(terms) => {
                 for (at, (minus, term)) in terms.iter().enumerate() {
@@ -85,9 +71,7 @@ impl Display for Call {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         f.write_str(self.function.name)?;
         let args: Vec<_> = self.args.iter().map(Argument::to_string).collect();
-        let needed =
-            self.function.params != [Param::Messages] && self.function.params != [Param::Invariant];
-        if !args.is_empty() && (needed || args.iter().any(|arg| !arg.is_empty())) {
+        if args.iter().any(|arg| !arg.is_empty()) {
             write!(f, "({})", args.join(","))?;
         }
         match self.field {

@@ -2,6 +2,7 @@
 use super::Op;
 use crate::lex::{self, In, Parsed, SyntaxError};
 use crate::list;
+use std::cmp::Ordering::{Equal, Greater, Less};
 use std::sync::Arc;
 
 /// Maximum nesting of parentheses and `!`.
@@ -50,13 +51,13 @@ pub(super) enum RawArg {
     Named(usize, Arc<str>, Vec<(usize, String)>),
 }
 
-const OPERATORS: [(&str, Op); 6] = [
-    ("==", Op::Equal),
-    ("!=", Op::Unequal),
-    ("<=", Op::AtMost),
-    (">=", Op::AtLeast),
-    ("<", Op::Less),
-    (">", Op::Greater),
+const OPERATORS: [Op; 6] = [
+    Op("==", &[Equal]),
+    Op("!=", &[Less, Greater]),
+    Op("<=", &[Less, Equal]),
+    Op(">=", &[Greater, Equal]),
+    Op("<", &[Less]),
+    Op(">", &[Greater]),
 ];
 
 pub(super) fn read(input: &mut In<'_>) -> Parsed<Raw> {
@@ -119,7 +120,7 @@ fn not(input: &mut In<'_>, depth: usize) -> Parsed<Raw> {
         return Ok(Form::Not(Box::new(inner)).at(at));
     }
     let left = sum(input, depth)?;
-    for (sign, op) in OPERATORS {
+    for op @ Op(sign, _) in OPERATORS {
         if followed_by(input, sign) {
             let op_at = lex::offset(input) - sign.len();
             lex::skip_whitespace(input);

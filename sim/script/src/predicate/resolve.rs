@@ -93,7 +93,7 @@ fn sum(terms: &[(bool, Raw)], scope: &Scope) -> Parsed<(Expr, Type)> {
 
 fn compare(left: &Raw, op: Op, op_at: usize, right: &Raw, scope: &Scope) -> Parsed<(Expr, Type)> {
     let (a, b, kind) = sides(left, right, scope)?;
-    if !kind.is_ordered() && !matches!(op, Op::Equal | Op::Unequal) {
+    if !kind.is_ordered() && !matches!(op, Op("==" | "!=", _)) {
         let what = format!("== or !=: {} has no order", kind.expected());
         return Err(SyntaxError::new(op_at, what));
     }
