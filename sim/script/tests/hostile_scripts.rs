@@ -72,6 +72,14 @@ fn depth_and_length_of_conditions_are_limited() {
 }
 
 #[test]
+fn nested_calls_are_resolved_once() {
+    for (call, inner) in [("true == at(m,", "true"), ("at(m,", "term-at(1,9)")] {
+        let nested = call.repeat(60) + inner + &")".repeat(60);
+        assert_eq!(outcome(&format!("cluster\nmark m\nprint {nested}")), Ok(0));
+    }
+}
+
+#[test]
 fn the_number_of_errors_is_limited() {
     let errors = script::play(
         &format!("cluster\n{}", "foo\n".repeat(100_000)),

@@ -103,28 +103,34 @@ fn compare(left: &Raw, op: Op, op_at: usize, right: &Raw, scope: &Scope) -> Pars
 /// Both sides of a comparison and their type. The side whose type is certain decides how the other one is read: a number
 /// may be a node, a name may be a role.
 fn sides(left: &Raw, right: &Raw, scope: &Scope) -> Parsed<(Expr, Expr, Type)> {
-    let right_decides = match (&left.form, &right.form) {
+    let right_first = match (&left.form, &right.form) {
         (Form::Number(_), Form::Number(_)) => false,
-        (Form::Number(_), _) => true,
-        (Form::Name(_), Form::Call { .. }) => !expression(right, None, scope)?.1.words().is_empty(),
+        (Form::Number(_), _) | (Form::Name(_), Form::Call { .. }) => true,
         _ => false,
     };
-    if right_decides {
-        let (b, kind) = expression(right, None, scope)?;
-        return Ok((of_kind(left, kind, scope)?, b, kind));
+    if right_first {
+        let (b, found) = expression(right, None, scope)?;
+        if matches!(left.form, Form::Number(_)) || !found.words().is_empty() {
+            return Ok((of_kind(left, found, scope)?, b, found));
+        }
+        // The call is not resolved again: that would double the time with each level.
+        let (a, kind) = expression(left, None, scope)?;
+        return Ok((a, checked(right.at, (b, found), kind)?, kind));
     }
     let (a, kind) = expression(left, None, scope)?;
     Ok((a, of_kind(right, kind, scope)?, kind))
 }
 
 fn of_kind(raw: &Raw, kind: Type, scope: &Scope) -> Parsed<Expr> {
-    match expression(raw, Some(kind), scope)? {
-        (expr, found) if found == kind => Ok(expr),
-        (_, found) => Err(SyntaxError::new(
-            raw.at,
-            format!("{}, not {}", kind.expected(), found.expected()),
-        )),
+    checked(raw.at, expression(raw, Some(kind), scope)?, kind)
+}
+
+fn checked(at: usize, (expr, found): (Expr, Type), kind: Type) -> Parsed<Expr> {
+    if found != kind {
+        let expected = format!("{}, not {}", kind.expected(), found.expected());
+        return Err(SyntaxError::new(at, expected));
     }
+    Ok(expr)
 }
 
 fn named(at: usize, name: &Arc<str>, hint: Option<Type>, scope: &Scope) -> Parsed<(Expr, Type)> {
