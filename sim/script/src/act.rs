@@ -23,11 +23,11 @@ pub fn act(timeline: Timeline, text: &str) -> (Timeline, Result<(), Vec<ScriptEr
             let errors = errors.into_iter().map(|error| error.up(1)).collect();
             (timeline, Err(errors))
         }
-        Ok((_, scenario)) if !scenario.setup.config.disks.is_empty() => {
+        Ok(scenario) if !scenario.setup.config.disks.is_empty() => {
             let reason = "`disk` belongs to the beginning, right behind `cluster`";
             (timeline, Err(vec![ScriptError::new(1, reason)]))
         }
-        Ok((_, scenario)) => {
+        Ok(scenario) => {
             let (timeline, failure) = player::continue_run(timeline, &scenario);
             let failure = failure.map(|error| vec![error.up(1)]);
             (timeline, failure.map_or(Ok(()), Err))

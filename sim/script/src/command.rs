@@ -2,11 +2,10 @@
 use super::lex::{Parsed, SyntaxError};
 use super::pattern::Pattern;
 use super::predicate::{Expression, Predicate};
-use super::run::{Allowed, Look};
+use super::run::{Ask, Goal, Look};
 use super::scope::Scope;
 use super::statement::Statement;
 use super::value::Value;
-use super::{OpenOptions, commands};
 use cluster::ClusterConfig;
 use cluster::input::{Input, MessageInput};
 use cluster::view::HostStage;
@@ -27,13 +26,14 @@ impl Setup {
     }
 }
 
+/// Questions, goals and looks get their line and position when they run.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Command {
     /// A sequence of inputs, repeated this many times.
     Do(Vec<Input>, u64),
     All(Vec<Command>),
     /// A statement that contains `leader` and is compiled when it runs, with the number of nodes.
-    NeedsLeader(Box<Statement>, u64),
+    NeedsLeader(Box<Statement>, Option<u64>),
     /// Repeats a stage input until this stage is done.
     StageTo(Input, HostStage),
     Print(Expression),
@@ -49,9 +49,8 @@ pub(super) enum Command {
     Mark(Arc<str>),
     /// The condition, and how long it has to hold, ms.
     Expect(Predicate, u64),
-    Ask(Question),
-    /// The condition, the permitted changes, and how long the condition has to hold, ms.
-    Goal(Predicate, Allowed, u64),
+    Ask(Ask),
+    Goal(Goal),
     Look(Look),
 }
 
@@ -63,34 +62,10 @@ pub(super) enum Show {
     Messages,
 }
 
-#[derive(Clone, Debug, PartialEq)]
-pub(super) struct Question {
-    pub(super) id: Arc<str>,
-    pub(super) kind: super::AnswerKind,
-    pub(super) answer: Expression,
-    pub(super) at: Option<Arc<str>>,
-}
-
-/// Reads the `cluster` command. `options` take precedence.
-pub(super) fn setup(statement: &Statement, scope: &Scope, options: &OpenOptions) -> Parsed<Setup> {
-    commands::setup(&Args::new(statement, scope), options)
-}
-
-/// Reads a `disk` command, which belongs to the cluster.
-pub(super) fn disk(statement: &Statement, scope: &Scope, setup: &mut Setup) -> Parsed<()> {
-    commands::add_disk(&Args::new(statement, scope), &mut setup.config)
-}
-
-/// Fails at the argument of the `cluster` command that makes its configuration invalid.
-pub(super) fn check_setup(statement: &Statement, setup: &Setup) -> Parsed<()> {
-    commands::check(&Args::new(statement, &Scope::default()), &setup.config)
-}
-
 pub(super) fn compile(statement: &Statement, scope: &Scope) -> Parsed<Command> {
-    let args = Args::new(statement, scope);
-    let command = (statement.row.read)(&args)?;
+    let command = (statement.row.read)(&Args { statement, scope })?;
     Ok(match statement.names_leader() {
-        true => Command::NeedsLeader(Box::new(statement.clone()), args.nodes),
+        true => Command::NeedsLeader(Box::new(statement.clone()), scope.nodes),
         false => command,
     })
 }
@@ -100,19 +75,9 @@ pub(super) fn compile(statement: &Statement, scope: &Scope) -> Parsed<Command> {
 pub(super) struct Args<'a> {
     pub(super) statement: &'a Statement,
     pub(super) scope: &'a Scope,
-    /// The number of machines.
-    pub(super) nodes: u64,
 }
 
-impl<'a> Args<'a> {
-    fn new(statement: &'a Statement, scope: &'a Scope) -> Self {
-        Self {
-            statement,
-            scope,
-            nodes: scope.nodes.unwrap_or(0),
-        }
-    }
-
+impl Args<'_> {
     /// The error for a command that is not complete.
     pub(super) fn incomplete(&self, expected: impl Into<String>) -> SyntaxError {
         self.wrong("", expected)
@@ -141,10 +106,7 @@ impl<'a> Args<'a> {
     }
 
     pub(super) fn node(&self, name: &str) -> NodeId {
-        match self.statement.get(name) {
-            Some(Value::Node(node)) => *node,
-            _ => 0,
-        }
+        self.number(name).unwrap_or(0)
     }
 
     pub(super) fn nodes(&self, name: &str) -> Vec<NodeId> {
@@ -179,9 +141,10 @@ impl<'a> Args<'a> {
         }
     }
 
+    /// A number, a size in bytes, a duration in ms, or a node.
     pub(super) fn number(&self, name: &str) -> Option<u64> {
-        match self.statement.get(name) {
-            Some(Value::Number(number) | Value::Size(number)) => Some(*number),
+        match self.statement.get(name)? {
+            Value::Number(n) | Value::Size(n) | Value::Millis(n) | Value::Node(n) => Some(*n),
             _ => None,
         }
     }
@@ -190,16 +153,10 @@ impl<'a> Args<'a> {
         self.number("times").unwrap_or(1)
     }
 
-    pub(super) fn millis(&self, name: &str) -> Option<u64> {
-        match self.statement.get(name) {
-            Some(Value::Millis(ms)) => Some(*ms),
-            _ => None,
-        }
-    }
-
-    pub(super) fn range(&self, name: &str) -> Option<(u64, u64)> {
-        match self.statement.get(name) {
-            Some(Value::Range(from, to)) => Some((*from, *to)),
+    /// The two numbers of a range, of a link, or of `EVERY/KEEP`.
+    pub(super) fn two_numbers(&self, name: &str) -> Option<(u64, u64)> {
+        match self.statement.get(name)? {
+            Value::Range(a, b) | Value::Link(a, b) | Value::Snapshots(a, b) => Some((*a, *b)),
             _ => None,
         }
     }
@@ -220,20 +177,6 @@ impl<'a> Args<'a> {
 
     pub(super) fn switch(&self, name: &str) -> bool {
         self.truth(name).unwrap_or(false)
-    }
-
-    pub(super) fn link(&self) -> (NodeId, NodeId) {
-        match self.statement.get("link") {
-            Some(Value::Link(from, to)) => (*from, *to),
-            _ => (0, 0),
-        }
-    }
-
-    pub(super) fn snapshots(&self) -> Option<(u64, u64)> {
-        match self.statement.get("snapshots") {
-            Some(Value::Snapshots(every, keep)) => Some((*every, *keep)),
-            _ => None,
-        }
     }
 
     pub(super) fn predicate(&self, name: &str) -> Parsed<Predicate> {

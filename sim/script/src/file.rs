@@ -1,34 +1,19 @@
 //! Parses a whole scenario into commands with their comments, or collects its errors.
-use super::command::{self, Command, Setup};
-use super::lex::{self, In, SyntaxError};
+use super::command::{self, Args, Command, Setup};
+use super::lex::{self, In, Parsed, SyntaxError};
 use super::scope::{MarkUse, Need, Scope};
 use super::statement::{COMMAND, Statement};
-use super::{NO_COMMAND, OpenOptions};
+use super::{Caption, NO_COMMAND, OpenOptions, commands};
 use datadriven::{ERROR_LIMIT, ScriptError};
 use std::sync::Arc;
 
-/// The text of a scenario, parsed.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub(super) struct File {
-    pub(super) lines: Vec<Line>,
-    /// Comments and blank lines after the last command.
-    pub(super) tail: Vec<Trivia>,
-}
-
-/// A command with the comments and blank lines before it. Line numbers are left out, so that layout does not affect
-/// equality.
+/// A line of a scenario, parsed. A comment behind a command comes before it.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Line {
-    pub(super) before: Vec<Trivia>,
-    pub(super) statement: Statement,
-}
-
-/// A line without a command.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Trivia {
+pub(super) enum Line {
     Blank,
     /// Without `#` and the space after it.
     Comment(String),
+    Command(Statement),
 }
 
 /// A compiled scenario.
@@ -37,8 +22,10 @@ pub(super) struct Scenario {
     /// Line of `cluster`, from 1.
     pub(super) line: usize,
     pub(super) setup: Setup,
+    /// The whole text, for the formatter.
+    pub(super) lines: Vec<Line>,
     /// The comment before `cluster`.
-    pub(super) caption: CaptionText,
+    pub(super) caption: Caption,
     pub(super) steps: Vec<Step>,
     /// What is wrong and does not keep it from running.
     pub(super) remarks: Vec<ScriptError>,
@@ -48,47 +35,35 @@ pub(super) struct Scenario {
 #[derive(Clone, Debug)]
 pub(super) struct Step {
     pub(super) line: usize,
-    pub(super) caption: CaptionText,
+    pub(super) caption: Caption,
     pub(super) command: Command,
 }
 
-#[derive(Clone, Debug, Default)]
-pub(super) struct CaptionText {
-    pub(super) text: Arc<str>,
-    /// Translations, each with its language tag.
-    pub(super) others: Vec<(Arc<str>, Arc<str>)>,
-}
-
 /// The nearest block of comment lines before a command. Lines that begin with a language tag and a colon are translations.
-fn caption(before: &[Trivia]) -> CaptionText {
-    let is_blank = |trivia: &Trivia| *trivia == Trivia::Blank;
-    let Some(last) = before.iter().rposition(|trivia| !is_blank(trivia)) else {
-        return CaptionText::default();
-    };
-    let first = before[..last].iter().rposition(is_blank);
-    let block = &before[first.map_or(0, |blank| blank + 1)..=last];
-    let text = |trivia: &Trivia| match trivia {
-        Trivia::Comment(text) => text.clone(),
-        Trivia::Blank => String::new(),
-    };
-    let mut own: Vec<String> = Vec::new();
-    let mut others: Vec<(Arc<str>, Vec<String>)> = Vec::new();
-    for line in block.iter().map(text) {
-        match translation(&line) {
-            None => own.push(line),
-            Some((tag, words)) => match others.iter_mut().find(|(other, _)| **other == *tag) {
-                Some((_, lines)) => lines.push(words.to_owned()),
-                None => others.push((tag.into(), vec![words.to_owned()])),
+fn caption(before: &[Line], line: usize) -> Caption {
+    let is_comment = |line: &Line| matches!(line, Line::Comment(_));
+    let last = before.iter().rposition(|line| *line != Line::Blank);
+    let before = &before[..last.map_or(0, |last| last + 1)];
+    let block = before.rsplit(|line| !is_comment(line)).next();
+    let mut own = Vec::new();
+    let mut others: Vec<(&str, Vec<&str>)> = Vec::new();
+    for line in block.unwrap_or_default() {
+        let Line::Comment(text) = line else { continue };
+        match translation(text) {
+            None => own.push(text.as_str()),
+            Some((tag, words)) => match others.iter_mut().find(|(other, _)| *other == tag) {
+                Some((_, lines)) => lines.push(words),
+                None => others.push((tag, vec![words])),
             },
         }
     }
-    let joined = |lines: Vec<String>| Arc::from(lines.join("\n").trim_matches('\n'));
-    CaptionText {
+    let joined = |lines: Vec<&str>| Arc::from(lines.join("\n").trim_matches('\n'));
+    let translated = |(tag, lines)| (Arc::from(tag), joined(lines));
+    Caption {
+        line,
+        position: 0,
         text: joined(own),
-        others: others
-            .into_iter()
-            .map(|(tag, lines)| (tag, joined(lines)))
-            .collect(),
+        others: others.into_iter().map(translated).collect(),
     }
 }
 
@@ -104,10 +79,7 @@ fn translation(line: &str) -> Option<(&str, &str)> {
 }
 
 /// Parses and compiles a scenario. Returns the first error of each line.
-pub(super) fn scenario(
-    source: &str,
-    options: &OpenOptions,
-) -> Result<(File, Scenario), Vec<ScriptError>> {
+pub(super) fn scenario(source: &str, options: &OpenOptions) -> Result<Scenario, Vec<ScriptError>> {
     continuation(source, options, Vec::new())
 }
 
@@ -116,18 +88,11 @@ pub(super) fn continuation(
     source: &str,
     options: &OpenOptions,
     earlier_marks: Vec<Arc<str>>,
-) -> Result<(File, Scenario), Vec<ScriptError>> {
+) -> Result<Scenario, Vec<ScriptError>> {
     let mut reader = Reader {
         earlier_marks,
-        options,
-        nodes: None,
-        marks: Vec::new(),
-        mark_references: Vec::new(),
-        errors: Vec::new(),
-        remarks: Vec::new(),
-        scenario: None,
-        invalid_cluster: false,
-        file: File::default(),
+        options: options.clone(),
+        ..Reader::default()
     };
     reader.run(source);
     reader.finish()
@@ -141,8 +106,9 @@ struct Piece {
     line: usize,
 }
 
-struct Reader<'a> {
-    options: &'a OpenOptions,
+#[derive(Default)]
+struct Reader {
+    options: OpenOptions,
     /// Number of nodes at the current command.
     nodes: Option<u64>,
     earlier_marks: Vec<Arc<str>>,
@@ -154,53 +120,45 @@ struct Reader<'a> {
     scenario: Option<Scenario>,
     /// Whether a `cluster` command was missing or failed to parse.
     invalid_cluster: bool,
-    file: File,
+    lines: Vec<Line>,
 }
 
-impl Reader<'_> {
+impl Reader {
     fn run(&mut self, source: &str) {
         let mut lines = source.lines().zip(1..);
-        let mut before = Vec::new();
         while let Some((text, line)) = lines.next() {
             let trimmed = text.trim();
             if trimmed.is_empty() {
-                before.push(Trivia::Blank);
+                self.lines.push(Line::Blank);
             } else if let Some(comment) = trimmed.strip_prefix(['#', '＃']) {
                 let comment = comment.trim_start_matches('#');
                 let comment = comment.strip_prefix(' ').unwrap_or(comment);
-                before.push(Trivia::Comment(comment.to_string()));
+                self.lines.push(Line::Comment(comment.to_string()));
             } else {
                 let (mut text, pieces) = joined(text, line, &mut lines);
                 if let Some(at) = comment_in(&text) {
-                    before.push(Trivia::Comment(text[at + 3..].trim().to_string()));
+                    self.lines
+                        .push(Line::Comment(text[at + 3..].trim().to_string()));
                     text.truncate(at);
                 }
-                self.command(&text, &pieces, std::mem::take(&mut before));
+                self.command(&text, &pieces);
             }
             if self.errors.len() >= ERROR_LIMIT {
                 return;
             }
         }
-        self.file.tail = before;
     }
 
-    fn command(&mut self, text: &str, pieces: &[Piece], before: Vec<Trivia>) {
+    fn command(&mut self, text: &str, pieces: &[Piece]) {
         let line = pieces[0].line;
-        let nodes = match self.scenario {
-            Some(_) => self.nodes,
-            None => None,
-        };
-        let straight = match text.is_ascii() {
+        let straight = match text.is_ascii() || is_meant(text, self.nodes) {
             true => String::new(),
             false => datadriven::straight(text),
         };
-        let text = match straight.is_empty() || is_meant(text, nodes) {
-            true => text,
-            false => &straight,
-        };
-        let scope = Scope::new(nodes);
+        let text = if straight.is_empty() { text } else { &straight };
+        let scope = Scope::new(self.nodes);
         let statement = Statement::read(&mut In::new(text), &scope).and_then(|statement| {
-            self.compile(line, &statement, &scope, &before)?;
+            self.compile(line, &statement, &scope)?;
             let may_be_later = statement.row.name == "ask";
             for mark in scope.marks.take() {
                 self.check_mark(mark, may_be_later, text, pieces)?;
@@ -211,7 +169,7 @@ impl Reader<'_> {
             Ok(statement)
         });
         match statement {
-            Ok(statement) => self.file.lines.push(Line { before, statement }),
+            Ok(statement) => self.lines.push(Line::Command(statement)),
             Err(error) => {
                 let mut words = text.split_whitespace();
                 if words.next() == Some("mark") {
@@ -232,7 +190,7 @@ impl Reader<'_> {
         may_be_later: bool,
         text: &str,
         pieces: &[Piece],
-    ) -> Result<(), SyntaxError> {
+    ) -> Parsed<()> {
         let mut known = self.earlier_marks.iter().chain(&self.marks);
         if known.any(|known| *known == mark.name) {
             return Ok(());
@@ -252,46 +210,39 @@ impl Reader<'_> {
         Ok(())
     }
 
-    fn compile(
-        &mut self,
-        line: usize,
-        statement: &Statement,
-        scope: &Scope,
-        before: &[Trivia],
-    ) -> Result<(), SyntaxError> {
-        let caption = caption(before);
+    fn compile(&mut self, line: usize, statement: &Statement, scope: &Scope) -> Parsed<()> {
+        let caption = caption(&self.lines, line);
+        let args = Args { statement, scope };
         let is_cluster = statement.row.name == "cluster";
-        let start = 0;
         let Some(scenario) = &mut self.scenario else {
             if !is_cluster && self.invalid_cluster {
                 return Ok(());
             }
             if !is_cluster {
                 self.invalid_cluster = true;
-                return Err(SyntaxError::new(start, "`cluster` as the first command"));
+                return Err(SyntaxError::new(0, "`cluster` as the first command"));
             }
-            let setup = command::setup(statement, scope, self.options)?;
+            let setup = commands::setup(&args, &self.options)?;
             if self.options.nodes.is_none() {
-                command::check_setup(statement, &setup)?;
+                commands::check(&args, &setup.config)?;
             }
             self.nodes = Some(setup.nodes());
             self.scenario = Some(Scenario {
                 line,
                 setup,
                 caption,
+                lines: Vec::new(),
                 steps: Vec::new(),
                 remarks: Vec::new(),
             });
             return Ok(());
         };
         if is_cluster {
-            return Err(SyntaxError::new(
-                start,
-                "one `cluster` only, as the first command",
-            ));
+            let expected = "one `cluster` only, as the first command";
+            return Err(SyntaxError::new(0, expected));
         }
         if statement.row.name == "disk" && scenario.steps.is_empty() {
-            return command::disk(statement, scope, &mut scenario.setup);
+            return commands::add_disk(&args, &mut scenario.setup.config);
         }
         let command = command::compile(statement, scope)?;
         if statement.row.name == "add-node" {
@@ -299,8 +250,7 @@ impl Reader<'_> {
         }
         if let Command::Mark(name) = &command {
             if self.marks.contains(name) {
-                let at = statement.place("name", 0);
-                scope.remark(SyntaxError::new(at, "a new name: this mark is set above"));
+                scope.remark(args.wrong("name", "a new name: this mark is set above"));
             }
             self.marks.push(name.clone());
         }
@@ -312,7 +262,7 @@ impl Reader<'_> {
         Ok(())
     }
 
-    fn finish(mut self) -> Result<(File, Scenario), Vec<ScriptError>> {
+    fn finish(mut self) -> Result<Scenario, Vec<ScriptError>> {
         if self.errors.len() < ERROR_LIMIT {
             self.marks.sort_unstable();
             let unknown = self.mark_references.into_iter();
@@ -333,8 +283,8 @@ impl Reader<'_> {
         }
         match (self.errors.is_empty(), self.scenario) {
             (true, Some(mut scenario)) => {
-                scenario.remarks = self.remarks;
-                Ok((self.file, scenario))
+                (scenario.lines, scenario.remarks) = (self.lines, self.remarks);
+                Ok(scenario)
             }
             (true, None) => Err(vec![ScriptError::new(1, NO_COMMAND)]),
             (false, _) => Err(self.errors),

@@ -129,7 +129,7 @@ fn run(
         return Ok((Run { remarks, ..run }, None));
     }
     if is_scenario(source) {
-        let (_, scenario) = file::scenario(source, options)?;
+        let scenario = file::scenario(source, options)?;
         return player::run(&scenario, goes_on).map_err(|error| vec![error]);
     }
     open_etcd_script(source, options)
@@ -140,7 +140,11 @@ fn run(
 fn open_etcd_script(source: &str, options: &OpenOptions) -> Result<Timeline, ScriptError> {
     let directives = datadriven::parse(source, Form::Loose)?;
     match kind_of(&directives) {
-        Kind::Scenario => Err(missing_cluster(&directives)),
+        Kind::Scenario => {
+            let (first, expected) = (&directives[0], "`cluster` as the first command");
+            let found = Some(&*first.command);
+            Err(ScriptError::unexpected(first.line, 1, expected, found))
+        }
         Kind::Interaction => {
             let script = Interaction::new(Script::from_directives(directives)?);
             let strategy = options.probe.unwrap_or_default();
@@ -152,13 +156,6 @@ fn open_etcd_script(source: &str, options: &OpenOptions) -> Result<Timeline, Scr
         )),
         Kind::Unknown => Err(unknown_command(&directives)),
     }
-}
-
-fn missing_cluster(directives: &[datadriven::Directive]) -> ScriptError {
-    let first = directives.first();
-    let line = first.map_or(1, |first| first.line);
-    let found = first.map(|first| &*first.command);
-    ScriptError::unexpected(line, 1, "`cluster` as the first command", found)
 }
 
 /// A cluster that has just elected a leader.

@@ -1,7 +1,7 @@
 //! Runs the commands of a scenario on a timeline.
-use super::command::{self, Command, Question};
+use super::command::{self, Command};
 use super::commands;
-use super::file::{CaptionText, Scenario, Step};
+use super::file::{Scenario, Step};
 use super::pattern::Pattern;
 use super::predicate::{Predicate, leader};
 use super::run::{Ask, Caption, Expectation, Goal, Look, Print, Run};
@@ -41,11 +41,7 @@ pub(super) fn run(
     }
     player.goes_on = goes_on;
     let added = player.repeat(&[Input::AddNode], setup.extra_nodes);
-    let steps = || {
-        let mut steps = scenario.steps.iter();
-        steps.find_map(|step| player.play(step).err())
-    };
-    let failure = added.err().or_else(steps);
+    let failure = added.and_then(|()| player.play_all(scenario)).err();
     player.evaluate_answers_at_marks();
     Ok((player.run, failure))
 }
@@ -56,10 +52,7 @@ pub(super) fn continue_run(
     scenario: &Scenario,
 ) -> (Timeline, Option<ScriptError>) {
     let mut player = Player::new(timeline, scenario.line);
-    let failure = scenario
-        .steps
-        .iter()
-        .find_map(|step| player.play(step).err());
+    let failure = player.play_all(scenario).err();
     let departure = player.run.departures.into_iter().next();
     (player.run.timeline, failure.or(departure))
 }
@@ -85,6 +78,10 @@ impl Player {
             refused: false,
             goes_on: false,
         }
+    }
+
+    fn play_all(&mut self, scenario: &Scenario) -> Result<(), ScriptError> {
+        scenario.steps.iter().try_for_each(|step| self.play(step))
     }
 
     /// Runs a command. The first version knew no panics, and its scripts go on as if the process were there: what is
@@ -116,64 +113,48 @@ impl Player {
     }
 
     fn execute(&mut self, command: &Command) -> Result<(), ScriptError> {
+        let (line, position) = (self.line, self.run.timeline.position());
         match command {
-            Command::Do(inputs, times) => self.repeat(inputs, *times),
-            Command::All(commands) => commands.iter().try_for_each(|one| self.execute(one)),
+            Command::Do(inputs, times) => self.repeat(inputs, *times)?,
+            Command::All(commands) => commands.iter().try_for_each(|one| self.execute(one))?,
             Command::NeedsLeader(statement, nodes) => {
                 let leader = leader(&self.run.timeline.lab().nodes()).map(|node| node.id);
                 let leader = leader.ok_or_else(|| {
                     self.failed(format!("`{statement}` is not possible: nobody leads"))
                 })?;
-                let scope = Scope::new(Some(*nodes));
+                let scope = Scope::new(*nodes);
                 let command = command::compile(&statement.with_leader(leader), &scope);
                 let command =
                     command.map_err(|error| self.failed(format!("expected {}", error.expected)))?;
-                self.execute(&command)
+                self.execute(&command)?;
             }
-            Command::StageTo(input, last) => self.stage_to(input, *last),
+            Command::StageTo(input, last) => self.stage_to(input, *last)?,
             Command::Print(expression) => {
-                let position = self.run.timeline.position();
                 let value = expression.value_at(&mut self.run.timeline, position);
                 let value = value.map_or("nothing".to_string(), |value| value.to_string());
                 self.print(format!("{expression} is {value}"));
-                Ok(())
             }
-            Command::Show(show) => {
-                self.print(show::text(show, &self.run.timeline));
-                Ok(())
-            }
-            Command::Stabilize(nodes) => self.stabilize(nodes),
-            Command::Messages(action, pattern) => self.messages(*action, pattern),
-            Command::Run(ms) => self.run_for(*ms),
-            Command::RunUntil(condition, max_ms) => self.run_until(condition, *max_ms),
-            Command::Mark(name) => self.mark(name),
-            Command::Expect(condition, for_ms) => self.expect(condition, *for_ms),
-            Command::Ask(question) => {
-                self.ask(question);
-                Ok(())
-            }
-            Command::Goal(condition, allowed, for_ms) => {
-                let (line, position) = (self.line, self.run.timeline.position());
-                let condition = condition.resolve_marks(&mut self.run.timeline);
-                self.run.goals.push(Goal {
-                    line,
-                    position,
-                    condition,
-                    allowed: *allowed,
-                    for_ms: *for_ms,
-                });
-                Ok(())
-            }
-            Command::Look(look) => {
-                let (line, position) = (self.line, self.run.timeline.position());
-                self.run.looks.push(Look {
-                    line,
-                    position,
-                    ..*look
-                });
-                Ok(())
-            }
+            Command::Show(show) => self.print(show::text(show, &self.run.timeline)),
+            Command::Stabilize(nodes) => self.stabilize(nodes)?,
+            Command::Messages(action, pattern) => self.messages(*action, pattern)?,
+            Command::Run(ms) => self.run_for(*ms)?,
+            Command::RunUntil(condition, max_ms) => self.run_until(condition, *max_ms)?,
+            Command::Mark(name) => self.mark(name)?,
+            Command::Expect(condition, for_ms) => self.expect(condition, *for_ms)?,
+            Command::Ask(question) => self.ask(question),
+            Command::Goal(goal) => self.run.goals.push(Goal {
+                line,
+                position,
+                condition: goal.condition.resolve_marks(&mut self.run.timeline),
+                ..*goal
+            }),
+            Command::Look(look) => self.run.looks.push(Look {
+                line,
+                position,
+                ..*look
+            }),
         }
+        Ok(())
     }
 
     fn print(&mut self, text: String) {
@@ -194,14 +175,11 @@ impl Player {
         }
     }
 
-    fn caption(&mut self, caption: &CaptionText) {
+    fn caption(&mut self, caption: &Caption) {
         if !caption.text.is_empty() {
-            let (line, position) = (self.line, self.run.timeline.position());
             self.run.captions.push(Caption {
-                line,
-                position,
-                text: caption.text.clone(),
-                others: caption.others.clone(),
+                position: self.run.timeline.position(),
+                ..caption.clone()
             });
         }
     }
@@ -249,17 +227,9 @@ impl Player {
 
     fn expect(&mut self, condition: &Predicate, for_ms: u64) -> Result<(), ScriptError> {
         let resolved = condition.resolve_marks(&mut self.run.timeline);
-        let (start_ms, position) = (
-            self.run.timeline.lab().now_ms(),
-            self.run.timeline.position(),
-        );
-        let end_ms = start_ms.saturating_add(for_ms);
-        let clock = self
-            .run
-            .timeline
-            .lab()
-            .config()
-            .is_some_and(|config| config.clock);
+        let (lab, position) = (self.run.timeline.lab(), self.run.timeline.position());
+        let (start_ms, end_ms) = (lab.now_ms(), lab.now_ms().saturating_add(for_ms));
+        let clock = lab.config().is_some_and(|config| config.clock);
         if for_ms > 0 && !clock {
             return Err(self.failed("no time passes for `for=`: the clock is off"));
         }
@@ -286,7 +256,7 @@ impl Player {
         Ok(())
     }
 
-    fn ask(&mut self, question: &Question) {
+    fn ask(&mut self, question: &Ask) {
         let timeline = &self.run.timeline;
         let is_later = question.at.is_some() || question.answer.refers_to_marks();
         let right = match is_later {
@@ -296,11 +266,8 @@ impl Player {
         self.run.asks.push(Ask {
             line: self.line,
             position: timeline.position(),
-            id: question.id.clone(),
-            kind: question.kind.clone(),
-            answer: question.answer.clone(),
-            at: question.at.clone(),
             right,
+            ..question.clone()
         });
     }
 

@@ -7,7 +7,7 @@ use crate::table::{Arg, Kind, Row};
 use cluster::input::{Input, LinkSettings, Setting};
 use cluster::rule;
 use cluster::{ClusterConfig, ClusterError, MAX_NODES};
-use raft_core::{ConfigError, NodeId, ProbeStrategy};
+use raft_core::{ConfigError, NodeId};
 
 const PROBES: Kind = Kind::Word(&["decrement", "last-index", "term-hint"]);
 
@@ -140,15 +140,13 @@ pub(super) const ROWS: &[Row] = &[
     .means("makes the cluster; the first command of a scenario")
     .example("cluster nodes=5 seed=7 delay=20ms..60ms"),
     super::disk::DISK,
-    row("set", SET, |args| {
-        set(args).map(|inputs| Command::Do(inputs, 1))
-    })
-    .means(
-        "changes settings of the running cluster. Most count at once, those of links \
+    row("set", SET, set)
+        .means(
+            "changes settings of the running cluster. Most count at once, those of links \
          for messages sent from then on, `inflight` when a node next becomes leader, \
          `async-writes` when it next starts",
-    )
-    .example("set prevote=true loss=5%"),
+        )
+        .example("set prevote=true loss=5%"),
     row(
         "rule",
         &[
@@ -210,49 +208,42 @@ pub(crate) fn check(args: &Args<'_>, config: &ClusterConfig) -> Parsed<()> {
     let Err(error) = config.validate() else {
         return Ok(());
     };
-    let dashed;
-    let (names, expected): (&[&str], _) = match error {
-        ClusterError::NodeCount { .. } => (
+    let blame = |names: &[&str], expected: &str| match names.iter().find(|name| args.has(name)) {
+        Some(name) => Err(args.wrong(name, expected)),
+        None => Ok(()),
+    };
+    match error {
+        ClusterError::NodeCount { .. } => blame(
             &["nodes", "voters", "learners"],
-            format!("1 to {MAX_NODES} nodes"),
+            &format!("1 to {MAX_NODES} nodes"),
         ),
-        ClusterError::NodeIds { .. } => (
+        ClusterError::NodeIds { .. } => blame(
             &["voters", "learners"],
-            "the ids 1, 2, 3 and so on, in `voters` and `learners` together".to_string(),
+            "the ids 1, 2, 3 and so on, in `voters` and `learners` together",
         ),
-        ClusterError::NoVoter => (&["learners"], "a member that votes".to_string()),
+        ClusterError::NoVoter => blame(&["learners"], "a member that votes"),
         ClusterError::Number { name, allowed, .. } => {
-            dashed = [match name {
+            let argument = match name {
                 "client timeout" => "client-timeout",
                 "client retries" => "client-retries",
                 "snapshot transfer" => "snapshot-ms-per-kib",
                 name => name,
-            }];
-            (
-                &dashed,
-                format!("{name} from {} to {}", allowed.0, allowed.1),
-            )
+            };
+            let (least, most) = allowed;
+            blame(&[argument], &format!("{name} from {least} to {most}"))
         }
         ClusterError::Range { name, allowed, .. } => {
-            dashed = [name];
-            (
-                &dashed,
-                format!("{name} from {}ms to {}ms", allowed.0, allowed.1),
-            )
+            let (least, most) = allowed;
+            blame(&[name], &format!("{name} from {least}ms to {most}ms"))
         }
-        ClusterError::Raft(ConfigError::LeaseWithoutCheckQuorum) => (
-            &["lease-reads"],
-            "checkquorum=true with lease-reads=true".to_string(),
-        ),
-        ClusterError::Raft(ConfigError::MaxInflightBytes) => (
+        ClusterError::Raft(ConfigError::LeaseWithoutCheckQuorum) => {
+            blame(&["lease-reads"], "checkquorum=true with lease-reads=true")
+        }
+        ClusterError::Raft(ConfigError::MaxInflightBytes) => blame(
             &["max-inflight-bytes"],
-            "at least `max-size-per-msg`, which is unlimited unless it is set".to_string(),
+            "at least `max-size-per-msg`, which is unlimited unless it is set",
         ),
-        ClusterError::Raft(_) => return Ok(()),
-    };
-    match names.iter().find(|name| args.has(name)) {
-        Some(name) => Err(args.wrong(name, expected)),
-        None => Ok(()),
+        ClusterError::Raft(_) => Ok(()),
     }
 }
 
@@ -271,7 +262,7 @@ pub(super) fn count(number: u64) -> u32 {
 
 /// Timeout and retries of clients, if at least one of them is given.
 fn client_setting(args: &Args<'_>) -> Option<Setting> {
-    let timeout_ms = args.millis("client-timeout");
+    let timeout_ms = args.number("client-timeout");
     let retries = args.number("client-retries").map(count);
     let given = timeout_ms.is_some() || retries.is_some();
     let default = ClusterConfig::default();
@@ -281,27 +272,21 @@ fn client_setting(args: &Args<'_>) -> Option<Setting> {
     })
 }
 
-fn probe(args: &Args<'_>) -> Option<ProbeStrategy> {
-    args.word("probe").and_then(|word| word.parse().ok())
-}
-
-fn snapshots(args: &Args<'_>) -> Option<Setting> {
-    let (every, keep) = args.snapshots()?;
-    Some(Setting::Snapshots { every, keep })
-}
-
-pub(super) fn link_settings(args: &Args<'_>) -> LinkSettings {
-    LinkSettings {
-        delay_ms: args.range("delay"),
+/// What is given for the link of the command, or else for all links.
+pub(super) fn link_setting(args: &Args<'_>) -> Option<Setting> {
+    let link = args.two_numbers("link");
+    let settings = LinkSettings {
+        delay_ms: args.two_numbers("delay"),
         loss: args.share("loss"),
         duplication: args.share("duplication"),
         reorder: args.truth("reorder"),
-    }
+    };
+    (settings != LinkSettings::default()).then_some(Setting::Link { link, settings })
 }
 
-pub(super) fn set(args: &Args<'_>) -> Parsed<Vec<Input>> {
-    let node = args.statement.get("node").map(|_| args.node("node"));
-    let (fsync, tick) = (args.range("fsync"), args.millis("tick"));
+fn set(args: &Args<'_>) -> Parsed<Command> {
+    let node = args.number("node");
+    let (fsync, tick) = (args.two_numbers("fsync"), args.number("tick"));
     let others = SET.iter().map(|arg| arg.name);
     let mut others = others.filter(|name| !["node", "fsync", "tick"].contains(name));
     if node.is_some() && fsync.is_none() && tick.is_none() {
@@ -311,31 +296,27 @@ pub(super) fn set(args: &Args<'_>) -> Parsed<Vec<Input>> {
         let expected = "only fsync= and tick= with node=, the others are for all nodes";
         args.scope.remark(args.wrong(other, expected));
     }
+    let probe = args.word("probe").and_then(|word| word.parse().ok());
+    let inflight = args.number("inflight").map(size);
+    let snapshots = args.two_numbers("snapshots");
     let mut settings = Vec::new();
-    settings.extend(probe(args).map(Setting::Probe));
+    settings.extend(probe.map(Setting::Probe));
     settings.extend(args.truth("prevote").map(Setting::PreVote));
     settings.extend(args.truth("checkquorum").map(Setting::CheckQuorum));
     settings.extend(args.truth("lease-reads").map(Setting::LeaseReads));
     settings.extend(args.truth("async-writes").map(Setting::AsyncWrites));
-    settings.extend(
-        args.number("inflight")
-            .map(size)
-            .map(Setting::MaxInflightMsgs),
-    );
+    settings.extend(inflight.map(Setting::MaxInflightMsgs));
     settings.extend(args.number("max-size-per-msg").map(Setting::MaxSizePerMsg));
-    settings.extend(snapshots(args));
+    settings.extend(snapshots.map(|(every, keep)| Setting::Snapshots { every, keep }));
     settings.extend(client_setting(args));
     settings.extend(fsync.map(|ms| Setting::Fsync { node, ms }));
     settings.extend(tick.map(|ms| Setting::Tick { node, ms }));
-    settings.extend(args.millis("supervisor").map(Setting::Supervisor));
-    let link = link_settings(args);
-    settings.extend((link != LinkSettings::default()).then_some(Setting::Link {
-        link: None,
-        settings: link,
-    }));
-    match settings.is_empty() {
+    settings.extend(args.number("supervisor").map(Setting::Supervisor));
+    settings.extend(link_setting(args));
+    let inputs: Vec<_> = settings.into_iter().map(Input::Set).collect();
+    match inputs.is_empty() {
         true => Err(args.incomplete("a setting such as prevote=true")),
-        false => Ok(settings.into_iter().map(Input::Set).collect()),
+        false => Ok(Command::Do(inputs, 1)),
     }
 }
 

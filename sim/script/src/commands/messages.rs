@@ -57,7 +57,7 @@ pub(super) const ROWS: &[Row] = &[
     .means("a second copy of messages is sent")
     .example("duplicate type=MsgAppResp first"),
     row("delay", DELAY, |args| {
-        let ms = args.millis("by").unwrap_or(0);
+        let ms = args.number("by").unwrap_or(0);
         messages(args, MessageInput::Delay { ms })
     })
     .means("messages arrive later")

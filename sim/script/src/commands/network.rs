@@ -1,11 +1,11 @@
 //! Commands for links.
-use super::cluster::{DELAY, DUPLICATION, LOSS, REORDER, link_settings};
+use super::cluster::{DELAY, DUPLICATION, LOSS, REORDER, link_setting};
 use super::{AS_IT_IS, JUST_NODE, arg, at, one, row};
 use crate::command::{Args, Command};
 use crate::lex::{Parsed, SyntaxError};
 use crate::table::{Arg, Form, Kind, Row};
 use crate::value::Value;
-use cluster::input::{Input, LinkSettings, NetworkInput, Setting};
+use cluster::input::{Input, NetworkInput};
 use raft_core::NodeId;
 
 const LINK: &[Arg] = &[
@@ -39,7 +39,7 @@ pub(super) const ROWS: &[Row] = &[
     .means("cuts every link of a node, in both directions")
     .example("isolate 3"),
     row("cut", &[at("link", Kind::Link)], |args| {
-        let (from, to) = args.link();
+        let (from, to) = args.two_numbers("link").unwrap_or_default();
         one(Input::Network(NetworkInput::Cut { from, to }))
     })
     .means(
@@ -47,11 +47,9 @@ pub(super) const ROWS: &[Row] = &[
          still on its way when it would arrive",
     )
     .example("cut 1->3"),
-    row("link", LINK, |args| {
-        link(args).map(|inputs| Command::Do(inputs, 1))
-    })
-    .means("changes one direction of a link")
-    .example("link 1->3 delay=1s loss=10%"),
+    row("link", LINK, link)
+        .means("changes one direction of a link")
+        .example("link 1->3 delay=1s loss=10%"),
     row("heal", &[], |_| one(Input::Network(NetworkInput::Heal)))
         .means(
             "makes every link as it was when the cluster was made: cuts, delays and losses \
@@ -79,8 +77,8 @@ fn partition(args: &Args<'_>) -> Parsed<Input> {
     Ok(Input::Network(NetworkInput::Partition { groups }))
 }
 
-fn link(args: &Args<'_>) -> Parsed<Vec<Input>> {
-    let (from, to) = args.link();
+fn link(args: &Args<'_>) -> Parsed<Command> {
+    let (from, to) = args.two_numbers("link").unwrap_or_default();
     let mut inputs = Vec::new();
     inputs.extend(args.word("state").map(|state| match state {
         "cut" => Input::Network(NetworkInput::Cut { from, to }),
@@ -91,17 +89,11 @@ fn link(args: &Args<'_>) -> Parsed<Vec<Input>> {
             on: state == "hold",
         }),
     }));
-    let settings = link_settings(args);
-    inputs.extend(
-        (settings != LinkSettings::default()).then_some(Input::Set(Setting::Link {
-            link: Some((from, to)),
-            settings,
-        })),
-    );
+    inputs.extend(link_setting(args).map(Input::Set));
     match inputs.is_empty() {
         true => Err(args
             .incomplete("cut, whole, hold or release, or delay=, loss=, duplication= or reorder=")),
-        false => Ok(inputs),
+        false => Ok(Command::Do(inputs, 1)),
     }
 }
 
@@ -115,16 +107,9 @@ pub(super) fn command(input: &NetworkInput) -> String {
         NetworkInput::Isolate { node } => format!("isolate {node}"),
         NetworkInput::Heal => "heal".to_string(),
         NetworkInput::Partition { groups } => {
-            let group = |nodes: &Vec<u64>| {
-                let ids: Vec<_> = nodes.iter().map(u64::to_string).collect();
-                format!(" ({})", ids.join(","))
-            };
-            let groups: String = groups
-                .iter()
-                .filter(|group| !group.is_empty())
-                .map(group)
-                .collect();
-            format!("partition{groups}")
+            let groups = groups.iter().filter(|group| !group.is_empty());
+            let groups = groups.map(|group| format!(" {}", Value::Group(group.clone())));
+            format!("partition{}", groups.collect::<String>())
         }
     }
 }

@@ -1,9 +1,9 @@
 //! Commands that observe: marks, expectations, questions, goals, output.
 use super::{JUST_NODE, NODE, arg, at, named, row};
 use crate::AnswerKind;
-use crate::command::{Args, Command, Question, Show};
+use crate::command::{Args, Command, Show};
 use crate::lex::Parsed;
-use crate::run::{Allowed, Look};
+use crate::run::{Allowed, Ask, Goal, Look};
 use crate::scope::Need;
 use crate::table::{Arg, Form, Kind, Row};
 use crate::value::Value;
@@ -31,7 +31,7 @@ pub(super) const ROWS: &[Row] = &[
                 .means("lets so much time pass; the condition has to hold throughout"),
         ],
         |args| {
-            let for_ms = args.millis("for").unwrap_or(0);
+            let for_ms = args.number("for").unwrap_or(0);
             Ok(Command::Expect(args.predicate("condition")?, for_ms))
         },
     )
@@ -101,7 +101,7 @@ fn look(args: &Args<'_>) -> Parsed<Command> {
         line: 0,
         position: 0,
         node: args.node("node"),
-        follower: args.has("follower").then(|| args.node("follower")),
+        follower: args.number("follower"),
         index: args.number("index"),
     }))
 }
@@ -120,12 +120,16 @@ fn goal(args: &Args<'_>) -> Parsed<Command> {
             }
         }
     }
-    let condition = args.predicate("condition")?;
-    let for_ms = args.millis("for").unwrap_or(0);
-    Ok(Command::Goal(condition, allowed, for_ms))
+    Ok(Command::Goal(Goal {
+        line: 0,
+        position: 0,
+        condition: args.predicate("condition")?,
+        allowed,
+        for_ms: args.number("for").unwrap_or(0),
+    }))
 }
 
-fn ask(args: &Args<'_>) -> Parsed<Question> {
+fn ask(args: &Args<'_>) -> Parsed<Ask> {
     let options = match args.statement.get("options") {
         Some(Value::Choices(options)) => options.clone(),
         _ => Vec::new(),
@@ -159,7 +163,10 @@ fn ask(args: &Args<'_>) -> Parsed<Question> {
         args.scope
             .name_mark(place, &args.text("at"), Need::Anywhere);
     }
-    Ok(Question {
+    Ok(Ask {
+        line: 0,
+        position: 0,
+        right: None,
         id: args.text("id"),
         kind,
         answer: answer.clone(),

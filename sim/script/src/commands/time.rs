@@ -7,7 +7,6 @@ use crate::statement::Statement;
 use crate::table::{Form, Kind, Row};
 use crate::value::Value;
 use cluster::input::Input;
-use raft_core::NodeId;
 use std::collections::BTreeSet;
 
 const REPEAT_LIMIT: u64 = 10_000;
@@ -91,8 +90,8 @@ pub(super) const ROWS: &[Row] = &[
 ];
 
 fn run(args: &Args<'_>) -> Parsed<Command> {
-    let max = args.millis("max");
-    match (args.millis("for"), args.predicate("until")) {
+    let max = args.number("max");
+    match (args.number("for"), args.predicate("until")) {
         (Some(_), Ok(_)) => Err(args.wrong("until", "a duration or `until`, not both")),
         (Some(_), Err(_)) if max.is_some() => {
             Err(args.wrong("max", "a duration or `max=`, which belongs to `until`"))
@@ -178,19 +177,11 @@ fn in_template(template: &str, number: &str, at: usize) -> usize {
     template.len()
 }
 
-/// Removes duplicates and keeps the order.
-fn unique(named: &[NodeId]) -> Vec<NodeId> {
-    let mut seen = BTreeSet::new();
-    named
-        .iter()
-        .copied()
-        .filter(|node| seen.insert(*node))
-        .collect()
-}
-
 fn stabilize(args: &Args<'_>) -> Parsed<Command> {
-    Ok(Command::Stabilize(match args.nodes("nodes") {
-        none if none.is_empty() => (1..=args.nodes).collect(),
-        some => unique(&some),
-    }))
+    let (mut nodes, mut seen) = (args.nodes("nodes"), BTreeSet::new());
+    nodes.retain(|node| seen.insert(*node));
+    if nodes.is_empty() {
+        nodes.extend(1..=args.scope.nodes.unwrap_or(0));
+    }
+    Ok(Command::Stabilize(nodes))
 }

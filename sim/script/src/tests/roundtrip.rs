@@ -1,8 +1,8 @@
 //! Formatting keeps the meaning; conditions and inputs survive being written and parsed.
 use super::*;
-use crate::command::{self, Command};
+use crate::command::{self, Args, Command};
 use crate::commands;
-use crate::file;
+use crate::file::{self, Line};
 use crate::lex::In;
 use crate::scope::Scope;
 use crate::statement::Statement;
@@ -14,20 +14,13 @@ use proptest::prelude::*;
 use raft_core::NO_LIMIT;
 
 /// Commands and captions of a scenario.
-fn meaning(source: &str) -> Option<Vec<(String, String)>> {
-    let (file, scenario) = file::scenario(source, &OpenOptions::default()).ok()?;
-    let captions = [format!("{:?}", scenario.caption)].into_iter();
-    let captions = captions.chain(
-        scenario
-            .steps
-            .iter()
-            .map(|step| format!("{:?}", step.caption)),
-    );
-    let statements = file
-        .lines
-        .iter()
-        .map(|line| format!("{:?}", line.statement));
-    Some(statements.zip(captions).collect())
+fn meaning(source: &str) -> Option<(Vec<Line>, Vec<Caption>)> {
+    let mut read = file::scenario(source, &OpenOptions::default()).ok()?;
+    read.lines.retain(|line| matches!(line, Line::Command(_)));
+    let captions = read.steps.into_iter().map(|step| step.caption);
+    let captions = captions.chain([read.caption]);
+    let anywhere = |caption| Caption { line: 0, ..caption };
+    Some((read.lines, captions.map(anywhere).collect()))
 }
 
 fn trivia() -> impl Strategy<Value = String> {
@@ -181,9 +174,10 @@ proptest! {
     fn configurations_survive_printing_and_parsing(seed: u64) {
         let config = any_config(seed);
         let line = commands::cluster_line(&config);
-        let statement = Statement::read(&mut In::new(&line), &Scope::default());
-        let read = statement.and_then(|read| command::setup(&read, &Scope::default(), &OpenOptions::default()));
-        let read = read.map_err(|_| TestCaseError::fail(line.clone()))?;
+        let scope = &Scope::default();
+        let statement = &Statement::read(&mut In::new(&line), scope).expect(&line);
+        let read = commands::setup(&Args { statement, scope }, &OpenOptions::default());
+        let read = read.expect(&line);
         prop_assert_eq!(read.config, config, "{}", line);
     }
 }
