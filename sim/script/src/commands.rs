@@ -77,6 +77,11 @@ const fn arg(name: &'static str, kind: Kind, form: Form, default: Option<&'stati
     }
 }
 
+/// A positional argument that may be left out.
+const fn optional(name: &'static str, kind: Kind, default: &'static str) -> Arg {
+    arg(name, kind, Form::At, Some(default))
+}
+
 /// A required positional argument.
 const fn at(name: &'static str, kind: Kind) -> Arg {
     arg(name, kind, Form::At, None)
@@ -108,13 +113,8 @@ const NODE: Arg = at("node", Kind::Node);
 
 const JUST_NODE: &[Arg] = &[NODE];
 
-const TIMES: Arg = arg(
-    "times",
-    Kind::Number("a number of times"),
-    Form::At,
-    Some("1"),
-)
-.means("how many times");
+const TIMES: Arg =
+    optional("times", Kind::Number("a number of times"), "1").means("how many times");
 
 const MESSAGES: Kind = Kind::Number("a number of messages");
 

@@ -69,19 +69,38 @@ impl Pattern {
     }
 }
 
+/// The name of the command for an action.
+pub(super) fn verb(action: MessageInput) -> &'static str {
+    match action {
+        MessageInput::Deliver => "deliver",
+        MessageInput::Drop => "drop",
+        MessageInput::Hold => "hold",
+        MessageInput::Release => "release",
+        MessageInput::Duplicate => "duplicate",
+        MessageInput::Delay { .. } => "delay",
+    }
+}
+
+/// The messages among which the command for an action selects.
+pub(super) fn candidates(action: MessageInput, lab: &Lab) -> Vec<MessageView> {
+    let mut messages = lab.messages();
+    messages.retain(|message| match action {
+        MessageInput::Hold => !message.held,
+        MessageInput::Release => message.held,
+        _ => true,
+    });
+    messages
+}
+
 /// Writes an input about one message as a command that selects it by sender, receiver and type, and by position if others
 /// match too; `None` for other inputs.
 pub(super) fn message_command(input: &Input, lab: &Lab) -> Option<String> {
-    let (name, message, held) = match input {
-        Input::Message(message, MessageInput::Deliver) => ("deliver", message, None),
-        Input::Message(message, MessageInput::Drop) => ("drop", message, None),
-        Input::Message(message, MessageInput::Hold) => ("hold", message, Some(false)),
-        Input::Message(message, MessageInput::Release) => ("release", message, Some(true)),
-        Input::Message(message, MessageInput::Duplicate) => ("duplicate", message, None),
+    let (message, action) = match input {
+        Input::Message(_, MessageInput::Delay { .. }) => return None,
+        Input::Message(message, action) => (message, *action),
         _ => return None,
     };
-    let mut messages = lab.messages();
-    messages.retain(|other| held.is_none_or(|held| other.held == held));
+    let (name, messages) = (verb(action), candidates(action, lab));
     let selected = messages.iter().find(|other| other.id == *message)?;
     let (from, to, kind) = (selected.from, selected.to, selected.kind);
     let matching = messages

@@ -2,14 +2,14 @@
 use super::command::{self, Command};
 use super::commands;
 use super::file::{Scenario, Step};
-use super::pattern::Pattern;
+use super::pattern::{self, Pattern};
 use super::predicate::{Predicate, leader};
 use super::run::{Ask, Caption, Expectation, Goal, Look, Print, Run};
 use super::scope::Scope;
 use super::show;
 use cluster::Cluster;
 use cluster::event::{Event, MachineEvent, NodeEvent};
-use cluster::input::{Input, MessageId, MessageInput, NodeInput};
+use cluster::input::{Input, MessageInput, NodeInput};
 use cluster::units;
 use cluster::view::{HostStage, HostThread};
 use datadriven::ScriptError;
@@ -291,21 +291,16 @@ impl Player {
         loop {
             let before = self.run.timeline.position();
             for &node in nodes {
-                self.push_while_possible(&Input::Node(node, NodeInput::Stage))?;
+                self.push_while_possible(node, NodeInput::Stage)?;
                 for thread in [HostThread::Append, HostThread::Apply] {
-                    self.push_while_possible(&Input::Node(
-                        node,
-                        NodeInput::ThreadStage { thread },
-                    ))?;
+                    self.push_while_possible(node, NodeInput::ThreadStage { thread })?;
                 }
             }
             for &node in nodes {
-                let pattern = Pattern {
-                    to: vec![node],
-                    ..Pattern::default()
-                };
-                for message in self.chosen(&pattern, Some(false)) {
-                    self.push(Input::Message(message, MessageInput::Deliver))?;
+                for message in self.run.timeline.lab().messages() {
+                    if message.to == node && !message.held {
+                        self.push(Input::Message(message.id, MessageInput::Deliver))?;
+                    }
                 }
             }
             if self.run.timeline.position() == before {
@@ -314,35 +309,22 @@ impl Player {
         }
     }
 
-    fn push_while_possible(&mut self, input: &Input) -> Result<(), ScriptError> {
-        while self.run.timeline.lab().check(input).is_ok() {
+    fn push_while_possible(&mut self, node: NodeId, input: NodeInput) -> Result<(), ScriptError> {
+        let input = Input::Node(node, input);
+        while self.run.timeline.lab().check(&input).is_ok() {
             self.push(input.clone())?;
         }
         Ok(())
     }
 
-    /// The messages that the pattern selects among those that are held, not held, or all.
-    fn chosen(&self, pattern: &Pattern, held: Option<bool>) -> Vec<MessageId> {
-        let mut messages = self.run.timeline.lab().messages();
-        messages.retain(|message| held.is_none_or(|held| message.held == held));
-        pattern.choose(&messages)
-    }
-
     fn messages(&mut self, action: MessageInput, pattern: &Pattern) -> Result<(), ScriptError> {
-        let held = match action {
-            MessageInput::Hold => Some(false),
-            MessageInput::Release => Some(true),
-            _ => None,
-        };
-        let chosen = self.chosen(pattern, held);
+        let chosen = pattern.choose(&pattern::candidates(action, self.run.timeline.lab()));
         if chosen.is_empty() && !pattern.if_any && !pattern.is_all() {
-            let (verb, place) = match action {
-                MessageInput::Deliver => ("deliver", "in flight"),
-                MessageInput::Drop => ("drop", "in flight"),
-                MessageInput::Hold => ("hold", "in flight that is not held"),
-                MessageInput::Release => ("release", "that is held"),
-                MessageInput::Duplicate => ("duplicate", "in flight"),
-                MessageInput::Delay { .. } => ("delay", "in flight"),
+            let verb = pattern::verb(action);
+            let place = match action {
+                MessageInput::Hold => "in flight that is not held",
+                MessageInput::Release => "that is held",
+                _ => "in flight",
             };
             let reason = format!(
                 "nothing to {verb}: there is no such message {place}; add `if-any` where that is no mistake"

@@ -11,7 +11,7 @@ use raft_core::ConfChangeV2;
 const READS: Kind = Kind::Word(&["index", "lease", "local"]);
 
 pub(super) const ROWS: &[Row] = &[
-    row("put", &[NODE, at("pair", Kind::Pair)], client)
+    row("put", &[NODE, at("pair", Kind::Pair)], put)
         .means("a client sets a key through a node")
         .example("put 2 x=1"),
     row(
@@ -24,11 +24,11 @@ pub(super) const ROWS: &[Row] = &[
                  lease of the leader, `local` asks nobody",
             ),
         ],
-        client,
+        get,
     )
     .means("a client reads a key through a node")
     .example("get 2 x read=lease"),
-    row("delete", &[NODE, at("key", Kind::Key)], client)
+    row("delete", &[NODE, at("key", Kind::Key)], delete)
         .means("a client removes a key through a node")
         .example("delete 2 x"),
     row(
@@ -39,7 +39,7 @@ pub(super) const ROWS: &[Row] = &[
             named("if", Kind::Key, "the key must not exist")
                 .means("the value that the key must have"),
         ],
-        client,
+        cas,
     )
     .means("a client sets a key if it has the value `if` (compare-and-set)")
     .example("cas 2 x=2 if=1"),
@@ -68,8 +68,37 @@ pub(super) const ROWS: &[Row] = &[
     .example("propose-conf-change 1 v4 l5 r1 transition=explicit"),
 ];
 
-fn client(args: &Args<'_>) -> Parsed<Command> {
-    let request = request(args);
+fn put(args: &Args<'_>) -> Parsed<Command> {
+    let (key, value) = args.pair();
+    ask(args, Request::Put { key, value })
+}
+
+fn get(args: &Args<'_>) -> Parsed<Command> {
+    let key = args.text("key");
+    let mode = match args.word("read") {
+        Some("lease") => ReadMode::Lease,
+        Some("local") => ReadMode::Local,
+        _ => ReadMode::Index,
+    };
+    ask(args, Request::Get { key, mode })
+}
+
+fn delete(args: &Args<'_>) -> Parsed<Command> {
+    let key = args.text("key");
+    ask(args, Request::Delete { key })
+}
+
+fn cas(args: &Args<'_>) -> Parsed<Command> {
+    let (key, value) = args.pair();
+    let request = Request::Cas {
+        key,
+        expected: args.has("if").then(|| args.text("if")),
+        value,
+    };
+    ask(args, request)
+}
+
+fn ask(args: &Args<'_>, request: Request) -> Parsed<Command> {
     on_node(args, NodeInput::Ask { request })
 }
 
@@ -85,49 +114,16 @@ fn propose(args: &Args<'_>) -> Parsed<Command> {
 }
 
 fn propose_conf_change(args: &Args<'_>) -> Parsed<Command> {
-    let change = change(args);
-    on_node(args, NodeInput::ProposeConfChange { change })
-}
-
-fn request(args: &Args<'_>) -> Request {
-    let key = args.text("key");
-    let (pair_key, value) = args.pair();
-    match args.statement.row.name {
-        "put" => Request::Put {
-            key: pair_key,
-            value,
-        },
-        "cas" => Request::Cas {
-            key: pair_key,
-            expected: args.statement.get("if").map(|_| args.text("if")),
-            value,
-        },
-        "delete" => Request::Delete { key },
-        _ => Request::Get {
-            key,
-            mode: match args.word("read") {
-                Some("lease") => ReadMode::Lease,
-                Some("local") => ReadMode::Local,
-                _ => ReadMode::Index,
-            },
-        },
-    }
-}
-
-fn change(args: &Args<'_>) -> ConfChangeV2 {
-    let changes = args
-        .statement
-        .all("changes")
-        .iter()
-        .filter_map(|value| match value {
-            Value::Change(change) => Some(*change),
-            _ => None,
-        });
-    ConfChangeV2 {
+    let mut change = ConfChangeV2 {
         transition: words::transition_of(args.word("transition").unwrap_or("auto")),
-        changes: changes.collect(),
         ..ConfChangeV2::default()
+    };
+    for value in args.statement.all("changes") {
+        if let Value::Change(one) = value {
+            change.changes.push(*one);
+        }
     }
+    on_node(args, NodeInput::ProposeConfChange { change })
 }
 
 pub(super) fn request_command(node: u64, request: &Request) -> String {
@@ -139,16 +135,10 @@ pub(super) fn request_command(node: u64, request: &Request) -> String {
             key,
             expected,
             value,
-        } => {
-            let condition = expected
-                .as_deref()
-                .map(|old| format!(" if={}", lex::bare(old, "")));
-            format!(
-                "cas {node} {}{}",
-                pair(key, value),
-                condition.unwrap_or_default()
-            )
-        }
+        } => match expected {
+            Some(old) => format!("cas {node} {} if={}", pair(key, value), lex::bare(old, "")),
+            None => format!("cas {node} {}", pair(key, value)),
+        },
         Request::Get { key, mode } => {
             let mode = match mode {
                 ReadMode::Index => "",

@@ -2,7 +2,7 @@
 use super::{ANY, MESSAGES, arg, flag, named, row};
 use crate::command::{Args, Command};
 use crate::lex::Parsed;
-use crate::pattern::{Pattern, Place};
+use crate::pattern::{Pattern, Place, verb};
 use crate::table::{Arg, Form, Kind, Row};
 use crate::value::Value;
 use cluster::input::{MessageId, MessageInput};
@@ -64,30 +64,22 @@ pub(super) const ROWS: &[Row] = &[
     .example("delay by=50ms to=2 type=MsgApp"),
 ];
 
-const EXCLUSIVE: [(&str, &str); 14] = [
-    ("first", "last"),
-    ("first", "nth"),
-    ("last", "nth"),
-    ("id", "first"),
-    ("id", "last"),
-    ("id", "nth"),
-    ("all", "from"),
-    ("all", "to"),
-    ("all", "type"),
-    ("all", "first"),
-    ("all", "last"),
-    ("all", "nth"),
-    ("all", "count"),
-    ("all", "id"),
+/// Arguments, each with those that it excludes.
+const EXCLUSIVE: [(&str, &[&str]); 4] = [
+    ("first", &["last", "nth"]),
+    ("last", &["nth"]),
+    ("id", &["first", "last", "nth"]),
+    (
+        "all",
+        &["from", "to", "type", "first", "last", "nth", "count", "id"],
+    ),
 ];
 
 fn messages(args: &Args<'_>, input: MessageInput) -> Parsed<Command> {
-    pattern(args).map(|pattern| Command::Messages(input, pattern))
-}
-
-fn pattern(args: &Args<'_>) -> Parsed<Pattern> {
-    for (one, other) in EXCLUSIVE {
-        args.exclusive(one, other)?;
+    for (one, others) in EXCLUSIVE {
+        for other in others {
+            args.exclusive(one, other)?;
+        }
     }
     let place = match args.number("nth") {
         Some(0) => return Err(args.wrong("nth", "a place from 1")),
@@ -109,18 +101,13 @@ fn pattern(args: &Args<'_>) -> Parsed<Pattern> {
     };
     match pattern.is_all() && !args.has("all") {
         true => Err(args.incomplete("all, or from=, to=, type=, first, last, nth=, count= or id=")),
-        false => Ok(pattern),
+        false => Ok(Command::Messages(input, pattern)),
     }
 }
 
 pub(super) fn command(id: MessageId, input: MessageInput) -> String {
-    let name = match input {
-        MessageInput::Deliver => "deliver",
-        MessageInput::Drop => "drop",
-        MessageInput::Hold => "hold",
-        MessageInput::Release => "release",
-        MessageInput::Duplicate => "duplicate",
-        MessageInput::Delay { ms } => return format!("delay by={} id={}", units::millis(ms), id.0),
-    };
-    format!("{name} id={}", id.0)
+    match input {
+        MessageInput::Delay { ms } => format!("delay by={} id={}", units::millis(ms), id.0),
+        _ => format!("{} id={}", verb(input), id.0),
+    }
 }

@@ -1,6 +1,6 @@
 //! Commands for links.
 use super::cluster::{DELAY, DUPLICATION, LOSS, REORDER, link_setting};
-use super::{AS_IT_IS, JUST_NODE, arg, at, one, row};
+use super::{AS_IT_IS, JUST_NODE, arg, at, one, optional, row};
 use crate::command::{Args, Command};
 use crate::lex::{Parsed, SyntaxError};
 use crate::table::{Arg, Form, Kind, Row};
@@ -10,11 +10,10 @@ use raft_core::NodeId;
 
 const LINK: &[Arg] = &[
     at("link", Kind::Link),
-    arg(
+    optional(
         "state",
         Kind::Word(&["cut", "whole", "hold", "release"]),
-        Form::At,
-        Some(AS_IT_IS),
+        AS_IT_IS,
     )
     .means("lose all messages or let them pass; keep back what is sent, or let it fly on"),
     DELAY.or(AS_IT_IS),

@@ -1,6 +1,5 @@
 //! Commands for processes, disks and raft on a node.
-use super::switch;
-use super::{JUST_NODE, NODE, TIMES, arg, at, clients, named, on_node, one, row};
+use super::{JUST_NODE, NODE, TIMES, arg, at, clients, named, on_node, one, row, switch};
 use crate::command::{Args, Command};
 use crate::lex::{Parsed, SyntaxError};
 use crate::table::{Form, Kind, Row};
@@ -39,12 +38,8 @@ pub(super) const ROWS: &[Row] = &[
     .means("the disk of a crashed node is replaced by an empty one")
     .example("lose-disk 3"),
     row("stall-disk", &[NODE, at("state", Kind::Switch)], |args| {
-        on_node(
-            args,
-            NodeInput::StallDisk {
-                on: args.switch("state"),
-            },
-        )
+        let on = args.switch("state");
+        on_node(args, NodeInput::StallDisk { on })
     })
     .means("a disk stops answering, or answers again")
     .example("stall-disk 3 on"),
@@ -103,12 +98,8 @@ pub(super) const ROWS: &[Row] = &[
         "report-unreachable",
         &[NODE, at("peer", Kind::Node)],
         |args| {
-            on_node(
-                args,
-                NodeInput::ReportUnreachable {
-                    peer: args.node("peer"),
-                },
-            )
+            let peer = args.node("peer");
+            on_node(args, NodeInput::ReportUnreachable { peer })
         },
     )
     .means("a node is told that another one cannot be reached")
@@ -129,14 +120,9 @@ fn crash(args: &Args<'_>) -> Parsed<Command> {
 
 fn stage(args: &Args<'_>) -> Parsed<Command> {
     if args.has("times") && args.has("to") {
-        let later = args
-            .statement
-            .place("times", 0)
-            .max(args.statement.place("to", 0));
-        return Err(SyntaxError::new(
-            later,
-            "a number of times or `to=`, not both",
-        ));
+        let [times, to] = ["times", "to"].map(|name| args.statement.place(name, 0));
+        let expected = "a number of times or `to=`, not both";
+        return Err(SyntaxError::new(times.max(to), expected));
     }
     let input = match args.word("thread").map(words::thread_of) {
         Some(thread) => NodeInput::ThreadStage { thread },
@@ -157,33 +143,23 @@ pub(super) fn command(node: NodeId, input: &NodeInput) -> String {
             format!("stage {node} thread={}", words::thread(*thread))
         }
         NodeInput::Campaign => format!("campaign {node}"),
-        NodeInput::Propose { data } => {
-            format!("propose {node} {}", lex::bare(data, ""))
-        }
+        NodeInput::Propose { data } => format!("propose {node} {}", lex::bare(data, "")),
         NodeInput::Crash => format!("crash {node}"),
-        NodeInput::CrashAfter { stage } => {
-            format!("crash {node} at={}", stage)
-        }
+        NodeInput::CrashAfter { stage } => format!("crash {node} at={stage}"),
         NodeInput::Restart => format!("restart {node}"),
         NodeInput::Pause => format!("pause {node}"),
         NodeInput::Resume => format!("resume {node}"),
         NodeInput::LoseDisk => format!("lose-disk {node}"),
-        NodeInput::StallDisk { on } => {
-            format!("stall-disk {node} {}", switch(*on))
-        }
+        NodeInput::StallDisk { on } => format!("stall-disk {node} {}", switch(*on)),
         NodeInput::ProposeConfChange { change } => {
             let changes = conf_changes_to_string(&change.changes);
             let transition = change.transition.name();
             let line = format!("propose-conf-change {node} {changes}");
             format!("{} transition={transition}", line.trim_end())
         }
-        NodeInput::TransferLeader { to } => {
-            format!("transfer-leadership from={node} to={to}")
-        }
+        NodeInput::TransferLeader { to } => format!("transfer-leadership from={node} to={to}"),
         NodeInput::ForgetLeader => format!("forget-leader {node}"),
-        NodeInput::ReportUnreachable { peer } => {
-            format!("report-unreachable {node} {peer}")
-        }
+        NodeInput::ReportUnreachable { peer } => format!("report-unreachable {node} {peer}"),
         NodeInput::TakeSnapshot => format!("snapshot {node}"),
         NodeInput::Ask { request } => clients::request_command(node, request),
     }

@@ -1,5 +1,5 @@
 //! Commands that let time pass.
-use super::{arg, at, named, one, row};
+use super::{arg, at, named, one, optional, row};
 use crate::command::{Args, Command};
 use crate::lex::{self, In, Parsed, SyntaxError};
 use crate::scope::Scope;
@@ -30,13 +30,7 @@ pub(super) const ROWS: &[Row] = &[
     row(
         "run",
         &[
-            arg(
-                "for",
-                Kind::Duration,
-                Form::At,
-                Some("until a condition holds"),
-            )
-            .means("how long"),
+            optional("for", Kind::Duration, "until a condition holds").means("how long"),
             arg(
                 "until",
                 Kind::Predicate,
@@ -56,13 +50,7 @@ pub(super) const ROWS: &[Row] = &[
     .example("run until leader == 1 max=10s"),
     row(
         "step",
-        &[arg(
-            "times",
-            Kind::Number("a number of steps"),
-            Form::At,
-            Some("1"),
-        )
-        .means("how many")],
+        &[optional("times", Kind::Number("a number of steps"), "1").means("how many")],
         |args| Ok(Command::Do(vec![Input::Next], args.times())),
     )
     .means("lets the next scheduled thing happen")
