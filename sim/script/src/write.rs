@@ -1,6 +1,5 @@
 //! Writes a timeline as a script: the cluster and every recorded input as commands.
-use super::pattern;
-use super::{commands, lex};
+use super::{commands, lex, pattern};
 use cluster::event::{Event, NodeEvent};
 use cluster::input::{Input, NodeInput};
 use cluster::units;
@@ -17,14 +16,10 @@ pub fn write(timeline: &Timeline) -> String {
     let Lab::Cluster(cluster) = beginning.lab() else {
         return String::new();
     };
-    let mut text = format!("{}\n", commands::cluster_line(cluster.config()));
     let mut writer = Writer::default();
-    let mut marks: Vec<(usize, &str)> = timeline
-        .names()
-        .iter()
-        .map(|(name, at)| (*at, &**name))
-        .collect();
-    cluster::arrange(&mut marks, |(at, _)| *at);
+    writer.line(commands::cluster_line(cluster.config()));
+    let mut marks = timeline.names().to_vec();
+    cluster::arrange(&mut marks, |(_, at)| *at);
     let mut marks = marks.into_iter().peekable();
     let actions = timeline
         .inputs()
@@ -32,9 +27,9 @@ pub fn write(timeline: &Timeline) -> String {
         .map(|(at, input)| (at, Some(input)));
     let mut written = 0;
     for (at, input) in actions.chain([(timeline.len(), None)]) {
-        while let Some((position, name)) = marks.next_if(|(position, _)| *position <= at) {
+        while let Some((name, position)) = marks.next_if(|(_, position)| *position <= at) {
             writer.passed(written, position, &mut beginning);
-            writer.line(format!("mark {}", lex::bare(name, "")));
+            writer.line(format!("mark {}", lex::bare(&name, "")));
             written = position;
         }
         writer.passed(written, at, &mut beginning);
@@ -44,46 +39,46 @@ pub fn write(timeline: &Timeline) -> String {
         }
         written = at + 1;
     }
-    writer.flush();
-    text.push_str(&writer.text);
-    text
+    writer.lines.iter().map(Line::text).collect()
 }
 
-/// Inputs that are not written yet because the next one may belong to the same command.
-#[derive(Default)]
-enum Pending {
-    #[default]
-    Nothing,
-    /// A command and its number of repetitions.
-    Times(String, u64),
-    /// A stage command and the different stages that it did.
+/// A command, to which the next input may belong as well.
+enum Line {
+    /// With its number of repetitions.
+    Times(String, usize),
+    /// With the different stages that it did, at least one.
     Stages(String, Vec<HostStage>),
+}
+
+impl Line {
+    fn text(&self) -> String {
+        match self {
+            Self::Times(command, _) if command.is_empty() => String::new(),
+            Self::Times(command, 1) => format!("{command}\n"),
+            Self::Times(command, times) => format!("{command} {times}\n"),
+            Self::Stages(command, stages) => format!("{command} to={}\n", stages[stages.len() - 1]),
+        }
+    }
 }
 
 #[derive(Default)]
 struct Writer {
-    text: String,
-    pending: Pending,
+    lines: Vec<Line>,
 }
 
 impl Writer {
     /// Steps the run and writes the input that it takes.
     fn input(&mut self, input: &Input, run: &mut Timeline) {
-        let line = match pattern::message_command(input, run.lab()) {
-            Some(line) => line,
-            None => commands::command(input),
-        };
+        let line = pattern::message_command(input, run.lab());
+        let line = line.unwrap_or_else(|| commands::command(input));
         run.step();
         match input {
-            Input::Node(_, NodeInput::Stage) | Input::Node(_, NodeInput::ThreadStage { .. }) => {
+            Input::Node(_, NodeInput::Stage | NodeInput::ThreadStage { .. }) => {
                 self.staged(line, run.events())
             }
-            Input::Node(_, NodeInput::Tick) => match &mut self.pending {
-                Pending::Times(last, times) if *last == line => *times += 1,
-                _ => {
-                    self.flush();
-                    self.pending = Pending::Times(line, 1);
-                }
+            Input::Node(_, NodeInput::Tick) => match self.lines.last_mut() {
+                Some(Line::Times(last, times)) if *last == line => *times += 1,
+                _ => self.line(line),
             },
             _ => self.line(line),
         }
@@ -95,7 +90,6 @@ impl Writer {
         if from >= to {
             return;
         }
-        self.flush();
         run.seek(to);
         let now_ms = run.lab().now_ms();
         let whole = match run.lab().peek() {
@@ -111,12 +105,10 @@ impl Writer {
             ms => (ms, to - whole),
         };
         if ms > 0 {
-            self.put(&format!("run {}", units::millis(ms)));
+            self.line(format!("run {}", units::millis(ms)));
         }
-        match steps {
-            0 => {}
-            1 => self.put("step"),
-            _ => self.put(&format!("step {steps}")),
+        if steps > 0 {
+            self.lines.push(Line::Times("step".to_string(), steps));
         }
     }
 
@@ -128,38 +120,15 @@ impl Writer {
         let Some(done) = done else {
             return self.line(line);
         };
-        match &mut self.pending {
-            Pending::Stages(last, stages) if *last == line && !stages.contains(&done) => {
+        match self.lines.last_mut() {
+            Some(Line::Stages(last, stages)) if *last == line && !stages.contains(&done) => {
                 stages.push(done);
             }
-            _ => {
-                self.flush();
-                self.pending = Pending::Stages(line, vec![done]);
-            }
+            _ => self.lines.push(Line::Stages(line, vec![done])),
         }
     }
 
     fn line(&mut self, line: String) {
-        self.flush();
-        self.put(&line);
-    }
-
-    fn put(&mut self, line: &str) {
-        if !line.is_empty() {
-            self.text.push_str(line);
-            self.text.push('\n');
-        }
-    }
-
-    fn flush(&mut self) {
-        match std::mem::take(&mut self.pending) {
-            Pending::Nothing => {}
-            Pending::Times(line, 1) => self.put(&line),
-            Pending::Times(line, times) => self.put(&format!("{line} {times}")),
-            Pending::Stages(line, stages) => {
-                let last = stages.last().map(HostStage::to_string);
-                self.put(&format!("{line} to={}", last.unwrap_or_default()));
-            }
-        }
+        self.lines.push(Line::Times(line, 1));
     }
 }
