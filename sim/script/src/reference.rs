@@ -1,6 +1,6 @@
 //! Generates the reference of the script language from the parser's tables.
 use super::commands::GROUPS;
-use super::predicate::{FIELDS, FUNCTIONS, Param, Type};
+use super::predicate::{FIELDS, FUNCTIONS, Param};
 use super::table::{Arg, Row};
 use super::{ACTION_LIMIT, CONDITION_LIMIT, ERROR_LIMIT, INPUT_LIMIT, MARK_LIMIT};
 use cluster::{invariants, rule};
@@ -90,8 +90,7 @@ pub fn reference() -> String {
         let _ = write!(page, "\n### {title}\n\n");
         page.push_str("| command | does | example |\n|---|---|---|\n");
         for row in rows {
-            let (usage, meaning, example) =
-                (cell(&short_usage(row)), row.meaning, cell(row.example));
+            let (usage, meaning, example) = (cell(&usage(row)), row.meaning, cell(row.example));
             let _ = writeln!(page, "| `{usage}` | {meaning} | `{example}` |");
         }
         for (names, arguments) in optional_arguments(rows) {
@@ -139,34 +138,19 @@ fn optional_arguments(rows: &[Row]) -> Vec<(Vec<&str>, String)> {
     tables
 }
 
-/// The command with all its arguments.
-fn usage(row: &Row) -> String {
-    let mut usage = row.name.to_string();
-    for arg in row.args {
-        let text = arg.usage();
-        usage.push(' ');
-        usage.push_str(&match arg.optional {
-            true => format!("[{text}]"),
-            false => text,
-        });
-    }
-    usage
-}
-
 /// The usage of a command. If it has many arguments, the optional ones are left to the table below it.
-fn short_usage(row: &Row) -> String {
-    match row.args.len() {
-        _ if row.name == "run" => {
-            "run DURATION` or `run until PREDICATE [max=DURATION]".to_string()
-        }
-        0..=4 => usage(row),
-        _ => {
-            let needed = row.args.iter().filter(|arg| !arg.optional);
-            let needed: Vec<_> = needed.map(|arg| arg.usage()).collect();
-            let usage = format!("{} {}", row.name, needed.join(" "));
-            format!("{} …", usage.trim_end())
-        }
+fn usage(row: &Row) -> String {
+    if row.name == "run" {
+        return "run DURATION` or `run until PREDICATE [max=DURATION]".to_string();
     }
+    let has_many = row.args.len() > 4;
+    let args = row.args.iter().map(|arg| match arg.optional {
+        true if has_many => String::new(),
+        true => format!(" [{}]", arg.usage()),
+        false => format!(" {}", arg.usage()),
+    });
+    let more = if has_many { " …" } else { "" };
+    format!("{}{}{more}", row.name, args.collect::<String>())
 }
 
 fn cell(text: &str) -> String {
@@ -176,11 +160,7 @@ fn cell(text: &str) -> String {
 fn functions(page: &mut String) {
     page.push_str("| question | gives | means | example |\n|---|---|---|---|\n");
     for function in FUNCTIONS {
-        let params: Vec<_> = function
-            .params
-            .iter()
-            .map(|param| param_text(*param))
-            .collect();
+        let params: Vec<_> = function.params.iter().map(param_text).collect();
         let params = match params.is_empty() {
             true => String::new(),
             false => format!("({})", params.join(",")),
@@ -188,7 +168,7 @@ fn functions(page: &mut String) {
         let kind = match function.name {
             "progress" => "by its field".to_string(),
             "at" => "what the expression gives".to_string(),
-            _ => kind_text(function.result),
+            _ => function.result.expected(),
         };
         let _ = writeln!(
             page,
@@ -198,21 +178,12 @@ fn functions(page: &mut String) {
     }
     page.push_str("\n| field of `progress(LEADER,FOLLOWER)` | gives | means |\n|---|---|---|\n");
     for field in &FIELDS {
-        let _ = writeln!(
-            page,
-            "| `.{}` | {} | {} |",
-            field.name,
-            kind_text(field.result),
-            field.meaning
-        );
+        let (name, kind, meaning) = (field.name, field.result.expected(), field.meaning);
+        let _ = writeln!(page, "| `.{name}` | {kind} | {meaning} |");
     }
 }
 
-fn kind_text(kind: Type) -> String {
-    kind.expected().replace('|', "\\|")
-}
-
-fn param_text(param: Param) -> &'static str {
+fn param_text(param: &Param) -> &'static str {
     match param {
         Param::Node => "NODE",
         Param::Index => "INDEX",
