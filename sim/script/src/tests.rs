@@ -2,8 +2,20 @@ use super::*;
 use cluster::view::NodeView;
 use raft_core::StateType;
 
+mod conditions;
+mod errors;
+mod language;
+#[path = "../../tests/recorded_errors.rs"]
+mod recorded_errors;
+mod remarks;
+mod roundtrip;
+
+fn played(source: &str) -> Run {
+    play(source, &OpenOptions::default()).unwrap_or_else(|errors| panic!("{source}: {}", errors[0]))
+}
+
 fn opened(source: &str) -> Timeline {
-    open(source, &OpenOptions::default()).unwrap_or_else(|error| panic!("{error}"))
+    played(source).timeline
 }
 
 fn error(source: &str) -> String {
@@ -26,13 +38,7 @@ fn by_hand(commands: &str) -> Timeline {
 fn a_scenario_runs_at_once_and_can_be_stepped_back() {
     let mut timeline = opened("cluster nodes=3 seed=7\nrun until quiet\nmark calm\n");
     assert_eq!(timeline.named("calm"), Some(timeline.position()));
-    assert!(
-        timeline
-            .lab()
-            .nodes()
-            .iter()
-            .all(|node| node.log.applied == 1)
-    );
+    assert!((1..=3).all(|id| node(&timeline, id).log.applied == 1));
     timeline.seek(0);
     assert!(timeline.lab().nodes().iter().all(|node| node.log.last == 0));
 }
@@ -42,14 +48,8 @@ fn stabilizing_some_nodes_leaves_messages_to_the_others_in_flight() {
     let timeline = by_hand("campaign 1\nstabilize 1 2");
     assert_eq!(node(&timeline, 1).role, StateType::Leader);
     assert_eq!(node(&timeline, 2).log.last, 1);
-    assert!(!timeline.lab().messages().is_empty());
-    assert!(
-        timeline
-            .lab()
-            .messages()
-            .iter()
-            .all(|message| message.to == 3)
-    );
+    let messages = timeline.lab().messages();
+    assert!(!messages.is_empty() && messages.iter().all(|message| message.to == 3));
 }
 
 #[test]
@@ -90,24 +90,12 @@ fn crashes_restarts_and_cut_links_show_in_the_state() {
 
 #[test]
 fn time_passes_only_with_the_clock() {
-    let timeline = opened("cluster nodes=1 seed=3\nrun 2s");
-    assert!(
-        (1_800..=2_000).contains(&timeline.lab().now_ms()),
-        "{}",
-        timeline.lab().now_ms()
-    );
+    played("cluster nodes=1 seed=3\nrun 2s\nexpect now >= 1800ms && now <= 2s");
     assert_eq!(
         error("cluster clock=off\nrun until leader"),
         "line 2: `leader` was not reached before nothing was scheduled any more (is the clock off?): `leader` does not hold (leader is 0)"
     );
-    let timeline = opened("cluster clock=off\nclock on\nrun until leader max=20s");
-    assert!(
-        timeline
-            .lab()
-            .nodes()
-            .iter()
-            .any(|node| node.role == StateType::Leader)
-    );
+    played("cluster clock=off\nclock on\nrun until leader max=20s\nexpect count(leaders) == 1");
 }
 
 #[test]
@@ -129,14 +117,9 @@ fn options_override_seed_nodes_and_strategy() {
 fn fresh_clusters_of_every_size_elect_a_leader() {
     for nodes in 1..=9 {
         let timeline = fresh(nodes, nodes * 31, ProbeStrategy::default()).unwrap();
-        assert!(
-            timeline
-                .lab()
-                .nodes()
-                .iter()
-                .all(|node| node.log.applied >= 1),
-            "{nodes} nodes"
-        );
+        for node in timeline.lab().nodes() {
+            assert!(node.log.applied >= 1, "{nodes} nodes");
+        }
         assert!(timeline.lab().violations().is_empty());
     }
 }
@@ -154,20 +137,9 @@ fn quorum_and_confchange_scripts_are_rejected() {
     assert!(error(text).starts_with("line 1: this file tests a part of raft"));
 }
 
-mod errors;
-mod language;
-#[path = "../../tests/recorded_errors.rs"]
-mod recorded_errors;
-mod remarks;
-mod roundtrip;
-
 #[test]
 fn act_continues_an_existing_timeline() {
-    let timeline = open(
-        "cluster nodes=3 seed=1\nrun until leader\n",
-        &OpenOptions::default(),
-    )
-    .expect("it runs");
+    let timeline = opened("cluster nodes=3 seed=1\nrun until leader\n");
     let before = timeline.len();
     let (timeline, result) = act(timeline, "propose 1 x=1\ncrash 3\n");
     assert_eq!(result, Ok(()));
@@ -183,6 +155,6 @@ fn act_continues_an_existing_timeline() {
     let (timeline, result) = act(timeline, "crash 2\ncrash 3");
     assert_eq!(result.expect_err("n3 is down").remove(0).line(), 2);
     assert_eq!(timeline.len(), before + 3);
-    let script = open("add-nodes 1 voters=(1)\n----\n", &OpenOptions::default()).expect("it opens");
+    let script = opened("add-nodes 1 voters=(1)\n----\n");
     assert!(act(script, "crash 1").1.is_err());
 }

@@ -1,16 +1,11 @@
 //! Figure 7 of the paper: the logs are as drawn, and every probe strategy repairs them, at different costs.
 use cluster::event::{Event, LogEvent};
-use expect_test::{Expect, expect};
+use expect_test::expect;
 use raft_core::{NodeId, ProbeStrategy, ProgressState, StateType};
 use script::{OpenOptions, open};
-use std::fmt::Write;
 use timeline::Timeline;
 
-fn figure_7(probe: ProbeStrategy) -> Timeline {
-    seeded(probe, None)
-}
-
-fn seeded(probe: ProbeStrategy, seed: Option<u64>) -> Timeline {
+fn figure_7(probe: ProbeStrategy, seed: Option<u64>) -> Timeline {
     let options = OpenOptions {
         probe: Some(probe),
         seed,
@@ -26,21 +21,12 @@ fn terms(timeline: &Timeline, node: NodeId) -> String {
     terms.join(" ")
 }
 
-fn check(actual: &str, expected: Expect) {
-    expected.assert_eq(actual);
-}
-
 #[test]
 fn logs_match_the_paper() {
     for probe in ProbeStrategy::ALL {
-        let timeline = figure_7(probe);
-        let logs: String = (1..=7).fold(String::new(), |mut text, node| {
-            let _ = writeln!(text, "n{node}: {}", terms(&timeline, node));
-            text
-        });
-        check(
-            &logs,
-            expect![[r#"
+        let timeline = figure_7(probe, None);
+        let logs = (1..=7).map(|node| format!("n{node}: {}\n", terms(&timeline, node)));
+        expect![[r#"
             n1: 1 1 1 4 4 5 5 6 6 6 8
             n2: 1 1 1 4 4 5 5 6 6
             n3: 1 1 1 4
@@ -48,22 +34,19 @@ fn logs_match_the_paper() {
             n5: 1 1 1 4 4 5 5 6 6 6 7 7
             n6: 1 1 1 4 4 4 4
             n7: 1 1 1 2 2 2 3 3 3 3 3
-        "#]],
-        );
+        "#]]
+        .assert_eq(&logs.collect::<String>());
         let leader = &timeline.lab().nodes()[0];
         assert_eq!((leader.role, leader.term), (StateType::Leader, 8));
-        assert!(
-            leader
-                .progress
-                .iter()
-                .all(|p| p.follower == 1 || p.state == ProgressState::Probe)
-        );
+        let mut followers = leader.progress.iter().filter(|p| p.follower != 1);
+        assert!(followers.all(|p| p.state == ProgressState::Probe));
         assert!(timeline.lab().violations().is_empty());
         assert_eq!(timeline.named("elected"), Some(timeline.position()));
     }
 }
 
 /// The work of n1 until all logs are equal.
+#[derive(Default)]
 struct Repair {
     /// Rejections received from n2 to n7.
     rejections: [u64; 6],
@@ -71,21 +54,9 @@ struct Repair {
     truncated: usize,
 }
 
-impl Repair {
-    fn total(&self) -> u64 {
-        self.rejections.iter().sum()
-    }
-}
-
-fn repair(probe: ProbeStrategy) -> Repair {
-    repair_of(figure_7(probe))
-}
-
-fn repair_of(mut timeline: Timeline) -> Repair {
-    let mut repair = Repair {
-        rejections: [0; 6],
-        truncated: 0,
-    };
+fn repair(probe: ProbeStrategy, seed: Option<u64>) -> Repair {
+    let mut timeline = figure_7(probe, seed);
+    let mut repair = Repair::default();
     while timeline.lab().now_ms() < 10_000 {
         assert!(timeline.step());
         for event in timeline.events() {
@@ -105,63 +76,27 @@ fn repair_of(mut timeline: Timeline) -> Repair {
             }
         }
     }
-    let logs: Vec<_> = (1..=7).map(|node| terms(&timeline, node)).collect();
-    assert!(
-        logs.iter().all(|log| log == "1 1 1 4 4 5 5 6 6 6 8"),
-        "{logs:?}"
-    );
-    let nodes = timeline.lab().nodes();
-    assert!(
-        nodes
-            .iter()
-            .all(|node| node.log.applied == 11 && node.lead == 1)
-    );
-    let progress = &nodes[0].progress;
-    assert!(
-        progress
-            .iter()
-            .all(|p| p.state == ProgressState::Replicate && p.matched == 11)
-    );
+    for node in timeline.lab().nodes() {
+        assert_eq!(terms(&timeline, node.id), "1 1 1 4 4 5 5 6 6 6 8");
+        assert_eq!((node.log.applied, node.lead), (11, 1));
+        for p in node.progress {
+            assert_eq!((p.state, p.matched), (ProgressState::Replicate, 11));
+        }
+    }
     assert!(timeline.lab().violations().is_empty());
     repair
 }
 
 #[test]
 fn every_strategy_repairs_all_logs_with_different_numbers_of_rejections() {
-    let decrement = repair(ProbeStrategy::Decrement);
-    let last_index = repair(ProbeStrategy::LastIndex);
-    let term_hint = repair(ProbeStrategy::TermHint);
-    for follower in 0..6 {
-        let (d, l, t) = (
-            decrement.rejections[follower],
-            last_index.rejections[follower],
-            term_hint.rejections[follower],
-        );
-        assert!(d >= l && l >= t, "n{}: {d} {l} {t}", follower + 2);
-    }
-    let mut table = String::new();
-    for (name, repair) in [
-        ("decrement", &decrement),
-        ("last-index", &last_index),
-        ("term-hint", &term_hint),
+    for (probe, rejections) in [
+        (ProbeStrategy::Decrement, [1, 6, 0, 0, 5, 7]),
+        (ProbeStrategy::LastIndex, [1, 1, 0, 0, 3, 7]),
+        (ProbeStrategy::TermHint, [1, 1, 0, 0, 1, 1]),
     ] {
-        let _ = writeln!(
-            table,
-            "{name}: {:?} = {}",
-            repair.rejections,
-            repair.total()
-        );
-    }
-    check(
-        &table,
-        expect![[r#"
-        decrement: [1, 6, 0, 0, 5, 7] = 19
-        last-index: [1, 1, 0, 0, 3, 7] = 12
-        term-hint: [1, 1, 0, 0, 1, 1] = 4
-    "#]],
-    );
-    // n4 loses 1 entry, n5 2, n6 2 and n7 8.
-    for repair in [&decrement, &last_index, &term_hint] {
+        let repair = repair(probe, None);
+        assert_eq!(repair.rejections, rejections, "{probe}");
+        // n4 loses 1 entry, n5 2, n6 2 and n7 8.
         assert_eq!(repair.truncated, 1 + 2 + 2 + 8);
     }
 }
@@ -170,14 +105,14 @@ fn every_strategy_repairs_all_logs_with_different_numbers_of_rejections() {
 #[test]
 fn the_number_of_rejections_does_not_depend_on_the_seed() {
     for seed in 1..=40 {
-        let totals = ProbeStrategy::ALL.map(|probe| repair_of(seeded(probe, Some(seed))).total());
-        assert_eq!(totals, [19, 12, 4], "seed {seed}");
+        let total = |probe| repair(probe, Some(seed)).rejections.iter().sum::<u64>();
+        assert_eq!(ProbeStrategy::ALL.map(total), [19, 12, 4], "seed {seed}");
     }
 }
 
 #[test]
 fn a_matching_probe_starts_replication_and_next_follows_the_hint() {
-    let mut timeline = figure_7(ProbeStrategy::TermHint);
+    let mut timeline = figure_7(ProbeStrategy::TermHint, None);
     let (mut jump, mut replicating) = (None, Vec::new());
     while timeline.lab().now_ms() < 3_000 && timeline.step() {
         for event in timeline.events() {

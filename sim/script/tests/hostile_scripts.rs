@@ -16,18 +16,6 @@ fn check_rejected(text: &str, reason: &str) {
     );
 }
 
-/// Plays one of etcd's scripts to its end and returns the error that stopped it.
-fn failure(text: &str) -> Option<String> {
-    let mut timeline = open(text, &OpenOptions::default()).expect("the script can be read");
-    while timeline.step() {}
-    match timeline.lab() {
-        timeline::lab::Lab::Interaction(script) => script.failure().map(|error| error.reason()),
-        timeline::lab::Lab::Cluster(_) | timeline::lab::Lab::Recording(_) => {
-            panic!("not a script of etcd's")
-        }
-    }
-}
-
 #[test]
 fn very_long_lines_are_parsed_in_one_pass() {
     check_rejected(&format!("cluster {}", "a ".repeat(200_000)), "found `a`");
@@ -61,14 +49,8 @@ fn depth_and_length_of_conditions_are_limited() {
     );
     check_rejected(&expect("up(1) && ".repeat(100_000)), "expected a condition");
     assert_eq!(outcome(&expect("!".repeat(62) + "up(1)")), Ok(0));
-    assert_eq!(
-        outcome(&expect(format!(
-            "{}up(1){}",
-            "(".repeat(63),
-            ")".repeat(63)
-        ))),
-        Ok(0)
-    );
+    let deepest = "(".repeat(63) + "up(1)" + &")".repeat(63);
+    assert_eq!(outcome(&expect(deepest)), Ok(0));
 }
 
 #[test]
@@ -133,7 +115,8 @@ fn numbers_out_of_range_are_rejected() {
 
 #[test]
 fn a_member_with_the_id_of_a_storage_thread_stops_the_script() {
-    let script = "add-nodes 1 voters=(1,18446744073709551615) index=2\n\ncampaign 1\n\nstabilize";
-    let reason = failure(script).expect("the script stops");
-    assert_eq!(reason, "node 1 sends a MsgVote to a storage thread");
+    let script = "add-nodes 1 voters=(1,18446744073709551615) index=2\n----\n\n\
+                  campaign 1\n----\n\nstabilize\n----\n";
+    let error = script::rewrite(script, Default::default()).expect_err("the script stops");
+    assert_eq!(error.reason(), "node 1 sends a MsgVote to a storage thread");
 }

@@ -1,66 +1,40 @@
 //! The built-in scenarios run, and their expectations hold, with any seed. The reference page is up to date.
 use expect_test::expect_file;
 use script::{OpenOptions, format, library, play, reference};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-fn files() -> Vec<(PathBuf, String)> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../scenarios");
-    let entries = std::fs::read_dir(root).expect("the folder can be read");
-    let mut paths: Vec<_> = entries
-        .map(|entry| entry.expect("it has entries").path())
-        .collect();
-    paths.retain(|path| {
-        path.extension()
-            .is_some_and(|extension| extension == "raft")
-    });
-    paths.sort();
-    let read = |path: PathBuf| {
-        let text = std::fs::read_to_string(&path).expect("a scenario can be read");
-        (path, text)
-    };
-    paths.into_iter().map(read).collect()
+#[test]
+fn every_scenario_is_built_in() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../scenarios");
+    for entry in folder.read_dir().expect("the folder can be read") {
+        let name = entry.expect("it has entries").file_name();
+        if let Some(id) = name.to_string_lossy().strip_suffix(".raft") {
+            assert!(library::ALL.contains(&id), "{id}");
+        }
+    }
 }
 
 #[test]
 fn every_scenario_runs_and_its_expectations_hold_with_any_seed() {
-    let found = files();
-    assert_eq!(
-        found.len(),
-        library::ALL.len(),
-        "every scenario is built in"
-    );
-    for (path, text) in found {
+    for id in library::ALL {
         for seed in [None, Some(1), Some(77), Some(u64::MAX)] {
             let options = OpenOptions {
                 seed,
                 ..OpenOptions::default()
             };
-            let run = play(&text, &options);
-            let run = run.unwrap_or_else(|errors| panic!("{}: {}", path.display(), errors[0]));
-            assert!(
-                run.timeline.lab().violations().is_empty(),
-                "{}",
-                path.display()
-            );
-            assert!(!run.timeline.names().is_empty(), "{}", path.display());
-            assert!(
-                run.asks.iter().all(|ask| ask.right.is_some()),
-                "{}",
-                path.display()
-            );
+            let run = play(library::source(id).expect(id), &options).expect(id);
+            assert!(run.timeline.lab().violations().is_empty(), "{id}");
+            assert!(!run.timeline.names().is_empty(), "{id}");
+            assert!(run.asks.iter().all(|ask| ask.right.is_some()), "{id}");
         }
     }
 }
 
 #[test]
 fn every_scenario_is_formatted() {
-    for (path, text) in files() {
-        assert_eq!(
-            format(&text).as_deref(),
-            Ok(&*text),
-            "{}: run raftglass fmt",
-            path.display()
-        );
+    for id in library::ALL {
+        let text = library::source(id).expect(id);
+        assert_eq!(format(text).as_deref(), Ok(text), "{id}: run raftglass fmt");
     }
 }
 

@@ -1,15 +1,10 @@
-//! Tables, conditions, message patterns, and the results of a run.
+//! Tables, message patterns, and the results of a run.
 use super::*;
-use crate::commands;
-use crate::file;
 use crate::predicate::FUNCTIONS;
 use crate::table::Kind as ValueKind;
 use cluster::input::{Input, LinkSettings, NodeInput, Setting};
 use cluster::rule::Rule;
-
-fn played(source: &str) -> Run {
-    play(source, &OpenOptions::default()).unwrap_or_else(|errors| panic!("{source}: {}", errors[0]))
-}
+use std::collections::BTreeSet;
 
 #[test]
 fn examples_in_the_tables_are_valid_and_canonical() {
@@ -31,151 +26,14 @@ fn examples_in_the_tables_are_valid_and_canonical() {
 
 #[test]
 fn names_in_the_tables_are_unique() {
-    let commands = commands::all().map(|row| row.name).collect();
-    let functions = FUNCTIONS.iter().map(|function| function.name).collect();
-    for mut names in [commands, functions] as [Vec<_>; 2] {
-        names.sort_unstable();
-        assert!(names.windows(2).all(|pair| pair[0] != pair[1]));
-    }
+    let (mut commands, mut functions) = (BTreeSet::new(), BTreeSet::new());
+    assert!(FUNCTIONS.iter().all(|row| functions.insert(row.name)));
     for row in commands::all() {
-        let mut args: Vec<_> = row.args.iter().map(|arg| arg.name).collect();
-        args.sort_unstable();
-        assert!(
-            args.windows(2).all(|pair| pair[0] != pair[1]),
-            "{}",
-            row.name
-        );
-        let groups = row
-            .args
-            .iter()
-            .filter(|arg| arg.kind == ValueKind::Group)
-            .count();
-        assert!(groups <= 1);
-    }
-}
-
-/// Runs commands, then checks which conditions hold.
-fn check(commands: &str, holds: &[&str], fails: &[&str]) {
-    let timeline = by_hand(commands);
-    let (lab, names) = (timeline.lab(), timeline.names());
-    let read =
-        |text: &&str| Predicate::parse(text).unwrap_or_else(|error| panic!("{text}: {error}"));
-    for text in holds {
-        let condition = read(text);
-        assert!(
-            condition.holds(lab, names),
-            "{text}: {:?}",
-            condition.readings(lab, names)
-        );
-    }
-    for text in fails {
-        assert!(!read(text).holds(lab, names), "{text} holds");
-    }
-}
-
-#[test]
-fn every_function_reads_the_state() {
-    check(
-        "campaign 1\nstabilize\npropose 1 x=1\nstabilize\ntick 1\nstabilize\nmark calm\ncrash 3\ncut 1->2",
-        &[
-            "leader",
-            "leader == 1",
-            "1 == leader",
-            "leaders == (1)",
-            "leaders == 1",
-            "count(leaders) == 1",
-            "!candidates",
-            "count(nodes) == 3",
-            "running == (1,2)",
-            "up(1) && !up(3)",
-            "up(3) == false",
-            "role(1) == leader && role(2) == follower",
-            "leader == lead(2)",
-            "term(leader) == 1",
-            "vote(2) == 1",
-            "votes(1) <= 3",
-            "committed(2) == 2",
-            "applied(1) <= last(1)",
-            "applying(1) == applied(1)",
-            "first(1) == 1 && last-term(1) == 1 && snapshot(1) == 0",
-            "stored(1) == written(1)",
-            "stored-term(3) == 1 && stored-vote(3) == 1",
-            "stage(1) == idle",
-            "log(1) == log(2)",
-            "term-at(1,2) == 1",
-            "term-at(1,9) != 1 || true",
-            "entry(1,2) == \"x=1\"",
-            "kv(2,x) == \"1\"",
-            "progress(1,2).state == replicate",
-            "progress(1,2).match == 2 && progress(1,2).next == 3",
-            "!progress(1,2).paused && progress(1,2).inflight == 0 && !progress(1,2).full",
-            "progress(1,2).pending-snapshot == 0 && progress(1,2).recent-active && !progress(1,2).is-learner",
-            "progress(1,2).rejections == 0 && rejections(2) == 0 && !is-learner(2)",
-            "!joint",
-            "voters(2) == (1,2,3)",
-            "in-flight(type=MsgApp, to=3) == 0",
-            "in-flight(from=(1,2)) == 0",
-            "in-flight == 0",
-            "in-flight(type=(MsgApp,MsgVote)) == 0",
-            "!violated && !violated(log-matching)",
-            "now == 0ms",
-            "now <= 2s",
-            "reached(calm)",
-            "!isolated(1)",
-            "quiet",
-        ],
-        &[
-            "leader == 2",
-            "reached(dawn)",
-            "progress(2,1).match == 0",
-            "progress(2,1).match != 0",
-            "kv(1,y) == \"1\"",
-            "term-at(1,9) == 1",
-            "term-at(1,9) != 1",
-            "term(9) == 1",
-            "log(1) == log(9)",
-            "candidates",
-            "leaders != 1",
-        ],
-    );
-}
-
-#[test]
-fn and_binds_tighter_than_or_and_not_tighter_than_both() {
-    check(
-        "",
-        &[
-            "true || true && false",
-            "!false && true",
-            "!(true && false)",
-            "!!true",
-        ],
-        &["(true || true) && false", "!true || false"],
-    );
-    for (written, canonical) in [
-        ("((leader))==1", "leader == 1"),
-        ("a", ""),
-        (
-            "(up(1)||up(2))&&!(up(3)&&(up(1)))",
-            "(up(1) || up(2)) && !(up(3) && up(1))",
-        ),
-        ("up(1) && (up(2) && up(3))", "up(1) && up(2) && up(3)"),
-        (
-            "(up(1) == true) == (up(2) == true)",
-            "(up(1) == true) == (up(2) == true)",
-        ),
-        ("!!leader", "!!leader"),
-        ("now>=2000ms", "now >= 2s"),
-        ("in-flight( to = 1 ) > 0", ""),
-        (
-            "in-flight( to=(1, 2) ,type=MsgApp ) > 0",
-            "in-flight(to=(1,2), type=MsgApp) > 0",
-        ),
-        ("reached(\"a b\")", "reached(\"a b\")"),
-        ("leaders == (3,1)", "leaders == (1,3)"),
-    ] {
-        let read = Predicate::parse(written).map(|read| read.to_string());
-        assert_eq!(read.unwrap_or_default(), canonical, "{written}");
+        assert!(commands.insert(row.name), "{}", row.name);
+        let args: BTreeSet<_> = row.args.iter().map(|arg| arg.name).collect();
+        assert_eq!(args.len(), row.args.len(), "{}", row.name);
+        let groups = row.args.iter().filter(|arg| arg.kind == ValueKind::Group);
+        assert!(groups.count() <= 1);
     }
 }
 
@@ -183,13 +41,8 @@ fn and_binds_tighter_than_or_and_not_tighter_than_both() {
 fn messages_are_selected_by_position_and_count() {
     let base = "campaign 1\nstabilize 1\n";
     let left = |command: &str| {
-        let timeline = by_hand(&format!("{base}{command}"));
-        timeline
-            .lab()
-            .messages()
-            .iter()
-            .map(|message| message.to)
-            .collect::<Vec<_>>()
+        let messages = by_hand(&format!("{base}{command}")).lab().messages();
+        Vec::from_iter(messages.iter().map(|message| message.to))
     };
     assert_eq!(left(""), [2, 3]);
     assert_eq!(left("drop first"), [3]);
@@ -266,35 +119,23 @@ fn quoted_texts_may_contain_any_character() {
 
 #[test]
 fn an_added_node_can_be_used_from_then_on() {
-    let read = |commands: &str| {
-        file::scenario(
-            &format!("cluster nodes=3\n{commands}"),
-            &OpenOptions::default(),
-        )
-    };
-    assert!(read("add-node\ncrash 4\n").is_ok());
-    assert!(read("crash 4\nadd-node\n").is_err());
+    assert!(format("cluster nodes=3\nadd-node\ncrash 4\n").is_ok());
+    assert!(format("cluster nodes=3\ncrash 4\nadd-node\n").is_err());
 }
 
 #[test]
 fn looks_and_goals_are_recorded_and_change_nothing() {
     let plain = "cluster nodes=3 clock=off\ncampaign 1\nstabilize\n";
     let story = "cluster nodes=3 clock=off\ncampaign 1\nlook 1 follower=3 index=1\nstabilize\nlook 2\ngoal violated allow=(rules,settings)\n";
-    let run = play(story, &OpenOptions::default()).expect("it runs");
-    let before = play(plain, &OpenOptions::default()).expect("it runs");
+    let run = played(story);
+    let before = played(plain);
     assert!(run.timeline.lab() == before.timeline.lab());
-    let fields = |look: &Look| {
-        (
-            look.line,
-            look.position,
-            look.node,
-            look.follower,
-            look.index,
-        )
-    };
-    let looks: Vec<_> = run.looks.iter().map(fields).collect();
-    assert_eq!(looks[0], (3, 1, 1, Some(3), Some(1)));
-    assert_eq!(looks[1], (5, run.timeline.len(), 2, None, None));
+    let place = |look: &Look| (look.line, look.position);
+    let places: Vec<_> = run.looks.iter().map(place).collect();
+    assert_eq!(places, [(3, 1), (5, run.timeline.len())]);
+    let target = |look: &Look| (look.node, look.follower, look.index);
+    let targets: Vec<_> = run.looks.iter().map(target).collect();
+    assert_eq!(targets, [(1, Some(3), Some(1)), (2, None, None)]);
     let off = Input::Set(Setting::Rule {
         rule: Rule::Raft(raft_core::Rule::OwnTermCommit),
         on: false,
@@ -310,9 +151,7 @@ fn looks_and_goals_are_recorded_and_change_nothing() {
         (" allow=(settings)", [false, true]),
         (" allow=(rules,settings)", [true, true]),
     ] {
-        let story = format!("{plain}goal leader == 2{allow}\n");
-        let run = play(&story, &OpenOptions::default()).expect("it runs");
-        let allowed = run.goals[0].allowed;
+        let allowed = played(&format!("{plain}goal leader == 2{allow}\n")).goals[0].allowed;
         assert_eq!(
             [allowed.permits(&off), allowed.permits(&set)],
             permitted,
@@ -326,10 +165,7 @@ fn looks_and_goals_are_recorded_and_change_nothing() {
         "look 1 index=x",
         "look",
     ] {
-        assert!(
-            play(&format!("{plain}{invalid}\n"), &OpenOptions::default()).is_err(),
-            "{invalid}"
-        );
+        error(&format!("{plain}{invalid}\n"));
     }
 }
 
@@ -430,33 +266,6 @@ fn act_knows_the_marks_of_the_timeline() {
     let (timeline, result) = act(timeline, "expect term(1) == at(elected,term(1))");
     assert_eq!(result, Ok(()));
     assert!(act(timeline, "expect reached(electd)").1.is_err());
-}
-
-#[test]
-fn numbers_and_times_can_be_added() {
-    check(
-        "campaign 1\nstabilize\npropose 1 x=1\nstabilize",
-        &[
-            "term(1) + 5 == 6",
-            "last(1)-1 == term(1)",
-            "5 - term(1) - 1 == 3",
-            "5 - (term(1) - 1) == 5",
-            "entry(1,last(1) - 0) == \"x=1\"",
-            "now + 2s >= 2s",
-            "1 - 2 + 3 == 2",
-        ],
-        &["term(1) - 5 < 1", "term(1) - 5 == 0"],
-    );
-    for invalid in ["leader + 1 == 2", "term(1) + 2s == 1", "term(1) + == 1"] {
-        assert!(Predicate::parse(invalid).is_err(), "{invalid}");
-    }
-    let long = format!("{}1 == 1", "1+".repeat(2_000));
-    assert!(
-        !Predicate::parse(&long)
-            .expect("it can be read")
-            .to_string()
-            .is_empty()
-    );
 }
 
 #[test]

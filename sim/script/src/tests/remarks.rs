@@ -3,8 +3,7 @@ use super::*;
 use expect_test::expect_file;
 
 fn remarks(source: &str) -> Vec<String> {
-    let run = play(source, &OpenOptions::default())
-        .unwrap_or_else(|errors| panic!("{source}: {errors:?}"));
+    let run = played(source);
     run.remarks.iter().map(ScriptError::to_string).collect()
 }
 

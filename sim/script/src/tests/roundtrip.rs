@@ -1,7 +1,6 @@
 //! Formatting keeps the meaning; conditions and inputs survive being written and parsed.
 use super::*;
 use crate::command::{self, Args, Command};
-use crate::commands;
 use crate::file::{self, Line};
 use crate::lex::In;
 use crate::scope::Scope;
@@ -113,11 +112,6 @@ fn any_config(seed: u64) -> ClusterConfig {
         0 => default,
         _ => draws.below(below),
     };
-    let mut truth = |default: bool| (number(u64::from(default), 2)) == 1;
-    let (pre_vote, check_quorum, lease_reads) = (truth(false), truth(false), truth(false));
-    let (reorder, async_writes, torn_tail) = (truth(false), truth(false), truth(false));
-    let (report_unreachable, clock) = (truth(false), truth(true));
-    let (no_forwarding, step_down, no_validation) = (truth(false), truth(false), truth(false));
     let voters = 1 + number(2, 9);
     let learners = number(0, 3);
     let first = if learners == 0 { 1 } else { 1 + number(0, 2) };
@@ -140,31 +134,31 @@ fn any_config(seed: u64) -> ClusterConfig {
         delay_ms,
         loss: number(0, 1_001) as u16,
         duplication: number(0, 1_001) as u16,
-        reorder,
+        reorder: number(0, 2) == 1,
         client_timeout_ms: number(default.client_timeout_ms, 100_000),
         client_retries: number(0, 30) as u32,
         fsync_ms,
         max_inflight_msgs: number(8, 300) as usize,
         max_size_per_msg: number(NO_LIMIT, 5_000),
-        pre_vote,
-        check_quorum,
-        lease_reads,
+        pre_vote: number(0, 2) == 1,
+        check_quorum: number(0, 2) == 1,
+        lease_reads: number(0, 2) == 1,
         probe: ProbeStrategy::ALL[number(0, 3) as usize],
-        async_writes,
+        async_writes: number(0, 2) == 1,
         snapshot_every: number(0, 50),
         snapshot_keep: number(0, 9),
         snapshot_ms_per_kib: number(default.snapshot_ms_per_kib, 5_000),
-        torn_tail,
+        torn_tail: number(0, 2) == 1,
         supervisor_ms: number(0, 5_000),
-        report_unreachable,
+        report_unreachable: number(0, 2) == 1,
         max_inflight_bytes: number(0, 9_000),
         max_uncommitted_entries_size: number(0, 9_000),
         max_committed_size_per_ready: number(0, 9_000),
-        disable_proposal_forwarding: no_forwarding,
-        step_down_on_removal: step_down,
-        disable_conf_change_validation: no_validation,
+        disable_proposal_forwarding: number(0, 2) == 1,
+        step_down_on_removal: number(0, 2) == 1,
+        disable_conf_change_validation: number(0, 2) == 1,
         rules,
-        clock,
+        clock: number(1, 2) == 1,
         disks: Vec::new(),
     }
 }
