@@ -96,6 +96,10 @@ fn numbers_out_of_range_are_rejected() {
     );
     check_rejected("cluster\ncrash 18446744073709551615", "a node from 1 to 3");
     check_rejected("cluster\ndelay by=18446744073709551615s all", "duration");
+    check_rejected(
+        "cluster\ndisk 1 1:a snapshot=18446744073709551615",
+        "at most 4611686018427387904",
+    );
     let marks: String = (0..1_001).map(|mark| format!("mark m{mark}\n")).collect();
     check_rejected(
         &format!("cluster nodes=3\n{marks}"),

@@ -11,6 +11,9 @@ use raft_core::{ConfChangeV2, ConfState, Entry, HardState, Index, SnapshotMetada
 const TERM: Kind = Kind::Number("a term");
 const INDEX: Kind = Kind::Number("an index");
 
+/// Maximum index of a snapshot: no log that grows from it overflows.
+const MAX_SNAPSHOT: Index = 1 << 62;
+
 pub(super) const DISK: Row = row(
     "disk",
     &[
@@ -42,6 +45,9 @@ pub(super) const DISK: Row = row(
 pub(crate) fn add(args: &Args<'_>, config: &mut ClusterConfig) -> Parsed<()> {
     let number = |name| args.number(name).unwrap_or(0);
     let index = number("snapshot");
+    if index > MAX_SNAPSHOT {
+        return Err(args.wrong("snapshot", format!("an index of at most {MAX_SNAPSHOT}")));
+    }
     let texts = args.statement.all("entries").iter().zip(0..);
     let entries = texts.map(|(text, at)| {
         let wrong =
