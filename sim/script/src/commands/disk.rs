@@ -63,6 +63,11 @@ pub(crate) fn add(args: &Args<'_>, config: &mut ClusterConfig) -> Parsed<()> {
         .map_or(number("snapshot-term"), |entry| entry.term);
     let (voters, learners) = match args.has("voters") {
         true => (args.nodes("voters"), args.nodes("learners")),
+        false if args.has("learners") => {
+            let (mut voters, learners) = (config.voters.clone(), args.nodes("learners"));
+            voters.retain(|node| !learners.contains(node));
+            (voters, learners)
+        }
         false => (config.voters.clone(), config.learners.clone()),
     };
     let disk = Disk {

@@ -200,6 +200,11 @@ fn machines_that_are_no_members_wait_to_be_added() {
 }
 
 #[test]
+fn a_disk_may_name_only_its_learners() {
+    played("cluster\ndisk 1 learners=3\nexpect learners(1) == 3 && voters(1) == (1,2)");
+}
+
+#[test]
 fn a_stale_lease_read_violates_linearizability() {
     played(
         "cluster checkquorum=true lease-reads=true clock=off\ncampaign 1\nstabilize\n\
