@@ -66,8 +66,9 @@ impl Browser {
         let address = lines.find_map(|line| address_in(&line));
         // A full pipe would block the browser.
         thread::spawn(move || io::copy(&mut output, &mut io::sink()));
+        let advice = format!("cannot start {program}; install Chromium or set CHROME to its path");
         Ok(Self {
-            address: address.ok_or(Error::NoBrowser(program))?,
+            address: address.ok_or(Error(advice))?,
             _process: process,
         })
     }

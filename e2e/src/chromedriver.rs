@@ -22,59 +22,39 @@ const ATTEMPTS: usize = 3;
 
 impl Chromedriver {
     pub(crate) async fn start() -> Result<Self> {
-        let mut output = String::new();
-        for _ in 0..ATTEMPTS {
-            match Self::start_once().await? {
-                Ok(driver) => return Ok(driver),
-                Err(printed) => output = printed,
-            }
-        }
-        Err(start_error(format!(
-            "it ended before it listened: {output}"
-        )))
-    }
-
-    /// Returns what it printed if it ended at once.
-    async fn start_once() -> Result<std::result::Result<Self, String>> {
-        let mut process = Command::new(program())
-            .arg("--port=0")
-            .stdout(Stdio::piped())
-            .stderr(Stdio::null())
-            .kill_on_drop(true)
-            .spawn()
-            .map_err(|reason| start_error(reason.to_string()))?;
-        let stdout = process
-            .stdout
-            .take()
-            .ok_or_else(|| start_error("it has no output".to_owned()))?;
-        let mut lines = BufReader::new(stdout).lines();
+        let program = env::var("CHROMEDRIVER").unwrap_or_else(|_| "chromedriver".to_owned());
+        let advice = "install chromedriver or set CHROMEDRIVER to its path";
+        let fail = |reason: String| Error(format!("cannot start {program}: {reason}; {advice}"));
         let mut output = Vec::new();
-        while let Ok(Some(line)) = lines.next_line().await {
-            if let Some(port) = port_in(&line) {
-                // Keep reading: a full pipe would block chromedriver.
-                tokio::spawn(async move { while let Ok(Some(_)) = lines.next_line().await {} });
-                return Ok(Ok(Self {
-                    port,
-                    _process: process,
-                }));
+        for _ in 0..ATTEMPTS {
+            let mut process = Command::new(&program)
+                .arg("--port=0")
+                .stdout(Stdio::piped())
+                .stderr(Stdio::null())
+                .kill_on_drop(true)
+                .spawn()
+                .map_err(|reason| fail(reason.to_string()))?;
+            let mut lines = BufReader::new(process.stdout.take().expect("it is piped")).lines();
+            output.clear();
+            while let Ok(Some(line)) = lines.next_line().await {
+                if let Some(port) = port_in(&line) {
+                    // Keep reading: a full pipe would block chromedriver.
+                    tokio::spawn(async move { while let Ok(Some(_)) = lines.next_line().await {} });
+                    return Ok(Self {
+                        port,
+                        _process: process,
+                    });
+                }
+                output.push(line);
             }
-            output.push(line);
         }
-        Ok(Err(output.join("; ")))
+        let output = output.join("; ");
+        Err(fail(format!("it ended before it listened: {output}")))
     }
 
     pub(crate) fn url(&self) -> String {
         format!("http://127.0.0.1:{}", self.port)
     }
-}
-
-fn program() -> String {
-    env::var("CHROMEDRIVER").unwrap_or_else(|_| "chromedriver".to_owned())
-}
-
-fn start_error(reason: String) -> Error {
-    let program = program();
-    Error::Chromedriver { program, reason }
 }
 
 /// The port in `ChromeDriver was started successfully on port 41235.`

@@ -4,28 +4,19 @@ use thirtyfour::Key;
 
 use crate::{Error, Result};
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct KeyChord {
-    /// Modifiers, in the order in which they are pressed.
-    pub held: Vec<char>,
-    /// The code point that WebDriver uses for the key.
-    pub key: char,
-}
-
-/// Parses keys separated by spaces. A single character stands for its key; the space bar is `Space`.
-pub(crate) fn parse_keys(text: &str) -> Result<Vec<KeyChord>> {
-    text.split_whitespace().map(chord).collect()
-}
-
-fn chord(word: &str) -> Result<KeyChord> {
-    let mut held = Vec::new();
+/// The code points that WebDriver uses for keys that are held together, in the order in which they are pressed. A single character
+/// stands for its key; the space bar is `Space`.
+pub(crate) fn chord(word: &str) -> Result<Vec<char>> {
+    let expected = "expected a character or a name such as Enter, Tab, ArrowLeft, Shift+Tab";
+    let unknown = || Error(format!("unknown key {word:?}: {expected}"));
+    let mut keys = Vec::new();
     let mut rest = word;
     while let Some((name, after)) = rest.split_once('+').filter(|(_, after)| !after.is_empty()) {
-        held.push(modifier(name).ok_or_else(|| Error::UnknownKey(word.to_owned()))?);
+        keys.push(modifier(name).ok_or_else(unknown)?);
         rest = after;
     }
-    let key = key(rest).ok_or_else(|| Error::UnknownKey(word.to_owned()))?;
-    Ok(KeyChord { held, key })
+    keys.push(key(rest).ok_or_else(unknown)?);
+    Ok(keys)
 }
 
 fn modifier(name: &str) -> Option<char> {
@@ -39,8 +30,7 @@ fn modifier(name: &str) -> Option<char> {
 }
 
 fn key(name: &str) -> Option<char> {
-    let mut chars = name.chars();
-    if let (Some(only), None) = (chars.next(), chars.next()) {
+    if let Ok(only) = name.parse() {
         return Some(only);
     }
     Some(char::from(match name {

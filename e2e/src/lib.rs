@@ -32,16 +32,12 @@ pub mod moments;
 
 /// Every n-th item, beginning with the first. All of them if `RAFTGLASS_ALL` is set, as by `cargo xtask test --all`.
 pub fn some_of<T: Clone>(list: &[T], n: usize) -> Vec<T> {
-    let n = if std::env::var_os("RAFTGLASS_ALL").is_some() {
-        1
-    } else {
-        n
-    };
+    let n = std::env::var_os("RAFTGLASS_ALL").map_or(n, |_| 1);
     list.iter().step_by(n).cloned().collect()
 }
 
 pub use error::{Error, Result};
 pub use page::Page;
-pub use site::{CSP, Site, app, dist_dir, screenshots_dir, single_file_url};
+pub use site::{CSP, Site, app, copy_dist, dist_dir, single_file_url, workspace};
 pub use size::Size;
 pub use thirtyfour;

@@ -1,6 +1,6 @@
 //! Twelve named moments of the page, for screenshots, and for checks of accessibility and layout.
 
-use crate::{Page, Result, Site, Size};
+use crate::{Page, Result, Site};
 
 /// A state of the page, and the way to reach it.
 #[derive(Clone, Copy, Debug)]
@@ -123,14 +123,15 @@ impl Moment {
     /// Opens the page at this moment.
     ///
     /// # Errors
-    /// Errors of the browser; [`crate::Error::NeverTrue`] if the moment is not reached.
+    /// Errors of the browser; also if the moment is not reached.
     pub async fn visit(&self, page: &Page, site: &Site, options: &str) -> Result {
         page.visit(&site.url(&format!("?{}{options}", self.query)))
             .await?;
         page.until(ANY).await?;
         page.keys(self.first).await?;
+        let holds = format!("return !!({})", self.condition);
         for _ in 0..MAX_STEPS {
-            if self.step.is_empty() || self.holds(page).await? {
+            if self.step.is_empty() || page.read(&holds).await? {
                 break;
             }
             page.keys(self.step).await?;
@@ -138,20 +139,10 @@ impl Moment {
         page.until(self.condition).await?;
         page.keys(self.last).await
     }
-
-    async fn holds(&self, page: &Page) -> Result<bool> {
-        let value = page.js(&format!("return !!({})", self.condition)).await?;
-        Ok(value == serde_json::Value::Bool(true))
-    }
 }
 
 pub const THEMES: [&str; 3] = ["light", "dark", "projector"];
 pub const LOCALES: [&str; 2] = ["en", "zh"];
-
-/// A size in a file name: `1440x900`.
-pub fn size_name(size: Size) -> String {
-    format!("{}x{}", size.width, size.height)
-}
 
 /// Finds texts that are cut off, and elements that are wider than their pane or the page. Texts with an ellipsis and scrolling
 /// code are fine.
@@ -174,7 +165,7 @@ const CUT_OFF: &str = "
 /// Visits a moment, and returns its problems of accessibility and layout.
 ///
 /// # Errors
-/// Errors of the browser; [`crate::Error::NeverTrue`] if the moment is not reached.
+/// Errors of the browser; also if the moment is not reached.
 pub async fn problems(
     page: &Page,
     site: &Site,
@@ -182,7 +173,7 @@ pub async fn problems(
     options: &str,
 ) -> Result<Vec<String>> {
     moment.visit(page, site, options).await?;
-    let cut: Vec<String> = serde_json::from_value(page.js(CUT_OFF).await?).unwrap_or_default();
+    let cut: Vec<String> = page.read(CUT_OFF).await?;
     let found = page.axe().await?.into_iter().chain(cut);
     Ok(found
         .map(|problem| format!("{}{options}: {problem}", moment.name))

@@ -6,13 +6,14 @@ use std::{
     time::{Duration, Instant},
 };
 
+use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use thirtyfour::{
     ChromeCapabilities, ChromiumLikeCapabilities, LoggingPrefsLogLevel, WebDriver, WebElement,
     prelude::By,
 };
 
-use crate::{Error, Result, Size, browser::Browser, chromedriver::Chromedriver, screenshots_dir};
+use crate::{Error, Result, Size, browser::Browser, chromedriver::Chromedriver, workspace};
 
 /// Timeout of [`Page::wait_for`].
 const TIMEOUT: Duration = Duration::from_secs(20);
@@ -41,6 +42,13 @@ impl Page {
         Ok(page)
     }
 
+    /// Opens a URL at the main size, and waits for the load event.
+    pub async fn at(url: &str) -> Result<Self> {
+        let page = Self::open(Size::DESKTOP).await?;
+        page.goto(url).await?;
+        Ok(page)
+    }
+
     /// The WebDriver session, for everything that this type does not cover.
     pub fn driver(&self) -> &WebDriver {
         &self.driver
@@ -65,14 +73,15 @@ impl Page {
 
     pub async fn resize(&self, size: Size) -> Result {
         let metrics = json!({ "width": size.width, "height": size.height, "deviceScaleFactor": 1, "mobile": size.touch });
-        self.cdp("Emulation.setDeviceMetricsOverride", metrics)
-            .await?;
-        self.cdp(
-            "Emulation.setTouchEmulationEnabled",
-            json!({ "enabled": size.touch }),
-        )
-        .await
-        .map(drop)
+        self.emulate("setDeviceMetricsOverride", metrics).await?;
+        let touch = json!({ "enabled": size.touch });
+        self.emulate("setTouchEmulationEnabled", touch).await
+    }
+
+    /// Sends a command of the domain `Emulation` of the Chrome DevTools protocol.
+    pub async fn emulate(&self, command: &str, params: Value) -> Result {
+        self.cdp(&format!("Emulation.{command}"), params).await?;
+        Ok(())
     }
 
     /// Emulates media features such as `("prefers-color-scheme", "dark")`, `("prefers-reduced-motion", "reduce")`,
@@ -82,32 +91,53 @@ impl Page {
             .iter()
             .map(|(name, value)| json!({ "name": name, "value": value }))
             .collect();
-        self.cdp(
-            "Emulation.setEmulatedMedia",
-            json!({ "features": features }),
-        )
-        .await
-        .map(drop)
+        self.emulate("setEmulatedMedia", json!({ "features": features }))
+            .await
     }
 
     /// Sets the preferred languages, such as `zh-CN,zh`, for pages opened from now on.
     pub async fn prefer_languages(&self, languages: &str) -> Result {
         let agent = self.js("return navigator.userAgent").await?;
         let languages = json!({ "userAgent": agent, "acceptLanguage": languages });
-        self.cdp("Emulation.setUserAgentOverride", languages)
-            .await
-            .map(drop)
+        self.emulate("setUserAgentOverride", languages).await
+    }
+
+    /// Runs a script before those of every page that is opened from now on.
+    pub async fn run_first(&self, source: &str) -> Result {
+        let command = "Page.addScriptToEvaluateOnNewDocument";
+        self.cdp(command, json!({ "source": source })).await?;
+        Ok(())
+    }
+
+    /// Lets requests fail whose URL matches a pattern with `*`.
+    pub async fn block(&self, pattern: &str) -> Result {
+        self.cdp("Network.enable", json!({})).await?;
+        let urls = json!({ "urls": [pattern] });
+        self.cdp("Network.setBlockedURLs", urls).await.map(drop)
     }
 
     /// Runs the body of an async JavaScript function, and returns its value.
     pub async fn js(&self, body: &str) -> Result<Value> {
+        self.read(body).await
+    }
+
+    /// As [`Page::js`], for a value of a known type.
+    pub async fn read<T: DeserializeOwned>(&self, body: &str) -> Result<T> {
         let wrapped = format!("return (async () => {{ {body}\n }})()");
-        Ok(self
-            .driver
-            .execute(wrapped, Vec::new())
-            .await?
-            .json()
-            .clone())
+        Ok(self.driver.execute(wrapped, Vec::new()).await?.convert()?)
+    }
+
+    /// Reads a property or calls a method of the first element that matches: `value`, `focus()`.
+    pub async fn of(&self, css: &str, member: &str) -> Result<Value> {
+        self.js(&format!("return document.querySelector({css:?}).{member}"))
+            .await
+    }
+
+    /// Fails unless a JavaScript expression has this value now.
+    pub async fn expect(&self, expression: &str, expected: impl Into<Value>) -> Result {
+        let found = self.js(&format!("return ({expression})")).await?;
+        assert_eq!(found, expected.into(), "{expression}");
+        Ok(())
     }
 
     /// Sends a command of the Chrome DevTools protocol.
@@ -119,6 +149,23 @@ impl Page {
     pub async fn until(&self, condition: &str) -> Result<Value> {
         let look = async || self.js(&format!("return ({condition})")).await;
         self.wait_for(condition, look, is_truthy).await
+    }
+
+    /// Waits until an element matches.
+    pub async fn shows(&self, css: &str) -> Result {
+        self.says(css, "").await
+    }
+
+    /// Waits until the first element that matches contains these words.
+    pub async fn says(&self, css: &str, words: &str) -> Result {
+        let says = format!("document.querySelector({css:?})?.textContent.includes({words:?})");
+        self.until(&says).await.map(drop)
+    }
+
+    /// Waits until the logs of so many nodes are drawn.
+    pub async fn shows_lanes(&self, count: usize) -> Result {
+        let drawn = format!("document.querySelectorAll('.lane').length === {count}");
+        self.until(&drawn).await.map(drop)
     }
 
     /// Looks again and again until what is seen meets a condition, and returns it.
@@ -136,12 +183,12 @@ impl Page {
             }
             if start.elapsed() > TIMEOUT {
                 let name = format!("never-true-{}", std::process::id());
-                return Err(Error::NeverTrue {
-                    condition: condition.to_owned(),
-                    waited: TIMEOUT,
-                    last: format!("{seen:?}"),
-                    picture: self.screenshot(&name).await.ok(),
-                });
+                let mut text =
+                    format!("not true within {TIMEOUT:?}: {condition} (last value: {seen:?})");
+                if let Ok(picture) = self.screenshot(&name).await {
+                    text += &format!("; picture: {}", picture.display());
+                }
+                return Err(Error(text));
             }
             tokio::time::sleep(POLL).await;
         }
@@ -177,7 +224,7 @@ impl Page {
 
     /// Takes a screenshot, `target/screenshots/<name>.png`, and returns its path.
     pub async fn screenshot(&self, name: &str) -> Result<PathBuf> {
-        let path = screenshots_dir().join(name).with_extension("png");
+        let path = workspace().join(format!("target/screenshots/{name}.png"));
         self.screenshot_to(&path).await?;
         Ok(path)
     }

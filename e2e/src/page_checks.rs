@@ -37,25 +37,16 @@ impl Page {
     /// Fails if anything outside of `site` was requested since the last call of [`Page::requests`].
     pub async fn expect_only_requests_to(&self, site: &Site) -> Result {
         let home = site.url("");
-        let foreign = self
-            .requests()
-            .await?
-            .into_iter()
-            .filter(|url| is_foreign(url, &home))
-            .collect();
+        let own = [&home, "data:", "blob:", "about:"];
+        let mut foreign = self.requests().await?;
+        foreign.retain(|url| !own.iter().any(|start| url.starts_with(start)));
         expect_none("network log", foreign)
     }
 
     /// The violations that axe-core finds, as `rule: description [elements]`.
     pub async fn axe(&self) -> Result<Vec<String>> {
         self.driver().execute(AXE, Vec::new()).await?;
-        let broken = self.js(RUN_AXE).await?;
-        let lines = broken
-            .as_array()
-            .into_iter()
-            .flatten()
-            .filter_map(Value::as_str);
-        Ok(lines.map(str::to_owned).collect())
+        self.read(RUN_AXE).await
     }
 
     /// Fails if axe-core finds a violation.
@@ -64,29 +55,16 @@ impl Page {
     }
 }
 
-fn expect_none(place: &'static str, lines: Vec<String>) -> Result {
-    if lines.is_empty() {
-        Ok(())
-    } else {
-        Err(Error::Unwanted { place, lines })
+fn expect_none(place: &str, lines: Vec<String>) -> Result {
+    match (lines.len(), lines.join("\n  ")) {
+        (0, _) => Ok(()),
+        (count, all) => Err(Error(format!("{count} unwanted in the {place}:\n  {all}"))),
     }
 }
 
 fn requested_url(log_message: &str) -> Option<String> {
     let event: Value = serde_json::from_str(log_message).ok()?;
     let event = &event["message"];
-    let is_request = event["method"] == "Network.requestWillBeSent";
-    is_request.then(|| {
-        event["params"]["request"]["url"]
-            .as_str()
-            .unwrap_or_default()
-            .to_owned()
-    })
-}
-
-fn is_foreign(url: &str, home: &str) -> bool {
-    let is_local = ["data:", "blob:", "about:"]
-        .iter()
-        .any(|scheme| url.starts_with(scheme));
-    !is_local && !url.starts_with(home)
+    let url = event["params"]["request"]["url"].as_str()?;
+    (event["method"] == "Network.requestWillBeSent").then(|| url.to_owned())
 }

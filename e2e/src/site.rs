@@ -2,8 +2,8 @@
 
 use std::{
     env, fs,
-    net::SocketAddr,
     path::{Path, PathBuf},
+    process::Command,
 };
 
 use axum::{
@@ -24,9 +24,8 @@ pub const CSP: &str = include_str!("../../xtask/csp.txt").trim_ascii();
 /// Serves a folder on a free local port until dropped.
 #[derive(Debug)]
 pub struct Site {
-    address: SocketAddr,
-    /// Starts and ends with `/`.
-    prefix: String,
+    /// The URL of the folder, with a trailing slash.
+    base: String,
     task: JoinHandle<()>,
 }
 
@@ -36,50 +35,38 @@ impl Site {
     pub async fn dist(prefix: &str) -> Result<Self> {
         let dir = dist_dir();
         if !dir.join("index.html").is_file() {
-            return Err(Error::NoDist(dir));
+            return Err(not_built(&dir.join("index.html"), "build"));
         }
         let worker = ([(header::CONTENT_TYPE, "text/javascript")], "");
-        let files = Router::new()
-            .route("/sw.js", get(async move || worker))
-            .fallback_service(ServeDir::new(dir));
+        let files = files(&dir).route("/sw.js", get(async move || worker));
         Self::with_policy(files, prefix).await
     }
 
     /// Serves the built page with gzip compression.
     pub async fn packed() -> Result<Self> {
-        let files = Router::new().fallback_service(ServeDir::new(dist_dir()));
-        Self::serve(files.layer(CompressionLayer::new()), "").await
+        Self::serve(files(&dist_dir()).layer(CompressionLayer::new()), "").await
     }
 
     /// Serves a folder at the root, without the policy.
     pub async fn open_folder(dir: &Path) -> Result<Self> {
-        Self::serve(Router::new().fallback_service(ServeDir::new(dir)), "").await
+        Self::serve(files(dir), "").await
     }
 
     /// Serves host pages at the root and the built page under `/raftglass/`, whose files every origin may load. `policy` adds the
     /// Content-Security-Policy, extended by frames of the same site. Some tools for slides do not work with it.
     pub async fn course(pages: &Path, policy: bool) -> Result<Self> {
-        let mut router = Router::new()
-            .nest_service("/raftglass", ServeDir::new(dist_dir()))
-            .fallback_service(ServeDir::new(pages))
-            .layer(SetResponseHeaderLayer::overriding(
-                header::ACCESS_CONTROL_ALLOW_ORIGIN,
-                HeaderValue::from_static("*"),
-            ));
+        let router = files(pages).nest_service("/raftglass", ServeDir::new(dist_dir()));
+        let mut router = with_header(router, header::ACCESS_CONTROL_ALLOW_ORIGIN, "*");
         if policy {
-            let text = format!("{CSP}; frame-src 'self'");
-            let value = HeaderValue::from_str(&text).expect("a policy is made of plain letters");
-            router = router.layer(SetResponseHeaderLayer::overriding(
-                header::CONTENT_SECURITY_POLICY,
-                value,
-            ));
+            let policy = format!("{CSP}; frame-src 'self'");
+            router = with_header(router, header::CONTENT_SECURITY_POLICY, &policy);
         }
         Self::serve(router, "").await
     }
 
     /// Serves a folder under `prefix`, with the policy.
     pub async fn folder(dir: &Path, prefix: &str) -> Result<Self> {
-        Self::with_policy(Router::new().fallback_service(ServeDir::new(dir)), prefix).await
+        Self::with_policy(files(dir), prefix).await
     }
 
     async fn with_policy(files: Router, prefix: &str) -> Result<Self> {
@@ -88,11 +75,7 @@ impl Site {
             "" => files,
             _ => Router::new().nest_service(&format!("/{bare}"), files),
         };
-        let policy = HeaderValue::from_static(CSP);
-        let router = router.layer(SetResponseHeaderLayer::overriding(
-            header::CONTENT_SECURITY_POLICY,
-            policy,
-        ));
+        let router = with_header(router, header::CONTENT_SECURITY_POLICY, CSP);
         Self::serve(router, bare).await
     }
 
@@ -103,26 +86,14 @@ impl Site {
         let address = listener.local_addr().map_err(Error::io("127.0.0.1:0"))?;
         let task =
             tokio::spawn(async move { axum::serve(listener, router).await.unwrap_or_default() });
-        let prefix = if bare.is_empty() {
-            "/".to_owned()
-        } else {
-            format!("/{bare}/")
-        };
-        Ok(Self {
-            address,
-            prefix,
-            task,
-        })
-    }
-
-    /// Scheme, host and port, without a trailing slash.
-    pub fn origin(&self) -> String {
-        format!("http://{}", self.address)
+        let slash = if bare.is_empty() { "" } else { "/" };
+        let base = format!("http://{address}/{bare}{slash}");
+        Ok(Self { base, task })
     }
 
     /// The URL of `rest` (a file name, a query, or nothing) below the prefix.
     pub fn url(&self, rest: &str) -> String {
-        format!("{}{}{rest}", self.origin(), self.prefix)
+        format!("{}{rest}", self.base)
     }
 }
 
@@ -130,6 +101,29 @@ impl Drop for Site {
     fn drop(&mut self) {
         self.task.abort();
     }
+}
+
+fn files(dir: &Path) -> Router {
+    Router::new().fallback_service(ServeDir::new(dir))
+}
+
+fn with_header(router: Router, name: header::HeaderName, value: &str) -> Router {
+    let value = HeaderValue::from_str(value).expect("it is made of plain letters");
+    router.layer(SetResponseHeaderLayer::overriding(name, value))
+}
+
+fn not_built(file: &Path, command: &str) -> Error {
+    let file = file.display();
+    Error(format!("no {file}: run `cargo xtask {command}` first"))
+}
+
+/// Copies the built page to a folder that does not exist yet.
+pub fn copy_dist(to: &Path) -> Result {
+    fs::create_dir_all(to.parent().unwrap_or(to)).map_err(Error::io(to.display()))?;
+    let mut copy = Command::new("cp");
+    let status = copy.arg("-RL").arg(dist_dir()).arg(to).status();
+    assert!(status.is_ok_and(|status| status.success()), "{copy:?}");
+    Ok(())
 }
 
 /// The folder of the built page: `RAFTGLASS_DIST`, or else `dist/` of this workspace.
@@ -152,16 +146,12 @@ pub fn single_file_url() -> Result<String> {
     if file.is_file() {
         Ok(format!("file://{}", file.display()))
     } else {
-        Err(Error::NoSingleFile(file))
+        Err(not_built(&file, "single-file"))
     }
 }
 
-/// The folder for screenshots: `target/screenshots/` of this workspace.
-pub fn screenshots_dir() -> PathBuf {
-    workspace().join("target").join("screenshots")
-}
-
-fn workspace() -> PathBuf {
+/// The folder of the repository.
+pub fn workspace() -> PathBuf {
     let e2e = env::var_os("CARGO_MANIFEST_DIR")
         .map_or_else(|| env!("CARGO_MANIFEST_DIR").into(), PathBuf::from);
     e2e.parent().map(Path::to_path_buf).unwrap_or(e2e)

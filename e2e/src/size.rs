@@ -1,7 +1,7 @@
 //! The screen sizes that the page is designed for.
 
 /// A screen.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Size {
     /// Width in CSS pixels, which is also that of screenshots.
     pub width: u32,

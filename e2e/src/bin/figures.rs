@@ -64,17 +64,10 @@ async fn main() -> Result {
         page.cdp("Network.emulateNetworkConditions", network)
             .await?;
         slow_down(&page, 4).await?;
-        page.cdp(
-            "Page.addScriptToEvaluateOnNewDocument",
-            json!({ "source": WATCH }),
-        )
-        .await?;
+        page.run_first(WATCH).await?;
         page.goto(&site.url(query)).await?;
         page.until("window.readyAt").await?;
-        let [poster, ready] = numbers(
-            page.js("return [window.posterAt ?? NaN, window.readyAt]")
-                .await?,
-        );
+        let [poster, ready] = numbers(page.js("return [window.posterAt, readyAt]").await?);
         println!("  {query}: {poster:.0}, {ready:.0}");
         page.close().await?;
     }
@@ -99,9 +92,8 @@ async fn play(page: &Page) -> Result {
 
 /// Slows down the processor for this page by a factor.
 async fn slow_down(page: &Page, rate: u32) -> Result {
-    page.cdp("Emulation.setCPUThrottlingRate", json!({ "rate": rate }))
+    page.emulate("setCPUThrottlingRate", json!({ "rate": rate }))
         .await
-        .map(drop)
 }
 
 fn numbers<const N: usize>(list: Value) -> [f64; N] {

@@ -4,7 +4,7 @@
 
 use std::{env, path::PathBuf, process::ExitCode, time::Duration};
 
-use e2e::{Page, Result, Site, Size};
+use e2e::{Error, Page, Result, Site, Size};
 
 #[tokio::main]
 async fn main() -> ExitCode {
@@ -16,11 +16,7 @@ async fn main() -> ExitCode {
         }
     };
     match shot.take().await {
-        Ok(printed) => {
-            printed.iter().for_each(|line| println!("{line}"));
-            println!("{}", shot.out.display());
-            ExitCode::SUCCESS
-        }
+        Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             eprintln!("shot: {error}");
             ExitCode::FAILURE
@@ -42,6 +38,7 @@ URL is an address, or dist:REST for the built page, such as dist:?nodes=5 or dis
   --print CODE      print what this code returns
   --axe             print what axe-core finds";
 
+#[derive(Default)]
 struct Shot {
     /// A URL, or `dist:` and a path or query of the built page.
     url: String,
@@ -65,56 +62,38 @@ struct Shot {
 
 impl Shot {
     /// Parses a command line without the program's name.
-    fn parse(args: impl IntoIterator<Item = String>) -> std::result::Result<Self, String> {
-        let mut args = args.into_iter();
-        let mut next = |name: &str| args.next().ok_or_else(|| format!("{name} is missing"));
-        let url = next("URL")?;
-        let out = PathBuf::from(next("OUT.png")?);
-        let size = Size::new(
-            number("WIDTH", &next("WIDTH")?)?,
-            number("HEIGHT", &next("HEIGHT")?)?,
-        );
-        let wait = Duration::from_millis(300);
+    fn parse(mut args: impl Iterator<Item = String>) -> Result<Self> {
+        let mut next = |name: &str| args.next().ok_or(Error(format!("{name} is missing")));
         let mut shot = Self {
-            url,
-            out,
-            size,
-            wait,
-            media: Vec::new(),
-            languages: None,
-            js: None,
-            keys: None,
-            print: None,
-            axe: false,
+            url: next("URL")?,
+            out: next("OUT.png")?.into(),
+            size: Size::new(
+                number("WIDTH", &next("WIDTH")?)?,
+                number("HEIGHT", &next("HEIGHT")?)?,
+            ),
+            wait: Duration::from_millis(300),
+            ..Self::default()
         };
-        while let Ok(option) = next("") {
-            shot.option(&option, || next(&format!("the value of {option}")))?;
+        while let Ok(name) = next("") {
+            let mut value = || next(&format!("the value of {name}"));
+            match name.as_str() {
+                "--dark" => shot.media.push(("prefers-color-scheme", "dark")),
+                "--calm" => shot.media.push(("prefers-reduced-motion", "reduce")),
+                "--touch" => shot.size.touch = true,
+                "--lang" => shot.languages = Some(value()?),
+                "--js" => shot.js = Some(value()?),
+                "--keys" => shot.keys = Some(value()?),
+                "--wait" => shot.wait = Duration::from_millis(number("--wait", &value()?)?.into()),
+                "--print" => shot.print = Some(value()?),
+                "--axe" => shot.axe = true,
+                _ => return Err(Error(format!("unknown option {name}"))),
+            }
         }
         Ok(shot)
     }
 
-    fn option(
-        &mut self,
-        name: &str,
-        mut value: impl FnMut() -> std::result::Result<String, String>,
-    ) -> std::result::Result<(), String> {
-        match name {
-            "--dark" => self.media.push(("prefers-color-scheme", "dark")),
-            "--calm" => self.media.push(("prefers-reduced-motion", "reduce")),
-            "--touch" => self.size.touch = true,
-            "--lang" => self.languages = Some(value()?),
-            "--js" => self.js = Some(value()?),
-            "--keys" => self.keys = Some(value()?),
-            "--wait" => self.wait = Duration::from_millis(number("--wait", &value()?)?.into()),
-            "--print" => self.print = Some(value()?),
-            "--axe" => self.axe = true,
-            _ => return Err(format!("unknown option {name}")),
-        }
-        Ok(())
-    }
-
-    /// Opens the page, executes the options and takes the screenshot. Returns the lines to print, including console errors.
-    async fn take(&self) -> Result<Vec<String>> {
+    /// Opens the page, executes the options, prints the errors of the console, and takes the screenshot.
+    async fn take(&self) -> Result {
         let page = Page::open(self.size).await?;
         page.emulate_media(&self.media).await?;
         if let Some(languages) = &self.languages {
@@ -128,14 +107,6 @@ impl Shot {
             }
             None => page.goto(&self.url).await?,
         }
-        let printed = self.act(&page).await?;
-        page.screenshot_to(&self.out).await?;
-        page.driver().clone().quit().await?;
-        Ok(printed)
-    }
-
-    async fn act(&self, page: &Page) -> Result<Vec<String>> {
-        let mut printed = Vec::new();
         if let Some(code) = &self.js {
             page.js(code).await?;
         }
@@ -144,27 +115,23 @@ impl Shot {
         }
         tokio::time::sleep(self.wait).await;
         if let Some(code) = &self.print {
-            printed.push(page.js(code).await?.to_string());
+            println!("{}", page.js(code).await?);
         }
         if self.axe {
-            printed.extend(
-                page.axe()
-                    .await?
-                    .into_iter()
-                    .map(|line| format!("axe: {line}")),
-            );
+            for line in page.axe().await? {
+                println!("axe: {line}");
+            }
         }
-        printed.extend(
-            page.console()
-                .await?
-                .into_iter()
-                .map(|line| format!("console: {line}")),
-        );
-        Ok(printed)
+        for line in page.console().await? {
+            println!("console: {line}");
+        }
+        page.screenshot_to(&self.out).await?;
+        println!("{}", self.out.display());
+        Ok(page.driver().clone().quit().await?)
     }
 }
 
-fn number(name: &str, text: &str) -> std::result::Result<u32, String> {
+fn number(name: &str, text: &str) -> Result<u32> {
     text.parse()
-        .map_err(|_| format!("{name} must be a whole number, not {text:?}"))
+        .map_err(|_| Error(format!("{name} must be a whole number, not {text:?}")))
 }

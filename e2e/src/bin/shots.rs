@@ -8,7 +8,7 @@ use std::{
     process::ExitCode,
 };
 
-use e2e::moments::{self, LOCALES, Moment, THEMES, size_name};
+use e2e::moments::{self, LOCALES, THEMES};
 use e2e::{Page, Result, Site, Size};
 
 #[tokio::main]
@@ -19,13 +19,10 @@ async fn main() -> ExitCode {
         return ExitCode::from(2);
     };
     let wanted: Vec<String> = args.collect();
-    let exists = |name: &String| moments::ALL.iter().any(|moment| moment.name == name);
-    if let Some(name) = wanted.iter().find(|name| !exists(name)) {
-        let names: Vec<&str> = moments::ALL.iter().map(|moment| moment.name).collect();
-        eprintln!(
-            "shots: there is no moment “{name}”; known are {}",
-            names.join(", ")
-        );
+    let names = moments::ALL.map(|moment| moment.name);
+    if let Some(name) = wanted.iter().find(|name| !names.contains(&name.as_str())) {
+        let names = names.join(", ");
+        eprintln!("shots: there is no moment “{name}”; known are {names}");
         return ExitCode::from(2);
     }
     match take(&folder, &wanted).await {
@@ -49,12 +46,16 @@ async fn take(folder: &Path, wanted: &[String]) -> Result<usize> {
         .filter(|moment| wanted.is_empty() || wanted.iter().any(|name| name == moment.name))
     {
         let mut sheet = Vec::new();
-        for size in Size::ALL {
+        for size @ Size { width, height, .. } in Size::ALL {
             let page = Page::open(size).await?;
             for theme in THEMES {
                 for locale in LOCALES {
-                    let name = format!("{}-{}-{theme}-{locale}.png", moment.name, size_name(size));
-                    picture(&page, &site, moment, (theme, locale), &folder.join(&name)).await?;
+                    let name = format!("{}-{width}x{height}-{theme}-{locale}.png", moment.name);
+                    let options = format!("&theme={theme}&locale={locale}");
+                    moment.visit(&page, &site, &options).await?;
+                    // Wait for the animations of messages.
+                    tokio::time::sleep(std::time::Duration::from_millis(320)).await;
+                    page.screenshot_to(&folder.join(&name)).await?;
                     sheet.push(name);
                     count += 1;
                 }
@@ -65,20 +66,6 @@ async fn take(folder: &Path, wanted: &[String]) -> Result<usize> {
         println!("{}: {} pictures", moment.name, sheet.len());
     }
     Ok(count)
-}
-
-async fn picture(
-    page: &Page,
-    site: &Site,
-    moment: &Moment,
-    (theme, locale): (&str, &str),
-    out: &Path,
-) -> Result {
-    let options = format!("&theme={theme}&locale={locale}");
-    moment.visit(page, site, &options).await?;
-    // Wait for the animations of messages.
-    tokio::time::sleep(std::time::Duration::from_millis(320)).await;
-    page.screenshot_to(out).await
 }
 
 /// Writes a page with all screenshots of a moment side by side.

@@ -39,11 +39,7 @@ struct Browser {
 
 /// Whether a program is installed; reports it if not.
 fn is_installed(program: &str, advice: &str) -> bool {
-    let found = Command::new(program)
-        .arg("--version")
-        .stdout(Stdio::null())
-        .stderr(Stdio::null())
-        .status();
+    let found = Command::new(program).arg("--version").output();
     if found.is_err() {
         report_skipped(&format!("no {program}; {advice}"));
     }
@@ -62,14 +58,10 @@ async fn firefox() -> Result<Option<Browser>> {
         report_skipped("no firefox; `apt-get install firefox-esr` has it");
         return Ok(None);
     }
-    let port = free_port()?;
-    let mut driver = Command::new("geckodriver");
-    driver.arg(format!("--port={port}"));
+    let driver = Command::new("geckodriver");
     let mut wanted = DesiredCapabilities::firefox();
     wanted.set_headless()?;
-    open(driver, port, wanted.into(), Vec::new())
-        .await
-        .map(Some)
+    open(driver, wanted.into(), Vec::new()).await.map(Some)
 }
 
 /// Starts WebKitGTK on a virtual screen; `None` if a part of it is missing.
@@ -98,10 +90,8 @@ async fn webkit() -> Result<Option<Browser>> {
             .read_line(&mut display)
             .map_err(Error::io("Xvfb"))?;
     }
-    let port = free_port()?;
     let mut driver = Command::new("WebKitWebDriver");
     driver
-        .arg(format!("--port={port}"))
         .env("DISPLAY", format!(":{}", display.trim()))
         .env("LIBGL_ALWAYS_SOFTWARE", "1")
         // The sandbox does not work in containers, and the browser opens only our page.
@@ -109,7 +99,7 @@ async fn webkit() -> Result<Option<Browser>> {
     let mut wanted = Capabilities::new();
     let options = json!({ "binary": browser, "args": ["--automation"] });
     wanted.set("webkitgtk:browserOptions", options)?;
-    open(driver, port, wanted, vec![screen]).await.map(Some)
+    open(driver, wanted, vec![screen]).await.map(Some)
 }
 
 /// WebKitGTK's browser for automation on Debian: `/usr/lib/<machine>/webkit2gtk-4.1/MiniBrowser`.
@@ -118,28 +108,24 @@ fn mini_browser() -> Option<PathBuf> {
         let entries = fs::read_dir(folder).into_iter().flatten().flatten();
         entries.map(|entry| entry.path())
     };
-    let mut found: Vec<PathBuf> = below("/usr/lib".into())
+    below("/usr/lib".into())
         .filter(|folder| folder.to_string_lossy().contains("-linux-"))
         .flat_map(below)
         .filter(|folder| folder.to_string_lossy().contains("/webkit"))
         .map(|folder| folder.join("MiniBrowser"))
         .filter(|file| file.is_file())
-        .collect();
-    found.sort();
-    found.pop()
+        .max()
 }
 
-fn free_port() -> Result<u16> {
-    let free = TcpListener::bind("127.0.0.1:0").and_then(|listener| listener.local_addr());
-    Ok(free.map_err(Error::io("127.0.0.1:0"))?.port())
-}
-
+/// Starts a driver on a free port, and a browser with it.
 async fn open(
     mut driver: Command,
-    port: u16,
     wanted: Capabilities,
     mut programs: Vec<Program>,
 ) -> Result<Browser> {
+    let free = TcpListener::bind("127.0.0.1:0").and_then(|listener| listener.local_addr());
+    let port = free.map_err(Error::io("127.0.0.1:0"))?.port();
+    driver.arg(format!("--port={port}"));
     let child = driver.stdout(Stdio::null()).stderr(Stdio::null()).spawn();
     programs.push(Program(child.map_err(Error::io("the driver"))?));
     let start = Instant::now();
@@ -168,24 +154,26 @@ impl Browser {
     /// Waits until a JavaScript expression is truthy.
     async fn until(&self, condition: &str) -> Result {
         let start = Instant::now();
-        loop {
-            let value = self
-                .driver
-                .execute(format!("return !!({condition})"), Vec::new())
-                .await?;
-            if value.json() == true {
-                return Ok(());
-            }
+        let script = format!("return !!({condition})");
+        while self.driver.execute(&script, Vec::new()).await?.json() != true {
             if start.elapsed() > TIMEOUT {
-                return Err(Error::NeverTrue {
-                    condition: condition.to_owned(),
-                    waited: TIMEOUT,
-                    last: value.json().to_string(),
-                    picture: None,
-                });
+                return Err(Error(format!("not true within {TIMEOUT:?}: {condition}")));
             }
             tokio::time::sleep(Duration::from_millis(50)).await;
         }
+        Ok(())
+    }
+
+    async fn opens_three_logs(&self, page: &str) -> Result {
+        self.driver.goto(format!("{page}?locale=en")).await?;
+        self.until("document.querySelectorAll('.lane').length === 3")
+            .await
+    }
+
+    async fn opens_a_lesson_in_chinese(&self, page: &str) -> Result {
+        let lesson = format!("{page}?locale=zh&lesson=02-an-election");
+        self.driver.goto(lesson).await?;
+        self.until(CHINESE_LESSON).await
     }
 
     async fn js(&self, script: &str) -> Result {
@@ -196,9 +184,7 @@ impl Browser {
     /// Steps the page, and opens a lesson in Chinese.
     async fn opens_the_page_and_a_lesson(&self) -> Result {
         let site = Site::dist("/courses/x/").await?;
-        self.driver.goto(site.url("?locale=en")).await?;
-        self.until("document.querySelectorAll('.lane').length === 3")
-            .await?;
+        self.opens_three_logs(&site.url("")).await?;
         // The first part of the module was determined in Chromium. Here, too, the page must not wait for the rest.
         tokio::time::sleep(Duration::from_secs(2)).await;
         self.until("performance.getEntriesByName('raftglass-held-up').length === 0")
@@ -209,10 +195,7 @@ impl Browser {
         ))
         .await?;
         self.until(&format!("{position} !== before")).await?;
-        self.driver
-            .goto(site.url("?locale=zh&lesson=02-an-election"))
-            .await?;
-        self.until(CHINESE_LESSON).await
+        self.opens_a_lesson_in_chinese(&site.url("")).await
     }
 
     /// The element and the frame render, and react to attributes and calls.
@@ -248,13 +231,8 @@ impl Browser {
             .and_then(|()| fs::copy(built.trim_start_matches("file://"), &alone))
             .map_err(Error::io(alone.display()))?;
         let file = format!("file://{}", alone.display());
-        self.driver.goto(format!("{file}?locale=en")).await?;
-        self.until("document.querySelectorAll('.lane').length === 3")
-            .await?;
-        self.driver
-            .goto(format!("{file}?locale=zh&lesson=02-an-election"))
-            .await?;
-        self.until(CHINESE_LESSON).await
+        self.opens_three_logs(&file).await?;
+        self.opens_a_lesson_in_chinese(&file).await
     }
 
     async fn works_offline_after_one_visit(&self) -> Result {
@@ -270,10 +248,7 @@ impl Browser {
         let visited = visit().await;
         network.shutdown_background(); // in any case: dropping it here would panic
         visited?;
-        self.driver
-            .goto(site.url("?locale=zh&lesson=02-an-election"))
-            .await?;
-        self.until(CHINESE_LESSON).await?;
+        self.opens_a_lesson_in_chinese(&site.url("")).await?;
         // The site is really gone.
         self.js("fetch('not-of-the-build').then(({ status }) => { window.asked = status; }, () => { window.asked = 'gone'; })")
             .await?;

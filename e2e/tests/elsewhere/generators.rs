@@ -7,7 +7,7 @@ use std::{
 };
 
 use crate::report_skipped;
-use e2e::{Error, Page, Result, Site, Size, dist_dir};
+use e2e::{Error, Page, Result, Site, copy_dist};
 
 const README: &str = include_str!("../../../examples/README.md");
 
@@ -45,8 +45,7 @@ fn build(name: &str, command: &str, files: &[&str]) -> Result<Option<PathBuf>> {
         .join("sites")
         .join(program);
     let _ = fs::remove_dir_all(&root);
-    let static_files = root.join(code(cells[2]));
-    fs::create_dir_all(&static_files).map_err(Error::io(name))?;
+    copy_dist(&root.join(code(cells[2])).join("raftglass"))?;
     for file in files {
         let (file, text) = file.split_once(' ').expect("a name and a text");
         let text = text
@@ -57,20 +56,9 @@ fn build(name: &str, command: &str, files: &[&str]) -> Result<Option<PathBuf>> {
         fs::create_dir_all(path.parent().unwrap_or(&root)).map_err(Error::io(file))?;
         fs::write(path, text).map_err(Error::io(file))?;
     }
-    let mut copy = Command::new("cp");
-    copy.arg("-R")
-        .arg(dist_dir())
-        .arg(static_files.join("raftglass"));
-    assert!(
-        copy.status().is_ok_and(|status| status.success()),
-        "{copy:?}"
-    );
     let mut tool = Command::new(program);
-    let Ok(output) = tool
-        .args(arguments.split_whitespace())
-        .current_dir(&root)
-        .output()
-    else {
+    tool.args(arguments.split_whitespace()).current_dir(&root);
+    let Ok(output) = tool.output() else {
         report_skipped(&format!("there is no {program}"));
         return Ok(None);
     };
@@ -89,8 +77,7 @@ async fn boxes_work_on_sites_of_every_generator() -> Result {
             continue;
         };
         let site = Site::open_folder(&root.join(site)).await?;
-        let page = Page::open(Size::DESKTOP).await?;
-        page.goto(&site.url("")).await?;
+        let page = Page::at(&site.url("")).await?;
         page.until("document.querySelector('raft-glass')?.glass?.(1).state().then(({ value }) => value?.lesson?.startsWith('08-'))")
             .await?;
         page.expect_only_requests_to(&site).await?;
@@ -113,8 +100,7 @@ async fn slides_keep_their_keys_and_step_the_run_by_fragments() -> Result {
         return Ok(());
     }
     let site = Site::course(&folder, false).await?;
-    let page = Page::open(Size::DESKTOP).await?;
-    page.goto(&site.url("")).await?;
+    let page = Page::at(&site.url("")).await?;
     page.until("document.querySelector('.reveal.ready') && document.getElementById('figure').shadowRoot?.querySelector('.lane')")
         .await?;
     // To the slide, to its fragments, and back: the run goes with them.

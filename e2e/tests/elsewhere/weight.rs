@@ -31,8 +31,7 @@ async fn first_visits_stay_below_their_size_limit() -> Result {
     ] {
         let page = Page::open(Size::DESKTOP).await?;
         page.visit(&site.url(query)).await?;
-        let files: Vec<String> =
-            serde_json::from_value(page.js(FETCHED).await?).unwrap_or_default();
+        let files: Vec<String> = page.read(FETCHED).await?;
         page.close().await?;
         assert!(
             files.iter().any(|name| name.ends_with(".wasm")),

@@ -1,6 +1,6 @@
 //! The page away from home: little height, paper, a user's own colours, and boxes in pages of every theme.
 
-use crate::embed::{course, put};
+use crate::course::{course, put};
 use crate::glass::Glass;
 use e2e::{Result, Size};
 use serde_json::json;
@@ -43,11 +43,8 @@ async fn everything_can_be_read_and_pressed_where_there_is_little_height() -> Re
                 .await?;
             glass.keys(keys).await?;
             glass.wait_for_layout().await?;
-            assert_eq!(
-                glass.page.js(HIDDEN).await?,
-                json!([]),
-                "{size:?} {query} {keys}"
-            );
+            let hidden = glass.page.js(HIDDEN).await?;
+            assert_eq!(hidden, json!([]), "{size:?} {query} {keys}");
         }
     }
     glass.finish().await
@@ -80,12 +77,9 @@ async fn a_box_has_the_colours_of_the_page_around_it() -> Result {
 async fn paper_shows_whole_logs_and_no_controls() -> Result {
     let glass = Glass::open(Size::DESKTOP, "?lesson=07").await?;
     glass.until(|view| view.has("lesson")).await?;
-    glass
-        .page
-        .cdp("Emulation.setEmulatedMedia", json!({ "media": "print" }))
-        .await?;
-    let problems = glass
-        .page
+    let (page, paper) = (&glass.page, json!({ "media": "print" }));
+    page.emulate("setEmulatedMedia", paper).await?;
+    let problems = page
         .js("const box = (element) => element.getBoundingClientRect();
              // Browsers lay out paper without telling observers: here, too, nothing is drawn anew before the end.
              document.querySelector('.raftglass').style.width = '717px';

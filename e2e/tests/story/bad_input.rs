@@ -18,9 +18,7 @@ async fn markup_is_shown_as_text() -> Result {
         .fill("[data-name=value]", &format!("x={EVIL}"))
         .await?;
     glass.keys("Enter").await?;
-    glass
-        .until(|view| view.headline_contains("<img src=x"))
-        .await?;
+    glass.says("headline", "<img src=x").await?;
     for _ in 0..12 {
         glass.keys("]").await?;
     }
@@ -34,9 +32,7 @@ async fn a_dropped_picture_is_no_script() -> Result {
     glass
         .drop_files(&[("a.png", "\u{89}PNG\0\0\0\rIHDR")])
         .await?;
-    let view = glass
-        .until(|view| view.has_notice("That is no plain text"))
-        .await?;
+    let view = glass.notice("That is no plain text").await?;
     assert!(!view.has("script-dialog"));
     glass.finish().await
 }

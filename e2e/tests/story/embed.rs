@@ -1,33 +1,11 @@
 //! The element and the frame in a host page with a strict policy.
 
-use std::path::{Path, PathBuf};
-use std::time::Duration;
-
+use crate::course::{course, course_with, inside, put};
 use e2e::{Page, Result, Site, Size};
-use serde_json::Value;
+use serde_json::{Value, json};
 
-fn pages() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("pages")
-}
-
-pub async fn course() -> Result<(Site, Page)> {
-    let site = Site::course(&pages(), true).await?;
-    let page = Page::open(Size::DESKTOP).await?;
-    page.goto(&site.url("course.html")).await?;
-    page.until("!!window.put").await?;
-    Ok((site, page))
-}
-
-/// Adds an element to the page and waits until it is ready.
-pub async fn put(page: &Page, attributes: &str) -> Result {
-    page.js(&format!("window.el = put('raft-glass', {attributes})"))
-        .await?;
-    let ready = page.js("return el.glass(1).ready").await?;
-    assert_eq!(ready["ok"], true, "{ready}");
-    page.until("el.shadowRoot.querySelector('.lane, .raftglass')")
-        .await
-        .map(drop)
-}
+/// The number of nodes in the element.
+const NODES: &str = "(await el.glass(1).state()).value.nodes.length";
 
 /// Calls a method of the element's interface, and returns the result.
 async fn call(page: &Page, call: &str) -> Result<Value> {
@@ -43,14 +21,10 @@ async fn call_ok(page: &Page, text: &str) -> Result<Value> {
 #[tokio::test]
 async fn an_element_shows_a_lesson_without_affecting_the_page() -> Result {
     let (_site, page) = course().await?;
-    page.js("document.getElementById('field').focus()").await?;
-    put(
-        &page,
-        "{ id: 'one', lesson: '07', controls: 'mini', panes: 'logs explain time' }",
-    )
-    .await?;
-    page.until("el.shadowRoot.querySelector('[data-name=lesson]')")
-        .await?;
+    page.of("#field", "focus()").await?;
+    let small = "{ id: 'one', lesson: '07', controls: 'mini', panes: 'logs explain time' }";
+    put(&page, small).await?;
+    inside(&page, "[data-name=lesson]").await?;
     let shown = "(css) => el.shadowRoot.querySelectorAll(css).length";
     let count = async |css: &str| page.js(&format!("return ({shown})({css:?})")).await;
     assert_eq!(count(".lane").await?, 7);
@@ -61,15 +35,15 @@ async fn an_element_shows_a_lesson_without_affecting_the_page() -> Result {
     );
     assert_eq!(count(".time button").await?, 4);
     // Focus, keys and URL of the page are unaffected.
-    assert_eq!(page.js("return document.activeElement.id").await?, "field");
+    page.expect("document.activeElement.id", "field").await?;
     page.keys("j x ArrowRight").await?;
     let state = call_ok(&page, "state()").await?;
     assert_eq!(state["card"]["number"], 1);
-    assert_eq!(
-        page.js("return location.pathname + location.search + location.hash")
-            .await?,
-        "/course.html"
-    );
+    page.expect(
+        "location.pathname + location.search + location.hash",
+        "/course.html",
+    )
+    .await?;
     // Styles of the page do not affect the element …
     let colour =
         "getComputedStyle(el.shadowRoot.querySelector('.card-ways .button')).backgroundColor";
@@ -78,11 +52,11 @@ async fn an_element_shows_a_lesson_without_affecting_the_page() -> Result {
         "rgb(255, 0, 0)"
     );
     // … and vice versa.
-    assert_eq!(
-        page.js("return getComputedStyle(document.querySelector('h1')).margin !== '0px'")
-            .await?,
-        true
-    );
+    page.expect(
+        "getComputedStyle(document.querySelector('h1')).margin !== '0px'",
+        true,
+    )
+    .await?;
     // With the focus inside, keys control the element.
     page.js("el.shadowRoot.querySelector('.raftglass').focus()")
         .await?;
@@ -95,12 +69,8 @@ async fn an_element_shows_a_lesson_without_affecting_the_page() -> Result {
 
 #[tokio::test]
 async fn a_host_page_controls_an_element_and_gets_events() -> Result {
-    let (_site, page) = course().await?;
-    put(
-        &page,
-        "{ id: 'one', scenario: 'figure-8', mark: 'c', loading: 'eager' }",
-    )
-    .await?;
+    let (_site, page) =
+        course_with("{ id: 'one', scenario: 'figure-8', mark: 'c', loading: 'eager' }").await?;
     let state = call_ok(&page, "state()").await?;
     let marks = state["marks"].as_array().cloned().unwrap_or_default();
     let place = marks.iter().find(|mark| mark["name"] == "c");
@@ -117,20 +87,11 @@ async fn a_host_page_controls_an_element_and_gets_events() -> Result {
         link.as_str().is_some_and(|link| link.starts_with("#r1.")),
         "{link}"
     );
-    assert!(
-        call_ok(&page, "export('svg')")
-            .await?
-            .as_str()
-            .is_some_and(|svg| svg.starts_with("<svg"))
-    );
+    let svg = call_ok(&page, "export('svg')").await?;
+    assert!(svg.as_str().is_some_and(|svg| svg.starts_with("<svg")));
     // Inputs, another run, and invalid calls.
     call_ok(&page, "load({ nodes: 5, seed: 3 })").await?;
-    assert_eq!(
-        call_ok(&page, "state()").await?["nodes"]
-            .as_array()
-            .map(Vec::len),
-        Some(5)
-    );
+    page.expect(NODES, 5).await?;
     call_ok(&page, "input('crash 1')").await?;
     assert_eq!(call_ok(&page, "state()").await?["nodes"][0]["up"], false);
     for (text, code) in [
@@ -148,35 +109,21 @@ async fn a_host_page_controls_an_element_and_gets_events() -> Result {
         page.js("return el.glass(2).step()").await?["error"]["code"],
         "version-unknown"
     );
-    let events = page.js("return events.map(([name]) => name)").await?;
-    let events: Vec<String> = serde_json::from_value(events).expect("names");
-    assert!(
-        events.iter().filter(|name| *name == "ready").count() == 2,
-        "{events:?}"
-    );
-    assert!(
-        events.iter().filter(|name| *name == "step").count() >= 4,
-        "{events:?}"
-    );
+    let events: Vec<String> = page.read("return events.map(([name]) => name)").await?;
+    let count = |name: &str| events.iter().filter(|event| *event == name).count();
+    assert!(count("ready") == 2 && count("step") >= 4, "{events:?}");
     page.finish().await
 }
 
 #[tokio::test]
 async fn a_host_page_gets_events_for_answers_and_the_goal() -> Result {
-    let (_site, page) = course().await?;
-    put(
-        &page,
-        "{ id: 'one', lesson: '02-an-election', step: '2', loading: 'eager' }",
-    )
-    .await?;
-    page.until("el.shadowRoot.querySelector('[data-answer]')")
-        .await?;
+    let (_site, page) =
+        course_with("{ id: 'one', lesson: '02-an-election', step: '2', loading: 'eager' }").await?;
+    inside(&page, "[data-answer]").await?;
     page.js("el.shadowRoot.querySelectorAll('[data-answer]')[0].click()")
         .await?;
-    page.until("events.some(([name]) => name === 'answer')")
-        .await?;
     let answer = page
-        .js("return events.find(([name]) => name === 'answer')[1]")
+        .until("events.find(([name]) => name === 'answer')?.[1]")
         .await?;
     assert_eq!(answer["lesson"], "02-an-election");
     assert!(
@@ -193,16 +140,12 @@ async fn a_host_page_gets_events_for_answers_and_the_goal() -> Result {
 
 #[tokio::test]
 async fn invalid_options_are_reported_and_the_element_still_works() -> Result {
-    let (_site, page) = course().await?;
-    put(
-        &page,
-        "{ id: 'one', nodes: '300', panes: 'logs pictures', controls: 'none' }",
-    )
-    .await?;
-    let notices = page
-        .js("return el.shadowRoot.querySelector('.notices').textContent")
+    let (_site, page) =
+        course_with("{ id: 'one', nodes: '300', panes: 'logs pictures', controls: 'none' }")
+            .await?;
+    let notices: String = page
+        .read("return el.shadowRoot.querySelector('.notices').textContent")
         .await?;
-    let notices = notices.as_str().unwrap_or_default().to_owned();
     assert!(
         notices.contains("nodes=300") && notices.contains("panes=pictures"),
         "{notices}"
@@ -210,7 +153,7 @@ async fn invalid_options_are_reported_and_the_element_still_works() -> Result {
     let codes = page
         .js("return events.filter(([name]) => name === 'error').map(([, detail]) => detail.code)")
         .await?;
-    assert_eq!(codes, serde_json::json!(["option-wrong"]));
+    assert_eq!(codes, json!(["option-wrong"]));
     // Attributes may change at any time.
     page.js("el.setAttribute('theme', 'dark'); el.setAttribute('lesson', '03')")
         .await?;
@@ -218,11 +161,11 @@ async fn invalid_options_are_reported_and_the_element_still_works() -> Result {
         "el.shadowRoot.querySelector('[data-name=lesson]')?.ariaLabel.includes('A split vote')",
     )
     .await?;
-    assert_eq!(
-        page.js("return el.shadowRoot.querySelector('.raftglass').dataset.theme")
-            .await?,
-        "dark"
-    );
+    page.expect(
+        "el.shadowRoot.querySelector('.raftglass').dataset.theme",
+        "dark",
+    )
+    .await?;
     page.js("el.setAttribute('locale', 'zh')").await?;
     page.until("el.shadowRoot.querySelector('.raftglass').lang.startsWith('zh')")
         .await?;
@@ -236,22 +179,16 @@ async fn elements_share_a_module_and_load_near_the_viewport() -> Result {
     page.until("document.getElementById('e1').shadowRoot.querySelector('[data-name=lesson]')")
         .await?;
     let drawn = "[...document.querySelectorAll('raft-glass')].filter((el) => el.shadowRoot.querySelector('.lane')).length";
-    assert_eq!(
-        page.js(&format!("return {drawn}")).await?,
-        2,
-        "the others are far away"
-    );
+    // The others are far away.
+    page.expect(drawn, 2).await?;
     for number in 3..=10 {
-        page.js(&format!(
-            "document.getElementById('e{number}').scrollIntoView()"
-        ))
-        .await?;
+        page.of(&format!("#e{number}"), "scrollIntoView()").await?;
         page.until(&format!(
             "document.getElementById('e{number}').shadowRoot.querySelector('[data-name=lesson]')"
         ))
         .await?;
     }
-    assert_eq!(page.js(&format!("return {drawn}")).await?, 10);
+    page.expect(drawn, 10).await?;
     let loads = "performance.getEntriesByType('resource').filter(({ name }) => name.endsWith('.wasm')).length";
     assert_eq!(page.js(&format!("return {loads}")).await?, 1, "one for all");
     page.finish().await
@@ -261,8 +198,7 @@ async fn elements_share_a_module_and_load_near_the_viewport() -> Result {
 #[tokio::test]
 #[ignore = "takes long: cargo xtask test --all"]
 async fn random_changes_of_attributes_never_break_the_element() -> Result {
-    let (_site, page) = course().await?;
-    put(&page, "{ id: 'one', loading: 'eager' }").await?;
+    let (_site, page) = course_with("{ id: 'one', loading: 'eager' }").await?;
     page.js(
         "let seed = 7;
          const draw = (list) => { seed = (seed * 48271) % 2147483647; return list[seed % list.length]; };
@@ -288,17 +224,12 @@ async fn random_changes_of_attributes_never_break_the_element() -> Result {
     )
     .await?;
     call_ok(&page, "load({ nodes: 3, seed: 1 })").await?;
-    assert_eq!(
-        call_ok(&page, "state()").await?["nodes"]
-            .as_array()
-            .map(Vec::len),
-        Some(3)
-    );
-    assert_eq!(
-        page.js("return el.shadowRoot.querySelectorAll('.raftglass-failed').length")
-            .await?,
-        0
-    );
+    page.expect(NODES, 3).await?;
+    page.expect(
+        "el.shadowRoot.querySelectorAll('.raftglass-failed').length",
+        0,
+    )
+    .await?;
     page.close().await
 }
 
@@ -317,8 +248,7 @@ async fn removed_elements_free_their_resources() -> Result {
            return true;
          }")
         .await?;
-    page.cdp("Performance.enable", serde_json::json!({}))
-        .await?;
+    page.cdp("Performance.enable", json!({})).await?;
     // The first elements grow the memory to its final size.
     page.js("window.done = 0; rounds(15).then(() => { done = 15 })")
         .await?;
@@ -336,36 +266,18 @@ async fn removed_elements_free_their_resources() -> Result {
         before[3] + 1,
     ];
     // Garbage collection may take a while.
-    let mut after = resources(&page).await?;
-    for _ in 0..20 {
-        if after
-            .iter()
-            .zip(bounds)
-            .all(|(value, bound)| *value <= bound)
-        {
-            break;
-        }
-        tokio::time::sleep(Duration::from_millis(500)).await;
-        after = resources(&page).await?;
-    }
+    let name = format!("listeners, nodes, heap and pages are at most {bounds:?}");
+    let is_freed = |after: &[u64; 4]| (0..4).all(|at| after[at] <= bounds[at]);
+    let look = async || resources(&page).await;
+    let after = page.wait_for(&name, look, is_freed).await?;
     println!("after 15 elements {before:?}, after 45 {after:?}");
-    assert!(
-        after
-            .iter()
-            .zip(bounds)
-            .all(|(value, bound)| *value <= bound),
-        "listeners, nodes, heap, pages: {before:?} {after:?}"
-    );
     page.finish().await
 }
 
 /// Event listeners, nodes, bytes of the JavaScript heap, and 64 KiB pages of the program's memory.
 async fn resources(page: &Page) -> Result<[u64; 4]> {
-    page.cdp("HeapProfiler.collectGarbage", serde_json::json!({}))
-        .await?;
-    let all = page
-        .cdp("Performance.getMetrics", serde_json::json!({}))
-        .await?;
+    page.cdp("HeapProfiler.collectGarbage", json!({})).await?;
+    let all = page.cdp("Performance.getMetrics", json!({})).await?;
     let of = |name: &str| {
         let mut metrics = all["metrics"].as_array().into_iter().flatten();
         let named = metrics.find(|metric| metric["name"] == name);
@@ -433,71 +345,9 @@ async fn a_frame_accepts_messages_only_from_its_host_page() -> Result {
     .await?;
     page.js("return new Promise((resolve) => setTimeout(resolve, 300))")
         .await?;
-    assert_eq!(
-        page.js("return messages.filter(({ type }) => type !== 'resize').length")
-            .await?,
-        0
-    );
+    page.expect("messages.filter(({ type }) => type !== 'resize').length", 0)
+        .await?;
     page.close().await
-}
-
-/// The share dialog and its links.
-#[tokio::test]
-async fn a_shared_link_opens_the_same_state() -> Result {
-    let site = Site::dist("/courses/raft/").await?;
-    let page = Page::open(Size::DESKTOP).await?;
-    page.visit(&site.url("?locale=en&scenario=figure-8&mark=c"))
-        .await?;
-    let position = page.text("[data-name=position]").await?;
-    page.keys("u").await?;
-    page.until("document.querySelector('[data-name=share-link]')")
-        .await?;
-    page.expect_accessible().await?;
-    page.screenshot("share").await?;
-    let value = async |name: &str| {
-        let value = page
-            .js(&format!(
-                "return document.querySelector('[data-name={name}]').value"
-            ))
-            .await?;
-        Ok::<_, e2e::Error>(value.as_str().unwrap_or_default().to_owned())
-    };
-    let link = value("share-link").await?;
-    assert!(link.starts_with(&site.url("?locale=en#r1.")), "{link}");
-    assert!(link.len() < 2_000, "{} characters", link.len());
-    assert!(
-        value("share-frame")
-            .await?
-            .contains(&site.url("embed.html?locale=en#r1."))
-    );
-    assert!(
-        value("share-tag")
-            .await?
-            .contains("<raft-glass locale=\"en\" link=\"#r1.")
-    );
-    assert_eq!(
-        page.count(".share-code").await?,
-        usize::from(link.len() <= 1_200)
-    );
-    page.goto("about:blank").await?;
-    page.visit(&link).await?;
-    assert_eq!(page.text("[data-name=position]").await?, position);
-    // In a lesson, the link leads to the card.
-    page.goto("about:blank").await?;
-    page.visit(&site.url("?locale=en&lesson=07&mark=rejected"))
-        .await?;
-    page.until("document.querySelector('[data-name=lesson]')")
-        .await?;
-    page.keys("u").await?;
-    page.until("document.querySelector('[data-name=share-link]')")
-        .await?;
-    let link = value("share-link").await?;
-    assert_eq!(
-        link,
-        site.url("?locale=en&lesson=07-when-logs-disagree&mark=rejected")
-    );
-    assert_eq!(page.count(".share-code").await?, 1);
-    page.finish().await
 }
 
 #[tokio::test]
@@ -527,7 +377,7 @@ async fn elements_of_every_size_show_all_nodes_the_text_and_the_controls() -> Re
         for (width, height) in [(800, 580), (720, 440), (640, 420), (360, 560), (360, 480)] {
             page.resize(Size::new(width, height)).await?;
             let cut = page.js(CUT).await?;
-            if cut != serde_json::json!([]) {
+            if cut != json!([]) {
                 problems.push(format!("{width}x{height} {query}: {cut}"));
             }
         }

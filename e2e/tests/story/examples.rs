@@ -1,31 +1,17 @@
 //! The examples that work without a build tool.
 
-use std::path::{Path, PathBuf};
-
-use e2e::{Page, Result, Site, Size};
-
-fn example(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR"))
-        .join("../examples")
-        .join(name)
-}
+use e2e::{Page, Result, Site, workspace};
 
 const STATE: &str =
     "(id) => document.getElementById(id).glass(1).state().then(({ value }) => value)";
 
-async fn position(page: &Page, id: &str) -> Result<u64> {
-    let state = page.js(&format!("return ({STATE})({id:?})")).await?;
-    Ok(state["position"].as_u64().unwrap_or_default())
-}
-
 #[tokio::test]
 async fn plain_html_controls_one_element_and_gets_events_from_the_other() -> Result {
-    let site = Site::course(&example("plain-html"), true).await?;
-    let page = Page::open(Size::DESKTOP).await?;
-    page.goto(&site.url("")).await?;
+    let site = Site::course(&workspace().join("examples/plain-html"), true).await?;
+    let page = Page::at(&site.url("")).await?;
     page.until("document.getElementById('figure')?.shadowRoot?.querySelector('.lane')")
         .await?;
-    let before = position(&page, "figure").await?;
+    let before = &page.js(&format!("return ({STATE})('figure')")).await?["position"];
     page.click("[data-mark=c]").await?;
     page.until(&format!(
         "({STATE})('figure').then(({{ position }}) => position > {before})"
@@ -44,12 +30,10 @@ async fn plain_html_controls_one_element_and_gets_events_from_the_other() -> Res
 /// In the frame without an origin, access to storage throws, but the page works.
 #[tokio::test]
 async fn frames_in_a_course_system_work() -> Result {
-    let site = Site::course(&example("lms"), true).await?;
-    let page = Page::open(Size::DESKTOP).await?;
-    page.goto(&site.url("")).await?;
+    let site = Site::course(&workspace().join("examples/lms"), true).await?;
+    let page = Page::at(&site.url("")).await?;
     for (id, lanes) in [("usual", 7), ("strict", 5)] {
-        page.js(&format!("document.getElementById('{id}').scrollIntoView()"))
-            .await?;
+        page.of(&format!("#{id}"), "scrollIntoView()").await?;
         let frame = page.find(&format!("#{id}")).await?;
         frame.enter_frame().await?;
         let drawn =

@@ -39,9 +39,7 @@ async fn the_page_shows_a_limited_amount_at_every_size() -> Result {
         for size in Size::ALL {
             glass.page.resize(size).await?;
             glass.wait_for_layout().await?;
-            let measured = glass.page.js(include_str!("first_look.js")).await?;
-            let measured: Measured =
-                serde_json::from_value(measured).expect("the script returns the measurements");
+            let measured: Measured = glass.page.read(include_str!("first_look.js")).await?;
             let scrolling = if size.touch { 1 } else { 0 };
             let is_within_limits = measured.controls <= controls
                 && (3..=words).contains(&measured.words)

@@ -2,7 +2,7 @@
 
 use e2e::{Page, Result, Site, Size};
 use serde::Deserialize;
-use serde_json::Value;
+use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::panic::Location;
 
@@ -82,13 +82,15 @@ impl View {
 
     /// The number of the current step.
     pub fn position(&self) -> u64 {
-        let digits: String = self
-            .text("position")
-            .chars()
-            .filter(char::is_ascii_digit)
-            .collect();
+        let mut digits = self.text("position").to_owned();
+        digits.retain(|letter| letter.is_ascii_digit());
         digits.parse().expect("the page shows the position")
     }
+}
+
+/// The selector of the element with this name.
+fn named(name: &str) -> String {
+    format!("[data-name={name:?}]")
 }
 
 /// The built page in a browser.
@@ -110,6 +112,14 @@ impl Glass {
         Ok(glass)
     }
 
+    /// Opens any page of the site as a visitor gets it: with animations, and in the language of the browser.
+    pub async fn open_page(size: Size, rest: &str) -> Result<Self> {
+        let site = Site::dist("/courses/x/").await?;
+        let page = Page::open(size).await?;
+        page.visit(&site.url(rest)).await?;
+        Ok(Glass { page, site })
+    }
+
     pub async fn visit(&self, query: &str) -> Result {
         let query = match query.contains("locale=") {
             true => query.to_owned(),
@@ -120,13 +130,25 @@ impl Glass {
     }
 
     pub async fn view(&self) -> Result<View> {
-        let view = self.page.js(include_str!("glass.js")).await?;
-        Ok(serde_json::from_value(view).expect("the script returns a view"))
+        self.page.read(include_str!("glass.js")).await
     }
 
     #[track_caller]
     pub fn until<F: Fn(&View) -> bool>(&self, condition: F) -> impl Future<Output = Result<View>> {
-        self.wait_until(condition, Location::caller())
+        let name = format!("the condition at {}", Location::caller());
+        async move { self.wait_for(&name, condition).await }
+    }
+
+    /// Waits until the part with this name contains these words.
+    pub async fn says(&self, name: &str, words: &str) -> Result<View> {
+        let says = |view: &View| view.part_contains(name, words);
+        self.wait_for(&format!("{name} says {words:?}"), says).await
+    }
+
+    /// Waits for a notice with these words.
+    pub async fn notice(&self, words: &str) -> Result<View> {
+        let name = format!("a notice says {words:?}");
+        self.wait_for(&name, |view| view.has_notice(words)).await
     }
 
     /// Presses keys repeatedly until the view meets a condition.
@@ -136,7 +158,7 @@ impl Glass {
         keys: &str,
         condition: F,
     ) -> impl Future<Output = Result<View>> {
-        let caller = Location::caller();
+        let name = format!("the condition at {}", Location::caller());
         async move {
             for _ in 0..MAX_REPETITIONS {
                 let view = self.view().await?;
@@ -145,19 +167,13 @@ impl Glass {
                 }
                 self.page.keys(keys).await?;
             }
-            self.wait_until(condition, caller).await
+            self.wait_for(&name, condition).await
         }
     }
 
-    async fn wait_until<F: Fn(&View) -> bool>(
-        &self,
-        condition: F,
-        caller: &Location<'_>,
-    ) -> Result<View> {
-        let name = format!("the condition at {caller}");
-        self.page
-            .wait_for(&name, async || self.view().await, condition)
-            .await
+    async fn wait_for(&self, name: &str, condition: impl Fn(&View) -> bool) -> Result<View> {
+        let look = async || self.view().await;
+        self.page.wait_for(name, look, condition).await
     }
 
     /// Waits until the fonts are loaded and the layout is final.
@@ -173,27 +189,19 @@ impl Glass {
 
     /// Taps or clicks the element with this name.
     pub async fn press(&self, name: &str) -> Result {
-        self.press_css(&format!("[data-name={name:?}]")).await
+        self.press_css(&named(name)).await
     }
 
     pub async fn press_css(&self, css: &str) -> Result {
-        match self
-            .page
-            .js("return matchMedia('(pointer: coarse)').matches")
-            .await?
-        {
-            Value::Bool(true) => self.page.tap(css).await,
-            _ => self.page.click(css).await,
+        let has_touch = "return matchMedia('(pointer: coarse)').matches";
+        match self.page.read(has_touch).await? {
+            true => self.page.tap(css).await,
+            false => self.page.click(css).await,
         }
     }
 
     pub async fn focus(&self, name: &str) -> Result {
-        self.page
-            .js(&format!(
-                "document.querySelector('[data-name={name}]').focus()"
-            ))
-            .await
-            .map(drop)
+        self.page.of(&named(name), "focus()").await.map(drop)
     }
 
     /// Selects the option of a list that begins with a text.
@@ -211,19 +219,12 @@ impl Glass {
 
     /// Fills in a field and leaves it.
     pub async fn write(&self, field: &str, text: &str) -> Result {
-        self.page
-            .fill(&format!("[data-name={field}]"), text)
-            .await?;
+        self.page.fill(&named(field), text).await?;
         self.page.keys("Tab").await
     }
 
     pub async fn drop_files(&self, files: &[(&str, &str)]) -> Result {
-        let files = Value::from(
-            files
-                .iter()
-                .map(|(name, text)| Value::from(vec![*name, *text]))
-                .collect::<Vec<_>>(),
-        );
+        let files = json!(files);
         self.page
             .js(&format!(
                 "const dataTransfer = new DataTransfer();

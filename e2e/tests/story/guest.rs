@@ -1,6 +1,6 @@
 //! The element as a guest of another page: room, focus, keys, and what it says when it cannot run.
 
-use crate::embed::{course, put};
+use crate::course::{course, course_with, inside, put};
 use crate::glass::Glass;
 use e2e::{Page, Result, Site, Size, dist_dir};
 use serde_json::json;
@@ -28,22 +28,18 @@ async fn a_frame_settles_at_the_height_that_shows_its_card() -> Result {
     .await?;
     page.until("messages.filter(({ name }) => name === 'ready').length === 3")
         .await?;
-    let settled = page
-        .js("await new Promise((done) => setTimeout(done, 700));
+    let settled: Vec<(f64, bool, u32)> = page
+        .read("await new Promise((done) => setTimeout(done, 700));
              return [...heights].map(([frame, told]) => {
                const text = frame.contentDocument.querySelector('raft-glass').shadowRoot.querySelector('.card-text');
                return [told.at(-1), text.getBoundingClientRect().bottom <= told.at(-1) && text.scrollHeight <= text.clientHeight, told.length];
              });")
         .await?;
-    let settled = settled.as_array().cloned().unwrap_or_default();
     assert_eq!(settled.len(), 3, "{settled:?}");
-    for frame in &settled {
-        assert_eq!(frame[0], settled[0][0], "whatever the first height");
-        assert_eq!(frame[1], true, "the card is seen: {settled:?}");
-        assert!(
-            frame[2].as_u64() < Some(5),
-            "it does not creep: {settled:?}"
-        );
+    for &(height, is_seen, changes) in &settled {
+        assert_eq!(height, settled[0].0, "whatever the first height");
+        assert!(is_seen, "the card is seen: {settled:?}");
+        assert!(changes < 5, "it does not creep: {settled:?}");
     }
     page.finish().await
 }
@@ -51,13 +47,9 @@ async fn a_frame_settles_at_the_height_that_shows_its_card() -> Result {
 #[tokio::test]
 async fn an_element_grows_with_its_card_unless_the_page_sets_its_height() -> Result {
     let (_site, page) = course().await?;
-    page.js("document.getElementById('place').style.width = '375px'")
-        .await?;
-    put(
-        &page,
-        "{ lesson: '08', mark: 'committed-yet', controls: 'mini' }",
-    )
-    .await?;
+    page.of("#place", "style.width = '375px'").await?;
+    let question = "{ lesson: '08', mark: 'committed-yet', controls: 'mini' }";
+    put(&page, question).await?;
     // The style sheet of the page says 460 px.
     let hidden = format!(
         "return (() => {{
@@ -65,7 +57,7 @@ async fn an_element_grows_with_its_card_unless_the_page_sets_its_height() -> Res
            return Math.max(0, Math.round(text.bottom - box.bottom));
          }})()"
     );
-    assert_eq!(page.js("return el.offsetHeight").await?, 460);
+    page.expect("el.offsetHeight", 460).await?;
     assert_ne!(page.js(&hidden).await?, 0);
     page.js(&format!(
         "el.shadowRoot.querySelector('.bench').scrollTop = 1000;
@@ -83,8 +75,7 @@ async fn an_element_grows_with_its_card_unless_the_page_sets_its_height() -> Res
 
 #[tokio::test]
 async fn load_resolves_when_its_run_is_shown_and_the_last_one_wins() -> Result {
-    let (_site, page) = course().await?;
-    put(&page, "{ scenario: 'two-leaders' }").await?;
+    let (_site, page) = course_with("{ scenario: 'two-leaders' }").await?;
     let found = page
         .js("const glass = el.glass(1);
              const loaded = await glass.load({ scenario: 'figure-8' });
@@ -102,8 +93,7 @@ async fn load_resolves_when_its_run_is_shown_and_the_last_one_wins() -> Result {
 
 #[tokio::test]
 async fn keys_stay_in_an_element_that_was_pressed() -> Result {
-    let (_site, page) = course().await?;
-    put(&page, "{ scenario: 'figure-8', mark: 'b' }").await?;
+    let (_site, page) = course_with("{ scenario: 'figure-8', mark: 'b' }").await?;
     page.js(
         "window.heard = [];
          for (const kind of ['keydown', 'keyup']) document.addEventListener(kind, ({ key }) => heard.push(key));
@@ -117,19 +107,17 @@ async fn keys_stay_in_an_element_that_was_pressed() -> Result {
         let event = json!({ "type": kind, "button": "left", "clickCount": 1, "x": middle["x"], "y": middle["y"] });
         page.cdp("Input.dispatchMouseEvent", event).await?;
     }
-    assert_eq!(page.js("return document.activeElement === el").await?, true);
+    page.expect("document.activeElement === el", true).await?;
     let position = "el.glass(1).state().then(({ value }) => value.position)";
     let before = page.js(&format!("return {position}")).await?;
     page.keys("ArrowRight").await?;
     page.until(&format!("{position}.then((now) => now > {before})"))
         .await?;
-    assert_eq!(page.js("return heard").await?, json!([]));
+    page.expect("heard", json!([])).await?;
     // The element has no settings: this key is for the page.
     page.keys("s").await?;
-    assert_eq!(
-        page.js("return heard").await?,
-        json!(["capturing s", "s", "s"])
-    );
+    page.expect("heard", json!(["capturing s", "s", "s"]))
+        .await?;
     page.finish().await
 }
 
@@ -160,14 +148,9 @@ async fn keys_that_are_pressed_while_the_program_loads_are_carried_out() -> Resu
     // The page itself.
     let site = Site::dist("/").await?;
     let page = Page::open(Size::DESKTOP).await?;
-    page.cdp(
-        "Page.addScriptToEvaluateOnNewDocument",
-        json!({ "source": SLOW }),
-    )
-    .await?;
+    page.run_first(SLOW).await?;
     page.goto(&site.url("?locale=en&lesson=08")).await?;
-    page.until("document.querySelector('#app progress')")
-        .await?;
+    page.shows("#app progress").await?;
     page.keys("Enter").await?;
     page.js("go()").await?;
     page.until("document.querySelector('[data-name=lesson-step]')?.textContent.startsWith('2 of')")
@@ -180,8 +163,7 @@ async fn an_element_that_cannot_start_says_why_beside_its_poster() -> Result {
     let (_site, page) = course().await?;
     page.js("window.fetch = async () => { throw new Error('no network'); }; window.el = put('raft-glass', { lesson: '07' })")
         .await?;
-    page.until("el.shadowRoot.querySelector('[role=alert]')")
-        .await?;
+    inside(&page, "[role=alert]").await?;
     let found = page
         .js("const [text, picture] = ['[role=alert]', '.raftglass-poster'].map((css) => el.shadowRoot.querySelector(css));
              return [text.getBoundingClientRect().top >= picture.getBoundingClientRect().bottom, text.querySelector('a').href.split('/').pop()]")
@@ -190,8 +172,7 @@ async fn an_element_that_cannot_start_says_why_beside_its_poster() -> Result {
     page.close().await?;
     // A frame without an origin, on a server that does not let it load modules.
     let site = Site::open_folder(&dist_dir()).await?;
-    let page = Page::open(Size::DESKTOP).await?;
-    page.goto(&site.url("package.json")).await?;
+    let page = Page::at(&site.url("package.json")).await?;
     page.js("const frame = document.createElement('iframe'); frame.sandbox = 'allow-scripts'; frame.src = 'embed.html?lesson=07'; document.body.append(frame)")
         .await?;
     let frame = page.find("iframe").await?;
@@ -218,11 +199,9 @@ async fn copying_works_without_the_clipboard_of_secure_pages() -> Result {
         .await?;
     glass.keys("u").await?;
     glass.press("copy-link").await?;
-    glass.until(|view| view.has_notice("Copied")).await?;
+    glass.notice("Copied").await?;
     let copied = page.js("return clipboard.readText()").await?;
-    let link = page
-        .js("return document.querySelector('[data-name=share-link]').value")
-        .await?;
+    let link = page.of("[data-name=share-link]", "value").await?;
     assert_eq!(copied, link);
     glass.finish().await
 }
@@ -230,10 +209,8 @@ async fn copying_works_without_the_clipboard_of_secure_pages() -> Result {
 /// With the steps between two cards, which reduced motion leaves out.
 #[tokio::test]
 async fn a_screen_reader_gets_each_card_once() -> Result {
-    let site = Site::dist("/").await?;
-    let page = Page::open(Size::DESKTOP).await?;
-    page.visit(&site.url("?locale=en&lesson=08&step=4&speed=8"))
-        .await?;
+    let glass = Glass::open_page(Size::DESKTOP, "?locale=en&lesson=08&step=4&speed=8").await?;
+    let page = &glass.page;
     page.js(
         "window.said = [];
          const live = '[role=status], [role=alert], [aria-live]';
@@ -246,26 +223,17 @@ async fn a_screen_reader_gets_each_card_once() -> Result {
     )
     .await?;
     page.keys("Enter").await?;
-    page.until("document.querySelector('.answer')").await?;
+    page.shows(".answer").await?;
     assert_eq!(page.focused().await?, "h2 \"Three of five\"");
-    assert_eq!(
-        page.js("return said").await?,
-        json!([]),
-        "the way is silent"
-    );
+    // The way is silent.
+    page.expect("said", json!([])).await?;
     page.keys("Tab").await?;
     let first = "document.activeElement === document.querySelector('.answer')";
-    assert_eq!(page.js(&format!("return {first}")).await?, true);
+    page.expect(first, true).await?;
     page.keys("Enter").await?;
     page.until("said.length > 0").await?;
-    let said = page.js("return said").await?;
-    assert_eq!(said.as_array().map(Vec::len), Some(1), "{said}");
-    assert!(
-        said[0]
-            .as_str()
-            .is_some_and(|text| text.contains("n5 can still win")),
-        "{said}"
-    );
+    let [said]: [String; 1] = page.read("return said").await?;
+    assert!(said.contains("n5 can still win"), "{said}");
     assert_ne!(page.focused().await?, "body \"\"");
-    page.finish().await
+    glass.finish().await
 }

@@ -1,8 +1,7 @@
 //! Logs of etcd: dropped on the page, explained, and replayed.
 
 use crate::glass::Glass;
-use e2e::{Error, Page, Result, Site, Size};
-use std::path::Path;
+use e2e::{Result, Size, workspace};
 
 /// Drops logs of the built-in example.
 const DROP: &str = "
@@ -17,13 +16,19 @@ const DROP: &str = "
 
 const TIME: &str = "[data-name=time]";
 
+/// Opens the address in an attribute of an element.
+async fn follow(glass: &Glass, css: &str, attribute: &str) -> Result {
+    let link = glass.page.attr(css, attribute).await?.expect("a link");
+    let url = glass.site.url(link.trim_start_matches("./"));
+    glass.page.visit(&url).await
+}
+
 #[tokio::test]
 async fn logs_dropped_on_the_main_page_are_explained_with_their_lines() -> Result {
     let glass = Glass::open(Size::DESKTOP, "?").await?;
     let page = &glass.page;
     page.js(DROP).await?;
-    page.until("document.querySelector('[data-name=finding]')")
-        .await?;
+    page.shows("[data-name=finding]").await?;
     let found = page.text("[data-name=finding]").await?;
     assert!(found.contains("m1 did nothing for 4.1 s."), "{found}");
     assert!(page.js("return location.pathname").await? == "/courses/x/logs.html");
@@ -31,13 +36,16 @@ async fn logs_dropped_on_the_main_page_are_explained_with_their_lines() -> Resul
     // The picture, the sentences and the lines share one cursor.
     let before = page.attr(TIME, "aria-valuetext").await?;
     page.keys("ArrowLeft").await?;
-    page.until("document.querySelector('[data-name=events] [aria-current]').textContent.includes('m1.log, line')")
+    page.says("[data-name=events] [aria-current]", "m1.log, line")
         .await?;
     assert_ne!(page.attr(TIME, "aria-valuetext").await?, before);
     page.click("[data-name=proof] summary").await?;
     page.click("[data-name=proof] button").await?;
-    page.until("document.querySelector('[data-name=proof]').textContent.includes('leader failed to send out heartbeat on time')")
-        .await?;
+    page.says(
+        "[data-name=proof]",
+        "leader failed to send out heartbeat on time",
+    )
+    .await?;
     page.until("document.querySelector('.logs-events').open")
         .await?;
     assert_eq!(page.attr(TIME, "aria-valuetext").await?, before);
@@ -47,51 +55,34 @@ async fn logs_dropped_on_the_main_page_are_explained_with_their_lines() -> Resul
 
 #[tokio::test]
 async fn the_example_is_replayed_in_the_laboratory() -> Result {
-    let site = Site::dist("/courses/x/").await?;
-    let page = Page::open(Size::PHONE).await?;
-    page.visit(&site.url("logs.html?locale=zh")).await?;
-    let glass = Glass { page, site };
+    let glass = Glass::open_page(Size::PHONE, "logs.html?locale=zh").await?;
+    let page = &glass.page;
     glass.is_accessible().await?;
     glass.press("example").await?;
-    glass
-        .page
-        .until("document.querySelector('[data-name=finding]')?.textContent.includes('停住了')")
-        .await?;
+    page.says("[data-name=finding]", "停住了").await?;
     glass.is_accessible().await?;
     // It opens in a new tab, which this test does without.
-    let replay = glass.page.attr("[data-name=replay]", "href").await?;
-    let replay = replay.expect("a link");
-    glass
-        .page
-        .visit(&glass.site.url(replay.trim_start_matches("./")))
-        .await?;
-    glass
-        .page
-        .until("document.querySelectorAll('.lane').length === 3")
-        .await?;
+    follow(&glass, "[data-name=replay]", "href").await?;
+    page.shows_lanes(3).await?;
     glass.finish().await
 }
 
 #[tokio::test]
 async fn typed_lines_are_read_after_a_pause() -> Result {
-    let site = Site::dist("/courses/x/").await?;
-    let page = Page::open(Size::DESKTOP).await?;
-    page.visit(&site.url("logs.html?locale=en")).await?;
+    let glass = Glass::open_page(Size::DESKTOP, "logs.html?locale=en").await?;
+    let page = &glass.page;
     let line = "2026-03-04 05:06:07.891234 I | raft: a1 became leader at term 7";
     page.fill("[data-name=paste]", line).await?;
-    page.until("document.querySelector('.sums')?.textContent.includes('term 7')")
-        .await?;
-    Glass { page, site }.finish().await
+    page.says(".sums", "term 7").await?;
+    glass.finish().await
 }
 
 /// As `kubectl logs > m1.log` writes it in PowerShell. The page finds the lines in the unpacked text.
 #[tokio::test]
 async fn lines_of_a_file_that_is_no_plain_text_are_shown() -> Result {
-    let site = Site::dist("/courses/x/").await?;
-    let page = Page::open(Size::DESKTOP).await?;
-    page.visit(&site.url("logs.html?locale=en")).await?;
-    page.until("document.querySelector('[data-name=choose] input')")
-        .await?;
+    let glass = Glass::open_page(Size::DESKTOP, "logs.html?locale=en").await?;
+    let page = &glass.page;
+    page.shows("[data-name=choose] input").await?;
     page.js(
         "const line = '2026-03-04 05:06:07.891234 I | raft: a1 became leader at term 7\\n';
         const letters = Uint16Array.from(`\\ufeff${line}`, (letter) => letter.charCodeAt(0));
@@ -102,33 +93,24 @@ async fn lines_of_a_file_that_is_no_plain_text_are_shown() -> Result {
         input.dispatchEvent(new Event('change', { bubbles: true }));",
     )
     .await?;
-    page.until("document.querySelector('.sums')?.textContent.includes('term 7')")
-        .await?;
+    page.says(".sums", "term 7").await?;
     page.click(".logs-events summary").await?;
-    page.until("document.querySelector('[data-name=events]').textContent.includes('a1 became leader at term 7')")
+    page.says("[data-name=events]", "a1 became leader at term 7")
         .await?;
-    Glass { page, site }.finish().await
+    glass.finish().await
 }
 
 /// The data folders of a cluster, as the page gets them from a file dialog.
 #[tokio::test]
 async fn data_folders_are_compared_and_raft_starts_from_them() -> Result {
-    let site = Site::dist("/courses/x/").await?;
-    let page = Page::open(Size::DESKTOP).await?;
-    page.visit(&site.url("logs.html?locale=en")).await?;
-    let recording =
-        Path::new(env!("CARGO_MANIFEST_DIR")).join("../etcd-wal/tests/recordings/split");
-    let recording = recording
-        .canonicalize()
-        .map_err(Error::io("the recording"))?;
+    let glass = Glass::open_page(Size::DESKTOP, "logs.html?locale=en").await?;
+    let page = &glass.page;
+    let recording = workspace().join("etcd-wal/tests/recordings/split");
     let log = "member/wal/0000000000000000-0000000000000000.wal";
     let files = ["m1", "m2", "m3"].map(|name| recording.join(name).join(log).display().to_string());
-    page.find("[data-name=choose] input")
-        .await?
-        .send_keys(files.join("\n"))
-        .await?;
-    page.until("document.querySelector('.logs-members')")
-        .await?;
+    let field = page.find("[data-name=choose] input").await?;
+    field.send_keys(files.join("\n")).await?;
+    page.shows(".logs-members").await?;
     let found = page.text(".logs-members").await?;
     assert!(
         found.starts_with("m2 and m3 have the newest log. m1 has three entries"),
@@ -143,22 +125,12 @@ async fn data_folders_are_compared_and_raft_starts_from_them() -> Result {
     )
     .await?;
     page.click("[data-act=values]").await?;
-    page.until("document.querySelector('.logs-members').textContent.includes('2 put lost1=x')")
-        .await?;
-    let glass = Glass { page, site };
+    page.says(".logs-members", "2 put lost1=x").await?;
     glass.is_accessible().await?;
     // axe copies the element with its style, which the policy forbids.
-    glass.page.console().await?;
+    page.console().await?;
     // The link opens the laboratory, which comes to one log.
-    let link = glass
-        .page
-        .attr("[data-name=copy-link]", "data-copy")
-        .await?
-        .expect("a link");
-    glass
-        .page
-        .visit(&glass.site.url(link.trim_start_matches("./")))
-        .await?;
-    glass.page.until("document.querySelector('[data-name=why]')?.textContent.includes('m1 has three entries')").await?;
+    follow(&glass, "[data-name=copy-link]", "data-copy").await?;
+    page.says("[data-name=why]", "m1 has three entries").await?;
     glass.finish().await
 }

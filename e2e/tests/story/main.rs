@@ -1,6 +1,7 @@
 //! Tests of the built page in Chromium.
 mod abroad;
 mod bad_input;
+mod course;
 mod embed;
 mod examples;
 mod files;
@@ -16,6 +17,7 @@ mod offline;
 mod one_entry;
 mod page_rules;
 mod posters;
+mod share;
 mod smoke;
 mod time;
 mod traces;

@@ -1,15 +1,12 @@
 //! The interface of the module for host pages: `mount(element, options)` and the handle that it returns.
 
-use e2e::{Page, Result, Site, Size};
+use crate::glass::Glass;
+use e2e::{Result, Size};
 use serde_json::json;
 
-/// Opens a page with `show(options)`, which mounts into a new element, and helpers to check the result.
-async fn open() -> Result<(Site, Page)> {
-    let site = Site::dist("/").await?;
-    let page = Page::open(Size::DESKTOP).await?;
-    page.visit(&site.url("?locale=en")).await?;
-    page.js(
-        "const { mount } = await (await import(document.querySelector('[href$=\"load.js\"]').href)).load({});
+/// Defines `show(options)`, which mounts into a new element, and helpers to check the result.
+const HELPERS: &str = "
+         const { mount } = await (await import(document.querySelector('[href$=\"load.js\"]').href)).load({});
          const settled = () => new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
          // Pages of one document render in turn, so a change may appear some frames later.
          window.soon = async (holds) => {
@@ -25,15 +22,13 @@ async fn open() -> Result<(Site, Page)> {
          window.gone = async ({ place, handle }) => { handle.unmount(); await soon(() => place.childElementCount === 0); };
          window.nodes = ({ place }) => place.querySelectorAll('.lane__head').length;
          window.press = ({ place }, name) => place.querySelector(`[data-name=${name}]`).click();
-         window.headline = ({ place }) => place.querySelector('[data-name=live]').textContent;",
-    )
-    .await?;
-    Ok((site, page))
-}
+         window.headline = ({ place }) => place.querySelector('[data-name=live]').textContent;";
 
 #[tokio::test]
 async fn instances_are_independent_remove_everything_and_ignore_odd_options() -> Result {
-    let (_site, page) = open().await?;
+    let glass = Glass::open_page(Size::DESKTOP, "?locale=en").await?;
+    let page = &glass.page;
+    page.js(HELPERS).await?;
     let found = page
         .js("window.one = await show({ locale: 'en', nodes: 5 });
              window.two = await show({ locale: 'en', nodes: 1 });
@@ -60,5 +55,5 @@ async fn instances_are_independent_remove_everything_and_ignore_odd_options() ->
              return [...shown, roots.size];")
         .await?;
     assert_eq!(found, json!([3, 3, 3, 3, 1]), "and the root is reused");
-    page.finish().await
+    glass.finish().await
 }

@@ -5,7 +5,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use e2e::{CSP, Error, Page, Result, Site, Size, app, dist_dir, single_file_url};
+use e2e::{CSP, Error, Page, Result, Site, Size, app, copy_dist, dist_dir, single_file_url};
 use serde_json::json;
 use tokio::runtime::Runtime;
 
@@ -15,26 +15,11 @@ const IS_CACHED: &str =
     "document.documentElement.dataset.ready && navigator.serviceWorker.controller";
 const CACHED_BUILDS: &str = "(await caches.keys()).map((name) => name.split(' ').pop()).join()";
 
-/// Copies a folder recursively.
-fn copy(from: &Path, to: &Path) -> std::io::Result<()> {
-    fs::create_dir_all(to)?;
-    for entry in fs::read_dir(from)? {
-        let entry = entry?;
-        let target = to.join(entry.file_name());
-        if entry.path().is_dir() {
-            copy(&entry.path(), &target)?;
-        } else {
-            fs::copy(entry.path(), target)?;
-        }
-    }
-    Ok(())
-}
-
 /// Copies the built page for a test that changes it.
 fn copy_of_dist(name: &str) -> Result<PathBuf> {
     let dir = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     let _ = fs::remove_dir_all(&dir);
-    copy(&dist_dir(), &dir).map_err(Error::io(dir.display()))?;
+    copy_dist(&dir)?;
     Ok(dir)
 }
 
@@ -50,14 +35,13 @@ fn write(dir: &Path, name: &str, text: &str) -> Result {
 async fn change(page: &Page, dir: &Path, name: &str, addition: &str, list: &str) -> Result<String> {
     let text = read(dir, name)? + addition;
     write(dir, name, &text)?;
-    let hash = page
-        .js(&format!(
+    let hash: String = page
+        .read(&format!(
             "const hash = await crypto.subtle.digest('SHA-256', new TextEncoder().encode({}));
              return btoa(String.fromCharCode(...new Uint8Array(hash)));",
             json!(text)
         ))
         .await?;
-    let hash = hash.as_str().unwrap_or_default();
     let (before, rest) = list
         .split_once(&format!("'{name}': 'sha256-"))
         .expect("the list has the file");
@@ -83,18 +67,14 @@ async fn after_one_visit_the_page_can_be_installed_and_works_offline_with_its_le
     network.shutdown_background(); // also closes open connections
     page.keys("e").await?;
     page.click(&format!("[data-lesson='{LESSON}']")).await?;
-    page.until("document.querySelector('[data-name=lesson]')")
-        .await?;
+    page.shows("[data-name=lesson]").await?;
     page.visit(&site.url(&format!("?locale=zh&lesson={LESSON}")))
         .await?;
-    page.until("document.querySelector('[data-name=lesson]')")
-        .await?;
-    page.until("document.querySelectorAll('.lane').length > 0")
-        .await?;
+    page.shows("[data-name=lesson]").await?;
+    page.shows(".lane").await?;
     page.visit(&site.url("index.html?locale=en&nodes=5"))
         .await?;
-    page.until("document.querySelectorAll('.lane').length === 5")
-        .await?;
+    page.shows_lanes(5).await?;
     page.expect_only_requests_to(&site).await?;
     page.expect_clean_console().await?;
     let response = page
@@ -178,7 +158,7 @@ async fn a_worker_without_a_build_unregisters_itself_and_deletes_the_cache() -> 
     .await?;
     page.until("(await navigator.serviceWorker.getRegistrations()).length === 0")
         .await?;
-    assert_eq!(page.js("return await caches.keys()").await?, json!([]));
+    page.expect("await caches.keys()", json!([])).await?;
     page.finish().await
 }
 
@@ -187,17 +167,14 @@ async fn a_page_in_a_frame_registers_no_worker() -> Result {
     let dir = copy_of_dist("offline-frame")?;
     write(&dir, "host.html", "<iframe src='index.html'></iframe>")?;
     let site = Site::open_folder(&dir).await?;
-    let page = Page::open(Size::DESKTOP).await?;
-    page.goto(&site.url("host.html")).await?;
+    let page = Page::at(&site.url("host.html")).await?;
     // A page registers its worker after ten seconds.
     page.until(
         "frames[0].document.documentElement.dataset.ready && frames[0].performance.now() > 12_000",
     )
     .await?;
-    let registrations = page
-        .js("return (await navigator.serviceWorker.getRegistrations()).length")
-        .await?;
-    assert_eq!(registrations, 0);
+    let registrations = "(await navigator.serviceWorker.getRegistrations()).length";
+    page.expect(registrations, 0).await?;
     page.close().await
 }
 
@@ -216,15 +193,10 @@ async fn the_page_starts_where_browser_network_and_server_make_it_hard() -> Resu
         };";
     let site = Site::dist("/").await?;
     let page = Page::open(Size::DESKTOP).await?;
-    page.cdp(
-        "Page.addScriptToEvaluateOnNewDocument",
-        json!({ "source": HARD }),
-    )
-    .await?;
+    page.run_first(HARD).await?;
     page.visit(&site.url("?locale=en")).await?;
-    page.until("document.querySelectorAll('.lane').length === 3")
-        .await?;
-    assert_eq!(page.js("return window.programs").await?, 2);
+    page.shows_lanes(3).await?;
+    page.expect("window.programs", 2).await?;
     page.finish().await
 }
 
@@ -233,26 +205,16 @@ async fn the_single_file_works_with_lessons_in_both_languages() -> Result {
     let file = single_file_url()?;
     let page = Page::open(Size::DESKTOP).await?;
     page.visit(&format!("{file}?locale=en")).await?;
-    page.until("document.querySelectorAll('.lane').length === 3")
-        .await?;
+    page.shows_lanes(3).await?;
     page.keys("e").await?;
     page.click(&format!("[data-lesson='{LESSON}']")).await?;
-    page.until("document.querySelector('[data-name=lesson]')")
-        .await?;
+    page.shows("[data-name=lesson]").await?;
     page.visit(&format!("{file}?locale=zh&lesson={LESSON}"))
         .await?;
-    page.until("document.querySelector('[data-name=lesson]')")
-        .await?;
-    page.until(
-        "document.querySelector('.raftglass').lang === 'zh-Hans' && document.querySelector('[data-name=lesson]').textContent.includes('领导者')",
-    )
-    .await?;
-    let other: Vec<String> = page
-        .requests()
-        .await?
-        .into_iter()
-        .filter(|url| !url.starts_with(&file) && !url.starts_with("data:"))
-        .collect();
+    page.says("[data-name=lesson]", "领导者").await?;
+    page.shows(".raftglass[lang=zh-Hans]").await?;
+    let mut other = page.requests().await?;
+    other.retain(|url| !url.starts_with(&file) && !url.starts_with("data:"));
     assert_eq!(other, Vec::<String>::new(), "it requests nothing");
     // Its policy is as strict as that of the page.
     let policy = page

@@ -81,9 +81,7 @@ async fn crashed(glass: &Glass, device: Device, leader: usize) -> Result {
         .until(|view| view.lane(leader).ink("x=2") == Some(Ink::Unstable))
         .await?;
     device.act(glass, ("c", "crash")).await?;
-    let after = glass
-        .until(|view| view.headline_contains("crashes"))
-        .await?;
+    let after = glass.says("headline", "crashes").await?;
     assert_eq!(after.lane(leader).ink("x=2"), None);
     assert_eq!(after.lane(leader).ink("x=1"), Some(Ink::Stored));
     assert!(after.headline_contains("loses x=2"), "{after:?}");

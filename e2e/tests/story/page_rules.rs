@@ -13,9 +13,8 @@ async fn seven_logs_fit_every_size_above_the_time_controls() -> Result {
         glass.page.resize(size).await?;
         glass.visit("?nodes=7").await?;
         glass.wait_for_layout().await?;
-        let bottom =
-            async |css: &str| Ok::<_, e2e::Error>(glass.page.find(css).await?.rect().await?);
-        let (last, time) = (bottom(".lane:last-child").await?, bottom(".time").await?);
+        let last = glass.page.find(".lane:last-child").await?.rect().await?;
+        let time = glass.page.find(".time").await?.rect().await?;
         assert!(
             last.y + last.height <= time.y,
             "{size:?}: {last:?} {time:?}"
@@ -56,10 +55,7 @@ async fn playing_advances_time_and_a_paused_page_does_nothing() -> Result {
 
 #[tokio::test]
 async fn language_and_theme_are_saved_for_the_next_visit() -> Result {
-    let site = Site::dist("/").await?;
-    let page = Page::open(Size::DESKTOP).await?;
-    page.visit(&site.url("")).await?;
-    let glass = Glass { page, site };
+    let glass = Glass::open_page(Size::DESKTOP, "").await?;
     glass.press("menu").await?;
     glass.choose("theme", "Dark colours").await?;
     glass
@@ -82,13 +78,9 @@ async fn letters_in_a_field_are_no_shortcuts() -> Result {
     let typed = glass.view().await?;
     assert!(typed.leader().is_some(), "letters in the field are letters");
     glass.keys("Escape c").await?;
-    glass
-        .until(|view| view.part_contains("node-title", "is down"))
-        .await?;
+    glass.says("node-title", "is down").await?;
     glass.keys("?").await?;
-    glass
-        .until(|view| view.part_contains("keys-dialog", "Crash the selected node"))
-        .await?;
+    glass.says("keys-dialog", "Crash the selected node").await?;
     glass.keys("Escape").await?;
     glass.until(|view| !view.has("keys-dialog")).await?;
     glass.finish().await
@@ -135,9 +127,7 @@ async fn messages_can_be_selected_delivered_and_dropped() -> Result {
         .await?;
     glass.until(|view| view.has("deliver")).await?;
     glass.press("drop").await?;
-    glass
-        .until(|view| view.headline_contains("does not reach"))
-        .await?;
+    glass.says("headline", "does not reach").await?;
     glass.keys("m d").await?;
     glass.until(|view| !view.has("deliver")).await?;
     glass.finish().await
@@ -147,12 +137,7 @@ async fn messages_can_be_selected_delivered_and_dropped() -> Result {
 async fn an_error_at_startup_is_shown() -> Result {
     let site = Site::dist("/").await?;
     let page = Page::open(Size::DESKTOP).await?;
-    page.cdp("Network.enable", serde_json::json!({})).await?;
-    page.cdp(
-        "Network.setBlockedURLs",
-        serde_json::json!({ "urls": ["*_bg.wasm"] }),
-    )
-    .await?;
+    page.block("*_bg.wasm").await?;
     page.goto(&site.url("?locale=en")).await?;
     page.until("document.querySelector('[role=alert]')?.textContent.startsWith('Raftglass could not start')").await?;
     page.close().await

@@ -1,20 +1,13 @@
 //! Posters of elements, shown while the program loads.
 
-use std::{fs, path::Path};
+use std::fs;
 
-use e2e::{Page, Result, app, dist_dir, some_of};
-use serde_json::{Value, json};
+use e2e::{Page, Result, app, dist_dir, some_of, workspace};
+use serde_json::Value;
 
-use crate::embed::{course, put};
+use crate::course::{course, put};
 
 const PICTURE: &str = "el.shadowRoot.querySelector('.raftglass-poster img')";
-
-/// Blocks the program, as if it were still loading.
-async fn block_the_program(page: &Page) -> Result {
-    page.cdp("Network.enable", json!({})).await?;
-    let urls = json!({ "urls": ["*raftglass-web*"] });
-    page.cdp("Network.setBlockedURLs", urls).await.map(drop)
-}
 
 /// Replaces the element by one with these attributes and children (texts, or tags with texts).
 async fn replace_element(page: &Page, attributes: &str, children: &str) -> Result {
@@ -36,7 +29,8 @@ async fn replace_element(page: &Page, attributes: &str, children: &str) -> Resul
 #[tokio::test]
 async fn an_element_shows_its_poster_while_the_program_loads() -> Result {
     let (_site, page) = course().await?;
-    block_the_program(&page).await?;
+    // As if the program were still loading.
+    page.block("*raftglass-web*").await?;
     let drawn = format!(
         "{PICTURE}?.complete && {PICTURE}.naturalWidth > 300 && {PICTURE}.clientWidth > 300"
     );
@@ -56,23 +50,19 @@ async fn an_element_shows_its_poster_while_the_program_loads() -> Result {
     ] {
         replace_element(&page, attributes, inside).await?;
         page.until(&drawn).await?;
-        let src = page.js(&format!("return {PICTURE}.src")).await?;
-        let file = format!("posters/{file}.svg");
-        assert!(
-            src.as_str().is_some_and(|src| src.ends_with(&file)),
-            "{src}"
-        );
+        let src: String = page.read(&format!("return {PICTURE}.src")).await?;
+        assert!(src.ends_with(&format!("posters/{file}.svg")), "{src}");
     }
     // There is none for another position or an unknown name, and children of the element take precedence.
     replace_element(&page, "{ lesson: '07', mark: 'rejected' }", "[]").await?;
-    assert_eq!(page.js(&format!("return {PICTURE}")).await?, Value::Null);
+    page.expect(PICTURE, Value::Null).await?;
     replace_element(&page, "{ lesson: 'nothing-of-ours' }", "[]").await?;
     page.until(&format!("!{PICTURE}")).await?;
     for own in ["[['p', 'Wait.']]", "['Wait.']"] {
         replace_element(&page, "{ lesson: '07' }", own).await?;
-        assert_eq!(page.js(&format!("return {PICTURE}")).await?, Value::Null);
+        page.expect(PICTURE, Value::Null).await?;
         let slot = "el.shadowRoot.querySelector('slot').assignedNodes()[0].textContent";
-        assert_eq!(page.js(&format!("return {slot}")).await?, "Wait.");
+        page.expect(slot, "Wait.").await?;
     }
     page.close().await
 }
@@ -114,7 +104,7 @@ const OF_ELEMENT: &str = "async () => {
 #[tokio::test]
 async fn posters_match_the_initial_state_of_the_element() -> Result {
     let (_site, page) = course().await?;
-    let scenarios = Path::new(env!("CARGO_MANIFEST_DIR")).join("../sim/scenarios");
+    let scenarios = workspace().join("sim/scenarios");
     let posters = fs::read_dir(dist_dir().join(app()).join("posters")).expect("the page is built");
     let (mut compared, mut differences) = (0, Vec::new());
     let mut posters: Vec<_> = posters.flatten().map(|entry| entry.path()).collect();
@@ -123,11 +113,8 @@ async fn posters_match_the_initial_state_of_the_element() -> Result {
         let name = file.file_stem().unwrap_or_default().to_string_lossy();
         let is_scenario = scenarios.join(format!("{name}.raft")).is_file();
         let attribute = if is_scenario { "scenario" } else { "lesson" };
-        put(
-            &page,
-            &format!("{{ {attribute}: {name:?}, loading: 'eager' }}"),
-        )
-        .await?;
+        let attributes = format!("{{ {attribute}: {name:?}, loading: 'eager' }}");
+        put(&page, &attributes).await?;
         let poster = page
             .js(&format!("return ({OF_POSTER})({:?}, {name:?})", app()))
             .await?;

@@ -92,17 +92,15 @@ async fn an_entry_flies_to_its_place_and_back_in_time_nothing_moves() -> Result 
     ))
     .await?;
     let column = "(it) => it.getBoundingClientRect().left";
-    let apart = page
-        .js(&format!(
+    let apart: Vec<f64> = page.read(&format!(
             "const places = {COPIES}.map({column});
              const entry = [...document.querySelectorAll('.cell')].find((it) => it.textContent.includes('x=1'));
              return places.map((place) => Math.abs(place - ({column})(entry.querySelector('.cell__box'))))"
         ))
         .await?;
-    let apart: Vec<f64> = serde_json::from_value(apart).expect("two distances");
     assert!(apart.iter().all(|pixels| *pixels < 2.0), "{apart:?}");
     let moved = page.js("return moved").await?;
     glass.keys("ArrowLeft").await?;
-    assert_eq!(page.js("return moved").await?, moved);
+    page.expect("moved", moved).await?;
     glass.finish().await
 }

@@ -17,18 +17,14 @@ async fn settings_change_by_keyboard_and_modified_rules_stay_visible() -> Result
         .press_css(".settings-group:nth-of-type(3) summary")
         .await?;
     glass.write("set-delay", "nonsense").await?;
-    let view = glass
-        .until(|view| view.has_notice("“nonsense” is no range"))
-        .await?;
+    let view = glass.notice("“nonsense” is no range").await?;
     assert!(!view.has("modified"));
     assert_ne!(view.text("set-delay"), "nonsense");
     let rules = ".settings-group:last-of-type summary";
     glass.press_css(rules).await?;
     glass.focus("set-persist-vote").await?;
     glass.keys("Space").await?;
-    glass
-        .until(|view| view.part_contains("modified", "persist-vote"))
-        .await?;
+    glass.says("modified", "persist-vote").await?;
     glass.is_accessible().await?;
     glass.keys("Escape f").await?;
     glass
@@ -41,12 +37,9 @@ async fn settings_change_by_keyboard_and_modified_rules_stay_visible() -> Result
     glass.press("set-persist-vote").await?;
     glass.until(|view| !view.has("modified")).await?;
     let page = &glass.page;
-    page.js("document.querySelector('.column > .scrolls').scrollTop = 9999")
-        .await?;
+    page.of(".column > .scrolls", "scrollTop = 9999").await?;
     glass.keys("Escape").await?;
-    let top = page
-        .js("return document.querySelector('.story').scrollTop")
-        .await?;
+    let top = page.of(".story", "scrollTop").await?;
     assert_eq!(top, 0, "the sentence is in view again");
     glass.finish().await
 }
@@ -57,9 +50,7 @@ async fn a_process_crashes_after_the_chosen_stage() -> Result {
     glass.keys("p").await?;
     glass.press("fold-inside").await?;
     glass.press("stage-WalSave").await?;
-    glass
-        .until(|view| view.part_contains("fold-inside", "fsync"))
-        .await?;
+    glass.says("fold-inside", "fsync").await?;
     assert_eq!(glass.page.count(".fsync-line").await?, 1);
     glass.press("mode-crash").await?;
     glass.press("stage-WalSync").await?;
@@ -87,9 +78,7 @@ async fn runs_survive_a_reload_and_a_new_run_can_be_undone() -> Result {
         .until("sessionStorage.getItem('raftglass.here.1')")
         .await?;
     glass.visit("?").await?;
-    let again = glass
-        .until(|view| view.has_notice("goes on where you left it"))
-        .await?;
+    let again = glass.notice("goes on where you left it").await?;
     assert_eq!(again.position(), before);
     glass.press("menu").await?;
     glass.press("fresh").await?;
@@ -130,8 +119,7 @@ async fn the_picture_is_exported_as_standalone_svg_and_png() -> Result {
     .await?;
     glass.press("export-svg").await?;
     page.until("window.saved?.name === 'raftglass.svg'").await?;
-    let svg = page.js("return await window.saved.text.text()").await?;
-    let svg = svg.as_str().unwrap_or_default();
+    let svg: String = page.read("return await window.saved.text.text()").await?;
     assert!(svg.starts_with("<svg ") && svg.trim_end().ends_with("</svg>"));
     assert!(svg.contains("x=1") && svg.contains("fill=\"rgb("), "{svg}");
     for word in [">Leader<", ">Follower<", ">Replicate<"] {
@@ -168,13 +156,8 @@ async fn a_scenario_is_played_by_commands_and_a_typed_script_opens() -> Result {
     glass
         .until(|view| view.text("script-text").starts_with("cluster "))
         .await?;
-    glass
-        .page
-        .fill(
-            "[data-name=script-text]",
-            "cluster nodes=5 seed=3\n\nrun until quiet\n",
-        )
-        .await?;
+    let script = "cluster nodes=5 seed=3\n\nrun until quiet\n";
+    glass.page.fill("[data-name=script-text]", script).await?;
     glass.press("open-script").await?;
     glass.until(|view| view.lanes.len() == 5).await?;
     glass.finish().await
