@@ -1,90 +1,48 @@
 //! `raftglass find`.
-use crate::support::{folder, raftglass, stderr, stdout, text};
-use std::fs;
+use crate::support::{Folder, Printed, assert_like, exits};
 
 #[test]
 fn the_script_is_printed_and_replays() {
-    let output = raftglass(&["find", "count(leaders) == 2"]);
-    assert_eq!(output.status.code(), Some(0), "{}", stderr(&output));
-    let script = stdout(&output);
-    assert!(script.ends_with("expect count(leaders) == 2\n"), "{script}");
-    let printed = stderr(&output);
-    assert!(
-        printed.starts_with("found with seed ") && printed.contains(" seeds, "),
-        "{printed}"
-    );
-    let path = folder("find-printed").join("found.raft");
-    fs::write(&path, &script).expect("a file can be written");
-    assert_eq!(raftglass(&["check", text(&path)]).status.code(), Some(0));
+    let find = r#"find "count(leaders) == 2""#;
+    let Printed { out, err } = exits(0, find);
+    assert_like(&out, "…expect count(leaders) == 2\n");
+    assert_like(&err, "found with seed … seeds, …");
+    let folder = Folder::new("find-printed");
+    folder.write("found.raft", &out);
+    folder.exits(0, "check found.raft");
     // The result does not depend on the number of threads.
-    let again = raftglass(&["find", "count(leaders) == 2", "--jobs", "3"]);
-    assert_eq!(stdout(&again), script);
+    assert_eq!(exits(0, &format!("{find} --jobs 3")).out, out);
 }
 
 #[test]
 fn the_script_is_written_to_a_file() {
-    let path = folder("find-file").join("found.raft");
-    let output = raftglass(&["find", "rejections(3) >= 2", "--out", text(&path)]);
-    assert_eq!(output.status.code(), Some(0), "{}", stderr(&output));
-    assert_eq!(stdout(&output), "");
-    assert!(stderr(&output).contains("written to "));
-    let script = fs::read_to_string(&path).expect("it is written");
-    assert!(script.ends_with("expect rejections(3) >= 2\n"), "{script}");
-    let nowhere = text(&path).to_string() + "/inside";
-    let output = raftglass(&["find", "leader", "--out", &nowhere]);
-    assert_eq!(output.status.code(), Some(2));
-    assert!(
-        stdout(&output).ends_with("expect leader\n"),
-        "the script is printed instead"
-    );
+    let folder = Folder::new("find-file");
+    let Printed { out, err } = folder.exits(0, r#"find "rejections(3) >= 2" --out found.raft"#);
+    assert_eq!(out, "");
+    assert_like(&err, "…written to …");
+    assert_like(&folder.read("found.raft"), "…expect rejections(3) >= 2\n");
+    let instead = folder.exits(2, "find leader --out found.raft/inside").out;
+    assert_like(&instead, "…expect leader\n");
 }
 
 #[test]
 fn a_condition_that_never_holds_is_not_found() {
-    let args = ["find", "leader == 1 && leader == 2", "--seeds", "0..9"];
-    let output = raftglass(&args);
-    assert_eq!(output.status.code(), Some(1));
-    let printed = stderr(&output);
-    assert!(
-        printed.starts_with("not found: leader == 1 && leader == 2 (9 seeds, "),
-        "{printed}"
-    );
-    let output = raftglass(&[
-        "find",
-        "violated",
-        "--minutes",
-        "0.001",
-        "--seeds",
-        "0..100000",
-    ]);
-    assert_eq!(output.status.code(), Some(1));
+    let err = exits(1, r#"find "leader == 1 && leader == 2" --seeds 0..9"#).err;
+    assert_like(&err, "not found: leader == 1 && leader == 2 (9 seeds, …");
+    exits(1, "find violated --minutes 0.001 --seeds 0..100000");
 }
 
 #[test]
 fn the_script_contains_the_rule_that_is_off() {
-    let output = raftglass(&[
-        "find",
-        "violated",
-        "--rule-off",
-        "quorum-size",
-        "--nodes",
-        "4",
-        "--seeds",
-        "0..200",
-    ]);
-    assert_eq!(output.status.code(), Some(0), "{}", stderr(&output));
-    let script = stdout(&output);
-    assert!(
-        script.contains("cluster nodes=4 ") && script.contains("rules-off=quorum-size"),
-        "{script}"
-    );
+    let find = "find violated --rule-off quorum-size --nodes 4 --seeds 0..200";
+    let script = exits(0, find).out;
+    assert_like(&script, "…cluster nodes=4 …rules-off=quorum-size…");
 }
 
 #[test]
 fn a_condition_that_holds_initially_is_reported() {
-    let output = raftglass(&["find", "count(nodes) == 3"]);
-    assert_eq!(output.status.code(), Some(0));
-    assert!(stderr(&output).contains("it holds at the beginning, before the first step"));
+    let err = exits(0, r#"find "count(nodes) == 3""#).err;
+    assert_like(&err, "…it holds at the beginning, before the first step…");
 }
 
 #[test]
@@ -95,15 +53,13 @@ fn an_invalid_condition_is_reported_with_its_column() {
         ("comitted(1) > 2", "(did you mean `committed`?)"),
         ("", "column 1: expected "),
     ] {
-        let output = raftglass(&["find", condition]);
-        assert_eq!(output.status.code(), Some(2), "{condition}");
-        assert!(stderr(&output).contains(expected), "{}", stderr(&output));
+        let err = exits(2, &format!("find {condition:?}")).err;
+        assert!(err.contains(expected), "{err}");
     }
 }
 
 #[test]
 fn a_search_knows_no_marks() {
-    let output = raftglass(&["find", "term(1) > at(elected,term(1))"]);
-    assert_eq!(output.status.code(), Some(2));
-    assert!(stderr(&output).contains("a search has none"));
+    let err = exits(2, r#"find "term(1) > at(elected,term(1))""#).err;
+    assert_like(&err, "…a search has none…");
 }

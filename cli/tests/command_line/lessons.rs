@@ -1,52 +1,30 @@
 //! Checks the shipped lessons, and the example in `docs/lessons.md`; `UPDATE_EXPECT=1 cargo test -p raftglass lessons` updates it.
 use crate::page::with_output;
-use crate::support::folder;
+use crate::support::{Folder, project};
 use course::lesson::{Kind, check};
 use expect_test::expect_file;
 use std::fs;
-use std::path::{Path, PathBuf};
 
 const PAGE: &str = include_str!("../../../docs/lessons.md");
 
 #[test]
 fn the_guide_is_up_to_date() {
-    let root = folder("guide");
-    fs::create_dir(root.join("my-lesson")).expect("a folder can be made");
-    let page = with_output(PAGE, &root, "my-lesson");
+    let page = with_output(PAGE, &Folder::new("guide"), "my-lesson");
     expect_file!["../../../docs/lessons.md"].assert_eq(&page);
 }
 
 #[test]
 fn every_lesson_and_challenge_is_well_formed() {
-    for kind in [Kind::Lesson, Kind::Challenge] {
-        let found = all(kind);
+    for (kind, name) in [(Kind::Lesson, "lessons"), (Kind::Challenge, "challenges")] {
+        let entries = fs::read_dir(project(name)).expect("the folder is there");
+        let paths = entries.flatten().map(|entry| entry.path());
+        let found: Vec<_> = paths.filter(|path| path.is_dir()).collect();
         assert!(found.len() >= 12, "{found:?}");
-        for path in found {
-            let report = read(kind, &path);
-            assert_eq!(report.problems, [], "{}", path.display());
-            assert_eq!(report.remarks, [], "{}", path.display());
+        for folder in found.into_iter().map(Folder) {
+            let texts = ["en.md", "zh.md"].map(|name| (name.to_owned(), folder.read(name)));
+            let report = check(kind, &folder.read(kind.script()), &texts);
+            assert_eq!(report.problems, [], "{:?}", folder.0);
+            assert_eq!(report.remarks, [], "{:?}", folder.0);
         }
     }
-}
-
-fn all(kind: Kind) -> Vec<PathBuf> {
-    let name = if kind == Kind::Lesson {
-        "lessons"
-    } else {
-        "challenges"
-    };
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(name);
-    let entries = fs::read_dir(root).expect("the folder is there").flatten();
-    let mut folders: Vec<PathBuf> = entries
-        .map(|entry| entry.path())
-        .filter(|path| path.is_dir())
-        .collect();
-    folders.sort();
-    folders
-}
-
-fn read(kind: Kind, folder: &Path) -> course::lesson::Report {
-    let text = |name: &str| fs::read_to_string(folder.join(name)).expect("a file of the lesson");
-    let texts = ["en.md", "zh.md"].map(|name| (name.to_owned(), text(name)));
-    check(kind, &text(kind.script()), &texts)
 }

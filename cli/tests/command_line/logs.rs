@@ -1,5 +1,5 @@
 //! `raftglass logs`, with recordings of real clusters.
-use crate::support::{command, folder, raftglass, stderr};
+use crate::support::{Folder, assert_like, command, exits, stderr};
 use std::fs;
 use std::io::Write;
 use std::process::Stdio;
@@ -26,26 +26,18 @@ fn standard_input_is_read_and_a_closed_pipe_is_no_error() {
 
 #[test]
 fn files_without_a_line_of_etcd_are_named() {
-    let other = folder("logs-beside").join("other.log");
-    fs::write(&other, "one\ntwo\n").expect("a file can be written");
-    let other = other.to_str().expect("a path of letters");
-    let output = raftglass(&["logs", PAUSED, other]);
-    assert_eq!(output.status.code(), Some(0));
-    let expected = format!("{other}: no line of an etcd member\n");
-    assert_eq!(stderr(&output), expected);
+    let err = exits(0, &format!("logs {PAUSED} LICENSE")).err;
+    assert_eq!(err, "LICENSE: no line of an etcd member\n");
 }
 
 #[test]
 fn other_logs_fail_and_missing_files_are_misuse() {
-    let other = folder("logs-other").join("other.log");
-    fs::write(&other, "one\ntwo\n").expect("a file can be written");
-    let other = other.to_str().expect("a path of letters");
-    let output = raftglass(&["logs", other]);
-    assert_eq!(output.status.code(), Some(1));
-    assert!(stderr(&output).contains("no line of an etcd member among 2 lines"));
-    for args in [&["logs"][..], &["logs", "nowhere.log"]] {
-        assert_eq!(raftglass(args).status.code(), Some(2), "{args:?}");
-    }
+    let folder = Folder::new("logs-other");
+    folder.write("other.log", "one\ntwo\n");
+    let err = folder.exits(1, "logs other.log").err;
+    assert_like(&err, "no line of an etcd member among 2 lines…");
+    exits(2, "logs");
+    exits(2, "logs nowhere.log");
 }
 
 /// The page offers a scenario for most findings.

@@ -1,14 +1,13 @@
 //! Runs the examples in `docs/command-line.md` and generates its table of events from the comments in the source.
 //! `UPDATE_EXPECT=1 cargo test -p raftglass page` updates them.
-use crate::support::{command, folder, raftglass, stdout};
+use crate::support::{Folder, exits, project, stderr, stdout};
 use course::challenge::result;
 use expect_test::expect_file;
 use script::OpenOptions;
 use serde_json::Value;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::fs;
-use std::path::{Path, PathBuf};
 
 const PAGE: &str = include_str!("../../../docs/command-line.md");
 const YOUR_RAFT: &str = include_str!("../../../docs/your-raft.md");
@@ -30,7 +29,7 @@ fn the_page_shows_the_current_outputs() {
 /// Runs the examples in `docs/your-raft.md`, whose traces are on the page too.
 #[test]
 fn the_page_about_traces_shows_the_current_outputs() {
-    let page = with_output(YOUR_RAFT, &folder("your-raft"), "");
+    let page = with_output(YOUR_RAFT, &Folder::new("your-raft"), "");
     expect_file!["../../../docs/your-raft.md"].assert_eq(&page);
     for checked in trace::recording::CHECKED {
         assert!(page.contains(&format!("| `{checked}` |")), "{checked}");
@@ -38,7 +37,7 @@ fn the_page_about_traces_shows_the_current_outputs() {
 }
 
 /// Updates the outputs and the tables on a page. Code blocks with a file name are written to that file below `files`.
-pub fn with_output(old: &str, folder: &Path, files: &str) -> String {
+pub fn with_output(old: &str, folder: &Folder, files: &str) -> String {
     let mut page = String::new();
     let mut lines = old.lines();
     while let Some(line) = lines.next() {
@@ -47,16 +46,12 @@ pub fn with_output(old: &str, folder: &Path, files: &str) -> String {
         let info = line.strip_prefix("```").filter(|info| !info.is_empty());
         if let Some(info) = info {
             let block: Vec<_> = lines.by_ref().take_while(|line| *line != "```").collect();
-            let text = match info.split_once(' ') {
-                _ if info.starts_with("console") => example(block[0], &info[7..], folder),
-                named => {
-                    let text = block.join("\n") + "\n";
-                    if let Some((_, name)) = named {
-                        fs::write(folder.join(files).join(name), &text).expect("it can be written");
-                    }
-                    text
-                }
-            };
+            let mut text = block.join("\n") + "\n";
+            if let Some(options) = info.strip_prefix("console") {
+                text = example(block[0], options, folder);
+            } else if let Some((_, name)) = info.split_once(' ') {
+                folder.write(&format!("./{files}/{name}"), &text);
+            }
             page.push_str(&text);
             page.push_str("```\n");
         }
@@ -70,33 +65,22 @@ pub fn with_output(old: &str, folder: &Path, files: &str) -> String {
 }
 
 /// The folder in which the examples run, with the files that they use.
-fn scenarios() -> PathBuf {
-    let root = folder("page");
-    let from = Path::new(env!("CARGO_MANIFEST_DIR")).join("../sim/scenarios");
-    let to = root.join("scenarios");
-    fs::create_dir(&to).expect("a folder can be made");
-    for entry in fs::read_dir(from).expect("the scenarios are there") {
-        let entry = entry.expect("the scenarios are there");
-        if entry.path().is_file() {
-            fs::copy(entry.path(), to.join(entry.file_name())).expect("a file can be copied");
+fn scenarios() -> Folder {
+    let root = Folder::new("page");
+    let copy = |from, to: String| root.write(&to, fs::read(from).expect("the file is there"));
+    for (from, to) in [
+        ("sim/scenarios", "scenarios"),
+        ("etcd-logs/tests/recordings/paused", "etcd"),
+    ] {
+        let entries = fs::read_dir(project(from)).expect("the folder is there");
+        for file in entries.flatten().filter(|entry| entry.path().is_file()) {
+            copy(file.path(), format!("{to}/{}", file.file_name().display()));
         }
     }
-    let recording =
-        Path::new(env!("CARGO_MANIFEST_DIR")).join("../etcd-logs/tests/recordings/paused");
-    let logs = root.join("etcd");
-    fs::create_dir(&logs).expect("a folder can be made");
-    for name in ["m1.log.gz", "m2.log.gz", "m3.log.gz"] {
-        fs::copy(recording.join(name), logs.join(name)).expect("a file can be copied");
-    }
-    let recording =
-        Path::new(env!("CARGO_MANIFEST_DIR")).join("../etcd-wal/tests/recordings/split");
-    let members = root.join("members");
-    fs::create_dir(&members).expect("a folder can be made");
     for member in ["m1", "m2", "m3"] {
-        let log = recording
-            .join(member)
-            .join("member/wal/0000000000000000-0000000000000000.wal");
-        fs::copy(log, members.join(format!("{member}.wal"))).expect("a file can be copied");
+        let data = project("etcd-wal/tests/recordings/split").join(member);
+        let log = data.join("member/wal/0000000000000000-0000000000000000.wal");
+        copy(log, format!("members/{member}.wal"));
     }
     let result_line = |name: &str, commands: &str| {
         let script = format!(
@@ -115,22 +99,15 @@ fn scenarios() -> PathBuf {
         result_line("Chi", "set prevote=true\nisolate 2"),
         "Dan https://example.org/#r1.eNpN\n".to_owned(),
     ];
-    fs::write(root.join("results.txt"), results.concat()).expect("a file can be written");
+    root.write("results.txt", results.concat());
     root
 }
 
 /// A command with its output, limited to the first N lines by `first=N`.
-fn example(line: &str, options: &str, folder: &Path) -> String {
-    let words = line
-        .strip_prefix("$ raftglass")
-        .expect("a block begins with a command");
-    let words = words_of(words);
-    let words: Vec<_> = words.iter().map(String::as_str).collect();
-    let output = command(&words)
-        .current_dir(folder)
-        .output()
-        .expect("the binary runs");
-    let printed = stdout(&output) + &String::from_utf8_lossy(&output.stderr);
+fn example(line: &str, options: &str, folder: &Folder) -> String {
+    let words = line.strip_prefix("$ raftglass");
+    let output = folder.run(words.expect("a block begins with a command"));
+    let printed = stdout(&output) + &stderr(&output);
     let first = options.trim().strip_prefix("first=");
     let first: usize = first.map_or(usize::MAX, |count| count.parse().expect("a number"));
     // The page lists the exit codes only once.
@@ -155,18 +132,6 @@ fn example(line: &str, options: &str, folder: &Path) -> String {
         text.push_str("…\n");
     }
     text
-}
-
-/// Splits a line into words, which may be quoted.
-fn words_of(line: &str) -> Vec<String> {
-    let mut words = Vec::new();
-    for (at, part) in line.split('"').enumerate() {
-        match at % 2 {
-            0 => words.extend(part.split_whitespace().map(str::to_string)),
-            _ => words.push(part.to_string()),
-        }
-    }
-    words
 }
 
 /// The kind, the fields and the comment of every event.
@@ -255,21 +220,14 @@ fn events_have_the_documented_fields() {
         "torn-tail",
         "transfer",
     ] {
-        let file = format!("sim/scenarios/{name}.raft");
-        let text = stdout(&raftglass(&["run", &file, "--format", "jsonl"]));
+        let text = exits(0, &format!("run {name} --format jsonl")).out;
         for line in text.lines() {
             let event: Value = serde_json::from_str(line).expect("a line is JSON");
             let kind = event["kind"].as_str().expect("it has a kind");
-            let fields = documented
-                .get(kind)
-                .unwrap_or_else(|| panic!("{kind} is known"));
             let own = event.as_object().expect("it is an object").keys();
-            let mut own: Vec<_> = own
-                .filter(|key| !["position", "ms", "kind"].contains(&&***key))
-                .collect();
-            let mut fields: Vec<_> = fields.iter().collect();
-            own.sort_unstable();
-            fields.sort_unstable();
+            let own: BTreeSet<_> = own.map(String::as_str).collect();
+            let mut fields = BTreeSet::from(["position", "ms", "kind"]);
+            fields.extend(documented.get(kind).expect(kind).iter().map(String::as_str));
             assert_eq!(own, fields, "{kind}");
             seen += 1;
         }

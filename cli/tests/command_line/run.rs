@@ -1,22 +1,19 @@
 //! `raftglass run`.
-use crate::support::{folder, raftglass, stderr, stdout, text};
+use crate::support::{Folder, Printed, assert_like, exits};
 use serde_json::Value;
-use std::fs;
 
-/// Runs a script, and returns exit code, stdout and stderr.
-fn played(script: &str, format: &str) -> (Option<i32>, String, String) {
-    let path = folder(&format!("run-{format}-{}", script.len())).join("script.raft");
-    fs::write(&path, script).expect("a file can be written");
-    let output = raftglass(&["run", text(&path), "--format", format]);
-    (output.status.code(), stdout(&output), stderr(&output))
+/// Runs a script, and checks the exit code.
+fn played(code: i32, script: &str, format: &str) -> Printed {
+    let folder = Folder::new(&format!("run-{format}-{code}"));
+    folder.write("a.raft", script);
+    folder.exits(code, &format!("run a.raft --format {format}"))
 }
 
 const ELECTION: &str = "cluster clock=off\ncampaign 1\nstabilize\nexpect leader == 1\n";
 
 #[test]
 fn every_event_is_a_json_object_with_its_own_fields() {
-    let (code, lines, _) = played(ELECTION, "jsonl");
-    assert_eq!(code, Some(0));
+    let lines = played(0, ELECTION, "jsonl").out;
     let events: Vec<Value> = lines
         .lines()
         .map(|line| serde_json::from_str(line).expect("a line is JSON"))
@@ -45,8 +42,7 @@ fn every_event_is_a_json_object_with_its_own_fields() {
 
 #[test]
 fn events_are_printed_as_readable_lines() {
-    let (code, lines, _) = played(ELECTION, "events");
-    assert_eq!(code, Some(0));
+    let lines = played(0, ELECTION, "events").out;
     for line in [
         "1 0ms n1 is StateCandidate at term 1, was StateFollower",
         "1 0ms n1 votes for n1 at term 1",
@@ -61,44 +57,29 @@ fn events_are_printed_as_readable_lines() {
 #[test]
 fn a_failed_expectation_is_reported_after_the_events_before_it() {
     let script = ELECTION.replace("leader == 1", "term(1) == 2");
-    let (code, lines, error) = played(&script, "events");
-    assert_eq!(code, Some(1));
-    assert!(lines.contains("n1 is StateLeader at term 1"), "{lines}");
-    assert!(
-        error.ends_with("script.raft:4: `term(1) == 2` does not hold: term(1) is 1\n"),
-        "{error}"
+    let Printed { out, err } = played(1, &script, "events");
+    assert_like(&out, "…n1 is StateLeader at term 1…");
+    assert_like(
+        &err,
+        "…a.raft:4: `term(1) == 2` does not hold: term(1) is 1\n",
     );
 }
 
 #[test]
 fn a_different_output_fails() {
     let script = "log-level none\n----\nok\n\nadd-nodes 1\n----\nfine\n";
-    let (code, lines, error) = played(script, "text");
-    assert_eq!(code, Some(1));
-    assert!(lines.contains("add-nodes 1\n"), "{lines}");
-    assert!(
-        error.contains("script.raft:5: what is printed is not what is recorded"),
-        "{error}"
-    );
+    let Printed { out, err } = played(1, script, "text");
+    assert_like(&out, "…add-nodes 1\n…");
+    assert_like(&err, "…a.raft:5: what is printed is not what is recorded…");
 }
 
 #[test]
 fn a_missing_file_is_misuse() {
-    let output = raftglass(&["run", "nowhere.raft"]);
-    assert_eq!(output.status.code(), Some(2));
-    assert!(
-        stderr(&output).starts_with("nowhere.raft: "),
-        "{}",
-        stderr(&output)
-    );
+    assert_like(&exits(2, "run nowhere.raft").err, "nowhere.raft: …");
 }
 
 #[test]
 fn a_built_in_scenario_is_played_by_its_name() {
-    let output = raftglass(&["run", "figure-8"]);
-    assert_eq!(output.status.code(), Some(0));
-    assert_eq!(
-        output.stdout,
-        raftglass(&["run", "sim/scenarios/figure-8.raft"]).stdout
-    );
+    let of_file = exits(0, "run sim/scenarios/figure-8.raft").out;
+    assert_eq!(exits(0, "run figure-8").out, of_file);
 }

@@ -1,66 +1,40 @@
 //! `raftglass conformance`, `check`, `fmt` and `reference`.
-use crate::support::{folder, last_line, raftglass, stderr, stdout, text};
-use std::fs;
-use std::path::Path;
+use crate::support::{Folder, Printed, assert_like, exits};
 
 const PASSING: &str = "log-level none\n----\nok\n\nadd-nodes 3 voters=(1,2,3) index=2\n----\nok\n";
 const FAILING: &str = "log-level none\n----\nok\n\nadd-nodes 1\n----\nfine\n";
 
 #[test]
 fn files_and_folders_are_run_and_counted() {
-    let folder = folder("counted");
-    fs::create_dir(folder.join("inner")).expect("a folder can be made");
-    fs::write(folder.join("b.txt"), PASSING).expect("a file can be written");
-    fs::write(folder.join("inner/a.txt"), FAILING).expect("a file can be written");
-    fs::write(folder.join("notes.md"), "no script").expect("a file can be written");
-    let output = raftglass(&["conformance", text(&folder)]);
-    assert_eq!(output.status.code(), Some(1));
-    assert_eq!(last_line(&output), "1 passed, 1 failed");
-    assert!(
-        stdout(&output).contains("a.txt:5: add-nodes 1\n"),
-        "{}",
-        stdout(&output)
-    );
-    assert!(
-        stdout(&output).contains("! fine     | ok\n"),
-        "{}",
-        stdout(&output)
-    );
-    let output = raftglass(&["conformance", text(&folder.join("b.txt"))]);
-    assert_eq!(
-        (output.status.code(), stdout(&output).as_str()),
-        (Some(0), "1 passed, 0 failed\n")
-    );
+    let folder = Folder::new("counted");
+    folder.write("b.txt", PASSING);
+    folder.write("inner/a.txt", FAILING);
+    folder.write("notes.md", "no script");
+    let out = folder.exits(1, "conformance .").out;
+    assert_like(&out, "…a.txt:5: add-nodes 1\n…! fine     | ok\n…");
+    assert_like(&out, "…\n1 passed, 1 failed\n");
+    let out = folder.exits(0, "conformance b.txt").out;
+    assert_eq!(out, "1 passed, 0 failed\n");
 }
 
 #[test]
 fn a_path_without_scripts_fails() {
-    let folder = folder("nowhere");
-    let output = raftglass(&[
-        "conformance",
-        text(&folder),
-        text(&folder.join("missing.txt")),
-    ]);
-    assert_eq!(output.status.code(), Some(1));
-    assert_eq!(last_line(&output), "0 passed, 2 failed");
-    assert!(stdout(&output).contains("no *.txt or *.raft file in this folder"));
+    let folder = Folder::new("nowhere");
+    let out = folder.exits(1, "conformance . missing.txt").out;
+    assert_like(&out, "…no *.txt or *.raft file in this folder…");
+    assert_like(&out, "…\n0 passed, 2 failed\n");
 }
 
 #[test]
 fn an_invalid_command_line_exits_with_2() {
-    for args in [
-        &["conformance"][..],
-        &["conformance", "x", "--probe=guess"],
-        &["fly"],
-        &[],
-    ] {
-        assert_eq!(raftglass(args).status.code(), Some(2), "{args:?}");
+    for line in ["conformance", "conformance x --probe=guess", "fly", ""] {
+        exits(2, line);
     }
 }
 
 #[test]
 fn invalid_scripts_are_reported_with_file_line_and_reason() {
-    let path = folder("wrong").join("wrong.txt");
+    let folder = Folder::new("wrong");
     for (script, expected) in [
         ("", ":1: there is no command in this file"),
         (
@@ -72,58 +46,29 @@ fn invalid_scripts_are_reported_with_file_line_and_reason() {
             ":5: unknown command `fly`",
         ),
     ] {
-        fs::write(&path, script).expect("a file can be written");
-        let printed = stdout(&raftglass(&["conformance", text(&path)]));
-        assert!(
-            printed.contains(&format!("wrong.txt{expected}")),
-            "{printed}"
-        );
+        folder.write("wrong.txt", script);
+        let out = folder.exits(1, "conformance wrong.txt").out;
+        assert_like(&out, &format!("…wrong.txt{expected}…"));
     }
 }
 
 #[test]
 fn a_different_strategy_prints_different_hints() {
-    let folder = folder("strategy");
-    let path = folder.join("script.txt");
-    let conflicts = include_str!("../../../sim/tests/testdata/conflicts.txt");
-    fs::write(&path, conflicts).expect("a file can be written");
-    assert_eq!(
-        raftglass(&["conformance", text(&path)]).status.code(),
-        Some(0)
-    );
-    let output = raftglass(&["conformance", "--probe=decrement", text(&path)]);
-    assert_eq!(output.status.code(), Some(1));
-    assert!(
-        stdout(&output).contains("Rejected (Hint: 0)"),
-        "{}",
-        stdout(&output)
-    );
+    let conflicts = "conformance sim/tests/testdata/conflicts.txt";
+    exits(0, conflicts);
+    let out = exits(1, &format!("{conflicts} --probe=decrement")).out;
+    assert_like(&out, "…Rejected (Hint: 0)…");
 }
 
 #[test]
 fn rewriting_records_the_current_outputs() {
-    let folder = folder("rewrite");
-    let path = folder.join("script.txt");
-    fs::write(
-        &path,
-        "# Why.\nfly\n----\n----\nold\n\nold\n----\n----\n\nadd-nodes 0\n----\nold\n",
-    )
-    .expect("a file can be written");
-    assert_eq!(
-        raftglass(&["conformance", "--rewrite", text(&path)])
-            .status
-            .code(),
-        Some(0)
-    );
-    let now = fs::read_to_string(&path).expect("the file is there");
-    assert_eq!(
-        now,
-        "# Why.\nfly\n----\nunknown command\n\nadd-nodes 0\n----\nok\n"
-    );
-    assert_eq!(
-        raftglass(&["conformance", text(&path)]).status.code(),
-        Some(0)
-    );
+    let old = "# Why.\nfly\n----\n----\nold\n\nold\n----\n----\n\nadd-nodes 0\n----\nold\n";
+    let new = "# Why.\nfly\n----\nunknown command\n\nadd-nodes 0\n----\nok\n";
+    let folder = Folder::new("rewrite");
+    folder.write("a.txt", old);
+    folder.exits(0, "conformance --rewrite a.txt");
+    assert_eq!(folder.read("a.txt"), new);
+    folder.exits(0, "conformance a.txt");
 }
 
 const QUORUM: &str = "vote cfg=(1,2) votes=(y,n)\n----\nVoteLost\n";
@@ -131,38 +76,26 @@ const CONFCHANGE: &str = "simple\nv1\n----\nvoters=(1)\n1: StateProbe match=0 ne
 
 #[test]
 fn scripts_of_all_kinds_are_recognized_by_their_commands() {
-    let folder = folder("kinds");
-    for (name, script) in [
-        ("confchange.txt", QUORUM),
-        ("quorum.txt", CONFCHANGE),
-        ("scenario.txt", PASSING),
-        ("interaction.raft", "cluster nodes=3\nrun until leader\n"),
-    ] {
-        fs::write(folder.join(name), script).expect("a file can be written");
-    }
-    fs::write(folder.join("wrong.txt"), QUORUM.replace("Lost", "Won")).expect("it can be written");
-    let output = raftglass(&["conformance", text(&folder)]);
-    assert_eq!(last_line(&output), "4 passed, 1 failed");
-    let printed = stdout(&output);
-    assert!(
-        printed.contains("wrong.txt:1: vote cfg=(1,2) votes=(y,n)\n"),
-        "{printed}"
-    );
-    assert!(printed.contains("  ! VoteWon  | VoteLost\n"), "{printed}");
+    let folder = Folder::new("kinds");
+    folder.write("confchange.txt", QUORUM);
+    folder.write("quorum.txt", CONFCHANGE);
+    folder.write("scenario.txt", PASSING);
+    folder.write("interaction.raft", "cluster nodes=3\nrun until leader\n");
+    folder.write("wrong.txt", QUORUM.replace("Lost", "Won"));
+    let out = folder.exits(1, "conformance .").out;
+    assert_like(&out, "…wrong.txt:1: vote cfg=(1,2) votes=(y,n)\n…");
+    assert_like(&out, "…  ! VoteWon  | VoteLost\n…\n4 passed, 1 failed\n");
 }
 
 #[test]
 fn scripts_of_all_kinds_are_rewritten() {
-    let folder = folder("rewrite-kinds");
+    let folder = Folder::new("rewrite-kinds");
     let comment = "# A comment.\n\n";
     for (name, script) in [("a.txt", QUORUM), ("b.txt", CONFCHANGE), ("c.txt", PASSING)] {
         let separator = script.find("----").expect("it records an output");
-        let without_output = format!("{comment}{}----\n", &script[..separator]);
-        let path = folder.join(name);
-        fs::write(&path, without_output).expect("a file can be written");
-        let output = raftglass(&["conformance", "--rewrite", text(&path)]);
-        assert_eq!(output.status.code(), Some(0), "{}", stdout(&output));
-        let now = fs::read_to_string(&path).expect("the file is there");
+        folder.write(name, format!("{comment}{}----\n", &script[..separator]));
+        folder.exits(0, &format!("conformance --rewrite {name}"));
+        let now = folder.read(name);
         let first = script.split("\n\n").next().expect("it has a command");
         assert_eq!(now.trim_end(), format!("{comment}{}", first.trim_end()));
     }
@@ -170,62 +103,38 @@ fn scripts_of_all_kinds_are_rewritten() {
 
 #[test]
 fn scenarios_are_checked() {
-    let scenarios = Path::new(env!("CARGO_MANIFEST_DIR")).join("../sim/scenarios");
-    let output = raftglass(&[
-        "check",
-        text(&scenarios.join("first-light.raft")),
-        text(&scenarios.join("figure-8.raft")),
-    ]);
-    assert_eq!(output.status.code(), Some(0), "{}", stdout(&output));
-    assert_eq!(last_line(&output), "2 passed, 0 failed");
-    assert!(stdout(&output).contains("5 marks, 11 expectations, 1 questions\n"));
-    let folder = folder("scenarios");
-    let path = folder.join("wrong.raft");
-    fs::write(&path, "cluster nodes=3\ncrash 1\ncrash 1\n").expect("a file can be written");
-    let output = raftglass(&["check", text(&path)]);
-    assert_eq!(output.status.code(), Some(1));
-    assert!(
-        stdout(&output).contains("wrong.raft:3: `crash 1` is not possible: n1 has crashed"),
-        "{}",
-        stdout(&output)
-    );
+    let check = "check sim/scenarios/first-light.raft sim/scenarios/figure-8.raft";
+    let out = exits(0, check).out;
+    assert_like(&out, "…5 marks, 11 expectations, 1 questions\n…");
+    assert_like(&out, "…\n2 passed, 0 failed\n");
+    let folder = Folder::new("scenarios");
+    folder.write("a.raft", "cluster nodes=3\ncrash 1\ncrash 1\n");
+    let out = folder.exits(1, "check a.raft").out;
+    assert_like(&out, "a.raft:3: `crash 1` is not possible: n1 has crashed…");
 }
 
 #[test]
 fn every_invalid_line_of_a_scenario_is_reported() {
-    let path = folder("every-line").join("wrong.raft");
-    fs::write(&path, "cluster nodes=3\ncrush 1\n\nput 9 x=1\n").expect("a file can be written");
-    for command in [&["check"][..], &["fmt"], &["fmt", "--check"]] {
-        let output = raftglass(&[command, &[text(&path)]].concat());
-        assert_eq!(output.status.code(), Some(1));
-        let printed = stdout(&output);
-        assert!(
-            printed.contains("wrong.raft:2:1: unknown command `crush` (did you mean `crash`?)"),
-            "{printed}"
-        );
-        assert!(
-            printed.contains("wrong.raft:4:5: expected a node from 1 to 3, found `9`"),
-            "{printed}"
-        );
+    let folder = Folder::new("every-line");
+    folder.write("a.raft", "cluster nodes=3\ncrush 1\n\nput 9 x=1\n");
+    let expected = "a.raft:2:1: unknown command `crush` (did you mean `crash`?)…\
+                    a.raft:4:5: expected a node from 1 to 3, found `9`…";
+    for line in ["check a.raft", "fmt a.raft", "fmt --check a.raft"] {
+        assert_like(&folder.exits(1, line).out, expected);
     }
 }
 
 #[test]
 fn a_failed_expectation_is_reported_with_current_values() {
-    let path = folder("expectation").join("wrong.raft");
-    fs::write(&path, "cluster clock=off\nexpect leader == 1\n").expect("a file can be written");
-    let output = raftglass(&["check", text(&path)]);
-    assert_eq!(output.status.code(), Some(1));
-    let printed = stdout(&output);
-    assert!(
-        printed.contains("wrong.raft:2: `leader == 1` does not hold: leader is 0"),
-        "{printed}"
-    );
+    let folder = Folder::new("expectation");
+    folder.write("a.raft", "cluster clock=off\nexpect leader == 1\n");
+    let out = folder.exits(1, "check a.raft").out;
+    assert_like(&out, "a.raft:2: `leader == 1` does not hold: leader is 0…");
 }
 
 #[test]
 fn typos_in_scripts_of_etcds_are_named() {
-    let folder = folder("typos");
+    let folder = Folder::new("typos");
     let start = "log-level none\n----\nok\n\nadd-nodes 3 voters=(1,2,3) index=2";
     for (name, script, expected) in [
         (
@@ -244,42 +153,28 @@ fn typos_in_scripts_of_etcds_are_named() {
             "(did you mean `prevote`?), found `prevoet=true`",
         ),
     ] {
-        let path = folder.join(name).with_extension("txt");
-        fs::write(&path, script).expect("a file can be written");
+        folder.write(&format!("{name}.txt"), script);
         for command in ["check", "run"] {
-            let output = raftglass(&[command, text(&path)]);
-            assert_eq!(output.status.code(), Some(1), "{command} {name}");
-            let printed = stdout(&output) + &stderr(&output);
-            assert!(printed.contains(expected), "{command} {name}: {printed}");
+            let Printed { out, err } = folder.exits(1, &format!("{command} {name}.txt"));
+            assert_like(&(out + &err), &format!("…{expected}…"));
         }
     }
 }
 
 #[test]
 fn formatting_is_idempotent() {
-    let path = folder("layout").join("loose.raft");
+    let folder = Folder::new("layout");
     let unformatted = "\n\n#why\ncluster   seed=2 nodes=3\n\n\n\n  run   1000ms\n\n";
-    fs::write(&path, unformatted).expect("a file can be written");
-    assert_eq!(
-        raftglass(&["fmt", "--check", text(&path)]).status.code(),
-        Some(1)
-    );
-    assert_eq!(
-        fs::read_to_string(&path).expect("the file is there"),
-        unformatted
-    );
-    assert_eq!(raftglass(&["fmt", text(&path)]).status.code(), Some(0));
-    let new = fs::read_to_string(&path).expect("the file is there");
+    folder.write("a.raft", unformatted);
+    folder.exits(1, "fmt --check a.raft");
+    assert_eq!(folder.read("a.raft"), unformatted);
+    folder.exits(0, "fmt a.raft");
+    let new = folder.read("a.raft");
     assert_eq!(new, "# why\ncluster nodes=3 seed=2\n\nrun 1s\n");
-    assert_eq!(
-        raftglass(&["fmt", "--check", text(&path)]).status.code(),
-        Some(0)
-    );
+    folder.exits(0, "fmt --check a.raft");
 }
 
 #[test]
 fn the_reference_is_printed() {
-    let output = raftglass(&["reference"]);
-    assert_eq!(output.status.code(), Some(0));
-    assert!(stdout(&output).starts_with("# The script language\n"));
+    assert_like(&exits(0, "reference").out, "# The script language\n…");
 }

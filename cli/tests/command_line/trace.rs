@@ -1,21 +1,11 @@
 //! `raftglass trace`.
-use crate::support::{folder, raftglass, stderr, stdout, text};
+use crate::support::{Folder, Printed, assert_like, exits};
 use serde_json::Value;
-use std::fs;
-
-const FIRST_LIGHT: &str = "sim/scenarios/first-light.raft";
-
-/// The output of a successful `trace`.
-fn traced(args: &[&str]) -> String {
-    let output = raftglass(&[&["trace"], args].concat());
-    assert_eq!(output.status.code(), Some(0), "{}", stderr(&output));
-    stdout(&output)
-}
 
 #[test]
 fn lines_have_the_documented_fields() {
     let page = include_str!("../../../docs/trace-format.md");
-    let text = traced(&["sim/scenarios/compaction.raft", "--format", "jsonl"]);
+    let text = exits(0, "trace compaction --format jsonl").out;
     for line in text.lines().skip(1) {
         let record: Value = serde_json::from_str(line).expect("a line is JSON");
         for field in ["position", "ms", "node", "term"] {
@@ -38,84 +28,53 @@ fn lines_have_the_documented_fields() {
 
 #[test]
 fn a_part_between_two_marks_is_written() {
-    let script = folder("trace-part").join("script.raft");
-    fs::write(&script, "cluster clock=off\ncampaign 1\nstabilize\nmark led\npropose 1 x=1\nstabilize\nmark done\npropose 1 x=2\n").expect("a file can be written");
-    let text = traced(&[
-        text(&script),
-        "--format",
-        "jsonl",
-        "--from",
-        "led",
-        "--to",
-        "done",
-    ]);
+    let folder = Folder::new("trace-part");
+    folder.write("a.raft",  "cluster clock=off\ncampaign 1\nstabilize\nmark led\npropose 1 x=1\nstabilize\nmark done\npropose 1 x=2\n");
+    let part = |from, to| format!("trace a.raft --format jsonl --from {from} --to {to}");
+    let text = folder.exits(0, &part("led", "done")).out;
     assert!(
         text.contains("\"x=1\"") && !text.contains("\"x=2\"") && !text.contains("MsgVote"),
         "{text}"
     );
-    let path = script.to_str().expect("a path of letters");
-    for (part, expected) in [
-        (
-            ["--from", "later", "--to", "done"],
-            "--from: expected a mark or a position from 0 to ",
-        ),
-        (
-            ["--from", "0", "--to", "9999"],
-            "found `9999`; the marks are led, done",
-        ),
-        (
-            ["--from", "done", "--to", "led"],
-            "after --to, which is position ",
-        ),
-    ] {
-        let output = raftglass(&[&["trace", path, "--format", "jsonl"], &part[..]].concat());
-        assert_eq!(output.status.code(), Some(2));
-        assert!(stderr(&output).contains(expected), "{}", stderr(&output));
-    }
+    let err = folder.exits(2, &part("later", "done")).err;
+    assert_like(&err, "…--from: expected a mark or a position from 0 to …");
+    let err = folder.exits(2, &part("0", "9999")).err;
+    assert_like(&err, "…found `9999`; the marks are led, done…");
+    let err = folder.exits(2, &part("done", "led")).err;
+    assert_like(&err, "…after --to, which is position …");
 }
 
 #[test]
 fn heartbeats_can_be_left_out() {
-    let all = traced(&[FIRST_LIGHT, "--format", "jsonl"]);
+    let all = exits(0, "trace first-light --format jsonl").out;
     assert!(all.contains("MsgHeartbeat"));
-    let less = traced(&[FIRST_LIGHT, "--format", "jsonl", "--heartbeats", "false"]);
+    let less = exits(0, "trace first-light --format jsonl --heartbeats false").out;
     assert!(less.contains("MsgVote") && !less.contains("MsgHeartbeat"));
 }
 
 #[test]
 fn a_trace_is_written_to_a_file() {
-    let path = folder("trace-out").join("run.jsonl");
-    let printed = traced(&[FIRST_LIGHT, "--format", "jsonl", "--out", text(&path)]);
-    assert_eq!(printed, "");
-    let written = fs::read_to_string(&path).expect("it is written");
-    assert_eq!(written, traced(&[FIRST_LIGHT, "--format", "jsonl"]));
+    let folder = Folder::new("trace-out");
+    let trace = "trace first-light --format jsonl";
+    assert_eq!(folder.exits(0, &format!("{trace} --out run.jsonl")).out, "");
+    assert_eq!(folder.read("run.jsonl"), exits(0, trace).out);
 }
 
 #[test]
 fn etcds_scripts_are_traced() {
-    let script = folder("trace-etcd").join("script.txt");
-    fs::write(
-        &script,
-        "add-nodes 3 voters=(1,2,3) index=2\n\ncampaign 1\n\nstabilize\n",
-    )
-    .expect("a file can be written");
-    let text = traced(&[text(&script), "--format", "jsonl"]);
-    assert!(
-        text.contains("\"what\":\"role\",\"role\":\"StateLeader\""),
-        "{text}"
-    );
+    let folder = Folder::new("trace-etcd");
+    let script = "add-nodes 3 voters=(1,2,3) index=2\n\ncampaign 1\n\nstabilize\n";
+    folder.write("a.txt", script);
+    let out = folder.exits(0, "trace a.txt --format jsonl").out;
+    assert_like(&out, r#"…"what":"role","role":"StateLeader"…"#);
 }
 
 #[test]
 fn a_failing_script_is_traced_up_to_its_error() {
-    let script = folder("trace-fails").join("script.raft");
-    fs::write(
-        &script,
-        "cluster clock=off\ncampaign 1\nexpect leader == 1\n",
-    )
-    .expect("a file can be written");
-    let output = raftglass(&["trace", text(&script), "--format", "jsonl"]);
-    assert_eq!(output.status.code(), Some(1));
-    assert!(stdout(&output).contains("StateCandidate"));
-    assert!(stderr(&output).contains("script.raft:3: `leader == 1` does not hold"));
+    let folder = Folder::new("trace-fails");
+    let script = "cluster clock=off\ncampaign 1\nexpect leader == 1\n";
+    folder.write("a.raft", script);
+    let Printed { out, err } = folder.exits(1, "trace a.raft --format jsonl");
+    assert_like(&out, "…StateCandidate…");
+    assert_like(&err, "…a.raft:3: `leader == 1` does not hold…");
 }
