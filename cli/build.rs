@@ -1,5 +1,4 @@
 //! Embeds the scripts of the challenges, so that results can be graded without the repository, and in release builds the page.
-use std::fmt::Write;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
@@ -21,49 +20,30 @@ const SOURCES: [&str; 10] = [
 fn main() {
     let root = Path::new(&variable("CARGO_MANIFEST_DIR")).join("..");
     let out = PathBuf::from(variable("OUT_DIR"));
-    let write = |name: &str, code: String| {
+    let write_list = |name: &str, items: Vec<String>| {
+        let code = format!("&[{}]", items.join(",\n"));
         fs::write(out.join(name), code).expect("the output folder can be written");
     };
-    write("challenges.rs", challenges(&root.join("challenges")));
+    write_list("challenges.rs", challenges(&root.join("challenges")));
     let has_page = env::var_os("CARGO_FEATURE_PAGE").is_some() && variable("PROFILE") == "release";
-    write(
-        "page.rs",
-        if has_page {
-            page(&root, &out)
-        } else {
-            "&[]".to_owned()
-        },
-    );
+    write_list("page.rs", if has_page { page(&root, &out) } else { vec![] });
 }
 
 fn variable(name: &str) -> String {
     env::var(name).expect("cargo sets it")
 }
 
-fn challenges(folder: &Path) -> String {
+fn challenges(folder: &Path) -> Vec<String> {
     println!("cargo:rerun-if-changed={}", folder.display());
-    let entries = fs::read_dir(folder).expect("the folder of challenges can be read");
-    let mut scripts: Vec<_> = entries
-        .flatten()
-        .map(|entry| entry.path().join("challenge.raft"))
-        .filter(|script| script.is_file())
-        .collect();
-    scripts.sort();
-    let mut code = String::from("&[\n");
-    for script in scripts {
-        let id = script
-            .parent()
-            .and_then(Path::file_name)
-            .unwrap_or_default()
-            .to_string_lossy();
-        let text = fs::read_to_string(&script).expect("a challenge can be read");
-        let _ = writeln!(code, "    ({id:?}, {text:?}),");
-    }
-    code + "]\n"
+    let item = |name: &String| {
+        let id = name.strip_suffix("/challenge.raft")?;
+        Some(format!("({id:?}, include_str!({:?}))", folder.join(name)))
+    };
+    files_below(folder).iter().filter_map(item).collect()
 }
 
 /// Builds the page as `cargo xtask build` does, in a target folder of its own, because cargo holds a lock on the other.
-fn page(root: &Path, out: &Path) -> String {
+fn page(root: &Path, out: &Path) -> Vec<String> {
     for source in SOURCES {
         println!("cargo:rerun-if-changed={}", root.join(source).display());
     }
@@ -82,22 +62,24 @@ fn page(root: &Path, out: &Path) -> String {
         status.success(),
         "the page cannot be built, see above; `--no-default-features` leaves it out"
     );
-    let mut code = String::from("&[\n");
-    for file in files_below(&folder) {
-        let name = file.strip_prefix(&folder).expect("it is below the folder");
-        let name = name.to_string_lossy().replace('\\', "/");
-        let _ = writeln!(code, "    ({name:?}, include_bytes!({file:?})),");
-    }
-    code + "]\n"
+    let item = |name: &String| format!("({name:?}, include_bytes!({:?}))", folder.join(name));
+    files_below(&folder).iter().map(item).collect()
 }
 
-fn files_below(folder: &Path) -> Vec<PathBuf> {
-    let entries = fs::read_dir(folder)
-        .expect("the page can be read")
-        .flatten();
-    let below = |path: PathBuf| match path.is_dir() {
-        true => files_below(&path),
-        false => vec![path],
-    };
-    entries.flat_map(|entry| below(entry.path())).collect()
+/// The paths of all files below a folder, relative to it, sorted and with `/`.
+fn files_below(folder: &Path) -> Vec<String> {
+    let mut names = Vec::new();
+    for entry in fs::read_dir(folder).expect("it can be read").flatten() {
+        let (path, name) = (entry.path(), entry.file_name().display().to_string());
+        match path.is_dir() {
+            true => names.extend(
+                files_below(&path)
+                    .iter()
+                    .map(|rest| format!("{name}/{rest}")),
+            ),
+            false => names.push(name),
+        }
+    }
+    names.sort();
+    names
 }

@@ -9,22 +9,16 @@ use cluster::event::Violation;
 use datadriven::Form;
 use script::{self, Kind, OpenOptions, Run, kind_of};
 use std::path::{Path, PathBuf};
-use trace as traces;
 use trace::recording::{Finding, Recording};
 
 pub fn run(paths: &[PathBuf]) -> Outcome {
-    let (mut passed, mut failed) = (0, 0);
+    let mut results = Vec::new();
     let mut count = |result: Result<String, String>| {
-        let number = if result.is_ok() {
-            &mut passed
-        } else {
-            &mut failed
-        };
-        *number += 1;
+        results.push(result.is_ok());
         println!("{}", result.unwrap_or_else(|lines| lines));
     };
     for path in paths {
-        if let Some(text) = link_of(path) {
+        if let Some(text) = path.to_str().filter(|text| link::is_link(text)) {
             count(link::check(text));
             continue;
         }
@@ -46,14 +40,7 @@ pub fn run(paths: &[PathBuf]) -> Outcome {
             count(result.map(|line| format!("{}: {line}", file.display())));
         }
     }
-    println!("{passed} passed, {failed} failed");
-    Outcome::of(failed == 0)
-}
-
-/// The argument if it is a link; an existing file always counts as a path.
-fn link_of(path: &Path) -> Option<&str> {
-    let text = path.to_str()?;
-    (link::is_link(text) && !path.exists()).then_some(text)
+    Outcome::counted(&results)
 }
 
 /// Whether a file that was found in a folder is meant: texts of another kind end in `.txt`, too.
@@ -64,7 +51,7 @@ fn is_script(file: &Path) -> bool {
     let source = files::read(file).unwrap_or_default();
     let first = datadriven::parse(&source, Form::Loose).unwrap_or_default();
     script::is_scenario(&source)
-        || traces::is_trace(&source)
+        || trace::is_trace(&source)
         || source.lines().any(|line| line.trim() == "----")
         || !matches!(
             kind_of(&first[..first.len().min(1)]),
@@ -76,17 +63,14 @@ fn is_script(file: &Path) -> bool {
 fn check(file: &Path) -> Result<String, String> {
     let with_path = |reason: String| format!("{}: {reason}", file.display());
     let source = files::read(file).map_err(|error| with_path(error.reason))?;
-    if !script::is_scenario(&source) && !traces::is_trace(&source) {
+    if !script::is_scenario(&source) && !trace::is_trace(&source) {
         return conformance::check(file, &source);
     }
     let played = script::play_until_error(&source, &OpenOptions::default());
     let (run, failure) = played.map_err(|errors| report(file, &errors))?;
-    let printed: String = run
-        .prints
-        .iter()
-        .map(|print| format!("{}:{print}\n", file.display()))
-        .collect();
-    print!("{printed}");
+    for print in &run.prints {
+        println!("{}:{print}", file.display());
+    }
     warn(file, &run);
     if let Some(error) = failure {
         return Err(report(file, &[error]));
@@ -100,52 +84,38 @@ fn check(file: &Path) -> Result<String, String> {
 
 /// Checks a trace. Returns a summary line, or a line for each finding and the summary.
 fn trace(file: &Path, recording: &Recording) -> Result<String, String> {
-    let describe = |finding: &Finding| {
-        let Violation {
-            invariant,
-            evidence,
-            ..
-        } = &finding.violation;
-        format!(
-            "{}:{}: {invariant}: {evidence}",
-            file.display(),
-            finding.line
-        )
-    };
-    let findings: Vec<_> = recording.findings().iter().map(describe).collect();
+    let file = file.display();
+    let mut findings = String::new();
+    for Finding {
+        line, violation, ..
+    } in recording.findings().iter()
+    {
+        let (invariant, evidence) = (violation.invariant, &violation.evidence);
+        findings += &format!("{file}:{line}: {invariant}: {evidence}\n");
+    }
     let mut summary = format!("a trace of {} steps", recording.steps());
     if recording.is_doubtful() {
         summary.push_str(", not all of it checked: see the warnings");
     }
-    match findings.is_empty() {
-        true if recording.is_doubtful() => Err(format!("{}: {summary}", file.display())),
+    match findings.is_empty() && !recording.is_doubtful() {
         true => Ok(summary),
-        false => Err(format!(
-            "{}\n{}: {summary}",
-            findings.join("\n"),
-            file.display()
-        )),
+        false => Err(format!("{findings}{file}: {summary}")),
     }
 }
 
 /// An error if the run has a violation that its script does not expect.
 pub fn verdict(run: &Run) -> Result<(), String> {
-    match run.unexpected_violation() {
-        Some(violation) => Err(format!(
-            "{} is violated: {}",
-            violation.invariant, violation.evidence
-        )),
-        None => Ok(()),
-    }
+    run.unexpected_violation().map(violated).map_or(Ok(()), Err)
+}
+
+pub fn violated(found: &Violation) -> String {
+    format!("{} is violated: {}", found.invariant, found.evidence)
 }
 
 /// Summary of a run: steps, time, marks, expectations, questions and goals.
 pub fn summary(run: &Run) -> String {
-    let mut text = format!(
-        "{} steps, {} ms",
-        run.timeline.len(),
-        run.timeline.lab().now_ms()
-    );
+    let (steps, ms) = (run.timeline.len(), run.timeline.lab().now_ms());
+    let mut text = format!("{steps} steps, {ms} ms");
     for (count, what) in [
         (run.timeline.names().len(), "marks"),
         (run.expectations.len(), "expectations"),

@@ -1,6 +1,5 @@
 //! `raftglass conformance`: compares the outputs of etcd's test scripts with the recorded ones.
 mod report;
-mod rewrite;
 mod verdict;
 
 use crate::files::{self, PathError};
@@ -10,7 +9,6 @@ use clap::Args;
 use raft_core::ProbeStrategy;
 use script::OpenOptions;
 use std::path::{Path, PathBuf};
-use verdict::Verdict;
 
 /// What is run, and how.
 #[derive(Debug, Args)]
@@ -30,26 +28,17 @@ pub struct Options {
 /// Runs every file. A path without files counts as a failure.
 pub fn run(options: &Options) -> Outcome {
     panics::silence();
-    let (mut passed, mut failed) = (0, 0);
+    let mut results = Vec::new();
     for path in &options.paths {
         match files::find(path, &["txt", "raft"]) {
-            Ok(files) => {
-                for file in files {
-                    if handle(&file, options) {
-                        passed += 1;
-                    } else {
-                        failed += 1;
-                    }
-                }
-            }
+            Ok(files) => results.extend(files.iter().map(|file| handle(file, options))),
             Err(PathError { path, reason }) => {
                 println!("{}: {reason}\n", path.display());
-                failed += 1;
+                results.push(false);
             }
         }
     }
-    println!("{passed} passed, {failed} failed");
-    Outcome::of(failed == 0)
+    Outcome::counted(&results)
 }
 
 /// Checks one of etcd's scripts. The error describes the first difference.
@@ -60,33 +49,31 @@ pub fn check(file: &Path, source: &str) -> Result<String, String> {
     {
         return Err(crate::script::report(file, &errors));
     }
-    match verdict::judge(source, ProbeStrategy::default()) {
-        Verdict::Passed => Ok("prints what it records".to_string()),
-        other => Err(report::report(&file.display().to_string(), &other)),
-    }
+    verdict::judge(file, source, ProbeStrategy::default())?;
+    Ok("prints what it records".to_string())
 }
 
+/// Compares or rewrites a file, and prints what is wrong with it. Returns whether it passed.
 fn handle(file: &Path, options: &Options) -> bool {
-    if !options.rewrite {
-        return run_file(file, options.probe);
-    }
-    let rewritten = rewrite::rewrite(file, options.probe);
-    match &rewritten {
-        Ok(true) => println!("{}: rewritten", file.display()),
-        Ok(false) => {}
-        Err(reason) => println!("{}: {reason}", file.display()),
-    }
-    rewritten.is_ok()
+    let name = file.display();
+    let result = match options.rewrite {
+        true => rewrite(file, options.probe).map_err(|reason| format!("{name}: {reason}")),
+        false => files::read(file)
+            .map_err(|error| format!("{name}: {}\n", error.reason))
+            .and_then(|source| verdict::judge(file, &source, options.probe)),
+    };
+    result.inspect_err(|report| println!("{report}")).is_ok()
 }
 
-fn run_file(file: &Path, probe: ProbeStrategy) -> bool {
-    let verdict = match files::read(file) {
-        Ok(source) => verdict::judge(&source, probe),
-        Err(error) => Verdict::Unreadable(error.reason),
-    };
-    let text = report::report(&file.display().to_string(), &verdict);
-    if !text.is_empty() {
-        println!("{text}");
+/// Replaces the recorded outputs of a script with the current ones.
+fn rewrite(file: &Path, probe: ProbeStrategy) -> Result<(), String> {
+    let old = files::read(file).map_err(|error| error.reason)?;
+    let new = panics::catch(|| script::rewrite(&old, probe))
+        .map_err(|reason| format!("raft panicked: {reason}"))?
+        .map_err(|error| error.to_string())?;
+    if new != old {
+        std::fs::write(file, new).map_err(|error| error.to_string())?;
+        println!("{}: rewritten", file.display());
     }
-    verdict == Verdict::Passed
+    Ok(())
 }

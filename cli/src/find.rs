@@ -49,10 +49,7 @@ pub struct Options {
 
 fn condition(text: &str) -> Result<Predicate, String> {
     let condition = Predicate::parse(text).map_err(|error| {
-        let shown: String = text
-            .chars()
-            .map(|c| if c.is_control() { ' ' } else { c })
-            .collect();
+        let shown = text.replace(char::is_control, " ");
         let mark = " ".repeat(error.column - 1);
         format!("{error}\n  {shown}\n  {mark}^")
     })?;
@@ -67,9 +64,10 @@ pub fn run(options: &Options) -> Outcome {
     interrupt::install_handler();
     panics::silence();
     let nodes = options.nodes;
+    let named = Search::default_nodes(&options.condition).min(MAX_NODES as u64);
     let search = Search {
         space: SearchSpace {
-            nodes: nodes.unwrap_or_else(|| default_nodes(&options.condition)),
+            nodes: nodes.unwrap_or(named),
             faults: !options.no_faults,
             rule_off: options.rule_off,
         },
@@ -95,10 +93,6 @@ pub fn run(options: &Options) -> Outcome {
     write(options, &search, &found)
 }
 
-fn default_nodes(condition: &Predicate) -> u64 {
-    Search::default_nodes(condition).min(MAX_NODES as u64)
-}
-
 fn write(options: &Options, search: &Search, found: &Found) -> Outcome {
     let script = search.script(found);
     if !search.replays(&script) {
@@ -111,10 +105,7 @@ fn write(options: &Options, search: &Search, found: &Found) -> Outcome {
         return Outcome::Passed;
     };
     match files::write(path, &script) {
-        Ok(()) => {
-            eprintln!("written to {}", path.display());
-            Outcome::Passed
-        }
+        Ok(()) => Outcome::Passed.because(format_args!("written to {}", path.display())),
         Err(error) => {
             // Do not lose the script.
             print!("{script}");
@@ -134,9 +125,7 @@ struct Searched {
 /// Plays batch after batch until one contains a result.
 fn search_seeds(options: &Options, search: &Search, progress: &Progress) -> Searched {
     let start = Instant::now();
-    let limit = options.limits.time();
-    let is_over =
-        || interrupt::was_interrupted() || limit.is_some_and(|limit| start.elapsed() >= limit);
+    let is_over = || options.limits.is_over(start);
     let jobs = options.limits.jobs();
     let mut searched = Searched::default();
     let mut from = options.seeds.start;
@@ -149,23 +138,15 @@ fn search_seeds(options: &Options, search: &Search, progress: &Progress) -> Sear
             }
             result
         });
-        let played: Vec<_> = runs.into_iter().flatten().collect();
-        searched.seeds += played.len() as u64;
-        searched.events += played
-            .iter()
-            .flatten()
-            .map(|(_, events)| events)
-            .sum::<u64>();
-        let found: Vec<Found> = played
-            .into_iter()
-            .flatten()
-            .filter_map(|run| run.0)
-            .collect();
-        progress.update(
-            searched.seeds,
-            searched.events,
-            &format!("{} found", found.len()),
-        );
+        let mut found = Vec::new();
+        for played in runs.into_iter().flatten() {
+            let (run, events) = played.unwrap_or_default();
+            searched.seeds += 1;
+            searched.events += events;
+            found.extend(run);
+        }
+        let count = format!("{} found", found.len());
+        progress.update(searched.seeds, searched.events, &count);
         if !found.is_empty() {
             searched.found = shortest(jobs, search, found);
             break;
@@ -177,15 +158,14 @@ fn search_seeds(options: &Options, search: &Search, progress: &Progress) -> Sear
 
 /// Shortens the shortest runs, and returns the best.
 fn shortest(jobs: usize, search: &Search, mut found: Vec<Found>) -> Option<Found> {
-    found.sort_by_key(|found| (found.inputs.len(), found.seed));
+    let rank = |found: &Found| (found.inputs.len(), found.seed);
+    found.sort_by_key(rank);
     found.truncate(SHORTENED);
     let short = in_parallel(jobs, found, &|found: &Found| {
         // If shortening panics, keep the run as it is.
         catch_with_location(|| search.shorten(found)).unwrap_or_else(|_| found.clone())
     });
-    short
-        .into_iter()
-        .min_by_key(|found| (found.inputs.len(), found.seed))
+    short.into_iter().min_by_key(rank)
 }
 
 /// Maps the items on several threads, and keeps their order.

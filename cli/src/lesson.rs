@@ -18,13 +18,8 @@ pub fn check(kind: Kind, script: &Path) -> Result<String, String> {
     let texts = texts(folder).map_err(with_path)?;
     let report = lesson::check(kind, &source, &texts);
     for remark in &report.remarks {
-        eprintln!(
-            "{}/{}:{}: warning: {}",
-            folder.display(),
-            remark.file,
-            remark.line,
-            remark.message
-        );
+        let (file, line, message) = (&remark.file, remark.line, &remark.message);
+        eprintln!("{}/{file}:{line}: warning: {message}", folder.display());
     }
     if report.problems.is_empty() {
         return Ok(summary(kind, &report));

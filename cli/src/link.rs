@@ -1,4 +1,5 @@
 //! `raftglass link` prints the link of a script; `raftglass check` replays a link.
+use crate::check;
 use crate::outcome::Outcome;
 use crate::script::{finished, impossible, read_and_play};
 use crate::trace::position;
@@ -26,23 +27,22 @@ pub fn run(options: &Options) -> Result<Outcome, Outcome> {
     let file = &options.file;
     let (source, mut run, failure) = read_and_play(file)?;
     finished(file, failure)?;
-    let at = options.at.as_deref();
-    let at = at
-        .map(|at| position(&mut run.timeline, "--at", at))
-        .transpose();
-    let link = at.and_then(|position| {
-        let link = Link {
+    let at = options
+        .at
+        .as_ref()
+        .map(|at| position(&mut run.timeline, "--at", at));
+    let position = at.transpose().map_err(|reason| impossible(file, &reason))?;
+    let link = match &options.challenge {
+        Some(id) => course::challenge::result(id, source, run.timeline.len()),
+        None => Link {
             position,
             script: source,
             ..Link::default()
-        };
-        let link = match &options.challenge {
-            Some(id) => course::challenge::result(id, link.script, run.timeline.len()),
-            None => link,
-        };
-        link.encode().map_err(|error| error.to_string())
-    });
-    let link = link.map_err(|reason| impossible(file, &reason))?;
+        },
+    };
+    let link = link
+        .encode()
+        .map_err(|error| impossible(file, &error.to_string()))?;
     println!("{}{link}", options.base.trim_end_matches('#'));
     Ok(Outcome::Passed)
 }
@@ -56,13 +56,10 @@ pub fn is_link(text: &str) -> bool {
 /// Replays a link and checks its goals. Both results are lines to print.
 pub fn check(text: &str) -> Result<String, String> {
     let link = Link::parse(text).map_err(|error| format!("link: {error}"))?;
-    let engine = match link.is_current_engine() {
-        true => format!("engine {}", link.engine),
-        false => format!(
-            "engine {}, played by {ENGINE}, which may play it differently",
-            link.engine
-        ),
-    };
+    let mut engine = format!("engine {}", link.engine);
+    if !link.is_current_engine() {
+        engine += &format!(", played by {ENGINE}, which may play it differently");
+    }
     let describe = |errors: Vec<ScriptError>| {
         let lines = errors.iter().map(|error| format!("\nlink: {error}"));
         format!("link: {engine}{}", lines.collect::<String>())
@@ -73,15 +70,12 @@ pub fn check(text: &str) -> Result<String, String> {
         Some(position) => format!(", looks at step {}", position.min(steps)),
         None => String::new(),
     };
-    let mut lines = vec![format!(
-        "link: {engine}, {}{at}",
-        crate::check::summary(&run)
-    )];
+    let mut lines = vec![format!("link: {engine}, {}{at}", check::summary(&run))];
     let departures = run.departures.iter();
     lines.extend(departures.map(|error| format!("  goes another way now: {error}")));
     let plays =
         run.departures.is_empty() || script::play(&link.script, &OpenOptions::default()).is_ok();
-    let verdict = crate::check::verdict(&run).err();
+    let verdict = check::verdict(&run).err();
     let mut met = 0;
     for goal in &run.goals {
         lines.push(match goal.first_reached(&mut run.timeline) {

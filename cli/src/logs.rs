@@ -44,18 +44,22 @@ enum Tongue {
 pub fn run(options: &Options) -> Result<Outcome, Outcome> {
     let mut reader = Reader::default();
     for path in &options.files {
-        read(&mut reader, path).map_err(|(path, error)| impossible(&path, &error.to_string()))?;
+        read(&mut reader, path)?;
     }
     reader.close();
     let story = reader.story();
     let progress = reader.progress();
+    let language = match options.language {
+        Tongue::En => Language::English,
+        Tongue::Zh => Language::Chinese,
+    };
     let printed = match options.format {
         Format::Json => json::print(&story, &progress),
-        Format::Text => text::print(&story, &progress, language(options.language)),
+        Format::Text => text::print(&story, &progress, language),
     };
     files::put(None, &printed)?;
     for (name, problem) in &story.unreadable {
-        eprintln!("{name} {}", problem.say(language(options.language)));
+        eprintln!("{name} {}", problem.say(language));
     }
     if story.members.is_empty() && story.findings.is_empty() {
         return Err(Outcome::Failed.because(match (story.unreadable.is_empty(), progress.etcd) {
@@ -75,18 +79,9 @@ pub fn run(options: &Options) -> Result<Outcome, Outcome> {
     Ok(Outcome::Passed)
 }
 
-fn language(tongue: Tongue) -> Language {
-    match tongue {
-        Tongue::En => Language::English,
-        Tongue::Zh => Language::Chinese,
-    }
-}
-
-type ReadError = (PathBuf, io::Error);
-
 /// Reads a file, all files below a folder, or standard input.
-fn read(reader: &mut Reader, path: &Path) -> Result<(), ReadError> {
-    let fail = |error| (path.to_path_buf(), error);
+fn read(reader: &mut Reader, path: &Path) -> Result<(), Outcome> {
+    let fail = |error: io::Error| impossible(path, &error.to_string());
     if path == Path::new("-") {
         reader.open("-", millis(SystemTime::now()));
         return push_all(reader, io::stdin().lock()).map_err(fail);

@@ -20,6 +20,7 @@ mod check;
 mod conformance;
 mod files;
 mod find;
+mod fmt;
 mod interrupt;
 mod lesson;
 mod link;
@@ -132,7 +133,7 @@ fn run(command: Command) -> Result<Outcome, Outcome> {
         Command::Check { paths, .. } => check::run(&paths),
         Command::Run(options) => play::run(&options)?,
         Command::Tell(options) => tell::run(&options)?,
-        Command::Serve(options) => serve::run(&options),
+        Command::Serve(options) => serve::run(&options)?,
         Command::Swarm(options) => swarm::run(&options),
         Command::Find(options) => find::run(&options),
         Command::Trace(options) => trace::run(&options)?,
@@ -140,7 +141,7 @@ fn run(command: Command) -> Result<Outcome, Outcome> {
         Command::Poster(options) => poster::run(&options)?,
         Command::Logs(options) => logs::run(&options)?,
         Command::Wal(options) => wal::run(&options)?,
-        Command::Fmt { paths, check } => script::format(&paths, check),
+        Command::Fmt { paths, check } => fmt::run(&paths, check),
         Command::Reference => {
             print!("{}", ::script::reference());
             Outcome::Passed

@@ -12,13 +12,13 @@ Exit codes:
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    Passed,
+    Passed = 0,
     /// A check failed, or nothing was found.
-    Failed,
+    Failed = 1,
     /// An option is invalid, or a file or folder cannot be read or written.
-    Impossible,
+    Impossible = 2,
     /// Interrupted before any failure.
-    Interrupted,
+    Interrupted = 130,
 }
 
 impl Outcome {
@@ -27,6 +27,13 @@ impl Outcome {
             true => Self::Passed,
             false => Self::Failed,
         }
+    }
+
+    /// Prints how many checks passed and failed.
+    pub fn counted(results: &[bool]) -> Self {
+        let failed = results.iter().filter(|passed| !**passed).count();
+        println!("{} passed, {failed} failed", results.len() - failed);
+        Self::of(failed == 0)
     }
 
     /// Prints the reason to stderr.
@@ -38,11 +45,6 @@ impl Outcome {
 
 impl From<Outcome> for ExitCode {
     fn from(outcome: Outcome) -> Self {
-        Self::from(match outcome {
-            Outcome::Passed => 0,
-            Outcome::Failed => 1,
-            Outcome::Impossible => 2,
-            Outcome::Interrupted => 130,
-        })
+        Self::from(outcome as u8)
     }
 }

@@ -4,7 +4,7 @@ use crate::outcome::Outcome;
 use crate::script::{finished, play_file};
 use clap::{Args, ValueEnum};
 use cluster::event::{Event, LabEvent, NodeEvent};
-use script::{Ask, ScriptError, command_text};
+use script::{Ask, command_text};
 use serde::Serialize;
 use std::io::{self, BufWriter, ErrorKind, Write};
 use std::path::PathBuf;
@@ -55,7 +55,9 @@ pub fn run(options: &Options) -> Result<Outcome, Outcome> {
     };
     finished(file, failure)?;
     if let Some(line) = differs {
-        finished(file, mistake(run.timeline.lab(), line))?;
+        if let Lab::Interaction(interaction) = run.timeline.lab() {
+            finished(file, interaction.script().mistake(line))?;
+        }
         return Err(Outcome::Failed.because(format_args!(
             "{}:{line}: what is printed is not what is recorded; `raftglass conformance` shows the difference",
             file.display()
@@ -64,14 +66,6 @@ pub fn run(options: &Options) -> Result<Outcome, Outcome> {
     let broken = |reason| Outcome::Failed.because(format_args!("{}: {reason}", file.display()));
     check::verdict(&run).map_err(broken)?;
     Ok(Outcome::Passed)
-}
-
-/// The mistake in a command of one of etcd's scripts.
-fn mistake(lab: &Lab, line: usize) -> Option<ScriptError> {
-    match lab {
-        Lab::Interaction(interaction) => interaction.script().mistake(line),
-        Lab::Cluster(_) | Lab::Recording(_) => None,
-    }
 }
 
 /// The position of a question, and a line with its answer.

@@ -10,20 +10,17 @@ const INTERVAL: Duration = Duration::from_secs(5);
 const TEMPLATE: &str = "{elapsed_precise} {wide_bar} {pos}/{len} seeds, {msg}, left {eta}";
 
 pub struct Progress {
-    bar: Option<ProgressBar>,
+    /// Draws nothing unless stderr is a terminal.
+    bar: ProgressBar,
     seeds: u64,
     last_line: Mutex<Instant>,
 }
 
 impl Progress {
     pub fn new(seeds: u64) -> Self {
-        let bar = io::stderr().is_terminal().then(|| {
-            let style = ProgressStyle::with_template(TEMPLATE);
-            ProgressBar::new(seeds)
-                .with_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()))
-        });
+        let style = ProgressStyle::with_template(TEMPLATE).expect("the template is valid");
         Self {
-            bar,
+            bar: ProgressBar::new(seeds).with_style(style),
             seeds,
             last_line: Mutex::new(Instant::now()),
         }
@@ -31,15 +28,12 @@ impl Progress {
 
     /// Updates the number of finished seeds, the number of events and the findings.
     pub fn update(&self, seeds: u64, events: u64, found: &str) {
-        if let Some(bar) = &self.bar {
-            bar.set_message(format!("{events} events, {found}"));
-            bar.set_position(seeds);
-            return;
-        }
-        let Ok(mut last_line) = self.last_line.lock() else {
-            return;
-        };
-        if last_line.elapsed() >= INTERVAL {
+        if io::stderr().is_terminal() {
+            self.bar.set_message(format!("{events} events, {found}"));
+            self.bar.set_position(seeds);
+        } else if let Ok(mut last_line) = self.last_line.lock()
+            && last_line.elapsed() >= INTERVAL
+        {
             *last_line = Instant::now();
             eprintln!("{seeds} of {} seeds, {events} events, {found}", self.seeds);
         }
@@ -47,29 +41,17 @@ impl Progress {
 
     /// Prints a message above the bar.
     pub fn message(&self, text: &str) {
-        match &self.bar {
-            Some(bar) => bar.suspend(|| eprintln!("{text}")),
-            None => eprintln!("{text}"),
-        }
+        self.bar.suspend(|| eprintln!("{text}"));
     }
 
     /// Prints a result to stdout.
     pub fn result(&self, text: &str) {
-        let print = || {
-            let mut out = io::stdout().lock();
-            // A closed pipe is no error: the scripts are in files.
-            drop(writeln!(out, "{text}").and_then(|()| out.flush()));
-        };
-        match &self.bar {
-            Some(bar) => bar.suspend(print),
-            None => print(),
-        }
+        // A closed pipe is no error: the scripts are in files.
+        let _ignored = self.bar.suspend(|| writeln!(io::stdout(), "{text}"));
     }
 
     /// Removes the bar.
     pub fn end(&self) {
-        if let Some(bar) = &self.bar {
-            bar.finish_and_clear();
-        }
+        self.bar.finish_and_clear();
     }
 }

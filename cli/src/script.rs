@@ -1,9 +1,8 @@
-//! `raftglass fmt`, and how all commands play and report scripts.
-use crate::files::{self, PathError};
+//! How all commands play and report scripts.
+use crate::files;
 use crate::outcome::Outcome;
 use script::{self, OpenOptions, Run, ScriptError};
-use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 /// Plays the script in a file up to its end or the first error. If the file cannot be read or parsed, prints the reason and
 /// returns the outcome.
@@ -36,53 +35,6 @@ pub fn impossible(file: &Path, reason: &str) -> Outcome {
     Outcome::Impossible.because(format_args!("{}: {reason}", file.display()))
 }
 
-/// Formats scripts, or with `check` only reports those that would change. Fails if a file is invalid or would change.
-pub fn format(paths: &[PathBuf], check: bool) -> Outcome {
-    let mut passed = true;
-    for path in paths {
-        match files::find(path, &["raft"]) {
-            Ok(files) => {
-                for file in files {
-                    passed &= format_file(&file, check);
-                }
-            }
-            Err(PathError { path, reason }) => {
-                println!("{}: {reason}", path.display());
-                passed = false;
-            }
-        }
-    }
-    Outcome::of(passed)
-}
-
-fn format_file(file: &Path, check: bool) -> bool {
-    match format_source(file, check) {
-        Ok(changes) => {
-            if changes {
-                let would = if check { "would be " } else { "" };
-                println!("{}: {would}laid out anew", file.display());
-            }
-            !(changes && check)
-        }
-        Err(lines) => {
-            println!("{lines}");
-            false
-        }
-    }
-}
-
-/// Returns whether the file changes.
-fn format_source(file: &Path, check: bool) -> Result<bool, String> {
-    let with_path = |reason: String| format!("{}: {reason}", file.display());
-    let source = files::read(file).map_err(|error| with_path(error.reason))?;
-    let new = script::format(&source).map_err(|errors| report(file, &errors))?;
-    let changes = new != source;
-    if changes && !check {
-        fs::write(file, new).map_err(|error| with_path(error.to_string()))?;
-    }
-    Ok(changes)
-}
-
 /// Prints to stderr what its author should know of a script that ran.
 pub fn warn(file: &Path, run: &Run) {
     let mut warnings = [&run.remarks[..], &run.departures].concat();
@@ -102,12 +54,8 @@ fn lines(file: &Path, kind: &str, errors: &[ScriptError]) -> String {
         let column = error
             .column()
             .map_or(String::new(), |column| format!(":{column}"));
-        format!(
-            "{}:{}{column}: {kind}{}",
-            file.display(),
-            error.line(),
-            error.reason()
-        )
+        let (line, reason) = (error.line(), error.reason());
+        format!("{}:{line}{column}: {kind}{reason}", file.display())
     };
     errors.iter().map(line).collect::<Vec<_>>().join("\n")
 }

@@ -1,9 +1,10 @@
 //! Options that `swarm` and `find` share: seeds, time limit, threads.
+use crate::interrupt;
 use clap::Args;
 use std::num::NonZeroUsize;
 use std::ops::Range;
 use std::thread;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 #[derive(Debug, Args)]
 pub struct Limits {
@@ -16,8 +17,9 @@ pub struct Limits {
 }
 
 impl Limits {
-    pub fn time(&self) -> Option<Duration> {
-        self.minutes
+    /// Whether a search that began at `start` is out of time, or was interrupted.
+    pub fn is_over(&self, start: Instant) -> bool {
+        interrupt::was_interrupted() || self.minutes.is_some_and(|limit| start.elapsed() >= limit)
     }
 
     pub fn jobs(&self) -> usize {

@@ -14,23 +14,16 @@ pub struct Options {
 }
 
 /// Serves until the program is ended.
-pub fn run(options: &Options) -> Outcome {
+pub fn run(options: &Options) -> Result<Outcome, Outcome> {
     if PAGE.is_empty() {
-        eprintln!(
-            "this program was built without the page: use a release build, or `cargo xtask serve` in the repository"
-        );
-        return Outcome::Impossible;
+        return Err(Outcome::Impossible.because("this program was built without the page: use a release build, or `cargo xtask serve` in the repository"
+        ));
     }
-    let server = match Server::http(("127.0.0.1", options.port)) {
-        Ok(server) => server,
-        Err(error) => {
-            eprintln!(
-                "port {} cannot be used ({error}); choose another with --port",
-                options.port
-            );
-            return Outcome::Impossible;
-        }
-    };
+    let port = options.port;
+    let server = Server::http(("127.0.0.1", port)).map_err(|error| {
+        let reason = format!("port {port} cannot be used ({error}); choose another with --port");
+        Outcome::Impossible.because(reason)
+    })?;
     if let Some(address) = server.server_addr().to_ip() {
         println!("Raftglass is at http://{address}/ until Ctrl-C ends it.");
     }
@@ -38,7 +31,7 @@ pub fn run(options: &Options) -> Outcome {
         // Ignore errors of closed connections.
         let _ignored = answer(request);
     }
-    Outcome::Passed
+    Ok(Outcome::Passed)
 }
 
 fn answer(request: Request) -> std::io::Result<()> {

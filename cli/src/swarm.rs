@@ -12,7 +12,7 @@ use cluster::rule::Rule;
 use failure::Failure;
 use std::ops::Range;
 use std::path::PathBuf;
-use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering::Relaxed};
 use std::thread;
 use std::time::{Duration, Instant};
 use swarm::{RUN_LENGTH, RandomRun, Recipe, hunt_of};
@@ -57,20 +57,18 @@ pub fn run(options: &Options) -> Outcome {
     // Panics are reported with their seed.
     panics::silence();
     let jobs = options.limits.jobs();
-    let all = options.seeds.end - options.seeds.start;
+    let Range { start, end } = options.seeds;
+    let progress = Progress::new(end - start);
+    progress.message(&format!("seeds {start}..{end}, {jobs} at once"));
     let shared = Shared {
         options,
-        progress: Progress::new(all),
-        next: AtomicU64::new(options.seeds.start),
+        progress,
+        next: AtomicU64::new(start),
         stop: AtomicBool::new(false),
         seeds: AtomicU64::new(0),
         events: AtomicU64::new(0),
         failures: AtomicU64::new(0),
     };
-    let Range { start, end } = options.seeds;
-    shared
-        .progress
-        .message(&format!("seeds {start}..{end}, {jobs} at once"));
     thread::scope(|scope| {
         let workers: Vec<_> = (0..jobs).map(|_| scope.spawn(|| work(&shared))).collect();
         watch(&shared, || {
@@ -82,17 +80,15 @@ pub fn run(options: &Options) -> Outcome {
 
 fn summary(shared: &Shared) -> Outcome {
     shared.progress.end();
-    let count = |number: &AtomicU64| number.load(Ordering::Relaxed);
+    let count = |number: &AtomicU64| number.load(Relaxed);
     let (seeds, failures) = (count(&shared.seeds), count(&shared.failures));
     // All seeds before `next` are finished.
     let (next, end) = (count(&shared.next), shared.options.seeds.end);
     if next < end {
         eprintln!("not played: go on with --seeds {next}..{end}");
     }
-    println!(
-        "{seeds} seeds, {} events, {failures} violations",
-        count(&shared.events)
-    );
+    let events = count(&shared.events);
+    println!("{seeds} seeds, {events} events, {failures} violations");
     match (failures, interrupt::was_interrupted()) {
         (0, true) => Outcome::Interrupted,
         (failures, _) => Outcome::of(failures == 0),
@@ -100,18 +96,13 @@ fn summary(shared: &Shared) -> Outcome {
 }
 
 fn work(shared: &Shared) {
-    let is_over = || shared.stop.load(Ordering::Relaxed) || interrupt::was_interrupted();
-    while !is_over() {
-        let taken = shared
-            .next
-            .fetch_update(Ordering::Relaxed, Ordering::Relaxed, |seed| {
-                (seed < shared.options.seeds.end).then_some(seed + 1)
-            });
-        let Ok(seed) = taken else {
-            return;
-        };
+    let is_over = || shared.stop.load(Relaxed) || interrupt::was_interrupted();
+    let after = |seed| (seed < shared.options.seeds.end).then(|| seed + 1);
+    while !is_over()
+        && let Ok(seed) = shared.next.fetch_update(Relaxed, Relaxed, after)
+    {
         play_seed(seed, shared);
-        shared.seeds.fetch_add(1, Ordering::Relaxed);
+        shared.seeds.fetch_add(1, Relaxed);
     }
 }
 
@@ -124,15 +115,15 @@ fn play_seed(seed: u64, shared: &Shared) {
     };
     let mut run = RandomRun::new(seed, recipe, rule_off);
     let panic = panics::catch_with_location(|| run.play(length)).err();
-    shared.events.fetch_add(run.events(), Ordering::Relaxed);
+    shared.events.fetch_add(run.events(), Relaxed);
     let Some(failure) = Failure::of(seed, &run, panic) else {
         return;
     };
     // With a rule off, the first failure ends the search.
     if rule_off.is_some() {
-        shared.stop.store(true, Ordering::Relaxed);
+        shared.stop.store(true, Relaxed);
     }
-    shared.failures.fetch_add(1, Ordering::Relaxed);
+    shared.failures.fetch_add(1, Relaxed);
     let notify = |text: &str| shared.progress.message(text);
     let report = failure.write(&shared.options.out, notify);
     shared.progress.result(&report);
@@ -141,12 +132,11 @@ fn play_seed(seed: u64, shared: &Shared) {
 /// Reports the progress until all threads have finished.
 fn watch(shared: &Shared, finished: impl Fn() -> bool) {
     let start = Instant::now();
-    let limit = shared.options.limits.time();
     while !finished() {
-        if limit.is_some_and(|limit| start.elapsed() >= limit) {
-            shared.stop.store(true, Ordering::Relaxed);
+        if shared.options.limits.is_over(start) {
+            shared.stop.store(true, Relaxed);
         }
-        let count = |number: &AtomicU64| number.load(Ordering::Relaxed);
+        let count = |number: &AtomicU64| number.load(Relaxed);
         let found = format!("{} violations", count(&shared.failures));
         shared
             .progress

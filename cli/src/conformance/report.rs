@@ -1,7 +1,7 @@
-//! Formats a verdict: location, command, and both outputs side by side.
-use super::verdict::Verdict;
+//! Formats a difference: location, command, and both outputs side by side.
 use script::Difference;
 use std::fmt::Write;
+use std::iter::zip;
 
 /// Number of equal lines shown before and after the difference.
 const CONTEXT: usize = 3;
@@ -12,35 +12,7 @@ const LIMIT: usize = 40;
 /// Maximum width of the left column, characters.
 const MAX_WIDTH: usize = 100;
 
-/// The report on a script; empty if it passed.
-pub fn report(file: &str, verdict: &Verdict) -> String {
-    match verdict {
-        Verdict::Passed => String::new(),
-        Verdict::Unreadable(reason) => format!("{file}: {reason}\n"),
-        Verdict::Panicked {
-            line,
-            command,
-            reason,
-        } => {
-            format!("{file}:{line}: {command}\n  raft panicked: {reason}\n")
-        }
-        Verdict::Violated(violation) => {
-            format!(
-                "{file}: {} is violated: {}\n",
-                violation.invariant, violation.evidence
-            )
-        }
-        Verdict::Invalid(error) => {
-            let column = error
-                .column()
-                .map_or(String::new(), |column| format!(":{column}"));
-            format!("{file}:{}{column}: {}\n", error.line(), error.reason())
-        }
-        Verdict::Different(difference) => describe(file, difference),
-    }
-}
-
-fn describe(file: &str, difference: &Difference) -> String {
+pub fn describe(file: &str, difference: &Difference) -> String {
     let mut text = format!("{file}:{}: {}\n", difference.line, difference.command);
     if let Some(error) = &difference.error {
         let _ = writeln!(text, "  error: {}", error.reason());
@@ -49,12 +21,8 @@ fn describe(file: &str, difference: &Difference) -> String {
     let actual: Vec<&str> = difference.actual.lines().collect();
     let rows = rows(&expected, &actual);
     let shown = &window(&rows)[..];
-    let width = shown
-        .iter()
-        .map(|(_, left, _)| left.chars().count())
-        .max()
-        .unwrap_or(0);
-    let width = width.clamp("expected".len(), MAX_WIDTH);
+    let widths = shown.iter().map(|(_, left, _)| left.chars().count());
+    let width = widths.max().unwrap_or(0).clamp("expected".len(), MAX_WIDTH);
     let _ = writeln!(text, "    {:<width$} | actual", "expected");
     for (mark, left, right) in shown {
         let line = format!("  {mark} {left:<width$} | {right}");
@@ -71,16 +39,9 @@ const GAP: Row = (' ', "…", "…");
 
 /// Aligns both outputs by their common beginning and end, and pairs the lines between line by line.
 fn rows<'a>(expected: &[&'a str], actual: &[&'a str]) -> Vec<Row<'a>> {
-    let head = expected
-        .iter()
-        .zip(actual)
-        .take_while(|(a, b)| a == b)
-        .count();
+    let head = zip(expected, actual).take_while(|(a, b)| a == b).count();
     let (e, a) = (&expected[head..], &actual[head..]);
-    let tail = e
-        .iter()
-        .rev()
-        .zip(a.iter().rev())
+    let tail = zip(e.iter().rev(), a.iter().rev())
         .take_while(|(a, b)| a == b)
         .count();
     let (e, a) = (&e[..e.len() - tail], &a[..a.len() - tail]);
@@ -123,22 +84,20 @@ fn window<'a>(rows: &[Row<'a>]) -> Vec<Row<'a>> {
 mod tests {
     use super::*;
 
-    fn difference(expected: &str, actual: &str) -> Verdict {
-        Verdict::Different(Box::new(Difference {
+    fn report(expected: &str, actual: &str) -> String {
+        let difference = Difference {
             line: 7,
             command: "status 1".into(),
             expected: expected.into(),
             actual: actual.into(),
             error: None,
-        }))
+        };
+        describe("a.txt", &difference)
     }
 
     #[test]
     fn outputs_are_shown_side_by_side_with_context() {
-        let text = report(
-            "a.txt",
-            &difference("0\n1\n2\n3\n4\nlong line\n5\n", "0\n1\n2\n3\n4\nother\n5\n"),
-        );
+        let text = report("0\n1\n2\n3\n4\nlong line\n5\n", "0\n1\n2\n3\n4\nother\n5\n");
         let shown = "a.txt:7: status 1\n    expected  | actual\n    …         | …\n    2         | 2\n    \
                      3         | 3\n    4         | 4\n  ! long line | other\n    5         | 5\n";
         assert_eq!(text, shown);
@@ -146,14 +105,14 @@ mod tests {
 
     #[test]
     fn missing_and_additional_lines_are_marked() {
-        assert!(report("a", &difference("x\ny\n", "x\n")).contains("\n  - y        |\n"));
-        assert!(report("a", &difference("x\n", "x\ny\n")).contains("\n  +          | y\n"));
+        assert!(report("x\ny\n", "x\n").contains("\n  - y        |\n"));
+        assert!(report("x\n", "x\ny\n").contains("\n  +          | y\n"));
     }
 
     #[test]
     fn long_differences_are_truncated() {
         let long = "line\n".repeat(500);
-        let text = report("a", &difference(&long, "other\n"));
+        let text = report(&long, "other\n");
         assert!(text.lines().count() < LIMIT + 5, "{}", text.lines().count());
     }
 }

@@ -1,103 +1,62 @@
 //! Runs a script and compares its outputs.
-use crate::panics::catch;
-use cluster::event::Violation;
-use datadriven::{self, Directive, Form};
+use super::report::describe;
+use crate::{check, panics::catch, script::report};
+use datadriven::Form;
 use raft_core::ProbeStrategy;
 use rafttest::interaction::{self, Interaction, Script};
 use rafttest::suites::{self, Suite};
 use script::{self, Difference, Kind, OpenOptions, ScriptError, is_scenario, kind_of};
+use std::path::Path;
 
-#[derive(Debug, PartialEq)]
-pub enum Verdict {
-    /// Every output matches the recorded one.
-    Passed,
-    Different(Box<Difference>),
-    Invalid(ScriptError),
-    /// raft panicked, as etcd's does when its own invariants are violated.
-    Panicked {
-        /// Line of the command, from 1.
-        line: usize,
-        command: String,
-        reason: String,
-    },
-    Violated(Violation),
-    Unreadable(String),
-}
-
-/// Runs a script of any kind.
-pub fn judge(source: &str, probe: ProbeStrategy) -> Verdict {
+/// Runs a script of any kind. A scenario passes if it runs to its end without an unexpected violation, any other script if every
+/// output matches the recorded one. The error is a report that ends with a line break.
+pub fn judge(file: &Path, source: &str, probe: ProbeStrategy) -> Result<(), String> {
+    let name = &file.display().to_string();
+    let invalid = |error| report(file, &[error]) + "\n";
     if is_scenario(source) {
-        return scenario(source, probe);
+        let options = OpenOptions {
+            probe: Some(probe),
+            ..OpenOptions::default()
+        };
+        let run = script::play(source, &options).map_err(|mut errors| invalid(errors.remove(0)))?;
+        return check::verdict(&run).map_err(|reason| format!("{name}: {reason}\n"));
     }
-    let directives = match datadriven::parse(source, Form::Strict) {
-        Ok(directives) => directives,
-        Err(error) => return Verdict::Invalid(error),
-    };
+    let directives = datadriven::parse(source, Form::Strict).map_err(invalid)?;
     if directives.is_empty() {
         let reason = "there is no command in this file";
-        return Verdict::Invalid(ScriptError::new(1, reason));
+        return Err(invalid(ScriptError::new(1, reason)));
     }
-    match kind_of(&directives) {
-        Kind::Quorum => compute(Suite::Quorum, &directives),
-        Kind::ConfChange => compute(Suite::ConfChange, &directives),
+    let suite = match kind_of(&directives) {
+        Kind::Quorum => Suite::Quorum,
+        Kind::ConfChange => Suite::ConfChange,
         Kind::Unknown | Kind::Interaction | Kind::Scenario => {
-            match Script::from_directives(directives) {
-                Ok(script) => play(
-                    Interaction::new(script).with_probe(probe),
-                    interaction::judge,
-                ),
-                Err(error) => Verdict::Invalid(error),
-            }
+            let script = Script::from_directives(directives).map_err(invalid)?;
+            let interaction = Interaction::new(script).with_probe(probe);
+            return play(name, interaction, interaction::judge);
         }
-    }
-}
-
-/// Runs a quorum or confchange script.
-fn compute(suite: Suite, directives: &[Directive]) -> Verdict {
-    match catch(|| suites::judge(suite, directives)) {
-        Ok(Ok(None)) => Verdict::Passed,
-        Ok(Ok(Some(difference))) => Verdict::Different(difference),
-        Ok(Err(error)) => Verdict::Invalid(error),
-        Err(reason) => Verdict::Panicked {
-            line: directives.first().map_or(1, |directive| directive.line),
-            command: "this script".to_string(),
-            reason,
-        },
-    }
-}
-
-/// Runs a scenario. It passes if it runs to its end without an unexpected violation.
-fn scenario(source: &str, probe: ProbeStrategy) -> Verdict {
-    let options = OpenOptions {
-        probe: Some(probe),
-        ..OpenOptions::default()
     };
-    match script::play(source, &options) {
-        Ok(run) => match run.unexpected_violation() {
-            None => Verdict::Passed,
-            Some(violation) => Verdict::Violated(violation.clone()),
-        },
-        Err(mut errors) => Verdict::Invalid(errors.swap_remove(0)),
-    }
+    let difference = catch(|| suites::judge(suite, &directives))
+        .map_err(|reason| panicked(name, directives[0].line, "this script", &reason))?
+        .map_err(invalid)?;
+    difference.map_or(Ok(()), |difference| Err(describe(name, &difference)))
 }
 
 /// Plays a script and catches panics of raft, so that the other scripts still run.
 fn play(
+    file: &str,
     mut interaction: Interaction,
     judge: impl FnOnce(&mut Interaction) -> Result<(), Box<Difference>>,
-) -> Verdict {
-    match catch(|| judge(&mut interaction)) {
-        Ok(Ok(())) => Verdict::Passed,
-        Ok(Err(difference)) => Verdict::Different(difference),
-        Err(reason) => {
-            let at = interaction.current();
-            Verdict::Panicked {
-                line: at.map_or(0, |directive| directive.line),
-                command: at.map_or_else(String::new, |directive| directive.text.to_string()),
-                reason,
-            }
-        }
+) -> Result<(), String> {
+    match (catch(|| judge(&mut interaction)), interaction.current()) {
+        (Ok(judged), _) => judged.map_err(|difference| describe(file, &difference)),
+        (Err(reason), Some(at)) => Err(panicked(file, at.line, &at.text, &reason)),
+        (Err(reason), None) => Err(panicked(file, 0, "", &reason)),
     }
+}
+
+/// raft panics, as etcd's does, when its own invariants are violated.
+fn panicked(file: &str, line: usize, command: &str, reason: &str) -> String {
+    format!("{file}:{line}: {command}\n  raft panicked: {reason}\n")
 }
 
 #[cfg(test)]
@@ -107,13 +66,11 @@ mod tests {
     #[test]
     fn a_panic_is_reported_as_a_failure() {
         let script = Script::parse("raft-state\n----\nok\n", Form::Strict).expect("it is right");
-        let verdict = play(Interaction::new(script), |interaction| {
+        let verdict = play("a.txt", Interaction::new(script), |interaction| {
             interaction.apply(&cluster::input::Input::Next);
             panic!("tocommit(3) is out of range [lastIndex(2)]");
         });
-        let Verdict::Panicked { reason, .. } = verdict else {
-            panic!("the panic was lost: {verdict:?}");
-        };
-        assert_eq!(reason, "tocommit(3) is out of range [lastIndex(2)]");
+        let report = verdict.expect_err("the panic is not lost");
+        assert!(report.ends_with("raft panicked: tocommit(3) is out of range [lastIndex(2)]\n"));
     }
 }

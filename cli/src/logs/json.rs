@@ -39,39 +39,32 @@ pub fn print(story: &Story, progress: &Progress) -> String {
     let id = |member: usize| format!("{:x}", story.members[member].id);
     let until = |time: Option<Time>| time.map(|time| time.to_string());
     let members = story.members.iter().enumerate();
+    let members = members.map(|(at, member)| Member {
+        id: id(at),
+        name: member.name.clone(),
+    });
+    let leaders = story.leaders.iter().map(|lead| Lead {
+        term: lead.term,
+        leader: id(lead.leader),
+        from: lead.from.to_string(),
+        until: until(lead.until),
+    });
+    let gaps = story.gaps.iter().map(|gap| Gap {
+        from: gap.from.to_string(),
+        until: until(gap.until),
+        cause: gap.cause.name(),
+        member: gap.member.map(id),
+        nobody_led: !gap.kept_out,
+        sure: match gap.sure {
+            Certainty::Proved => "proved",
+            Certainty::Likely => "likely",
+        },
+        lines: gap.lines.iter().map(|line| story.place(*line)).collect(),
+    });
     let printed = Printed {
-        members: members
-            .map(|(at, member)| Member {
-                id: id(at),
-                name: member.name.clone(),
-            })
-            .collect(),
-        leaders: story
-            .leaders
-            .iter()
-            .map(|lead| Lead {
-                term: lead.term,
-                leader: id(lead.leader),
-                from: lead.from.to_string(),
-                until: until(lead.until),
-            })
-            .collect(),
-        gaps: story
-            .gaps
-            .iter()
-            .map(|gap| Gap {
-                from: gap.from.to_string(),
-                until: until(gap.until),
-                cause: gap.cause.name(),
-                member: gap.member.map(id),
-                nobody_led: !gap.kept_out,
-                sure: match gap.sure {
-                    Certainty::Proved => "proved",
-                    Certainty::Likely => "likely",
-                },
-                lines: gap.lines.iter().map(|line| story.place(*line)).collect(),
-            })
-            .collect(),
+        members: members.collect(),
+        leaders: leaders.collect(),
+        gaps: gaps.collect(),
         unread: progress.unread,
     };
     let text = serde_json::to_string(&printed).expect("texts and numbers can be written");

@@ -1,18 +1,16 @@
 //! Writes a failed run as a script, shrinks it, and replays it.
+use crate::check::violated;
 use crate::files;
 use crate::panics::catch;
 use cluster::ClusterConfig;
+use cluster::event::Violation;
 use cluster::input::Input;
 use script::{self, OpenOptions};
 use std::path::Path;
 use swarm::{self, RandomRun};
 
-#[derive(Clone, Debug, PartialEq, Eq)]
 enum Fault {
-    Violation {
-        invariant: &'static str,
-        evidence: String,
-    },
+    Violation(Violation),
     /// With message and source location.
     Panic(String),
 }
@@ -27,12 +25,7 @@ pub struct Failure {
 impl Failure {
     /// The failure of a run, with the message if it panicked; `None` if the run is fine.
     pub fn of(seed: u64, run: &RandomRun, panic: Option<String>) -> Option<Self> {
-        let violation = || {
-            run.violation().map(|found| Fault::Violation {
-                invariant: found.invariant,
-                evidence: found.evidence.clone(),
-            })
-        };
+        let violation = || run.violation().cloned().map(Fault::Violation);
         Some(Self {
             seed,
             fault: panic.map(Fault::Panic).or_else(violation)?,
@@ -47,14 +40,10 @@ impl Failure {
         let path = folder.join(format!("seed-{}.raft", self.seed));
         // Shrinking takes a while. If it is interrupted, the failure is not lost.
         let first = self.save(&path);
-        notify(&format!("seed {}: {}", self.seed, self.description()));
-        self.shrink();
-        let written = match first {
-            Ok(()) => self.save(&path),
-            failed => failed,
-        };
         let description = format!("seed {}: {}", self.seed, self.description());
-        match written {
+        notify(&description);
+        self.shrink();
+        match first.and_then(|()| self.save(&path)) {
             Ok(()) => format!(
                 "{description}\n  {} steps in {}; {}",
                 self.inputs.len(),
@@ -71,17 +60,14 @@ impl Failure {
 
     fn description(&self) -> String {
         match &self.fault {
-            Fault::Violation {
-                invariant,
-                evidence,
-            } => format!("{invariant} is violated: {evidence}"),
+            Fault::Violation(violation) => violated(violation),
             Fault::Panic(message) => format!("the laboratory panicked: {message}"),
         }
     }
 
     /// Shrinks a violation. Shrinking a panic would have to trigger it over and over.
     fn shrink(&mut self) {
-        if let Fault::Violation { invariant, .. } = &self.fault {
+        if let Fault::Violation(Violation { invariant, .. }) = &self.fault {
             let fails = |config: &_, inputs: &[_]| swarm::run_breaks(config, inputs, invariant);
             let shrunk = catch(|| swarm::shrink(&self.config, &self.inputs, fails));
             if let Ok((config, inputs)) = shrunk {
@@ -91,26 +77,17 @@ impl Failure {
     }
 
     fn script(&self) -> String {
-        let title = format!(
-            "# Seed {}: {}",
-            self.seed,
-            self.description().replace('\n', " ")
-        );
-        let text = match (&self.fault, self.inputs.split_last()) {
+        let (played, end) = match (&self.fault, &self.inputs[..]) {
             // The last input panics, so it is written without being played.
-            (Fault::Panic(_), Some((last, before))) => format!(
-                "{title}\n{}{}\n",
-                catch(|| swarm::script(&self.config, before)).unwrap_or_default(),
-                script::command_text(last)
-            ),
-            (Fault::Panic(_), None) => {
-                format!("{title}\n{}", swarm::script(&self.config, &[]))
+            (Fault::Panic(_), [before @ .., last]) => (before, script::command_text(last) + "\n"),
+            (Fault::Panic(_), none) => (none, String::new()),
+            (Fault::Violation(found), all) => {
+                (all, format!("expect violated({})\n", found.invariant))
             }
-            (Fault::Violation { invariant, .. }, _) => format!(
-                "{title}\n{}expect violated({invariant})\n",
-                catch(|| swarm::script(&self.config, &self.inputs)).unwrap_or_default()
-            ),
         };
+        let title = self.description().replace('\n', " ");
+        let played = catch(|| swarm::script(&self.config, played)).unwrap_or_default();
+        let text = format!("# Seed {}: {title}\n{played}{end}", self.seed);
         script::format(&text).unwrap_or(text)
     }
 
@@ -122,7 +99,7 @@ impl Failure {
             (Fault::Panic(_), Ok(_)) => "replayed: it does not panic".to_string(),
             (_, Err(message)) => format!("replayed: the laboratory panicked: {message}"),
             (_, Ok(Err(errors))) => format!("replayed: it cannot be read: {}", errors[0]),
-            (Fault::Violation { invariant, .. }, Ok(Ok((run, _)))) => {
+            (Fault::Violation(Violation { invariant, .. }), Ok(Ok((run, _)))) => {
                 let violations = run.timeline.lab().violations();
                 match violations.iter().any(|found| found.invariant == *invariant) {
                     true => format!("replayed: {invariant} is violated again"),
