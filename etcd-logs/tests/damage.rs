@@ -5,8 +5,8 @@ use etcd_logs::{Language, Reader, Story};
 use proptest::prelude::*;
 use proptest::sample::Index;
 use std::collections::BTreeSet;
-use std::sync::OnceLock;
-use support::{read, recording, text};
+use std::sync::LazyLock;
+use support::{read, recording, texts};
 
 const NAMES: [&str; 3] = ["paused", "killed-5-old", "removed"];
 
@@ -23,23 +23,12 @@ fn leaders(story: &Story) -> BTreeSet<(u64, u64)> {
         .collect()
 }
 
-fn recordings() -> &'static [Recording] {
-    static RECORDINGS: OnceLock<Vec<Recording>> = OnceLock::new();
-    RECORDINGS.get_or_init(|| {
-        let damaged = |name: &&str| {
-            let files = recording(name);
-            let texts: Vec<_> = files.iter().map(|file| text(file)).collect();
-            let lines = texts
-                .iter()
-                .flat_map(|text| text.split(|byte| *byte == b'\n'));
-            Recording {
-                lines: lines.map(<[u8]>::to_vec).collect(),
-                leaders: leaders(&read(&files).story()),
-            }
-        };
-        NAMES.iter().map(damaged).collect()
+static RECORDINGS: LazyLock<[Recording; 3]> = LazyLock::new(|| {
+    NAMES.map(recording).map(|files| Recording {
+        lines: texts(&files).concat().lines().map(Vec::from).collect(),
+        leaders: leaders(&read(&files).story()),
     })
-}
+});
 
 #[derive(Clone, Debug)]
 enum Edit {
@@ -102,7 +91,7 @@ proptest! {
 
     #[test]
     fn damaged_logs_show_no_false_leader(which in 0..NAMES.len(), edits in prop::collection::vec(edit(), 1..200), piece in 1_usize..5_000) {
-        let recording = &recordings()[which];
+        let recording = &RECORDINGS[which];
         let mut lines = recording.lines.clone();
         for edit in edits {
             apply(&mut lines, edit);

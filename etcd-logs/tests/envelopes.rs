@@ -1,27 +1,21 @@
 //! A recording gives the same story in every envelope in which lines are collected, and in several at once.
 mod support;
 
-use etcd_logs::{Certainty, Kind, Reader, Story};
-use std::path::PathBuf;
-use support::{recording, text};
+use etcd_logs::{Certainty, Kind, Story};
+use support::{field, kinds, quoted, read_named, recording, texts};
 
 /// The original lines of each member.
 fn lines(name: &str) -> Vec<Vec<String>> {
-    let lines = |file: &PathBuf| {
-        let text = String::from_utf8(text(file)).expect("it is text");
+    let lines = |text: &String| {
         let lines = text.lines().filter(|line| !line.starts_with('['));
         lines.map(str::to_owned).collect()
     };
-    recording(name).iter().map(lines).collect()
+    texts(&recording(name)).iter().map(lines).collect()
 }
 
 fn read(name: &str, logs: &[Vec<String>]) -> Story {
-    let mut reader = Reader::default();
-    for (at, log) in logs.iter().enumerate() {
-        reader.open(&format!("m{}.log", at + 1), Some(1_797_620_000_000));
-        reader.push((log.join("\n") + "\n").as_bytes());
-    }
-    reader.close();
+    let names = (1..).map(|number| format!("m{number}.log"));
+    let reader = read_named(names.zip(logs.iter().map(|log| log.join("\n") + "\n")));
     assert_eq!(reader.progress().unread, 0, "{name}");
     reader.story()
 }
@@ -38,24 +32,11 @@ fn facts(story: &Story) -> Facts {
     (leaders.collect(), gaps.collect())
 }
 
-/// The value of a field in a line of zap's JSON.
-fn field<'a>(line: &'a str, name: &str) -> &'a str {
-    let start = line
-        .find(&format!("\"{name}\":\""))
-        .map(|at| at + name.len() + 4);
-    let rest = &line[start.unwrap_or(line.len())..];
-    rest.split('"').next().unwrap_or_default()
-}
-
 /// Reads a recording whose lines are in other envelopes.
 fn wrapped((name, wrap): &Envelope, logs: &[Vec<String>]) -> Facts {
     let numbered = logs.iter().enumerate();
     let wrapped = numbered.map(|(at, log)| log.iter().map(|line| wrap(line, at + 1)).collect());
     facts(&read(name, &wrapped.collect::<Vec<_>>()))
-}
-
-fn quoted(line: &str) -> String {
-    line.replace('\\', "\\\\").replace('"', "\\\"")
 }
 
 type Envelope = (&'static str, fn(&str, usize) -> String);
@@ -200,25 +181,15 @@ fn reads_a_mixed_stream() {
     ] {
         let logs = lines(recording);
         let expected = facts(&read(recording, &logs));
-        for named in [true, false] {
-            let mut all: Vec<(String, String)> = Vec::new();
+        for names in [["etcd-0 | ", "etcd-1 | ", "etcd-2 | "], [""; 3]] {
+            let mut stream = Vec::new();
             for (at, log) in logs.iter().enumerate() {
-                for line in log.iter().filter(|line| line.starts_with('{')) {
-                    let name = if named {
-                        format!("etcd-{at} | ")
-                    } else {
-                        String::new()
-                    };
-                    all.push((field(line, "ts").to_owned(), name + line));
-                }
+                let lines = log.iter().filter(|line| line.starts_with('{'));
+                stream.extend(lines.map(|line| format!("{}{line}", names[at])));
             }
-            all.sort_by(|a, b| a.0.cmp(&b.0));
-            let stream: Vec<String> = all.into_iter().map(|(_, line)| line).collect();
-            assert_eq!(
-                facts(&read(recording, &[stream])),
-                expected,
-                "{recording}, named: {named}"
-            );
+            stream.sort_by_cached_key(|line| field(line, "ts").to_owned());
+            let found = facts(&read(recording, &[stream]));
+            assert_eq!(found, expected, "{recording}, {names:?}");
         }
     }
 }
@@ -236,46 +207,29 @@ fn lines_that_could_be_anybodys_prove_nothing() {
     assert!(sure.clone().all(|sure| sure == Certainty::Likely));
 }
 
-/// A wrong clock, and a log in another time zone without an offset.
 #[test]
 fn aligns_clocks_by_votes() {
-    let logs = lines("paused");
-    let expected = read("paused", &logs);
-    for (name, from, to) in [("zone", "T16:", "T22:"), ("clock", ":54:", ":57:")] {
-        let mut shifted = logs.clone();
-        for line in &mut shifted[0] {
-            *line = line.replacen(from, to, 1);
+    for (name, shifts) in [
+        // Another time zone without an offset.
+        ("paused", &[(0, "T16:", "T22:")][..]),
+        // A wrong clock.
+        ("paused", &[(0, ":54:", ":57:")]),
+        // One clock is ahead and one behind, so that two of them never agree.
+        ("slow-timers", &[(1, "T19:", "T22:"), (2, "T19:", "T17:")]),
+    ] {
+        let mut logs = lines(name);
+        let expected = read(name, &logs);
+        for &(log, from, to) in shifts {
+            for line in &mut logs[log] {
+                *line = line.replacen(from, to, 1);
+            }
         }
-        let story = read(name, &shifted);
-        assert_eq!(facts(&story), facts(&expected), "{name}");
-        let apart = |a: etcd_logs::Time, b: etcd_logs::Time| (a.millis() - b.millis()).abs();
+        let story = read(name, &logs);
+        assert_eq!(facts(&story), facts(&expected), "{shifts:?}");
         for (lead, right) in story.leaders.iter().zip(&expected.leaders) {
-            assert!(apart(lead.from, right.from) < 10, "{name}: {lead:?}");
+            let apart = lead.from.millis() - right.from.millis();
+            assert!(apart.abs() < 10, "{shifts:?}: {lead:?}");
         }
-        assert!(
-            story
-                .findings
-                .iter()
-                .any(|finding| finding.kind == Kind::ClocksDiffer)
-        );
-    }
-}
-
-/// One clock is ahead and one behind, so that two of them never agree.
-#[test]
-fn aligns_several_clocks() {
-    let logs = lines("slow-timers");
-    let expected = read("slow-timers", &logs);
-    let mut shifted = logs.clone();
-    for (log, to) in [(1, "T22:"), (2, "T17:")] {
-        for line in &mut shifted[log] {
-            *line = line.replacen("T19:", to, 1);
-        }
-    }
-    let story = read("clocks", &shifted);
-    assert_eq!(facts(&story), facts(&expected));
-    for (lead, right) in story.leaders.iter().zip(&expected.leaders) {
-        let apart = lead.from.millis() - right.from.millis();
-        assert!(apart.abs() < 10, "{lead:?}");
+        assert!(kinds(&story).contains(&Kind::ClocksDiffer), "{shifts:?}");
     }
 }

@@ -2,28 +2,22 @@
 mod support;
 
 use etcd_logs::{Language, Reader, unpack};
-use std::path::Path;
-use support::{recording, summary, text};
+use support::{field, quoted, read_named, recording, summary, texts};
 
 /// The files of a recording as text.
 fn logs() -> Vec<(String, String)> {
-    let files = recording("paused");
-    let name = |at: usize| format!("m{}.log", at + 1);
-    let texts = files
-        .iter()
-        .map(|file| String::from_utf8(text(file)).expect("text"));
-    texts
-        .enumerate()
-        .map(|(at, text)| (name(at), text))
-        .collect()
+    let names = (1..).map(|number| format!("m{number}.log"));
+    names.zip(texts(&recording("paused"))).collect()
 }
 
 /// What the files tell, without their names.
-fn story(files: &[(&str, Vec<u8>)]) -> String {
+fn story(files: &[(impl AsRef<str>, impl AsRef<[u8]>)]) -> String {
     let mut reader = Reader::default();
     for (name, bytes) in files {
-        reader.open(name, Some(1_797_620_000_000));
-        bytes.chunks(1000).for_each(|chunk| reader.push(chunk));
+        reader.open(name.as_ref(), Some(1_797_620_000_000));
+        for chunk in bytes.as_ref().chunks(1000) {
+            reader.push(chunk);
+        }
     }
     reader.close();
     let story = summary(&reader.story());
@@ -33,67 +27,26 @@ fn story(files: &[(&str, Vec<u8>)]) -> String {
     lines.collect::<Vec<_>>().join("\n")
 }
 
-fn expected() -> String {
-    let logs = logs();
-    let files: Vec<_> = logs
-        .iter()
-        .map(|(name, text)| (&**name, text.clone().into_bytes()))
-        .collect();
-    story(&files)
-}
-
 /// A zip archive without compression.
 fn zip(files: &[(String, String)]) -> Vec<u8> {
     let (mut bytes, mut list) = (Vec::new(), Vec::new());
     for (name, text) in files {
-        let (start, size) = (bytes.len() as u32, (text.len() as u32).to_le_bytes());
-        let sizes = [
-            &[0; 4],
-            &size[..],
-            &size,
-            &(name.len() as u16).to_le_bytes(),
-            &[0; 2],
-        ]
-        .concat();
-        bytes.extend(
-            [
-                b"PK\x03\x04",
-                &[0; 10][..],
-                &sizes,
-                name.as_bytes(),
-                text.as_bytes(),
-            ]
-            .concat(),
-        );
-        list.extend(
-            [
-                b"PK\x01\x02",
-                &[0; 12][..],
-                &sizes,
-                &[0; 10],
-                &start.to_le_bytes(),
-                name.as_bytes(),
-            ]
-            .concat(),
-        );
+        let size = (text.len() as u32).to_le_bytes();
+        let mut entry = [0; 46];
+        entry[..4].copy_from_slice(b"PK\x01\x02");
+        entry[20..28].copy_from_slice(&[size, size].concat());
+        entry[28] = name.len() as u8;
+        entry[42..].copy_from_slice(&(bytes.len() as u32).to_le_bytes());
+        list.extend([&entry, name.as_bytes()].concat());
+        // The header before a file repeats a part of its entry in the list.
+        bytes.extend(b"PK\x03\x04");
+        bytes.extend([&entry[6..32], name.as_bytes(), text.as_bytes()].concat());
     }
-    let (count, start) = (
-        (files.len() as u16).to_le_bytes(),
-        (bytes.len() as u32).to_le_bytes(),
-    );
-    let size = (list.len() as u32).to_le_bytes();
-    [
-        &bytes[..],
-        &list,
-        b"PK\x05\x06",
-        &[0; 4],
-        &count,
-        &count,
-        &size,
-        &start,
-        &[0; 2],
-    ]
-    .concat()
+    let mut end = b"PK\x05\x06\0\0\0\0".to_vec();
+    end.extend((files.len() as u16).to_le_bytes().repeat(2));
+    end.extend((list.len() as u32).to_le_bytes());
+    end.extend((bytes.len() as u32).to_le_bytes());
+    [bytes, list, end, vec![0; 2]].concat()
 }
 
 fn tar(files: &[(String, String)]) -> Vec<u8> {
@@ -114,15 +67,12 @@ fn tar(files: &[(String, String)]) -> Vec<u8> {
 fn reads_archives() {
     let logs = logs();
     for (name, bytes) in [("logs.zip", zip(&logs)), ("must-gather.tar", tar(&logs))] {
-        assert_eq!(story(&[(name, bytes.clone())]), expected(), "{name}");
+        assert_eq!(story(&[(name, bytes.clone())]), story(&logs), "{name}");
         // The page shows lines by their place in the whole text.
         let all: String = logs.iter().map(|(_, text)| &**text).collect();
         assert!(unpack(&bytes) == all.as_bytes(), "{name}");
     }
-    let mut reader = Reader::default();
-    reader.open("logs.zip", None);
-    reader.push(&zip(&logs));
-    reader.close();
+    let reader = read_named([("logs.zip", zip(&logs))]);
     assert_eq!(
         reader.story().files,
         ["logs.zip/m1.log", "logs.zip/m2.log", "logs.zip/m3.log"]
@@ -132,24 +82,16 @@ fn reads_archives() {
 
 #[test]
 fn reads_xz() {
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/formats/m1.log.xz");
-    let packed = std::fs::read(file).expect("the file exists");
-    assert!(unpack(&packed) == logs()[0].1.as_bytes());
+    assert!(unpack(include_bytes!("formats/m1.log.xz")) == logs()[0].1.as_bytes());
 }
 
 #[test]
 fn reads_what_windows_writes() {
-    let utf16 = |text: &String, big: bool| -> Vec<u8> {
-        let letters = text.encode_utf16();
-        letters
-            .flat_map(|letter| {
-                if big {
-                    letter.to_be_bytes()
-                } else {
-                    letter.to_le_bytes()
-                }
-            })
-            .collect()
+    let utf16 = |text: &str, big: bool| -> Vec<u8> {
+        match big {
+            true => text.encode_utf16().flat_map(u16::to_be_bytes).collect(),
+            false => text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+        }
     };
     for (mark, big) in [("\u{feff}", false), ("\u{feff}", true), ("", false)] {
         let logs = logs();
@@ -157,7 +99,7 @@ fn reads_what_windows_writes() {
             .iter()
             .map(|(name, text)| (&**name, utf16(&format!("{mark}{text}"), big)))
             .collect();
-        assert_eq!(story(&files), expected(), "{mark:?} {big}");
+        assert_eq!(story(&files), story(&logs), "{mark:?} {big}");
     }
 }
 
@@ -165,18 +107,13 @@ fn reads_what_windows_writes() {
 #[test]
 fn reads_exports_of_log_databases() {
     let logs = logs();
-    let mut lines: Vec<(String, &str, &str)> = Vec::new();
+    let mut lines: Vec<(&str, &str, &str)> = Vec::new();
     for (name, text) in &logs {
         for line in text.lines().filter(|line| line.starts_with('{')) {
-            let time = line
-                .split("\"ts\":\"")
-                .nth(1)
-                .and_then(|rest| rest.split('"').next());
-            lines.push((time.expect("a time").to_owned(), &name[..2], line));
+            lines.push((field(line, "ts"), &name[..2], line));
         }
     }
-    lines.sort_by(|a, b| a.0.cmp(&b.0));
-    let json = |line: &str| line.replace('\\', "\\\\").replace('"', "\\\"");
+    lines.sort_by_key(|(time, ..)| *time);
     let each = |form: &dyn Fn(&str, &str, &str) -> String| -> Vec<String> {
         lines
             .iter()
@@ -189,19 +126,19 @@ fn reads_exports_of_log_databases() {
     let grafana = each(&|time, host, line| {
         format!(
             "{{\n  \"line\": \"{}\",\n  \"timestamp\": \"{time}\",\n  \"labels\": {{\"pod\": \"{host}\"}}\n}}",
-            json(line)
+            quoted(line)
         )
     });
     let search = each(&|time, host, line| {
         format!(
             r#"{{"_index":"logs","_source":{{"@timestamp":"{time}","host":{{"name":"{host}"}},"message":"{}"}}}}"#,
-            json(line)
+            quoted(line)
         )
     });
     let stream = |host: &str| {
         let own = lines.iter().rev().filter(|line| line.1 == host);
         let values: Vec<_> = own
-            .map(|(time, _, line)| format!("[\"{time}\",\"{}\"]", json(line)))
+            .map(|(time, _, line)| format!("[\"{time}\",\"{}\"]", quoted(line)))
             .collect();
         format!(
             r#"{{"stream":{{"pod":"{host}"}},"values":[{}]}}"#,
@@ -224,11 +161,7 @@ fn reads_exports_of_log_databases() {
             format!(r#"{{"status":"success","data":{{"result":[{loki}]}}}}"#),
         ),
     ] {
-        assert_eq!(
-            story(&[("export", text.into_bytes())]),
-            expected(),
-            "{name}"
-        );
+        assert_eq!(story(&[("export", text)]), story(&logs), "{name}");
     }
 }
 
@@ -240,11 +173,7 @@ fn says_what_to_do_with_other_formats() {
         (b"PK\x03\x04\0\0\0\0 torn", "copy it again"),
         (b"\xfd7zXZ\0\0\x04torn", "copy it again"),
     ] {
-        let mut reader = Reader::default();
-        reader.open("m1", None);
-        reader.push(bytes);
-        reader.close();
-        let story = reader.story();
+        let story = read_named([("m1", bytes)]).story();
         assert_eq!(story.other_files, [""; 0]);
         let (name, problem) = &story.unreadable[0];
         assert_eq!(name, "m1");

@@ -1,17 +1,17 @@
 //! With only some of the logs, what is said is right or nothing, never wrong.
 mod support;
 
-use etcd_logs::{Kind, Language, Reader, Story};
-use std::path::Path;
-use support::{files, lie, read, recording, refuted, summary, text};
+use etcd_logs::{Kind, Language, Story};
+use support::{
+    field, files, kinds, lie, read, read_named, recording, recordings, refuted, summary, texts,
+};
 
 /// Each file alone, and all but one of them: what is said then, all files confirm.
 #[test]
 fn a_part_of_the_files_claims_nothing_that_the_others_refute() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/recordings");
     let mut wrong = String::new();
-    for entry in std::fs::read_dir(folder).expect("the recordings exist") {
-        wrong += &refuted(&files(&entry.expect("a folder").path()));
+    for folder in recordings() {
+        wrong += &refuted(&files(&folder));
     }
     assert!(wrong.is_empty(), "{wrong}");
 }
@@ -19,47 +19,25 @@ fn a_part_of_the_files_claims_nothing_that_the_others_refute() {
 /// As `--since` and `--until` cut them.
 #[test]
 fn lines_of_some_minutes_claim_nothing_that_the_others_refute() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/recordings");
-    let time = |line: &str| {
-        Some(
-            line.split_once("\"ts\":\"")?
-                .1
-                .split_once('"')?
-                .0
-                .to_owned(),
-        )
-    };
     let mut wrong = String::new();
-    for entry in std::fs::read_dir(folder).expect("the recordings exist") {
-        let files = files(&entry.expect("a folder").path());
+    for folder in recordings() {
+        let files = files(&folder);
         let whole = read(&files).story();
-        let texts: Vec<String> = files
-            .iter()
-            .map(|file| String::from_utf8(text(file)).expect("text"))
-            .collect();
-        let mut times: Vec<String> = texts
-            .iter()
-            .flat_map(|text| text.lines().filter_map(time))
-            .collect();
+        let texts = texts(&files);
+        let time = |line| Some(field(line, "ts")).filter(|time| !time.is_empty());
+        let lines = texts.iter().flat_map(|text| text.lines());
+        let mut times: Vec<&str> = lines.filter_map(time).collect();
         times.sort();
         for part in 1..6 * usize::from(!times.is_empty()) {
-            let cut = &times[times.len() * part / 6];
-            for is_start in [true, false] {
-                let mut reader = Reader::default();
-                for (text, file) in texts.iter().zip(&files) {
-                    reader.open(&file.to_string_lossy(), None);
-                    let kept = text
-                        .lines()
-                        .filter(|line| time(line).is_some_and(|time| (time < *cut) == is_start));
-                    reader.push(kept.collect::<Vec<_>>().join("\n").as_bytes());
-                }
-                reader.close();
+            let cut = times[times.len() * part / 6];
+            for (is_start, option) in [(true, "until"), (false, "since")] {
+                let is_kept = |line| time(line).is_some_and(|time| (time < cut) == is_start);
+                let reader = read_named(files.iter().zip(&texts).map(|(file, text)| {
+                    let kept: Vec<_> = text.lines().filter(|line| is_kept(line)).collect();
+                    (file.to_string_lossy(), kept.join("\n"))
+                }));
                 if let Some(lie) = lie(&whole, &reader.story()) {
-                    wrong += &format!(
-                        "{}, {} {cut}: {lie}\n",
-                        files[0].display(),
-                        if is_start { "until" } else { "since" }
-                    );
+                    wrong += &format!("{folder:?}, {option} {cut}: {lie}\n");
                 }
             }
         }
@@ -70,9 +48,8 @@ fn lines_of_some_minutes_claim_nothing_that_the_others_refute() {
 /// Such as a folder with copies.
 #[test]
 fn the_same_files_twice_change_nothing() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/recordings");
-    for entry in std::fs::read_dir(folder).expect("the recordings exist") {
-        let once = files(&entry.expect("a folder").path());
+    for folder in recordings() {
+        let once = files(&folder);
         let facts = |files: &[std::path::PathBuf]| {
             let Story { leaders, gaps, .. } = read(files).story();
             let gaps = gaps.into_iter().map(|gap| (gap.from, gap.until, gap.cause));
@@ -119,8 +96,7 @@ fn advises_pre_votes_only_where_they_are_off() {
 #[test]
 fn tells_a_cause_before_its_consequence() {
     let story = read(&recording("partition")).story();
-    let kinds: Vec<Kind> = story.findings.iter().map(|finding| finding.kind).collect();
-    assert_eq!(kinds[..2], [Kind::Network, Kind::DisruptiveMember]);
+    assert_eq!(kinds(&story)[..2], [Kind::Network, Kind::DisruptiveMember]);
 }
 
 #[test]
@@ -147,37 +123,19 @@ fn reads_a_trace_for_tla() {
             r#","msg":{{"type":"{kind}","term":2,"from":"{from}","to":"{to}","entries":0,"logTerm":1,"index":3,"reject":false}}"#
         )
     };
+    let voters = r#","prop":{"cc":{"newconf":["1","2","3"]}}"#;
+    let answer = ask("MsgVoteResp", 1, 2);
     let mut text = String::new();
     for node in 1..4 {
         text += &event(node, "InitState", node, 0, "");
-        text += &event(
-            node,
-            "ApplyConfChange",
-            node,
-            1,
-            r#","prop":{"cc":{"newconf":["1","2","3"]}}"#,
-        );
+        text += &event(node, "ApplyConfChange", node, 1, voters);
     }
     text += &event(300, "BecomeCandidate", 2, 2, "");
     text += &event(301, "SendRequestVoteRequest", 2, 2, &ask("MsgVote", 2, 1));
-    text += &event(
-        303,
-        "SendRequestVoteResponse",
-        1,
-        2,
-        &ask("MsgVoteResp", 1, 2),
-    );
-    text += &event(
-        305,
-        "ReceiveRequestVoteResponse",
-        2,
-        2,
-        &ask("MsgVoteResp", 1, 2),
-    );
+    text += &event(303, "SendRequestVoteResponse", 1, 2, &answer);
+    text += &event(305, "ReceiveRequestVoteResponse", 2, 2, &answer);
     text += &event(306, "BecomeLeader", 2, 2, "");
-    let mut reader = Reader::default();
-    reader.push(text.as_bytes());
-    reader.close();
+    let reader = read_named([("-", text)]);
     assert_eq!(reader.progress().unread, 0);
     let story = reader.story();
     assert_eq!(

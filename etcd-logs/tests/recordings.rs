@@ -4,30 +4,18 @@ mod support;
 
 use etcd_logs::Language;
 use expect_test::expect_file;
-use std::fmt::Write as _;
-use std::path::Path;
-use support::{files, read, summary};
+use support::{files, read, recordings, summary};
 
 #[test]
 fn every_recording_gives_its_story() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/recordings");
     let mut text = String::new();
-    let mut names: Vec<_> = std::fs::read_dir(&folder)
-        .expect("the recordings exist")
-        .map(|entry| entry.expect("a folder").path())
-        .collect();
-    names.sort();
-    for folder in names {
+    for folder in recordings() {
         let reader = read(&files(&folder));
         assert_eq!(reader.progress().unread, 0, "{}", folder.display());
         let name = folder.file_name().expect("a name").to_string_lossy();
         let story = reader.story();
-        let _ = writeln!(
-            text,
-            "== {name}\n{}\n{}",
-            story.summary(Language::English),
-            summary(&story)
-        );
+        let answer = story.summary(Language::English);
+        text += &format!("== {name}\n{answer}\n{}\n", summary(&story));
     }
     expect_file!["recordings.txt"].assert_eq(&text);
 }

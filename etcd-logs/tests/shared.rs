@@ -4,7 +4,7 @@ mod support;
 use etcd_logs::{Language, Story};
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
-use support::{files, read, refuted, summary};
+use support::{files, folders, read, refuted, summary};
 
 /// The folder beside the project, unless it is missing.
 fn shared(name: &str) -> Option<PathBuf> {
@@ -23,11 +23,7 @@ fn shared(name: &str) -> Option<PathBuf> {
 
 fn logs(folder: &Path) -> Vec<PathBuf> {
     let mut files = files(folder);
-    files.retain(|path| {
-        !["README.txt", "expected.json"]
-            .iter()
-            .any(|name| path.ends_with(name))
-    });
+    files.retain(|path| !path.ends_with("README.txt") && !path.ends_with("expected.json"));
     files
 }
 
@@ -159,19 +155,10 @@ fn tells_the_truth_about_each_recording() {
         return;
     };
     let mut wrong = String::new();
-    for folder in std::fs::read_dir(folder)
-        .expect("a folder")
-        .flatten()
-        .map(|entry| entry.path())
-    {
-        if !folder.is_dir() {
-            continue;
-        }
+    for folder in folders(&folder) {
         let logs = logs(&folder);
-        if !logs
-            .iter()
-            .any(|path| path.extension().is_some_and(|extension| extension == "log"))
-        {
+        let mut extensions = logs.iter().filter_map(|path| path.extension());
+        if !extensions.any(|extension| extension == "log") {
             continue;
         }
         wrong += &refuted(&logs);
@@ -179,16 +166,11 @@ fn tells_the_truth_about_each_recording() {
             continue;
         };
         let story = read(&logs).story();
-        let leaders: Vec<String> = story
-            .leaders
-            .iter()
-            .flat_map(|lead| {
-                [
-                    lead.term.to_string(),
-                    format!("{:x}", story.members[lead.leader].id),
-                ]
-            })
-            .collect();
+        let mut leaders = Vec::new();
+        for lead in &story.leaders {
+            let id = story.members[lead.leader].id;
+            leaders.extend([lead.term.to_string(), format!("{id:x}")]);
+        }
         let causes: Vec<&str> = story.gaps.iter().map(|gap| gap.cause.name()).collect();
         if leaders != list(&expected, "leaders") || causes != list(&expected, "causes") {
             wrong += &format!("== {}\n{}", folder.display(), summary(&story));

@@ -1,45 +1,83 @@
 //! Reads recordings and summarizes their stories.
 #![allow(dead_code, reason = "not every test uses all of it")]
 use etcd_logs::{Finding, Gap, Kind, Reader, Story};
+use flate2::read::GzDecoder;
 use std::fmt::Write;
 use std::fs;
-use std::io::Read;
 use std::path::{Path, PathBuf};
+
+const RECORDINGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/recordings");
+
+fn entries(folder: &Path, is_wanted: fn(&Path) -> bool) -> Vec<PathBuf> {
+    let entries = fs::read_dir(folder).expect("the folder exists").flatten();
+    let mut paths: Vec<PathBuf> = entries.map(|entry| entry.path()).collect();
+    paths.retain(|path| is_wanted(path));
+    paths.sort();
+    paths
+}
 
 /// The files in a folder, sorted by name.
 pub fn files(folder: &Path) -> Vec<PathBuf> {
-    let entries = fs::read_dir(folder).expect("the folder exists").flatten();
-    let mut files: Vec<PathBuf> = entries.map(|entry| entry.path()).collect();
-    files.retain(|path| path.is_file());
-    files.sort();
-    files
+    entries(folder, Path::is_file)
+}
+
+/// The folders in a folder, sorted by name.
+pub fn folders(folder: &Path) -> Vec<PathBuf> {
+    entries(folder, Path::is_dir)
 }
 
 /// Reads the files whole, one after the other.
 pub fn read(files: &[PathBuf]) -> Reader {
-    let mut reader = Reader::default();
-    for file in files {
+    read_named(files.iter().map(|file| {
         let name = file.file_name().expect("a file").to_string_lossy();
-        reader.open(&name, Some(1_797_600_000_000));
-        reader.push(&fs::read(file).expect("the file can be read"));
+        (name, fs::read(file).expect("the file can be read"))
+    }))
+}
+
+/// Reads files that are given by name and content.
+pub fn read_named(files: impl IntoIterator<Item = (impl AsRef<str>, impl AsRef<[u8]>)>) -> Reader {
+    let mut reader = Reader::default();
+    for (name, content) in files {
+        reader.open(name.as_ref(), Some(1_797_620_000_000));
+        reader.push(content.as_ref());
     }
     reader.close();
     reader
 }
 
-/// The unpacked text of a file of a recording.
-pub fn text(file: &Path) -> Vec<u8> {
-    let mut text = Vec::new();
-    flate2::read::GzDecoder::new(fs::File::open(file).expect("the file exists"))
-        .read_to_end(&mut text)
-        .expect("the file is valid gzip");
-    text
+/// The unpacked texts of the files of a recording.
+pub fn texts(files: &[PathBuf]) -> Vec<String> {
+    let text = |file| std::io::read_to_string(GzDecoder::new(fs::File::open(file)?));
+    files
+        .iter()
+        .map(|file| text(file).expect("it is packed text"))
+        .collect()
+}
+
+/// The value of a field in a line of zap's JSON; empty if there is none.
+pub fn field<'a>(line: &'a str, name: &str) -> &'a str {
+    let key = format!("\"{name}\":\"");
+    let (_, rest) = line.split_once(&key).unwrap_or_default();
+    rest.split('"').next().unwrap_or_default()
+}
+
+/// A line as it stands between the quotes of JSON.
+pub fn quoted(line: &str) -> String {
+    line.replace('\\', "\\\\").replace('"', "\\\"")
+}
+
+pub fn kinds(story: &Story) -> Vec<Kind> {
+    story.findings.iter().map(|finding| finding.kind).collect()
+}
+
+/// The folders of all recordings.
+pub fn recordings() -> Vec<PathBuf> {
+    folders(Path::new(RECORDINGS))
 }
 
 /// The files of a recording.
 pub fn recording(name: &str) -> Vec<PathBuf> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/recordings");
-    files(&folder.join(name))
+    files(&Path::new(RECORDINGS).join(name))
 }
 
 /// All leaders, and all gaps with their causes.
@@ -49,13 +87,8 @@ pub fn summary(story: &Story) -> String {
     let time = |time: etcd_logs::Time| time.to_string()[11..23].to_owned();
     for lead in &story.leaders {
         let until = lead.until.map_or("now".to_owned(), time);
-        let _ = writeln!(
-            text,
-            "{} leads term {}, {} to {until}",
-            label(lead.leader),
-            lead.term,
-            time(lead.from)
-        );
+        let (leader, term, from) = (label(lead.leader), lead.term, time(lead.from));
+        let _ = writeln!(text, "{leader} leads term {term}, {from} to {until}");
     }
     for gap in &story.gaps {
         let until = gap.until.map_or("now".to_owned(), time);

@@ -2,18 +2,19 @@
 mod support;
 
 use etcd_logs::{EventKind, Kind, Language, Reader, Story};
-use support::summary;
+use support::{kinds, read_named, summary};
 
 fn read(text: &str) -> Story {
-    let mut reader = Reader::default();
-    reader.open("a.log", Some(1_772_700_000_000));
-    reader.push(text.as_bytes());
-    reader.close();
-    reader.story()
+    read_named([("a.log", text)]).story()
 }
 
 fn zap(second: u32, message: &str) -> String {
     format!("{{\"level\":\"info\",\"ts\":\"2026-03-04T05:06:{second:02}.000Z\",{message}}}\n")
+}
+
+/// A line without fields.
+fn says(second: u32, text: &str) -> String {
+    zap(second, &format!("\"msg\":\"{text}\""))
 }
 
 /// k3s inspects its data with a second etcd, which removes all other members and elects itself.
@@ -28,14 +29,11 @@ fn ignores_the_temporary_etcd_of_k3s() {
         )
     };
     let text = start(1, "etcd-tmp")
-        + &zap(2, r#""msg":"a1 switched to configuration voters=(161)""#)
-        + &zap(3, r#""msg":"a1 became leader at term 9""#)
+        + &says(2, "a1 switched to configuration voters=(161)")
+        + &says(3, "a1 became leader at term 9")
         + &start(10, "etcd")
-        + &zap(
-            11,
-            r#""msg":"a1 switched to configuration voters=(161 162 163)""#,
-        )
-        + &zap(12, r#""msg":"a1 became leader at term 8""#);
+        + &says(11, "a1 switched to configuration voters=(161 162 163)")
+        + &says(12, "a1 became leader at term 8");
     let story = read(&text);
     assert_eq!(story.leaders.len(), 1, "{}", summary(&story));
     assert_eq!(story.leaders[0].term, 8);
@@ -58,42 +56,21 @@ fn a_cluster_of_one_has_no_gap() {
     let text = zap(
         1,
         r#""msg":"starting an etcd server","name":"a","data-dir":"x""#,
-    ) + &zap(1, r#""msg":"a1 switched to configuration voters=(161)""#)
-        + &zap(2, r#""msg":"a1 became leader at term 2""#);
+    ) + &says(1, "a1 switched to configuration voters=(161)")
+        + &says(2, "a1 became leader at term 2");
     assert_eq!(read(&text).gaps, []);
 }
 
 /// Only the kernel's log contains the cause.
 #[test]
 fn finds_a_process_that_the_kernel_killed() {
-    let line = |second: u32, program: &str, text: &str| {
-        format!("Mar  4 05:06:{second:02} n1 {program}: {text}\n")
-    };
-    let text = line(
-        1,
-        "etcd[7]",
-        "a1 switched to configuration voters=(161 162 163)",
-    ) + &line(2, "etcd[7]", "a1 became leader at term 2")
-        + &line(
-            9,
-            "kernel",
-            "Out of memory: Killed process 7 (etcd) total-vm:1kB",
-        )
-        + &line(
-            20,
-            "etcd[8]",
-            "newRaft a1 [peers: [], term: 2, commit: 5, applied: 0, lastindex: 5, lastterm: 2]",
-        )
-        + &line(21, "etcd[8]", "raft.node: a1 elected leader a2 at term 3");
-    let story = read(&text);
-    assert!(
-        story
-            .findings
-            .iter()
-            .any(|finding| finding.kind == Kind::OutOfMemory),
-        "{}",
-        summary(&story)
-    );
+    let text = "Mar  4 05:06:01 n1 etcd[7]: a1 switched to configuration voters=(161 162 163)\n\
+        Mar  4 05:06:02 n1 etcd[7]: a1 became leader at term 2\n\
+        Mar  4 05:06:09 n1 kernel: Out of memory: Killed process 7 (etcd) total-vm:1kB\n\
+        Mar  4 05:06:20 n1 etcd[8]: newRaft a1 [peers: [], term: 2, commit: 5, applied: 0, lastindex: 5, lastterm: 2]\n\
+        Mar  4 05:06:21 n1 etcd[8]: raft.node: a1 elected leader a2 at term 3\n";
+    let kinds = kinds(&read(text));
+    assert!(kinds.contains(&Kind::OutOfMemory), "{kinds:?}");
 }
 
 /// A number at the end of a torn line may lack digits.
@@ -108,14 +85,14 @@ fn a_torn_term_shows_no_leader() {
 #[test]
 fn a_log_that_begins_late_shows_no_gap_before_its_first_evidence() {
     let text = zap(1, r#""msg":"updated cluster version","to":"3.4""#)
-        + &zap(9, r#""msg":"a1 is starting a new election at term 2""#)
-        + &zap(9, r#""msg":"a1 became candidate at term 3""#)
-        + &zap(
+        + &says(9, "a1 is starting a new election at term 2")
+        + &says(9, "a1 became candidate at term 3")
+        + &says(
             9,
-            r#""msg":"a1 [logterm: 2, index: 28] sent MsgVote request to a3 at term 3""#,
+            "a1 [logterm: 2, index: 28] sent MsgVote request to a3 at term 3",
         )
-        + &zap(9, r#""msg":"raft.node: a1 lost leader a2 at term 3""#)
-        + &zap(10, r#""msg":"a1 became leader at term 3""#);
+        + &says(9, "raft.node: a1 lost leader a2 at term 3")
+        + &says(10, "a1 became leader at term 3");
     let story = read(&text);
     assert_eq!(story.members.len(), 3, "{:?}", story.members);
     assert_eq!(story.missing_logs().count(), 2);
@@ -124,11 +101,7 @@ fn a_log_that_begins_late_shows_no_gap_before_its_first_evidence() {
     let [gap] = &story.gaps[..] else {
         panic!("{}", summary(&story));
     };
-    assert!(
-        gap.from.0 >= story.start.0 + 7_000_000,
-        "{}",
-        summary(&story)
-    );
+    assert!(gap.from.0 >= story.start.0 + 7_000_000, "{gap:?}");
 }
 
 /// At level `warn` the log has symptoms, but no elections.
@@ -153,10 +126,10 @@ fn shows_no_leader_without_elections() {
 /// Raft writes the line without the id of its member.
 #[test]
 fn reads_that_a_follower_truncates_its_log() {
-    let text = zap(1, r#""msg":"a1 became follower at term 4""#)
-        + &zap(
+    let text = says(1, "a1 became follower at term 4")
+        + &says(
             2,
-            r#""msg":"found conflict at index 30 [existing term: 2, conflicting term: 4]""#,
+            "found conflict at index 30 [existing term: 2, conflicting term: 4]",
         );
     let story = read(&text);
     let truncated = EventKind::Truncated { index: 30 };
@@ -187,19 +160,18 @@ fn finds_why_a_process_failed_in_the_console_format() {
     let text = "2026-03-04T05:06:07.000Z\tinfo\traft/raft.go:765\ta1 became follower at term 2\n\
         2026-03-04T05:06:08.000Z\tfatal\tetcdmain/etcd.go:271\tdiscovery failed\t{\"error\": \"walpb: crc mismatch\"}\n";
     let story = read(text);
-    let kinds: Vec<Kind> = story.findings.iter().map(|finding| finding.kind).collect();
-    assert_eq!(kinds, [Kind::DamagedLog]);
+    assert_eq!(kinds(&story), [Kind::DamagedLog]);
 }
 
 /// A leader that is silent for so long is replaced, unless nobody else is awake either.
 #[test]
 fn finds_that_all_members_stood_still() {
-    let text = zap(1, r#""msg":"a1 became leader at term 2""#)
+    let text = says(1, "a1 became leader at term 2")
         + &zap(
             20,
             r#""msg":"leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk","to":"a2","heartbeat-interval":"100ms","expected-duration":"200ms","exceeded-duration":"9.8s""#,
         )
-        + &zap(21, r#""msg":"a1 became follower at term 2""#);
+        + &says(21, "a1 became follower at term 2");
     let story = read(&text);
     let finding = &story.findings[0];
     assert_eq!((finding.kind, finding.times), (Kind::AllStoodStill, 1));
@@ -222,7 +194,7 @@ fn quotes_last_words_without_an_envelope() {
             "flag provided but not defined: -logger",
         ),
     ] {
-        let text = zap(1, r#""msg":"a1 became follower at term 2""#) + line;
+        let text = says(1, "a1 became follower at term 2") + line;
         let story = read(&text);
         let headline = story.summary(Language::English);
         assert!(headline.contains(&format!("“{words}”")), "{headline}");
@@ -238,18 +210,13 @@ fn reads_what_later_versions_write_instead() {
         r#""msg":"failed to apply request","error":"etcdserver: no space""#,
     ];
     for line in full {
-        let story = read(&(zap(1, r#""msg":"a1 became leader at term 2""#) + &zap(2, line)));
-        let kinds: Vec<Kind> = story.findings.iter().map(|finding| finding.kind).collect();
-        assert_eq!(kinds, [Kind::SpaceExceeded], "{line}");
+        let story = read(&(says(1, "a1 became leader at term 2") + &zap(2, line)));
+        assert_eq!(kinds(&story), [Kind::SpaceExceeded], "{line}");
     }
     let trace = r#""msg":"trace","trace_id":"7","operation":"put","duration":"3.5s""#;
-    let story = read(&(zap(1, r#""msg":"a1 became leader at term 2""#) + &zap(5, trace)));
-    assert!(
-        story
-            .events
-            .iter()
-            .any(|event| event.kind == EventKind::SlowRequest { took: 3_500_000 })
-    );
+    let story = read(&(says(1, "a1 became leader at term 2") + &zap(5, trace)));
+    let slow = EventKind::SlowRequest { took: 3_500_000 };
+    assert!(story.events.iter().any(|event| event.kind == slow));
 }
 
 /// Such a process never names the id of its member.
