@@ -80,16 +80,14 @@ impl Story {
     fn fill(&self, template: &str, finding: &Finding, language: Language) -> String {
         let mut filled = String::new();
         let mut rest = template;
-        while let Some(start) = rest.find('[') {
-            let end = rest[start..]
-                .find(']')
-                .map_or(rest.len(), |end| start + end);
-            filled += &self.part(&rest[..start], finding, language).0;
-            let (part, is_complete) = self.part(&rest[start + 1..end], finding, language);
+        while let Some((before, after)) = rest.split_once('[') {
+            let (optional, after) = after.split_once(']').unwrap_or((after, ""));
+            filled += &self.part(before, finding, language).0;
+            let (part, is_complete) = self.part(optional, finding, language);
             if is_complete {
                 filled += &part;
             }
-            rest = rest.get(end + 1..).unwrap_or_default();
+            rest = after;
         }
         filled + &self.part(rest, finding, language).0
     }

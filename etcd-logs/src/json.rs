@@ -36,11 +36,17 @@ pub(crate) struct Pairs<'a> {
 
 impl<'a> Pairs<'a> {
     pub fn of(text: &'a [u8]) -> Self {
-        let at = if text.first() == Some(&b'{') {
-            1
-        } else {
-            text.len()
-        };
+        Self::new(
+            text,
+            if text.starts_with(b"{") {
+                1
+            } else {
+                text.len()
+            },
+        )
+    }
+
+    fn new(text: &'a [u8], at: usize) -> Self {
         Self {
             text,
             at,
@@ -49,11 +55,7 @@ impl<'a> Pairs<'a> {
     }
 
     fn skip_blanks(&mut self) {
-        while self
-            .text
-            .get(self.at)
-            .is_some_and(|byte| byte.is_ascii_whitespace())
-        {
+        while self.text.get(self.at).is_some_and(u8::is_ascii_whitespace) {
             self.at += 1;
         }
     }
@@ -147,11 +149,7 @@ pub(crate) fn find<'a>(object: &'a [u8], key: &str) -> Option<Value<'a>> {
 
 /// The values that follow each other in a text, with or without commas. Ends at a closing bracket, or at invalid JSON.
 pub(crate) fn elements(text: &[u8]) -> impl Iterator<Item = Value<'_>> {
-    let mut reader = Pairs {
-        text,
-        at: 0,
-        end: None,
-    };
+    let mut reader = Pairs::new(text, 0);
     std::iter::from_fn(move || {
         reader.eat(b',');
         reader.skip_blanks();

@@ -32,11 +32,7 @@ impl Time {
             (day_of_era - day_of_era / 1_460 + day_of_era / 36_524 - day_of_era / 146_096) / 365;
         let day_of_year = day_of_era - (365 * year_of_era + year_of_era / 4 - year_of_era / 100);
         let from_march = (5 * day_of_year + 2) / 153;
-        let month = if from_march < 10 {
-            from_march + 3
-        } else {
-            from_march - 9
-        };
+        let month = (from_march + 2) % 12 + 1;
         let year = year_of_era + era * 400 + i64::from(month <= 2);
         (year, month, day_of_year - (153 * from_march + 2) / 5 + 1)
     }
@@ -65,16 +61,20 @@ pub(crate) struct Timestamp {
 }
 
 impl Timestamp {
+    fn new(micros: i64, has_zone: bool, subsecond: bool) -> Self {
+        Self {
+            at: Time(micros),
+            has_zone,
+            subsecond,
+        }
+    }
+
     /// Picks the one with a time zone, then the one with fractions of a second, then the inner one.
     pub fn better(outer: Option<Self>, inner: Self) -> Self {
-        match outer {
-            Some(outer)
-                if (outer.has_zone, outer.subsecond) > (inner.has_zone, inner.subsecond) =>
-            {
-                outer
-            }
-            _ => inner,
-        }
+        let rank = |timestamp: &Self| (timestamp.has_zone, timestamp.subsecond);
+        outer
+            .filter(|outer| rank(outer) > rank(&inner))
+            .unwrap_or(inner)
     }
 }
 
@@ -110,15 +110,11 @@ pub(crate) fn leading_timestamp(text: &[u8], modified: Time) -> Option<(Timestam
         b'0'..=b'9' => date_and_time(text)
             .or_else(|| unix_time(text).filter(|(_, end)| text[..*end].contains(&b'.')))
             .or_else(|| date_without_year(text, modified)),
-        b'a'..=b'z' | 0x80.. => date_without_year(text, modified),
-        b'A'..=b'Z' => {
-            let with_weekday = is_one_of(text, 3, b" ") && digits(text, 4, 4).is_some();
-            if with_weekday {
-                return date_and_time(&text[4..])
-                    .map(|(timestamp, length)| (timestamp, length + 4));
-            }
-            date_without_year(text, modified)
+        // The day of the week comes first.
+        b'A'..=b'Z' if is_one_of(text, 3, b" ") && digits(text, 4, 4).is_some() => {
+            date_and_time(&text[4..]).map(|(timestamp, length)| (timestamp, length + 4))
         }
+        b'A'..=b'Z' | b'a'..=b'z' | 0x80.. => date_without_year(text, modified),
         _ => None,
     }
 }
@@ -143,42 +139,35 @@ fn date_and_time(text: &[u8]) -> Option<(Timestamp, usize)> {
     }
     let (in_day, subsecond, clock_end) = time_of_day(text, 11)?;
     let (offset, end) = utc_offset(text, clock_end);
-    let at = Time(start_of_day(year, month, day) + in_day - offset.unwrap_or(0));
-    let has_zone = offset.is_some();
-    Some((
-        Timestamp {
-            at,
-            has_zone,
-            subsecond,
-        },
-        end,
-    ))
+    let at = start_of_day(year, month, day) + in_day - offset.unwrap_or(0);
+    Some((Timestamp::new(at, offset.is_some(), subsecond), end))
 }
 
 /// `14:57:04` with or without a fraction. Returns microseconds, whether there is a fraction, and the end of the text.
 fn time_of_day(text: &[u8], at: usize) -> Option<(i64, bool, usize)> {
     let (hours, minutes) = (digits(text, at, 2)?, digits(text, at + 3, 2)?);
     let seconds = digits(text, at + 6, 2)?;
-    if !is_one_of(text, at + 2, b":")
-        || !is_one_of(text, at + 5, b":")
-        || hours > 23
-        || minutes > 59
-    {
+    let shaped = is_one_of(text, at + 2, b":") && is_one_of(text, at + 5, b":");
+    if !shaped || hours > 23 || minutes > 59 {
         return None;
     }
-    let mut micros = (hours * 3_600 + minutes * 60 + seconds) * SECOND;
-    let mut end = at + 8;
-    let subsecond = is_one_of(text, end, b".,") && digits(text, end + 1, 1).is_some();
-    if subsecond {
-        end += 1;
-        let mut unit = SECOND / 10;
-        while let Some(digit) = digits(text, end, 1) {
-            micros += digit * unit;
-            unit /= 10;
-            end += 1;
-        }
+    let whole = (hours * 3_600 + minutes * 60 + seconds) * SECOND;
+    if is_one_of(text, at + 8, b".,") && digits(text, at + 9, 1).is_some() {
+        let (micros, end) = fraction(text, at + 9);
+        return Some((whole + micros, true, end));
     }
-    Some((micros, subsecond, end))
+    Some((whole, false, at + 8))
+}
+
+/// The digits after a decimal point as microseconds, and their end.
+fn fraction(text: &[u8], at: usize) -> (i64, usize) {
+    let (mut micros, mut end, mut unit) = (0, at, SECOND / 10);
+    while let Some(digit) = digits(text, end, 1) {
+        micros += digit * unit;
+        unit /= 10;
+        end += 1;
+    }
+    (micros, end)
 }
 
 /// `Z`, `+08:00`, `-0300`, `+08`, ` +08:00`, ` UTC`. Returns the offset from UTC, and the end of the text.
@@ -189,15 +178,8 @@ fn utc_offset(text: &[u8], at: usize) -> (Option<i64>, usize) {
     if text.get(at..).is_some_and(|rest| rest.starts_with(b" UTC")) {
         return (Some(0), at + 4);
     }
-    let sign = if is_one_of(text, at, b" ") {
-        at + 1
-    } else {
-        at
-    };
-    let Some(hours) = is_one_of(text, sign, b"+-")
-        .then(|| digits(text, sign + 1, 2))
-        .flatten()
-    else {
+    let sign = at + usize::from(is_one_of(text, at, b" "));
+    let Some(hours) = digits(text, sign + 1, 2).filter(|_| is_one_of(text, sign, b"+-")) else {
         return (None, at);
     };
     let colon = usize::from(is_one_of(text, sign + 3, b":"));
@@ -218,24 +200,13 @@ fn unix_time(text: &[u8]) -> Option<(Timestamp, usize)> {
         .take_while(|byte| byte.is_ascii_digit())
         .count();
     let whole = digits(text, 0, length)?;
-    let timestamp = |at, subsecond| Timestamp {
-        at: Time(at),
-        has_zone: true,
-        subsecond,
-    };
+    let timestamp = |at, subsecond| Timestamp::new(at, true, subsecond);
     match length {
-        10 => {
-            let (mut micros, mut end, mut unit) = (whole * SECOND, length, SECOND / 10);
-            if is_one_of(text, end, b".") {
-                end += 1;
-                while let Some(digit) = digits(text, end, 1) {
-                    micros += digit * unit;
-                    unit /= 10;
-                    end += 1;
-                }
-            }
-            Some((timestamp(micros, end > length), end))
+        10 if is_one_of(text, length, b".") => {
+            let (micros, end) = fraction(text, length + 1);
+            Some((timestamp(whole * SECOND + micros, true), end))
         }
+        10 => Some((timestamp(whole * SECOND, false), length)),
         13 => Some((timestamp(whole * MS, true), length)),
         16 => Some((timestamp(whole, true), length)),
         _ => None,
@@ -258,40 +229,16 @@ fn date_without_year(text: &[u8], modified: Time) -> Option<(Timestamp, usize)> 
     let month = digits(name, 0, number).filter(|month| (1..=12).contains(month));
     let month =
         month.or_else(|| Some(MONTHS.chunks(3).position(|month| month == name)? as i64 + 1));
-    let is_early = |time: i64| time <= modified.0.saturating_add(DAY);
-    let at = match month {
-        Some(month) => {
-            let this_year = start_of_day(year, month, day) + in_day;
-            if is_early(this_year) {
-                this_year
-            } else {
-                start_of_day(year - 1, month, day) + in_day
-            }
-        }
+    let time = |year, month| start_of_day(year, month, day) + in_day;
+    let (latest, before) = match month {
+        Some(month) => (time(year, month), time(year - 1, month)),
         // The name of a month in another language: the latest month that fits.
-        None => {
-            let this_month = start_of_day(year, latest_month, day) + in_day;
-            let (year, month) = if latest_month > 1 {
-                (year, latest_month - 1)
-            } else {
-                (year - 1, 12)
-            };
-            if is_early(this_month) {
-                this_month
-            } else {
-                start_of_day(year, month, day) + in_day
-            }
-        }
+        None if latest_month == 1 => (time(year, 1), time(year - 1, 12)),
+        None => (time(year, latest_month), time(year, latest_month - 1)),
     };
-    let has_zone = false;
-    Some((
-        Timestamp {
-            at: Time(at),
-            has_zone,
-            subsecond,
-        },
-        blank + 1 + end,
-    ))
+    let fits = latest <= modified.plus(DAY).0;
+    let at = if fits { latest } else { before };
+    Some((Timestamp::new(at, false, subsecond), blank + 1 + end))
 }
 
 /// Parses a duration as Go prints it (`3.895698766s`, `1m4.5s`, `100ms`), or a plain number of seconds. Returns microseconds.

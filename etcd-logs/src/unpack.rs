@@ -30,61 +30,39 @@ impl Unreadable {
 }
 
 /// Formats that are recognized, but not read, by their first bytes.
-const UNREADABLE: [(&[u8], Unreadable); 8] = [
-    (
-        b"BZh",
-        Unreadable([
+fn unreadable(start: &[u8]) -> Option<Unreadable> {
+    Some(Unreadable(match start {
+        [b'B', b'Z', b'h', ..] => [
             "is packed with bzip2: unpack it with `bunzip2` first",
             "是 bzip2 压缩文件：请先用 `bunzip2` 解压",
-        ]),
-    ),
-    (
-        b"\x28\xb5\x2f\xfd",
-        Unreadable([
+        ],
+        [0x28, 0xb5, 0x2f, 0xfd, ..] => [
             "is packed with zstd: unpack it with `unzstd` first",
             "是 zstd 压缩文件：请先用 `unzstd` 解压",
-        ]),
-    ),
-    (
-        b"7z\xbc\xaf",
-        Unreadable(["is a 7z archive: unpack it first", "是 7z 压缩包：请先解压"]),
-    ),
-    (
-        b"Rar!",
-        Unreadable([
+        ],
+        [b'7', b'z', 0xbc, 0xaf, ..] => {
+            ["is a 7z archive: unpack it first", "是 7z 压缩包：请先解压"]
+        }
+        [b'R', b'a', b'r', b'!', ..] => [
             "is a rar archive: unpack it first",
             "是 rar 压缩包：请先解压",
-        ]),
-    ),
-    (
-        b"LPKSHHRH",
-        Unreadable([
+        ],
+        _ if start.starts_with(b"LPKSHHRH") => [
             "is a journal of systemd: write it as text with `journalctl --file FILE > etcd.log`",
             "是 systemd 的二进制日志：请用 `journalctl --file FILE > etcd.log` 转为文本",
-        ]),
-    ),
-    (
-        b"%PDF",
-        Unreadable([
+        ],
+        [b'%', b'P', b'D', b'F', ..] => [
             "is a PDF: copy the lines as text",
             "是 PDF：请以文本形式复制日志",
-        ]),
-    ),
-    (
-        b"\x89PNG",
-        Unreadable([
+        ],
+        [0x89, b'P', b'N', b'G', ..] | [0xff, 0xd8, 0xff, ..] => [
             "is a picture: copy the lines as text",
             "是图片：请以文本形式复制日志",
-        ]),
-    ),
-    (
-        b"\xff\xd8\xff",
-        Unreadable([
-            "is a picture: copy the lines as text",
-            "是图片：请以文本形式复制日志",
-        ]),
-    ),
-];
+        ],
+        _ => return None,
+    }))
+}
+
 pub(crate) const MIXED: Unreadable = Unreadable([
     "mixes lines of several members without their names, so that they cannot be told apart: use a file for each member, or `kubectl logs --prefix`",
     "混有多个成员的记录却没有它们的名称，无法区分：请为每个成员单独保存文件，或使用 `kubectl logs --prefix`",
@@ -207,11 +185,8 @@ impl Unpacker {
         if self.depth > MAX_DEPTH {
             return Some(Format::Skipped);
         }
-        if let Some((_, problem)) = UNREADABLE
-            .iter()
-            .find(|(magic, _)| start.starts_with(magic))
-        {
-            out(Part::Unreadable(*problem));
+        if let Some(problem) = unreadable(start) {
+            out(Part::Unreadable(problem));
             return Some(Format::Skipped);
         }
         match start {
