@@ -1,6 +1,6 @@
 //! Collects the relevant events of all files, and what identifies their authors.
 use crate::envelope::Context;
-use crate::event::{ConnectionError, EventKind, Place};
+use crate::event::{EventKind, Place};
 use crate::message::{Message, Parsed, Timers, parse, quote};
 use crate::time::{MS, SECOND, Time};
 use std::collections::BTreeMap;
@@ -27,7 +27,7 @@ pub(crate) struct Source {
 }
 
 /// Consecutive lines of one member.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Block {
     pub id: Option<u64>,
     pub name: Option<Box<[u8]>>,
@@ -90,19 +90,20 @@ pub(crate) struct Collector {
 }
 
 fn is_quotable(parsed: &Parsed) -> bool {
-    matches!(
-        parsed,
-        Parsed::Local(
-            EventKind::ProcessFailed(_)
-                | EventKind::PeerUnreachable {
-                    error: ConnectionError::Certificate,
-                    ..
-                }
-        )
-    )
+    match parsed {
+        Parsed::Local(EventKind::ProcessFailed(_)) => true,
+        Parsed::Local(kind) => kind.refuses_certificate(),
+        _ => false,
+    }
 }
 
 impl Collector {
+    /// The blocks of all sources that do not mix members.
+    pub fn unmixed_blocks(&self) -> impl Iterator<Item = &Block> {
+        let apart = self.sources.iter().filter(|source| !source.mixed);
+        apart.flat_map(|source| &source.blocks)
+    }
+
     /// Adds a message; false if it is unknown.
     pub fn add(&mut self, message: &Message, context: &Context) -> bool {
         let parsed = match message.text {
@@ -196,22 +197,19 @@ impl Collector {
                     return;
                 }
                 self.add_members(&members);
-                let block = Block {
+                let blocks = &mut self.sources[source as usize].blocks;
+                // Lines before the first start are of the same process.
+                blocks.pop_if(|last| *last == Block::default());
+                blocks.push(Block {
                     id: None,
                     name: Some(name.as_ref().into()),
                     timers,
-                };
-                self.begin_block(source, block);
+                });
                 let author = self.named_author(source, &name);
                 self.record(source, at, author, EventKind::ProcessStarted);
             }
             Parsed::Members(members) => self.add_members(&members),
-            Parsed::Timers(timers) => {
-                let known = &mut self.block(source).timers;
-                known.heartbeat = timers.heartbeat.or(known.heartbeat);
-                known.election = timers.election.or(known.election);
-                known.pre_vote = timers.pre_vote.or(known.pre_vote);
-            }
+            Parsed::Timers(timers) => self.block(source).timers.update(timers),
             Parsed::StopRequested(name) => {
                 let author = self.named_author(source, &name);
                 self.record(source, at, author, EventKind::StopRequested);
@@ -265,19 +263,6 @@ impl Collector {
     fn block(&mut self, source: u32) -> &mut Block {
         let blocks = &mut self.sources[source as usize].blocks;
         blocks.last_mut().expect("a source begins with a block")
-    }
-
-    fn begin_block(&mut self, source: u32, block: Block) {
-        let source = &mut self.sources[source as usize];
-        let unused = source.blocks.last().is_some_and(|last| {
-            last.id.is_none() && last.name.is_none() && last.timers == Timers::default()
-        });
-        // Lines before the first start are of the same process.
-        match unused {
-            true => source.blocks.pop(),
-            false => None,
-        };
-        source.blocks.push(block);
     }
 
     /// Notes that a line of the source is from the member with this id.

@@ -97,30 +97,13 @@ impl Unwrapper<'_> {
 
     /// Go writes why a process crashed, and which flag it does not know, without an envelope of etcd's.
     fn panic(&mut self, prefix: &Prefix, context: &Context) -> Option<Verdict> {
-        let flags = [
-            b"flag provided but not defined".as_slice(),
-            b"invalid value ",
-        ];
-        let starts = [b"panic: ".as_slice(), b"fatal error: "];
-        let text = starts
-            .iter()
-            .find_map(|start| prefix.rest.strip_prefix(*start))
-            .or_else(|| {
-                flags
-                    .iter()
-                    .any(|start| prefix.rest.starts_with(start))
-                    .then_some(prefix.rest)
-            })
+        let after = |start: &str| prefix.rest.strip_prefix(start.as_bytes());
+        let crash = after("panic: ").or(after("fatal error: "));
+        let flag = after("flag provided but not defined").or(after("invalid value "));
+        let text = crash
+            .or(flag.map(|_| prefix.rest))
             .filter(|_| !prefix.foreign)?;
-        let fatal = true;
-        (self.on_message)(
-            &Message {
-                text,
-                fatal,
-                ..Message::EMPTY
-            },
-            context,
-        );
+        (self.on_message)(&Message::bare(text, true), context);
         Some(Verdict::Other)
     }
 
@@ -145,12 +128,7 @@ impl Unwrapper<'_> {
     fn unknown(&mut self, line: &[u8], prefix: &Prefix, context: &Context) -> Verdict {
         if prefix.kernel && memmem::find(line, b"(etcd)").is_some() {
             let fatal = memmem::find(line, b"Killed process").is_some();
-            let message = Message {
-                text: b"out of memory",
-                fatal,
-                ..Message::EMPTY
-            };
-            (self.on_message)(&message, context);
+            (self.on_message)(&Message::bare(b"out of memory", fatal), context);
             return Verdict::Other;
         }
         if prefix.etcd && !prefix.foreign {
@@ -202,21 +180,14 @@ impl Unwrapper<'_> {
         context: Context,
         depth: usize,
     ) -> Verdict {
-        let message = Message {
+        let mut message = Message {
             fields: Fields::Json(object),
             fatal: context.fatal,
             ..Message::EMPTY
         };
         if let (Some(b"trace"), Some(event)) = (header.message.map(Value::raw), header.event) {
-            let (text, trace) = (event, true);
-            return match (self.on_message)(
-                &Message {
-                    text,
-                    trace,
-                    ..message
-                },
-                &context,
-            ) {
+            (message.text, message.trace) = (event, true);
+            return match (self.on_message)(&message, &context) {
                 true => Verdict::Etcd,
                 false => Verdict::Unread,
             };
@@ -278,6 +249,7 @@ fn is_stack(line: &[u8]) -> bool {
 }
 
 /// The words before a message, read one after the other.
+#[derive(Default)]
 struct Prefix<'a> {
     /// The part of the line that is not read yet.
     rest: &'a [u8],
@@ -299,16 +271,8 @@ impl<'a> Prefix<'a> {
     fn of(line: &'a [u8]) -> Self {
         Self {
             rest: line.trim_ascii(),
-            quoted: false,
             has_tabs: memchr::memchr(b'\t', line).is_some(),
-            after_timestamp: false,
-            previous: b"",
-            etcd: false,
-            has_package: false,
-            foreign: false,
-            kernel: false,
-            has_program: false,
-            has_level: false,
+            ..Self::default()
         }
     }
 
@@ -372,27 +336,18 @@ impl<'a> Prefix<'a> {
             let end = memchr::memchr(b'"', self.rest).unwrap_or(self.rest.len());
             return (&self.rest[..end], Fields::Brackets(&self.rest[end..]));
         }
-        let tab = if self.has_tabs {
-            memchr::memchr(b'\t', self.rest)
-        } else {
-            None
-        };
-        match tab {
-            Some(tab) => {
-                let object = self.rest[tab..].trim_ascii();
-                (&self.rest[..tab], Fields::Json(object))
-            }
-            None => (self.rest, Fields::None),
+        if self.has_tabs
+            && let Some(tab) = memchr::memchr(b'\t', self.rest)
+        {
+            let (text, object) = self.rest.split_at(tab);
+            return (text, Fields::Json(object.trim_ascii()));
         }
+        (self.rest, Fields::None)
     }
 
     /// Reads a word. Returns the object that begins within it, if one does.
     fn next_word(&mut self, context: &mut Context) -> Option<&'a [u8]> {
-        let end = self
-            .rest
-            .iter()
-            .position(|byte| matches!(byte, b' ' | b'\t'))
-            .unwrap_or(self.rest.len());
+        let end = memchr::memchr2(b' ', b'\t', self.rest).unwrap_or(self.rest.len());
         let word = &self.rest[..end];
         if let Some(start) = memmem::find(word, b"{\"") {
             context.add_name(&word[..start]);

@@ -29,6 +29,15 @@ pub enum Answer {
     Ignored,
 }
 
+impl Answer {
+    pub(crate) fn of(granted: bool) -> Self {
+        match granted {
+            true => Self::Granted,
+            false => Self::Refused,
+        }
+    }
+}
+
 /// Why a connection to another member broke or could not be made.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ConnectionError {
@@ -160,6 +169,34 @@ pub enum EventKind {
 }
 
 impl EventKind {
+    /// The peer to which a connection broke or could not be made, and why.
+    pub(crate) fn lost_peer(&self) -> Option<(u64, ConnectionError)> {
+        match *self {
+            Self::StreamLost { peer, error } | Self::PeerUnreachable { peer, error } => {
+                Some((peer, error))
+            }
+            _ => None,
+        }
+    }
+
+    /// Such a peer, if nothing at all came from its machine.
+    pub(crate) fn silent_peer(&self) -> Option<u64> {
+        let (peer, error) = self.lost_peer()?;
+        matches!(error, ConnectionError::TimedOut | ConnectionError::NoRoute).then_some(peer)
+    }
+
+    pub(crate) fn refuses_certificate(&self) -> bool {
+        matches!(self, Self::PeerUnreachable { error, .. } if *error == ConnectionError::Certificate)
+    }
+
+    /// The term for which the member became the leader.
+    pub(crate) fn elected_term(&self) -> Option<u64> {
+        match *self {
+            Self::RoleChanged { role, term } => (role == Role::Leader).then_some(term),
+            _ => None,
+        }
+    }
+
     /// Whether a leader or a process comes or goes: such lines are always kept.
     pub(crate) fn is_turning_point(&self) -> bool {
         match self {

@@ -111,6 +111,15 @@ pub enum Certainty {
     Likely,
 }
 
+impl Certainty {
+    pub(crate) fn proved_if(is_proved: bool) -> Self {
+        match is_proved {
+            true => Self::Proved,
+            false => Self::Likely,
+        }
+    }
+}
+
 /// A value that is inserted into a sentence.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Value {

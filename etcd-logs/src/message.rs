@@ -27,15 +27,20 @@ pub(crate) struct Message<'a> {
     pub trace: bool,
 }
 
-impl Message<'_> {
+impl<'a> Message<'a> {
     /// Represents an irrelevant line of etcd's.
-    pub const EMPTY: Self = Self {
-        text: b"",
-        fields: Fields::None,
-        fatal: false,
-        foreign: false,
-        trace: false,
-    };
+    pub const EMPTY: Self = Self::bare(b"", false);
+
+    /// A message without fields.
+    pub const fn bare(text: &'a [u8], fatal: bool) -> Self {
+        Self {
+            text,
+            fields: Fields::None,
+            fatal,
+            foreign: false,
+            trace: false,
+        }
+    }
 }
 
 /// The keys and values that follow a message.
@@ -90,6 +95,15 @@ pub(crate) struct Timers {
     pub pre_vote: Option<bool>,
 }
 
+impl Timers {
+    /// Takes over what a later line contains.
+    pub fn update(&mut self, later: Self) {
+        self.heartbeat = later.heartbeat.or(self.heartbeat);
+        self.election = later.election.or(self.election);
+        self.pre_vote = later.pre_vote.or(self.pre_vote);
+    }
+}
+
 #[derive(Debug, PartialEq)]
 pub(crate) enum Parsed<'a> {
     /// An event of the member with this id.
@@ -123,6 +137,19 @@ pub(crate) enum Parsed<'a> {
     Irrelevant,
 }
 
+impl Parsed<'_> {
+    /// The start of a process of which the line tells only the name.
+    fn started(name: &[u8]) -> Self {
+        Self::ProcessStarted {
+            name: Cow::Owned(name.to_vec()),
+            members: Cow::Borrowed(b""),
+            temporary: false,
+            timers: Timers::default(),
+            version: Cow::Borrowed(b""),
+        }
+    }
+}
+
 /// Parses a message; `None` if it is not one of etcd's, or not a relevant one.
 pub(crate) fn parse<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
     if message.trace {
@@ -134,13 +161,10 @@ pub(crate) fn parse<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
     if message.foreign {
         return None;
     }
+    let failed = || Parsed::Local(EventKind::ProcessFailed(failure(message)));
     server::parse(message)
         .or_else(|| old::parse(message.text))
-        .or_else(|| {
-            message
-                .fatal
-                .then(|| Parsed::Local(EventKind::ProcessFailed(failure(message))))
-        })
+        .or_else(|| message.fatal.then(failed))
 }
 
 /// What a message says in the words of its member: its text with the error, or only why a certificate was refused.
@@ -176,39 +200,33 @@ pub(crate) fn quote(message: &Message) -> String {
 
 /// Why a process exited, judged by its last message.
 fn failure(message: &Message) -> Failure {
+    const PHRASES: [(&str, Failure); 14] = [
+        ("out of memory", Failure::OutOfMemory),
+        ("no space left on device", Failure::DiskFull),
+        ("address already in use", Failure::AddressInUse),
+        ("is out of range", Failure::Damaged),
+        ("crc mismatch", Failure::Damaged),
+        ("snapshot file not found", Failure::Damaged),
+        (
+            "failed to recover v3 backend from snapshot",
+            Failure::Damaged,
+        ),
+        ("unexpected EOF", Failure::Damaged),
+        ("invalid database", Failure::Damaged),
+        ("freepages:", Failure::Damaged),
+        ("checksum error", Failure::Damaged),
+        ("error validating peerURLs", Failure::Membership),
+        ("has already been bootstrapped", Failure::Membership),
+        ("member count is unequal", Failure::Membership),
+    ];
     let error = message.fields.text("error").unwrap_or_default();
-    let contains = |phrase: &str| {
-        [message.text, &error]
-            .iter()
-            .any(|text| memmem::find(text, phrase.as_bytes()).is_some())
-    };
-    let any = |phrases: &[&str]| phrases.iter().any(|phrase| contains(phrase));
-    if any(&["out of memory"]) {
-        Failure::OutOfMemory
-    } else if any(&["no space left on device"]) {
-        Failure::DiskFull
-    } else if any(&["address already in use"]) {
-        Failure::AddressInUse
-    } else if any(&[
-        "is out of range",
-        "crc mismatch",
-        "snapshot file not found",
-        "failed to recover v3 backend from snapshot",
-        "unexpected EOF",
-        "invalid database",
-        "freepages:",
-        "checksum error",
-    ]) {
-        Failure::Damaged
-    } else if any(&[
-        "error validating peerURLs",
-        "has already been bootstrapped",
-        "member count is unequal",
-    ]) {
-        Failure::Membership
-    } else {
-        Failure::Other
-    }
+    let is_said = |phrase| contains(message.text, phrase) || contains(&error, phrase);
+    let known = PHRASES.iter().find(|(phrase, _)| is_said(phrase));
+    known.map_or(Failure::Other, |(_, failure)| *failure)
+}
+
+fn contains(text: &[u8], phrase: &str) -> bool {
+    memmem::find(text, phrase.as_bytes()).is_some()
 }
 
 fn connection_error(error: &[u8]) -> ConnectionError {
@@ -228,8 +246,6 @@ fn connection_error(error: &[u8]) -> ConnectionError {
         ("tls:", ConnectionError::Certificate),
         ("EOF", ConnectionError::Closed),
     ];
-    let known = PHRASES
-        .iter()
-        .find(|(phrase, _)| memmem::find(error, phrase.as_bytes()).is_some());
+    let known = PHRASES.iter().find(|(phrase, _)| contains(error, phrase));
     known.map_or(ConnectionError::Other, |(_, kind)| *kind)
 }

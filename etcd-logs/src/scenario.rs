@@ -2,21 +2,15 @@
 use crate::finding::{Finding, Kind};
 use crate::story::Story;
 use crate::time::MS;
-use std::fmt::Write;
 
 impl Story {
     /// A scenario script that reproduces the finding with the same number of nodes and the same timeouts. `None` if the laboratory
     /// cannot reproduce it.
     pub fn scenario(&self, finding: &Finding) -> Option<String> {
-        let voters = self
-            .members
-            .iter()
-            .filter(|member| !member.foreign)
-            .count()
-            .clamp(3, 9);
+        let voters = self.own_members().count().clamp(3, 9);
         let tick = (self.timers.1 / MS).clamp(10, 1_000);
         let election = (self.timers.0 / MS / tick).clamp(2, 50);
-        let mut script = format!(
+        let script = format!(
             "cluster nodes={voters} tick={tick}ms election={election} checkquorum=true prevote={} clock=off\n",
             self.pre_vote
         );
@@ -25,6 +19,8 @@ impl Story {
             .collect();
         let others = others.join(" || ");
         let majority = voters / 2 + 1;
+        let crash = |node| format!("crash {node}\n");
+        let crashes: String = (majority..=voters).map(crash).collect();
         let wait = 60 * tick * election / 10 / 100 + 60;
         let body = match finding.kind {
             Kind::StoodStill => format!("pause 1\nrun until {others} max={wait}s\nresume 1\nrun 3s\n"),
@@ -38,22 +34,12 @@ impl Story {
             Kind::DisruptiveMember => "isolate 2\nrun until term(2) >= 4 max=600s\nput 1 x=1\nrun 1s\nheal\nrun until term(1) >= 4 max=60s\nrun 3s\n".to_owned(),
             Kind::LostContact => "isolate 2\nrun 8s\nheal\nrun 5s\n".to_owned(),
             Kind::QuorumLost | Kind::EverybodyStopped | Kind::AllCrashed => {
-                let mut crashes = String::new();
-                for node in majority..=voters {
-                    let _ = writeln!(crashes, "crash {node}");
-                }
                 format!("{crashes}run 5s\nrestart {voters}\nrun 5s\n")
             }
             Kind::Removed => "propose-conf-change 1 r2\nrun 2s\npropose-conf-change 1 r1\nrun 1s\ncrash 1\nrun 5s\n".to_owned(),
             Kind::FarBehind => "crash 2\nput 1 x=1\nput 1 x=2\nrun 1s\nsnapshot 1\nrestart 2\nrun 3s\n".to_owned(),
             Kind::NoLeaderYet => return Some(script.replace(" clock=off", "") + "run until leader\nrun until quiet\n"),
-            Kind::NeverReachable => {
-                script = script.replace(" clock=off", "");
-                for node in majority..=voters {
-                    let _ = writeln!(script, "crash {node}");
-                }
-                return Some(script + "run 10s\n");
-            }
+            Kind::NeverReachable => return Some(script.replace(" clock=off", "") + &crashes + "run 10s\n"),
             _ => return None,
         };
         Some(script + "campaign 1\nstabilize\ntick 1\nstabilize\nclock on\nrun 1s\n" + &body)

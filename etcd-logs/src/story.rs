@@ -154,17 +154,16 @@ impl Story {
         let mut history = History::of(collector);
         let mut leaders = leaders::of(&history);
         history.leads.clone_from(&leaders);
-        let (mut gaps, mut findings) = gaps::of(&history, &mut leaders);
+        let mut findings = gaps::of(&history, &mut leaders);
+        let mut gaps: Vec<Gap> = findings.iter().map(Finding::gap).collect();
         history.leads.clone_from(&leaders);
         let (kept_out, more) = kept_out::of(&history, &gaps);
         gaps.extend(kept_out);
         findings.extend(more);
         let spans = picture::spans(&history);
-        for (cause, until) in alone::of(&history, &spans, &gaps, &mut findings) {
-            let (gap, finding) = cause.into_gap(until, true);
-            gaps.push(gap);
-            findings.push(finding);
-        }
+        let alone = alone::of(&history, &spans, &gaps, &mut findings);
+        gaps.extend(alone.iter().map(Finding::gap));
+        findings.extend(alone);
         gaps.sort_by_key(|gap| gap.from);
         findings.extend(remarks::of(&history, &findings));
         // The lines of one member may be those of another.
@@ -201,8 +200,12 @@ impl Story {
 
     /// The members of the cluster whose own log is not among the files.
     pub fn missing_logs(&self) -> impl Iterator<Item = &Member> {
-        let members = self.members.iter();
-        members.filter(|member| !member.has_log && !member.foreign)
+        self.own_members().filter(|member| !member.has_log)
+    }
+
+    /// The members without those of other clusters.
+    pub(crate) fn own_members(&self) -> impl Iterator<Item = &Member> {
+        self.members.iter().filter(|member| !member.foreign)
     }
 
     /// `m1.log:74`: the file, with as many of its folders as distinguish it from the others, and the line.
@@ -215,19 +218,10 @@ impl Story {
             return "-";
         };
         let suffixes = path.rmatch_indices('/').map(|(at, _)| &path[at + 1..]);
-        let others = || {
-            self.files
-                .iter()
-                .enumerate()
-                .filter(|(at, _)| *at != file as usize)
-        };
         let is_unique = |suffix: &&str| {
-            !others().any(|(_, other)| {
-                other == suffix
-                    || other
-                        .strip_suffix(suffix)
-                        .is_some_and(|rest| rest.ends_with('/'))
-            })
+            let starts = self.files.iter().filter_map(|any| any.strip_suffix(suffix));
+            let folders = starts.filter(|start| start.is_empty() || start.ends_with('/'));
+            folders.count() == 1
         };
         suffixes
             .filter(|suffix| !suffix.is_empty())

@@ -91,10 +91,7 @@ impl Story {
 
     /// What can be said about leaders if no line shows that nobody led.
     fn without_gap(&self, finding: Option<&Finding>, language: Language) -> String {
-        let members = self
-            .members
-            .iter()
-            .filter(|member| member.has_log && !member.foreign);
+        let members = self.own_members().filter(|member| member.has_log);
         let names: Vec<_> = members
             .map(|member| format!("**{}**", member.label()))
             .collect();

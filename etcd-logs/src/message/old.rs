@@ -9,15 +9,10 @@ use std::borrow::Cow;
 
 pub(super) fn parse<'a>(text: &'a [u8]) -> Option<Parsed<'a>> {
     let line = Scan(text);
-    let parsers = [
-        settings,
-        lifecycle,
-        members,
-        connections,
-        slow,
-        hand_over_failed,
-    ];
-    parsers.iter().find_map(|parse| parse(&mut { line }))
+    let parsers = [settings, lifecycle, connections, hand_over_failed];
+    let parsed = parsers.iter().find_map(|parse| parse(&mut { line }));
+    let event = || members(&mut { line }).or_else(|| slow(&mut { line }));
+    parsed.or_else(|| event().map(Parsed::Local))
 }
 
 /// `ID failed to transfer leadership (…)`
@@ -37,13 +32,7 @@ fn settings<'a>(line: &mut Scan<'a>) -> Option<Parsed<'a>> {
         })
     };
     if line.eat("name = ") {
-        return Some(Parsed::ProcessStarted {
-            name: Cow::Borrowed(line.0.trim_ascii()),
-            members: Cow::Borrowed(b""),
-            temporary: false,
-            timers: Timers::default(),
-            version: Cow::Borrowed(b""),
-        });
+        return Some(Parsed::started(line.0.trim_ascii()));
     }
     if line.eat("initial cluster = ") {
         return Some(Parsed::Members(Cow::Borrowed(line.0.trim_ascii())));
@@ -75,64 +64,48 @@ fn lifecycle<'a>(line: &mut Scan<'a>) -> Option<Parsed<'a>> {
     ];
     if prefixes.iter().any(|prefix| line.eat(prefix)) {
         let id = Some(line.id()?);
-        line.tag(" in cluster ")?;
-        let cluster = Some(line.id()?);
+        let cluster = Some(line.tag(" in cluster ")?.id()?);
         let name = None;
         return Some(Parsed::Identity { id, name, cluster });
     }
-    None
+    let id = line.tag("added member ")?.id()?;
+    Some(Parsed::Address(id, line.tag(" [")?.until(b" ]").into()))
 }
 
 /// Membership, and what keeps a member from working.
-fn members<'a>(line: &mut Scan<'a>) -> Option<Parsed<'a>> {
-    if line.eat("added member ") {
-        let id = line.id()?;
-        line.tag(" [")?;
-        return Some(Parsed::Address(id, Cow::Borrowed(line.until(b" ]"))));
-    }
+fn members(line: &mut Scan) -> Option<EventKind> {
     if line.eat("removed member ") {
         let peer = line.id()?;
         line.tag(" from cluster")?;
-        return Some(Parsed::Local(EventKind::PeerRemoved { peer }));
+        return Some(EventKind::PeerRemoved { peer });
     }
     if line.eat("request cluster ID mismatch (got ") {
-        let cluster = line.id()?;
-        line.tag(" want ")?;
-        let own = line.id()?;
-        return Some(Parsed::Local(EventKind::ClusterMismatch {
-            peer: 0,
-            cluster,
-            own,
-        }));
+        let (peer, cluster) = (0, line.id()?);
+        let own = line.tag(" want ")?.id()?;
+        return Some(EventKind::ClusterMismatch { peer, cluster, own });
     }
     if line.eat("request sent was ignored (cluster ID mismatch: peer[") {
         let peer = line.id()?;
-        line.tag("]=")?;
-        let cluster = line.id()?;
-        line.tag(", local=")?;
-        let own = line.id()?;
-        return Some(Parsed::Local(EventKind::ClusterMismatch {
-            peer,
-            cluster,
-            own,
-        }));
+        let cluster = line.tag("]=")?.id()?;
+        let own = line.tag(", local=")?.id()?;
+        return Some(EventKind::ClusterMismatch { peer, cluster, own });
     }
     if line.eat("alarm NOSPACE raised by peer") {
-        return Some(Parsed::Local(EventKind::NoSpace));
+        return Some(EventKind::NoSpace);
     }
     let removed = line.eat("the member has been permanently removed from the cluster")
         || line.eat("the data-dir used by this member must be removed");
     if removed {
-        return Some(Parsed::Local(EventKind::Removed));
+        return Some(EventKind::Removed);
     }
     if line.eat("the clock difference against peer ") {
         let peer = line.id()?;
         line.tag(" is too high [")?;
         let drift = duration(line.until(b" "))?;
-        return Some(Parsed::Local(EventKind::ClockDrift { peer, drift }));
+        return Some(EventKind::ClockDrift { peer, drift });
     }
     let damaged = line.eat("tocommit(") && line.past(" is out of range").is_some();
-    damaged.then_some(Parsed::Local(EventKind::ProcessFailed(Failure::Damaged)))
+    damaged.then_some(EventKind::ProcessFailed(Failure::Damaged))
 }
 
 fn connections<'a>(line: &mut Scan<'a>) -> Option<Parsed<'a>> {
@@ -171,21 +144,20 @@ fn connections<'a>(line: &mut Scan<'a>) -> Option<Parsed<'a>> {
     None
 }
 
-fn slow<'a>(line: &mut Scan<'a>) -> Option<Parsed<'a>> {
+fn slow(line: &mut Scan) -> Option<EventKind> {
     if line.eat("failed to send out heartbeat on time (exceeded the ") {
         let heartbeat = duration(line.until(b" "))?;
         line.tag(" timeout for ")?;
         let silence = 2 * heartbeat + duration(line.until(b",)"))?;
         let to = if line.eat(", to ") { line.id()? } else { 0 };
-        return Some(Parsed::Local(EventKind::LateHeartbeat { to, silence }));
+        return Some(EventKind::LateHeartbeat { to, silence });
     }
     if line.eat("sync duration of ") {
         let took = duration(line.until(b","))?;
-        return Some(Parsed::Local(EventKind::SlowSync { took }));
+        return Some(EventKind::SlowSync { took });
     }
     line.tag("start to send database snapshot [index: ")?;
     line.number()?;
-    line.tag(", to ")?;
-    let to = line.id()?;
-    Some(Parsed::Local(EventKind::SnapshotStarted { to, bytes: 0 }))
+    let to = line.tag(", to ")?.id()?;
+    Some(EventKind::SnapshotStarted { to, bytes: 0 })
 }

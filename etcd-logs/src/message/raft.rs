@@ -11,11 +11,9 @@ pub(super) fn parse(text: &[u8]) -> Option<(u64, EventKind)> {
         b'0'..=b'9' | b'a'..=b'f' => {
             let id = line.id()?;
             line.tag(" ")?;
-            let has_bracket = line.0.first() == Some(&b'[');
-            let kind = if has_bracket {
-                with_bracket(&mut line)
-            } else {
-                without_bracket(&mut line)
+            let kind = match line.0 {
+                [b'[', ..] => with_bracket(&mut line),
+                _ => without_bracket(&mut line),
             };
             Some((id, kind?))
         }
@@ -25,15 +23,11 @@ pub(super) fn parse(text: &[u8]) -> Option<(u64, EventKind)> {
 
 /// `newRaft ID [peers: [], term: 2, commit: 27, applied: 0, lastindex: 28, lastterm: 2]`
 fn new_raft(line: &mut Scan) -> Option<(u64, EventKind)> {
-    line.tag("newRaft ")?;
-    let id = line.id()?;
-    line.past("], term: ")?;
-    let term = line.number()?;
-    line.past("lastindex: ")?;
-    let index = line.number()?;
-    line.tag(", lastterm: ")?;
+    let id = line.tag("newRaft ")?.id()?;
+    let term = line.past("], term: ")?.number()?;
+    let index = line.past("lastindex: ")?.number()?;
     let last = LogEnd {
-        term: line.number()?,
+        term: line.tag(", lastterm: ")?.number()?,
         index,
     };
     line.tag("]")?;
@@ -42,20 +36,15 @@ fn new_raft(line: &mut Scan) -> Option<(u64, EventKind)> {
 
 /// `raft.node: ID elected leader ID at term 2`; `… changed leader from ID to ID …`; `… lost leader ID …`
 fn leader_change(line: &mut Scan) -> Option<(u64, EventKind)> {
-    line.tag("raft.node: ")?;
-    let id = line.id()?;
+    let id = line.tag("raft.node: ")?.id()?;
     let (previous, leader) = if line.eat(" elected leader ") {
         (None, Some(line.id()?))
     } else if line.eat(" changed leader from ") {
-        let previous = line.id()?;
-        line.tag(" to ")?;
-        (Some(previous), Some(line.id()?))
+        (Some(line.id()?), Some(line.tag(" to ")?.id()?))
     } else {
-        line.tag(" lost leader ")?;
-        (Some(line.id()?), None)
+        (Some(line.tag(" lost leader ")?.id()?), None)
     };
-    line.tag(" at term ")?;
-    let term = line.last_number()?;
+    let term = line.tag(" at term ")?.last_number()?;
     let kind = EventKind::LeaderChanged {
         leader,
         previous,
@@ -73,8 +62,7 @@ fn without_bracket(line: &mut Scan) -> Option<EventKind> {
             b"leader" => Role::Leader,
             _ => return None,
         };
-        line.tag(" at term ")?;
-        let term = line.last_number()?;
+        let term = line.tag(" at term ")?.last_number()?;
         return Some(EventKind::RoleChanged { role, term });
     }
     if line.eat("is starting a new election at term ") {
@@ -101,10 +89,8 @@ fn vote_response(line: &mut Scan) -> Option<EventKind> {
         _ => return None,
     };
     let granted = !line.eat(" rejection");
-    line.tag(" from ")?;
-    let from = line.id()?;
-    line.tag(" at term ")?;
-    let term = line.last_number()?;
+    let from = line.tag(" from ")?.id()?;
+    let term = line.tag(" at term ")?.last_number()?;
     Some(EventKind::AnswerReceived {
         from,
         term,
@@ -138,8 +124,7 @@ fn with_bracket(line: &mut Scan) -> Option<EventKind> {
     if line.eat("[commit: ") {
         line.number()?;
         line.tag(", lastindex: ")?;
-        line.past("] restored snapshot [index: ")?;
-        let index = line.number()?;
+        let index = line.past("] restored snapshot [index: ")?.number()?;
         line.tag(", term: ")?;
         return Some(EventKind::SnapshotRestored { index });
     }
@@ -151,10 +136,8 @@ fn higher_term(line: &mut Scan) -> Option<EventKind> {
     let own = line.number()?;
     line.tag("] received a ")?;
     let from_leader = matches!(line.until(b" "), b"MsgApp" | b"MsgHeartbeat" | b"MsgSnap");
-    line.tag(" message with higher term from ")?;
-    let from = line.id()?;
-    line.tag(" [term: ")?;
-    let term = line.number()?;
+    let from = line.tag(" message with higher term from ")?.id()?;
+    let term = line.tag(" [term: ")?.number()?;
     line.tag("]")?;
     Some(EventKind::HigherTerm {
         own,
@@ -170,11 +153,8 @@ fn hand_over(line: &mut Scan) -> Option<EventKind> {
     if line.eat("] starts to transfer leadership to ") {
         return Some(EventKind::HandOverStarted { to: line.id()? });
     }
-    line.tag("] received MsgTimeoutNow from ")?;
-    Some(EventKind::TimeoutNow {
-        from: line.id()?,
-        term,
-    })
+    let from = line.tag("] received MsgTimeoutNow from ")?.id()?;
+    Some(EventKind::TimeoutNow { from, term })
 }
 
 /// Requests for votes, and their answers: `[logterm: 2, index: 28, vote: 0] cast MsgVote for ID [logterm: 2, index: 28] at term 3`.
@@ -182,10 +162,8 @@ fn votes(line: &mut Scan) -> Option<EventKind> {
     let last = log_end(line)?;
     if line.eat("] sent ") {
         let pre = is_pre_vote(line)?;
-        line.tag(" request to ")?;
-        let to = line.id()?;
-        line.tag(" at term ")?;
-        let term = line.last_number()?;
+        let to = line.tag(" request to ")?.id()?;
+        let term = line.tag(" at term ")?.last_number()?;
         return Some(EventKind::VoteRequested {
             to,
             term,
@@ -214,8 +192,7 @@ fn votes(line: &mut Scan) -> Option<EventKind> {
         line.tag(" from ")?;
     }
     let to = line.id()?;
-    line.past("] at term ")?;
-    let term = line.number()?;
+    let term = line.past("] at term ")?.number()?;
     let is_complete = line.0.trim_ascii().is_empty() || line.0.starts_with(b": lease");
     is_complete.then_some(EventKind::VoteAnswered {
         to,
@@ -238,8 +215,7 @@ fn is_pre_vote(line: &mut Scan) -> Option<bool> {
 /// `2, index: 28`
 fn log_end(line: &mut Scan) -> Option<LogEnd> {
     let term = line.number()?;
-    line.tag(", index: ")?;
-    let index = line.number()?;
+    let index = line.tag(", index: ")?.number()?;
     Some(LogEnd { term, index })
 }
 

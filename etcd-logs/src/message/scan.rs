@@ -13,15 +13,15 @@ impl<'a> Scan<'a> {
     }
 
     /// Skips a prefix that has to be there.
-    pub fn tag(&mut self, prefix: &str) -> Option<()> {
-        self.eat(prefix).then_some(())
+    pub fn tag(&mut self, prefix: &str) -> Option<&mut Self> {
+        self.eat(prefix).then_some(self)
     }
 
     /// Skips everything up to and including these words.
-    pub fn past(&mut self, words: &str) -> Option<()> {
+    pub fn past(&mut self, words: &str) -> Option<&mut Self> {
         let found = memchr::memmem::find(self.0, words.as_bytes())?;
         self.0 = &self.0[found + words.len()..];
-        Some(())
+        Some(self)
     }
 
     fn take(&mut self, max: usize, matches: impl Fn(&u8) -> bool) -> Option<&'a str> {

@@ -1,13 +1,15 @@
 //! The messages of etcd's server since 3.4: a fixed text with fields.
 use super::scan::Scan;
-use super::{Fields, Message, Parsed, Timers, connection_error, failure};
-use crate::event::{ConnectionError, EventKind, Failure};
+use super::{Fields, Message, Parsed, Timers, connection_error, contains, failure};
+use crate::event::{EventKind, Failure};
 use crate::json;
 use memchr::memmem;
 use std::borrow::Cow;
 
 /// Faster requests are no sign of a stalled leader. Microseconds.
 const SLOW_REQUEST: i64 = 1_000_000;
+
+const STREAM_LOST: &[u8] = b"lost TCP streaming connection with remote peer";
 
 pub(super) fn parse<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
     let fields = message.fields;
@@ -32,49 +34,13 @@ pub(super) fn parse<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
             "recovered-remote-peer-id",
             "recovered-remote-peer-urls",
         ),
-        b"received signal; shutting down" => Some(Parsed::Local(EventKind::StopRequested)),
         b"closing etcd server" => fields.text("name").map(Parsed::StopRequested),
-        b"leadership transfer failed" => event(fields, EventKind::HandOverFailed),
-        b"data-dir used by this member must be removed" => Some(Parsed::Local(EventKind::Removed)),
-        b"server error" => {
-            let error = fields.text("error")?;
-            let removed = memmem::find(&error, b"permanently removed").is_some();
-            removed.then_some(Parsed::Local(EventKind::Removed))
-        }
-        b"removed member" => event(
-            fields,
-            EventKind::PeerRemoved {
-                peer: fields.id("removed-remote-peer-id")?,
-            },
-        ),
-        b"slow fdatasync" => Some(Parsed::Local(EventKind::SlowSync {
-            took: fields.micros("took")?,
-        })),
-        b"finished defragmenting directory" => Some(Parsed::Local(EventKind::Defragmented {
-            took: fields.micros("took")?,
-        })),
-        b"sending database snapshot" => Some(Parsed::Local(EventKind::SnapshotStarted {
-            to: fields.id("remote-peer-id")?,
-            bytes: fields.number("bytes").unwrap_or_default(),
-        })),
-        // Since 3.6, etcd raises an alarm without a line, and only its consequences are logged.
-        b"alarm raised" | b"serving /health false due to an alarm" => {
-            let full = memmem::find(&fields.text("alarm")?, b"NOSPACE").is_some();
-            full.then_some(Parsed::Local(EventKind::NoSpace))
-        }
-        b"failed to apply request" => {
-            let full = *fields.text("error")? == *b"etcdserver: no space";
-            full.then_some(Parsed::Local(EventKind::NoSpace))
-        }
-        _ => connections(message).or_else(|| by_prefix(message)),
+        // The writing side may notice it only seconds later.
+        STREAM_LOST if fields.text("error").is_none() => Some(Parsed::Irrelevant),
+        _ => with_id(message)
+            .or_else(|| without_id(message).map(Parsed::Local))
+            .or_else(|| by_prefix(message)),
     }
-}
-
-fn event<'a>(fields: Fields<'a>, kind: EventKind) -> Option<Parsed<'a>> {
-    Some(match fields.id("local-member-id") {
-        Some(id) => Parsed::ById(id, kind),
-        None => Parsed::Local(kind),
-    })
 }
 
 /// The first line of a process since 3.5, which it writes before it reads its settings: `"args":["etcd","--name","m1"]`.
@@ -84,16 +50,7 @@ fn running<'a>(fields: Fields<'a>) -> Parsed<'a> {
     let name = args
         .next()
         .and_then(|arg| arg.strip_prefix(b"--name=").or_else(|| args.next()));
-    match name {
-        None => Parsed::Local(EventKind::ProcessStarted),
-        Some(name) => Parsed::ProcessStarted {
-            name: Cow::Owned(name.to_vec()),
-            members: Cow::Borrowed(b""),
-            temporary: false,
-            timers: Timers::default(),
-            version: Cow::Borrowed(b""),
-        },
-    }
+    name.map_or(Parsed::Local(EventKind::ProcessStarted), Parsed::started)
 }
 
 fn process_started<'a>(fields: Fields<'a>) -> Option<Parsed<'a>> {
@@ -104,7 +61,7 @@ fn process_started<'a>(fields: Fields<'a>) -> Option<Parsed<'a>> {
     Some(Parsed::ProcessStarted {
         name,
         members: fields.text("initial-cluster").unwrap_or_default(),
-        temporary: memmem::find(&data_dir, b"etcd-tmp").is_some(),
+        temporary: contains(&data_dir, "etcd-tmp"),
         timers: Timers {
             heartbeat: fields.micros("heartbeat-interval"),
             election: fields.micros("election-timeout"),
@@ -127,66 +84,81 @@ fn peer_address<'a>(fields: Fields<'a>, id: &str, urls: &str) -> Option<Parsed<'
     Some(Parsed::Address(fields.id(id)?, Cow::Owned(first)))
 }
 
-fn connections<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
+/// Events whose line may name the member that writes it.
+fn with_id<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
     let fields = message.fields;
-    let error = || fields.text("error").map(|error| connection_error(&error));
-    match message.text {
-        b"lost TCP streaming connection with remote peer" => match error() {
-            Some(error) => event(
-                fields,
-                EventKind::StreamLost {
-                    peer: fields.id("remote-peer-id")?,
-                    error,
-                },
-            ),
-            // The writing side may notice it only seconds later.
-            None => Some(Parsed::Irrelevant),
-        },
-        b"peer became active" => Some(Parsed::Local(EventKind::PeerReachable {
-            peer: fields.id("peer-id")?,
-        })),
-        b"peer became inactive (message send to peer failed)" => {
-            Some(Parsed::Local(EventKind::PeerUnreachable {
-                peer: fields.id("peer-id")?,
-                error: error()?,
-            }))
-        }
-        b"prober detected unhealthy status" => Some(Parsed::Local(EventKind::PeerUnreachable {
-            peer: fields.id("remote-peer-id")?,
-            error: error()?,
-        })),
-        b"failed to reach the peer URL" => Some(Parsed::Local(EventKind::PeerUnreachable {
-            peer: fields.id("remote-member-id")?,
-            error: error()?,
-        })),
-        b"prober found high clock drift" => {
-            // Some builds of 3.4 swap the two fields.
-            let drift = fields
-                .micros("clock-drift")
-                .max(fields.micros("rtt"))
-                .unwrap_or_default();
-            let peer = fields.id("remote-peer-id")?;
-            Some(Parsed::Local(EventKind::ClockDrift { peer, drift }))
-        }
-        b"rejected connection on peer endpoint" => {
-            let error = error().filter(|error| *error == ConnectionError::Certificate)?;
-            Some(Parsed::Local(EventKind::PeerUnreachable { peer: 0, error }))
-        }
-        b"request cluster ID mismatch" => cluster_mismatch(fields, "remote-peer-server-name"),
-        b"request sent was ignored by remote peer due to cluster ID mismatch" => {
-            cluster_mismatch(fields, "remote-peer-id")
-        }
-        _ => None,
-    }
-}
-
-fn cluster_mismatch<'a>(fields: Fields<'a>, peer: &str) -> Option<Parsed<'a>> {
-    let kind = EventKind::ClusterMismatch {
+    let mismatch = |peer| EventKind::ClusterMismatch {
         peer: fields.id(peer).unwrap_or_default(),
         cluster: fields.id("remote-peer-cluster-id").unwrap_or_default(),
         own: fields.id("local-member-cluster-id").unwrap_or_default(),
     };
-    event(fields, kind)
+    let kind = match message.text {
+        b"leadership transfer failed" => EventKind::HandOverFailed,
+        b"removed member" => EventKind::PeerRemoved {
+            peer: fields.id("removed-remote-peer-id")?,
+        },
+        STREAM_LOST => EventKind::StreamLost {
+            peer: fields.id("remote-peer-id")?,
+            error: connection_error(&fields.text("error")?),
+        },
+        b"request cluster ID mismatch" => mismatch("remote-peer-server-name"),
+        b"request sent was ignored by remote peer due to cluster ID mismatch" => {
+            mismatch("remote-peer-id")
+        }
+        _ => return None,
+    };
+    Some(match fields.id("local-member-id") {
+        Some(id) => Parsed::ById(id, kind),
+        None => Parsed::Local(kind),
+    })
+}
+
+/// Events of whichever member writes this log.
+fn without_id(message: &Message) -> Option<EventKind> {
+    let fields = message.fields;
+    let error = || fields.text("error");
+    let unreachable = |peer| {
+        let error = connection_error(&error()?);
+        Some(EventKind::PeerUnreachable { peer, error })
+    };
+    Some(match message.text {
+        b"received signal; shutting down" => EventKind::StopRequested,
+        b"data-dir used by this member must be removed" => EventKind::Removed,
+        b"server error" if contains(&error()?, "permanently removed") => EventKind::Removed,
+        b"slow fdatasync" => EventKind::SlowSync {
+            took: fields.micros("took")?,
+        },
+        b"finished defragmenting directory" => EventKind::Defragmented {
+            took: fields.micros("took")?,
+        },
+        b"sending database snapshot" => EventKind::SnapshotStarted {
+            to: fields.id("remote-peer-id")?,
+            bytes: fields.number("bytes").unwrap_or_default(),
+        },
+        // Since 3.6, etcd raises an alarm without a line, and only its consequences are logged.
+        b"alarm raised" | b"serving /health false due to an alarm" => {
+            contains(&fields.text("alarm")?, "NOSPACE").then_some(EventKind::NoSpace)?
+        }
+        b"failed to apply request" if *error()? == *b"etcdserver: no space" => EventKind::NoSpace,
+        b"peer became active" => EventKind::PeerReachable {
+            peer: fields.id("peer-id")?,
+        },
+        b"peer became inactive (message send to peer failed)" => {
+            unreachable(fields.id("peer-id")?)?
+        }
+        b"prober detected unhealthy status" => unreachable(fields.id("remote-peer-id")?)?,
+        b"failed to reach the peer URL" => unreachable(fields.id("remote-member-id")?)?,
+        b"rejected connection on peer endpoint" => {
+            unreachable(0).filter(EventKind::refuses_certificate)?
+        }
+        b"prober found high clock drift" => {
+            // Some builds of 3.4 swap the two fields.
+            let drift = fields.micros("clock-drift").max(fields.micros("rtt"));
+            let (peer, drift) = (fields.id("remote-peer-id")?, drift.unwrap_or_default());
+            EventKind::ClockDrift { peer, drift }
+        }
+        _ => return None,
+    })
 }
 
 /// Messages of which only the beginning is fixed.
@@ -203,18 +175,10 @@ fn by_prefix<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
         return Some(Parsed::Local(EventKind::Truncated { index }));
     }
     // Since 3.7 without a number.
-    if text == b"trace"
-        || text.starts_with(b"trace[")
-        || text.starts_with(b"apply request took too long")
-    {
-        let key = if text.starts_with(b"trace") {
-            "duration"
-        } else {
-            "took"
-        };
-        let took = fields.micros(key)?;
-        let slow = took >= SLOW_REQUEST;
-        return Some(match slow {
+    let is_trace = text == b"trace" || text.starts_with(b"trace[");
+    if is_trace || text.starts_with(b"apply request took too long") {
+        let took = fields.micros(if is_trace { "duration" } else { "took" })?;
+        return Some(match took >= SLOW_REQUEST {
             true => Parsed::Local(EventKind::SlowRequest { took }),
             false => Parsed::Irrelevant,
         });

@@ -69,11 +69,7 @@ fn vote(name: &[u8], message: &[u8], index: u64) -> Option<EventKind> {
             term,
             last: LogEnd { term: 0, index },
             pre: false,
-            answer: if granted {
-                Answer::Granted
-            } else {
-                Answer::Refused
-            },
+            answer: Answer::of(granted),
         },
         _ => EventKind::AnswerReceived {
             from,

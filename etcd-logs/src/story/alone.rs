@@ -1,10 +1,10 @@
 //! Members that had no leader, although the others had one, or may have had one.
-use super::cause::{Cause, refusal, refused_certificate};
+use super::cause::refused_certificate;
 use super::history::History;
 use super::processes::Exit;
-use super::{Gap, Span};
-use crate::event::{ConnectionError, EventKind};
-use crate::finding::{Certainty, Finding, Kind, Value};
+use super::{Gap, Lead, Span};
+use crate::event::EventKind;
+use crate::finding::{Finding, Kind, Value};
 use crate::time::{MS, SECOND, Time};
 
 /// The times without a leader that no gap covers. If a gap of the same member does, its finding gets the rest as `alone`.
@@ -13,21 +13,17 @@ pub(super) fn of(
     spans: &[Span],
     gaps: &[Gap],
     findings: &mut [Finding],
-) -> Vec<(Cause, Option<Time>)> {
+) -> Vec<Finding> {
     let timeout = history.election_timeout;
     let mut found = Vec::new();
     for (mut stretch, has_started) in stretches(history, spans) {
         let member = Some(stretch.member);
         let mut until = stretch.until.unwrap_or(history.end());
         // Its own line about its election may be missing.
-        let leads = history
-            .leads
-            .iter()
-            .filter(|lead| Some(lead.leader) == member);
-        if let Some(lead) = leads
-            .rev()
-            .find(|lead| lead.from > stretch.from && lead.from < until)
-        {
+        let is_within = |lead: &&Lead| {
+            Some(lead.leader) == member && lead.from > stretch.from && lead.from < until
+        };
+        if let Some(lead) = history.leads.iter().rfind(is_within) {
             (until, stretch.until) = (lead.from, Some(lead.from));
         }
         let mut own = None;
@@ -67,7 +63,7 @@ pub(super) fn of(
             Some(finding) => finding.values.push(("alone", Value::Duration(took))),
             None => {
                 let end = (stretch.until.is_some() || until < history.end()).then_some(until);
-                found.extend(cause(history, spans, &stretch, end).map(|cause| (cause, end)));
+                found.extend(cause(history, spans, &stretch, end));
             }
         }
     }
@@ -78,7 +74,7 @@ pub(super) fn of(
 fn stretches(history: &History, spans: &[Span]) -> Vec<(Span, bool)> {
     let mut all: Vec<(Span, bool)> = Vec::new();
     let is_alone = |span: &Span| span.role.is_some() && span.leader.is_none();
-    for member in (0..history.members.len()).filter(|member| !history.members[*member].foreign) {
+    for member in history.own_members() {
         let mut before: Option<&Span> = None;
         for span in spans.iter().filter(|span| span.member == member) {
             match before {
@@ -111,18 +107,15 @@ fn stretches(history: &History, spans: &[Span]) -> Vec<(Span, bool)> {
         });
         if let Some(loss) = loss {
             let is_wait = !matches!(loss.kind, EventKind::LeaderChanged { .. }) || *has_started;
-            stretch.from = loss.at.plus(if is_wait {
-                -history.election_timeout
-            } else {
-                0
-            });
+            let waited = if is_wait { history.election_timeout } else { 0 };
+            stretch.from = loss.at.plus(-waited);
             *has_started = false;
         }
     }
     all
 }
 
-fn cause(history: &History, spans: &[Span], stretch: &Span, end: Option<Time>) -> Option<Cause> {
+fn cause(history: &History, spans: &[Span], stretch: &Span, end: Option<Time>) -> Option<Finding> {
     let until = end.unwrap_or(history.end());
     let member = stretch.member;
     let middle = Time(stretch.from.0 / 2 + until.0 / 2);
@@ -131,22 +124,15 @@ fn cause(history: &History, spans: &[Span], stretch: &Span, end: Option<Time>) -
         event.at >= stretch.from.plus(history.election_timeout) || event.kind.is_turning_point()
     })?;
     let refused = refused_certificate(history, stretch.from.plus(-10 * SECOND), until.plus(SECOND));
-    let mut cause = match refused.filter(|_| end.is_none()) {
-        Some(refused) => refusal(history, refused),
-        None => Cause::new(Kind::LostContact, stretch.from, Certainty::Proved),
-    };
+    let lost = Finding::new(Kind::LostContact, stretch.from, Vec::new());
+    let mut cause = refused.filter(|_| end.is_none()).unwrap_or(lost);
     cause.from = stretch.from;
     cause.lines.push(first.place);
     cause = cause.about(member);
     let mut silent = Vec::new();
     for event in lines {
-        let (EventKind::StreamLost { peer, error } | EventKind::PeerUnreachable { peer, error }) =
-            event.kind
-        else {
-            continue;
-        };
-        let peer = history.member(peer).filter(|peer| !silent.contains(peer));
-        if let (Some(peer), ConnectionError::TimedOut | ConnectionError::NoRoute) = (peer, error) {
+        let peer = event.kind.silent_peer().and_then(|id| history.member(id));
+        if let Some(peer) = peer.filter(|peer| !silent.contains(peer)) {
             silent.push(peer);
             cause.lines.push(event.place);
         }
@@ -160,14 +146,10 @@ fn cause(history: &History, spans: &[Span], stretch: &Span, end: Option<Time>) -
             && span.until.is_none_or(|until| until > middle)
     };
     let leader = spans.iter().filter(is_witness).find_map(|span| span.leader);
-    Some(
-        match leader {
-            Some(leader) => cause.value("leader", Value::Member(leader)),
-            None => cause.value("lone", Value::Member(member)),
-        }
-        .value(
-            "took",
-            Value::Lasting(end.map(|end| end.since(stretch.from))),
-        ),
-    )
+    cause = match leader {
+        Some(leader) => cause.value("leader", Value::Member(leader)),
+        None => cause.value("lone", Value::Member(member)),
+    };
+    let took = Value::Lasting(end.map(|end| end.since(stretch.from)));
+    Some(cause.value("took", took).kept_out_until(end))
 }

@@ -1,10 +1,10 @@
 //! Why a leader was lost. The checks are in an order in which each positive result rules out the later ones.
 use super::Lead;
-use super::cause::{Cause, refusal, refused_certificate};
+use super::cause::{places, refused_certificate};
 use super::history::History;
 use super::processes::{Exit, Process};
-use crate::event::{Event, EventKind, Failure, Role};
-use crate::finding::{Certainty, Kind, Value};
+use crate::event::{Event, EventKind, Place, Role};
+use crate::finding::{Certainty, Finding, Kind, Value};
 use crate::time::{MS, SECOND, Time};
 
 /// The loss of a leader.
@@ -74,7 +74,7 @@ impl<'s> Loss<'s> {
         member != self.leader() && (self.followers.contains(&member) || !self.lead.elected)
     }
 
-    pub fn cause(&self) -> Option<Cause> {
+    pub fn cause(&self) -> Option<Finding> {
         if self.next.is_none() && !self.is_lost() {
             return None;
         }
@@ -98,17 +98,14 @@ impl<'s> Loss<'s> {
             .unwrap_or_else(|| self.unknown());
         let cause = self.certificates(&cause).unwrap_or(cause);
         let is_alone = self.history.voters(self.lead.from).len() == 1;
-        let cause = match self.next.filter(|_| !is_alone) {
-            Some(next) => cause.value("next", Value::Member(next.leader)),
-            None => cause,
-        };
-        Some(cause)
+        let next = self.next.filter(|_| !is_alone);
+        Some(cause.value("next", next.map(|next| Value::Member(next.leader))))
     }
 
     /// Whether the leader's log covers this time, and does not begin with a later process.
     pub fn has_log(&self) -> bool {
         let is_later = |process: &Process| process.from.is_some_and(|from| from > self.lead.from);
-        self.history.members[self.leader()].has_log && !self.process().is_some_and(is_later)
+        self.history.has_log(self.leader()) && !self.process().is_some_and(is_later)
     }
 
     /// When the leader's process ended, if it did.
@@ -131,20 +128,32 @@ impl<'s> Loss<'s> {
         all.get(all.partition_point(has_started).saturating_sub(1))
     }
 
+    /// The events of the leader from `from` up to and including `until`.
+    pub fn own_events(&self, from: Time, until: Time) -> impl Iterator<Item = &'s Event> {
+        self.history.events_of(self.leader(), from, until)
+    }
+
+    /// The events of the process that led, until the next leader was elected.
+    fn events_of_process(&self) -> impl Iterator<Item = &'s Event> {
+        let events = self.own_events(self.lead.from, self.until);
+        events.take_while(|event| event.kind != EventKind::ProcessStarted)
+    }
+
+    /// A finding about the leader.
+    pub fn finding(&self, kind: Kind, from: Time, lines: Vec<Place>) -> Finding {
+        Finding::new(kind, from, lines).about(self.leader())
+    }
+
     /// When the leader stepped down, because no majority answered.
     pub fn gave_up(&self) -> Option<&'s Event> {
-        self.history
-            .events_of(self.leader(), self.lead.from, self.until)
-            .take_while(|event| event.kind != EventKind::ProcessStarted)
+        self.events_of_process()
             .find(|event| event.kind == EventKind::SteppedDown)
     }
 
     /// Whether a leader without a successor was lost: it stepped down, too many followers started an election, or its process
     /// ended.
     fn is_lost(&self) -> bool {
-        let events = self
-            .history
-            .events_of(self.leader(), self.lead.from, self.until);
+        let events = self.own_events(self.lead.from, self.until);
         let role = events.fold(None, |role, event| match event.kind {
             EventKind::RoleChanged { role, .. } => Some(role),
             _ => role,
@@ -160,7 +169,7 @@ impl<'s> Loss<'s> {
         let voters = self.history.voters(self.until);
         let silent = voters
             .iter()
-            .filter(|voter| **voter != self.leader() && !self.history.members[**voter].has_log);
+            .filter(|voter| **voter != self.leader() && !self.history.has_log(**voter));
         let rest = voters
             .len()
             .saturating_sub(self.elections.len() + silent.count());
@@ -169,16 +178,14 @@ impl<'s> Loss<'s> {
 
     fn all_voters_have_logs(&self) -> bool {
         let voters = self.history.voters(self.until);
-        voters
-            .iter()
-            .all(|voter| self.history.members[*voter].has_log)
+        voters.iter().all(|voter| self.history.has_log(*voter))
     }
 
     /// The number of voters that are running at a time. Members without a log count as running unless the others report their end.
     fn running(&self, at: Time) -> usize {
         let voters = self.history.voters(at);
         let seen = voters.iter().filter(|voter| {
-            self.history.members[**voter].has_log && self.history.process_at(**voter, at).is_some()
+            self.history.has_log(**voter) && self.history.process_at(**voter, at).is_some()
         });
         seen.count() + self.unseen(at)
     }
@@ -186,11 +193,8 @@ impl<'s> Loss<'s> {
     /// The number of voters without a log whose end nobody reports.
     fn unseen(&self, at: Time) -> usize {
         let voters = self.history.voters(at);
-        let is_unseen = |voter: &&usize| {
-            let is_down = !self.history.processes[**voter].is_empty()
-                && self.history.process_at(**voter, at).is_none();
-            !self.history.members[**voter].has_log && !is_down
-        };
+        let is_unseen =
+            |voter: &&usize| !self.history.has_log(**voter) && !self.history.is_down(**voter, at);
         voters.iter().filter(is_unseen).count()
     }
 
@@ -213,7 +217,7 @@ impl<'s> Loss<'s> {
     }
 
     /// All processes ended within a short time. In a cluster of one, the end of its process says more, unless it is the last one.
-    fn all_stopped(&self) -> Option<Cause> {
+    fn all_stopped(&self) -> Option<Finding> {
         let is_alone = self.history.voters(self.lead.from).len() == 1;
         if !self.all_voters_have_logs() || (is_alone && self.next.is_some()) {
             return None;
@@ -229,13 +233,9 @@ impl<'s> Loss<'s> {
         if distance.abs() > 10 * SECOND || self.quorum_lost().is_some() {
             return None;
         }
-        let own_events = self
-            .history
-            .events_of(self.leader(), self.lead.from, self.until)
-            .take_while(|event| event.kind != EventKind::ProcessStarted);
         let own_end = match own.until >= self.lead.from {
             true => own.until,
-            false => own_events.last()?.at,
+            false => self.events_of_process().last()?.at,
         };
         let from = self
             .gave_up()
@@ -259,17 +259,16 @@ impl<'s> Loss<'s> {
             false => Kind::AllCrashed,
         };
         let lines = last_exits.iter().map(|process| process.line).collect();
-        let cause = Cause::new(kind, from, Certainty::Proved).lines(lines);
-        Some(cause.ended_before(own))
+        Some(Finding::new(kind, from, lines).ended_before(own))
     }
 
-    fn handed_over_at_once(&self) -> Option<Cause> {
-        let took = |cause: &Cause| self.until.since(cause.from);
+    fn handed_over_at_once(&self) -> Option<Finding> {
+        let took = |cause: &Finding| self.until.since(cause.from);
         self.handed_over()
             .filter(|cause| took(cause) < self.history.election_timeout)
     }
 
-    fn handed_over(&self) -> Option<Cause> {
+    fn handed_over(&self) -> Option<Finding> {
         let next = self.next?;
         let earliest = next.from.plus(-10 * SECOND).max(self.lead.from);
         let id = self.id();
@@ -278,32 +277,21 @@ impl<'s> Loss<'s> {
         );
         let to = self.history.id(next.leader);
         let started = self
-            .history
-            .events_of(self.leader(), earliest, next.from.plus(self.history.precision))
-            .find(|event| matches!(event.kind, EventKind::HandOverStarted { to: peer, .. } if peer == to))
-            .filter(|_| taken_over.is_some() || !self.history.members[next.leader].has_log);
+            .own_events(earliest, next.from.plus(self.history.precision))
+            .find(|event| event.kind == EventKind::HandOverStarted { to })
+            .filter(|_| taken_over.is_some() || !self.history.has_log(next.leader));
         let from = taken_over.or(started)?.at;
         if next.from.since(from) > 3 * self.history.election_timeout {
             return None;
         }
-        let lines = taken_over
-            .into_iter()
-            .chain(started)
-            .map(|event| event.place)
-            .collect();
         let was_stopping = self
-            .history
-            .events_of(self.leader(), earliest, next.from)
+            .own_events(earliest, next.from)
             .any(|event| event.kind == EventKind::StopRequested);
-        let cause = Cause::new(Kind::HandedOver, from, Certainty::Proved).lines(lines);
-        Some(
-            cause
-                .about(self.leader())
-                .value("asked", Value::Count(was_stopping.into())),
-        )
+        let cause = self.finding(Kind::HandedOver, from, places(&[taken_over, started]));
+        Some(cause.value("asked", Value::Count(was_stopping.into())))
     }
 
-    fn removed(&self) -> Option<Cause> {
+    fn removed(&self) -> Option<Finding> {
         let id = self.id();
         let mut all = self.history.between(self.lead.from, self.until).iter();
         let line = all.find(|event| match event.kind {
@@ -311,13 +299,12 @@ impl<'s> Loss<'s> {
             EventKind::Removed => event.member == Some(self.leader()),
             _ => false,
         })?;
-        let cause = Cause::new(Kind::Removed, line.at, Certainty::Proved);
-        Some(cause.lines(vec![line.place]).about(self.leader()))
+        Some(self.finding(Kind::Removed, line.at, vec![line.place]))
     }
 
     /// Some processes were running, but too few, for longer than an election takes, or until the leader gave up. Either the others
     /// had ended, or the cluster got a voter that did not run yet.
-    fn quorum_lost(&self) -> Option<Cause> {
+    fn quorum_lost(&self) -> Option<Finding> {
         let needed = |at: Time| self.history.voters(at).len() / 2 + 1;
         let is_lost = |at: Time| (1..needed(at)).contains(&self.running(at));
         let exits = self.exits();
@@ -355,91 +342,62 @@ impl<'s> Loss<'s> {
         if !lines.contains(&line) {
             lines.insert(0, line);
         }
-        let missing = voters
-            .iter()
-            .find(|voter| !self.history.members[**voter].has_log);
-        let sure = match missing {
-            Some(_) => Certainty::Likely,
-            None => Certainty::Proved,
-        };
-        let mut cause = Cause::new(Kind::QuorumLost, from, sure).lines(lines);
-        cause.missing = missing.copied();
-        let cause = cause
+        let missing = voters.iter().find(|voter| !self.history.has_log(**voter));
+        let is_exact = self.unseen(from) == 0;
+        let running = if is_exact { "have" } else { "most" };
+        let cause = Finding::new(Kind::QuorumLost, from, lines)
+            .sure(Certainty::proved_if(missing.is_none()))
+            .missing(missing.copied())
             .about(*last)
-            .value(
-                if self.unseen(from) > 0 {
-                    "most"
-                } else {
-                    "have"
-                },
-                Value::Count(self.running(from) as u64),
-            )
+            .value(running, Value::Count(self.running(from) as u64))
             .value("all", Value::Count(voters.len() as u64));
         Some(cause.value("needed", Value::Count(needed(from) as u64)))
     }
 
-    fn process_ended(&self) -> Option<Cause> {
+    fn process_ended(&self) -> Option<Finding> {
         // Without its own log, what the others report is examined later.
         let has_log = self.has_log();
         let end = self.gave_up().map_or(self.until, |event| event.at);
         let process = self
             .process()
             .filter(|process| has_log && process.until <= end)?;
-        let kind = match process.exit {
-            Exit::None => return None,
-            Exit::Requested => Kind::Stopped,
-            Exit::Sudden => Kind::Killed,
-            Exit::Removed => Kind::Removed,
-            Exit::Failed(Failure::Damaged) => Kind::DamagedLog,
-            Exit::Failed(Failure::DiskFull) => Kind::DiskFull,
-            Exit::Failed(Failure::OutOfMemory) => Kind::OutOfMemory,
-            Exit::Failed(_) => Kind::Failed,
-        };
+        let kind = process.exit.kind()?;
         let lines =
             std::iter::once(process.line).chain(self.first_election.map(|event| event.place));
-        let cause = Cause::new(kind, process.until, Certainty::Proved).lines(lines.collect());
-        let cause = cause.about(self.leader()).ended_before(process);
-        let cause = match kind {
-            Kind::Killed => cause.again(self.history),
-            _ => cause,
-        };
+        let mut cause = self
+            .finding(kind, process.until, lines.collect())
+            .ended_before(process);
+        if kind == Kind::Killed {
+            cause = cause.again(self.history);
+        }
         Some(cause.quote(self.history))
     }
 
     /// Members that refuse each other's certificates look cut off, or not running.
-    fn certificates(&self, cause: &Cause) -> Option<Cause> {
+    fn certificates(&self, cause: &Finding) -> Option<Finding> {
         let is_apart = matches!(
             cause.kind,
             Kind::Network | Kind::Unheard | Kind::Unknown | Kind::QuorumLost
         );
-        let refused = refused_certificate(self.history, cause.from, self.until)?;
+        let from = cause.from;
+        let refused = refused_certificate(self.history, from, self.until)?;
         let has_no_other =
-            is_apart && (self.next.is_none() || refused.at >= self.until.plus(-10 * SECOND));
-        has_no_other.then(|| Cause {
-            from: cause.from,
-            ..refusal(self.history, refused)
-        })
+            is_apart && (self.next.is_none() || refused.from >= self.until.plus(-10 * SECOND));
+        has_no_other.then_some(Finding { from, ..refused })
     }
 
-    fn unknown(&self) -> Cause {
+    fn unknown(&self) -> Finding {
         let from = match self.first_election {
             Some(event) => event.at.plus(-self.history.election_timeout),
             None => self.until.plus(-100 * MS),
         };
-        let lines = self
-            .first_election
-            .map(|event| event.place)
-            .into_iter()
-            .chain(self.next.map(|next| next.line));
-        let has_log = self.has_log();
-        let kind = match has_log {
-            true => Kind::Unknown,
-            false => Kind::Unheard,
+        let mut lines = places(&[self.first_election]);
+        lines.extend(self.next.map(|next| next.line));
+        let (kind, missing) = match self.has_log() {
+            true => (Kind::Unknown, None),
+            false => (Kind::Unheard, Some(self.leader())),
         };
-        let mut cause = Cause::new(kind, from, Certainty::Likely)
-            .lines(lines.collect())
-            .about(self.leader());
-        cause.missing = (!has_log).then_some(self.leader());
-        cause
+        let cause = self.finding(kind, from, lines);
+        cause.sure(Certainty::Likely).missing(missing)
     }
 }

@@ -1,8 +1,9 @@
 //! Aligns clocks. No request is answered before it is sent, so each vote limits how far two clocks can differ.
 use super::roster::Roster;
 use crate::collector::Collector;
-use crate::event::{Answer, EventKind, Role};
+use crate::event::{Answer, EventKind};
 use crate::time::{MS, SECOND, Time};
+use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
 /// Smaller differences are ignored; the second value is for logs with timestamps in whole seconds.
@@ -27,13 +28,11 @@ pub(super) fn align(collector: &Collector, roster: &Roster) -> Vec<i64> {
     // The group of each member. Within a group the clocks are already aligned.
     let mut groups: Vec<usize> = (0..count).collect();
     while let Some((first, second, difference)) = surest(&bounds, tolerance, &ahead, &groups) {
-        for member in (0..count).filter(|member| groups[*member] == second) {
-            ahead[member] += difference;
+        for (clock, group) in ahead.iter_mut().zip(&mut groups) {
+            if *group == second {
+                (*clock, *group) = (*clock + difference, first);
+            }
         }
-        groups
-            .iter_mut()
-            .filter(|group| **group == second)
-            .for_each(|group| *group = first);
     }
     // Most clocks are right, so the median is.
     let has_log = |at: &usize| roster.members[*at].has_log;
@@ -62,14 +61,7 @@ fn surest(
             min.saturating_add(if min == i64::MIN { 0 } else { shift }),
             max.saturating_add(if max == i64::MAX { 0 } else { shift }),
         );
-        match groups[a].cmp(&groups[b]) {
-            std::cmp::Ordering::Less => narrow(&mut between, (groups[a], groups[b]), min, max),
-            std::cmp::Ordering::Greater => {
-                let (min, max) = mirrored(min, max);
-                narrow(&mut between, (groups[b], groups[a]), min, max);
-            }
-            std::cmp::Ordering::Equal => {}
-        }
+        narrow(&mut between, groups[a], groups[b], min, max);
     }
     let uncertainty = |(min, max): (i64, i64)| {
         let is_closed = min > i64::MIN && max < i64::MAX;
@@ -89,17 +81,18 @@ fn surest(
     Some((first, second, difference(min, max, tolerance)))
 }
 
-/// The bounds for the reversed pair.
-fn mirrored(min: i64, max: i64) -> (i64, i64) {
+/// Notes that the second clock is ahead of the first one by `min` to `max`. Each pair is kept once, the smaller index first.
+fn narrow(bounds: &mut Bounds, first: usize, second: usize, min: i64, max: i64) {
     let negated = |bound: i64| match bound {
         i64::MIN => i64::MAX,
         i64::MAX => i64::MIN,
         _ => -bound,
     };
-    (negated(max), negated(min))
-}
-
-fn narrow(bounds: &mut Bounds, pair: (usize, usize), min: i64, max: i64) {
+    let (pair, min, max) = match first.cmp(&second) {
+        Ordering::Less => ((first, second), min, max),
+        Ordering::Greater => ((second, first), negated(max), negated(min)),
+        Ordering::Equal => return,
+    };
     let known = bounds.entry(pair).or_insert((i64::MIN, i64::MAX));
     *known = (known.0.max(min), known.1.min(max));
 }
@@ -136,10 +129,8 @@ fn bounds(collector: &Collector, roster: &Roster) -> Bounds {
                 term,
                 pre: false,
                 ..
-            } => {
-                if let Some(to) = roster.member(to) {
-                    asked.entry((member, to, term)).or_insert(record.at);
-                }
+            } if let Some(to) = roster.member(to) => {
+                asked.entry((member, to, term)).or_insert(record.at);
             }
             EventKind::VoteAnswered {
                 to,
@@ -147,25 +138,18 @@ fn bounds(collector: &Collector, roster: &Roster) -> Bounds {
                 pre: false,
                 answer: Answer::Granted | Answer::Refused,
                 ..
-            } => {
-                if let Some(to) = roster.member(to) {
-                    answered.entry((to, member, term)).or_insert(record.at);
-                }
+            } if let Some(to) = roster.member(to) => {
+                answered.entry((to, member, term)).or_insert(record.at);
             }
             EventKind::AnswerReceived {
                 from,
                 term,
                 pre: false,
                 ..
-            } => {
-                if let Some(from) = roster.member(from) {
-                    received.insert((member, from, term), record.at);
-                }
+            } if let Some(from) = roster.member(from) => {
+                received.insert((member, from, term), record.at);
             }
-            EventKind::RoleChanged {
-                role: Role::Leader,
-                term,
-            } => {
+            _ if let Some(term) = record.kind.elected_term() => {
                 elected.insert(term, (member, record.at));
             }
             EventKind::LeaderChanged {
@@ -177,59 +161,40 @@ fn bounds(collector: &Collector, roster: &Roster) -> Bounds {
         }
     }
     let mut bounds = Bounds::new();
-    let mut bound = |first: usize, second: usize, min: i64, max: i64| match first <= second {
-        true => narrow(&mut bounds, (first, second), min, max),
-        false => {
-            let (min, max) = mirrored(min, max);
-            narrow(&mut bounds, (second, first), min, max);
-        }
-    };
     for (pair, at) in &answered {
         let (asker, voter, ..) = *pair;
-        if let Some(asked) = asked.get(pair).filter(|_| asker != voter) {
+        if let Some(asked) = asked.get(pair) {
             let min = received
                 .get(pair)
                 .map_or(i64::MIN, |received| at.since(*received));
-            bound(asker, voter, min, at.since(*asked));
+            narrow(&mut bounds, asker, voter, min, at.since(*asked));
         }
     }
+    // Each follower with its leader, and how much later than that one it logged the election.
+    let followers = followers.iter().filter_map(|&(member, term, at)| {
+        let &(leader, elected_at) = elected.get(&term)?;
+        Some((leader, member, at.since(elected_at)))
+    });
     // A leader has no followers before it is elected.
-    for &(member, term, at) in &followers {
-        if let Some(&(leader, elected_at)) =
-            elected.get(&term).filter(|(leader, _)| *leader != member)
-        {
-            bound(leader, member, i64::MIN, at.since(elected_at));
-        }
+    for (leader, member, difference) in followers.clone() {
+        narrow(&mut bounds, leader, member, i64::MIN, difference);
     }
     // A member that was removed and added again has another id on the same machine.
     for (second, member) in roster.members.iter().enumerate() {
-        let others = roster.members[..second].iter();
-        for (first, _) in others
-            .enumerate()
-            .filter(|(_, other)| member.name.is_some() && other.name == member.name)
-        {
-            narrow(&mut bounds, (first, second), 0, 0);
+        for (first, other) in roster.members[..second].iter().enumerate() {
+            if member.name.is_some() && other.name == member.name {
+                narrow(&mut bounds, first, second, 0, 0);
+            }
         }
     }
     // Where votes are not enough: followers learn of a new leader at once, which suffices to detect another time zone.
     let from_votes = bounds.clone();
-    for (member, term, at) in followers {
-        let Some(&(leader, elected_at)) =
-            elected.get(&term).filter(|(leader, _)| *leader != member)
-        else {
-            continue;
-        };
-        let pair = (leader.min(member), leader.max(member));
-        let known = from_votes.get(&pair);
-        let difference = at.since(elected_at);
+    for (leader, member, difference) in followers {
+        let known = from_votes.get(&(leader.min(member), leader.max(member)));
         let zone = (difference + ZONE / 2).div_euclid(ZONE) * ZONE;
         let is_other_zone = zone != 0 && difference.abs_diff(zone) < 5 * SECOND as u64;
         if is_other_zone && known.is_none_or(|(min, max)| *min == i64::MIN || *max == i64::MAX) {
-            let zone = match leader <= member {
-                true => zone,
-                false => -zone,
-            };
-            narrow(&mut bounds, pair, zone - SECOND, zone + SECOND);
+            narrow(&mut bounds, leader, member, zone - SECOND, zone + SECOND);
         }
     }
     bounds

@@ -1,13 +1,12 @@
 //! Whether the lines of the other members confirm that a leader was lost.
-use super::cause::Cause;
 use super::causes::Loss;
 use crate::event::{Answer, Event, EventKind};
-use crate::finding::Kind;
+use crate::finding::{Finding, Kind};
 use crate::time::Time;
 
 impl Loss<'_> {
     /// Whether a voter lost its leader soon after the cause: it waits for up to two election timeouts.
-    fn loses_leader(&self, voter: usize, cause: &Cause) -> bool {
+    fn loses_leader(&self, voter: usize, cause: &Finding) -> bool {
         let mut events = self
             .history
             .events_of(voter, cause.from, self.noticed(cause));
@@ -19,12 +18,12 @@ impl Loss<'_> {
     }
 
     /// When all others have noticed the cause.
-    fn noticed(&self, cause: &Cause) -> Time {
+    fn noticed(&self, cause: &Finding) -> Time {
         cause.from.plus(3 * self.history.election_timeout)
     }
 
     /// Whether so many members went on without losing this leader that it led on, whatever else looks like a loss.
-    pub fn is_followed(&self, cause: &Cause) -> bool {
+    pub fn is_followed(&self, cause: &Finding) -> bool {
         let noticed = self.noticed(cause);
         let follows = |voter: &&usize| {
             let mut later = self.history.events_of(**voter, noticed, self.history.end());
@@ -38,7 +37,7 @@ impl Loss<'_> {
 
     /// Whether nobody can have led between the cause and the next leader: too few voters are left of which no line shows that they
     /// had no leader.
-    pub fn is_leaderless(&self, cause: &Cause) -> bool {
+    pub fn is_leaderless(&self, cause: &Finding) -> bool {
         if cause.kind.is_harmless() {
             return true;
         }
@@ -53,7 +52,7 @@ impl Loss<'_> {
             let mut processes = self.history.processes[voter].iter();
             let is_known = processes
                 .next()
-                .is_some_and(|first| self.history.members[voter].has_log || first.until <= middle);
+                .is_some_and(|first| self.history.has_log(voter) || first.until <= middle);
             let has_ended = is_known && self.history.process_at(voter, middle).is_none();
             let is_lost_leader =
                 voter == self.leader() && self.has_log() && cause.kind != Kind::Unknown;

@@ -4,9 +4,9 @@ use super::roster::Roster;
 use super::{Lead, Member, clock};
 use crate::collector::{Collector, Quote};
 use crate::event::{Event, EventKind, Place, Role};
+use crate::message::Timers;
 use crate::time::{MS, SECOND, Time};
 use std::collections::{BTreeMap, BTreeSet};
-use std::ops::Range;
 
 pub(super) struct History {
     pub members: Vec<Member>,
@@ -63,7 +63,7 @@ impl History {
             .filter(|_| collector.sources.iter().any(|source| source.mixed));
         let mixed = mixed.collect();
         let events = without_copies(events);
-        let configured = |timer: fn(&crate::message::Timers) -> Option<i64>, fallback| {
+        let configured = |timer: fn(&Timers) -> Option<i64>, fallback| {
             let values = roster.timers.iter().filter_map(timer);
             values.max().filter(|value| *value > 0).unwrap_or(fallback)
         };
@@ -72,7 +72,7 @@ impl History {
             heartbeat_interval: configured(|timers| timers.heartbeat, 100 * MS),
             mixed,
             quotes: collector.quotes.clone(),
-            pre_vote: asks_for_pre_votes(&roster, &events),
+            pre_vote: asks_for_pre_votes(&roster.timers, &events),
             precision: if collector.coarse { SECOND } else { 0 },
             leads: Vec::new(),
             processes: Vec::new(),
@@ -90,10 +90,7 @@ impl History {
     /// In a mixed log, the line about a late heartbeat names only its receiver. A leader writes one for each of the others, so the
     /// sender is the member that is left.
     fn attribute_late_heartbeats(&mut self) {
-        let all: Vec<u64> = (0..self.members.len())
-            .filter(|at| !self.members[*at].foreign)
-            .map(|at| self.members[at].id)
-            .collect();
+        let all = self.own_members();
         let is_late = |event: &Event| {
             event.member.is_none() && matches!(event.kind, EventKind::LateHeartbeat { .. })
         };
@@ -110,11 +107,11 @@ impl History {
             let mut senders = all.clone();
             for at in &burst {
                 if let EventKind::LateHeartbeat { to, .. } = self.events[*at].kind {
-                    senders.retain(|id| *id != to);
+                    senders.retain(|member| self.id(*member) != to);
                 }
             }
             let [sender] = senders[..] else { continue };
-            let sender = self.members.iter().position(|member| member.id == sender);
+            let sender = Some(sender);
             burst.iter().for_each(|at| self.events[*at].member = sender);
             // A slow sync is logged directly before.
             if let Some(before) = start.checked_sub(1).map(|at| &mut self.events[at])
@@ -138,14 +135,11 @@ impl History {
     }
 
     pub fn start(&self) -> Time {
-        self.events
-            .first()
-            .map(|event| event.at)
-            .unwrap_or_default()
+        self.events.first().map_or(Time(0), |event| event.at)
     }
 
     pub fn end(&self) -> Time {
-        self.events.last().map(|event| event.at).unwrap_or_default()
+        self.events.last().map_or(Time(0), |event| event.at)
     }
 
     /// Whether a line lists the voters before this time.
@@ -172,25 +166,29 @@ impl History {
             (equal.count(), voters.len())
         };
         let most = latest.iter().max_by_key(|(_, voters)| agreement(voters));
-        most.map_or_else(
-            || {
-                let is_member = |at: &usize| !self.members[*at].foreign;
-                (0..self.members.len()).filter(is_member).collect()
-            },
-            |(_, voters)| (*voters).clone(),
-        )
+        most.map_or_else(|| self.own_members(), |(_, voters)| (*voters).clone())
+    }
+
+    /// The members without those of other clusters.
+    pub fn own_members(&self) -> Vec<usize> {
+        let all = 0..self.members.len();
+        all.filter(|at| !self.members[*at].foreign).collect()
+    }
+
+    pub fn has_log(&self, member: usize) -> bool {
+        self.members[member].has_log
+    }
+
+    /// Whether lines tell of processes of a member, and none of them runs at this time.
+    pub fn is_down(&self, member: usize, at: Time) -> bool {
+        !self.processes[member].is_empty() && self.process_at(member, at).is_none()
     }
 
     /// The events from `from` up to and including `until`.
     pub fn between(&self, from: Time, until: Time) -> &[Event] {
-        let range = self.range(from, until);
-        &self.events[range]
-    }
-
-    fn range(&self, from: Time, until: Time) -> Range<usize> {
         let start = self.events.partition_point(|event| event.at < from);
         let end = self.events.partition_point(|event| event.at <= until);
-        start..end.max(start)
+        &self.events[start..end.max(start)]
     }
 
     /// The events of one member from `from` up to and including `until`.
@@ -202,6 +200,13 @@ impl History {
     ) -> impl Iterator<Item = &Event> + Clone {
         let all = self.between(from, until).iter();
         all.filter(move |event| event.member == Some(member))
+    }
+
+    /// Those of them with which it starts an election.
+    pub fn elections_of(&self, member: usize, from: Time, until: Time) -> Vec<&Event> {
+        let is_election = |event: &&Event| matches!(event.kind, EventKind::ElectionStarted { .. });
+        let events = self.events_of(member, from, until);
+        events.filter(is_election).collect()
     }
 
     pub fn id(&self, member: usize) -> u64 {
@@ -222,13 +227,8 @@ impl History {
 }
 
 /// Whether pre-votes are on, unless lines show that they are off: a start that says so, or a member that stands without asking.
-fn asks_for_pre_votes(roster: &Roster, events: &[Event]) -> bool {
-    let says = |on| {
-        roster
-            .timers
-            .iter()
-            .any(|timers| timers.pre_vote == Some(on))
-    };
+fn asks_for_pre_votes(timers: &[Timers], events: &[Event]) -> bool {
+    let says = |on| timers.iter().any(|timers| timers.pre_vote == Some(on));
     let has_role = |wanted| {
         let mut kinds = events.iter().map(|event| &event.kind);
         kinds.any(|kind| matches!(kind, EventKind::RoleChanged { role, .. } if *role == wanted))

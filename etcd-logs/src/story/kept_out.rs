@@ -1,14 +1,13 @@
 //! Members that had no leader while the others had one: members of another cluster, removed ones, and those that failed.
-use super::cause::Cause;
 use super::history::History;
 use super::processes::Exit;
 use super::{Gap, Lead};
-use crate::event::{Event, EventKind, Failure};
-use crate::finding::{Certainty, Finding, Kind, Value};
-use crate::time::{MS, SECOND, Time};
+use crate::event::{EventKind, Failure};
+use crate::finding::{Finding, Kind, Value};
+use crate::time::{MS, SECOND};
 
 pub(super) fn of(history: &History, gaps: &[Gap]) -> (Vec<Gap>, Vec<Finding>) {
-    let is_known = |cause: &Cause| {
+    let is_known = |cause: &Finding| {
         gaps.iter().any(|gap| {
             (gap.cause, gap.member) == (cause.kind, cause.member)
                 || (gap.cause == cause.kind && (gap.member.is_none() || cause.member.is_none()))
@@ -18,33 +17,27 @@ pub(super) fn of(history: &History, gaps: &[Gap]) -> (Vec<Gap>, Vec<Finding>) {
         .into_iter()
         .chain(removed(history))
         .chain(failed(history));
-    let (kept_out, findings): (Vec<Gap>, Vec<Finding>) = found
-        .filter(|(cause, _)| !is_known(cause))
-        .map(|(cause, until)| cause.into_gap(until, true))
-        .unzip();
+    let findings: Vec<Finding> = found.filter(|cause| !is_known(cause)).collect();
     // The end of a leader's process already begins a gap.
     let is_loss = |gap: &Gap| {
         let mut losses = gaps.iter().filter(|loss| loss.member == gap.member);
         losses.any(|loss| loss.from.since(gap.from).abs() <= MS)
     };
-    let kept_out = kept_out.into_iter().filter(|gap| !is_loss(gap));
+    let kept_out = findings
+        .iter()
+        .map(Finding::gap)
+        .filter(|gap| !is_loss(gap));
     (kept_out.collect(), findings)
 }
 
 /// Members whose requests were refused, because they belong to another cluster.
-fn foreign_members(history: &History) -> Vec<(Cause, Option<Time>)> {
-    let mismatches: Vec<(&Event, u64, u64, u64)> = history
-        .events
-        .iter()
-        .filter_map(|event| match event.kind {
-            EventKind::ClusterMismatch { peer, cluster, own } => Some((event, peer, cluster, own)),
-            _ => None,
-        })
-        .collect();
-    let Some((first, peer, cluster, own)) = mismatches.first().copied() else {
-        return Vec::new();
-    };
-    let last = mismatches.last().map_or(first.at, |last| last.0.at);
+fn foreign_members(history: &History) -> Option<Finding> {
+    let mut mismatches = history.events.iter().filter_map(|event| match event.kind {
+        EventKind::ClusterMismatch { peer, cluster, own } => Some((event, peer, cluster, own)),
+        _ => None,
+    });
+    let (first, peer, cluster, own) = mismatches.next()?;
+    let last = mismatches.next_back().map_or(first.at, |last| last.0.at);
     let lines_of = |member: usize| {
         history
             .events_of(member, first.at.plus(-60 * SECOND), last)
@@ -64,49 +57,39 @@ fn foreign_members(history: &History) -> Vec<(Cause, Option<Time>)> {
     } else {
         (own, cluster)
     };
-    let cause =
-        Cause::new(Kind::WrongCluster, first.at, Certainty::Proved).lines(vec![first.place]);
-    let cause = cause
+    let cause = Finding::new(Kind::WrongCluster, first.at, vec![first.place])
         .value("theirs", Value::Id(theirs))
-        .value("ours", Value::Id(ours));
-    let cause = match member {
-        Some(member) => cause.about(member),
-        None => cause,
-    };
+        .value("ours", Value::Id(ours))
+        .about(member);
     let is_ongoing = history.end().since(last) < 60 * SECOND;
-    vec![(cause, (!is_ongoing).then_some(last))]
+    Some(cause.kept_out_until((!is_ongoing).then_some(last)))
 }
 
 /// Members that were removed. A member that restarts logs earlier removals again, so only the first line counts.
-fn removed(history: &History) -> Vec<(Cause, Option<Time>)> {
-    let mut found: Vec<(Cause, Option<Time>)> = Vec::new();
+fn removed(history: &History) -> Vec<Finding> {
+    let mut found: Vec<Finding> = Vec::new();
     for event in &history.events {
         let member = match event.kind {
             EventKind::PeerRemoved { peer } => history.member(peer),
             EventKind::Removed => event.member,
             _ => None,
         };
-        let Some(member) = member else { continue };
-        let is_new = !found.iter().any(|(cause, _)| cause.member == Some(member));
-        if is_new {
-            let cause = Cause::new(Kind::Removed, event.at, Certainty::Proved);
-            found.push((cause.lines(vec![event.place]).about(member), None));
+        if member.is_some() && !found.iter().any(|cause| cause.member == member) {
+            let cause = Finding::new(Kind::Removed, event.at, vec![event.place]);
+            found.push(cause.about(member).kept_out_until(None));
         }
     }
     found
 }
 
 /// Members whose process failed while another member led.
-fn failed(history: &History) -> Vec<(Cause, Option<Time>)> {
+fn failed(history: &History) -> Vec<Finding> {
     let mut found = Vec::new();
     for (member, processes) in history.processes.iter().enumerate() {
         for (at, process) in processes.iter().enumerate() {
-            let kind = match process.exit {
-                Exit::Failed(Failure::Damaged) => Kind::DamagedLog,
-                Exit::Failed(Failure::Membership) => Kind::WrongCluster,
-                Exit::Failed(Failure::DiskFull) => Kind::DiskFull,
-                Exit::Failed(Failure::OutOfMemory) => Kind::OutOfMemory,
-                Exit::Failed(_) => Kind::Failed,
+            let kind = match (process.exit, process.exit.kind()) {
+                (Exit::Failed(Failure::Membership), _) => Kind::WrongCluster,
+                (Exit::Failed(_), Some(kind)) => kind,
                 _ => continue,
             };
             let led = |lead: &Lead| lead.leader == member && lead.until == Some(process.until);
@@ -120,12 +103,9 @@ fn failed(history: &History) -> Vec<(Cause, Option<Time>)> {
                         .from
                         .is_some_and(|from| process.until.since(from) > 10 * SECOND)
             });
-            let cause =
-                Cause::new(kind, process.until, Certainty::Proved).lines(vec![process.line]);
-            found.push((
-                cause.about(member).quote(history),
-                restarted.and_then(|restarted| restarted.from),
-            ));
+            let until = restarted.and_then(|restarted| restarted.from);
+            let cause = Finding::new(kind, process.until, vec![process.line]);
+            found.push(cause.about(member).quote(history).kept_out_until(until));
             break;
         }
     }

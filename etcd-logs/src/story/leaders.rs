@@ -19,19 +19,11 @@ pub(super) fn of(history: &History) -> Vec<Lead> {
             continue;
         }
         let known = &mut terms[member];
-        let names_term = matches!(
-            event.kind,
-            EventKind::ElectionStarted { .. }
-                | EventKind::TimeoutNow { .. }
-                | EventKind::HigherTerm { .. }
-        );
-        if names_term {
-            told[member] = event.at;
-        }
         match event.kind {
             EventKind::RaftStarted { term, .. } => *known = (term, term),
             EventKind::ElectionStarted { term, .. } | EventKind::TimeoutNow { term, .. } => {
                 *known = (known.0.max(term), term);
+                told[member] = event.at;
             }
             EventKind::SteppedDown => stepped_down[member] = Some(event.at),
             EventKind::RoleChanged {
@@ -43,13 +35,13 @@ pub(super) fn of(history: &History) -> Vec<Lead> {
             {
                 known.0 = known.0.max(term);
                 if leads.is_empty() {
-                    claim(&mut leads, event, term, member, false);
-                    leads
-                        .values_mut()
-                        .for_each(|lead| lead.from = history.start());
+                    claim(&mut leads, event, term, member, false).from = history.start();
                 }
             }
-            EventKind::HigherTerm { own, term, .. } => *known = (known.0.max(term), own),
+            EventKind::HigherTerm { own, term, .. } => {
+                *known = (known.0.max(term), own);
+                told[member] = event.at;
+            }
             EventKind::RoleChanged { role, term } if term >= known.0 => {
                 known.0 = term;
                 if role == Role::Leader {
@@ -67,10 +59,7 @@ pub(super) fn of(history: &History) -> Vec<Lead> {
                 let is_known = known.1 > 0 && event.at.since(told[member]) < SECOND;
                 if let Some(previous) = previous.filter(|_| is_known && leads.is_empty()) {
                     // This leader was elected before the files begin.
-                    claim(&mut leads, event, known.1, previous, false);
-                    leads
-                        .values_mut()
-                        .for_each(|lead| lead.from = history.start());
+                    claim(&mut leads, event, known.1, previous, false).from = history.start();
                 }
                 if let Some(leader) = leader.and_then(|id| history.member(id)) {
                     claim(&mut leads, event, term, leader, false);
@@ -83,7 +72,13 @@ pub(super) fn of(history: &History) -> Vec<Lead> {
 }
 
 /// Records the leader of a term. The leader's own line takes precedence over those of others, and the first one over later ones.
-fn claim(leads: &mut BTreeMap<u64, Lead>, event: &Event, term: u64, leader: usize, elected: bool) {
+fn claim<'l>(
+    leads: &'l mut BTreeMap<u64, Lead>,
+    event: &Event,
+    term: u64,
+    leader: usize,
+    elected: bool,
+) -> &'l mut Lead {
     let lead = Lead {
         term,
         leader,
@@ -93,11 +88,9 @@ fn claim(leads: &mut BTreeMap<u64, Lead>, event: &Event, term: u64, leader: usiz
         elected,
         ended: true,
     };
-    match leads.get_mut(&term) {
-        None => {
-            leads.insert(term, lead);
-        }
-        Some(known) if elected && !known.elected => *known = lead,
-        Some(_) => {}
+    let known = leads.entry(term).or_insert(lead.clone());
+    if elected && !known.elected {
+        *known = lead;
     }
+    known
 }

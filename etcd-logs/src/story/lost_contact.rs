@@ -1,8 +1,8 @@
 //! Why a leader was lost although its process ran on: a slow disk, a process that stood still, the network.
-use super::cause::Cause;
+use super::cause::places;
 use super::causes::Loss;
-use crate::event::{Answer, ConnectionError, Event, EventKind, Place, Role};
-use crate::finding::{Certainty, Kind, Value};
+use crate::event::{Answer, ConnectionError, Event, EventKind, Place};
+use crate::finding::{Certainty, Finding, Kind, Value};
 use crate::time::{MS, SECOND, Time};
 
 /// After this time without data, etcd closes a stream.
@@ -12,26 +12,23 @@ const READ_TIMEOUT: i64 = 5 * SECOND;
 const MAX_PAUSE: i64 = READ_TIMEOUT / 3;
 
 impl Loss<'_> {
+    /// The events of the leader from its election up to `end`, or until it is elected again.
+    fn until_elected_again(&self, end: Time) -> impl Iterator<Item = &Event> {
+        let events = self.own_events(self.lead.from, end);
+        events.take_while(|event| event.kind.elected_term() <= Some(self.lead.term))
+    }
+
     /// The leader sent no heartbeat for an election timeout, and logged it when it continued.
-    pub(super) fn stalled(&self) -> Option<Cause> {
+    pub(super) fn stalled(&self) -> Option<Finding> {
         let threshold = self.history.election_timeout * 4 / 5;
-        let mut own_events = self
-            .history
-            .events_of(self.leader(), self.lead.from, self.until);
+        let mut own_events = self.own_events(self.lead.from, self.until);
         let own_end = own_events.find(|event| matches!(event.kind, EventKind::HigherTerm { .. }));
         let election_time = self
             .first_election
             .or(own_end)
             .map_or(self.until, |event| event.at);
         let mut stalls = Vec::new();
-        for event in self
-            .history
-            .events_of(self.leader(), self.lead.from, self.history.end())
-        {
-            let leads_again = matches!(event.kind, EventKind::RoleChanged { role: Role::Leader, term } if term > self.lead.term);
-            if leads_again {
-                break;
-            }
+        for event in self.until_elected_again(self.history.end()) {
             let started = match event.kind {
                 EventKind::LateHeartbeat { silence, .. } if silence >= threshold => {
                     event.at.plus(-silence)
@@ -56,34 +53,23 @@ impl Loss<'_> {
             (false, true) => (Kind::SlowDisk, Certainty::Likely),
             (false, false) => (Kind::StoodStill, Certainty::Proved),
         };
-        let lines = std::iter::once(event.place)
-            .chain(self.first_election.map(|event| event.place))
-            .collect();
         let took = Value::Duration(event.at.since(*from));
-        let cause = Cause::new(kind, *from, sure)
-            .lines(lines)
-            .about(self.leader())
-            .value("took", took.clone());
-        Some(match event.kind {
-            EventKind::LateHeartbeat { .. } => cause.value("late", took),
-            _ => cause,
-        })
+        let late = slow_sync.is_none().then(|| took.clone());
+        let cause = self.finding(kind, *from, places(&[Some(event), self.first_election]));
+        Some(cause.sure(sure).value("took", took).value("late", late))
     }
 
     /// Whether the leader wrote anything between two times, apart from what belongs to their ends.
     fn writes_between(&self, from: Time, until: Time) -> bool {
         let room = until.since(from) / 10;
-        let mut events = self
-            .history
-            .events_of(self.leader(), from.plus(room), until.plus(-room));
+        let mut events = self.own_events(from.plus(room), until.plus(-room));
         events.next().is_some()
     }
 
     /// An isolated member came back with a higher term, while the others still followed the leader.
-    pub(super) fn disruptive_member(&self) -> Option<Cause> {
+    pub(super) fn disruptive_member(&self) -> Option<Finding> {
         let found = self
-            .history
-            .events_of(self.leader(), self.lead.from, self.until)
+            .own_events(self.lead.from, self.until)
             .find_map(|event| match event.kind {
                 EventKind::HigherTerm {
                     from,
@@ -103,16 +89,13 @@ impl Loss<'_> {
         }
         // Followers vote only after an election timeout without a leader: then the leader had been lost before.
         let deadline = higher_term.at.plus(self.history.election_timeout * 4 / 5);
-        let others = self
+        let is_other = |other| other != member && self.has_follower(other);
+        let all = self
             .history
             .between(self.lead.from.plus(1), deadline)
-            .iter()
-            .filter(|event| {
-                event
-                    .member
-                    .is_some_and(|other| other != member && self.has_follower(other))
-            });
-        let mut lost_before = others.filter(|event| match event.kind {
+            .iter();
+        let mut others = all.filter(|event| event.member.is_some_and(is_other));
+        let lost_before = others.any(|event| match event.kind {
             EventKind::ElectionStarted { term, .. } => {
                 term >= self.lead.term && event.at < higher_term.at
             }
@@ -121,7 +104,7 @@ impl Loss<'_> {
             }
             _ => false,
         });
-        if lost_before.next().is_some() {
+        if lost_before {
             return None;
         }
         let events = self
@@ -136,26 +119,17 @@ impl Loss<'_> {
         if elections.is_empty() && higher_term.at.since(self.history.start()) < 100 * MS {
             return None;
         }
-        let sure = if elections.len() > 1 {
-            Certainty::Proved
-        } else {
-            Certainty::Likely
-        };
-        let lines = std::iter::once(higher_term.place)
-            .chain(elections.first().map(|event| event.place))
-            .collect();
-        let cause = Cause::new(Kind::DisruptiveMember, higher_term.at, sure).lines(lines);
-        let mut cause = cause.about(member);
-        cause.missing = Some(member).filter(|member| !self.history.members[*member].has_log);
-        Some(
-            cause
-                .value("leader", Value::Member(self.leader()))
-                .times(elections.len() as u64),
-        )
+        let lines = places(&[Some(higher_term), elections.first().copied()]);
+        let cause = Finding::new(Kind::DisruptiveMember, higher_term.at, lines)
+            .sure(Certainty::proved_if(elections.len() > 1))
+            .missing((!self.history.has_log(member)).then_some(member))
+            .about(member)
+            .value("leader", Value::Member(self.leader()));
+        Some(cause.count("count", elections.len() as u64))
     }
 
     /// The same without the leader's log: the member that started the election had lost contact to all others.
-    fn disruptive_member_without_log(&self) -> Option<Cause> {
+    fn disruptive_member_without_log(&self) -> Option<Finding> {
         if self.has_log() {
             return None;
         }
@@ -165,10 +139,7 @@ impl Loss<'_> {
         })?;
         let elections = self
             .history
-            .events_of(member, first_election.at, self.until);
-        let elections: Vec<_> = elections
-            .filter(|event| matches!(event.kind, EventKind::ElectionStarted { .. }))
-            .collect();
+            .elections_of(member, first_election.at, self.until);
         let last = elections.last().copied().unwrap_or(first_election);
         // Its term spread to the others only if the next leader has a later one.
         if let (Some(next), EventKind::ElectionStarted { term, .. }) = (self.next, &last.kind)
@@ -176,13 +147,13 @@ impl Loss<'_> {
         {
             return None;
         }
-        let mut cause = Cause::new(Kind::DisruptiveMember, last.at, Certainty::Likely)
-            .lines(vec![last.place, first_election.place])
+        let lines = vec![last.place, first_election.place];
+        let cause = Finding::new(Kind::DisruptiveMember, last.at, lines)
+            .sure(Certainty::Likely)
+            .missing(Some(self.leader()))
             .about(member)
-            .value("leader", Value::Member(self.leader()))
-            .times(elections.len() as u64);
-        cause.missing = Some(self.leader());
-        Some(cause)
+            .value("leader", Value::Member(self.leader()));
+        Some(cause.count("count", elections.len() as u64))
     }
 
     /// Whether a member lost contact to a majority when the leader was lost, or when it started its first election.
@@ -197,23 +168,16 @@ impl Loss<'_> {
             .map_or(self.until, |event| event.at);
         let voters = self.history.voters(self.lead.from);
         let mut reachable = voters.clone();
-        for event in self.history.events_of(
-            member,
-            since.plus(-2 * self.history.election_timeout),
-            since.plus(READ_TIMEOUT),
-        ) {
-            if let EventKind::StreamLost { peer, error }
-            | EventKind::PeerUnreachable { peer, error } = event.kind
-                && matches!(error, ConnectionError::TimedOut | ConnectionError::NoRoute)
-            {
-                reachable.retain(|other| self.history.id(*other) != peer);
-            }
+        let from = since.plus(-2 * self.history.election_timeout);
+        let until = since.plus(READ_TIMEOUT);
+        for event in self.history.events_of(member, from, until) {
+            reachable.retain(|other| Some(self.history.id(*other)) != event.kind.silent_peer());
         }
         voters.len() > 2 && reachable.len() <= voters.len() / 2
     }
 
     /// The leader was running, but streams from or to it carried no more data.
-    pub(super) fn network(&self) -> Option<Cause> {
+    pub(super) fn network(&self) -> Option<Finding> {
         let id = self.id();
         let mut lines = Vec::new();
         let mut last_message = None;
@@ -227,10 +191,8 @@ impl Loss<'_> {
             false => !self.is_isolated(member),
         };
         let reliable: Vec<bool> = (0..self.history.members.len()).map(is_reliable).collect();
-        let leads_again = |event: &&Event| matches!(event.kind, EventKind::RoleChanged { role: Role::Leader, term } if term > self.lead.term);
-        let own_events = self.history.events_of(self.leader(), self.lead.from, end);
-        let stepped_down = own_events
-            .take_while(|event| !leads_again(event))
+        let stepped_down = self
+            .until_elected_again(end)
             .find(|event| event.kind == EventKind::SteppedDown);
         let noticed = self.first_election.into_iter().chain(stepped_down);
         let noticed = noticed.map(|event| event.at).min().unwrap_or(self.until);
@@ -240,17 +202,12 @@ impl Loss<'_> {
             .max(self.lead.from)
             .plus(-MAX_PAUSE);
         for event in self.history.between(self.lead.from.max(earliest), end) {
-            let (EventKind::StreamLost { peer, error }
-            | EventKind::PeerUnreachable { peer, error }) = event.kind
-            else {
+            let Some(peer) = event.kind.silent_peer() else {
                 continue;
             };
             let concerns_leader = peer == id || event.member == Some(self.leader());
             let is_reliable = event.member.is_none_or(|member| reliable[member]);
-            if !concerns_leader
-                || !is_reliable
-                || !matches!(error, ConnectionError::TimedOut | ConnectionError::NoRoute)
-            {
+            if !concerns_leader || !is_reliable {
                 continue;
             }
             if event.member != Some(self.leader()) && event.at >= self.until {
@@ -267,9 +224,7 @@ impl Loss<'_> {
             return None;
         }
         let timeout_start = noticed.plus(-self.history.election_timeout);
-        let from = last_message.map_or(timeout_start, |last_message| {
-            last_message.min(timeout_start)
-        });
+        let from = last_message.unwrap_or(timeout_start).min(timeout_start);
         if lines.is_empty() {
             lines.extend(unreachable);
         }
@@ -278,17 +233,9 @@ impl Loss<'_> {
         let lines = lines.into_iter().map(|(_, line)| line).take(3);
         let lines = lines.chain(stepped_down.map(|event| event.place)).collect();
         // A leader that runs without contact steps down, or at least goes on writing.
-        let mut later = self.history.events_of(
-            self.leader(),
-            noticed.plus(self.history.election_timeout),
-            end,
-        );
+        let mut later = self.own_events(noticed.plus(self.history.election_timeout), end);
         let has_log = self.has_log() && (stepped_down.is_some() || later.next().is_some());
-        let sure = if has_log && last_message.is_some() {
-            Certainty::Proved
-        } else {
-            Certainty::Likely
-        };
+        let sure = Certainty::proved_if(has_log && last_message.is_some());
         let slow = self
             .slow_sync_before(stepped_down)
             .filter(|_| last_message.is_none());
@@ -297,25 +244,18 @@ impl Loss<'_> {
             true => Kind::Network,
             false => Kind::Unheard,
         };
-        let mut cause = Cause::new(kind, from, sure)
-            .lines(lines)
-            .about(self.leader());
+        let mut cause = self.finding(kind, from, lines).sure(sure);
         if let Some((place, took)) = slow {
             cause.lines.insert(0, place);
             cause = cause.value("took", Value::Duration(took));
         }
-        cause.missing = (!has_log).then_some(self.leader());
-        Some(cause)
+        Some(cause.missing((!has_log).then_some(self.leader())))
     }
 
     /// A slow write of the leader that ended shortly before it heard too little to go on.
     fn slow_sync_before(&self, stepped_down: Option<&Event>) -> Option<(Place, i64)> {
         let end = stepped_down?.at;
-        let events = self.history.events_of(
-            self.leader(),
-            end.plus(-3 * self.history.election_timeout),
-            end,
-        );
+        let events = self.own_events(end.plus(-3 * self.history.election_timeout), end);
         let slow = events.filter_map(|event| match event.kind {
             EventKind::SlowSync { took } => Some((event.place, took)),
             _ => None,
@@ -325,10 +265,10 @@ impl Loss<'_> {
 
     /// The leader's first answer to the elections of the others: if it came at once, only its disk was stalled; if late, its process
     /// was. A leader that runs without contact steps down within two election timeouts, so one that did not stood still.
-    pub(super) fn unresponsive(&self) -> Option<Cause> {
+    pub(super) fn unresponsive(&self) -> Option<Finding> {
         let first_election = self.first_election?;
         let end = self.until.plus(60 * SECOND);
-        let events = self.history.events_of(self.leader(), self.lead.from, end);
+        let events = self.own_events(self.lead.from, end);
         let (answer, asker) = events
             .take_while(|event| {
                 !matches!(
@@ -346,33 +286,24 @@ impl Loss<'_> {
             })?;
         let elections = self
             .history
-            .events_of(asker, first_election.at, answer.at)
-            .filter(|event| matches!(event.kind, EventKind::ElectionStarted { .. }));
+            .elections_of(asker, first_election.at, answer.at);
         let delay = answer.at.since(elections.last()?.at);
-        let is_ignored = matches!(
-            answer.kind,
+        let kind = match answer.kind {
+            _ if delay >= self.history.heartbeat_interval => Kind::StoodStill,
             EventKind::VoteAnswered {
                 answer: Answer::Ignored,
                 ..
-            }
-        );
-        let kind = match delay < self.history.heartbeat_interval {
-            true if is_ignored => Kind::Mute,
-            true => return None,
-            false => Kind::StoodStill,
+            } => Kind::Mute,
+            _ => return None,
         };
         let from = first_election.at.plus(-self.history.election_timeout);
         let slept = answer.at.since(first_election.at) >= 2 * self.history.election_timeout;
         if kind == Kind::StoodStill && self.writes_between(first_election.at, answer.at) {
             return None;
         }
-        let sure = match kind {
-            Kind::StoodStill if slept => Certainty::Proved,
-            _ => Certainty::Likely,
-        };
+        let sure = Certainty::proved_if(kind == Kind::StoodStill && slept);
         let slow_request = self
-            .history
-            .events_of(self.leader(), from, end)
+            .own_events(from, end)
             .find_map(|event| match event.kind {
                 EventKind::SlowRequest { took } => Some((event, took)),
                 _ => None,
@@ -380,17 +311,13 @@ impl Loss<'_> {
         let took = slow_request.map_or(0, |(_, took)| took);
         let least = took.max(answer.at.since(from));
         let slow_request = slow_request.map(|(event, _)| event);
-        let lines = slow_request.into_iter().chain([answer, first_election]);
-        let cause = Cause::new(kind, from, sure).lines(lines.map(|event| event.place).collect());
-        Some(
-            cause
-                .about(self.leader())
-                .value("least", Value::Duration(least)),
-        )
+        let lines = places(&[slow_request, Some(answer), Some(first_election)]);
+        let cause = self.finding(kind, from, lines).sure(sure);
+        Some(cause.value("least", Value::Duration(least)))
     }
 
     /// Without the leader's log: what the others report about their streams from it.
-    pub(super) fn reported_by_peers(&self) -> Option<Cause> {
+    pub(super) fn reported_by_peers(&self) -> Option<Finding> {
         let first_election = self.first_election?;
         let id = self.id();
         if self.has_log() {
@@ -401,40 +328,30 @@ impl Loss<'_> {
             .plus(-3 * self.history.election_timeout)
             .max(self.lead.from);
         let reports = self.history.between(from, self.until).iter();
-        let reports = reports.filter_map(|event| match event.kind {
-            EventKind::StreamLost { peer, error }
-                if peer == id
-                    && !matches!(
-                        error,
-                        ConnectionError::ShuttingDown | ConnectionError::TimedOut
-                    ) =>
-            {
-                Some((event, error))
-            }
-            EventKind::PeerUnreachable {
-                peer,
-                error: error @ ConnectionError::Refused,
-            } if peer == id => Some((event, error)),
-            _ => None,
+        let reports = reports.filter_map(|event| {
+            let (peer, error) = event.kind.lost_peer()?;
+            let shows_end = match error {
+                ConnectionError::Refused => true,
+                ConnectionError::ShuttingDown | ConnectionError::TimedOut => false,
+                _ => matches!(event.kind, EventKind::StreamLost { .. }),
+            };
+            (peer == id && shows_end).then_some((event, error))
         });
         // Old versions log the error in the next line, or not at all.
         let report =
             reports.min_by_key(|(event, error)| (*error == ConnectionError::Other, event.at));
-        let (kind, from, line) = match report {
+        let (kind, event) = match report {
             Some((event, ConnectionError::Broken | ConnectionError::Refused)) => {
-                (Kind::Killed, event.at, event.place)
+                (Kind::Killed, event)
             }
-            Some((event, _)) => (Kind::Stopped, event.at, event.place),
+            Some((event, _)) => (Kind::Stopped, event),
             // It tried to hand over, but the transferee was not elected.
             None if matches!(first_election.kind, EventKind::TimeoutNow { .. }) => {
-                (Kind::Stopped, first_election.at, first_election.place)
+                (Kind::Stopped, first_election)
             }
             None => return None,
         };
-        let cause =
-            Cause::new(kind, from, Certainty::Likely).lines(vec![line, first_election.place]);
-        let mut cause = cause.about(self.leader());
-        cause.missing = Some(self.leader());
-        Some(cause)
+        let cause = self.finding(kind, event.at, vec![event.place, first_election.place]);
+        Some(cause.sure(Certainty::Likely).missing(Some(self.leader())))
     }
 }

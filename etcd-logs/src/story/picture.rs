@@ -12,41 +12,35 @@ pub(super) fn spans(history: &History) -> Vec<Span> {
     for member in 0..history.members.len() {
         let mut own: Vec<Span> = Vec::new();
         for event in history.events_of(member, history.start(), history.end()) {
-            let last = own.last().cloned().unwrap_or(Span {
+            let (role, known) = own.last().map_or((None, 0), |last| (last.role, last.term));
+            let (role, term, leader) = match event.kind {
+                EventKind::ProcessStarted | EventKind::RaftStarted { .. } => {
+                    (Role::Follower, known, None)
+                }
+                EventKind::RoleChanged { role, term } => {
+                    (role, term, (role == Role::Leader).then_some(member))
+                }
+                EventKind::LeaderChanged { leader, term, .. } => {
+                    let leader = leader.and_then(|id| history.member(id));
+                    (role.unwrap_or(Role::Follower), term.max(known), leader)
+                }
+                _ => continue,
+            };
+            let next = Span {
                 member,
                 from: event.at,
                 until: None,
-                role: None,
-                term: 0,
-                leader: None,
-            });
-            let next = match event.kind {
-                EventKind::ProcessStarted | EventKind::RaftStarted { .. } => Span {
-                    role: Some(Role::Follower),
-                    leader: None,
-                    ..last
-                },
-                EventKind::RoleChanged { role, term } => Span {
-                    role: Some(role),
-                    term,
-                    leader: (role == Role::Leader).then_some(member),
-                    ..last
-                },
-                EventKind::LeaderChanged { leader, term, .. } => Span {
-                    leader: leader.and_then(|id| history.member(id)),
-                    term: term.max(last.term),
-                    role: last.role.or(Some(Role::Follower)),
-                    ..last
-                },
-                _ => continue,
+                role: Some(role),
+                term,
+                leader,
             };
-            push_span(&mut own, next, event.at);
+            push_span(&mut own, next);
         }
         for process in history.processes[member]
             .iter()
             .filter(|process| process.exit != Exit::None)
         {
-            insert_downtime(&mut own, process.until, member);
+            insert_downtime(&mut own, process.until);
         }
         spans.append(&mut own);
     }
@@ -54,44 +48,33 @@ pub(super) fn spans(history: &History) -> Vec<Span> {
     spans
 }
 
-fn push_span(own: &mut Vec<Span>, next: Span, at: Time) {
-    let next = Span {
-        from: at,
-        until: None,
-        ..next
-    };
+fn push_span(own: &mut Vec<Span>, next: Span) {
     if let Some(last) = own.last_mut() {
         if (last.role, last.term, last.leader) == (next.role, next.term, next.leader) {
             return;
         }
-        if last.from == at {
+        if last.from == next.from {
             *last = next;
             return;
         }
-        last.until = Some(at);
+        last.until = Some(next.from);
     }
     own.push(next);
 }
 
 /// Inserts the time after a process ended, in which the member has no role.
-fn insert_downtime(own: &mut Vec<Span>, at: Time, member: usize) {
+fn insert_downtime(own: &mut Vec<Span>, at: Time) {
     let Some(index) = own.iter().rposition(|span| span.from <= at) else {
         return;
     };
-    let end = own[index].until;
-    let term = own[index].term;
+    let down = Span {
+        from: at,
+        role: None,
+        leader: None,
+        ..own[index]
+    };
     own[index].until = Some(at);
-    own.insert(
-        index + 1,
-        Span {
-            member,
-            from: at,
-            until: end,
-            role: None,
-            term,
-            leader: None,
-        },
-    );
+    own.insert(index + 1, down);
 }
 
 /// Requests for votes with their answers, from the log of either side.
@@ -130,12 +113,7 @@ pub(super) fn votes(history: &History) -> Vec<Vote> {
             EventKind::VoteRequested { .. } => vote.asked = Some(event.at),
             EventKind::VoteAnswered { answer, .. } => vote.answer = Some((event.at, answer)),
             EventKind::AnswerReceived { granted, .. } if vote.answer.is_none() => {
-                let answer = if granted {
-                    Answer::Granted
-                } else {
-                    Answer::Refused
-                };
-                vote.answer = Some((event.at, answer));
+                vote.answer = Some((event.at, Answer::of(granted)));
             }
             _ => {}
         }

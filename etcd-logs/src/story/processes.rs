@@ -1,6 +1,7 @@
 //! The processes of the members: when each of them started, and how it ended.
 use super::history::History;
 use crate::event::{ConnectionError, Event, EventKind, Failure, LogEnd, Place};
+use crate::finding::Kind;
 use crate::time::{MS, SECOND, Time};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -14,6 +15,22 @@ pub(super) enum Exit {
     Failed(Failure),
     /// It was removed from the cluster.
     Removed,
+}
+
+impl Exit {
+    /// The kind of the finding about it.
+    pub fn kind(self) -> Option<Kind> {
+        Some(match self {
+            Self::None => return None,
+            Self::Requested => Kind::Stopped,
+            Self::Sudden => Kind::Killed,
+            Self::Removed => Kind::Removed,
+            Self::Failed(Failure::Damaged) => Kind::DamagedLog,
+            Self::Failed(Failure::DiskFull) => Kind::DiskFull,
+            Self::Failed(Failure::OutOfMemory) => Kind::OutOfMemory,
+            Self::Failed(_) => Kind::Failed,
+        })
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -34,6 +51,18 @@ pub(super) struct Process {
 }
 
 impl Process {
+    fn first_seen(event: &Event, is_start: bool, exit: Exit) -> Self {
+        Self {
+            from: is_start.then_some(event.at),
+            seen: event.at,
+            recovered: None,
+            until: event.at,
+            exit,
+            line: event.place,
+            ended_before: None,
+        }
+    }
+
     /// Whether a line of its own tells that it ended.
     fn has_ended(&self) -> bool {
         !matches!(self.exit, Exit::None | Exit::Sudden)
@@ -88,21 +117,9 @@ fn add_event(processes: &mut Vec<Process>, event: &Event) {
         if let Some(last) = processes.last_mut().filter(|last| last.exit == Exit::None) {
             (last.exit, last.ended_before) = (Exit::Sudden, Some(event.at));
         }
-        processes.push(Process {
-            from: is_new.then_some(event.at),
-            seen: event.at,
-            recovered: None,
-            until: event.at,
-            exit: Exit::None,
-            line: event.place,
-            ended_before: None,
-        });
+        processes.push(Process::first_seen(event, is_new, Exit::None));
     }
-    let is_second = processes
-        .iter()
-        .rev()
-        .nth(1)
-        .is_none_or(|before| !before.has_ended());
+    let is_second = !matches!(&processes[..], [.., before, _] if before.has_ended());
     let process = processes.last_mut().expect("it was added above");
     if let EventKind::RaftStarted { last, .. } = event.kind {
         process.recovered = Some(last);
@@ -138,30 +155,15 @@ fn reported(history: &History, member: usize) -> Vec<Process> {
     let id = history.id(member);
     let mut processes: Vec<Process> = Vec::new();
     for event in &history.events {
-        let exit = match event.kind {
-            EventKind::PeerReachable { peer } if peer == id => Exit::None,
-            EventKind::StreamLost { peer, error } | EventKind::PeerUnreachable { peer, error }
-                if peer == id =>
-            {
-                match error {
-                    ConnectionError::Closed => Exit::Requested,
-                    ConnectionError::Broken | ConnectionError::Refused => Exit::Sudden,
-                    _ => continue,
-                }
-            }
+        let exit = match event.kind.lost_peer().filter(|(peer, _)| *peer == id) {
+            Some((_, ConnectionError::Closed)) => Exit::Requested,
+            Some((_, ConnectionError::Broken | ConnectionError::Refused)) => Exit::Sudden,
+            None if event.kind == (EventKind::PeerReachable { peer: id }) => Exit::None,
             _ => continue,
         };
         let is_running = processes.last().is_some_and(|last| last.exit == Exit::None);
         if processes.is_empty() || (!is_running && exit == Exit::None) {
-            processes.push(Process {
-                from: (exit == Exit::None).then_some(event.at),
-                seen: event.at,
-                recovered: None,
-                until: event.at,
-                exit,
-                line: event.place,
-                ended_before: None,
-            });
+            processes.push(Process::first_seen(event, exit == Exit::None, exit));
         } else if let Some(last) = processes.last_mut().filter(|_| is_running) {
             (last.exit, last.until, last.line) = (exit, event.at, event.place);
         }
@@ -171,7 +173,7 @@ fn reported(history: &History, member: usize) -> Vec<Process> {
 
 /// Completes a process that did not log its end by what the others report.
 fn apply_reports(history: &History, member: usize, process: &mut Process) {
-    if !matches!(process.exit, Exit::None | Exit::Sudden) {
+    if process.has_ended() {
         return;
     }
     let id = history.id(member);

@@ -1,8 +1,8 @@
 //! Findings that did not cause a gap.
-use super::cause::{Cause, refusal, refused_certificate};
+use super::cause::refused_certificate;
 use super::history::History;
 use super::processes::Exit;
-use crate::event::EventKind;
+use crate::event::{EventKind, Place};
 use crate::finding::{Certainty, Finding, Kind, Value};
 use crate::time::{MS, SECOND, Time};
 
@@ -10,7 +10,7 @@ pub(super) fn of(history: &History, known: &[Finding]) -> Vec<Finding> {
     let mut found: Vec<Finding> = Vec::new();
     // Followers: the cluster went on without them.
     let mut killed: Vec<Finding> = Vec::new();
-    let mut add = |cause: Cause, until: Option<Time>| {
+    let mut add = |cause: Finding, until: Option<Time>| {
         let at = until.unwrap_or(cause.from);
         let existing = found
             .iter_mut()
@@ -22,101 +22,68 @@ pub(super) fn of(history: &History, known: &[Finding]) -> Vec<Finding> {
                 finding.times += usize::from(until.is_some() && at.since(last) > 100 * MS);
                 finding.until = finding.until.max(until);
             }
-            None => found.push(cause.into_gap(until, false).1),
+            None => found.push(Finding { until, ..cause }),
         }
     };
     for event in &history.events {
-        let cause = |kind| Cause::new(kind, event.at, Certainty::Proved).lines(vec![event.place]);
-        let with_member = |cause: Cause, member: Option<usize>| match member {
-            Some(member) => cause.about(member).again(history),
-            None => cause,
+        let cause = |kind, from| Finding::new(kind, from, vec![event.place]);
+        let lasted = |kind, took: i64| {
+            cause(kind, event.at.plus(-took)).value("took", Value::Duration(took))
         };
-        match event.kind {
+        let (cause, member) = match event.kind {
             // Leader and receiver both log a snapshot; it counts once.
             EventKind::SnapshotRestored { .. } if !has_sender(history, event.member) => {
-                add(
-                    with_member(cause(Kind::FarBehind), event.member),
-                    Some(event.at),
-                );
+                (cause(Kind::FarBehind, event.at), event.member)
             }
-            EventKind::SnapshotStarted { to, bytes } => {
-                let cause = cause(Kind::FarBehind).value("size", Value::Bytes(bytes));
-                add(with_member(cause, history.member(to)), Some(event.at));
-            }
-            EventKind::NoSpace => add(cause(Kind::SpaceExceeded), None),
+            EventKind::SnapshotStarted { to, bytes } => (
+                cause(Kind::FarBehind, event.at).value("size", Value::Bytes(bytes)),
+                history.member(to),
+            ),
+            EventKind::NoSpace => (cause(Kind::SpaceExceeded, event.at), None),
             EventKind::Defragmented { took } if took >= history.election_timeout => {
-                let cause = Cause {
-                    from: event.at.plus(-took),
-                    ..cause(Kind::Defragmented)
-                };
-                let cause = cause.value("took", Value::Duration(took));
-                add(with_member(cause, event.member), Some(event.at));
+                (lasted(Kind::Defragmented, took), event.member)
             }
             EventKind::LateHeartbeat { silence, .. } if !is_explained(known, event.place) => {
-                let from = event.at.plus(-silence);
-                let cause = Cause {
-                    from,
-                    ..cause(late_heartbeat(history, from, event.at))
-                };
-                let cause = match cause.kind {
-                    Kind::AllStoodStill => cause.likely(),
-                    _ => cause,
-                };
-                let cause = cause.value("took", Value::Duration(silence));
-                add(with_member(cause, event.member), Some(event.at));
+                let kind = late_heartbeat(history, event.at.plus(-silence), event.at);
+                let sure = Certainty::proved_if(kind != Kind::AllStoodStill);
+                (lasted(kind, silence).sure(sure), event.member)
             }
             EventKind::SlowSync { took } if !is_explained(known, event.place) => {
-                let from = event.at.plus(-took);
-                let cause = Cause {
-                    from,
-                    ..cause(Kind::SlowWrites)
-                }
-                .value("took", Value::Duration(took));
-                add(with_member(cause, event.member), Some(event.at));
+                (lasted(Kind::SlowWrites, took), event.member)
             }
-            EventKind::ClockDrift { peer, drift } => {
-                let cause = cause(Kind::ClocksDiffer).value("took", Value::Duration(drift));
-                add(with_member(cause, history.member(peer)), Some(event.at));
-            }
-            _ => {}
-        }
+            EventKind::ClockDrift { peer, drift } => (
+                cause(Kind::ClocksDiffer, event.at).value("took", Value::Duration(drift)),
+                history.member(peer),
+            ),
+            _ => continue,
+        };
+        // A full database stays full.
+        let until = (cause.kind != Kind::SpaceExceeded).then_some(event.at);
+        add(cause.about(member).again(history), until);
     }
     let is_known = |kind| known.iter().any(|finding| finding.kind == kind);
     if let Some(refused) = refused_certificate(history, history.start(), history.end())
         && !is_known(Kind::Certificates)
     {
-        add(refusal(history, refused), None);
+        add(refused, None);
     }
-    let ends = history
-        .processes
-        .iter()
-        .enumerate()
-        .flat_map(|(member, own)| own.iter().map(move |process| (member, process)));
-    for (member, process) in ends.filter(|(_, process)| process.exit == Exit::Sudden) {
-        let is_known = known
-            .iter()
-            .any(|finding| finding.lines.contains(&process.line));
-        // The files may begin while it was being stopped.
-        let is_seen = process.from.is_some() || process.until.since(process.seen) > SECOND;
-        if history.members[member].has_log && is_seen && !is_known {
-            let cause = Cause::new(Kind::Killed, process.until, Certainty::Proved)
-                .lines(vec![process.line]);
-            let next = history.processes[member]
-                .iter()
-                .filter_map(|process| process.from)
-                .find(|from| *from > process.until);
-            killed.push(
-                cause
-                    .about(member)
-                    .ended_before(process)
-                    .into_gap(next, true)
-                    .1,
-            );
+    for (member, own) in history.processes.iter().enumerate() {
+        for process in own.iter().filter(|process| process.exit == Exit::Sudden) {
+            let is_about_it = |finding: &Finding| finding.lines.contains(&process.line);
+            // The files may begin while it was being stopped.
+            let is_seen = process.from.is_some() || process.until.since(process.seen) > SECOND;
+            if history.has_log(member) && is_seen && !known.iter().any(is_about_it) {
+                let mut starts = own.iter().filter_map(|process| process.from);
+                let next = starts.find(|from| *from > process.until);
+                let cause = Finding::new(Kind::Killed, process.until, vec![process.line]);
+                let cause = cause.about(member).ended_before(process);
+                killed.push(cause.kept_out_until(next));
+            }
         }
     }
     let clocks = history.members.iter().enumerate();
     for (at, member) in clocks.filter(|(_, member)| member.clock.abs() > 100 * MS) {
-        let cause = Cause::new(Kind::ClocksDiffer, history.start(), Certainty::Proved).about(at);
+        let cause = Finding::new(Kind::ClocksDiffer, history.start(), Vec::new()).about(at);
         let cause = cause.value("took", Value::Duration(member.clock.abs()));
         add(cause, Some(history.start().plus(SECOND)));
     }
@@ -150,10 +117,8 @@ fn has_sender(history: &History, member: Option<usize>) -> bool {
 }
 
 /// Whether a line is evidence of a cause, or next to such a line: a leader logs late heartbeats for each of the others.
-fn is_explained(known: &[Finding], line: crate::event::Place) -> bool {
-    let is_near = |other: &crate::event::Place| {
-        other.file == line.file && other.line.abs_diff(line.line) <= 8
-    };
+fn is_explained(known: &[Finding], line: Place) -> bool {
+    let is_near = |other: &Place| other.file == line.file && other.line.abs_diff(line.line) <= 8;
     known
         .iter()
         .any(|finding| !finding.kind.is_harmless() && finding.lines.iter().any(is_near))

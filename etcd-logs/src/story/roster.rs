@@ -1,7 +1,7 @@
 //! Identifies the members: their names, and which of them form the cluster.
 use super::Member;
 use crate::collector::{Author, Block, Collector, Record};
-use crate::event::{EventKind, Role};
+use crate::event::EventKind;
 use crate::message::Timers;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -52,15 +52,8 @@ impl Roster {
             }
         }
         add_nameless(collector, &mut members, &mut names);
-        members.sort_by(|a, b| {
-            let key = |member: &Member| (member.name.is_none(), member.name.clone(), member.id);
-            key(a).cmp(&key(b))
-        });
-        let by_id: BTreeMap<_, _> = members
-            .iter()
-            .enumerate()
-            .map(|(at, member)| (member.id, at))
-            .collect();
+        members.sort_by_key(|member| (member.name.is_none(), member.name.clone(), member.id));
+        let by_id = members.iter().map(|member| member.id).zip(0..).collect();
         let mut roster = Self {
             timers: vec![Timers::default(); members.len()],
             cluster: cluster(collector),
@@ -68,11 +61,10 @@ impl Roster {
             by_id,
             names,
         };
-        roster.read_timers(collector);
-        let apart = collector.sources.iter().filter(|source| !source.mixed);
-        for block in apart.flat_map(|source| &source.blocks) {
+        for block in collector.unmixed_blocks() {
             if let Some(member) = roster.block(block) {
                 roster.members[member].has_log = true;
+                roster.timers[member].update(block.timers);
             }
         }
         roster
@@ -84,19 +76,14 @@ impl Roster {
 
     /// The member that wrote a record.
     pub fn author(&self, collector: &Collector, author: Author) -> Option<usize> {
+        let source = |at: u32| &collector.sources[at as usize];
         match author {
             Author::Id(id) => self.member(id),
-            Author::Block(source, block) => {
-                let source = &collector.sources[source as usize];
-                match source.mixed {
-                    true => None,
-                    false => self.block(source.blocks.get(block as usize)?),
-                }
+            Author::Block(at, block) | Author::Named(at, block, _) if !source(at).mixed => {
+                self.block(source(at).blocks.get(block as usize)?)
             }
-            Author::Named(source, block, name) => match collector.sources[source as usize].mixed {
-                true => self.by_name(&collector.names[name as usize]),
-                false => self.author(collector, Author::Block(source, block)),
-            },
+            Author::Named(.., name) => self.by_name(&collector.names[name as usize]),
+            Author::Block(..) => None,
         }
     }
 
@@ -129,19 +116,6 @@ impl Roster {
     fn by_name(&self, name: &[u8]) -> Option<usize> {
         let mut ids = self.names.iter().rev();
         ids.find_map(|(id, other)| (**other == *name).then(|| self.member(*id))?)
-    }
-
-    fn read_timers(&mut self, collector: &Collector) {
-        for source in collector.sources.iter().filter(|source| !source.mixed) {
-            for block in &source.blocks {
-                if let Some(member) = self.block(block) {
-                    let known = &mut self.timers[member];
-                    known.heartbeat = block.timers.heartbeat.or(known.heartbeat);
-                    known.election = block.timers.election.or(known.election);
-                    known.pre_vote = block.timers.pre_vote.or(known.pre_vote);
-                }
-            }
-        }
     }
 }
 
@@ -211,12 +185,7 @@ fn authors(collector: &Collector) -> BTreeMap<u64, u64> {
 fn leaders(collector: &Collector) -> BTreeSet<u64> {
     let records = collector.records.iter();
     let elected = records.filter_map(|record| match (&record.kind, record.author) {
-        (
-            EventKind::RoleChanged {
-                role: Role::Leader, ..
-            },
-            Author::Id(id),
-        ) => Some(id),
+        (kind, Author::Id(id)) if kind.elected_term().is_some() => Some(id),
         (EventKind::LeaderChanged { leader, .. }, _) => *leader,
         _ => None,
     });
@@ -257,10 +226,9 @@ fn groups(collector: &Collector, authors: &BTreeMap<u64, u64>) -> Vec<BTreeSet<u
                 block.and_then(|block| block.id)
             }
         };
-        let Some(id) = id else { continue };
-        if !authors.contains_key(&id) {
+        let Some(id) = id.filter(|id| authors.contains_key(id)) else {
             continue;
-        }
+        };
         match &record.kind {
             EventKind::Voters(ids) => join(ids.iter().copied().chain([id]).collect()),
             EventKind::LeaderChanged {
@@ -304,8 +272,7 @@ fn names(collector: &Collector) -> Names {
             names.push((*id, name.clone()));
         }
     }
-    let apart = collector.sources.iter().filter(|source| !source.mixed);
-    for block in apart.flat_map(|source| &source.blocks) {
+    for block in collector.unmixed_blocks() {
         if let (Some(id), Some(name)) = (block.id, &block.name) {
             names.push((id, name.clone()));
         }
