@@ -15,30 +15,20 @@ const MAX_NAMES: usize = 5;
 
 impl Page {
     pub(crate) fn column(&self) -> String {
-        let findings = self.story.findings.iter().enumerate();
-        let (wrong, harmless): (Vec<_>, Vec<_>) =
-            findings.partition(|(_, finding)| !finding.kind.is_harmless());
-        let list = |findings: &[(usize, &Finding)]| -> String {
-            let drawn = findings.iter();
-            drawn
-                .map(|(at, finding)| self.finding(*at, finding))
-                .collect()
+        let list = |title, harmless: bool| {
+            let all = self.story.findings.iter().enumerate();
+            let drawn: String = all
+                .filter(|(_, finding)| finding.kind.is_harmless() == harmless)
+                .map(|(at, finding)| self.finding(at, finding))
+                .collect();
+            (!drawn.is_empty()).then(|| format!("<h2>{}</h2>{drawn}", self.text(title)))
         };
-        let title = |words| format!("<h2>{}</h2>", self.text(words));
-        let wrong = match wrong.is_empty() {
-            true => {
-                let text = match self.story.leaders.is_empty() {
-                    true => words::NO_LEADER_NAMED,
-                    false => words::NOTHING_WRONG,
-                };
-                format!("<p class=\"say\">{}</p>", self.text(text))
-            }
-            false => title(words::WRONG) + &list(&wrong),
-        };
-        let harmless = match harmless.is_empty() {
-            true => String::new(),
-            false => title(words::HARMLESS) + &list(&harmless),
-        };
+        let nothing = self.text(match self.story.leaders.is_empty() {
+            true => words::NO_LEADER_NAMED,
+            false => words::NOTHING_WRONG,
+        });
+        let wrong = list(words::WRONG, false).unwrap_or(format!("<p class=\"say\">{nothing}</p>"));
+        let harmless = list(words::HARMLESS, true).unwrap_or_default();
         let unread = Some(self.progress.unread).filter(|lines| *lines > 0);
         let unread = unread.map(|lines| lines.to_string());
         format!(
@@ -70,7 +60,7 @@ impl Page {
         let shown = names[..names.len().min(MAX_NAMES)].join(", ");
         let list = match names.len().saturating_sub(MAX_NAMES) {
             0 => shown,
-            more => fill(self.text(words::AND_MORE), &[&shown, &more.to_string()]),
+            more => fill(self.text(words::AND_MORE), &[&shown, &more]),
         };
         let note = fill(self.text(note), &[&list]);
         format!("<p class=\"note logs-names\">{}</p>", escape(&note))
@@ -99,7 +89,7 @@ impl Page {
                 "<p class=\"note\">{} <a data-name=\"lesson\" href=\"./?lesson={}\" target=\"_blank\" rel=\"noopener\">{}</a></p>",
                 self.text(lesson.summary),
                 lesson.folder,
-                fill(self.text(words::LESSON), &[&lesson.minutes.to_string()])
+                fill(self.text(words::LESSON), &[&lesson.minutes])
             )
         });
         let copy = match finding.kind.is_harmless() {
@@ -141,9 +131,7 @@ impl Page {
 
     /// The position of a line, and its text once it is available.
     fn quote(&self, place: Place) -> String {
-        let text = self
-            .line(place)
-            .map_or(String::new(), crate::markup::escape);
+        let text = self.line(place).map_or(String::new(), escape);
         format!("<code>{}<br>{text}</code>", self.place(place))
     }
 

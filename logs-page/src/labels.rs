@@ -10,10 +10,7 @@ impl Page {
     pub(crate) fn role(&self, member: usize) -> String {
         let now = self.now();
         let spans = &self.spans[member];
-        let span = match spans.partition_point(|span| span.from.0 <= now) {
-            0 => None,
-            next => spans.get(next - 1),
-        };
+        let span = spans[..spans.partition_point(|span| span.from.0 <= now)].last();
         let is_silent = self.story.silences.iter().any(|silence| {
             silence.member == member && (silence.from.0..silence.until.0).contains(&now)
         });
@@ -98,12 +95,11 @@ impl Page {
             gaps.any(|gap| gap.from <= from && gap.until.is_none_or(|until| self.now() <= until.0))
         };
         if let Some((_, end)) = last.filter(|(at, _)| is_leaderless_since(*at)) {
-            let (index, term) = (end.index.to_string(), end.term.to_string());
             let _ = write!(
                 svg,
                 "<text class=\"logs-mark\" x=\"20\" y=\"{y:.0}\"><title>{}</title>{}</text>",
-                fill(self.text(words::LOG_END_TITLE), &[&index, &term]),
-                fill(self.text(words::LOG_END), &[&index])
+                fill(self.text(words::LOG_END_TITLE), &[&end.index, &end.term]),
+                fill(self.text(words::LOG_END), &[&end.index])
             );
         }
     }

@@ -40,13 +40,6 @@ impl Frame {
     }
 }
 
-/// A part of a span, as it is drawn.
-struct Piece {
-    from: i64,
-    until: i64,
-    class: &'static str,
-}
-
 impl Page {
     /// The approximate width of a text in the picture.
     fn width(&self, text: &str) -> f64 {
@@ -222,8 +215,8 @@ impl Page {
             if !self.is_visible(span.from.0, until) || frame.x(until) - drawn_until < 2.0 {
                 continue;
             }
-            for piece in self.pieces(span, until) {
-                let (x, end) = (frame.x(piece.from), frame.x(piece.until));
+            for (from, until, class) in self.pieces(span, until) {
+                let (x, end) = (frame.x(from), frame.x(until));
                 if end - drawn_until < 2.0 {
                     continue;
                 }
@@ -233,19 +226,18 @@ impl Page {
                     term => (term - 1) % 8 + 1,
                 };
                 let width = (end - x - 1.0).max(1.0);
-                let height = match piece.class {
+                let height = match class {
                     "leads" | "believes" => max_height,
                     "stands" => max_height / 2.0,
                     _ => 4.0,
                 };
                 let _ = write!(
                     svg,
-                    "<rect class=\"logs-{} term-{hue}\" x=\"{x:.1}\" y=\"{:.1}\" width=\"{width:.1}\" height=\"{height:.0}\" rx=\"{}\"/>",
-                    piece.class,
+                    "<rect class=\"logs-{class} term-{hue}\" x=\"{x:.1}\" y=\"{:.1}\" width=\"{width:.1}\" height=\"{height:.0}\" rx=\"{}\"/>",
                     y - height / 2.0,
                     (height / 4.0).min(7.0).min(width / 2.0)
                 );
-                if piece.class == "leads" && max_height > 14.0 {
+                if class == "leads" && max_height > 14.0 {
                     self.name_term(svg, span.term, x, width, y);
                 }
             }
@@ -277,7 +269,8 @@ impl Page {
     }
 
     /// Splits a span: silences are cut out, and a leader that lost its followers only believes that it leads.
-    fn pieces(&self, span: &Span, end: i64) -> Vec<Piece> {
+    /// Returns the start, the end and the class of each piece.
+    fn pieces(&self, span: &Span, end: i64) -> Vec<(i64, i64, &'static str)> {
         let class = match (span.role, span.leader) {
             (None, _) => return Vec::new(),
             (Some(Role::Leader), _) => "leads",
@@ -303,10 +296,8 @@ impl Page {
                 pieces = parts.filter(|(start, end, _)| start < end).collect();
             }
         }
-        let pieces = pieces.into_iter().filter(|(from, until, _)| from < until);
+        pieces.retain(|(from, until, _)| from < until);
         pieces
-            .map(|(from, until, class)| Piece { from, until, class })
-            .collect()
     }
 
     fn draw_silences(&self, svg: &mut String, frame: &Frame) {
@@ -340,11 +331,7 @@ impl Page {
 
     fn draw_time(&self, svg: &mut String, frame: &Frame) {
         let max_marks = ((frame.right - frame.left) / 96.0) as usize;
-        let marks = self
-            .view
-            .zone
-            .marks(self.view.from, self.view.until, max_marks);
-        for (at, text) in marks {
+        for (at, text) in self.view.zone.marks(frame.from, frame.until, max_marks) {
             let (x, y) = (frame.x(at), frame.height - 12.0);
             let half = self.width(&text) / 2.0;
             if x + half <= frame.right + 18.0 && x - half >= frame.left - 12.0 {

@@ -36,14 +36,8 @@ mod tests {
     fn the_main_page_can_read_the_link() {
         for script in ["cluster nodes=3\n", "cluster nodes=3\nrun 1s\n", "x"] {
             let read = course::link::Link::parse(&link(script)).expect("it is a link");
-            assert_eq!(
-                (
-                    read.script.as_str(),
-                    read.position,
-                    read.is_current_engine()
-                ),
-                (script, Some(0), true)
-            );
+            assert_eq!((read.script.as_str(), read.position), (script, Some(0)));
+            assert!(read.is_current_engine());
         }
     }
 }

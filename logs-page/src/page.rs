@@ -10,11 +10,6 @@ use etcd_logs::{
 };
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Whether a line tells of the last leader, but none of its end.
-fn last_known(story: &Story) -> bool {
-    story.leaders.last().is_some_and(|lead| !lead.ended)
-}
-
 /// What the page shows.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Stage {
@@ -121,9 +116,7 @@ impl Page {
         self.view.cursor = 0;
         self.view.finding = (!self.story.findings.is_empty()).then_some(0);
         self.show_all();
-        if !self.listed.is_empty() {
-            self.go_to_proof(0);
-        }
+        self.go_to_proof(0);
     }
 
     pub fn set_line(&mut self, place: Place, text: &str) {
@@ -174,8 +167,7 @@ impl Page {
     pub(crate) fn place(&self, place: Place) -> String {
         let name = self.story.place(place);
         let name = name.rsplit_once(':').map_or("", |(name, _)| name);
-        let values = [name, &place.line.to_string()];
-        escape(&fill(self.text(words::LINE), &values))
+        escape(&fill(self.text(words::LINE), &[&name, &place.line]))
     }
 
     pub(crate) fn text(&self, words: Words) -> &'static str {
@@ -216,10 +208,7 @@ impl Page {
         };
         let files = match self.story.files.len() {
             1 => fill(self.text(words::FILE), &[&begins, &ends]),
-            count => fill(
-                self.text(words::FILES),
-                &[&count.to_string(), &begins, &ends],
-            ),
+            count => fill(self.text(words::FILES), &[&count, &begins, &ends]),
         };
         let name = match is_loaded {
             true => format!(
@@ -277,98 +266,59 @@ impl Page {
             true => self.text(words::UNKNOWN).to_owned(),
             false => duration(leaderless, self.view.language),
         };
-        let (leader, term) = match (last, shutdown) {
-            (Some(lead), _) => (
-                escape(&story.members[lead.leader].label()),
-                fill(self.text(words::LEADS_NOW), &[&lead.term.to_string()]),
-            ),
-            (None, Some(gap)) => (
-                self.view.zone.clock(gap.from.0),
-                self.text(words::ALL_STOPPED).to_owned(),
-            ),
-            _ if is_unknown || last_known(story) => (
-                self.text(words::UNKNOWN).to_owned(),
-                self.text(words::NOBODY_NOW).to_owned(),
-            ),
-            _ => (
-                self.text(words::NOBODY).to_owned(),
-                self.text(words::NOBODY_NOW).to_owned(),
-            ),
-        };
         let total = |value: &str, name: &str| format!("<div><dd>{value}</dd><dt>{name}</dt></div>");
+        // A line tells of the last leader, but none of its end.
+        let is_open = story.leaders.last().is_some_and(|lead| !lead.ended);
+        let at_the_end = match (last, shutdown) {
+            (Some(lead), _) => total(
+                &escape(&story.members[lead.leader].label()),
+                &fill(self.text(words::LEADS_NOW), &[&lead.term]),
+            ),
+            (None, Some(gap)) => total(
+                &self.view.zone.clock(gap.from.0),
+                self.text(words::ALL_STOPPED),
+            ),
+            _ if is_unknown || is_open => {
+                total(self.text(words::UNKNOWN), self.text(words::NOBODY_NOW))
+            }
+            _ => total(self.text(words::NOBODY), self.text(words::NOBODY_NOW)),
+        };
         let count = |count: usize, one, many| {
             let name = if count == 1 { one } else { many };
             total(&count.to_string(), self.text(name))
         };
         format!(
-            "<dl class=\"sums\">{}{}{}{}</dl>",
+            "<dl class=\"sums\">{}{}{}{at_the_end}</dl>",
             count(members.count(), words::MEMBER, words::MEMBERS),
             count(elections.count(), words::ELECTION, words::ELECTIONS),
             total(&leaderless, self.text(words::LEADERLESS)),
-            total(&leader, &term)
         )
     }
 
     fn footer(&self) -> String {
-        let button = |act: &str, first: f64, name: &str, label: &str, content: &str, off: bool| {
+        let button = |(act, first): (&str, &str), name: &str, label, path: &str, off: bool| {
+            let label = self.text(label);
             format!(
                 "<button type=\"button\" class=\"control\" data-act=\"{act}\" data-first=\"{first}\" data-name=\"{name}\" \
-                 aria-label=\"{label}\" title=\"{label}\"{}>{content}</button>",
+                 aria-label=\"{label}\" title=\"{label}\"{}><svg width=\"20\" height=\"20\" aria-hidden=\"true\">\
+                 <path class=\"control__line\" d=\"{path}\"/></svg></button>",
                 if off { " disabled" } else { "" }
             )
         };
-        let arrow = |path: &str| {
-            format!(
-                "<svg width=\"20\" height=\"20\" aria-hidden=\"true\"><path class=\"control__line\" d=\"{path}\"/></svg>"
-            )
-        };
         let (cursor, count) = (self.view.cursor, self.listed.len());
-
+        let (is_first, is_last) = (cursor == 0, cursor + 1 >= count);
         format!(
             "<footer class=\"logs-foot\"><div class=\"transport\">{}{}\
              <p class=\"when\"><b data-name=\"now\">{}</b>{}</p></div>\
-             <div class=\"transport\">{}{}{}</div><p class=\"logs-now\">{}</p><p class=\"note\">{}</p></footer>",
-            button(
-                "step",
-                -1.0,
-                "back",
-                self.text(words::BACK),
-                &arrow("M13 4 7 10l6 6"),
-                cursor == 0
-            ),
-            button(
-                "step",
-                1.0,
-                "forward",
-                self.text(words::FORWARD),
-                &arrow("m7 4 6 6-6 6"),
-                cursor + 1 >= count
-            ),
+             <div class=\"transport\">{}{}<button type=\"button\" class=\"top\" data-act=\"whole\">{}</button></div>\
+             <p class=\"logs-now\">{}</p><p class=\"note\">{}</p></footer>",
+            button(("step", "-1"), "back", words::BACK, LEFT, is_first),
+            button(("step", "1"), "forward", words::FORWARD, RIGHT, is_last),
             self.view.zone.exact(self.now()),
-            fill(
-                self.text(words::POSITION),
-                &[&(cursor + 1).to_string(), &count.to_string()]
-            ),
-            button(
-                "zoom",
-                0.5,
-                "zoom-out",
-                self.text(words::ZOOM_OUT),
-                &arrow("M4 10h12"),
-                false
-            ),
-            button(
-                "zoom",
-                2.0,
-                "zoom-in",
-                self.text(words::ZOOM_IN),
-                &arrow("M4 10h12M10 4v12"),
-                false
-            ),
-            format_args!(
-                "<button type=\"button\" class=\"top\" data-act=\"whole\">{}</button>",
-                self.text(words::WHOLE)
-            ),
+            fill(self.text(words::POSITION), &[&(cursor + 1), &count]),
+            button(("zoom", "0.5"), "zoom-out", words::ZOOM_OUT, MINUS, false),
+            button(("zoom", "2"), "zoom-in", words::ZOOM_IN, PLUS, false),
+            self.text(words::WHOLE),
             rich(&self.cursor_sentence()),
             self.text(words::PRIVATE)
         )
@@ -386,6 +336,12 @@ impl Page {
         sentence.unwrap_or_default()
     }
 }
+
+// The paths of the icons in the footer.
+const LEFT: &str = "M13 4 7 10l6 6";
+const RIGHT: &str = "m7 4 6 6-6 6";
+const MINUS: &str = "M4 10h12";
+const PLUS: &str = "M4 10h12M10 4v12";
 
 const LOGO: &str = "<svg width=\"20\" height=\"20\" aria-hidden=\"true\"><circle cx=\"10\" cy=\"4\" r=\"3\" fill=\"currentColor\"/>\
     <circle cx=\"4\" cy=\"15\" r=\"3\"/><circle cx=\"16\" cy=\"15\" r=\"3\"/><path d=\"M8.6 6.6 5.3 12.4M11.4 6.6l3.3 5.8\"/></svg>";

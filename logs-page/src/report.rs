@@ -24,7 +24,7 @@ impl Page {
         let text = times.join("; ");
         match more {
             0 => text,
-            more => fill(self.text(words::AND_MORE), &[&text, &more.to_string()]),
+            more => fill(self.text(words::AND_MORE), &[&text, &more]),
         }
     }
 

@@ -1,6 +1,7 @@
 //! Describes events in a sentence each.
 use crate::words::{Words, fill};
 use etcd_logs::{Answer, Event, EventKind, Failure, Language, Role, Story, duration};
+use std::fmt::Display;
 
 /// Describes an event; `None` if it is not worth showing. Names of members are between `**`.
 pub(crate) fn sentence(story: &Story, event: &Event, language: Language) -> Option<String> {
@@ -12,12 +13,9 @@ pub(crate) fn sentence(story: &Story, event: &Event, language: Language) -> Opti
         )
     };
     let own_id = event.member.map(|own| story.members[own].id);
-    let own = match event.member {
-        Some(own) => format!("**{}**", story.members[own].label()),
-        None => "?".to_owned(),
-    };
-    let text = |words: Words, values: &[&str]| {
-        let values = [&[own.as_str()], values].concat();
+    let own = own_id.map_or("?".to_owned(), member);
+    let text = |words: Words, values: &[&dyn Display]| {
+        let values = [&[&own as &dyn Display], values].concat();
         Some(fill(words[language as usize], &values))
     };
     match event.kind {
@@ -32,32 +30,26 @@ pub(crate) fn sentence(story: &Story, event: &Event, language: Language) -> Opti
                 "{} hears no leader, {} times.",
                 "{} 收不到领导者的消息，共 {} 次。",
             ],
-            &[&times.to_string()],
+            &[&times],
         ),
-        EventKind::RoleChanged { role, term } => {
-            let term = term.to_string();
-            match role {
-                Role::Leader => {
-                    let (votes, voters) = count_votes(story, event);
-                    match votes {
-                        1 => text(["{} leads term {}.", "{} 成为任期 {} 的领导者。"], &[&term]),
-                        _ => text(
-                            [
-                                "{} leads term {} with {} of {} votes.",
-                                "{} 成为任期 {} 的领导者，得到 {}/{} 票。",
-                            ],
-                            &[&term, &votes.to_string(), &voters.to_string()],
-                        ),
-                    }
-                }
-                Role::Candidate => text(["{} stands for term {}.", "{} 参选任期 {}。"], &[&term]),
-                Role::PreCandidate => text(
-                    ["{} asks who would vote for it.", "{} 询问谁会投票给它。"],
-                    &[],
+        EventKind::RoleChanged { role, term } => match role {
+            Role::Leader => match count_votes(story, event, term) {
+                (1, _) => text(["{} leads term {}.", "{} 成为任期 {} 的领导者。"], &[&term]),
+                (votes, voters) => text(
+                    [
+                        "{} leads term {} with {} of {} votes.",
+                        "{} 成为任期 {} 的领导者，得到 {}/{} 票。",
+                    ],
+                    &[&term, &votes, &voters],
                 ),
-                Role::Follower => None,
-            }
-        }
+            },
+            Role::Candidate => text(["{} stands for term {}.", "{} 参选任期 {}。"], &[&term]),
+            Role::PreCandidate => text(
+                ["{} asks who would vote for it.", "{} 询问谁会投票给它。"],
+                &[],
+            ),
+            Role::Follower => None,
+        },
         EventKind::VoteAnswered {
             to,
             answer: Answer::Ignored,
@@ -72,28 +64,25 @@ pub(crate) fn sentence(story: &Story, event: &Event, language: Language) -> Opti
         } => text(answer_text(answer, pre), &[&member(to)]),
         EventKind::HigherTerm { from, term, .. } => text(
             ["{} hears of term {} from {}.", "{} 得知任期 {}，来自 {}。"],
-            &[&term.to_string(), &member(from)],
+            &[&term, &member(from)],
         ),
-        EventKind::LeaderChanged { leader, .. } if leader.is_some() && leader == own_id => None,
         EventKind::LeaderChanged {
-            leader: Some(leader),
+            leader,
+            previous,
             term,
-            ..
-        } if leader != 0 => text(
-            ["{} follows {} in term {}.", "{} 跟随 {}，任期 {}。"],
-            &[&member(leader), &term.to_string()],
-        ),
-        EventKind::LeaderChanged {
-            previous: Some(previous),
-            ..
-        } if Some(previous) == own_id => text(["{} no longer leads.", "{} 不再是领导者。"], &[]),
-        EventKind::LeaderChanged {
-            previous: Some(previous),
-            ..
-        } => text(
-            ["{} no longer follows {}.", "{} 不再跟随 {}。"],
-            &[&member(previous)],
-        ),
+        } => match (leader, previous) {
+            (Some(_), _) if leader == own_id => None,
+            (Some(leader @ 1..), _) => text(
+                ["{} follows {} in term {}.", "{} 跟随 {}，任期 {}。"],
+                &[&member(leader), &term],
+            ),
+            (_, None) => None,
+            _ if previous == own_id => text(["{} no longer leads.", "{} 不再是领导者。"], &[]),
+            (_, Some(previous)) => text(
+                ["{} no longer follows {}.", "{} 不再跟随 {}。"],
+                &[&member(previous)],
+            ),
+        },
         EventKind::SteppedDown => text(
             [
                 "{} hears from no majority, and gives up leading.",
@@ -110,14 +99,14 @@ pub(crate) fn sentence(story: &Story, event: &Event, language: Language) -> Opti
                 "{} drops its entries from {} on: the leader has others.",
                 "{} 丢弃从 {} 起的条目：领导者的条目不同。",
             ],
-            &[&index.to_string()],
+            &[&index],
         ),
         EventKind::SnapshotRestored { index, .. } => text(
             [
                 "{} starts over from a snapshot up to entry {}.",
                 "{} 从截至条目 {} 的快照重新开始。",
             ],
-            &[&index.to_string()],
+            &[&index],
         ),
         EventKind::SnapshotStarted { to, .. } => text(
             ["{} sends {} a snapshot.", "{} 向 {} 发送快照。"],
@@ -197,10 +186,7 @@ fn is_leader(story: &Story, event: &Event, term: u64) -> bool {
 }
 
 /// The votes that a new leader got, including its own, and the number of voters.
-fn count_votes(story: &Story, event: &Event) -> (usize, usize) {
-    let EventKind::RoleChanged { term, .. } = event.kind else {
-        return (0, 0);
-    };
+fn count_votes(story: &Story, event: &Event, term: u64) -> (usize, usize) {
     let granted = story.votes.iter().filter(|vote| {
         let is_granted = vote
             .answer

@@ -19,7 +19,7 @@ impl Page {
         let no_lines = match self.progress.lines {
             _ if !self.story.unreadable.is_empty() => self.problems(),
             lines if lines > 0 && self.listed.is_empty() => {
-                fill(self.text(words::NOTHING), &[&lines.to_string()])
+                fill(self.text(words::NOTHING), &[&lines])
             }
             _ => String::new(),
         };

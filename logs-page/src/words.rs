@@ -168,11 +168,11 @@ pub(crate) const STATES: [Words; 7] = [
 ];
 
 /// Replaces the placeholders `{}` of a text.
-pub(crate) fn fill(text: &str, values: &[&str]) -> String {
+pub(crate) fn fill(text: &str, values: &[&dyn std::fmt::Display]) -> String {
     let mut parts = text.split("{}");
     let mut filled = parts.next().unwrap_or_default().to_owned();
     for (at, part) in parts.enumerate() {
-        filled += values.get(at).copied().unwrap_or_default();
+        filled.extend(values.get(at).map(ToString::to_string));
         filled += part;
     }
     filled

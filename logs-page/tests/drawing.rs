@@ -15,6 +15,7 @@ fn page(folder: &Path) -> Page {
     reader.close();
     let mut page = Page::new("en", |_| 60);
     page.show_story(reader.story(), reader.progress());
+    page.act("size", 900.0, 500.0);
     page
 }
 
@@ -35,7 +36,6 @@ fn draws_every_recording_in_every_view() {
     let folders = std::fs::read_dir(RECORDINGS).expect("the recordings exist");
     for folder in folders.flatten().map(|entry| entry.path()) {
         let mut page = page(&folder);
-        page.act("size", 900.0, 500.0);
         for (name, first, second) in [
             ("whole", 0.0, 0.0),
             ("finding", 1.0, 0.0),
@@ -56,11 +56,7 @@ fn draws_every_recording_in_every_view() {
         ] {
             page.act(name, first, second);
             let markup = page.draw();
-            assert!(
-                is_well_formed(&markup),
-                "{} after {name}: {markup}",
-                folder.display()
-            );
+            assert!(is_well_formed(&markup), "{folder:?}, {name}: {markup}");
         }
     }
 }
@@ -68,7 +64,6 @@ fn draws_every_recording_in_every_view() {
 #[test]
 fn shows_the_worst_finding_with_its_lines() {
     let mut page = page(&Path::new(RECORDINGS).join("paused"));
-    page.act("size", 900.0, 500.0);
     let missing = page.missing_lines();
     assert!(!missing.is_empty());
     page.set_line(missing[0], "a <line> of etcd's");
@@ -92,7 +87,6 @@ fn shows_the_worst_finding_with_its_lines() {
 #[test]
 fn a_click_on_a_gap_opens_its_finding() {
     let mut page = page(&Path::new(RECORDINGS).join("partition"));
-    page.act("size", 900.0, 500.0);
     let open = "aria-expanded=\"true\"><b>m2</b> ";
     assert!(page.draw().contains(&format!("{open}was running")));
     let markup = page.draw();
@@ -110,7 +104,6 @@ fn a_click_on_a_gap_opens_its_finding() {
 #[test]
 fn a_leader_without_followers_only_thinks_that_it_leads() {
     let mut page = page(&Path::new(RECORDINGS).join("partition-5-old"));
-    page.act("size", 900.0, 500.0);
     page.act("event", 20.0, 0.0);
     assert!(page.draw().contains("\">thinks it leads</text>"));
 }
