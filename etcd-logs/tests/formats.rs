@@ -166,6 +166,12 @@ fn reads_exports_of_log_databases() {
 }
 
 #[test]
+fn a_deeply_nested_export_does_not_overflow_the_stack() {
+    let nested = "[".repeat(60_000) + &"]".repeat(60_000);
+    assert_eq!(story(&[("export", nested)]), "");
+}
+
+#[test]
 fn says_what_to_do_with_other_formats() {
     for (bytes, words) in [
         (&b"BZh91AY&SY"[..], "`bunzip2`"),

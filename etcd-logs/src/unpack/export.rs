@@ -30,6 +30,9 @@ const FIRST_KEYS: [&[u8]; 11] = [
     b"insertId",
 ];
 
+/// Lines that are nested deeper are not looked for: each level takes room on the stack, and a pass over its text.
+const MAX_DEPTH: usize = 64;
+
 /// Whether a text is one value that holds all lines; `None` if its beginning does not tell yet.
 pub(super) fn is_json(start: &[u8]) -> Option<bool> {
     let start = start
@@ -54,7 +57,7 @@ pub(super) fn is_json(start: &[u8]) -> Option<bool> {
 pub(super) fn json(text: &[u8]) -> Vec<u8> {
     let mut lines = Vec::new();
     for value in elements(text.strip_prefix(b"\xef\xbb\xbf").unwrap_or(text)) {
-        find_lines(value, b"\"\"", &mut lines);
+        find_lines(value, b"\"\"", 0, &mut lines);
     }
     oldest_first(lines)
 }
@@ -66,8 +69,11 @@ fn is_message(key: &[u8]) -> bool {
 }
 
 /// Adds an object for each line. `stream` names what the lines come from.
-fn find_lines(value: Value, stream: &[u8], lines: &mut Vec<Vec<u8>>) {
+fn find_lines(value: Value, stream: &[u8], depth: usize, lines: &mut Vec<Vec<u8>>) {
     let Value::Bare(raw) = value else { return };
+    if depth > MAX_DEPTH {
+        return;
+    }
     if raw.starts_with(b"[") {
         let items: Vec<Value> = elements(&raw[1..]).collect();
         match items[..] {
@@ -86,7 +92,7 @@ fn find_lines(value: Value, stream: &[u8], lines: &mut Vec<Vec<u8>>) {
             }
             _ => items
                 .iter()
-                .for_each(|item| find_lines(*item, stream, lines)),
+                .for_each(|item| find_lines(*item, stream, depth + 1, lines)),
         }
     } else if Pairs::of(raw).any(|(key, value)| is_message(key) && matches!(value, Value::Text(_)))
     {
@@ -98,7 +104,7 @@ fn find_lines(value: Value, stream: &[u8], lines: &mut Vec<Vec<u8>>) {
         let stream = Pairs::of(raw)
             .find(|(key, _)| *key == b"stream")
             .map_or(stream, |(_, value)| value.raw());
-        Pairs::of(raw).for_each(|(_, value)| find_lines(value, stream, lines));
+        Pairs::of(raw).for_each(|(_, value)| find_lines(value, stream, depth + 1, lines));
     }
 }
 
