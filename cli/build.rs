@@ -4,7 +4,7 @@ use std::process::Command;
 use std::{env, fs};
 
 /// What the page is built from.
-const SOURCES: [&str; 10] = [
+const SOURCES: [&str; 11] = [
     "index.html",
     "static",
     "lessons",
@@ -12,6 +12,7 @@ const SOURCES: [&str; 10] = [
     "sim",
     "web",
     "etcd-logs/src",
+    "etcd-wal/src",
     "logs-page",
     "xtask",
     "Cargo.lock",

@@ -17,7 +17,7 @@ use crate::page::{self, Profile, files_in, root, target_dir};
 pub(crate) const PORT: u16 = 8080;
 
 /// The sources of the page.
-const SOURCES: [&str; 10] = [
+const SOURCES: [&str; 11] = [
     "Cargo.toml",
     "index.html",
     "static",
@@ -27,6 +27,7 @@ const SOURCES: [&str; 10] = [
     "sim",
     "web",
     "etcd-logs/src",
+    "etcd-wal/src",
     "logs-page",
 ];
 
@@ -150,5 +151,19 @@ fn answer(request: Request, folder: &Path, builds: &Builds) -> std::io::Result<(
             request.respond(response)
         }
         false => request.respond(Response::from_string("not here").with_status_code(404)),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    /// Here, and where the program builds the page that it contains.
+    #[test]
+    fn the_readers_of_the_page_about_logs_are_watched() {
+        let manifest = include_str!("../../logs-page/Cargo.toml");
+        for line in manifest.lines().filter(|line| line.starts_with("etcd-")) {
+            let source = line.replace(".workspace = true", "/src");
+            assert!(super::SOURCES.contains(&&*source), "{source}");
+            assert!(include_str!("../../cli/build.rs").contains(&source));
+        }
     }
 }
