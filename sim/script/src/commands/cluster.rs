@@ -9,13 +9,14 @@ use cluster::rule;
 use cluster::{ClusterConfig, ClusterError, MAX_NODES};
 use raft_core::{ConfigError, NodeId};
 
-const PROBES: Kind = Kind::Word(&["decrement", "last-index", "term-hint"]);
+/// In the order of `ProbeStrategy`.
+pub(super) const PROBES: [&str; 3] = ["decrement", "last-index", "term-hint"];
 
 const TICKS: Kind = Kind::Number("a number of ticks");
 
 const BYTES: Kind = Kind::Number("a number of bytes");
 
-const PROBE: Arg = named("probe", PROBES, "term-hint")
+const PROBE: Arg = named("probe", Kind::Word(&PROBES), "term-hint")
     .means("how a leader looks for the last entry that a follower has in common with it");
 const PREVOTE: Arg = named("prevote", Kind::Truth, "false")
     .means("a node asks whether it could win before it starts an election");

@@ -1,5 +1,5 @@
 //! The configuration of a cluster as arguments of `cluster`.
-use super::cluster::{CLUSTER, count, size};
+use super::cluster::{CLUSTER, PROBES, count, size};
 use crate::list::list;
 use crate::statement::Statement;
 use crate::value::Value;
@@ -77,7 +77,7 @@ impl Field<'_> {
             Self::Share(share) => Value::Share(**share),
             Self::Messages(number) => Value::Number(**number as u64),
             Self::Retries(number) => Value::Number(u64::from(**number)),
-            Self::Probe(probe) => Value::Text(probe.to_string().into()),
+            Self::Probe(probe) => Value::Word(PROBES[**probe as usize]),
             Self::Snapshots(every, keep) => Value::Snapshots(**every, **keep),
             Self::RulesOff(rules) => Value::Rules(rules.off().collect()),
         }
@@ -124,7 +124,7 @@ pub fn settings() -> impl Iterator<Item = &'static str> {
     names.filter(|name| *name != "clock")
 }
 
-/// Gives a setting its default value.
+/// Gives a setting its default value. Rules that are off stay off.
 pub fn reset(config: &mut ClusterConfig, setting: &str) {
     let default = field(&mut ClusterConfig::default(), setting).map(|field| field.value());
     if let (Some(field), Some(default)) = (field(config, setting), default) {

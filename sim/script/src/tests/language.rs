@@ -205,6 +205,14 @@ fn a_disk_may_name_only_its_learners() {
 }
 
 #[test]
+fn settings_can_be_reset() {
+    let timeline = opened("cluster probe=decrement prevote=true");
+    let mut config = timeline.lab().config().expect("it is a cluster").clone();
+    settings().for_each(|setting| reset(&mut config, setting));
+    assert_eq!(config, Default::default());
+}
+
+#[test]
 fn a_stale_lease_read_violates_linearizability() {
     played(
         "cluster checkquorum=true lease-reads=true clock=off\ncampaign 1\nstabilize\n\
