@@ -41,7 +41,7 @@ const read = async (given) => {
   files = given.map(([, file]) => file);
   plain = new Map();
   logs.begin(files.reduce((sum, file) => sum + file.size, 0));
-  folders = given.filter(([name]) => /\.(wal|snap|tar|tgz|gz)$/.test(name));
+  folders = given.filter(([name]) => /\.(wal|snap|tar|tgz|gz|zip|xz|bz2|zst|7z|rar)$/.test(name));
   if (folders.length > 0) {
     draw();
     if (readFolders(false)) return draw();

@@ -39,7 +39,7 @@ const filesBelow = async (entry) => {
 };
 
 /** Text that only etcd writes, also within the format of a journal or a container. Lessons and documents are archives, too. */
-const ETCD = /^(\x1f\ufffd|PK\x03\x04(?![^]*(\.raft|\[Content_Types\]|mimetype))|\ufffd7zXZ)|etcdserver|etcdmain|rafthttp|"logger":"raft"|etcd\[\d+\]:/;
+const ETCD = /^(\x1f\ufffd|PK\x03\x04(?![^]*(\.raft|\[Content_Types\]|mimetype))|\ufffd7zXZ)|member\/(wal|snap)\/.*ustar|etcdserver|etcdmain|rafthttp|"logger":"raft"|etcd\[\d+\]:/;
 
 /** Whether files are logs of etcd, judged by the beginning of the first ones. Compressed files can be nothing else here. */
 export const areLogs = async (files) => {

@@ -11,7 +11,7 @@ use std::path::PathBuf;
 
 #[derive(Debug, Args)]
 pub struct Options {
-    /// The data folder of each member, or its files; as they are, or packed as `.gz` or `.tar.gz`.
+    /// The data folder of each member, or its files; as they are, or packed as `.gz`, `.tar.gz` or `.zip`.
     #[arg(required = true, value_name = "MEMBER")]
     members: Vec<PathBuf>,
     /// What is printed.
@@ -35,17 +35,21 @@ enum Format {
 pub fn run(options: &Options) -> Result<Outcome, Outcome> {
     let mut reader = Reader::new(options.values || options.format == Format::Json);
     for member in &options.members {
-        let found = files::find(member, &["wal", "snap", "gz", "tgz", "tar"]);
+        let found = files::find(member, &["wal", "snap", "gz", "tgz", "tar", "zip"]);
         for path in found.map_err(|error| impossible(&error.path, &error.reason))? {
             let mut file =
                 File::open(&path).map_err(|error| impossible(&path, &error.to_string()))?;
-            let read = reader.add(&path.to_string_lossy(), &mut file);
-            read.map_err(|error| impossible(&path, &error.to_string()))?;
+            reader.add(&path.to_string_lossy(), &mut file);
         }
     }
     let cluster = reader
         .finish()
         .map_err(|[reason, _]| Outcome::Failed.because(reason))?;
+    if options.format != Format::Text {
+        for [trouble, _] in cluster.troubles() {
+            eprintln!("{trouble}");
+        }
+    }
     let printed = match options.format {
         Format::Text => text(&cluster),
         Format::Json => format!("{}\n", json(&cluster)),

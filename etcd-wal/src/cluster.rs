@@ -12,6 +12,8 @@ pub struct Cluster {
     /// Up to which index all logs agree.
     pub agree: Index,
     pub(crate) names: BTreeMap<u64, String>,
+    /// Files that were left out, wholly or in part, and why.
+    pub(crate) unread: Vec<Words>,
 }
 
 /// A text in English and in Chinese.
@@ -21,6 +23,7 @@ impl Cluster {
     pub(crate) fn new(
         mut members: Vec<Member>,
         names: BTreeMap<u64, String>,
+        unread: Vec<Words>,
     ) -> Result<Self, Words> {
         for at in 1..members.len() {
             let (first, member) = (&members[0], &members[at]);
@@ -56,6 +59,7 @@ impl Cluster {
             members,
             agree,
             names,
+            unread,
         })
     }
 

@@ -12,6 +12,7 @@ mod protobuf;
 mod reader;
 mod records;
 mod script;
+mod unpack;
 mod verdict;
 
 pub use cluster::{Cluster, Words};

@@ -131,6 +131,8 @@ impl Member {
     /// Reads the files in order, as a start of etcd does (`wal.ReadAll`). `saved` are its snapshot files.
     pub(crate) fn new(name: String, mut segments: Vec<Segment>, saved: &[Snapshot]) -> Self {
         segments.sort_by_key(|segment| segment.number);
+        // A file beside its packed copy.
+        segments.dedup_by_key(|segment| (segment.number, segment.sums));
         let mut member = Self {
             name,
             ..Self::default()

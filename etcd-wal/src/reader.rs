@@ -3,7 +3,7 @@ use crate::cluster::{Cluster, Words};
 use crate::entry::name_at;
 use crate::member::{Member, Segment};
 use crate::protobuf::fields;
-use flate2::read::MultiGzDecoder;
+use crate::unpack;
 use raft_core::Snapshot;
 use std::collections::BTreeMap;
 use std::io::{self, Read};
@@ -18,6 +18,7 @@ pub struct Reader {
     /// By the folder that holds `member`, or just files.
     folders: BTreeMap<String, (Vec<Segment>, Vec<Snapshot>)>,
     names: BTreeMap<u64, String>,
+    unread: Vec<Words>,
 }
 
 impl Reader {
@@ -40,23 +41,27 @@ impl Reader {
             .all(|(segments, _)| segments.is_empty())
     }
 
-    /// Reads a file of a member, or an archive; others are left alone. `path` tells what it is, and whose.
-    pub fn add(&mut self, path: &str, from: &mut dyn Read) -> io::Result<()> {
-        if let Some(inner) = path.strip_suffix(".gz") {
-            return self.add(inner, &mut MultiGzDecoder::new(from));
+    /// Reads a file of a member, or an archive; others are left alone. `path` tells what it is, and whose. What cannot be read to its
+    /// end is named among the notes.
+    pub fn add(&mut self, path: &str, from: &mut dyn Read) {
+        let path = &path.replace('\\', "/");
+        if let Err(why) = unpack::files(path, from, 0, &mut |path, from| self.add_plain(path, from))
+        {
+            self.unread.push([
+                format!(
+                    "{path} cannot be read to its end: {why}. Copy it again, or unpack it first."
+                ),
+                format!("{path} 无法读完（{why}）。请重新复制，或先解压。"),
+            ]);
         }
-        if let Some(inner) = path.strip_suffix(".tgz") {
-            return self.add(&format!("{inner}.tar"), &mut MultiGzDecoder::new(from));
-        }
-        if path.ends_with(".tar") {
-            for entry in tar::Archive::new(from).entries()? {
-                let mut entry = entry?;
-                let inner = format!("{path}/{}", entry.path()?.display());
-                self.add(&inner, &mut entry)?;
-            }
+    }
+
+    fn add_plain(&mut self, path: &str, from: &mut dyn Read) -> io::Result<()> {
+        let (folder, file) = path.rsplit_once('/').unwrap_or(("", path));
+        // What macOS writes beside each file, in archives too.
+        if file.starts_with("._") {
             return Ok(());
         }
-        let (folder, file) = path.rsplit_once('/').unwrap_or(("", path));
         if file.ends_with(".wal") {
             let number = file
                 .get(..16)
@@ -81,7 +86,7 @@ impl Reader {
     ///
     /// # Errors
     /// What is missing, or why these members are no cluster.
-    pub fn finish(self) -> Result<Cluster, Words> {
+    pub fn finish(mut self) -> Result<Cluster, Words> {
         let mut members = Vec::new();
         for (folder, (segments, saved)) in self.folders {
             // The beginning of a damaged file may not say whose it is.
@@ -94,6 +99,14 @@ impl Reader {
             }
             let is_alone = by_id.len() == 1;
             for (id, segments) in by_id {
+                if id == 0 {
+                    let file = &segments[0].file;
+                    self.unread.push([
+                        format!("{file} is empty, or damaged in its first bytes: etcd does not start from it."),
+                        format!("{file} 是空的，或开头已损坏：etcd 无法由此启动。"),
+                    ]);
+                    continue;
+                }
                 let file = segments[0].file.trim_end_matches(".wal");
                 let path = if is_alone && !folder.is_empty() {
                     &folder
@@ -101,7 +114,9 @@ impl Reader {
                     file
                 };
                 let name = path.rsplit('/').next().unwrap_or_default();
-                let name = name.trim_end_matches(".tar").trim_end_matches(".etcd");
+                let name = [".zip", ".tgz", ".tar", ".etcd"]
+                    .into_iter()
+                    .fold(name, str::trim_end_matches);
                 let says_nothing =
                     name.is_empty() || name.starts_with('.') || name.starts_with("0000");
                 let name = if says_nothing {
@@ -114,10 +129,10 @@ impl Reader {
         }
         if members.is_empty() {
             let path = "m1/member/wal/0000000000000000-0000000000000000.wal";
-            return Err([
+            return Err(self.unread.pop().unwrap_or([
                 format!("no log of an etcd member; expected files such as {path}"),
                 format!("没有 etcd 成员的日志；需要 {path} 这样的文件"),
-            ]);
+            ]));
         }
         if members.len() > MAX_MEMBERS {
             let found = members.len();
@@ -126,7 +141,7 @@ impl Reader {
                 format!("有 {found} 个成员，最多 {MAX_MEMBERS} 个"),
             ]);
         }
-        Cluster::new(members, self.names)
+        Cluster::new(members, self.names, self.unread)
     }
 }
 

@@ -175,9 +175,9 @@ impl Cluster {
         ]
     }
 
-    /// What else is to be known: what is missing or damaged, and which members to keep.
-    pub fn notes(&self) -> Vec<Words> {
-        let mut notes = Vec::new();
+    /// Files that are damaged, torn or unreadable.
+    pub fn troubles(&self) -> Vec<Words> {
+        let mut notes = self.unread.clone();
         for Member {
             name, torn, damage, ..
         } in &self.members
@@ -198,6 +198,12 @@ impl Cluster {
                 ]);
             }
         }
+        notes
+    }
+
+    /// What else is to be known: what is missing or damaged, and which members to keep.
+    pub fn notes(&self) -> Vec<Words> {
+        let mut notes = self.troubles();
         notes.extend(self.open_tail());
         let mut absent: Vec<String> = self.absent().into_iter().map(|id| self.name(id)).collect();
         absent.sort_unstable();

@@ -44,7 +44,7 @@ fn files(name: &str) -> Vec<(String, Vec<u8>)> {
 fn read(files: &[(String, Vec<u8>)]) -> Cluster {
     let mut reader = Reader::new(true);
     for (path, bytes) in files {
-        reader.add(path, &mut &bytes[..]).expect("it can be read");
+        reader.add(path, &mut &bytes[..]);
     }
     reader.finish().expect("they are members")
 }
@@ -246,7 +246,12 @@ fn packed_folders_and_single_files_are_read() {
         .into_inner()
         .and_then(GzEncoder::finish)
         .expect("it can be packed");
-    assert_eq!(read(&[("all.tar.gz".to_owned(), packed)]).script(), plain);
+    let zip = fs::read(recording("split.zip")).expect("a file");
+    for (name, bytes) in [("all.tar (1).gz", &packed), ("all.zip", &zip)] {
+        assert_eq!(read(&[(name.to_owned(), bytes.clone())]).script(), plain);
+        let cut = read(&[(name.to_owned(), bytes[..bytes.len() * 3 / 4].to_vec())]);
+        assert!(notes(&cut).starts_with(&format!("{name} cannot be read to its end")));
+    }
     let single = files("split")
         .into_iter()
         .filter(|(path, _)| path.ends_with(".wal"));
@@ -254,6 +259,21 @@ fn packed_folders_and_single_files_are_read() {
         .map(|(path, bytes)| (format!("{}.wal", &path[..2]), bytes))
         .collect();
     assert_eq!(read(&single).headline(), read(&files("split")).headline());
+}
+
+#[test]
+fn copies_and_files_of_a_mac_are_no_damage() {
+    let mut all = [files("split"), files("split")].concat();
+    all.push(("m1/member/wal/._0.wal".to_owned(), b"Mac OS X".to_vec()));
+    assert_eq!(notes(&read(&all)), notes(&read(&files("split"))));
+}
+
+#[test]
+fn a_file_without_a_beginning_is_named_and_the_others_are_shown() {
+    for cluster in [changed(Vec::clear), changed(|wal| wal[9..30].fill(b'x'))] {
+        assert_eq!(cluster.headline()[0], "m2 and m3 have the same log.");
+        assert!(notes(&cluster).starts_with(&format!("m1/{WAL} is empty, or damaged")));
+    }
 }
 
 /// As a crash leaves it: cut short, or with a sector that was never written.
@@ -315,11 +335,12 @@ fn other_files_and_other_clusters_are_refused() {
     let refused = |files: &[(&str, &[u8])]| {
         let mut reader = Reader::new(false);
         for (path, mut bytes) in files.iter().copied() {
-            reader.add(path, &mut bytes).expect("it can be read");
+            reader.add(path, &mut bytes);
         }
         reader.finish().expect_err("they are no cluster")[0].clone()
     };
     assert!(refused(&[("notes.txt", b"x")]).starts_with("no log of an etcd member"));
+    assert!(refused(&[("m1.tar.xz", b"\xfd7zXZ")]).contains("only gz, tar and zip"));
     let [split, members] = ["split", "members"]
         .map(|name| fs::read(recording(name).join("m1").join(WAL)).expect("a file"));
     let paths = [format!("a/{WAL}"), format!("b/{WAL}")];

@@ -78,8 +78,7 @@ impl Logs {
     pub fn add(&mut self, name: &str, source: &Source) {
         // Each read costs the browser milliseconds, however small it is.
         let mut source = BufReader::with_capacity(4 << 20, source);
-        // What cannot be read is missing, and named as such.
-        let _ = self.members.add(name, &mut source);
+        self.members.add(name, &mut source);
     }
 
     /// Shows the members; returns whether there are any.
