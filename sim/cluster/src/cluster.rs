@@ -22,7 +22,7 @@ use crate::event::{Event, Violation};
 use crate::host::{Actor, Host};
 use crate::input::{Input, MessageId, Refusal, RequestId};
 use crate::invariants::Checker;
-use crate::network::{MessageState, Network};
+use crate::network::Network;
 use crate::prng::Prng;
 use crate::rule::Rules;
 use crate::view::{CellView, LinkView, MessageView, NetworkFault, NodeView, RequestView};
@@ -88,24 +88,21 @@ impl Cluster {
         let host = |id: &NodeId| Host::new(*id, config.host_config(*id), seed);
         let hosts: Vec<Host> = (1..=config.nodes()).map(|id| host(&id)).collect();
         let delays = Prng::stream(seed, NETWORK_STREAM);
+        let (clock, rules) = (config.clock, config.link_rules());
+        let network = Network::new(delays, rules, clock, config.snapshot_ms_per_kib);
         let mut cluster = Self {
             now_ms: 0,
-            network: Box::new(
-                Network::new(delays, config.link_rules(), config.clock)
-                    .with_transfers(config.snapshot_ms_per_kib),
-            ),
+            network: Box::new(network),
             clients: Box::new(Clients::new(config.retry_policy(), config.clock)),
             checker: Checker::new(&Hosts(&hosts)),
             violations: Vec::new(),
             hosts,
             config: Box::new(config),
         };
-        let clock = cluster.config.clock;
         cluster.load_disks();
-        cluster
-            .hosts
-            .iter_mut()
-            .for_each(|host| host.set_clock(clock, 0));
+        for host in &mut cluster.hosts {
+            host.set_clock(clock, 0);
+        }
         Ok(cluster)
     }
 
@@ -248,7 +245,7 @@ impl Cluster {
 
     /// The directed links that are cut, in order.
     pub fn cuts(&self) -> Vec<(NodeId, NodeId)> {
-        self.network.cuts().collect()
+        self.network.links.cuts().collect()
     }
 
     /// Every directed link, in order.
@@ -258,7 +255,7 @@ impl Cluster {
             .clone()
             .flat_map(|from| nodes.clone().map(move |to| (from, to)));
         ends.filter(|(from, to)| from != to)
-            .map(|(from, to)| self.network.link_view(from, to))
+            .map(|(from, to)| self.network.links.view(from, to))
             .collect()
     }
 
@@ -327,16 +324,6 @@ impl Cluster {
         }
     }
 
-    fn check_link(&self, from: NodeId, to: NodeId) -> Result<(), Refusal> {
-        self.existing(from)?;
-        self.existing(to)?;
-        if from == to {
-            Err(Refusal::NoSuchLink { from, to })
-        } else {
-            Ok(())
-        }
-    }
-
     /// The host of an id that was checked to exist.
     fn host(&mut self, node: NodeId) -> &mut Host {
         &mut self.hosts[node as usize - 1]
@@ -349,10 +336,8 @@ impl Cluster {
     }
 
     fn is_isolated(&self, node: NodeId) -> bool {
-        self.hosts.len() > 1
-            && self
-                .links_of(node)
-                .all(|(from, to)| self.network.is_cut(from, to))
+        let is_cut = |link| self.network.links.is_cut(link);
+        self.hosts.len() > 1 && self.links_of(node).all(is_cut)
     }
 
     fn next_due(&self) -> Option<(u64, Due)> {

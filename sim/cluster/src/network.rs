@@ -6,7 +6,6 @@
 mod faults;
 mod links;
 
-pub(crate) use faults::MessageState;
 pub(crate) use links::Rules;
 
 use crate::event::{Event, LossReason, NetworkEvent};
@@ -51,7 +50,7 @@ impl Envelope {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Network {
     draws: Prng,
-    links: Links,
+    pub(crate) links: Links,
     /// Whether arrivals are scheduled.
     clock: bool,
     flying: BTreeMap<MessageId, Envelope>,
@@ -66,7 +65,7 @@ pub(crate) struct Network {
 }
 
 impl Network {
-    pub(crate) fn new(draws: Prng, rules: Rules, clock: bool) -> Self {
+    pub(crate) fn new(draws: Prng, rules: Rules, clock: bool, snapshot_ms_per_kib: u64) -> Self {
         Self {
             draws,
             links: Links::new(rules),
@@ -75,14 +74,7 @@ impl Network {
             arrivals: BTreeSet::new(),
             link_busy_ms: BTreeMap::new(),
             sent: 0,
-            snapshot_ms_per_kib: 0,
-        }
-    }
-
-    pub(crate) fn with_transfers(self, snapshot_ms_per_kib: u64) -> Self {
-        Self {
             snapshot_ms_per_kib,
-            ..self
         }
     }
 
@@ -97,44 +89,34 @@ impl Network {
         };
         if let Some(reason) = lost {
             self.sent += 1;
-            let view = shared_view(MessageId(self.sent), &Arc::new(message), now_ms, now_ms);
+            let message = shared_view(MessageId(self.sent), &Arc::new(message), now_ms, now_ms);
             events.push(Event::Network(NetworkEvent::Sent {
-                message: view.clone(),
+                message: message.clone(),
             }));
-            events.push(Event::Network(NetworkEvent::Lost {
-                message: view,
-                reason,
-            }));
+            events.push(Event::Network(NetworkEvent::Lost { message, reason }));
             return;
         }
-        let message = Arc::new(message);
-        let copy = self.chance(rules.duplication).then(|| message.clone());
-        let of = self.launch(message, now_ms);
-        events.extend(
-            self.view(of)
-                .map(|message| Event::Network(NetworkEvent::Sent { message })),
-        );
-        if let Some(copy) = copy {
-            let id = self.launch(copy, now_ms);
-            self.push_duplicated(id, of, true, events);
+        let twice = self.chance(rules.duplication);
+        let message = self.launch(Arc::new(message), now_ms);
+        let id = message.id;
+        events.push(Event::Network(NetworkEvent::Sent { message }));
+        if twice {
+            self.duplicate(id, true, now_ms, events);
         }
     }
 
     /// Puts a message on its link.
-    fn launch(&mut self, message: Arc<Message>, now_ms: u64) -> MessageId {
+    fn launch(&mut self, message: Arc<Message>, now_ms: u64) -> MessageView {
         self.sent += 1;
         let id = MessageId(self.sent);
         let link = (message.from, message.to);
         let held = self.links.is_held(link);
-        let due_ms = if self.clock && !held {
-            match &message.snapshot {
+        let mut due_ms = now_ms;
+        if self.clock && !held {
+            due_ms = match &message.snapshot {
                 Some(snapshot) => self.schedule_transfer(link, snapshot.data.len(), now_ms),
                 None => self.schedule(link, now_ms),
-            }
-        } else {
-            now_ms
-        };
-        if self.clock && !held {
+            };
             self.arrivals.insert((due_ms, id));
         }
         let envelope = Envelope {
@@ -143,8 +125,9 @@ impl Network {
             due_ms,
             held,
         };
+        let view = envelope.view(id);
         self.flying.insert(id, envelope);
-        id
+        view
     }
 
     pub(crate) fn take(&mut self, id: MessageId) -> Option<Envelope> {
@@ -153,12 +136,9 @@ impl Network {
         Some(envelope)
     }
 
-    pub(crate) fn message_state(&self, id: MessageId) -> MessageState {
-        match self.flying.get(&id) {
-            None => MessageState::Gone,
-            Some(envelope) if envelope.held => MessageState::Held,
-            Some(_) => MessageState::Flying,
-        }
+    /// `None` if the message is not in flight.
+    pub(crate) fn is_held(&self, id: MessageId) -> Option<bool> {
+        Some(self.flying.get(&id)?.held)
     }
 
     /// The next arrival.
@@ -182,10 +162,6 @@ impl Network {
     /// The message at a position, in order of sending.
     pub(crate) fn at(&self, position: usize) -> Option<MessageId> {
         self.flying.keys().nth(position).copied()
-    }
-
-    pub(crate) fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
-        self.links.is_cut((from, to))
     }
 
     /// Starts or stops the scheduling of arrivals. A start gives the messages in flight new delays, in their order.

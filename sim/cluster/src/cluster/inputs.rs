@@ -1,8 +1,7 @@
 //! The inputs of a cluster, one by one.
 use super::{Cluster, Due, Step};
-use crate::event::{Event, LabEvent, LossReason, NetworkEvent};
+use crate::event::{Event, LabEvent};
 use crate::host::{Actor, Host};
-use crate::input::MessageId;
 use raft_core::{NodeId, ProbeStrategy};
 
 impl Cluster {
@@ -64,76 +63,12 @@ impl Cluster {
         }
     }
 
-    pub(super) fn arrive(&mut self, id: MessageId, step: &mut Step) {
-        let Some(envelope) = self.network.take(id) else {
-            return;
-        };
-        let (from, to) = envelope.link();
-        let lost = match self.network.is_cut(from, to) {
-            true => Some(LossReason::Cut),
-            false => self.running(to).is_err().then_some(LossReason::Down),
-        };
-        if let Some(reason) = lost {
-            let message = envelope.view(id);
-            step.events
-                .push(Event::Network(NetworkEvent::Lost { message, reason }));
-        } else if self.host(to).is_paused() {
-            let (view, message) = (envelope.view(id), envelope.into_message());
-            self.on(to, step, |host, events| host.queue(message, view, events));
-        } else {
-            let message = envelope.view(id);
-            step.events
-                .push(Event::Network(NetworkEvent::Delivered { message }));
-            let message = envelope.into_message();
-            self.on(to, step, |host, events| host.step(message, events));
-        }
-    }
-
-    pub(super) fn lose(&mut self, id: MessageId, reason: LossReason, step: &mut Step) {
-        let lost = self.network.take(id).map(|envelope| {
-            Event::Network(NetworkEvent::Lost {
-                message: envelope.view(id),
-                reason,
-            })
-        });
-        step.events.extend(lost);
-    }
-
     pub(super) fn restart(&mut self, node: NodeId, step: &mut Step) {
         let (clock, now_ms) = (self.config.clock, self.now_ms);
         self.on(node, step, |host, events| {
             host.restart(events);
             host.set_clock(clock, now_ms);
         });
-    }
-
-    pub(super) fn cut(&mut self, from: NodeId, to: NodeId, step: &mut Step) {
-        if self.network.cut(from, to) {
-            step.events
-                .push(Event::Network(NetworkEvent::LinkCut { from, to }));
-        }
-    }
-
-    pub(super) fn uncut(&mut self, from: NodeId, to: NodeId, step: &mut Step) {
-        if self.network.uncut(from, to) {
-            step.events
-                .push(Event::Network(NetworkEvent::LinkRestored { from, to }));
-        }
-    }
-
-    pub(super) fn isolate(&mut self, node: NodeId, step: &mut Step) {
-        let cut = self
-            .links_of(node)
-            .filter(|(from, to)| self.network.cut(*from, *to))
-            .count();
-        if cut > 0 {
-            step.events
-                .push(Event::Network(NetworkEvent::Isolated { node }));
-        }
-    }
-
-    pub(super) fn heal(&mut self, step: &mut Step) {
-        self.network.heal(self.now_ms, &mut step.events);
     }
 
     pub(super) fn set_probe(&mut self, strategy: ProbeStrategy, step: &mut Step) {

@@ -1,7 +1,7 @@
-//! Inputs on messages and links.
+//! Inputs on messages and links, and what a cut, a crash or a pause does to a message that arrives.
 use super::config::MAX_MS;
 use super::settings::check_number;
-use super::{Cluster, MessageState, Step};
+use super::{Cluster, Step};
 use crate::event::{Event, LossReason, NetworkEvent};
 use crate::input::{MessageId, MessageInput, NetworkInput, Refusal};
 use raft_core::NodeId;
@@ -12,11 +12,9 @@ impl Cluster {
         message: MessageId,
         input: MessageInput,
     ) -> Result<(), Refusal> {
-        let state = match self.network.message_state(message) {
-            MessageState::Gone => return Err(Refusal::UnknownMessage { message }),
-            state => state,
+        let Some(held) = self.network.is_held(message) else {
+            return Err(Refusal::UnknownMessage { message });
         };
-        let held = state == MessageState::Held;
         match input {
             MessageInput::Deliver | MessageInput::Drop | MessageInput::Duplicate => Ok(()),
             MessageInput::Release if held => Ok(()),
@@ -39,11 +37,41 @@ impl Cluster {
         let (now_ms, events) = (self.now_ms, &mut step.events);
         match input {
             MessageInput::Deliver => self.arrive(message, step),
-            MessageInput::Drop => self.lose(message, LossReason::Dropped, step),
+            MessageInput::Drop => {
+                if let Some(envelope) = self.network.take(message) {
+                    let (message, reason) = (envelope.view(message), LossReason::Dropped);
+                    events.push(Event::Network(NetworkEvent::Lost { message, reason }));
+                }
+            }
             MessageInput::Hold => self.network.hold(message, events),
             MessageInput::Release => self.network.release(message, now_ms, events),
-            MessageInput::Duplicate => self.network.duplicate(message, now_ms, events),
+            MessageInput::Duplicate => self.network.duplicate(message, false, now_ms, events),
             MessageInput::Delay { ms } => self.network.delay(message, ms, events),
+        }
+    }
+
+    pub(super) fn arrive(&mut self, id: MessageId, step: &mut Step) {
+        let Some(envelope) = self.network.take(id) else {
+            return;
+        };
+        let (from, to) = envelope.link();
+        let lost = match self.network.links.is_cut((from, to)) {
+            true => Some(LossReason::Cut),
+            false => self.running(to).is_err().then_some(LossReason::Down),
+        };
+        if let Some(reason) = lost {
+            let message = envelope.view(id);
+            step.events
+                .push(Event::Network(NetworkEvent::Lost { message, reason }));
+        } else if self.host(to).is_paused() {
+            let (view, message) = (envelope.view(id), envelope.into_message());
+            self.on(to, step, |host, events| host.queue(message, view, events));
+        } else {
+            let message = envelope.view(id);
+            step.events
+                .push(Event::Network(NetworkEvent::Delivered { message }));
+            let message = envelope.into_message();
+            self.on(to, step, |host, events| host.step(message, events));
         }
     }
 
@@ -59,23 +87,43 @@ impl Cluster {
     }
 
     pub(super) fn apply_to_network(&mut self, input: &NetworkInput, step: &mut Step) {
-        match input {
-            NetworkInput::Cut { from, to } => self.cut(*from, *to, step),
-            NetworkInput::Uncut { from, to } => self.uncut(*from, *to, step),
-            NetworkInput::Isolate { node } => self.isolate(*node, step),
-            NetworkInput::Partition { groups } => {
-                if self.network.partition(groups) {
-                    let groups = groups.clone();
-                    step.events
-                        .push(Event::Network(NetworkEvent::Partitioned { groups }));
-                }
+        let (now_ms, events) = (self.now_ms, &mut step.events);
+        let links = &mut self.network.links;
+        let (changed, event) = match input.clone() {
+            NetworkInput::Cut { from, to } => (
+                links.set_cut((from, to), true),
+                NetworkEvent::LinkCut { from, to },
+            ),
+            NetworkInput::Uncut { from, to } => (
+                links.set_cut((from, to), false),
+                NetworkEvent::LinkRestored { from, to },
+            ),
+            NetworkInput::Isolate { node } => {
+                let own = self.links_of(node);
+                let cut = own.filter(|link| self.network.links.set_cut(*link, true));
+                (cut.count() > 0, NetworkEvent::Isolated { node })
             }
+            NetworkInput::Partition { groups } => (
+                links.partition(&groups),
+                NetworkEvent::Partitioned { groups },
+            ),
             NetworkInput::HoldLink { from, to, on } => {
-                let events = &mut step.events;
-                self.network
-                    .hold_link((*from, *to), *on, self.now_ms, events);
+                return self.network.hold_link((from, to), on, now_ms, events);
             }
-            NetworkInput::Heal => self.heal(step),
+            NetworkInput::Heal => return self.network.heal(now_ms, events),
+        };
+        if changed {
+            events.push(Event::Network(event));
+        }
+    }
+
+    pub(super) fn check_link(&self, from: NodeId, to: NodeId) -> Result<(), Refusal> {
+        self.existing(from)?;
+        self.existing(to)?;
+        if from == to {
+            Err(Refusal::NoSuchLink { from, to })
+        } else {
+            Ok(())
         }
     }
 

@@ -35,7 +35,7 @@ impl Cluster {
             Setting::Probe(strategy) => self.set_probe(*strategy, step),
             Setting::Rule { rule, on } => self.set_rule(*rule, *on, step),
             Setting::Link { link, settings } => {
-                if self.network.set_link(*link, settings) {
+                if self.network.links.set(*link, settings) {
                     step.events.push(Event::Network(NetworkEvent::LinkSet {
                         link: *link,
                         settings: *settings,

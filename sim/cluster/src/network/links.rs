@@ -1,6 +1,6 @@
 //! The state of the directed links.
 use crate::input::LinkSettings;
-use crate::view::NetworkFault;
+use crate::view::{LinkView, NetworkFault};
 use raft_core::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -32,7 +32,7 @@ impl Rules {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Links {
+pub(crate) struct Links {
     /// The initial rules of all links.
     initial: Rules,
     /// The rules of links without their own.
@@ -44,7 +44,7 @@ pub(super) struct Links {
 }
 
 impl Links {
-    pub(super) fn new(initial: Rules) -> Self {
+    pub(crate) fn new(initial: Rules) -> Self {
         Self {
             initial,
             common: initial,
@@ -54,24 +54,38 @@ impl Links {
         }
     }
 
-    pub(super) fn rules(&self, link: Link) -> Rules {
+    pub(crate) fn rules(&self, link: Link) -> Rules {
         self.own.get(&link).copied().unwrap_or(self.common)
     }
 
-    pub(super) fn is_cut(&self, link: Link) -> bool {
+    pub(crate) fn is_cut(&self, link: Link) -> bool {
         self.cuts.contains(&link)
     }
 
-    pub(super) fn is_held(&self, link: Link) -> bool {
+    pub(crate) fn is_held(&self, link: Link) -> bool {
         self.held.contains(&link)
     }
 
-    pub(super) fn cuts(&self) -> impl Iterator<Item = Link> + '_ {
+    pub(crate) fn cuts(&self) -> impl Iterator<Item = Link> + '_ {
         self.cuts.iter().copied()
     }
 
+    pub(crate) fn view(&self, from: NodeId, to: NodeId) -> LinkView {
+        let rules = self.rules((from, to));
+        LinkView {
+            from,
+            to,
+            cut: self.is_cut((from, to)),
+            held: self.is_held((from, to)),
+            delay_ms: rules.delay_ms,
+            loss: rules.loss,
+            duplication: rules.duplication,
+            reorder: rules.reorder,
+        }
+    }
+
     /// Cuts or restores a link; `false` if nothing changed.
-    pub(super) fn set_cut(&mut self, link: Link, on: bool) -> bool {
+    pub(crate) fn set_cut(&mut self, link: Link, on: bool) -> bool {
         if on {
             self.cuts.insert(link)
         } else {
@@ -79,8 +93,23 @@ impl Links {
         }
     }
 
+    /// Cuts the links between groups and restores those within them; `false` if nothing changed.
+    pub(crate) fn partition(&mut self, groups: &[Vec<NodeId>]) -> bool {
+        let mut changed = false;
+        for (at, group) in groups.iter().enumerate() {
+            for from in group {
+                for (other_at, other) in groups.iter().enumerate() {
+                    for to in other.iter().filter(|to| *to != from) {
+                        changed |= self.set_cut((*from, *to), at != other_at);
+                    }
+                }
+            }
+        }
+        changed
+    }
+
     /// Lets a link hold everything, or no longer; `false` if nothing changed.
-    pub(super) fn set_held(&mut self, link: Link, on: bool) -> bool {
+    pub(crate) fn set_held(&mut self, link: Link, on: bool) -> bool {
         if on {
             self.held.insert(link)
         } else {
@@ -89,7 +118,7 @@ impl Links {
     }
 
     /// Changes the rules of one link, or of all links including those with their own; `false` if nothing changed.
-    pub(super) fn set(&mut self, link: Option<Link>, settings: &LinkSettings) -> bool {
+    pub(crate) fn set(&mut self, link: Option<Link>, settings: &LinkSettings) -> bool {
         let before = (self.common, self.own.clone());
         match link {
             Some(link) => {
@@ -109,7 +138,7 @@ impl Links {
     }
 
     /// Restores the initial state; `false` if nothing changed.
-    pub(super) fn heal(&mut self) -> bool {
+    pub(crate) fn heal(&mut self) -> bool {
         let healed = Self::new(self.initial);
         let changed = *self != healed;
         *self = healed;
@@ -117,7 +146,7 @@ impl Links {
     }
 
     /// Everything that [`heal`](Self::heal) would undo.
-    pub(super) fn faults(&self) -> Vec<NetworkFault> {
+    pub(crate) fn faults(&self) -> Vec<NetworkFault> {
         let common = self.common;
         let all = (common != self.initial).then(|| NetworkFault::Rules {
             link: None,
@@ -127,10 +156,7 @@ impl Links {
             link: Some(*link),
             settings: settings_of(*rules),
         });
-        let cuts = self
-            .cuts
-            .iter()
-            .map(|&(from, to)| NetworkFault::Cut { from, to });
+        let cuts = self.cuts().map(|(from, to)| NetworkFault::Cut { from, to });
         let held = self
             .held
             .iter()
