@@ -11,7 +11,7 @@ mod open;
 
 pub(crate) use open::{OpenRequest, Step, Wait};
 
-use crate::cluster::RETRY_MS;
+use crate::cluster::{ClusterConfig, RETRY_MS};
 use crate::input::{Request, RequestId};
 use crate::kv::{Kv, Tag};
 use crate::linearizability::Search;
@@ -24,16 +24,11 @@ use std::sync::Arc;
 /// Client id in the tags of commands: there is one client, with any number of open requests.
 const CLIENT: u64 = 1;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct RetryPolicy {
-    /// How long a client waits for an answer, ms; 0 = forever.
-    pub(crate) timeout_ms: u64,
-    pub(crate) retries: u32,
-}
-
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Clients {
-    policy: RetryPolicy,
+    /// How long a client waits for an answer, ms; 0 = forever.
+    timeout_ms: u64,
+    retries: u32,
     /// Whether the virtual clock runs.
     clock: bool,
     request_count: u64,
@@ -53,18 +48,12 @@ pub(crate) struct Clients {
 }
 
 impl Clients {
-    pub(crate) fn new(policy: RetryPolicy, clock: bool) -> Self {
+    pub(crate) fn new(config: &ClusterConfig) -> Self {
         Self {
-            policy,
-            clock,
-            request_count: 0,
-            moments: 0,
-            open: BTreeMap::new(),
-            timers: BTreeSet::new(),
-            done: Vector::new(),
-            newest: Kv::default(),
-            searches: BTreeMap::new(),
-            not_judged: 0,
+            timeout_ms: config.client_timeout_ms,
+            retries: config.client_retries,
+            clock: config.clock,
+            ..Self::default()
         }
     }
 
@@ -73,13 +62,15 @@ impl Clients {
         self.newest = Kv::after(index);
     }
 
-    pub(crate) fn policy(&self) -> RetryPolicy {
-        self.policy
+    pub(crate) fn policy(&self) -> (u64, u32) {
+        (self.timeout_ms, self.retries)
     }
 
     /// Returns whether it changed.
-    pub(crate) fn set_policy(&mut self, policy: RetryPolicy) -> bool {
-        std::mem::replace(&mut self.policy, policy) != policy
+    pub(crate) fn set_policy(&mut self, timeout_ms: u64, retries: u32) -> bool {
+        let changed = self.policy() != (timeout_ms, retries);
+        (self.timeout_ms, self.retries) = (timeout_ms, retries);
+        changed
     }
 
     pub(crate) fn ask(&mut self, node: NodeId, request: &Request, now_ms: u64) -> RequestId {
@@ -124,7 +115,7 @@ impl Clients {
     pub(crate) fn wait(&mut self, id: RequestId, wait: Wait, now_ms: u64) {
         let delay_ms = match wait {
             Wait::Retry(_) => RETRY_MS,
-            Wait::Entry | Wait::ReadState => self.policy.timeout_ms,
+            Wait::Entry | Wait::ReadState => self.timeout_ms,
             // The timeout of the read keeps running.
             Wait::Applied(_) => 0,
         };
@@ -152,7 +143,7 @@ impl Clients {
 
     pub(crate) fn may_retry(&self, id: RequestId) -> bool {
         let attempts = self.open.get(&id).map_or(0, |open| open.view.attempts);
-        self.clock && attempts <= self.policy.retries
+        self.clock && attempts <= self.retries
     }
 
     pub(crate) fn end(

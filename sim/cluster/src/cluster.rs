@@ -93,7 +93,7 @@ impl Cluster {
         let mut cluster = Self {
             now_ms: 0,
             network: Box::new(network),
-            clients: Box::new(Clients::new(config.retry_policy(), config.clock)),
+            clients: Box::new(Clients::new(&config)),
             checker: Checker::new(&Hosts(&hosts)),
             violations: Vec::new(),
             hosts,
@@ -131,8 +131,7 @@ impl Cluster {
 
     /// Client timeout, ms (0 = forever), and number of retries.
     pub fn retry_policy(&self) -> (u64, u32) {
-        let policy = self.clients.policy();
-        (policy.timeout_ms, policy.retries)
+        self.clients.policy()
     }
 
     /// Applies an input and returns its events; an input that cannot be applied changes nothing.

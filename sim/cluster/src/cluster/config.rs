@@ -1,5 +1,4 @@
 //! All numbers of a cluster with their defaults and limits: timeouts, delays, durations of disks, retries.
-use crate::clients::RetryPolicy;
 use crate::disk::Disk;
 use crate::host::HostConfig;
 use crate::input::Setting;
@@ -274,13 +273,6 @@ impl ClusterConfig {
             loss: self.loss,
             duplication: self.duplication,
             reorder: self.reorder,
-        }
-    }
-
-    pub(super) fn retry_policy(&self) -> RetryPolicy {
-        RetryPolicy {
-            timeout_ms: self.client_timeout_ms,
-            retries: self.client_retries,
         }
     }
 

@@ -2,7 +2,7 @@
 use super::{Cluster, Due, Step};
 use crate::event::{Event, LabEvent};
 use crate::host::{Actor, Host};
-use raft_core::{NodeId, ProbeStrategy};
+use raft_core::NodeId;
 
 impl Cluster {
     /// Runs the earliest scheduled work.
@@ -69,17 +69,6 @@ impl Cluster {
             host.restart(events);
             host.set_clock(clock, now_ms);
         });
-    }
-
-    pub(super) fn set_probe(&mut self, strategy: ProbeStrategy, step: &mut Step) {
-        if self.config.probe != strategy {
-            self.config.probe = strategy;
-            self.hosts
-                .iter_mut()
-                .for_each(|host| host.set_probe(strategy));
-            step.events
-                .push(Event::Lab(LabEvent::ProbeSet { strategy }));
-        }
     }
 
     pub(super) fn switch_clock(&mut self, on: bool, step: &mut Step) {

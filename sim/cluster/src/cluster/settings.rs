@@ -1,10 +1,8 @@
 //! Settings of the running cluster.
 use super::config::{MAX_MS, MAX_RETRIES};
 use super::{Cluster, Step};
-use crate::clients::RetryPolicy;
-use crate::event::{Event, LabEvent, NetworkEvent};
+use crate::event::{Event, LabEvent, NetworkEvent, SettingEffect};
 use crate::input::{LinkSettings, Refusal, Setting};
-use crate::rule::Rule;
 
 impl Cluster {
     pub(super) fn check_setting(&self, setting: &Setting) -> Result<(), Refusal> {
@@ -31,77 +29,61 @@ impl Cluster {
 
     /// Applies a setting; emits an event only if something changed.
     pub(super) fn set(&mut self, setting: &Setting, step: &mut Step) {
-        match setting {
-            Setting::Probe(strategy) => self.set_probe(*strategy, step),
-            Setting::Rule { rule, on } => self.set_rule(*rule, *on, step),
-            Setting::Link { link, settings } => {
-                if self.network.links.set(*link, settings) {
-                    step.events.push(Event::Network(NetworkEvent::LinkSet {
-                        link: *link,
-                        settings: *settings,
-                    }));
-                }
-            }
+        let changed = match setting {
+            Setting::Link { link, settings } => self.network.links.set(*link, settings),
             Setting::Client {
                 timeout_ms,
                 retries,
-            } => {
-                let (timeout_ms, retries) = (*timeout_ms, *retries);
-                if self.clients.set_policy(RetryPolicy {
-                    timeout_ms,
-                    retries,
-                }) {
-                    step.events.push(Event::Lab(LabEvent::ClientSet {
-                        timeout_ms,
-                        retries,
-                    }));
-                }
+            } => self.clients.set_policy(*timeout_ms, *retries),
+            Setting::Fsync { node: Some(id), .. } | Setting::Tick { node: Some(id), .. } => {
+                self.host(*id).set(setting)
             }
-            setting => self.set_hosts(setting, step),
-        }
-    }
-
-    fn set_rule(&mut self, rule: Rule, on: bool, step: &mut Step) {
-        if self.config.rules.holds(rule) == on {
-            return;
-        }
-        self.config.rules.set(rule, on);
-        for host in &mut self.hosts {
-            host.set(&Setting::Rule { rule, on });
-        }
-        step.events.push(Event::Lab(LabEvent::RuleSet { rule, on }));
-    }
-
-    fn set_hosts(&mut self, setting: &Setting, step: &mut Step) {
-        let only = match setting {
-            Setting::Fsync { node, .. } | Setting::Tick { node, .. } => *node,
-            _ => None,
+            _ => self.set_everywhere(setting),
         };
-        let mut changed = false;
-        if only.is_none() {
-            let config = self.config.with(setting);
-            changed = config != *self.config;
-            *self.config = config;
-        }
-        let mut effect = None;
-        for host in &mut self.hosts {
-            if only.is_none_or(|node| node == host.id()) {
-                let (new, when) = host.set(setting);
-                changed |= new;
-                effect = Some(when);
-            }
-        }
-        if let Setting::Supervisor(_) = setting {
-            let at_ms = self.supervisor_ms();
-            self.hosts.iter_mut().for_each(|host| host.supervise(at_ms));
-        }
-        if let Some(effect) = effect.filter(|_| changed) {
-            step.events.push(Event::Lab(LabEvent::SettingChanged {
-                setting: setting.clone(),
-                effect,
-            }));
+        if changed {
+            step.events.push(event_of(setting));
         }
     }
+
+    /// Sets something on all machines, and on those that are added later. Returns whether anything changed.
+    fn set_everywhere(&mut self, setting: &Setting) -> bool {
+        let config = self.config.with(setting);
+        let mut changed = config != *self.config;
+        *self.config = config;
+        let restart_ms = self.supervisor_ms();
+        for host in &mut self.hosts {
+            changed |= host.set(setting);
+            if let Setting::Supervisor(_) = setting {
+                host.supervise(restart_ms);
+            }
+        }
+        changed
+    }
+}
+
+fn event_of(setting: &Setting) -> Event {
+    Event::Lab(match *setting {
+        Setting::Link { link, settings } => {
+            return Event::Network(NetworkEvent::LinkSet { link, settings });
+        }
+        Setting::Probe(strategy) => LabEvent::ProbeSet { strategy },
+        Setting::Rule { rule, on } => LabEvent::RuleSet { rule, on },
+        Setting::Client {
+            timeout_ms,
+            retries,
+        } => LabEvent::ClientSet {
+            timeout_ms,
+            retries,
+        },
+        _ => LabEvent::SettingChanged {
+            setting: setting.clone(),
+            effect: match setting {
+                Setting::AsyncWrites(_) => SettingEffect::NextStart,
+                Setting::MaxInflightMsgs(_) => SettingEffect::NextTerm,
+                _ => SettingEffect::Now,
+            },
+        },
+    })
 }
 
 fn check_link_settings(settings: &LinkSettings) -> Result<(), Refusal> {

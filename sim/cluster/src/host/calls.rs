@@ -1,12 +1,12 @@
 //! Calls to raft from outside of the host, and its settings.
 use super::Host;
 use crate::cluster::Report;
-use crate::event::{Event, LogEvent, NodeEvent, SettingEffect};
+use crate::event::{Event, LogEvent, NodeEvent};
 use crate::input::Setting;
 use crate::storage::HostStorage;
 use raft_core::{
     ConfChange, ConfChangeTransition, ConfChangeV2, Message, MessageType, NONE, NodeId, Payload,
-    ProbeStrategy, Raft, ReadOnlyOption, SnapshotStatus,
+    Raft, ReadOnlyOption, SnapshotStatus,
 };
 use std::sync::Arc;
 
@@ -71,14 +71,6 @@ impl Host {
                 raw.read_index(context);
                 Ok(())
             })
-    }
-
-    /// Switches the probe strategy of the running process and of later ones.
-    pub(crate) fn set_probe(&mut self, strategy: ProbeStrategy) {
-        self.config.raft.probe_strategy = strategy;
-        if let Some(process) = &mut self.process {
-            process.raw.raft_mut().set_probe_strategy(strategy);
-        }
     }
 
     /// Proposes a membership change. A single operation without an explicit transition is sent in the V1 format, as in
@@ -151,64 +143,42 @@ impl Host {
     }
 
     /// Applies a setting to later processes, and to the running one where raft allows it. Returns whether it changed
-    /// anything, and when it takes effect.
-    pub(crate) fn set(&mut self, setting: &Setting) -> (bool, SettingEffect) {
+    /// anything.
+    pub(crate) fn set(&mut self, setting: &Setting) -> bool {
         let before = self.config.clone();
-        let effect = self.apply_setting(setting);
-        (self.config != before, effect)
-    }
-
-    fn apply_setting(&mut self, setting: &Setting) -> SettingEffect {
         let config = &mut self.config;
-        let raft = self.process.as_mut().map(|process| process.raw.raft_mut());
-        match setting {
-            Setting::Probe(strategy) => self.set_probe(*strategy),
-            Setting::PreVote(on) => {
-                config.raft.pre_vote = *on;
-                raft.into_iter().for_each(|raft| raft.set_pre_vote(*on));
-            }
-            Setting::CheckQuorum(on) => {
-                config.raft.check_quorum = *on;
-                raft.into_iter().for_each(|raft| raft.set_check_quorum(*on));
-            }
-            Setting::LeaseReads(on) => {
-                let option = match on {
-                    true => ReadOnlyOption::LeaseBased,
-                    false => ReadOnlyOption::Safe,
-                };
-                config.raft.read_only_option = option;
-                raft.into_iter()
-                    .for_each(|raft| raft.set_read_only_option(option));
-            }
-            Setting::AsyncWrites(on) => {
-                config.raft.async_storage_writes = *on;
-                return SettingEffect::NextStart;
-            }
-            Setting::MaxInflightMsgs(messages) => {
-                config.raft.max_inflight_msgs = *messages;
-                raft.into_iter()
-                    .for_each(|raft| raft.set_max_inflight_msgs(*messages));
-                return SettingEffect::NextTerm;
-            }
-            Setting::MaxSizePerMsg(bytes) => {
-                config.raft.max_size_per_msg = *bytes;
-                raft.into_iter()
-                    .for_each(|raft| raft.set_max_size_per_msg(*bytes));
-            }
+        match *setting {
+            Setting::Probe(strategy) => config.raft.probe_strategy = strategy,
+            Setting::PreVote(on) => config.raft.pre_vote = on,
+            Setting::CheckQuorum(on) => config.raft.check_quorum = on,
+            Setting::LeaseReads(true) => config.raft.read_only_option = ReadOnlyOption::LeaseBased,
+            Setting::LeaseReads(false) => config.raft.read_only_option = ReadOnlyOption::Safe,
+            Setting::AsyncWrites(on) => config.raft.async_storage_writes = on,
+            Setting::MaxInflightMsgs(messages) => config.raft.max_inflight_msgs = messages,
+            Setting::MaxSizePerMsg(bytes) => config.raft.max_size_per_msg = bytes,
             Setting::Snapshots { every, keep } => {
-                (config.snapshot_every, config.snapshot_keep) = (*every, *keep);
+                (config.snapshot_every, config.snapshot_keep) = (every, keep);
             }
-            Setting::Fsync { ms, .. } => config.fsync_ms = *ms,
-            Setting::Tick { ms, .. } => config.tick_ms = *ms,
+            Setting::Fsync { ms, .. } => config.fsync_ms = ms,
+            Setting::Tick { ms, .. } => config.tick_ms = ms,
             Setting::Rule { rule, on } => {
-                config.rules.set(*rule, *on);
+                config.rules.set(rule, on);
                 config.raft.rules = config.rules.raft();
-                let rules = config.raft.rules;
-                raft.into_iter().for_each(|raft| raft.set_rules(rules));
             }
             Setting::Link { .. } | Setting::Client { .. } | Setting::Supervisor(_) => {}
         }
-        SettingEffect::Now
+        let changed = *config != before;
+        if changed && let Some(process) = &mut self.process {
+            let raft = process.raw.raft_mut();
+            raft.set_probe_strategy(config.raft.probe_strategy);
+            raft.set_pre_vote(config.raft.pre_vote);
+            raft.set_check_quorum(config.raft.check_quorum);
+            raft.set_read_only_option(config.raft.read_only_option);
+            raft.set_max_inflight_msgs(config.raft.max_inflight_msgs);
+            raft.set_max_size_per_msg(config.raft.max_size_per_msg);
+            raft.set_rules(config.raft.rules);
+        }
+        changed
     }
 }
 
