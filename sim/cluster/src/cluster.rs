@@ -4,8 +4,8 @@
 //! ticks, client timers and restarts. [`Cluster::apply`] is the only entry point, and it is total: an input that cannot
 //! be applied changes nothing.
 mod clients;
+mod clock;
 mod config;
-mod inputs;
 mod network;
 mod nodes;
 mod reports;
@@ -19,8 +19,8 @@ pub(crate) use reports::Report;
 
 use crate::clients::Clients;
 use crate::event::{Event, Violation};
-use crate::host::{Actor, Host};
-use crate::input::{Input, MessageId, Refusal, RequestId};
+use crate::host::Host;
+use crate::input::{Input, MessageId, Refusal};
 use crate::invariants::Checker;
 use crate::network::Network;
 use crate::prng::Prng;
@@ -48,16 +48,6 @@ pub struct Cluster {
     violations: Vec<Violation>,
 }
 
-/// Scheduled work.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Due {
-    Stage(NodeId, Actor),
-    Arrival(MessageId),
-    Tick(NodeId),
-    Client(RequestId),
-    Restart(NodeId),
-}
-
 /// Effects of the input that is being applied.
 #[derive(Debug, Default)]
 struct Step {
@@ -70,14 +60,6 @@ struct Step {
     reads: Vec<ReadState>,
     /// Evidence of answers to clients that no linearization explains.
     broken: Vec<String>,
-}
-
-impl Step {
-    fn touch(&mut self, node: NodeId) {
-        if !self.touched.contains(&node) {
-            self.touched.push(node);
-        }
-    }
 }
 
 impl Cluster {
@@ -328,6 +310,14 @@ impl Cluster {
         &mut self.hosts[node as usize - 1]
     }
 
+    /// The same, for an action on it: the step has to be settled there.
+    fn touch(&mut self, node: NodeId, step: &mut Step) -> &mut Host {
+        if !step.touched.contains(&node) {
+            step.touched.push(node);
+        }
+        self.host(node)
+    }
+
     /// The directed links between a node and all others.
     fn links_of(&self, node: NodeId) -> impl Iterator<Item = (NodeId, NodeId)> + use<> {
         let others = (1..=self.hosts.len() as u64).filter(move |other| *other != node);
@@ -337,43 +327,5 @@ impl Cluster {
     fn is_isolated(&self, node: NodeId) -> bool {
         let is_cut = |link| self.network.links.is_cut(link);
         self.hosts.len() > 1 && self.links_of(node).all(is_cut)
-    }
-
-    fn next_due(&self) -> Option<(u64, Due)> {
-        let (mut stage, mut tick) = ((u64::MAX, None), (u64::MAX, None));
-        for host in &self.hosts {
-            if let Some((at_ms, actor)) = host.stage_due()
-                && (at_ms < stage.0 || stage.1.is_none())
-            {
-                stage = (at_ms, Some(Due::Stage(host.id(), actor)));
-            }
-            if let Some(at_ms) = host.tick_due_ms
-                && (at_ms < tick.0 || tick.1.is_none())
-            {
-                tick = (at_ms, Some(Due::Tick(host.id())));
-            }
-        }
-        let mut first = stage;
-        // At the same time, the kind that is offered first wins.
-        let mut offer = |at_ms: u64, due: Due| {
-            if at_ms < first.0 || first.1.is_none() {
-                first = (at_ms, Some(due));
-            }
-        };
-        if let Some((at_ms, id)) = self.network.next() {
-            offer(at_ms, Due::Arrival(id));
-        }
-        if let (at_ms, Some(due)) = tick {
-            offer(at_ms, due);
-        }
-        if let Some((at_ms, id)) = self.clients.next() {
-            offer(at_ms, Due::Client(id));
-        }
-        for host in &self.hosts {
-            if let Some(at_ms) = host.restart_due_ms {
-                offer(at_ms, Due::Restart(host.id()));
-            }
-        }
-        first.1.map(|due| (first.0, due))
     }
 }

@@ -36,18 +36,18 @@ impl Cluster {
         let Some(open) = self.clients.get(id) else {
             return;
         };
-        step.touch(open.view.node);
-        let (reason, timed_out) = match open.wait {
+        let (asked, wait, text) = (open.view.node, open.wait, open.text());
+        self.touch(asked, step);
+        let (reason, timed_out) = match wait {
             Wait::Retry(reason) => (reason, false),
             _ => (RetryReason::TimedOut, true),
         };
         if timed_out && !self.clients.may_retry(id) {
             return self.give_up(id, reason, step);
         }
-        let Some(node) = self.next_running(open.view.node) else {
+        let Some(node) = self.next_running(asked) else {
             return self.give_up(id, reason, step);
         };
-        let text = open.text();
         self.clients.retry(id, node);
         step.events.push(Event::Client(ClientEvent::RequestRetried {
             request: id,
@@ -71,7 +71,7 @@ impl Cluster {
             return;
         };
         let (node, request) = (open.view.node, open.view.request.clone());
-        step.touch(node);
+        self.touch(node, step);
         match self.awake(node) {
             Ok(_) => {}
             // The node receives nothing; the client waits until its timeout.
@@ -85,7 +85,7 @@ impl Cluster {
             (_, Some(command)) => {
                 let payload = command.encode(Clients::tag(id)).into();
                 let text = Arc::from(command.to_string());
-                let taken = host.propose_as(payload, text, &mut step.events);
+                let taken = host.propose(payload, text, &mut step.events);
                 taken.then_some(Wait::Entry)
             }
             (

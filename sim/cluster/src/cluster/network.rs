@@ -59,19 +59,13 @@ impl Cluster {
             true => Some(LossReason::Cut),
             false => self.running(to).is_err().then_some(LossReason::Down),
         };
+        let message = envelope.view(id);
         if let Some(reason) = lost {
-            let message = envelope.view(id);
             step.events
                 .push(Event::Network(NetworkEvent::Lost { message, reason }));
-        } else if self.host(to).is_paused() {
-            let (view, message) = (envelope.view(id), envelope.into_message());
-            self.on(to, step, |host, events| host.queue(message, view, events));
         } else {
-            let message = envelope.view(id);
-            step.events
-                .push(Event::Network(NetworkEvent::Delivered { message }));
-            let message = envelope.into_message();
-            self.on(to, step, |host, events| host.step(message, events));
+            let host = self.touch(to, step);
+            host.receive(envelope.into_message(), message, &mut step.events);
         }
     }
 

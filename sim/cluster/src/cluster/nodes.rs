@@ -1,9 +1,9 @@
 //! Inputs on single nodes, and new machines.
 use super::{Cluster, MAX_NODES, Step};
-use crate::event::{Event, MachineEvent, NetworkEvent};
+use crate::event::{Event, MachineEvent};
 use crate::host::{Actor, Host};
 use crate::input::{NodeInput, PROPOSAL_LIMIT, Refusal};
-use raft_core::{ConfChangeV2, NodeId};
+use raft_core::{ConfChangeV2, NodeId, Payload};
 
 impl Cluster {
     pub(super) fn check_node(&self, node: NodeId, input: &NodeInput) -> Result<(), Refusal> {
@@ -11,10 +11,7 @@ impl Cluster {
             NodeInput::Tick | NodeInput::Campaign | NodeInput::ForgetLeader | NodeInput::Pause => {
                 self.awake(node).map(drop)
             }
-            NodeInput::Stage => {
-                let host = self.awake(node)?;
-                self.check_stage(node, host.next_actor().unwrap_or(Actor::Main))
-            }
+            NodeInput::Stage => self.check_stage(node, self.awake(node)?.next_actor()),
             NodeInput::ThreadStage { thread } => self.check_stage(node, Actor::Thread(*thread)),
             NodeInput::Propose { data } => {
                 self.awake(node)?;
@@ -42,59 +39,55 @@ impl Cluster {
     }
 
     pub(super) fn apply_to_node(&mut self, node: NodeId, input: &NodeInput, step: &mut Step) {
+        let (clock, now_ms) = (self.config.clock, self.now_ms);
+        let (host, events) = (self.touch(node, step), &mut step.events);
         match input {
-            NodeInput::Tick => self.tick(node, step),
-            NodeInput::Stage => self.stage_by_hand(node, step),
+            NodeInput::Tick => host.tick(now_ms, events),
+            NodeInput::Stage => {
+                let actor = host.next_actor();
+                self.stage(node, actor, step);
+            }
             NodeInput::ThreadStage { thread } => self.stage(node, Actor::Thread(*thread), step),
-            NodeInput::Campaign => self.on(node, step, Host::campaign),
+            NodeInput::Campaign => host.campaign(events),
             NodeInput::Propose { data } => {
-                self.on(node, step, |host, events| host.propose(data, events));
+                host.propose(Payload::from(&**data), data.clone(), events);
             }
-            NodeInput::ProposeConfChange { change } => {
-                self.on(node, step, |host, events| {
-                    host.propose_change(change, events)
-                });
-            }
+            NodeInput::ProposeConfChange { change } => host.propose_change(change, events),
             NodeInput::Ask { request } => self.ask(node, request, step),
-            NodeInput::Crash => self.on(node, step, Host::crash),
-            NodeInput::CrashAfter { stage } => {
-                self.on(node, step, |host, events| host.arm_crash(*stage, events));
-            }
+            NodeInput::Crash => host.crash(events),
+            NodeInput::CrashAfter { stage } => host.arm_crash(*stage, events),
             NodeInput::Restart => self.restart(node, step),
-            NodeInput::Pause => self.on(node, step, Host::pause),
-            NodeInput::Resume => self.resume(node, step),
+            NodeInput::Pause => host.pause(events),
+            NodeInput::Resume => host.resume(clock, now_ms, events),
             NodeInput::LoseDisk => {
-                self.on(node, step, Host::lose_disk);
+                host.lose_disk(events);
                 self.checker.lost_disk(node);
             }
-            NodeInput::StallDisk { on } => {
-                self.on(node, step, |host, events| host.stall_disk(*on, events));
-            }
-            NodeInput::TransferLeader { to } => {
-                self.on(node, step, |host, events| host.transfer_leader(*to, events));
-            }
-            NodeInput::ForgetLeader => self.on(node, step, Host::forget_leader),
-            NodeInput::ReportUnreachable { peer } => {
-                self.on(node, step, |host, events| {
-                    host.report_unreachable(*peer, events)
-                });
-            }
-            NodeInput::TakeSnapshot => self.on(node, step, Host::snapshot_now),
+            NodeInput::StallDisk { on } => host.stall_disk(*on, events),
+            NodeInput::TransferLeader { to } => host.transfer_leader(*to, events),
+            NodeInput::ForgetLeader => host.forget_leader(events),
+            NodeInput::ReportUnreachable { peer } => host.report_unreachable(*peer, events),
+            NodeInput::TakeSnapshot => host.snapshot_now(events),
         }
     }
 
-    /// The messages that arrived while the process was paused are delivered now.
-    fn resume(&mut self, node: NodeId, step: &mut Step) {
-        let (clock, now_ms) = (self.config.clock, self.now_ms);
-        let mut arrived = Vec::new();
-        self.on(node, step, |host, events| {
-            arrived = host.resume(clock, now_ms, events);
-        });
-        for (message, view) in arrived {
-            let delivered = NetworkEvent::Delivered { message: view };
-            step.events.push(Event::Network(delivered));
-            self.on(node, step, |host, events| host.step(message, events));
+    pub(super) fn stage(&mut self, node: NodeId, actor: Actor, step: &mut Step) {
+        let outcome = self.touch(node, step).stage(actor, &mut step.events);
+        step.applied = outcome.applied;
+        step.reads = outcome.reads;
+        for message in outcome.sent {
+            self.network.send(message, self.now_ms, &mut step.events);
         }
+        if self.host(node).dies_after(outcome.done) {
+            self.host(node).crash(&mut step.events);
+        }
+    }
+
+    pub(super) fn restart(&mut self, node: NodeId, step: &mut Step) {
+        let (clock, now_ms) = (self.config.clock, self.now_ms);
+        let host = self.touch(node, step);
+        host.restart(&mut step.events);
+        host.set_clock(clock, now_ms);
     }
 
     /// Whether an actor of a host can run its next stage.
@@ -139,7 +132,7 @@ impl Cluster {
         let mut host = Host::new(node, config, self.config.seed);
         host.set_clock(self.config.clock, self.now_ms);
         self.hosts.push(host);
-        step.touch(node);
+        self.touch(node, step);
         step.events
             .push(Event::Machine(MachineEvent::NodeAdded { node }));
     }
@@ -160,11 +153,8 @@ fn check_proposal(data: &str) -> Result<(), Refusal> {
 /// skip it.
 fn check_change(change: &ConfChangeV2) -> Result<(), Refusal> {
     let limit = MAX_NODES;
-    let ids = change.changes.iter().map(|single| single.node_id);
-    match ids
-        .into_iter()
-        .find(|node| *node == 0 || *node > limit as u64)
-    {
+    let mut ids = change.changes.iter().map(|single| single.node_id);
+    match ids.find(|node| *node == 0 || *node > limit as u64) {
         Some(node) => Err(Refusal::NoSuchMember { node, limit }),
         None => Ok(()),
     }

@@ -30,7 +30,7 @@ impl Cluster {
             .collect();
         for (sender, report) in reports {
             if self.running(sender).is_ok() {
-                self.on(sender, step, |host, events| host.report(report, events));
+                self.touch(sender, step).report(report, &mut step.events);
             }
         }
     }

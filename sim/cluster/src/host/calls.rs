@@ -39,12 +39,8 @@ impl Host {
         }
     }
 
-    pub(crate) fn propose(&mut self, data: &Arc<str>, events: &mut Vec<Event>) {
-        self.propose_as(Payload::from(&**data), data.clone(), events);
-    }
-
     /// Proposes bytes; events show them as `data`. Returns whether raft accepted them.
-    pub(crate) fn propose_as(
+    pub(crate) fn propose(
         &mut self,
         payload: Payload,
         data: Arc<str>,

@@ -124,13 +124,8 @@ impl Host {
         }));
     }
 
-    /// Resumes the process and returns the messages that arrived meanwhile, in order.
-    pub(crate) fn resume(
-        &mut self,
-        clock: bool,
-        now_ms: u64,
-        events: &mut Vec<Event>,
-    ) -> Vec<(Message, MessageView)> {
+    /// Resumes the process, which gets the reports and then the messages that arrived meanwhile, in order.
+    pub(crate) fn resume(&mut self, clock: bool, now_ms: u64, events: &mut Vec<Event>) {
         self.paused = false;
         self.set_clock(clock, now_ms);
         let node = self.id;
@@ -143,23 +138,23 @@ impl Host {
         for report in std::mem::take(&mut self.reports) {
             self.report(report, events);
         }
-        arrived
+        for (message, view) in arrived {
+            self.receive(message, view, events);
+        }
     }
 
-    /// Queues a message that arrives at a paused process.
-    pub(crate) fn queue(&mut self, message: Message, view: MessageView, events: &mut Vec<Event>) {
-        if self.inbox.len() >= INBOX_CAPACITY {
+    /// Passes a message that arrives to raft; at a paused process it waits.
+    pub(crate) fn receive(&mut self, raw: Message, message: MessageView, events: &mut Vec<Event>) {
+        if !self.paused {
+            events.push(Event::Network(NetworkEvent::Delivered { message }));
+            self.step(raw, events);
+        } else if self.inbox.len() < INBOX_CAPACITY {
+            self.inbox.push((raw, message.clone()));
+            events.push(Event::Network(NetworkEvent::Queued { message }));
+        } else {
             let reason = LossReason::QueueFull;
-            events.push(Event::Network(NetworkEvent::Lost {
-                message: view,
-                reason,
-            }));
-            return;
+            events.push(Event::Network(NetworkEvent::Lost { message, reason }));
         }
-        events.push(Event::Network(NetworkEvent::Queued {
-            message: view.clone(),
-        }));
-        self.inbox.push((message, view));
     }
 
     /// Replaces the disk of a crashed machine by an empty one.

@@ -66,10 +66,10 @@ impl Host {
         }
     }
 
-    /// The actor whose stage is next when stages are run by hand.
-    pub(crate) fn next_actor(&self) -> Option<Actor> {
+    /// The actor whose stage is next when stages are run by hand; the host itself if all are idle.
+    pub(crate) fn next_actor(&self) -> Actor {
         let works = |actor: &Actor| self.next_stage_of(*actor).is_some();
-        Actor::ALL.into_iter().find(works)
+        Actor::ALL.into_iter().find(works).unwrap_or(Actor::Main)
     }
 
     /// Runs the next stage of an actor, if there is one and the disk allows it.

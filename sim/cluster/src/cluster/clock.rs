@@ -1,0 +1,89 @@
+//! The virtual clock: which work is due next.
+use super::{Cluster, Step};
+use crate::event::{Event, LabEvent};
+use crate::host::Actor;
+use crate::input::{MessageId, RequestId};
+use raft_core::NodeId;
+
+/// Scheduled work.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Due {
+    Stage(NodeId, Actor),
+    Arrival(MessageId),
+    Tick(NodeId),
+    Client(RequestId),
+    Restart(NodeId),
+}
+
+impl Cluster {
+    pub(super) fn next_due(&self) -> Option<(u64, Due)> {
+        let mut first = None;
+        // At the same time, what is offered first wins.
+        let mut offer = |at_ms: u64, due: Due| {
+            if first.is_none_or(|(first_ms, _)| at_ms < first_ms) {
+                first = Some((at_ms, due));
+            }
+        };
+        for host in &self.hosts {
+            if let Some((at_ms, actor)) = host.stage_due() {
+                offer(at_ms, Due::Stage(host.id(), actor));
+            }
+        }
+        if let Some((at_ms, id)) = self.network.next() {
+            offer(at_ms, Due::Arrival(id));
+        }
+        for host in &self.hosts {
+            if let Some(at_ms) = host.tick_due_ms {
+                offer(at_ms, Due::Tick(host.id()));
+            }
+        }
+        if let Some((at_ms, id)) = self.clients.next() {
+            offer(at_ms, Due::Client(id));
+        }
+        for host in &self.hosts {
+            if let Some(at_ms) = host.restart_due_ms {
+                offer(at_ms, Due::Restart(host.id()));
+            }
+        }
+        first
+    }
+
+    /// Runs the earliest scheduled work.
+    pub(super) fn next(&mut self, step: &mut Step) {
+        let Some((at_ms, due)) = self.next_due() else {
+            return;
+        };
+        assert!(
+            at_ms >= self.now_ms,
+            "{due:?} was due at {at_ms}, it is {}",
+            self.now_ms
+        );
+        self.now_ms = at_ms;
+        match due {
+            Due::Stage(node, actor) => self.stage(node, actor, step),
+            Due::Arrival(message) => self.arrive(message, step),
+            Due::Client(request) => self.client_is_due(request, step),
+            Due::Restart(node) => self.restart(node, step),
+            Due::Tick(node) => {
+                let host = self.touch(node, step);
+                host.schedule_tick(at_ms);
+                host.tick(at_ms, &mut step.events);
+            }
+        }
+    }
+
+    pub(super) fn switch_clock(&mut self, on: bool, step: &mut Step) {
+        if self.config.clock != on {
+            self.config.clock = on;
+            let now_ms = self.now_ms;
+            self.network.set_clock(on, now_ms);
+            self.clients.set_clock(on, now_ms);
+            let restart_ms = self.supervisor_ms();
+            for host in &mut self.hosts {
+                host.set_clock(on, now_ms);
+                host.supervise(restart_ms);
+            }
+            step.events.push(Event::Lab(LabEvent::ClockSet { on }));
+        }
+    }
+}
