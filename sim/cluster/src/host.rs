@@ -18,7 +18,7 @@ use crate::cluster::Report;
 use crate::disk::Disk;
 use crate::event::{Event, MachineEvent, NodeEvent};
 use crate::kv::{Kv, Reply, Tag};
-use crate::observe::{Observer, heartbeat_answer};
+use crate::observe::Observer;
 use crate::prng::Prng;
 use crate::rule::Rules;
 use crate::snap_store::SnapStore;
@@ -27,7 +27,7 @@ use crate::view::{HostStage, MessageView};
 use crate::wal::Wal;
 use job::Job;
 use raft_core::{
-    ConfState, Config, Entry, Error, Index, Message, NodeId, RaftEvent, RawNode, Snapshot,
+    ConfState, Config, Entry, Index, Message, NodeId, RaftEvent, RawNode, Snapshot,
     SnapshotMetadata, Term,
 };
 use std::collections::VecDeque;
@@ -284,45 +284,49 @@ impl Host {
     pub(crate) fn restart(&mut self, events: &mut Vec<Event>) {
         assert!(!self.is_up(), "n{} runs already", self.id);
         (self.panic, self.restart_due_ms) = (None, None);
+        let node = self.id;
         let torn = self.wal.recover();
         let lines = self.start();
         let hard_state = self.wal.synced_hard_state();
         events.push(Event::Machine(MachineEvent::Restarted {
-            node: self.id,
+            node,
             term: hard_state.term,
             commit: hard_state.commit,
             last: self.wal.synced_last(),
         }));
         if torn {
-            events.push(Event::Machine(MachineEvent::TornTailCut { node: self.id }));
+            events.push(Event::Machine(MachineEvent::TornTailCut { node }));
         }
-        events.extend(lines.into_iter().map(|event| {
-            Event::Node(NodeEvent::Raft {
-                node: self.id,
-                event,
-            })
-        }));
+        for event in lines {
+            events.push(Event::Node(NodeEvent::Raft { node, event }));
+        }
     }
 
-    /// Runs an action on raft and observes its effects. Returns whether raft accepted it.
-    pub(super) fn act(
+    /// Its raft, unless the process is down or has panicked.
+    fn raw_mut(&mut self) -> Option<&mut RawNode<HostStorage>> {
+        let process = self.process.as_mut().filter(|_| self.panic.is_none())?;
+        Some(&mut process.raw)
+    }
+
+    /// Runs an action on raft, if that runs, and observes its effects.
+    fn act<T>(
         &mut self,
-        message: Option<Message>,
         events: &mut Vec<Event>,
-        action: impl FnOnce(&mut RawNode<HostStorage>, Option<Message>) -> Result<(), Error>,
-    ) -> bool {
-        let Some(process) = self.process.as_mut().filter(|_| self.panic.is_none()) else {
-            return false;
-        };
-        let heartbeat_from = message.as_ref().and_then(heartbeat_answer);
-        let taken = action(&mut process.raw, message).is_ok();
-        let durability = |entry: &Entry| self.wal.durability(entry.index, entry.term);
-        let lines = process.raw.take_events();
-        self.panic = lines.iter().find_map(RaftEvent::panic).map(Arc::from);
-        process
-            .observer
-            .after(&process.raw, lines, heartbeat_from, durability, events);
-        taken
+        action: impl FnOnce(&mut RawNode<HostStorage>) -> T,
+    ) -> Option<T> {
+        let result = action(self.raw_mut()?);
+        self.observe(None, events);
+        Some(result)
+    }
+
+    /// Adds the events of raft's last action; see [`Observer::after`].
+    fn observe(&mut self, heartbeat_from: Option<NodeId>, events: &mut Vec<Event>) {
+        if let Some(Process { raw, observer, .. }) = &mut self.process {
+            let durability = |entry: &Entry| self.wal.durability(entry.index, entry.term);
+            let lines = raw.take_events();
+            self.panic = lines.iter().find_map(RaftEvent::panic).map(Arc::from);
+            observer.after(raw, lines, heartbeat_from, durability, events);
+        }
     }
 
     /// Schedules the next tick, with a random phase, and the next stages; cancels both when the clock is off.

@@ -2,8 +2,7 @@
 use super::Host;
 use crate::event::{Event, LogEvent};
 use crate::view::EntryText;
-use raft_core::raftpb::DecodeError;
-use raft_core::{ConfChange, ConfChangeV2, Entry, EntryType};
+use raft_core::{Entry, EntryType};
 
 impl Host {
     /// Applies committed entries in order and returns them; skips those that an installed snapshot covers, as
@@ -43,26 +42,20 @@ impl Host {
     /// covers only matter to the key-value machine, which the snapshot will replace.
     fn apply_change(&mut self, entry: &Entry, events: &mut Vec<Event>) {
         let (node, index) = (self.id, entry.index);
-        let covered = |host: &Self| {
-            host.raw()
-                .is_some_and(|raw| index < raw.raft().log().first_index())
-        };
-        if covered(self) {
+        let first = self.raw().map_or(0, |raw| raw.raft().log().first_index());
+        if index < first {
             return;
         }
-        let change = match decode(entry) {
-            Ok(change) => change,
+        let change = match entry.conf_change() {
+            Ok(Some(change)) => change,
+            Ok(None) => return,
             Err(error) => {
                 self.panic = Some(error.to_string().into());
                 return;
             }
         };
-        let mut applied = None;
-        self.act(None, events, |raw, _| {
-            applied = raw.try_apply_conf_change(change).ok();
-            Ok(())
-        });
-        if let Some((config, process)) = applied.zip(self.process.as_mut()) {
+        let applied = self.act(events, |raw| raw.try_apply_conf_change(change));
+        if let Some((Ok(config), process)) = applied.zip(self.process.as_mut()) {
             process.config = config.clone();
             events.push(Event::Log(LogEvent::ConfChanged {
                 node,
@@ -70,13 +63,5 @@ impl Host {
                 config,
             }));
         }
-    }
-}
-
-fn decode(entry: &Entry) -> Result<ConfChangeV2, DecodeError> {
-    let data = entry.data.as_slice();
-    match entry.entry_type {
-        EntryType::EntryConfChange => ConfChange::decode(data).map(|change| change.to_v2()),
-        _ => ConfChangeV2::decode(data),
     }
 }

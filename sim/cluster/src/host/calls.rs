@@ -3,6 +3,7 @@ use super::Host;
 use crate::cluster::Report;
 use crate::event::{Event, LogEvent, NodeEvent};
 use crate::input::Setting;
+use crate::observe::heartbeat_answer;
 use crate::storage::HostStorage;
 use raft_core::{
     ConfChange, ConfChangeTransition, ConfChangeV2, Message, MessageType, NONE, NodeId, Payload,
@@ -15,25 +16,23 @@ impl Host {
     pub(crate) fn tick(&mut self, now_ms: u64, events: &mut Vec<Event>) {
         self.last_tick_ms = now_ms;
         events.push(Event::Node(NodeEvent::Ticked { node: self.id }));
-        self.act(None, events, |raw, _| {
-            raw.tick();
-            Ok(())
-        });
+        self.act(events, |raw| raw.tick());
     }
 
     /// Starts an election, as if the election timeout had fired.
     pub(crate) fn campaign(&mut self, events: &mut Vec<Event>) {
-        self.act(None, events, |raw, _| raw.campaign());
+        self.act(events, |raw| raw.campaign());
     }
 
     /// Passes a message to raft. Errors are ignored: raft logs the messages that it drops, and the host does not depend
     /// on them.
     pub(crate) fn step(&mut self, message: Message, events: &mut Vec<Event>) {
         let is_timeout_now = message.msg_type == MessageType::MsgTimeoutNow;
-        self.act(Some(message), events, |raw, message| match message {
-            Some(message) => raw.step(message),
-            None => Ok(()),
-        });
+        let heartbeat_from = heartbeat_answer(&message);
+        if let Some(raw) = self.raw_mut() {
+            let _ = raw.step(message);
+            self.observe(heartbeat_from, events);
+        }
         if let Some(process) = self.process.as_mut().filter(|_| is_timeout_now) {
             process.transfer_term = process.raw.raft().term();
         }
@@ -48,14 +47,13 @@ impl Host {
     ) -> bool {
         let node = self.id;
         let position = events.len();
-        let taken = self.act(None, events, |raw, _| raw.propose(payload));
-        events.insert(
-            position,
-            match taken {
-                true => Event::Node(NodeEvent::Proposed { node, data }),
-                false => Event::Node(NodeEvent::ProposalDropped { node, data }),
-            },
-        );
+        let result = self.act(events, |raw| raw.propose(payload));
+        let taken = matches!(result, Some(Ok(())));
+        let event = match taken {
+            true => NodeEvent::Proposed { node, data },
+            false => NodeEvent::ProposalDropped { node, data },
+        };
+        events.insert(position, Event::Node(event));
         taken
     }
 
@@ -63,10 +61,7 @@ impl Host {
     /// when a lone voter cannot answer it yet.
     pub(crate) fn read_index(&mut self, context: String, events: &mut Vec<Event>) -> bool {
         self.raw().is_some_and(|raw| can_answer_reads(raw.raft()))
-            && self.act(None, events, |raw, _| {
-                raw.read_index(context);
-                Ok(())
-            })
+            && self.act(events, |raw| raw.read_index(context)).is_some()
     }
 
     /// Proposes a membership change. A single operation without an explicit transition is sent in the V1 format, as in
@@ -75,40 +70,32 @@ impl Host {
         let node = self.id;
         let position = events.len();
         let change = change.clone();
-        let taken = self.act(None, events, |raw, _| match as_v1(&change) {
+        let taken = self.act(events, |raw| match as_v1(&change) {
             Some(single) => raw.propose_conf_change(single),
             None => raw.propose_conf_change(change.clone()),
         });
-        events.insert(
-            position,
-            match taken {
-                true => Event::Log(LogEvent::ConfChangeProposed { node, change }),
-                false => Event::Log(LogEvent::ConfChangeDropped { node, change }),
-            },
-        );
+        let event = match taken {
+            Some(Ok(())) => LogEvent::ConfChangeProposed { node, change },
+            _ => LogEvent::ConfChangeDropped { node, change },
+        };
+        events.insert(position, Event::Log(event));
     }
 
     pub(crate) fn transfer_leader(&mut self, to: NodeId, events: &mut Vec<Event>) {
         events.push(Event::Node(NodeEvent::TransferAsked { node: self.id, to }));
-        self.act(None, events, |raw, _| {
-            raw.transfer_leader(to);
-            Ok(())
-        });
+        self.act(events, |raw| raw.transfer_leader(to));
     }
 
     pub(crate) fn forget_leader(&mut self, events: &mut Vec<Event>) {
         events.push(Event::Node(NodeEvent::ForgetAsked { node: self.id }));
-        self.act(None, events, |raw, _| raw.forget_leader());
+        self.act(events, |raw| raw.forget_leader());
     }
 
     /// `ReportUnreachable`.
     pub(crate) fn report_unreachable(&mut self, peer: NodeId, events: &mut Vec<Event>) {
         let node = self.id;
         events.push(Event::Node(NodeEvent::UnreachableReported { node, peer }));
-        self.act(None, events, |raw, _| {
-            raw.report_unreachable(peer);
-            Ok(())
-        });
+        self.act(events, |raw| raw.report_unreachable(peer));
     }
 
     /// Passes a transport report to raft; a paused process gets it when it resumes.
@@ -132,10 +119,7 @@ impl Host {
             true => SnapshotStatus::Finish,
             false => SnapshotStatus::Failure,
         };
-        self.act(None, events, |raw, _| {
-            raw.report_snapshot(peer, status);
-            Ok(())
-        });
+        self.act(events, |raw| raw.report_snapshot(peer, status));
     }
 
     /// Applies a setting to later processes, and to the running one where raft allows it. Returns whether it changed

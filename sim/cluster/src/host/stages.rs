@@ -105,10 +105,7 @@ impl Host {
         } else if stage == HostStage::Advance
             && let Source::Ready(ready) = job.source
         {
-            self.act(None, events, |raw, _| {
-                raw.advance(ready);
-                Ok(())
-            });
+            self.act(events, |raw| raw.advance(ready));
         }
         outcome
     }
@@ -129,7 +126,7 @@ impl Host {
         match stage {
             HostStage::TakeReady => {
                 outcome.reads = job.take_reads();
-                self.act(None, events, |_, _| Ok(()));
+                self.act(events, |_| ());
             }
             HostStage::SnapSave => self.save_received(job),
             HostStage::SnapMark => self.mark_received(job),
