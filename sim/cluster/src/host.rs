@@ -162,14 +162,9 @@ impl Host {
     fn newest_snapshot(&self) -> Snapshot {
         let id = self.wal.snapshot();
         if id.index == 0 {
-            let metadata = SnapshotMetadata {
-                conf_state: self.config.members.clone(),
-                ..SnapshotMetadata::default()
-            };
-            return Snapshot {
-                metadata,
-                ..Snapshot::default()
-            };
+            let mut empty = Snapshot::default();
+            empty.metadata.conf_state = self.config.members.clone();
+            return empty;
         }
         let file = self.snapshots.get(id);
         let file = file.unwrap_or_else(|| panic!("n{}: no file of the marked {id:?}", self.id));
@@ -184,8 +179,11 @@ impl Host {
         } = snapshot.metadata.clone();
         let kv = read_machine(&snapshot);
         let kv = kv.unwrap_or_else(|| panic!("n{}: the file at {index} is ours", self.id));
-        let hard_state = self.wal.synced_hard_state();
-        let storage = HostStorage::new(snapshot, hard_state, self.wal.tail());
+        let storage = HostStorage {
+            hard_state: self.wal.synced_hard_state(),
+            snapshot,
+            log: self.wal.tail(),
+        };
         let raft = Config {
             election_seed: self.draws.draw(),
             ..self.config.raft.clone()
@@ -244,7 +242,7 @@ impl Host {
     /// The entry of this node at an index: in raft's log, or on the disk while it is down.
     pub(crate) fn entry(&self, index: Index) -> Option<&Entry> {
         let Some(raw) = self.raw() else {
-            return self.wal.synced(index);
+            return self.wal.synced().get(index);
         };
         let log = raw.raft().log();
         let unstable = log.unstable();
@@ -253,7 +251,7 @@ impl Host {
         }
         match index.checked_sub(unstable.offset()) {
             Some(offset) => unstable.entries().get(offset as usize),
-            None => raw.storage().entry(index),
+            None => raw.storage().log.get(index),
         }
     }
 
@@ -292,7 +290,7 @@ impl Host {
             node,
             term: hard_state.term,
             commit: hard_state.commit,
-            last: self.wal.synced_last(),
+            last: self.wal.synced().last(),
         }));
         if torn {
             events.push(Event::Machine(MachineEvent::TornTailCut { node }));

@@ -13,14 +13,10 @@ impl SnapStore {
     /// Writes a file, in order of index; one with the same index is replaced.
     pub(crate) fn save(&mut self, snapshot: Snapshot) {
         let index = snapshot.metadata.index;
-        let position = self
-            .files
-            .partition_point(|file| file.metadata.index < index);
-        let same = |file: &Arc<Snapshot>| file.metadata.index == index;
-        if self.files.get(position).is_some_and(same) {
-            self.files.remove(position);
-        }
-        self.files.insert(position, Arc::new(snapshot));
+        let files = &mut self.files;
+        files.retain(|file| file.metadata.index != index);
+        let position = files.partition_point(|file| file.metadata.index < index);
+        files.insert(position, Arc::new(snapshot));
     }
 
     pub(crate) fn get(&self, id: EntryId) -> Option<&Arc<Snapshot>> {
@@ -41,25 +37,14 @@ impl SnapStore {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raft_core::SnapshotMetadata;
-
-    fn snapshot(index: Index, term: u64) -> Snapshot {
-        let metadata = SnapshotMetadata {
-            index,
-            term,
-            ..SnapshotMetadata::default()
-        };
-        Snapshot {
-            metadata,
-            ..Snapshot::default()
-        }
-    }
 
     #[test]
     fn files_are_kept_in_order_until_they_are_purged() {
         let mut store = SnapStore::default();
         for index in [5, 9, 7, 9] {
-            store.save(snapshot(index, 2));
+            let mut snapshot = Snapshot::default();
+            (snapshot.metadata.index, snapshot.metadata.term) = (index, 2);
+            store.save(snapshot);
         }
         let indexes = |store: &SnapStore| -> Vec<Index> {
             store.files().map(|file| file.metadata.index).collect()

@@ -1,36 +1,20 @@
 //! The stable log as raft reads it: like `MemoryStorage` in etcd's raftexample, but clones share old entries, because
 //! every checkpoint is a clone.
 use crate::log_tail::LogTail;
-use raft_core::{
-    Entry, EntryId, HardState, Index, InitialState, Snapshot, Storage, StorageError, Term,
-};
+use raft_core::{Entry, HardState, Index, InitialState, Snapshot, Storage, StorageError, Term};
 use std::borrow::Cow;
 
 /// A snapshot and the log after it, in memory: a crash loses it.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct HostStorage {
     /// As of the start of the process.
-    hard_state: HardState,
+    pub(crate) hard_state: HardState,
     /// The latest snapshot; until there is one, its index is 0 and it holds the initial configuration.
-    snapshot: Snapshot,
-    log: LogTail,
+    pub(crate) snapshot: Snapshot,
+    pub(crate) log: LogTail,
 }
 
 impl HostStorage {
-    /// The contents of a disk: the newest snapshot, or an empty one with the initial configuration, and the entries
-    /// after it.
-    pub(crate) fn new(snapshot: Snapshot, hard_state: HardState, log: LogTail) -> Self {
-        Self {
-            hard_state,
-            snapshot,
-            log,
-        }
-    }
-
-    pub(crate) fn entry(&self, index: Index) -> Option<&Entry> {
-        self.log.get(index)
-    }
-
     /// Appends entries, which replace stored ones from their first index on.
     pub(crate) fn append(&mut self, entries: &[Entry]) {
         entries.iter().for_each(|entry| self.log.put(entry));
@@ -56,16 +40,6 @@ impl HostStorage {
             self.snapshot = snapshot;
         }
     }
-
-    /// Removes entries up to and including `index`. Returns whether there were any.
-    pub(crate) fn compact(&mut self, index: Index) -> bool {
-        self.log.compact(index)
-    }
-
-    /// The position before the first entry.
-    pub(crate) fn before(&self) -> EntryId {
-        self.log.before()
-    }
 }
 
 impl Storage for HostStorage {
@@ -89,7 +63,7 @@ impl Storage for HostStorage {
         let mut found = Vec::with_capacity(hi.saturating_sub(lo) as usize);
         let mut size = 0u64;
         for index in lo..hi {
-            let entry = self.entry(index).ok_or(StorageError::Unavailable)?;
+            let entry = self.log.get(index).ok_or(StorageError::Unavailable)?;
             size = size.saturating_add(entry.encoded_size());
             if size > max_size && !found.is_empty() {
                 break;
@@ -152,8 +126,11 @@ mod tests {
     }
 
     fn both(runs: &[&[Entry]]) -> (HostStorage, MemoryStorage) {
-        let (first, state) = (snapshot(0, 0), HardState::default());
-        let mut shared = HostStorage::new(first, state, LogTail::default());
+        let mut shared = HostStorage {
+            hard_state: HardState::default(),
+            snapshot: snapshot(0, 0),
+            log: LogTail::default(),
+        };
         let mut memory = MemoryStorage::with_conf_state(ConfState::from_voters([1, 2, 3]));
         for run in runs {
             shared.append(run);
@@ -194,8 +171,8 @@ mod tests {
             .create_snapshot(snapshot(150, 1).metadata, "state")
             .cloned();
         assert_eq!(shared.snapshot(), created);
-        assert!(shared.compact(100));
-        assert!(!shared.compact(90), "it is compacted already");
+        assert!(shared.log.compact(100));
+        assert!(!shared.log.compact(90), "it is compacted already");
         memory.compact(100).expect("there is something to compact");
         assert_same(&shared, &memory);
         assert_eq!(

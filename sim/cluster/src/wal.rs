@@ -130,29 +130,7 @@ impl Wal {
             Record::HardState(_) => None,
         });
         let behind_mark = || self.unproven.as_ref().and_then(Unproven::last);
-        written
-            .or_else(behind_mark)
-            .unwrap_or_else(|| self.synced_last())
-    }
-
-    /// First index that is fsynced and not compacted; `synced_last() + 1` when none is.
-    pub fn synced_first(&self) -> Index {
-        self.log.first()
-    }
-
-    /// Last fsynced index, or that of the snapshot before it; 0 = none.
-    pub fn synced_last(&self) -> Index {
-        self.log.last()
-    }
-
-    /// Index and term of the last fsynced entry, or of the snapshot before it.
-    pub fn synced_last_id(&self) -> EntryId {
-        self.log.last_id()
-    }
-
-    /// The position before the first fsynced entry.
-    pub fn synced_before(&self) -> EntryId {
-        self.log.before()
+        written.or_else(behind_mark).unwrap_or(self.log.last())
     }
 
     pub fn synced_hard_state(&self) -> HardState {
@@ -164,9 +142,9 @@ impl Wal {
         self.mark
     }
 
-    /// The fsynced entry at an index.
-    pub fn synced(&self, index: Index) -> Option<&Entry> {
-        self.log.get(index)
+    /// The entries that are fsynced and not compacted.
+    pub fn synced(&self) -> &LogTail {
+        &self.log
     }
 
     /// Whether the disk holds an index, as an entry of that term or within a snapshot.

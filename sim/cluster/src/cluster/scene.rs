@@ -20,7 +20,7 @@ impl Scene for Hosts<'_> {
     fn state(&self, node: NodeId) -> NodeState {
         let host = self.host(node);
         let wal = host.wal();
-        let stored = wal.synced_last_id();
+        let stored = wal.synced().last_id();
         let stored = (stored.index, stored.term);
         let Some(raw) = host.raw() else {
             let hard_state = wal.synced_hard_state();
@@ -29,7 +29,7 @@ impl Scene for Hosts<'_> {
                 up: false,
                 role: StateType::Follower,
                 term: hard_state.term,
-                first: wal.synced_first(),
+                first: wal.synced().first(),
                 last,
                 last_term,
                 committed: hard_state.commit,
@@ -61,13 +61,13 @@ impl Scene for Hosts<'_> {
     fn first(&self, node: NodeId) -> Index {
         let host = self.host(node);
         let raw = host.raw().map(|raw| raw.raft().log().first_index());
-        raw.unwrap_or_else(|| host.wal().synced_first())
+        raw.unwrap_or_else(|| host.wal().synced().first())
     }
 
     fn last(&self, node: NodeId) -> Index {
         let host = self.host(node);
         let raw = host.raw().map(|raw| raw.raft().log().last_index());
-        raw.unwrap_or_else(|| host.wal().synced_last())
+        raw.unwrap_or_else(|| host.wal().synced().last())
     }
 
     fn entry(&self, node: NodeId, index: Index) -> Option<(Term, &Payload)> {

@@ -1,9 +1,8 @@
 //! Faults of a machine.
 use super::Host;
 use crate::event::{Event, LogEvent, LossReason, MachineEvent, NetworkEvent, TruncateReason, Was};
-use crate::observe::cell_view;
-use crate::view::{CellView, Durability, HostStage, MessageView};
-use raft_core::{Entry, Index, Message, NO_LIMIT};
+use crate::view::{CellView, HostStage, MessageView};
+use raft_core::{Index, Message};
 
 /// Capacity of the inbox of a paused process, about that of the buffers of etcd's streams.
 const INBOX_CAPACITY: usize = 4_096;
@@ -54,14 +53,8 @@ impl Host {
             outbox_lost,
         }));
         let gone = |cell: &CellView| !self.wal.holds(cell.index, cell.term);
-        let removed: Vec<_> = at_risk.into_iter().filter(gone).collect();
-        if !removed.is_empty() {
-            events.push(Event::Log(LogEvent::Truncated {
-                node,
-                removed,
-                reason: TruncateReason::Crash,
-            }));
-        }
+        let removed = at_risk.into_iter().filter(gone).collect();
+        events.extend(self.truncation(removed, TruncateReason::Crash));
         for (_, message) in std::mem::take(&mut self.inbox) {
             let reason = LossReason::Down;
             events.push(Event::Network(NetworkEvent::Lost { message, reason }));
@@ -84,22 +77,13 @@ impl Host {
             return Vec::new();
         };
         let log = raw.raft().log();
-        let safety = |entry: &Entry| self.wal.durability(entry.index, entry.term);
         // If log and disk hold the same term at an index, they are equal up to there.
-        let is_stored = |index: &Index| {
-            let term = log.term(*index).unwrap_or(0);
-            self.wal.durability(*index, term) == Durability::Stored
-        };
+        let is_stored = |index: &Index| self.wal.holds(*index, log.term(*index).unwrap_or(0));
         let mut kept = (log.first_index()..=log.last_index()).rev();
         let from = kept
             .find(is_stored)
             .map_or(log.first_index(), |last| last + 1);
-        let held = log.slice(from, log.last_index() + 1, NO_LIMIT);
-        let held = held.unwrap_or_default();
-        held.iter()
-            .map(|entry| cell_view(entry, safety(entry)))
-            .filter(|cell| cell.durability != Durability::Stored)
-            .collect()
+        self.cells(from..=Index::MAX)
     }
 
     /// Arms a crash after a stage; the same stage again disarms it.
@@ -159,21 +143,21 @@ impl Host {
 
     /// Replaces the disk of a crashed machine by an empty one.
     pub(crate) fn lose_disk(&mut self, events: &mut Vec<Event>) {
-        let lost = (self.wal.synced_first()..=self.wal.synced_last())
-            .filter_map(|index| self.wal.synced(index))
-            .map(|entry| cell_view(entry, Durability::Stored))
-            .collect::<Vec<_>>();
+        let lost = self.cells(1..=Index::MAX);
         self.wal = Default::default();
         self.snapshots = Default::default();
         let node = self.id;
         events.push(Event::Machine(MachineEvent::DiskLost { node }));
-        if !lost.is_empty() {
-            events.push(Event::Log(LogEvent::Truncated {
-                node,
-                removed: lost,
-                reason: TruncateReason::DiskLost,
-            }));
-        }
+        events.extend(self.truncation(lost, TruncateReason::DiskLost));
+    }
+
+    /// The event for lost entries, if there are any.
+    fn truncation(&self, removed: Vec<CellView>, reason: TruncateReason) -> Option<Event> {
+        (!removed.is_empty()).then_some(Event::Log(LogEvent::Truncated {
+            node: self.id,
+            removed,
+            reason,
+        }))
     }
 
     pub(crate) fn stall_disk(&mut self, on: bool, events: &mut Vec<Event>) {

@@ -84,11 +84,7 @@ impl Host {
     }
 
     /// Takes a snapshot and writes its file.
-    pub(super) fn take_snapshot(&mut self, job: &mut Job, events: &mut Vec<Event>) {
-        job.taken = self.save_state(events).map(Box::new);
-    }
-
-    fn save_state(&mut self, events: &mut Vec<Event>) -> Option<Snapshot> {
+    pub(super) fn take_snapshot(&mut self, events: &mut Vec<Event>) -> Option<Snapshot> {
         self.check_new_snapshot().ok()?;
         let snapshot = self.state()?;
         self.snapshots.save(snapshot.clone());
@@ -119,9 +115,9 @@ impl Host {
         };
         let applied = process.raw.raft().log().applied();
         let storage = process.raw.storage_mut();
-        let first = storage.before().index + 1;
+        let first = storage.log.first();
         let last = storage.snapshot_index().saturating_sub(keep).min(applied);
-        if storage.compact(last) {
+        if storage.log.compact(last) {
             let node = self.id;
             events.push(Event::Log(LogEvent::Compacted { node, first, last }));
         }
@@ -131,7 +127,7 @@ impl Host {
 
     /// All stages of a snapshot at once.
     pub(crate) fn snapshot_now(&mut self, events: &mut Vec<Event>) {
-        if let Some(snapshot) = self.save_state(events) {
+        if let Some(snapshot) = self.take_snapshot(events) {
             self.wal.mark(snapshot.id(), false);
             self.compact(events);
         }

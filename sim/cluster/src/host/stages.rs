@@ -153,7 +153,7 @@ impl Host {
                     job.add_snapshot();
                 }
             }
-            HostStage::SnapTake => self.take_snapshot(job, events),
+            HostStage::SnapTake => job.taken = self.take_snapshot(events).map(Box::new),
             HostStage::SnapRecord => self.record_snapshot(job),
             HostStage::Compact => self.compact(events),
             HostStage::Respond => self.respond(job, outcome, events),

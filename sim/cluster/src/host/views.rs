@@ -34,9 +34,9 @@ impl Host {
                 self.wal.durability(e.index, e.term)
             });
         }
-        let first = (*range.start()).max(self.wal.synced_first());
-        let last = (*range.end()).min(self.wal.synced_last());
-        let stored = (first..=last).filter_map(|index| self.wal.synced(index));
+        let first = (*range.start()).max(self.wal.synced().first());
+        let last = (*range.end()).min(self.wal.synced().last());
+        let stored = (first..=last).filter_map(|index| self.wal.synced().get(index));
         stored
             .map(|entry| cell_view(entry, Durability::Stored))
             .collect()
@@ -45,7 +45,7 @@ impl Host {
     /// The view of a crashed node: the contents of its disk.
     fn view_of_disk(&self) -> NodeView {
         let hard_state = self.wal.synced_hard_state();
-        let (before, last) = (self.wal.synced_before(), self.wal.synced_last_id());
+        let (before, last) = (self.wal.synced().before(), self.wal.synced().last_id());
         let config = self.newest_snapshot().metadata.conf_state;
         NodeView {
             id: self.id,
@@ -98,7 +98,7 @@ impl Host {
                 .collect(),
             inbox: self.inbox.iter().map(|(_, view)| view.clone()).collect(),
             wal_last: self.wal.last(),
-            wal_synced: self.wal.synced_last(),
+            wal_synced: self.wal.synced().last(),
             synced_hard_state: (hard_state.term, hard_state.vote, hard_state.commit),
             wal_records: self.wal.records(),
             wal_torn: self.wal.is_torn(),

@@ -21,7 +21,8 @@ fn id(index: Index, term: Term) -> EntryId {
 }
 
 fn terms(wal: &Wal) -> Vec<Term> {
-    let entries = (wal.synced_first()..=wal.synced_last()).filter_map(|index| wal.synced(index));
+    let entries =
+        (wal.synced().first()..=wal.synced().last()).filter_map(|index| wal.synced().get(index));
     entries.map(|entry| entry.term).collect()
 }
 
@@ -29,12 +30,12 @@ fn terms(wal: &Wal) -> Vec<Term> {
 fn records_become_durable_only_by_an_fsync() {
     let mut wal = Wal::default();
     wal.save(Some(state(1, 0)), &[entry(1, 1), entry(2, 1)]);
-    assert_eq!((wal.last(), wal.synced_last()), (2, 0));
+    assert_eq!((wal.last(), wal.synced().last()), (2, 0));
     assert_eq!(wal.durability(2, 1), Durability::Written);
     assert_eq!(wal.durability(3, 1), Durability::Unstable);
     assert!(wal.records().iter().all(|(_, synced)| !synced));
     wal.sync();
-    assert_eq!((wal.last(), wal.synced_last()), (2, 2));
+    assert_eq!((wal.last(), wal.synced().last()), (2, 2));
     assert_eq!(wal.durability(2, 1), Durability::Stored);
     assert_eq!(wal.synced_hard_state(), state(1, 0));
     assert_eq!(
@@ -97,12 +98,12 @@ fn a_mark_counts_once_the_commit_index_on_the_disk_reaches_it() {
     wal.mark(id(2, 1), false);
     assert_eq!(wal.snapshot(), id(0, 0), "nothing proves it");
     wal.compact(2);
-    assert_eq!(wal.synced_first(), 1, "what may be needed stays");
+    assert_eq!(wal.synced().first(), 1, "what may be needed stays");
     wal.save(Some(state(1, 2)), &[]);
     wal.sync();
     assert_eq!(wal.snapshot(), id(2, 1));
     wal.compact(1);
-    assert_eq!((wal.synced_first(), wal.tail().first()), (2, 3));
+    assert_eq!((wal.synced().first(), wal.tail().first()), (2, 3));
     assert!(wal.holds(1, 1), "the snapshot has it");
 }
 
@@ -112,11 +113,11 @@ fn a_received_snapshot_restarts_the_log() {
     wal.save(Some(state(1, 1)), &[entry(1, 1), entry(2, 1), entry(3, 1)]);
     wal.sync();
     wal.mark(id(9, 4), true);
-    assert_eq!((wal.last(), wal.synced_last()), (9, 3));
+    assert_eq!((wal.last(), wal.synced().last()), (9, 3));
     wal.save(Some(state(4, 9)), &[entry(10, 4)]);
     wal.sync();
     assert_eq!(wal.snapshot(), id(9, 4));
-    assert_eq!((wal.synced_first(), wal.synced_last()), (10, 10));
+    assert_eq!((wal.synced().first(), wal.synced().last()), (10, 10));
     assert_eq!(terms(&wal), [4]);
 }
 
@@ -128,7 +129,7 @@ fn a_received_snapshot_without_its_commit_index_is_void_after_a_crash() {
     wal.mark(id(9, 4), true);
     wal.save(Some(state(4, 9)), &[entry(10, 4)]);
     wal.crash(1, false);
-    assert_eq!((wal.snapshot(), wal.synced_last()), (id(0, 0), 2));
+    assert_eq!((wal.snapshot(), wal.synced().last()), (id(0, 0), 2));
     assert_eq!(wal.last(), 2);
 }
 
