@@ -1,6 +1,6 @@
 //! Jobs of a host and its threads, and the stages that they take.
 use crate::event::StageWork;
-use crate::view::HostStage;
+use crate::view::HostStage::{self, *};
 use raft_core::{Entry, HardState, Index, Message, MessageType, ReadState, Ready, Snapshot};
 
 /// A Ready, or the part of one that a thread handles.
@@ -27,70 +27,62 @@ pub(super) enum Source {
 impl Job {
     /// The job of a Ready; with asynchronous writes the threads do most of it. `send_first` breaks the rule that
     /// messages wait for the disk.
-    pub(super) fn new(ready: Box<Ready>, async_writes: bool, send_first: bool) -> Self {
-        use HostStage::{Advance, Apply, Send, SnapInstall, SnapMark, SnapSave, StorageAppend};
-        use HostStage::{TakeReady, WalSave, WalSync};
-        let own = !async_writes;
-        let saves = ready.hard_state.is_some() || !ready.entries.is_empty();
-        let received = ready.snapshot.is_some();
-        let needs = [
-            (TakeReady, true),
-            (Send, send_first && !ready.messages.is_empty()),
-            (SnapSave, own && received),
-            (SnapMark, own && received),
-            (WalSave, own && saves),
-            (WalSync, own && (saves && ready.must_sync || received)),
-            (SnapInstall, own && received),
-            (StorageAppend, own && !ready.entries.is_empty()),
-            (Send, !send_first && !ready.messages.is_empty()),
-            (Apply, own && !ready.committed_entries.is_empty()),
-            (Advance, own),
-        ];
-        let heartbeats_only = !saves
-            && !received
-            && ready.committed_entries.is_empty()
-            && ready.soft_state.is_none()
+    pub(super) fn of_ready(ready: Box<Ready>, async_writes: bool, send_first: bool) -> Self {
+        let (must_sync, sends) = (ready.must_sync, !ready.messages.is_empty());
+        let heartbeats_only = ready.soft_state.is_none()
             && ready.read_states.is_empty()
-            && ready
-                .messages
-                .iter()
-                .all(|message| message.msg_type.is_heartbeat());
-        Self {
-            source: Source::Ready(ready),
-            stages: needed(&needs),
-            at: 0,
-            taken: None,
-            heartbeats_only,
+            && ready.messages.iter().all(|m| m.msg_type.is_heartbeat());
+        let mut job = Self::new(Source::Ready(ready), heartbeats_only);
+        job.needs(TakeReady, true);
+        job.needs(Send, sends && send_first);
+        if !async_writes {
+            job.add_writing(must_sync);
         }
+        job.needs(Send, sends && !send_first);
+        job.needs(Apply, !async_writes && !job.committed().is_empty());
+        job.needs(Advance, !async_writes);
+        job
     }
 
     /// The job of a thread. `must_sync` is that of the Ready that the message came from.
     pub(super) fn of_thread(message: Message, must_sync: bool) -> Self {
-        use HostStage::{Apply, Respond, SnapInstall, SnapMark, SnapSave, StorageAppend};
-        use HostStage::{WalSave, WalSync};
+        let mut job = Self::new(Source::Message(Box::new(message)), true);
+        job.add_writing(must_sync);
+        job.needs(Apply, !job.committed().is_empty());
+        job.needs(Respond, true);
+        job
+    }
+
+    /// A job without stages. It is more than `heartbeats_only` if there is something to write or to apply.
+    fn new(source: Source, heartbeats_only: bool) -> Self {
         let mut job = Self {
-            source: Source::Message(Box::new(message)),
+            source,
             stages: Vec::new(),
             at: 0,
             taken: None,
-            heartbeats_only: false,
+            heartbeats_only,
         };
-        let received = job.snapshot().is_some();
-        let entries = !job.entries().is_empty();
-        let saves = entries || job.hard_state().is_some();
-        let needs = [
-            (SnapSave, received),
-            (SnapMark, received),
-            (WalSave, saves),
-            (WalSync, saves && must_sync || received),
-            (SnapInstall, received),
-            (StorageAppend, entries),
-            (Apply, !job.committed().is_empty()),
-            (Respond, true),
-        ];
-        job.stages = needed(&needs);
-        job.heartbeats_only = !received && !saves && job.committed().is_empty();
+        job.heartbeats_only &=
+            !job.saves() && job.snapshot().is_none() && job.committed().is_empty();
         job
+    }
+
+    fn needs(&mut self, stage: HostStage, needed: bool) {
+        self.stages.extend(needed.then_some(stage));
+    }
+
+    fn add_writing(&mut self, must_sync: bool) {
+        let (saves, received) = (self.saves(), self.snapshot().is_some());
+        self.needs(SnapSave, received);
+        self.needs(SnapMark, received);
+        self.needs(WalSave, saves);
+        self.needs(WalSync, saves && must_sync || received);
+        self.needs(SnapInstall, received);
+        self.needs(StorageAppend, !self.entries().is_empty());
+    }
+
+    fn saves(&self) -> bool {
+        self.hard_state().is_some() || !self.entries().is_empty()
     }
 
     /// The next stage; `None` when all are done.
@@ -100,7 +92,6 @@ impl Job {
 
     /// After Apply: adds the stages of a snapshot.
     pub(super) fn add_snapshot(&mut self) {
-        use HostStage::{Compact, SnapRecord, SnapTake};
         let position = self.at;
         self.stages
             .splice(position..position, [SnapTake, SnapRecord, Compact]);
@@ -179,9 +170,6 @@ impl Job {
 
     /// What a stage is about to handle.
     pub(super) fn work(&self, stage: HostStage) -> StageWork {
-        use HostStage::{Advance, Apply, Respond, Send, SnapRecord};
-        use HostStage::{SnapInstall, SnapMark, SnapSave, StorageAppend, TakeReady};
-        use HostStage::{WalSave, WalSync};
         let new = range(self.entries());
         let snapshot = match stage {
             SnapRecord => self.taken.as_deref(),
@@ -209,14 +197,6 @@ impl Job {
     }
 }
 
-fn needed(stages: &[(HostStage, bool)]) -> Vec<HostStage> {
-    let needed = stages.iter().filter(|(_, needed)| *needed);
-    needed.map(|(stage, _)| *stage).collect()
-}
-
 pub(super) fn range(entries: &[Entry]) -> Option<(Index, Index)> {
-    entries
-        .first()
-        .zip(entries.last())
-        .map(|(first, last)| (first.index, last.index))
+    Some((entries.first()?.index, entries.last()?.index))
 }

@@ -89,7 +89,7 @@ impl Host {
         if stage == HostStage::TakeReady {
             let send_first = !self.config.rules.holds(Rule::PersistBeforeSend);
             let ready = process.raw.ready();
-            queue.push_back(Job::new(ready, process.async_writes, send_first));
+            queue.push_back(Job::of_ready(ready, process.async_writes, send_first));
         }
         // Removed from the queue while its stage runs, so that the stage can change the process.
         let Some(mut job) = queue.pop_front() else {
