@@ -9,9 +9,10 @@
 mod history;
 mod open;
 
-pub(crate) use open::{OpenRequest, Step, Wait};
+pub(crate) use open::{OpenRequest, Wait};
 
 use crate::cluster::{ClusterConfig, RETRY_MS};
+use crate::event::Event;
 use crate::input::{Request, RequestId};
 use crate::kv::{Kv, Tag};
 use crate::linearizability::Search;
@@ -86,7 +87,13 @@ impl Clients {
             ending: None,
         };
         self.record_call(id, request);
-        self.open.insert(id, OpenRequest::new(view));
+        let open = OpenRequest {
+            view,
+            wait: Wait::ReadState,
+            due_ms: None,
+            may_be_done: false,
+        };
+        self.open.insert(id, open);
         id
     }
 
@@ -113,20 +120,17 @@ impl Clients {
 
     /// Sets what a request waits for, and schedules its timeout or retry.
     pub(crate) fn wait(&mut self, id: RequestId, wait: Wait, now_ms: u64) {
-        let delay_ms = match wait {
-            Wait::Retry(_) => RETRY_MS,
-            Wait::Entry | Wait::ReadState => self.timeout_ms,
-            // The timeout of the read keeps running.
-            Wait::Applied(_) => 0,
-        };
         let Some(open) = self.open.get_mut(&id) else {
             return;
         };
         open.may_be_done |= wait == Wait::Entry;
         open.wait = wait;
-        if matches!(wait, Wait::Applied(_)) {
-            return;
-        }
+        let delay_ms = match wait {
+            Wait::Retry(_) => RETRY_MS,
+            Wait::Entry | Wait::ReadState => self.timeout_ms,
+            // The timeout of the read keeps running.
+            Wait::Applied(_) => return,
+        };
         let due = (self.clock && delay_ms > 0).then(|| now_ms + delay_ms);
         let before = std::mem::replace(&mut open.due_ms, due);
         before.map(|at_ms| self.timers.remove(&(at_ms, id)));
@@ -146,26 +150,26 @@ impl Clients {
         self.clock && attempts <= self.retries
     }
 
+    /// Ends a request. Returns the evidence if no linearization explains the outcome.
     pub(crate) fn end(
         &mut self,
         id: RequestId,
         mut outcome: RequestOutcome,
         now_ms: u64,
-        step: &mut Step,
-    ) {
-        let Some(mut open) = self.open.remove(&id) else {
-            return;
-        };
+        events: &mut Vec<Event>,
+    ) -> Option<String> {
+        let mut open = self.open.remove(&id)?;
         open.due_ms.map(|at_ms| self.timers.remove(&(at_ms, id)));
         let moment = self.moment();
-        self.record_return(&open.view, &mut outcome, step);
-        step.events.push(open.end_event(&outcome));
+        let broken = self.record_return(&open.view, &mut outcome);
+        events.push(open.end_event(&outcome));
         open.view.ending = Some(Ending {
             at_ms: now_ms,
             moment,
             outcome,
         });
         self.done.push_back(open.view);
+        broken
     }
 
     /// The next timeout or retry.
@@ -176,15 +180,10 @@ impl Clients {
     /// Starts or stops the clock: without it requests neither time out nor are retried.
     pub(crate) fn set_clock(&mut self, on: bool, now_ms: u64) {
         self.clock = on;
-        self.timers.clear();
-        self.open.values_mut().for_each(|open| open.due_ms = None);
         let waiting: Vec<_> = self.open.values().map(|o| (o.view.id, o.wait)).collect();
         for (id, wait) in waiting {
-            let timed = match wait {
-                Wait::Applied(_) => Wait::ReadState,
-                other => other,
-            };
-            self.wait(id, timed, now_ms);
+            // First the plain timeout, which `Wait::Applied` leaves as it is.
+            self.wait(id, Wait::ReadState, now_ms);
             self.wait(id, wait, now_ms);
         }
     }

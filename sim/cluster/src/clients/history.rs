@@ -1,7 +1,7 @@
 //! The linearizability check of the request history, updated with every call and return. Local reads may be stale and
 //! are left out.
-use super::{Clients, Step};
-use crate::input::{ReadMode, Request, RequestId};
+use super::Clients;
+use crate::input::{Request, RequestId};
 use crate::kv::{Command, Reply, plain};
 use crate::linearizability::{Search, Value, Verdict};
 use crate::view::{RequestOutcome, RequestView, Stale};
@@ -13,7 +13,7 @@ impl Clients {
         let newest = self.newest.text(request.key());
         let fresh = || Arc::new(Search::new(newest.clone()));
         let search = self.searches.entry(request.key().clone());
-        if is_linearizable(request) {
+        if !request.is_local_read() {
             Arc::make_mut(search.or_insert_with(fresh)).call(id.0, request, &newest);
         }
     }
@@ -22,30 +22,27 @@ impl Clients {
         &mut self,
         view: &RequestView,
         outcome: &mut RequestOutcome,
-        step: &mut Step,
-    ) {
-        let broken = self.judge(view, outcome, step);
+    ) -> Option<String> {
+        let broken = self.judge(view, outcome);
         if let RequestOutcome::Answered {
             reply: Reply::Value(read),
             stale,
             ..
         } = outcome
-            && (broken || !is_linearizable(&view.request))
+            && (broken.is_some() || view.request.is_local_read())
         {
             *stale = self.staleness(view.request.key(), read);
         }
+        broken
     }
 
-    /// Whether no linearization explains the outcome.
-    fn judge(&mut self, view: &RequestView, outcome: &RequestOutcome, step: &mut Step) -> bool {
-        if !is_linearizable(&view.request) {
-            return false;
+    /// The evidence, if no linearization explains the outcome.
+    fn judge(&mut self, view: &RequestView, outcome: &RequestOutcome) -> Option<String> {
+        if view.request.is_local_read() {
+            return None;
         }
         let newest = self.newest.text(view.request.key());
-        let Some(search) = self.searches.get_mut(view.request.key()) else {
-            return false;
-        };
-        let search = Arc::make_mut(search);
+        let search = Arc::make_mut(self.searches.get_mut(view.request.key())?);
         let verdict = match outcome {
             RequestOutcome::Answered { reply, .. } => search.answer(view.id.0, reply, &newest),
             RequestOutcome::Failed => search.fail(view.id.0, &newest),
@@ -57,12 +54,9 @@ impl Clients {
         match verdict {
             Verdict::Explained => {}
             Verdict::NotJudged => self.not_judged += 1,
-            Verdict::Broken { possible } => {
-                step.broken.push(evidence(view, outcome, &possible));
-                return true;
-            }
+            Verdict::Broken { possible } => return Some(evidence(view, outcome, &possible)),
         }
-        false
+        None
     }
 
     /// An entry from outside of any request changes a key that requests use.
@@ -90,23 +84,14 @@ impl Clients {
     }
 }
 
-fn is_linearizable(request: &Request) -> bool {
-    !matches!(
-        request,
-        Request::Get {
-            mode: ReadMode::Local,
-            ..
-        }
-    )
-}
-
 fn evidence(view: &RequestView, outcome: &RequestOutcome, possible: &[Value]) -> String {
     let RequestView {
         id, request, node, ..
     } = view;
     match outcome {
         RequestOutcome::Answered { reply, .. } => {
-            let values: Vec<_> = possible.iter().take(5).map(value_text).collect();
+            let first = possible.iter().take(5);
+            let values: Vec<_> = first.map(|v| v.as_deref().unwrap_or("none")).collect();
             format!(
                 "request {} ({request}) through n{node} was answered {reply}; no order of the requests explains it: \
                  the value could be {}",
@@ -119,8 +104,4 @@ fn evidence(view: &RequestView, outcome: &RequestOutcome, possible: &[Value]) ->
             id.0
         ),
     }
-}
-
-fn value_text(value: &Value) -> String {
-    value.as_deref().unwrap_or("none").to_owned()
 }

@@ -27,24 +27,7 @@ pub(crate) struct OpenRequest {
     pub(crate) may_be_done: bool,
 }
 
-/// Effects of one step on requests.
-#[derive(Debug, Default)]
-pub(crate) struct Step {
-    pub(crate) events: Vec<Event>,
-    /// Evidence of answers that no linearization explains.
-    pub(crate) broken: Vec<String>,
-}
-
 impl OpenRequest {
-    pub(super) fn new(view: RequestView) -> Self {
-        Self {
-            view,
-            wait: Wait::ReadState,
-            due_ms: None,
-            may_be_done: false,
-        }
-    }
-
     pub(crate) fn text(&self) -> Arc<str> {
         Arc::from(self.view.request.to_string())
     }
@@ -52,30 +35,30 @@ impl OpenRequest {
     /// The event that reports its end.
     pub(super) fn end_event(&self, outcome: &RequestOutcome) -> Event {
         let (request, node, text) = (self.view.id, self.view.node, self.text());
-        match outcome {
+        Event::Client(match outcome {
             RequestOutcome::Answered {
                 reply,
                 index,
                 stale,
-            } => Event::Client(ClientEvent::RequestAnswered {
+            } => ClientEvent::RequestAnswered {
                 request,
                 node,
                 text,
                 reply: reply.clone(),
                 index: *index,
                 stale: stale.clone(),
-            }),
-            RequestOutcome::Failed => Event::Client(ClientEvent::RequestFailed {
+            },
+            RequestOutcome::Failed => ClientEvent::RequestFailed {
                 request,
                 node,
                 text,
-            }),
-            RequestOutcome::Unknown { reason } => Event::Client(ClientEvent::RequestUnknown {
+            },
+            RequestOutcome::Unknown { reason } => ClientEvent::RequestUnknown {
                 request,
                 node,
                 text,
                 reason: *reason,
-            }),
-        }
+            },
+        })
     }
 }

@@ -1,6 +1,6 @@
 //! Which node gets a client's request, and what follows a timeout. How long and how often: `config.rs`.
 use super::{Cluster, Step};
-use crate::clients::{self, Clients, Wait};
+use crate::clients::{Clients, Wait};
 use crate::event::{ClientEvent, Event, RetryReason, UnknownReason};
 use crate::input::{ReadMode, Refusal, Request, RequestId};
 use crate::kv::Reply;
@@ -81,25 +81,19 @@ impl Cluster {
             Err(_) => return self.lost(id, RetryReason::Crashed, step),
         }
         let host = &mut self.hosts[node as usize - 1];
-        let taken = match (&request, request.command()) {
-            (_, Some(command)) => {
+        let taken = match request.command() {
+            Some(command) => {
                 let payload = command.encode(Clients::tag(id)).into();
                 let text = Arc::from(command.to_string());
                 let taken = host.propose(payload, text, &mut step.events);
                 taken.then_some(Wait::Entry)
             }
-            (
-                Request::Get {
-                    mode: ReadMode::Local,
-                    key,
-                },
-                _,
-            ) => {
-                let value = host.value(key);
+            None if request.is_local_read() => {
+                let value = host.value(request.key());
                 let index = host.applied();
                 return self.answer(id, Reply::Value(value), index, step);
             }
-            _ => host
+            None => host
                 .read_index(context(id), &mut step.events)
                 .then_some(Wait::ReadState),
         };
@@ -134,10 +128,8 @@ impl Cluster {
     }
 
     fn end(&mut self, id: RequestId, outcome: RequestOutcome, step: &mut Step) {
-        let mut ended = clients::Step::default();
-        self.clients.end(id, outcome, self.now_ms, &mut ended);
-        step.events.extend(ended.events);
-        step.broken.extend(ended.broken);
+        let broken = self.clients.end(id, outcome, self.now_ms, &mut step.events);
+        step.broken.extend(broken);
     }
 
     /// Effects of a step on the clients of a node: new committed entries, reads that may be served, answers, and

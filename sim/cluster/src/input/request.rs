@@ -54,6 +54,10 @@ impl Request {
         }
     }
 
+    pub(crate) fn is_local_read(&self) -> bool {
+        matches!(self, Self::Get { mode, .. } if *mode == ReadMode::Local)
+    }
+
     /// The command for the log; `None` for a read.
     pub fn command(&self) -> Option<Command> {
         Some(match self.clone() {
