@@ -49,39 +49,33 @@ impl Cluster {
 
     /// Checks what a step may have broken on a node. `first` marks the node that applied the step's entries.
     fn check_invariants(&mut self, node: NodeId, first: bool, step: &mut Step) {
-        let appended = step.events.iter().rev().find_map(|event| match event {
-            Event::Log(LogEvent::Appended {
-                node: at,
-                first,
-                last,
-            }) if *at == node => Some((*first, *last)),
-            _ => None,
-        });
-        let installed = step.events.iter().find_map(|event| match event {
-            Event::Log(LogEvent::SnapshotInstalled {
-                node: at,
-                index,
-                term,
-            }) if *at == node => Some((*index, *term)),
-            _ => None,
-        });
-        let progress_changed = step
-            .events
-            .iter()
-            .any(|event| matches!(event, Event::Log(LogEvent::ProgressChanged { leader, .. }) if *leader == node));
-        let delta = Delta {
+        let mut delta = Delta {
             node,
-            appended,
+            appended: None,
             applied: if first { &step.applied } else { &[] },
-            installed,
-            progress_changed,
+            installed: None,
+            progress_changed: false,
             unexplained: if first { &step.broken } else { &[] },
         };
+        for event in &step.events {
+            let Event::Log(event) = event else { continue };
+            match *event {
+                LogEvent::Appended { node, first, last } if node == delta.node => {
+                    delta.appended = Some((first, last));
+                }
+                LogEvent::SnapshotInstalled { node, index, term } if node == delta.node => {
+                    delta.installed.get_or_insert((index, term));
+                }
+                LogEvent::ProgressChanged { leader, .. } => {
+                    delta.progress_changed |= leader == node
+                }
+                _ => {}
+            }
+        }
         let found = self.checker.check(&Hosts(&self.hosts), &delta);
-        let new = keep_new(&mut self.violations, found);
-        step.events.extend(
-            new.into_iter()
-                .map(|violation| Event::Lab(LabEvent::Violated { violation })),
-        );
+        for violation in keep_new(&mut self.violations, found) {
+            step.events
+                .push(Event::Lab(LabEvent::Violated { violation }));
+        }
     }
 }

@@ -1,41 +1,52 @@
-//! Derives events from the decisions that raft logged in an action.
-use super::cell_view;
+//! Derives events from the decisions that raft logged in an action. An action handles at most one message, so there is
+//! at most one of each kind.
+use super::Observer;
 use crate::event::{Event, LogEvent, TruncateReason};
-use crate::view::{CellView, Durability};
 use raft_core::{Entry, EntryId, Index, NO_LIMIT, ProgressState, Raft, RaftEvent, Storage};
 use std::ops::Range;
 
-/// The decisions of one action. An action handles at most one message, so there is at most one of each kind.
-#[derive(Default)]
-pub(super) struct Decisions {
-    /// A follower refused an append.
-    pub(super) rejected: Option<Event>,
-    /// The removed entries, and why.
-    pub(super) removed: Option<(Vec<CellView>, TruncateReason)>,
-    /// A leader processed a rejection; the observer fills in the number of rejections.
-    pub(super) handled: Option<Event>,
-}
-
-impl Decisions {
-    /// Reads them from raft's log lines; `durability` returns where an entry of the log is.
-    pub(super) fn of<S: Storage>(
+impl Observer {
+    /// A leader processed a rejection, which is counted.
+    pub(super) fn handled<S: Storage>(
+        &mut self,
         raft: &Raft<S>,
-        lines: &[RaftEvent],
-        durability: impl Fn(&Entry) -> Durability,
-    ) -> Self {
-        let cells = |entries: Vec<Entry>| {
-            let cells = entries.iter().map(|e| cell_view(e, durability(e)));
-            cells.collect()
+        line: &RaftEvent,
+    ) -> Option<Event> {
+        let RaftEvent::AppendRejected {
+            id,
+            hint,
+            from,
+            index,
+            search,
+            next_before,
+            next_after,
+            stale,
+        } = line
+        else {
+            return None;
         };
-        Self {
-            rejected: lines.iter().find_map(rejection),
-            removed: removal(raft, lines).map(|(entries, reason)| (cells(entries), reason)),
-            handled: lines.iter().find_map(|line| answer(raft, line)),
-        }
+        let before = self.progress.iter().find(|view| view.follower == *from);
+        let rejections = self.rejections.entry(*from).or_default();
+        *rejections += u64::from(!*stale);
+        Some(Event::Log(LogEvent::RejectHandled {
+            leader: *id,
+            follower: *from,
+            rejected: *index,
+            hint: hint.index,
+            hint_term: hint.term,
+            search: *search,
+            state: before.map_or(ProgressState::Probe, |view| view.state),
+            next_before: *next_before,
+            next_after: *next_after,
+            strategy: raft.probe_strategy(),
+            rejections: *rejections,
+            stale: *stale,
+        }))
     }
 }
 
-fn rejection(line: &RaftEvent) -> Option<Event> {
+/// A follower refused an append.
+pub(super) fn rejection(line: &RaftEvent) -> Option<Event> {
     let RaftEvent::RejectedAppend {
         id,
         local_term,
@@ -57,38 +68,8 @@ fn rejection(line: &RaftEvent) -> Option<Event> {
     }))
 }
 
-fn answer<S: Storage>(raft: &Raft<S>, line: &RaftEvent) -> Option<Event> {
-    let RaftEvent::AppendRejected {
-        id,
-        hint,
-        from,
-        index,
-        search,
-        next_before,
-        next_after,
-        stale,
-    } = line
-    else {
-        return None;
-    };
-    Some(Event::Log(LogEvent::RejectHandled {
-        leader: *id,
-        follower: *from,
-        rejected: *index,
-        hint: hint.index,
-        hint_term: hint.term,
-        search: *search,
-        state: ProgressState::Probe,
-        next_before: *next_before,
-        next_after: *next_after,
-        strategy: raft.probe_strategy(),
-        rejections: 0,
-        stale: *stale,
-    }))
-}
-
 /// The entries that an append or a snapshot of the leader removed.
-fn removal<S: Storage>(
+pub(super) fn removal<S: Storage>(
     raft: &Raft<S>,
     lines: &[RaftEvent],
 ) -> Option<(Vec<Entry>, TruncateReason)> {
@@ -140,13 +121,11 @@ fn with_stored<S: Storage>(raft: &Raft<S>, range: Range<Index>, unstable: &[Entr
         .last_index()
         .map_or(0, |last| last + 1)
         .min(range.end);
-    let mut entries = match first < end {
-        true => storage
-            .entries(first, end, NO_LIMIT)
-            .unwrap_or_default()
-            .into_owned(),
-        false => Vec::new(),
+    let stored = match first < end {
+        true => storage.entries(first, end, NO_LIMIT).unwrap_or_default(),
+        false => Default::default(),
     };
+    let mut entries = stored.into_owned();
     entries.extend_from_slice(unstable);
     entries
 }

@@ -1,6 +1,6 @@
 //! Derives events from raft's decisions, and from the difference between its last and its current state.
-use super::decisions::Decisions;
-use super::views::{is_current, progress_view};
+use super::decisions::{rejection, removal};
+use super::views::{cell_view, is_current, progress_view};
 use super::{Observer, Seen};
 use crate::event::{Event, LogEvent, NodeEvent, TruncateReason};
 use crate::view::{CellView, Durability, ProgressView};
@@ -19,22 +19,25 @@ impl Observer {
         events: &mut Vec<Event>,
     ) {
         let node = raw.raft().id();
-        let decisions = Decisions::of(raw.raft(), &lines, durability);
-        events.extend(
-            lines
-                .into_iter()
-                .map(|event| Event::Node(NodeEvent::Raft { node, event })),
-        );
         let before = self.seen;
         let now = Seen::of(raw);
         self.seen = now;
         if now.term != before.term || now.role != before.role {
             self.rejections.clear();
         }
+        let rejected = lines.iter().find_map(rejection);
+        let removed = removal(raw.raft(), &lines).map(|(entries, reason)| {
+            let cells = entries.iter().map(|e| cell_view(e, durability(e)));
+            (cells.collect(), reason)
+        });
+        let handled = lines.iter().find_map(|line| self.handled(raw.raft(), line));
+        for event in lines {
+            events.push(Event::Node(NodeEvent::Raft { node, event }));
+        }
         push_role_changes(node, before, now, events);
-        events.extend(decisions.rejected);
-        push_log_changes(node, before, now, decisions.removed, events);
-        events.extend(decisions.handled.map(|handled| self.count(handled)));
+        events.extend(rejected);
+        push_log_changes(node, before, now, removed, events);
+        events.extend(handled);
         let is_resumed = |follower: &NodeId| sends_append(raw, before.outgoing, *follower);
         events.extend(heartbeat_from.filter(is_resumed).map(|follower| {
             let leader = node;
@@ -50,25 +53,6 @@ impl Observer {
         self.update_progress(raw, events);
     }
 
-    /// Counts a rejection that a leader processed, and fills in the follower's state before it.
-    fn count(&mut self, mut handled: Event) -> Event {
-        if let Event::Log(LogEvent::RejectHandled {
-            follower,
-            state,
-            rejections,
-            stale,
-            ..
-        }) = &mut handled
-        {
-            let view = self.progress.iter().find(|view| view.follower == *follower);
-            *state = view.map_or(*state, |view| view.state);
-            let count = self.rejections.entry(*follower).or_default();
-            *count += u64::from(!*stale);
-            *rejections = *count;
-        }
-        handled
-    }
-
     /// Updates the views of the Progress; adds the changes to `events` while the node leads.
     pub(super) fn update_progress<S: Storage>(
         &mut self,
@@ -81,30 +65,16 @@ impl Observer {
             return;
         }
         let followers = raft.trk().progress();
-        let rejections = &self.rejections;
-        let view = |follower: NodeId, progress| {
-            progress_view(
-                follower,
-                progress,
-                rejections.get(&follower).copied().unwrap_or(0),
-            )
-        };
-        let same_members = self
-            .progress
-            .iter()
-            .map(|seen| seen.follower)
-            .eq(followers.iter().map(|(id, _)| id));
-        if !same_members {
-            self.progress = followers
-                .iter()
-                .map(|(id, progress)| view(id, progress))
-                .collect();
+        let rejections = |id| self.rejections.get(&id).copied().unwrap_or(0);
+        let view = |(id, progress)| progress_view(id, progress, rejections(id));
+        let members = self.progress.iter().map(|seen| seen.follower);
+        if !members.eq(followers.iter().map(|(id, _)| id)) {
+            self.progress = followers.iter().map(view).collect();
             return;
         }
         for (seen, (id, progress)) in self.progress.iter_mut().zip(followers.iter()) {
-            let count = rejections.get(&id).copied().unwrap_or(0);
-            if !is_current(seen, progress, count) {
-                let after = view(id, progress);
+            if !is_current(seen, progress, rejections(id)) {
+                let after = view((id, progress));
                 let before: ProgressView = std::mem::replace(seen, after.clone());
                 events.push(Event::Log(LogEvent::ProgressChanged {
                     leader: raft.id(),
