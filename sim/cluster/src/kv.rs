@@ -120,7 +120,7 @@ impl Kv {
     fn execute(&mut self, command: &Command) -> Reply {
         match command {
             Command::Put { key, value } => {
-                self.put(key, value);
+                self.set(key.as_bytes(), value.as_bytes());
                 Reply::Put
             }
             Command::Delete { key } => Reply::Deleted {
@@ -134,20 +134,16 @@ impl Kv {
                 let current = self.get(key.as_bytes());
                 let swapped = current == expected.as_deref().map(str::as_bytes);
                 if swapped {
-                    self.put(key, value);
+                    self.set(key.as_bytes(), value.as_bytes());
                 }
                 Reply::Swapped { swapped }
             }
         }
     }
 
-    fn put(&mut self, key: &str, value: &str) {
-        self.set(key.as_bytes(), Payload::from(value));
-    }
-
-    fn set(&mut self, key: &[u8], value: Payload) {
+    fn set(&mut self, key: &[u8], value: &[u8]) {
         let value = Value {
-            command: value,
+            command: Payload::from(value),
             from: 0,
         };
         self.map.insert(Arc::from(key), value);
@@ -169,18 +165,20 @@ fn split(command: &[u8]) -> (&[u8], &[u8]) {
 
 #[cfg(test)]
 mod tests {
+    use super::command::MARK;
     use super::*;
+    use proptest::prelude::*;
+
+    fn apply(kv: &mut Kv, command: &[u8]) {
+        kv.apply(&Entry {
+            index: kv.applied() + 1,
+            ..Entry::normal(command)
+        });
+    }
 
     fn after(commands: &[&[u8]]) -> Kv {
         let mut kv = Kv::default();
-        for (at, command) in commands.iter().enumerate() {
-            let index = at as u64 + 1;
-            kv.apply(&Entry {
-                term: 1,
-                index,
-                ..Entry::normal(*command)
-            });
-        }
+        commands.iter().for_each(|command| apply(&mut kv, command));
         kv
     }
 
@@ -206,11 +204,19 @@ mod tests {
         assert_eq!(kv.get(&[0xff]), Some(&[0xfe, 0][..]));
     }
 
-    fn tagged(sequence: u64, command: Command) -> Vec<u8> {
-        command.encode(Tag {
+    fn tag(sequence: u64) -> Tag {
+        Tag {
             client: 1,
             sequence,
-        })
+        }
+    }
+
+    fn tagged(sequence: u64, command: Command) -> Vec<u8> {
+        command.encode(tag(sequence))
+    }
+
+    fn delete() -> Command {
+        Command::Delete { key: "x".into() }
     }
 
     fn put(value: &str) -> Command {
@@ -228,43 +234,22 @@ mod tests {
         }
     }
 
-    fn reply(kv: &Kv, sequence: u64) -> Option<(Index, Reply)> {
-        let tag = Tag {
-            client: 1,
-            sequence,
-        };
-        kv.answer(tag).cloned()
-    }
-
     #[test]
     fn client_commands_reply_with_their_result() {
-        let delete = || Command::Delete { key: "x".into() };
-        let commands = [
-            put("1"),
-            cas(Some("2"), "3"),
-            cas(Some("1"), "4"),
-            delete(),
-            delete(),
-            cas(None, "5"),
-            cas(None, "6"),
+        let cases = [
+            (put("1"), Reply::Put),
+            (cas(Some("2"), "3"), Reply::Swapped { swapped: false }),
+            (cas(Some("1"), "4"), Reply::Swapped { swapped: true }),
+            (delete(), Reply::Deleted { existed: true }),
+            (delete(), Reply::Deleted { existed: false }),
+            (cas(None, "5"), Reply::Swapped { swapped: true }),
+            (cas(None, "6"), Reply::Swapped { swapped: false }),
         ];
-        let bytes: Vec<_> = (1..).zip(commands).map(|(n, c)| tagged(n, c)).collect();
-        let kv = after(&bytes.iter().map(|b| &b[..]).collect::<Vec<_>>());
-        let replies: Vec<_> = (1..=7).filter_map(|n| reply(&kv, n)).collect();
-        let swapped = |swapped| Reply::Swapped { swapped };
-        let deleted = |existed| Reply::Deleted { existed };
-        assert_eq!(
-            replies,
-            [
-                (1, Reply::Put),
-                (2, swapped(false)),
-                (3, swapped(true)),
-                (4, deleted(true)),
-                (5, deleted(false)),
-                (6, swapped(true)),
-                (7, swapped(false)),
-            ]
-        );
+        let mut kv = Kv::default();
+        for (index, (command, reply)) in (1..).zip(cases) {
+            apply(&mut kv, &tagged(index, command));
+            assert_eq!(kv.answer(tag(index)), Some(&(index, reply)));
+        }
         assert_eq!(kv.text("x").as_deref(), Some("5"));
     }
 
@@ -273,7 +258,7 @@ mod tests {
         let (first, second) = (tagged(1, put("1")), tagged(2, put("2")));
         let kv = after(&[&first, &second, &first]);
         assert_eq!(kv.text("x").as_deref(), Some("2"));
-        assert_eq!(reply(&kv, 1), Some((1, Reply::Put)));
+        assert_eq!(kv.answer(tag(1)), Some(&(1, Reply::Put)));
     }
 
     #[test]
@@ -282,7 +267,7 @@ mod tests {
         let (newest, oldest) = (tagged(WINDOW + 1, put("new")), tagged(2, put("old")));
         let kv = after(&[&known, &newest, &late]);
         assert_eq!(kv.text("x").as_deref(), Some("new"));
-        assert_eq!(reply(&kv, 1), None);
+        assert_eq!(kv.answer(tag(1)), None);
         let kv = after(&[&known, &newest, &oldest]);
         assert_eq!(
             kv.text("x").as_deref(),
@@ -313,5 +298,41 @@ mod tests {
             index: 2,
             ..Entry::normal("x=1")
         });
+    }
+
+    #[test]
+    fn a_command_round_trips_with_its_tag_and_displays_as_text() {
+        let tag = tag(u64::MAX);
+        for (command, text) in [
+            (put("1"), "x=1"),
+            (delete(), "del x"),
+            (cas(Some("1"), "2"), "cas x 1->2"),
+            (cas(None, ""), "cas x none->"),
+        ] {
+            assert_eq!(command.to_string(), text);
+            let bytes = command.encode(tag);
+            assert_eq!(Command::decode(&bytes), Some((tag, command)));
+            for end in 0..bytes.len() {
+                assert_eq!(Command::decode(&bytes[..end]), None, "cut at {end}");
+            }
+            let longer = [&bytes[..], b"?"].concat();
+            assert_eq!(Command::decode(&longer), None, "something follows");
+        }
+    }
+
+    proptest! {
+        #[test]
+        fn no_text_decodes_as_a_command(text: String) {
+            prop_assert_eq!(Command::decode(text.as_bytes()), None);
+        }
+
+        #[test]
+        fn any_bytes_after_the_mark_decode_without_a_panic(rest: Vec<u8>) {
+            let bytes = [&[MARK][..], &rest].concat();
+            if let Some((tag, command)) = Command::decode(&bytes) {
+                let again = command.encode(tag);
+                prop_assert_eq!(Command::decode(&again), Some((tag, command)));
+            }
+        }
     }
 }

@@ -9,7 +9,7 @@ use std::fmt;
 use std::sync::Arc;
 
 /// The first byte of a client's command.
-const MARK: u8 = 0xff;
+pub(super) const MARK: u8 = 0xff;
 
 /// Identifies the request of a client: a command that is proposed twice with the same tag is applied once.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -54,20 +54,12 @@ impl Command {
         let mut bytes = vec![MARK, kind];
         put_number(&mut bytes, tag.client);
         put_number(&mut bytes, tag.sequence);
-        match self {
-            Self::Put { key, value } => [key, value]
-                .into_iter()
-                .for_each(|text| put_text(&mut bytes, text)),
-            Self::Delete { key } => put_text(&mut bytes, key),
-            Self::Cas {
-                key,
-                expected,
-                value,
-            } => {
-                put_text(&mut bytes, key);
-                expected.iter().for_each(|text| put_text(&mut bytes, text));
-                put_text(&mut bytes, value);
-            }
+        put_text(&mut bytes, self.key());
+        if let Self::Cas { expected, .. } = self {
+            expected.iter().for_each(|text| put_text(&mut bytes, text));
+        }
+        if let Self::Put { value, .. } | Self::Cas { value, .. } = self {
+            put_text(&mut bytes, value);
         }
         bytes
     }
@@ -128,67 +120,5 @@ impl fmt::Display for Command {
             }
         };
         f.write_str(&visible(text.into()))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use proptest::prelude::*;
-
-    fn commands() -> Vec<Command> {
-        let text = |text: &str| Arc::from(text);
-        vec![
-            Command::Put {
-                key: text("x"),
-                value: text("1"),
-            },
-            Command::Delete { key: text("x") },
-            Command::Cas {
-                key: text("x"),
-                expected: Some(text("1")),
-                value: text("2"),
-            },
-            Command::Cas {
-                key: text("x"),
-                expected: None,
-                value: text(""),
-            },
-        ]
-    }
-
-    #[test]
-    fn a_command_round_trips_with_its_tag_and_displays_as_text() {
-        let tag = Tag {
-            client: 1,
-            sequence: u64::MAX,
-        };
-        for command in commands() {
-            let bytes = command.encode(tag);
-            assert_eq!(Command::decode(&bytes), Some((tag, command)));
-            for end in 0..bytes.len() {
-                assert_eq!(Command::decode(&bytes[..end]), None, "cut at {end}");
-            }
-            let longer = [&bytes[..], b"?"].concat();
-            assert_eq!(Command::decode(&longer), None, "something follows");
-        }
-        let texts: Vec<_> = commands().iter().map(Command::to_string).collect();
-        assert_eq!(texts, ["x=1", "del x", "cas x 1->2", "cas x none->"]);
-    }
-
-    proptest! {
-        #[test]
-        fn no_text_decodes_as_a_command(text: String) {
-            prop_assert_eq!(Command::decode(text.as_bytes()), None);
-        }
-
-        #[test]
-        fn any_bytes_after_the_mark_decode_without_a_panic(rest: Vec<u8>) {
-            let bytes = [&[MARK][..], &rest].concat();
-            if let Some((tag, command)) = Command::decode(&bytes) {
-                let again = command.encode(tag);
-                prop_assert_eq!(Command::decode(&again), Some((tag, command)));
-            }
-        }
     }
 }

@@ -2,7 +2,6 @@
 //! sessions, a node that was restored from a snapshot would apply repeated commands twice.
 use super::bytes::{Reader, put_bytes, put_number, put_text};
 use super::{Kv, Reply, Tag};
-use raft_core::Payload;
 
 impl Kv {
     /// Encodes the machine.
@@ -33,7 +32,7 @@ impl Kv {
         };
         for _ in 0..reader.number()? {
             let (key, value) = (reader.bytes()?, reader.bytes()?);
-            kv.set(key, Payload::from(value));
+            kv.set(key, value);
         }
         for _ in 0..reader.number()? {
             let tag = Tag {
