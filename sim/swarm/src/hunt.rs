@@ -50,93 +50,47 @@ const DEFAULT: Weights = Weights {
     change: 0,
 };
 
-const READS: Weights = Weights {
-    propose: 0,
-    put: 15,
-    read: 20,
-    ..DEFAULT
-};
-
 pub fn hunt_of(rule: Rule) -> Hunt {
-    let default = Hunt {
+    use RaftRule::*;
+    let mut hunt = Hunt {
         rule,
-        invariant: "election-safety",
+        invariant: invariant_of(rule),
         voters: 3,
         learners: 0,
         single_entries: false,
         weights: DEFAULT,
     };
+    let weights = &mut hunt.weights;
     match rule {
-        Rule::Raft(rule) => raft_hunt(rule, default),
-        Rule::PersistBeforeSend => Hunt {
-            invariant: "committed-is-durable",
-            weights: Weights {
-                crash: 40,
-                ..DEFAULT
-            },
-            ..default
-        },
-        Rule::PersistVote => Hunt {
-            weights: Weights {
-                crash: 30,
-                campaign: 30,
-                ..DEFAULT
-            },
-            ..default
-        },
+        Rule::Raft(OwnTermCommit) => (hunt.voters, hunt.single_entries) = (5, true),
+        Rule::Raft(QuorumSize) => hunt.voters = 4,
+        Rule::Raft(JointQuorum) => (hunt.learners, weights.campaign, weights.change) = (2, 15, 12),
+        Rule::Raft(ReadQuorumRound | ReadAfterOwnCommit) => {
+            (weights.propose, weights.put, weights.read) = (0, 15, 20);
+        }
+        Rule::Raft(HeartbeatCommitLimit) => weights.tick = 30,
+        Rule::Raft(AppendCommitLimit) => hunt.single_entries = true,
+        Rule::Raft(_) => {}
+        Rule::PersistBeforeSend => weights.crash = 40,
+        Rule::PersistVote => (weights.crash, weights.campaign) = (30, 30),
     }
-}
 
-fn raft_hunt(rule: RaftRule, default: Hunt) -> Hunt {
-    match rule {
-        RaftRule::OwnTermCommit => Hunt {
-            invariant: "leader-completeness",
-            voters: 5,
-            single_entries: true,
-            ..default
-        },
-        RaftRule::LogMatchingCheck => Hunt {
-            invariant: "log-matching",
-            ..default
-        },
-        RaftRule::UpToDateVote | RaftRule::TruncateOnlyOnConflict => Hunt {
-            invariant: "leader-completeness",
-            ..default
-        },
-        RaftRule::OneVotePerTerm => default,
-        RaftRule::QuorumSize => Hunt {
-            voters: 4,
-            ..default
-        },
-        RaftRule::JointQuorum => Hunt {
-            voters: 3,
-            learners: 2,
-            weights: Weights {
-                campaign: 15,
-                change: 12,
-                ..DEFAULT
-            },
-            ..default
-        },
-        RaftRule::ReadQuorumRound | RaftRule::ReadAfterOwnCommit => Hunt {
-            invariant: "linearizable-history",
-            weights: READS,
-            ..default
-        },
-        RaftRule::HeartbeatCommitLimit => Hunt {
-            invariant: "state-machine-safety",
-            weights: Weights {
-                tick: 30,
-                ..DEFAULT
-            },
-            ..default
-        },
-        RaftRule::AppendCommitLimit => Hunt {
-            invariant: "leader-completeness",
-            single_entries: true,
-            ..default
-        },
+    fn invariant_of(rule: Rule) -> &'static str {
+        use RaftRule::*;
+        match rule {
+            Rule::Raft(OneVotePerTerm | QuorumSize | JointQuorum) | Rule::PersistVote => {
+                "election-safety"
+            }
+            Rule::Raft(
+                OwnTermCommit | UpToDateVote | TruncateOnlyOnConflict | AppendCommitLimit,
+            ) => "leader-completeness",
+            Rule::Raft(LogMatchingCheck) => "log-matching",
+            Rule::Raft(ReadQuorumRound | ReadAfterOwnCommit) => "linearizable-history",
+            Rule::Raft(HeartbeatCommitLimit) => "state-machine-safety",
+            Rule::PersistBeforeSend => "committed-is-durable",
+        }
     }
+    hunt
 }
 
 impl Hunt {
@@ -186,10 +140,8 @@ impl Hunt {
             return Input::Node(leader_or(cluster, node), NodeInput::Tick);
         }
         if is_next(weights.drop) {
-            return random_message(rng, cluster)
-                .map_or(Input::Node(node, NodeInput::Campaign), |message| {
-                    Input::Message(message, MessageInput::Drop)
-                });
+            return on_any_message(rng, cluster, MessageInput::Drop)
+                .unwrap_or(Input::Node(node, NodeInput::Campaign));
         }
         if is_next(weights.partition) {
             return partition(rng, cluster.node_count());
@@ -236,19 +188,18 @@ pub(super) fn random_work(rng: &mut Prng, cluster: &Cluster, node: NodeId) -> In
     if rng.below(2) == 0 && cluster.check(&stage).is_ok() {
         return stage;
     }
-    match random_message(rng, cluster) {
-        Some(message) => Input::Message(message, MessageInput::Deliver),
-        None => stage,
-    }
+    on_any_message(rng, cluster, MessageInput::Deliver).unwrap_or(stage)
 }
 
-pub(super) fn random_message(
+/// An input on a random message, if any is in flight.
+pub(super) fn on_any_message(
     rng: &mut Prng,
     cluster: &Cluster,
-) -> Option<cluster::input::MessageId> {
+    input: MessageInput,
+) -> Option<Input> {
     let count = cluster.message_count() as u64;
     let index = (count > 0).then(|| rng.below(count))?;
-    cluster.message_at(index as usize)
+    Some(Input::Message(cluster.message_at(index as usize)?, input))
 }
 
 pub(super) fn partition(rng: &mut Prng, nodes: u64) -> Input {

@@ -107,7 +107,7 @@ impl SearchSpace {
     /// runs.
     pub(super) fn config(&self, rng: &mut Prng, seed: u64, machines: bool) -> ClusterConfig {
         let nodes = ClusterConfig::with_nodes(self.nodes, seed);
-        if Self::is_manual(seed) {
+        if seed % 2 == 1 {
             return ClusterConfig {
                 clock: false,
                 max_size_per_msg: if rng.below(2) == 0 { 0 } else { u64::MAX },
@@ -126,16 +126,12 @@ impl SearchSpace {
         }
     }
 
-    fn is_manual(seed: u64) -> bool {
-        seed % 2 == 1
-    }
-
     pub(super) fn draw(&self, rng: &mut Prng, cluster: &Cluster, sent: u64) -> Input {
         let nodes = cluster.node_count();
         let node = 1 + rng.below(nodes);
         let manual = !cluster.config().clock;
         match rng.below(100) {
-            0..=11 => self.regular_input(rng, cluster, node, manual),
+            0..=11 => regular_input(rng, cluster, node, manual),
             12..=17 if self.faults && manual => manual_fault(rng, cluster, node),
             12..=15 if self.faults => random_input(rng, nodes, sent, 0),
             16 | 17 if self.faults => random_machine_input(rng, cluster),
@@ -143,33 +139,27 @@ impl SearchSpace {
             _ => Input::Next,
         }
     }
+}
 
-    /// An input that is no fault.
-    fn regular_input(
-        &self,
-        rng: &mut Prng,
-        cluster: &Cluster,
-        node: NodeId,
-        manual: bool,
-    ) -> Input {
-        let leader = hunt::leader_or(cluster, node);
-        match rng.below(16) {
-            0..=3 => Input::Node(node, NodeInput::Campaign),
-            4..=7 => {
-                let data = format!("x={}", rng.below(10)).into();
-                Input::Node(leader, NodeInput::Propose { data })
-            }
-            8 | 9 => hunt::put(leader, rng.below(10)),
-            10 => {
-                let modes = [ReadMode::Index, ReadMode::Local];
-                hunt::read(node, modes[rng.below(2) as usize])
-            }
-            11 if manual => Input::Node(node, NodeInput::Tick),
-            12 => Input::Node(node, NodeInput::TakeSnapshot),
-            13 => Input::Node(leader, NodeInput::TransferLeader { to: node }),
-            14 => member(rng, cluster, leader),
-            _ => Input::Node(leader, NodeInput::Tick),
+/// An input that is no fault.
+fn regular_input(rng: &mut Prng, cluster: &Cluster, node: NodeId, manual: bool) -> Input {
+    let leader = hunt::leader_or(cluster, node);
+    match rng.below(16) {
+        0..=3 => Input::Node(node, NodeInput::Campaign),
+        4..=7 => {
+            let data = format!("x={}", rng.below(10)).into();
+            Input::Node(leader, NodeInput::Propose { data })
         }
+        8 | 9 => hunt::put(leader, rng.below(10)),
+        10 => {
+            let modes = [ReadMode::Index, ReadMode::Local];
+            hunt::read(node, modes[rng.below(2) as usize])
+        }
+        11 if manual => Input::Node(node, NodeInput::Tick),
+        12 => Input::Node(node, NodeInput::TakeSnapshot),
+        13 => Input::Node(leader, NodeInput::TransferLeader { to: node }),
+        14 => member(rng, cluster, leader),
+        _ => Input::Node(leader, NodeInput::Tick),
     }
 }
 
@@ -203,10 +193,8 @@ fn manual_fault(rng: &mut Prng, cluster: &Cluster, node: NodeId) -> Input {
         5 => Input::Network(NetworkInput::Isolate { node }),
         6 | 7 => hunt::partition(rng, cluster.node_count()),
         8 | 9 => Input::Network(NetworkInput::Heal),
-        _ => hunt::random_message(rng, cluster)
-            .map_or(Input::Network(NetworkInput::Heal), |message| {
-                Input::Message(message, MessageInput::Drop)
-            }),
+        _ => hunt::on_any_message(rng, cluster, MessageInput::Drop)
+            .unwrap_or(Input::Network(NetworkInput::Heal)),
     }
 }
 
@@ -266,8 +254,7 @@ mod tests {
 
     #[test]
     fn searches_without_faults_contain_none() {
-        let search = search("leader && committed(leader) >= 3", false);
-        let found = first(&search);
+        let found = first(&search("leader && committed(leader) >= 3", false));
         let is_fault = |input: &Input| {
             matches!(
                 input,
@@ -279,15 +266,8 @@ mod tests {
             )
         };
         assert!(!found.inputs.iter().any(is_fault));
-        assert!((0..40).all(|seed| {
-            Search {
-                condition: Predicate::parse("count(running) < 3").expect("it can be read"),
-                ..search.clone()
-            }
-            .try_seed(seed)
-            .0
-            .is_none()
-        }));
+        let crash = search("count(running) < 3", false);
+        assert!((0..40).all(|seed| crash.try_seed(seed).0.is_none()));
     }
 
     #[test]

@@ -1,5 +1,5 @@
 //! Shrinks a failing run.
-use cluster::input::{Input, MessageId, MessageInput};
+use cluster::input::Input;
 use cluster::view::MessageView;
 use cluster::{Cluster, ClusterConfig};
 use raft_core::{Index, MessageType, NodeId, Term};
@@ -44,33 +44,11 @@ struct Item {
     message: Option<Fingerprint>,
 }
 
-/// Identifies a message across runs.
-#[derive(Clone, Copy, PartialEq, Eq)]
-struct Fingerprint {
-    /// Sender, receiver, type.
-    route: (NodeId, NodeId, MessageType),
-    position: (Term, Index),
-}
+/// Identifies a message across runs: its sender, receiver, type, term and index.
+type Fingerprint = (NodeId, NodeId, MessageType, Term, Index);
 
-impl Fingerprint {
-    fn of(view: &MessageView) -> Self {
-        Self {
-            route: (view.from, view.to, view.kind),
-            position: (view.term, view.index),
-        }
-    }
-}
-
-fn message_of(input: &mut Input) -> Option<&mut MessageId> {
-    match input {
-        Input::Message(message, MessageInput::Deliver)
-        | Input::Message(message, MessageInput::Drop)
-        | Input::Message(message, MessageInput::Hold)
-        | Input::Message(message, MessageInput::Release)
-        | Input::Message(message, MessageInput::Delay { .. })
-        | Input::Message(message, MessageInput::Duplicate) => Some(message),
-        _ => None,
-    }
+fn fingerprint(view: &MessageView) -> Fingerprint {
+    (view.from, view.to, view.kind, view.term, view.index)
 }
 
 /// The accepted inputs with the fingerprints of their messages.
@@ -81,10 +59,11 @@ fn items_of(config: &ClusterConfig, inputs: &[Input]) -> Vec<Item> {
     let mut items = Vec::new();
     for input in inputs {
         if cluster.check(input).is_ok() {
-            let mut input = input.clone();
-            let id = message_of(&mut input).copied();
-            let message = id.and_then(|id| cluster.message(id));
-            let message = message.map(|message| Fingerprint::of(&message));
+            let input = input.clone();
+            let message = match input {
+                Input::Message(id, _) => cluster.message(id).as_ref().map(fingerprint),
+                _ => None,
+            };
             cluster.apply(&input);
             items.push(Item { input, message });
         }
@@ -100,8 +79,8 @@ fn resolve(config: &ClusterConfig, items: &[Item]) -> Vec<Item> {
     let mut accepted = Vec::new();
     for item in items {
         let mut item = item.clone();
-        if let (Some(id), Some(message)) = (message_of(&mut item.input), item.message) {
-            let Some(found) = cluster.first_message_where(|view| Fingerprint::of(view) == message)
+        if let (Input::Message(id, _), Some(message)) = (&mut item.input, item.message) {
+            let Some(found) = cluster.first_message_where(|view| fingerprint(view) == message)
             else {
                 continue;
             };
@@ -141,7 +120,7 @@ impl<F: Fn(&ClusterConfig, &[Input]) -> bool> Shrinker<F> {
 
     fn drop_chunks(&mut self) {
         let mut size = (self.items.len() / 2).max(1);
-        loop {
+        while size > 0 {
             let mut end = self.items.len();
             while end > 0 {
                 let start = end.saturating_sub(size);
@@ -150,10 +129,7 @@ impl<F: Fn(&ClusterConfig, &[Input]) -> bool> Shrinker<F> {
                 self.keep_if_fails(&config, &rest);
                 end = start.min(self.items.len());
             }
-            if size == 1 {
-                break;
-            }
-            size = (size / 2).max(1);
+            size /= 2;
         }
     }
 
