@@ -2,37 +2,24 @@
 use super::*;
 
 #[test]
-fn a_joint_commit_needs_a_majority_of_both_halves() {
-    let commit = |halves: Voters, on: &'static [usize]| {
-        move |nodes: &mut Vec<Fake>| {
-            for (index, node) in nodes.iter_mut().enumerate() {
-                node.log.push((2, Payload::from("x=2")));
-                node.stored = 3 + usize::from(on.contains(&index));
+fn a_commit_needs_the_disks_of_a_majority_of_each_half() {
+    let commit = |incoming: &[NodeId], outgoing: &[NodeId], disks: &[NodeId]| {
+        broken_by(delta(1), |nodes| {
+            for (id, node) in (1..).zip(nodes) {
+                node.log.push((2, "x=2".into()));
+                node.stored = 3 + usize::from(disks.contains(&id));
                 node.committed = 4;
-                node.voters = halves.clone();
+                node.voters = (incoming.to_vec(), outgoing.to_vec());
             }
-        }
+        })
     };
-    let joint = || (vec![1, 2, 3], vec![3]);
-    assert_eq!(
-        broken_by(1, commit(joint(), &[0, 1])),
-        ["committed-is-durable"],
-        "the outgoing half lacks it"
-    );
-    assert_eq!(
-        broken_by(1, commit(joint(), &[2])),
-        ["committed-is-durable"],
-        "the incoming half lacks it"
-    );
-    assert_eq!(broken_by(1, commit(joint(), &[0, 2])), Vec::<&str>::new());
-    let one = (vec![1], Vec::new());
-    assert_eq!(broken_by(1, commit(one, &[0])), Vec::<&str>::new());
-    let beyond = (vec![1, 8, 9], Vec::new());
-    assert_eq!(
-        broken_by(1, commit(beyond, &[0])),
-        ["committed-is-durable"],
-        "there are no machines 8 and 9"
-    );
+    let broken = "committed-is-durable";
+    assert_eq!(commit(&[1, 2, 3], &[], &[]), broken, "no disk has it");
+    assert_eq!(commit(&[1, 2, 3], &[3], &[1, 2]), broken, "outgoing half");
+    assert_eq!(commit(&[1, 2, 3], &[3], &[3]), broken, "incoming half");
+    assert_eq!(commit(&[1, 2, 3], &[3], &[1, 3]), "");
+    assert_eq!(commit(&[1], &[], &[1]), "");
+    assert_eq!(commit(&[1, 8, 9], &[], &[1]), broken, "no machines 8 and 9");
 }
 
 #[test]
@@ -43,13 +30,13 @@ fn entries_in_a_snapshot_count_as_stored_and_matching() {
         }
     };
     for node in 1..=3 {
-        assert_eq!(broken_by(node, compact), Vec::<&str>::new(), "n{node}");
+        assert_eq!(broken_by(delta(node), compact), "", "n{node}");
     }
     let elect = |nodes: &mut Vec<Fake>| {
         compact(nodes);
         (nodes[1].role, nodes[1].term) = (StateType::Leader, 3);
     };
-    assert_eq!(broken_by(2, elect), Vec::<&str>::new());
+    assert_eq!(broken_by(delta(2), elect), "");
 }
 
 #[test]
@@ -59,7 +46,7 @@ fn a_match_beyond_a_snapshot_is_detected() {
         nodes[1].log.truncate(2);
         (nodes[1].committed, nodes[1].stored) = (2, 2);
     };
-    assert!(broken_by(1, install).contains(&"match-is-held"));
+    assert!(broken_by(delta(1), install).contains("match-is-held"));
 }
 
 #[test]
@@ -68,62 +55,52 @@ fn a_snapshot_of_uncommitted_entries_breaks_state_machine_safety() {
         installed: Some(installed),
         ..delta(2)
     };
-    assert_eq!(broken_with(&with((3, 2)), |_| ()), Vec::<&str>::new());
+    assert_eq!(broken_by(with((3, 2)), |_| ()), "");
     for installed in [(3, 1), (4, 2)] {
-        assert_eq!(
-            broken_with(&with(installed), |_| ()),
-            ["state-machine-safety"]
-        );
+        let found = broken_by(with(installed), |_| ());
+        assert_eq!(found, "state-machine-safety");
     }
 }
 
 #[test]
 fn a_leader_that_compacts_its_log_does_not_delete_from_it() {
     let compact = |nodes: &mut Vec<Fake>| nodes[0].snapshot = 3;
-    assert_eq!(broken_by(1, compact), Vec::<&str>::new());
+    assert_eq!(broken_by(delta(1), compact), "");
 }
 
 #[test]
 fn logs_are_compared_only_where_neither_is_compacted() {
-    let with = Delta {
-        appended: Some((4, 4)),
-        ..delta(2)
-    };
     let change = |nodes: &mut Vec<Fake>| {
         for node in nodes.iter_mut() {
-            node.log.push((2, Payload::from("x=2")));
+            node.log.push((2, "x=2".into()));
         }
         nodes[2].snapshot = 3;
     };
-    assert_eq!(broken_with(&with, change), Vec::<&str>::new());
+    assert_eq!(broken_by(appended(2, 4, 4), change), "");
 }
 
 #[test]
 fn promises_of_a_lost_disk_are_void() {
-    let mut scene = healthy();
-    let mut checker = checker_of(&scene);
+    let mut cluster = Watched::new();
     for node in [2, 3] {
-        checker.lost_disk(node);
-        let fake = &mut scene.0[node as usize - 1];
+        cluster.checker.lost_disk(node);
+        let fake = &mut cluster.nodes[node as usize - 1];
         fake.log.clear();
         (fake.up, fake.term, fake.stored) = (false, 0, 0);
         (fake.committed, fake.applied) = (0, 0);
-        assert_eq!(checker.check(&scene, &delta(node)), []);
+        assert_eq!(cluster.after(delta(node), |_| ()), "");
     }
-    (scene.0[1].up, scene.0[1].role, scene.0[1].term) = (true, StateType::Leader, 3);
-    let found = checker.check(&scene, &delta(2));
-    assert_eq!(found[0].invariant, "leader-completeness", "all else holds");
+    let found = cluster.after(delta(2), |nodes| {
+        (nodes[1].up, nodes[1].role, nodes[1].term) = (true, StateType::Leader, 3);
+    });
+    assert_eq!(found, "leader-completeness", "all else holds");
 }
 
 #[test]
 fn a_node_that_joins_late_is_checked_from_its_first_step_on() {
-    let mut scene = healthy();
-    let mut checker = checker_of(&scene);
-    let late = Fake {
-        applied: 4,
-        ..scene.0[1].clone()
-    };
-    scene.0.push(late);
-    let found = checker.check(&scene, &delta(4));
-    assert_eq!(found[0].invariant, "applied-committed-last");
+    let found = broken_by(delta(4), |nodes| {
+        nodes.push(nodes[1].clone());
+        nodes[3].applied = 4;
+    });
+    assert_eq!(found, "applied-committed-last");
 }
