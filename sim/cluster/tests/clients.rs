@@ -1,12 +1,12 @@
 //! Client requests: answers, timeouts, retries, and what consistency they guarantee.
 use crate::support::*;
-use cluster::event::{ClientEvent, Event, LogEvent, NetworkEvent, NodeEvent, UnknownReason};
+use cluster::Cluster;
+use cluster::event::{ClientEvent, Event, NodeEvent, UnknownReason};
 use cluster::input::{
     Input, NetworkInput, NodeInput, ReadMode, Refusal, Request, RequestId, Setting,
 };
 use cluster::kv::Reply;
 use cluster::view::{RequestOutcome, RequestView, Stale};
-use cluster::{Cluster, ClusterConfig};
 use raft_core::NodeId;
 use std::sync::Arc;
 
@@ -30,11 +30,9 @@ fn ask(cluster: &mut Cluster, node: NodeId, request: Request) -> Vec<Event> {
     cluster.apply(&input)
 }
 
-/// Sends a request and waits for its end.
-fn end_of(cluster: &mut Cluster, node: NodeId, request: Request) -> RequestView {
-    let before = cluster.finished_request_count();
-    ask(cluster, node, request);
-    run_until(cluster, "an end", |c| c.finished_request_count() > before);
+/// Waits until all requests have ended, and returns the last.
+fn last_to_end(cluster: &mut Cluster) -> RequestView {
+    run_until(cluster, "an end", |c| c.open_requests().is_empty());
     cluster.finished_requests(1).swap_remove(0)
 }
 
@@ -43,7 +41,8 @@ fn outcome(view: &RequestView) -> RequestOutcome {
 }
 
 fn reply(cluster: &mut Cluster, node: NodeId, request: Request) -> Reply {
-    match outcome(&end_of(cluster, node, request)) {
+    ask(cluster, node, request);
+    match outcome(&last_to_end(cluster)) {
         RequestOutcome::Answered { reply, .. } => reply,
         other => panic!("no answer: {other:?}"),
     }
@@ -72,22 +71,20 @@ fn every_kind_of_request_is_answered_through_any_node() {
     };
     for node in 1..=3 {
         let value = node.to_string();
-        assert_eq!(reply(&mut cluster, node, put("x", &value)), Reply::Put);
+        let mut reply_to = |request| reply(&mut cluster, node, request);
+        assert_eq!(reply_to(put("x", &value)), Reply::Put);
         for mode in [ReadMode::Index, ReadMode::Local] {
-            assert_eq!(reply(&mut cluster, node, get("x", mode)), found(&value));
+            assert_eq!(reply_to(get("x", mode)), found(&value));
         }
         let swapped = |swapped| Reply::Swapped { swapped };
-        assert_eq!(reply(&mut cluster, node, cas(None, "no")), swapped(false));
-        assert_eq!(
-            reply(&mut cluster, node, cas(Some(&value), "yes")),
-            swapped(true)
-        );
+        assert_eq!(reply_to(cas(None, "no")), swapped(false));
+        assert_eq!(reply_to(cas(Some(&value), "yes")), swapped(true));
         let delete = || Request::Delete { key: "x".into() };
         let deleted = |existed| Reply::Deleted { existed };
-        assert_eq!(reply(&mut cluster, node, delete()), deleted(true));
-        assert_eq!(reply(&mut cluster, node, delete()), deleted(false));
+        assert_eq!(reply_to(delete()), deleted(true));
+        assert_eq!(reply_to(delete()), deleted(false));
         let index = get("x", ReadMode::Index);
-        assert_eq!(reply(&mut cluster, node, index), Reply::Value(None));
+        assert_eq!(reply_to(index), Reply::Value(None));
     }
     assert_eq!(cluster.violations(), []);
     assert_eq!(cluster.unchecked_answers(), 0);
@@ -104,16 +101,8 @@ fn client_commands_are_readable_in_events() {
     let (mut cluster, leader) = calm(3, 1);
     ask(&mut cluster, leader, put("x", "1"));
     let events = run_until(&mut cluster, "x=1", |c| applied_everywhere(c, 2));
-    let sent = events.iter().find_map(|event| match event {
-        Event::Network(NetworkEvent::Sent { message }) if message.entries.is_some() => {
-            Some(message.text.clone())
-        }
-        _ => None,
-    });
-    let text = sent.expect("an append was sent");
-    assert!(text.to_string().contains(r#"EntryNormal "x=1""#), "{text}");
-    let applied = |event: &Event| matches!(event, Event::Log(LogEvent::Applied { text, .. }) if text.to_string() == "x=1");
-    assert!(events.iter().any(applied));
+    assert!(count_saying(&events, r#"EntryNormal \"x=1\""#) > 0);
+    assert_eq!(count_saying(&events, r#"applies 2 "x=1""#), 3);
 }
 
 #[test]
@@ -156,8 +145,7 @@ fn a_read_through_a_node_that_lags_waits_until_it_has_applied_the_index() {
     run_for(&mut cluster, 200);
     assert_eq!(cluster.open_requests().len(), 1, "it waits");
     cluster.apply(&Input::Network(NetworkInput::Heal));
-    run_until(&mut cluster, "an answer", |c| c.open_requests().is_empty());
-    let view = cluster.finished_requests(1).swap_remove(0);
+    let view = last_to_end(&mut cluster);
     assert!(
         matches!(outcome(&view), RequestOutcome::Answered { reply, index, .. }
             if reply == found("1") && index >= 2)
@@ -189,42 +177,17 @@ fn a_request_that_raft_dropped_has_failed() {
 }
 
 #[test]
-fn a_command_that_is_proposed_twice_is_applied_once() {
-    let (mut cluster, leader) = calm_with_timeout(3, 7, 300, 5);
-    let follower = leader % 3 + 1;
-    let other = follower % 3 + 1;
-    cluster.apply(&Input::Network(NetworkInput::HoldLink {
-        from: follower,
-        to: leader,
-        on: true,
-    }));
-    ask(&mut cluster, follower, put("x", "1"));
-    run_until(&mut cluster, "an answer", |c| {
-        c.finished_request_count() == 1
-    });
-    assert_eq!(cluster.finished_requests(1)[0].node, other);
-    assert_eq!(reply(&mut cluster, other, put("x", "2")), Reply::Put);
-    cluster.apply(&Input::Network(NetworkInput::Heal));
-    run_for(&mut cluster, 3_000);
-    let texts: Vec<_> = cluster.cells(leader, 1..=u64::MAX);
-    let twice = texts.iter().filter(|cell| &*cell.text == "x=1").count();
-    assert!(twice >= 2, "it is in the log twice: {texts:?}");
-    assert_eq!(value(&cluster, other, "x").as_deref(), Some("2"));
-    assert_eq!(cluster.violations(), []);
-}
-
-#[test]
 fn a_crash_of_a_node_leaves_its_requests_unknown_or_moves_them() {
     for (retries, moved) in [(0, false), (1, true)] {
         let (mut cluster, leader) = calm_with_timeout(3, 8, 5_000, retries);
         let follower = leader % 3 + 1;
         ask(&mut cluster, follower, put("x", "1"));
         let events = cluster.apply(&Input::Node(follower, NodeInput::Crash));
-        let unknown = |event: &Event| matches!(event, Event::Client(ClientEvent::RequestUnknown { reason, .. }) if *reason == UnknownReason::Crashed);
-        assert_eq!(events.iter().any(unknown), !moved);
-        run_until(&mut cluster, "an end", |c| c.finished_request_count() == 1);
-        let view = cluster.finished_requests(1).swap_remove(0);
-        assert_eq!(view.node != follower, moved);
+        let unknown = count_saying(&events, "without an answer (the node crashed)");
+        assert_eq!(unknown, usize::from(!moved));
+        let view = last_to_end(&mut cluster);
+        let next = follower % 3 + 1;
+        assert_eq!(view.node, if moved { next } else { follower });
     }
 }
 
@@ -235,9 +198,7 @@ fn without_the_clock_requests_do_not_time_out() {
     ask(&mut cluster, leader, put("x", "1"));
     assert_eq!(cluster.peek(), None);
     cluster.set_clock(true);
-    run_until(&mut cluster, "an answer", |c| {
-        c.finished_request_count() == 1
-    });
+    last_to_end(&mut cluster);
 }
 
 #[test]
@@ -253,12 +214,10 @@ fn clients_read_the_values_of_plain_proposals() {
 
 /// Lets a leader that was cut off answer a lease read after another one was elected and wrote.
 fn read_of_a_deposed_leader(seed: u64) -> Option<Cluster> {
-    let config = ClusterConfig {
-        check_quorum: true,
-        lease_reads: true,
-        ..ClusterConfig::with_nodes(3, seed)
-    };
-    let mut cluster = Cluster::new(config).expect("the configuration is valid");
+    let mut cluster = configured(seed, |c| {
+        c.check_quorum = true;
+        c.lease_reads = true;
+    });
     run_until(&mut cluster, "a leader", |c| applied_everywhere(c, 1));
     let old = leader(&cluster)?;
     run_for(&mut cluster, seed * 37 % 1_000);
@@ -267,8 +226,10 @@ fn read_of_a_deposed_leader(seed: u64) -> Option<Cluster> {
         leader(c).is_some_and(|leads| leads != old)
     });
     let new = leader(&cluster)?;
-    end_of(&mut cluster, new, put("x", "1"));
-    end_of(&mut cluster, old, get("x", ReadMode::Lease));
+    ask(&mut cluster, new, put("x", "1"));
+    last_to_end(&mut cluster);
+    ask(&mut cluster, old, get("x", ReadMode::Lease));
+    last_to_end(&mut cluster);
     Some(cluster)
 }
 
@@ -279,37 +240,22 @@ fn a_lease_read_of_a_deposed_leader_breaks_the_linearizable_history() {
         cluster.violations().first().cloned()
     });
     let violation = broken.expect("a lease outlives its leader on some seed");
-    assert_eq!(
-        (violation.invariant, violation.section),
-        ("linearizable-history", "8")
-    );
-    assert!(
-        violation.evidence.ends_with(
-            "was answered none; no order of the requests explains it: the value could be 1"
-        ),
-        "{}",
-        violation.evidence
-    );
+    assert_eq!(violation.invariant, "linearizable-history");
+    assert_eq!(violation.section, "8");
+    let evidence = "was answered none; no order of the requests explains it: the value could be 1";
+    assert!(violation.evidence.ends_with(evidence), "{violation:?}");
 }
 
 #[test]
 fn invalid_requests_are_refused() {
-    let (cluster, leader) = calm(3, 11);
-    let refused = |cluster: &Cluster, node, request| {
-        crate::support::refused(cluster, Input::Node(node, NodeInput::Ask { request }))
-    };
-    let lease = get("x", ReadMode::Lease);
-    assert_eq!(refused(&cluster, leader, lease), Refusal::NoLease);
-    assert_eq!(refused(&cluster, leader, put("", "1")), Refusal::BadKey);
-    assert_eq!(refused(&cluster, leader, put("a=b", "1")), Refusal::BadKey);
-    let long = put("x", &"v".repeat(2_000));
-    let too_long = refused(&cluster, leader, long);
-    assert!(matches!(
-        too_long,
-        Refusal::ProposalTooLong { bytes: 2_001, .. }
-    ));
-    let unknown = refused(&cluster, 9, put("x", "1"));
-    assert_eq!(unknown, Refusal::UnknownNode { node: 9 });
+    let cluster = cluster(3, 11);
+    let why = |node, request| refused(&cluster, Input::Node(node, NodeInput::Ask { request }));
+    assert_eq!(why(1, get("x", ReadMode::Lease)), Refusal::NoLease);
+    assert_eq!(why(1, put("", "1")), Refusal::BadKey);
+    assert_eq!(why(1, put("a=b", "1")), Refusal::BadKey);
+    let long = why(1, put("x", &"v".repeat(2_000))).to_string();
+    assert_eq!(long, "the proposal has 2001 bytes; at most 1024 are taken");
+    assert_eq!(why(9, put("x", "1")), Refusal::UnknownNode { node: 9 });
 }
 
 #[test]
@@ -336,9 +282,7 @@ fn open_and_finished_requests_are_visible() {
     ask(&mut cluster, leader, get("x", ReadMode::Index));
     let open: Vec<_> = cluster.open_requests().iter().map(|r| r.id).collect();
     assert_eq!(open, [RequestId(1), RequestId(2)]);
-    run_until(&mut cluster, "two ends", |c| {
-        c.finished_request_count() == 2
-    });
+    last_to_end(&mut cluster);
     let done = cluster.finished_requests(10);
     let called: Vec<_> = done.iter().map(|r| (r.id, r.called)).collect();
     assert!(called.contains(&(RequestId(1), 1)) && called.contains(&(RequestId(2), 2)));

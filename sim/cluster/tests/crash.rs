@@ -1,19 +1,19 @@
 //! A crash may fall between any two stages. It loses exactly what is not fsynced, and breaks no promise.
 use crate::support::*;
 use cluster::Cluster;
-use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent, TruncateReason};
+use cluster::event::{Event, LogEvent, MachineEvent, NodeEvent, TruncateReason};
 use cluster::input::{Input, NodeInput};
-use cluster::view::{CellView, Durability, HostStage};
+use cluster::view::{Durability, HostStage, HostStage::*};
 use raft_core::{NodeId, StateType};
 
 const STAGES: [HostStage; 7] = [
-    HostStage::TakeReady,
-    HostStage::WalSave,
-    HostStage::WalSync,
-    HostStage::StorageAppend,
-    HostStage::Send,
-    HostStage::Apply,
-    HostStage::Advance,
+    TakeReady,
+    WalSave,
+    WalSync,
+    StorageAppend,
+    Send,
+    Apply,
+    Advance,
 ];
 
 /// Proposes until `stage` is next on the host of `id`, with entries in its Ready.
@@ -33,54 +33,26 @@ fn run_until_stage(cluster: &mut Cluster, id: NodeId, stage: HostStage) {
     panic!("n{id} never reached {stage:?}");
 }
 
-fn stored(cells: Vec<CellView>) -> (Vec<CellView>, Vec<CellView>) {
-    cells
-        .into_iter()
-        .partition(|cell| cell.durability == Durability::Stored)
-}
-
-fn crash_at(cluster: &mut Cluster, id: NodeId, stage: HostStage) {
-    let (kept, lost) = stored(cluster.cells(id, 1..=u64::MAX));
-    let before = node(cluster, id);
+fn crash_and_check(cluster: &mut Cluster, id: NodeId) {
+    let cells = cluster.cells(id, 1..=u64::MAX).into_iter();
+    let (kept, lost): (Vec<_>, _) = cells.partition(|cell| cell.durability == Durability::Stored);
+    let unsent = node(cluster, id).host.outbox.len();
     let events = cluster.apply(&Input::Node(id, NodeInput::Crash));
-    assert!(
-        matches!(events[0], Event::Machine(MachineEvent::Crashed { outbox_lost, .. }) if outbox_lost == before.host.outbox.len()),
-        "{stage:?}: {events:?}"
-    );
-    let reported = events.iter().find_map(|event| match event {
-        Event::Log(LogEvent::Truncated {
-            removed,
-            reason: TruncateReason::Crash,
-            ..
-        }) => Some(removed.clone()),
-        _ => None,
-    });
-    assert_eq!(
-        reported.unwrap_or_default(),
-        lost,
-        "{stage:?}: lost entries are reported"
-    );
-    assert_eq!(
-        cluster.cells(id, 1..=u64::MAX),
-        kept,
-        "{stage:?}: what was fsynced stays"
-    );
+    let crashed = format!("n{id} crashes; messages never sent: {unsent}");
+    assert_eq!(events[0].to_string(), crashed);
+    let truncated = (!lost.is_empty()).then_some(Event::Log(LogEvent::Truncated {
+        node: id,
+        removed: lost,
+        reason: TruncateReason::Crash,
+    }));
+    assert_eq!(&events[1..], truncated.as_slice());
+    assert_eq!(cluster.cells(id, 1..=u64::MAX), kept);
     let down = node(cluster, id);
-    assert_eq!(down.log.last, kept.len() as u64, "{stage:?}");
-    assert_eq!(
-        (down.role, down.up),
-        (StateType::Follower, false),
-        "{stage:?}"
-    );
-    assert_eq!(
-        down.host.wal_last, down.host.wal_synced,
-        "{stage:?}: nothing is written but not fsynced"
-    );
-    assert_eq!(
-        (down.term, down.vote, down.log.committed),
-        down.host.synced_hard_state,
-        "{stage:?}"
-    );
+    assert_eq!(down.log.last, kept.len() as u64);
+    assert_eq!((down.role, down.up), (StateType::Follower, false));
+    assert_eq!(down.host.wal_last, down.host.wal_synced);
+    let hard_state = (down.term, down.vote, down.log.committed);
+    assert_eq!(hard_state, down.host.synced_hard_state);
 }
 
 #[test]
@@ -90,15 +62,16 @@ fn a_crash_before_any_stage_loses_exactly_the_unsynced_tail() {
             let (mut cluster, leader) = calm(3, 11);
             let id = if of_leader { leader } else { leader % 3 + 1 };
             run_until_stage(&mut cluster, id, stage);
-            crash_at(&mut cluster, id, stage);
+            println!("n{id} crashes before {stage:?}");
+            crash_and_check(&mut cluster, id);
             run_for(&mut cluster, 3_000);
             cluster.apply(&Input::Node(id, NodeInput::Restart));
             let now = run_until_led(&mut cluster);
             propose(&mut cluster, now, "x=end");
             run_until_x_is(&mut cluster, 1..=3, "end");
-            assert_eq!(terms(&cluster, 1), terms(&cluster, 2), "{stage:?}");
-            assert_eq!(terms(&cluster, 2), terms(&cluster, 3), "{stage:?}");
-            assert_eq!(cluster.violations(), [], "{stage:?}");
+            assert_eq!(terms(&cluster, 1), terms(&cluster, 2));
+            assert_eq!(terms(&cluster, 2), terms(&cluster, 3));
+            assert_eq!(cluster.violations(), []);
         }
     }
 }
@@ -107,33 +80,18 @@ fn a_crash_before_any_stage_loses_exactly_the_unsynced_tail() {
 fn stages_run_in_the_order_of_raftexample_and_only_where_needed() {
     let (mut cluster, leader) = calm(3, 5);
     propose(&mut cluster, leader, "x=1");
-    let mut seen = Vec::new();
     let events = run_until(&mut cluster, "Advance", |c| {
         node(c, leader).host.stage.is_none()
     });
-    for event in &events {
-        if let Event::Node(NodeEvent::StageDone { node, stage, .. }) = event
-            && *node == leader
-        {
-            seen.push(*stage);
-        }
-    }
-    let needed = [
-        HostStage::TakeReady,
-        HostStage::WalSave,
-        HostStage::WalSync,
-        HostStage::StorageAppend,
-        HostStage::Send,
-        HostStage::Advance,
-    ];
-    assert_eq!(seen, needed);
+    let needed = [TakeReady, WalSave, WalSync, StorageAppend, Send, Advance];
+    assert_eq!(stages_done(&events, leader), needed);
 }
 
 #[test]
 fn nothing_is_sent_before_the_disk_has_it() {
     let (mut cluster, leader) = calm(3, 6);
     propose(&mut cluster, leader, "x=1");
-    run_until_stage(&mut cluster, leader, HostStage::WalSync);
+    run_until_stage(&mut cluster, leader, WalSync);
     let waiting = node(&cluster, leader);
     assert!(!waiting.host.outbox.is_empty(), "appends wait for the disk");
     assert!(waiting.host.wal_synced < waiting.host.wal_last);
@@ -141,22 +99,10 @@ fn nothing_is_sent_before_the_disk_has_it() {
     let written = cluster.cells(leader, last..=last).remove(0);
     assert_eq!(written.durability, Durability::Written);
     let events = cluster.apply(&Input::Node(leader, NodeInput::Stage));
-    assert!(matches!(
-        events[0],
-        Event::Node(NodeEvent::StageDone {
-            stage: HostStage::WalSync,
-            ..
-        })
-    ));
-    assert_eq!(
-        cluster.cells(leader, last..=last)[0].durability,
-        Durability::Stored
-    );
-    assert!(
-        !events
-            .iter()
-            .any(|event| matches!(event, Event::Network(NetworkEvent::Sent { .. })))
-    );
+    assert_eq!(stages_done(&events, leader), [WalSync]);
+    assert_eq!(events.len(), 1, "nothing is sent yet");
+    let synced = cluster.cells(leader, last..=last).remove(0);
+    assert_eq!(synced.durability, Durability::Stored);
 }
 
 #[test]
@@ -231,7 +177,5 @@ fn a_restarted_node_replays_its_log() {
     );
     assert_eq!(value(&cluster, id, "x"), None, "nothing is applied yet");
     let events = run_until_x_is(&mut cluster, [id], "1");
-    let replayed =
-        |event: &Event| matches!(event, Event::Log(LogEvent::Applied { node, .. }) if *node == id);
-    assert!(events.iter().any(replayed));
+    assert_eq!(count_saying(&events, &format!("n{id} applies 2")), 1);
 }

@@ -1,56 +1,36 @@
-//! Machine faults: an armed crash, a pause, a stalled or lost disk, a torn tail; and settings.
+//! Machine faults: an armed crash, a pause, a stalled or lost disk, a torn tail.
 use crate::support::*;
-use cluster::event::{
-    Event, LabEvent, LogEvent, LossReason, MachineEvent, NetworkEvent, NodeEvent, SettingEffect,
-    TruncateReason,
-};
-use cluster::input::{Input, MessageInput, NetworkInput, NodeInput, Refusal, Setting};
-use cluster::view::{HostStage, WalRecordView};
-use cluster::{Cluster, ClusterConfig, ClusterError};
+use cluster::Cluster;
+use cluster::event::{Event, MachineEvent, NetworkEvent, NodeEvent};
+use cluster::input::{Input, MessageInput, NodeInput, Refusal};
+use cluster::view::{HostStage::*, WalRecordView};
 
 #[test]
 fn an_armed_crash_happens_right_after_its_stage() {
-    for stage in [
-        HostStage::TakeReady,
-        HostStage::WalSave,
-        HostStage::WalSync,
-        HostStage::StorageAppend,
-        HostStage::Send,
-        HostStage::Advance,
-    ] {
-        let (mut cluster, leader) = calm(3, 11);
-        let node = leader;
-        let events = cluster.apply(&Input::Node(node, NodeInput::CrashAfter { stage }));
-        assert_eq!(
-            events,
-            [Event::Machine(MachineEvent::CrashArmed {
-                node,
-                stage,
-                on: true
-            })]
-        );
-        let armed = crate::support::node(&cluster, node).host.crash_after;
-        assert_eq!(armed, Some(stage));
-        propose(&mut cluster, leader, "x=1");
-        let events = run_until(&mut cluster, "the crash", |c| {
-            !crate::support::node(c, node).up
-        });
-        let crash = events
-            .iter()
-            .position(|e| matches!(e, Event::Machine(MachineEvent::Crashed { .. })))
-            .expect("it crashed");
-        let done = events[..crash].iter().rev().find_map(|event| match event {
-            Event::Node(NodeEvent::StageDone {
-                node: at, stage, ..
-            }) if *at == node => Some(*stage),
-            _ => None,
-        });
-        assert_eq!(done, Some(stage), "the last stage that it finished");
-        cluster.apply(&Input::Node(node, NodeInput::Restart));
-        let armed = crate::support::node(&cluster, node).host.crash_after;
-        assert_eq!(armed, None, "it happens once");
+    for stage in [TakeReady, WalSave, WalSync, StorageAppend, Send, Advance] {
+        let (mut cluster, id) = calm(3, 11);
+        let arm = Input::Node(id, NodeInput::CrashAfter { stage });
+        let said = said_after(&mut cluster, &arm);
+        assert_eq!(said, [format!("n{id} will crash after {stage}")]);
+        assert_eq!(node(&cluster, id).host.crash_after, Some(stage));
+        propose(&mut cluster, id, "x=1");
+        let events = run_until(&mut cluster, "the crash", |c| !node(c, id).up);
+        assert_eq!(stages_done(&events, id).pop(), Some(stage));
+        cluster.apply(&Input::Node(id, NodeInput::Restart));
+        assert_eq!(node(&cluster, id).host.crash_after, None, "it happens once");
         assert_eq!(cluster.violations(), []);
     }
+}
+
+#[test]
+fn the_same_stage_again_disarms_a_crash() {
+    let (mut cluster, id) = calm(3, 11);
+    let arm = Input::Node(id, NodeInput::CrashAfter { stage: WalSync });
+    cluster.apply(&arm);
+    let said = said_after(&mut cluster, &arm);
+    assert_eq!(said, [format!("n{id} will not crash after wal-synced")]);
+    propose(&mut cluster, id, "x=1");
+    run_until_x_is(&mut cluster, 1..=3, "1");
 }
 
 #[test]
@@ -62,23 +42,15 @@ fn a_paused_process_does_nothing_and_receives_waiting_messages_when_it_resumes()
     assert!(paused.paused && paused.up);
     propose(&mut cluster, leader, "x=1");
     let events = run_for(&mut cluster, 700);
-    assert!(
-        !events
-            .iter()
-            .any(|e| matches!(e, Event::Node(NodeEvent::Ticked { node: at }) | Event::Node(NodeEvent::StageDone { node: at, .. }) if *at == node)),
-        "no ticks and no stages"
-    );
+    assert_eq!(count_saying(&events, &format!("n{node} ticks")), 0);
+    assert_eq!(stages_done(&events, node), []);
     let waiting = crate::support::node(&cluster, node).host.inbox;
     assert!(!waiting.is_empty());
     let same = crate::support::node(&cluster, node);
     assert_eq!((same.term, same.log), (paused.term, paused.log));
-    for input in [
-        Input::Node(node, NodeInput::Tick),
-        Input::Node(node, NodeInput::Campaign),
-        Input::Node(node, NodeInput::Stage),
-        Input::Node(node, NodeInput::Pause),
-        Input::Node(node, NodeInput::TakeSnapshot),
-    ] {
+    use NodeInput::{Campaign, Pause, Stage, TakeSnapshot, Tick};
+    for input in [Tick, Campaign, Stage, Pause, TakeSnapshot] {
+        let input = Input::Node(node, input);
         assert_eq!(refused(&cluster, input), Refusal::NodePaused { node });
     }
     let events = cluster.apply(&Input::Node(node, NodeInput::Resume));
@@ -103,10 +75,8 @@ fn a_crash_of_a_paused_process_loses_its_waiting_messages() {
     let waiting = crate::support::node(&cluster, node).host.inbox.len();
     assert!(waiting > 0);
     let events = cluster.apply(&Input::Node(node, NodeInput::Crash));
-    let lost = events.iter().filter(
-        |e| matches!(e, Event::Network(NetworkEvent::Lost { reason: LossReason::Down, message }) if message.to == node),
-    );
-    assert_eq!(lost.count(), waiting);
+    let lost = count_saying(&events, "lost (the receiver is down)");
+    assert_eq!(lost, waiting);
     cluster.apply(&Input::Node(node, NodeInput::Restart));
     assert!(!crate::support::node(&cluster, node).paused);
 }
@@ -124,23 +94,13 @@ fn a_stalled_disk_does_no_stage() {
 }
 
 #[test]
-fn only_a_crashed_machine_can_lose_its_disk_and_then_it_panics_as_in_etcd() {
+fn a_machine_that_lost_its_disk_panics_as_in_etcd() {
     let (mut cluster, leader) = calm(3, 9);
     let node = leader % 3 + 1;
-    assert_eq!(
-        refused(&cluster, Input::Node(node, NodeInput::LoseDisk)),
-        Refusal::NodeUp { node }
-    );
     cluster.apply(&Input::Node(node, NodeInput::Crash));
     let events = cluster.apply(&Input::Node(node, NodeInput::LoseDisk));
     assert_eq!(events[0], Event::Machine(MachineEvent::DiskLost { node }));
-    assert!(matches!(
-        events[1],
-        Event::Log(LogEvent::Truncated {
-            reason: TruncateReason::DiskLost,
-            ..
-        })
-    ));
+    assert_eq!(count_saying(&events, "loses 1: the disk is lost"), 1);
     cluster.apply(&Input::Node(node, NodeInput::Restart));
     let empty = crate::support::node(&cluster, node);
     assert_eq!((empty.term, empty.vote, empty.log.last), (0, 0, 0));
@@ -160,19 +120,13 @@ fn two_lost_disks_can_elect_a_leader_without_committed_entries() {
     }
     // The old leader's messages carry its commit index, on which an empty process would panic, as in etcd.
     for message in cluster.messages() {
-        let message = message.id;
-        cluster.apply(&Input::Message(message, MessageInput::Drop));
+        cluster.apply(&Input::Message(message.id, MessageInput::Drop));
     }
     for node in (1..=3).filter(|node| *node != leader) {
         cluster.apply(&Input::Node(node, NodeInput::LoseDisk));
         cluster.apply(&Input::Node(node, NodeInput::Restart));
     }
-    for _ in 0..MAX_STEPS {
-        if !cluster.violations().is_empty() {
-            break;
-        }
-        cluster.apply(&Input::Next);
-    }
+    run_until(&mut cluster, "a violation", |c| !c.violations().is_empty());
     let found = &cluster.violations()[0];
     assert!(
         ["election-safety", "leader-completeness"].contains(&found.invariant),
@@ -180,38 +134,29 @@ fn two_lost_disks_can_elect_a_leader_without_committed_entries() {
     );
 }
 
+fn write_without_fsync(cluster: &mut Cluster, leader: u64) {
+    propose(cluster, leader, "x=1");
+    run_until(cluster, "a written entry", |c| {
+        let host = node(c, leader).host;
+        host.wal_synced < host.wal_last
+    });
+}
+
 /// Crashes leaders with unsynced records, over many seeds. Returns how many of these records survived, and how many
 /// were torn.
 fn torn(torn_tail: bool) -> (usize, usize) {
     let (mut survived, mut torn) = (0, 0);
     for seed in 0..40 {
-        let config = ClusterConfig {
-            torn_tail,
-            ..ClusterConfig::with_nodes(3, seed)
-        };
-        let mut cluster = Cluster::new(config).expect("it is valid");
-        run_until(&mut cluster, "a calm leader", |c| {
-            leader(c).is_some() && c.nodes().iter().all(|n| n.log.applied >= 1)
-        });
-        let leader = leader(&cluster).expect("there is one");
-        propose(&mut cluster, leader, "x=1");
-        let at_risk = |c: &Cluster| {
-            let host = node(c, leader).host;
-            host.wal_synced < host.wal_last
-        };
-        run_until(&mut cluster, "a tail at risk", at_risk);
+        let (mut cluster, leader) = led(seed, |c| c.torn_tail = torn_tail);
+        run_until(&mut cluster, "a calm leader", |c| applied_everywhere(c, 1));
+        write_without_fsync(&mut cluster, leader);
         let before = node(&cluster, leader).host.wal_synced;
         cluster.apply(&Input::Node(leader, NodeInput::Crash));
         let down = node(&cluster, leader);
         survived += (down.log.last - before) as usize;
         let events = cluster.apply(&Input::Node(leader, NodeInput::Restart));
-        let cut = events
-            .iter()
-            .any(|event| matches!(event, Event::Machine(MachineEvent::TornTailCut { .. })));
-        assert_eq!(
-            cut, down.host.wal_torn,
-            "a torn record is found at the start"
-        );
+        let cut = events.contains(&Event::Machine(MachineEvent::TornTailCut { node: leader }));
+        assert_eq!(cut, down.host.wal_torn, "a start finds a torn record");
         assert!(!node(&cluster, leader).host.wal_torn, "and cut off");
         torn += usize::from(cut);
         run_for(&mut cluster, 5_000);
@@ -235,100 +180,19 @@ fn without_torn_tails_everything_that_is_not_fsynced_is_lost() {
 #[test]
 fn the_wal_view_contains_records_and_the_fsync_boundary() {
     let (mut cluster, leader) = calm(3, 6);
-    propose(&mut cluster, leader, "x=1");
-    run_until(&mut cluster, "a written entry", |c| {
-        let host = node(c, leader).host;
-        host.wal_synced < host.wal_last
-    });
+    write_without_fsync(&mut cluster, leader);
     let records = node(&cluster, leader).host.wal_records;
     let line = records.iter().filter(|(_, synced)| *synced).count();
     assert!(records[..line].iter().all(|(_, synced)| *synced));
-    assert!(
-        records[line..]
-            .iter()
-            .any(|(record, synced)| !synced
-                && matches!(record, WalRecordView::Entry { index: 2, .. }))
-    );
-}
-
-#[test]
-fn a_setting_reports_when_it_takes_effect_and_nothing_when_unchanged() {
-    let (mut cluster, _) = calm(3, 6);
-    for (setting, effect) in [
-        (Setting::PreVote(true), SettingEffect::Now),
-        (Setting::CheckQuorum(true), SettingEffect::Now),
-        (Setting::LeaseReads(true), SettingEffect::Now),
-        (Setting::AsyncWrites(true), SettingEffect::NextStart),
-        (Setting::MaxInflightMsgs(3), SettingEffect::NextTerm),
-        (Setting::MaxSizePerMsg(100), SettingEffect::Now),
-        (Setting::Snapshots { every: 9, keep: 3 }, SettingEffect::Now),
-        (
-            Setting::Fsync {
-                node: Some(2),
-                ms: (50, 60),
-            },
-            SettingEffect::Now,
-        ),
-        (
-            Setting::Tick {
-                node: None,
-                ms: 200,
-            },
-            SettingEffect::Now,
-        ),
-    ] {
-        let input = Input::Set(setting.clone());
-        let events = cluster.apply(&input);
-        assert_eq!(
-            events,
-            [Event::Lab(LabEvent::SettingChanged { setting, effect })]
-        );
-        assert_eq!(cluster.apply(&input), [], "{input:?} changes nothing");
-    }
-    run_for(&mut cluster, 5_000);
-    assert_eq!(cluster.violations(), []);
-}
-
-#[test]
-fn invalid_settings_are_refused() {
-    let (cluster, _) = calm(3, 6);
-    let number = |setting| match refused(&cluster, Input::Set(setting)) {
-        Refusal::BadSetting(ClusterError::Number { name, .. }) => name,
-        Refusal::BadSetting(ClusterError::Range { name, .. }) => name,
-        other => panic!("{other:?}"),
-    };
-    assert_eq!(number(Setting::MaxInflightMsgs(0)), "inflight");
-    assert_eq!(number(Setting::Tick { node: None, ms: 0 }), "tick");
-    let fsync = Setting::Fsync {
-        node: Some(1),
-        ms: (0, 3),
-    };
-    assert_eq!(number(fsync), "fsync");
-    assert!(matches!(
-        refused(&cluster, Input::Set(Setting::LeaseReads(true))),
-        Refusal::BadSetting(ClusterError::Raft(_))
-    ));
-    let unknown = Setting::Tick {
-        node: Some(7),
-        ms: 10,
-    };
-    assert_eq!(
-        refused(&cluster, Input::Set(unknown)),
-        Refusal::UnknownNode { node: 7 }
-    );
+    let term = node(&cluster, leader).term;
+    assert!(records.contains(&(WalRecordView::Entry { index: 2, term }, false)));
 }
 
 #[test]
 fn the_transport_reports_an_unreachable_peer_if_configured() {
     for report_unreachable in [true, false] {
-        let config = ClusterConfig {
-            report_unreachable,
-            ..ClusterConfig::with_nodes(3, 6)
-        };
-        let mut cluster = Cluster::new(config).expect("it is valid");
-        run_until(&mut cluster, "a leader", |c| leader(c).is_some());
+        let (mut cluster, leader) = led(6, |c| c.report_unreachable = report_unreachable);
         run_for(&mut cluster, 1_000);
-        let leader = leader(&cluster).expect("there is one");
         let peer = leader % 3 + 1;
         cluster.apply(&Input::Node(peer, NodeInput::Crash));
         let events = run_for(&mut cluster, 1_000);
@@ -338,31 +202,9 @@ fn the_transport_reports_an_unreachable_peer_if_configured() {
 }
 
 #[test]
-fn the_same_stage_again_disarms_a_crash() {
-    let (mut cluster, node) = calm(3, 11);
-    let stage = HostStage::WalSync;
-    let arm = Input::Node(node, NodeInput::CrashAfter { stage });
-    cluster.apply(&arm);
-    let events = cluster.apply(&arm);
-    assert_eq!(
-        events,
-        [Event::Machine(MachineEvent::CrashArmed {
-            node,
-            stage,
-            on: false
-        })]
-    );
-    propose(&mut cluster, node, "x=1");
-    run_until(&mut cluster, "x=1 everywhere", |c| {
-        c.nodes().iter().all(|n| n.log.applied >= 2)
-    });
-}
-
-#[test]
 fn transferred_leadership_is_distinguished_from_an_election_timeout() {
-    let took_over = |cluster: &Cluster, node| crate::support::node(cluster, node).took_over;
     let (mut cluster, old) = calm(3, 11);
-    assert!(!took_over(&cluster, old));
+    assert!(!node(&cluster, old).took_over);
     let to = old % 3 + 1;
     let events = cluster.apply(&Input::Node(old, NodeInput::TransferLeader { to }));
     assert_eq!(
@@ -370,63 +212,12 @@ fn transferred_leadership_is_distinguished_from_an_election_timeout() {
         Event::Node(NodeEvent::TransferAsked { node: old, to })
     );
     run_until(&mut cluster, "a hand-over", |c| leader(c) == Some(to));
-    assert!(took_over(&cluster, to));
+    assert!(node(&cluster, to).took_over);
     cluster.apply(&Input::Node(old, NodeInput::Campaign));
-    let term = crate::support::node(&cluster, to).term;
+    let term = node(&cluster, to).term;
     run_until(&mut cluster, "a leader of a later term", |c| {
-        leader(c).is_some_and(|id| crate::support::node(c, id).term > term)
+        leader(c).is_some_and(|id| node(c, id).term > term)
     });
     let newest = leader(&cluster).expect("there is one");
-    assert!(!took_over(&cluster, newest));
-}
-
-#[test]
-fn a_probe_strategy_can_be_switched_and_survives_a_restart() {
-    use raft_core::ProbeStrategy;
-    let (mut cluster, leader) = calm(3, 1);
-    let strategy = ProbeStrategy::Decrement;
-    let events = cluster.apply(&Input::Set(Setting::Probe(strategy)));
-    assert_eq!(events, [Event::Lab(LabEvent::ProbeSet { strategy })]);
-    assert!(
-        cluster
-            .apply(&Input::Set(Setting::Probe(strategy)))
-            .is_empty(),
-        "nothing changes"
-    );
-    let behind = (1..=3).find(|id| *id != leader).expect("three nodes");
-    restart(&mut cluster, leader);
-    assert_eq!(cluster.probe(), strategy);
-    cluster.apply(&Input::Network(NetworkInput::Isolate { node: behind }));
-    run_until(&mut cluster, "a leader", |c| {
-        crate::support::leader(c).is_some_and(|id| id != behind)
-    });
-    let leader = crate::support::leader(&cluster).expect("there is one");
-    for value in 0..4 {
-        propose(&mut cluster, leader, &format!("x={value}"));
-        run_for(&mut cluster, 300);
-    }
-    cluster.apply(&Input::Network(NetworkInput::Heal));
-    let events = run_until_x_is(&mut cluster, 1..=3, "3");
-    let steps: Vec<_> = events
-        .iter()
-        .filter_map(|event| match event {
-            Event::Log(LogEvent::RejectHandled {
-                stale: false,
-                rejected,
-                search,
-                strategy: used,
-                ..
-            }) => {
-                assert_eq!(*used, strategy);
-                Some((*rejected, *search))
-            }
-            _ => None,
-        })
-        .collect();
-    assert!(
-        steps
-            .iter()
-            .all(|(rejected, search)| *search == rejected - 1),
-        "{steps:?}"
-    );
+    assert!(!node(&cluster, newest).took_over);
 }

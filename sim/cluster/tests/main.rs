@@ -2,10 +2,11 @@
 mod async_writes;
 mod clients;
 mod crash;
-mod faults;
 mod machines;
 mod membership;
 mod network;
+mod network_faults;
 mod refusals;
+mod settings;
 mod snapshots;
 mod support;

@@ -1,19 +1,19 @@
 //! Invalid inputs are refused with a reason, and change nothing.
 use crate::support::*;
 use cluster::input::{
-    Input, MessageId, MessageInput, NetworkInput, NodeInput, PROPOSAL_LIMIT, Refusal, Setting,
+    Input, LinkSettings, MessageId, MessageInput, NetworkInput, NodeInput, PROPOSAL_LIMIT, Refusal,
+    Setting,
 };
 use cluster::{Cluster, ClusterConfig, ClusterError};
 use raft_core::ProbeStrategy;
-use std::sync::Arc;
 
 fn proposal(node: u64, data: &str) -> Input {
-    Input::Node(
-        node,
-        NodeInput::Propose {
-            data: Arc::from(data),
-        },
-    )
+    Input::Node(node, NodeInput::Propose { data: data.into() })
+}
+
+#[track_caller]
+fn assert_refused(cluster: &Cluster, input: Input, reason: &str) {
+    assert_eq!(refused(cluster, input).to_string(), reason);
 }
 
 #[test]
@@ -41,12 +41,12 @@ fn inputs_about_nodes_that_do_not_exist_are_refused() {
 #[test]
 fn a_crashed_node_can_only_be_restarted() {
     let (mut cluster, leader) = calm(3, 1);
-    assert_eq!(
-        refused(&cluster, Input::Node(leader, NodeInput::Restart)),
-        Refusal::NodeUp { node: leader }
-    );
+    for input in [NodeInput::Restart, NodeInput::LoseDisk] {
+        let refusal = refused(&cluster, Input::Node(leader, input));
+        assert_eq!(refusal, Refusal::NodeUp { node: leader });
+    }
     cluster.apply(&Input::Node(leader, NodeInput::Crash));
-    let down = Refusal::NodeDown { node: leader };
+    let down = format!("n{leader} has crashed; it has to be restarted first");
     for input in [
         Input::Node(leader, NodeInput::Tick),
         Input::Node(leader, NodeInput::Stage),
@@ -54,69 +54,82 @@ fn a_crashed_node_can_only_be_restarted() {
         proposal(leader, "x=1"),
         Input::Node(leader, NodeInput::Crash),
     ] {
-        assert_eq!(refused(&cluster, input), down);
+        assert_refused(&cluster, input, &down);
     }
-    assert_eq!(
-        down.to_string(),
-        format!("n{leader} has crashed; it has to be restarted first")
-    );
 }
 
 #[test]
 fn proposals_need_content_of_a_sensible_length() {
     let (mut cluster, leader) = calm(3, 1);
-    assert_eq!(
-        refused(&cluster, proposal(leader, "")),
-        Refusal::EmptyProposal
-    );
-    let refusal = refused(&cluster, proposal(leader, &"x".repeat(10_000)));
-    assert_eq!(
-        refusal,
-        Refusal::ProposalTooLong {
-            bytes: 10_000,
-            limit: PROPOSAL_LIMIT
-        }
-    );
-    assert_eq!(
-        refusal.to_string(),
-        "the proposal has 10000 bytes; at most 1024 are taken"
-    );
+    assert_eq!(refused(&cluster, proposal(1, "")), Refusal::EmptyProposal);
+    let too_long = "the proposal has 10000 bytes; at most 1024 are taken";
+    assert_refused(&cluster, proposal(1, &"x".repeat(10_000)), too_long);
     assert!(!propose(&mut cluster, leader, &"x".repeat(PROPOSAL_LIMIT)).is_empty());
     assert!(!propose(&mut cluster, leader, "<script>alert(1)</script>").is_empty());
 }
 
 #[test]
-fn missing_messages_links_and_stages_are_refused() {
-    let (cluster, leader) = calm(3, 1);
-    let message = MessageId(999_999);
-    assert_eq!(
-        refused(&cluster, Input::Message(message, MessageInput::Deliver)),
-        Refusal::UnknownMessage { message }
-    );
-    assert_eq!(
-        refused(&cluster, Input::Message(message, MessageInput::Drop)),
-        Refusal::UnknownMessage { message }
-    );
-    let own = Input::Network(NetworkInput::Cut {
-        from: leader,
-        to: leader,
-    });
-    assert_eq!(
-        refused(&cluster, own),
-        Refusal::NoSuchLink {
-            from: leader,
-            to: leader
-        }
-    );
-    let idle = cluster
-        .nodes()
-        .into_iter()
-        .find(|n| n.host.stage.is_none())
-        .expect("a calm cluster");
-    assert_eq!(
-        refused(&cluster, Input::Node(idle.id, NodeInput::Stage)),
-        Refusal::NothingToDo { node: idle.id }
-    );
+fn an_idle_host_has_no_stage() {
+    let (cluster, _) = calm(3, 1);
+    let stage = Input::Node(1, NodeInput::Stage);
+    assert_eq!(refused(&cluster, stage), Refusal::NothingToDo { node: 1 });
+}
+
+#[test]
+fn inputs_that_do_not_fit_a_message_are_refused() {
+    use MessageInput::*;
+    let mut cluster = cluster(3, 8);
+    let message = MessageId(1);
+    let why = |cluster: &Cluster, input| refused(cluster, Input::Message(message, input));
+    for input in [Deliver, Drop, Hold, Duplicate] {
+        assert_eq!(why(&cluster, input), Refusal::UnknownMessage { message });
+    }
+    run_until(&mut cluster, "a message", |c| c.message_count() > 0);
+    assert_eq!(why(&cluster, Release), Refusal::MessageNotHeld { message });
+    let too_long = format!("delay: {} is out of range: expected 1 to 600000", u64::MAX);
+    assert_eq!(why(&cluster, Delay { ms: u64::MAX }).to_string(), too_long);
+    let delay = Delay { ms: 5 };
+    cluster.set_clock(false);
+    assert_eq!(why(&cluster, delay), Refusal::ClockOff);
+    cluster.apply(&Input::Message(message, Hold));
+    assert_eq!(why(&cluster, delay), Refusal::MessageHeld { message });
+}
+
+#[test]
+fn a_partition_needs_disjoint_groups_of_nodes() {
+    let why = |groups: &[&[u64]]| {
+        let groups = groups.iter().map(|group| group.to_vec()).collect();
+        let partition = Input::Network(NetworkInput::Partition { groups });
+        refused(&cluster(3, 1), partition)
+    };
+    let twice = |node| Refusal::NodeInTwoGroups { node };
+    assert_eq!(why(&[]), Refusal::EmptyGroup);
+    assert_eq!(why(&[&[1], &[]]), Refusal::EmptyGroup);
+    assert_eq!(why(&[&[1, 2], &[2, 3]]), twice(2));
+    assert_eq!(why(&[&[1, 1]]), twice(1));
+    assert_eq!(why(&[&[1], &[9]]), Refusal::UnknownNode { node: 9 });
+}
+
+#[test]
+fn a_link_needs_two_ends_and_settings_in_range() {
+    let cluster = cluster(3, 1);
+    let set = |link, settings| Input::Set(Setting::Link { link, settings });
+    let mut settings = LinkSettings::default();
+    let (from, to) = (1, 1);
+    for input in [
+        set(Some((from, to)), settings),
+        Input::Network(NetworkInput::Cut { from, to }),
+        Input::Network(NetworkInput::HoldLink { from, to, on: true }),
+    ] {
+        assert_eq!(refused(&cluster, input), Refusal::NoSuchLink { from, to });
+    }
+    settings.delay_ms = Some((5, 4));
+    let reason =
+        "delay: 5..4 is no range: expected two numbers from 0 to 600000, the smaller first";
+    assert_refused(&cluster, set(Some((1, 2)), settings), reason);
+    settings.loss = Some(1_001);
+    let reason = "loss: 1001 is out of range: expected 0 to 1000";
+    assert_refused(&cluster, set(Some((1, 2)), settings), reason);
 }
 
 #[test]
@@ -172,6 +185,7 @@ fn invalid_configurations_are_refused_with_what_was_expected() {
     assert_eq!(name(|c| c.delay_ms = (60, 20)), "delay");
     assert_eq!(name(|c| c.delay_ms.1 = u64::MAX), "delay");
     assert_eq!(name(|c| c.fsync_ms = (0, 5)), "fsync");
+    assert_eq!(name(|c| c.loss = 1_001), "loss");
     assert_eq!(name(|c| c.tick_ms = 0), "tick");
     assert_eq!(name(|c| c.heartbeat_tick = 0), "heartbeat");
     assert_eq!(name(|c| c.election_tick = 1), "election");

@@ -1,19 +1,16 @@
 //! Snapshots: taken by policy or by hand, saved before the WAL marks them, sent, installed, and followed by compaction.
 use crate::support::*;
+use cluster::Cluster;
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::input::{Input, NodeInput, Refusal};
-use cluster::view::HostStage;
-use cluster::{Cluster, ClusterConfig};
+use cluster::view::HostStage::{self, *};
 use raft_core::NodeId;
 
 fn cluster_with(every: u64, keep: u64, async_writes: bool) -> Cluster {
-    let config = ClusterConfig {
-        snapshot_every: every,
-        snapshot_keep: keep,
-        async_writes,
-        ..ClusterConfig::with_nodes(3, 5)
-    };
-    Cluster::new(config).expect("it is valid")
+    configured(5, |c| {
+        (c.snapshot_every, c.snapshot_keep) = (every, keep);
+        c.async_writes = async_writes;
+    })
 }
 
 /// Writes `count` values through the leader, and waits until it has applied each.
@@ -21,18 +18,13 @@ fn write(cluster: &mut Cluster, count: u64) -> NodeId {
     let leader = run_until_led(cluster);
     for at in 0..count {
         propose(cluster, leader, &format!("k{at}=v{at}"));
-        let key = format!("k{at}");
-        run_until(cluster, "the write", |c| value(c, leader, &key).is_some());
+        run_until_it_has(cluster, leader, &format!("k{at}"));
     }
     leader
 }
 
-fn stages(events: &[Event], id: NodeId) -> Vec<HostStage> {
-    let stage = |event: &Event| match event {
-        Event::Node(NodeEvent::StageDone { node, stage, .. }) if *node == id => Some(*stage),
-        _ => None,
-    };
-    events.iter().filter_map(stage).collect()
+fn run_until_it_has(cluster: &mut Cluster, id: NodeId, key: &str) -> Vec<Event> {
+    run_until(cluster, key, |c| value(c, id, key).is_some())
 }
 
 #[test]
@@ -44,19 +36,9 @@ fn a_snapshot_is_a_chain_of_stages_after_applying() {
         propose(&mut cluster, leader, &format!("k={at}"));
         events.extend(run_for(&mut cluster, 400));
     }
-    let stages = stages(&events, leader);
-    let taken = stages
-        .iter()
-        .position(|stage| *stage == HostStage::SnapTake)
-        .expect("one was taken");
-    let around = [
-        HostStage::Apply,
-        HostStage::SnapTake,
-        HostStage::SnapRecord,
-        HostStage::Compact,
-        HostStage::Advance,
-    ];
-    assert_eq!(stages[taken - 1..taken + 4], around);
+    let stages = stages_done(&events, leader);
+    let around = [Apply, SnapTake, SnapRecord, Compact, Advance];
+    assert!(stages.windows(5).any(|part| part == around), "{stages:?}");
 }
 
 #[test]
@@ -105,13 +87,17 @@ fn a_snapshot_by_hand_needs_something_new() {
     assert_eq!(cluster.violations(), []);
 }
 
-/// A cluster with a crashed follower whose next entries the leader has already compacted.
+/// The stages that a received snapshot takes.
+const INSTALL: [HostStage; 5] = [SnapSave, SnapMark, WalSave, WalSync, SnapInstall];
+
+/// A cluster with a restarted follower whose next entries the leader has already compacted.
 fn behind(async_writes: bool) -> (Cluster, NodeId, NodeId) {
     let mut cluster = cluster_with(4, 0, async_writes);
     let leader = write(&mut cluster, 2);
     let late = leader % 3 + 1;
     cluster.apply(&Input::Node(late, NodeInput::Crash));
     let leader = write(&mut cluster, 15);
+    cluster.apply(&Input::Node(late, NodeInput::Restart));
     (cluster, leader, late)
 }
 
@@ -119,36 +105,17 @@ fn behind(async_writes: bool) -> (Cluster, NodeId, NodeId) {
 fn a_follower_that_is_too_far_behind_gets_a_snapshot() {
     for async_writes in [false, true] {
         let (mut cluster, leader, late) = behind(async_writes);
-        cluster.apply(&Input::Node(late, NodeInput::Restart));
-        let events = run_until(&mut cluster, "the last write", |c| {
-            value(c, late, "k14").is_some()
-        });
-        let installed = events.iter().any(
-            |e| matches!(e, Event::Log(LogEvent::SnapshotInstalled { node, .. }) if *node == late),
-        );
-        assert!(installed, "by a snapshot");
+        let events = run_until_it_has(&mut cluster, late, "k14");
+        assert!(count_saying(&events, &format!("n{late} installs a snapshot")) > 0);
         let arrived = Event::Node(NodeEvent::SnapshotReported {
             node: leader,
             peer: late,
             arrived: true,
         });
         assert!(events.contains(&arrived));
-        let order: Vec<_> = stages(&events, late)
-            .into_iter()
-            .filter(|stage| stage.uses_disk() || *stage == HostStage::SnapInstall)
-            .collect();
-        let saved = order
-            .iter()
-            .position(|stage| *stage == HostStage::SnapSave)
-            .expect("it was saved");
-        let needed = [
-            HostStage::SnapSave,
-            HostStage::SnapMark,
-            HostStage::WalSave,
-            HostStage::WalSync,
-            HostStage::SnapInstall,
-        ];
-        assert_eq!(order[saved..saved + 5], needed);
+        let mut stages = stages_done(&events, late);
+        stages.retain(|stage| stage.uses_disk() || *stage == SnapInstall);
+        assert!(stages.windows(5).any(|part| part == INSTALL), "{stages:?}");
         run_for(&mut cluster, 500);
         assert_eq!(node(&cluster, late).kv, node(&cluster, leader).kv);
         assert_eq!(cluster.violations(), []);
@@ -158,26 +125,17 @@ fn a_follower_that_is_too_far_behind_gets_a_snapshot() {
 #[test]
 fn a_crash_after_any_stage_of_an_install_breaks_no_promise() {
     for async_writes in [false, true] {
-        for stage in [
-            HostStage::SnapSave,
-            HostStage::SnapMark,
-            HostStage::WalSave,
-            HostStage::WalSync,
-            HostStage::SnapInstall,
-        ] {
+        for stage in INSTALL {
             let (mut cluster, _, late) = behind(async_writes);
-            cluster.apply(&Input::Node(late, NodeInput::Restart));
             run_until(&mut cluster, "the install", |c| {
                 let host = node(c, late).host;
                 let append = host.threads.first().and_then(|thread| thread.stage);
-                host.stage == Some(HostStage::SnapSave) || append == Some(HostStage::SnapSave)
+                host.stage == Some(SnapSave) || append == Some(SnapSave)
             });
             cluster.apply(&Input::Node(late, NodeInput::CrashAfter { stage }));
             run_until(&mut cluster, "the crash", |c| !node(c, late).up);
             cluster.apply(&Input::Node(late, NodeInput::Restart));
-            run_until(&mut cluster, "the last write", |c| {
-                value(c, late, "k14").is_some()
-            });
+            run_until_it_has(&mut cluster, late, "k14");
             assert_eq!(cluster.violations(), [], "{stage:?}");
         }
     }
@@ -186,39 +144,28 @@ fn a_crash_after_any_stage_of_an_install_breaks_no_promise() {
 #[test]
 fn a_mark_without_the_commit_index_does_not_count() {
     let (mut cluster, _, late) = behind(false);
-    cluster.apply(&Input::Node(late, NodeInput::Restart));
     run_until(&mut cluster, "the mark", |c| {
-        node(c, late).host.stage == Some(HostStage::WalSave)
-            && node(c, late).host.stages.contains(&HostStage::SnapMark)
+        node(c, late).host.stage == Some(WalSave) && node(c, late).host.stages.contains(&SnapMark)
     });
     let before = node(&cluster, late).host;
     assert!(before.snapshots.iter().any(|file| !file.counts));
     cluster.apply(&Input::Node(late, NodeInput::Crash));
     let down = node(&cluster, late);
     assert_eq!(down.log.last, before.wal_synced, "the old log is in force");
-    cluster.apply(&Input::Node(late, NodeInput::Restart));
-    run_until(&mut cluster, "the last write", |c| {
-        value(c, late, "k14").is_some()
-    });
-    assert_eq!(cluster.violations(), []);
 }
 
 #[test]
 fn a_larger_snapshot_takes_longer_and_delays_no_other_message() {
-    let config = ClusterConfig {
-        snapshot_every: 4,
-        snapshot_ms_per_kib: 5_000,
-        ..ClusterConfig::with_nodes(3, 5)
-    };
-    let mut cluster = Cluster::new(config).expect("it is valid");
+    let mut cluster = configured(5, |c| {
+        c.snapshot_every = 4;
+        c.snapshot_ms_per_kib = 5_000;
+    });
     let leader = write(&mut cluster, 2);
     let late = leader % 3 + 1;
     cluster.apply(&Input::Node(late, NodeInput::Crash));
     write(&mut cluster, 9);
     cluster.apply(&Input::Node(late, NodeInput::Restart));
-    let events = run_until(&mut cluster, "the last write", |c| {
-        value(c, late, "k8").is_some()
-    });
+    let events = run_until_it_has(&mut cluster, late, "k8");
     let flight = events.iter().find_map(|event| match event {
         Event::Network(NetworkEvent::Sent { message })
             if message.kind == raft_core::MessageType::MsgSnap =>

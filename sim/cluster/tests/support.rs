@@ -1,17 +1,23 @@
 //! Shared helpers: creating clusters, letting time pass.
 #![allow(dead_code, reason = "each test program needs a part of it")]
-use cluster::event::Event;
+use cluster::event::{Event, NodeEvent};
 use cluster::input::{Input, NodeInput, Refusal};
-use cluster::view::NodeView;
+use cluster::view::{HostStage, NodeView};
 use cluster::{Cluster, ClusterConfig};
 use raft_core::{NodeId, StateType};
-use std::sync::Arc;
 
 /// Steps after which a test gives up waiting.
 pub const MAX_STEPS: usize = 20_000;
 
 pub fn cluster(nodes: u64, seed: u64) -> Cluster {
     Cluster::new(ClusterConfig::with_nodes(nodes, seed)).expect("the configuration is valid")
+}
+
+/// Three nodes whose configuration differs from the default.
+pub fn configured(seed: u64, change: impl FnOnce(&mut ClusterConfig)) -> Cluster {
+    let mut config = ClusterConfig::with_nodes(3, seed);
+    change(&mut config);
+    Cluster::new(config).expect("the configuration is valid")
 }
 
 /// A cluster that has elected a leader and applied its first entry everywhere.
@@ -27,9 +33,9 @@ pub fn calm(nodes: u64, seed: u64) -> (Cluster, NodeId) {
     (cluster, leader)
 }
 
-/// A cluster of this configuration that has elected a leader.
-pub fn led(config: ClusterConfig) -> (Cluster, NodeId) {
-    let mut cluster = Cluster::new(config).expect("the configuration is valid");
+/// A [`configured`] cluster that has elected a leader.
+pub fn led(seed: u64, change: impl FnOnce(&mut ClusterConfig)) -> (Cluster, NodeId) {
+    let mut cluster = configured(seed, change);
     let leader = run_until_led(&mut cluster);
     (cluster, leader)
 }
@@ -40,13 +46,9 @@ pub fn node(cluster: &Cluster, id: NodeId) -> NodeView {
 
 /// The running leader of the latest term.
 pub fn leader(cluster: &Cluster) -> Option<NodeId> {
-    let leads = |n: &NodeView| n.up && n.role == StateType::Leader;
-    cluster
-        .nodes()
-        .iter()
-        .filter(|n| leads(n))
-        .max_by_key(|n| n.term)
-        .map(|n| n.id)
+    let nodes = cluster.nodes().into_iter();
+    let leaders = nodes.filter(|n| n.up && n.role == StateType::Leader);
+    leaders.max_by_key(|n| n.term).map(|n| n.id)
 }
 
 /// Lets time pass until a condition holds; returns all events until then.
@@ -92,12 +94,7 @@ pub fn run_for(cluster: &mut Cluster, ms: u64) -> Vec<Event> {
 }
 
 pub fn propose(cluster: &mut Cluster, node: NodeId, data: &str) -> Vec<Event> {
-    cluster.apply(&Input::Node(
-        node,
-        NodeInput::Propose {
-            data: Arc::from(data),
-        },
-    ))
+    cluster.apply(&Input::Node(node, NodeInput::Propose { data: data.into() }))
 }
 
 /// Crashes a node and starts it again.
@@ -135,4 +132,24 @@ pub fn terms(cluster: &Cluster, id: NodeId) -> Vec<u64> {
         .iter()
         .map(|cell| cell.term)
         .collect()
+}
+
+/// The stages that a node has done, in order.
+pub fn stages_done(events: &[Event], id: NodeId) -> Vec<HostStage> {
+    let stage = |event: &Event| match event {
+        Event::Node(NodeEvent::StageDone { node, stage, .. }) if *node == id => Some(*stage),
+        _ => None,
+    };
+    events.iter().filter_map(stage).collect()
+}
+
+/// The number of events whose line contains a text.
+pub fn count_saying(events: &[Event], text: &str) -> usize {
+    let lines = events.iter().map(Event::to_string);
+    lines.filter(|line| line.contains(text)).count()
+}
+
+/// Applies an input and returns the lines of its events.
+pub fn said_after(cluster: &mut Cluster, input: &Input) -> Vec<String> {
+    cluster.apply(input).iter().map(Event::to_string).collect()
 }
