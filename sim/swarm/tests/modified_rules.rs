@@ -4,14 +4,17 @@ use cluster::rule::Rule;
 use script::{OpenOptions, play};
 use std::path::Path;
 use swarm::{RandomRun, Recipe, hunt_of};
-use timeline::lab::Lab;
+
+pub fn saved_run(rule: Rule) -> String {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../scenarios/modified");
+    let path = folder.join(format!("{rule}.raft"));
+    std::fs::read_to_string(path).unwrap_or_else(|error| panic!("{rule}: {error}"))
+}
 
 #[test]
 fn saved_runs_violate_their_invariant_only_without_the_rule() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../scenarios/modified");
     for rule in Rule::ALL {
-        let path = folder.join(format!("{rule}.raft"));
-        let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{rule}: {error}"));
+        let text = saved_run(rule);
         let mut run = play(&text, &OpenOptions::default())
             .unwrap_or_else(|errors| panic!("{rule}: {}", errors[0]));
         let invariant = hunt_of(rule).invariant;
@@ -22,9 +25,7 @@ fn saved_runs_violate_their_invariant_only_without_the_rule() {
         assert!(run.timeline.lab().rules().off().eq([rule]));
 
         run.timeline.seek(0);
-        let Lab::Cluster(cluster) = run.timeline.lab() else {
-            panic!("{rule}: it is a scenario");
-        };
+        let cluster = run.timeline.lab().cluster().expect("it is a scenario");
         let mut config = cluster.config().clone();
         config.rules.set(rule, true);
         let mut unmodified = Cluster::new(config).expect("the configuration is valid");
@@ -64,12 +65,6 @@ fn a_hunt_finds_and_shrinks_a_violation() {
     }
     let text = swarm::script(&config, &inputs);
     let again = play(&text, &OpenOptions::default()).expect("what is written can be read");
-    assert!(
-        again
-            .timeline
-            .lab()
-            .violations()
-            .iter()
-            .any(|v| v.invariant == hunt.invariant)
-    );
+    let cluster = again.timeline.lab().cluster().expect("it is a scenario");
+    assert!(swarm::breaks(cluster, hunt.invariant));
 }

@@ -1,8 +1,9 @@
 //! Our own runs survive being written as traces and opened again.
+use crate::modified_rules::saved_run;
 use cluster::Cluster;
+use cluster::prng::Prng;
 use cluster::rule::Rule;
 use proptest::prelude::*;
-use proptest::sample::Index;
 use script::{OpenOptions, library};
 use swarm::{RandomRun, Recipe, hunt_of};
 use timeline::Timeline;
@@ -26,18 +27,8 @@ fn before(text: &str, line: usize) -> String {
     lines.join("\n")
 }
 
-/// Opens a trace that must have no findings.
-fn assert_no_findings(text: &str, name: &str) {
-    let recording = opened(text, name);
-    if let Some(finding) = recording.findings().first() {
-        panic!("{name}: {:?}\n{}", finding, before(text, finding.line));
-    }
-}
-
-fn played(recording: Recording) -> Timeline {
-    let mut timeline = Timeline::new(Lab::Recording(recording));
-    while timeline.step() {}
-    timeline
+fn played(script: &str) -> Timeline {
+    script::open(script, &OpenOptions::default()).expect("it plays")
 }
 
 /// A trace as text for comparison. Steps are renumbered, because steps without a record are missing from a trace. Violations
@@ -63,16 +54,14 @@ fn lines(trace: Trace) -> String {
 #[test]
 fn a_replayed_trace_gives_the_same_records() {
     for name in library::ALL {
-        let source = library::source(name).expect(name);
-        let mut run = script::play(source, &OpenOptions::default()).expect(name);
-        let end = run.timeline.len();
-        let trace = run.timeline.trace(0, end);
+        let mut run = played(library::source(name).expect(name));
+        let trace = run.trace(0, usize::MAX);
         let recording = opened(&jsonl(&trace), name);
-        let broken = !run.timeline.lab().violations().is_empty();
-        if !broken {
+        if run.lab().violations().is_empty() {
             assert_eq!(recording.findings(), [], "{name}");
         }
-        let mut timeline = played(recording);
+        let mut timeline = Timeline::new(Lab::Recording(recording));
+        while timeline.step() {}
         let again = timeline.trace(0, usize::MAX);
         let (left, right) = (lines(trace), lines(again));
         for (left, right) in left.lines().zip(right.lines()) {
@@ -105,8 +94,10 @@ fn random_runs_have_no_false_findings() {
             let mut timeline = random_run(seed, recipe.clone(), 600);
             let end = timeline.len();
             for from in [0, end / 2] {
-                let trace = timeline.trace(from, end);
-                assert_no_findings(&jsonl(&trace), &name);
+                let text = jsonl(&timeline.trace(from, end));
+                if let Some(finding) = opened(&text, &name).findings().first() {
+                    panic!("{name}: {finding:?}\n{}", before(&text, finding.line));
+                }
             }
         }
     }
@@ -117,14 +108,9 @@ const SEEDS: u64 = 100;
 /// The trace of every saved run without a rule has findings, unless only a client or a disk can notice the violation.
 #[test]
 fn traces_of_runs_without_a_rule_have_findings() {
-    let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../scenarios/modified");
     let mut missed = Vec::new();
     for rule in Rule::ALL {
-        let text =
-            std::fs::read_to_string(folder.join(format!("{rule}.raft"))).expect("it is kept");
-        let mut run = script::play(&text, &OpenOptions::default()).expect("it plays");
-        let end = run.timeline.len();
-        let trace = run.timeline.trace(0, end);
+        let trace = played(&saved_run(rule)).trace(0, usize::MAX);
         let recording = opened(&lines(trace), &rule.to_string());
         if recording.findings().is_empty() {
             missed.push(rule.to_string());
@@ -147,78 +133,34 @@ fn valid_traces() -> Vec<String> {
         "torn-tail",
         "membership",
     ] {
-        let source = library::source(id).expect(id);
-        let mut run = script::play(source, &OpenOptions::default()).expect(id);
-        let end = run.timeline.len();
-        for from in [0, end / 3] {
-            texts.push(jsonl(&run.timeline.trace(from, end)));
+        let mut run = played(library::source(id).expect(id));
+        for from in [0, run.len() / 3] {
+            texts.push(jsonl(&run.trace(from, usize::MAX)));
         }
     }
     texts
 }
 
-/// A change to the text of a trace.
-#[derive(Clone, Debug)]
-enum Mutation {
-    /// Removes a line.
-    Drop(Index),
-    /// Swaps two lines.
-    Swap(Index, Index),
-    /// Duplicates a line.
-    Duplicate(Index),
-    /// Replaces a digit of a line.
-    Digit(Index, Index, char),
-    /// Replaces a character of a line.
-    Character(Index, Index, char),
-}
-
-fn mutations() -> impl Strategy<Value = Vec<Mutation>> {
-    let mutation = prop_oneof![
-        any::<Index>().prop_map(Mutation::Drop),
-        any::<(Index, Index)>().prop_map(|(a, b)| Mutation::Swap(a, b)),
-        any::<Index>().prop_map(Mutation::Duplicate),
-        (any::<Index>(), any::<Index>(), prop::char::range('0', '9'))
-            .prop_map(|(line, at, digit)| Mutation::Digit(line, at, digit)),
-        (any::<Index>(), any::<Index>(), any::<char>())
-            .prop_map(|(line, at, character)| Mutation::Character(line, at, character)),
-    ];
-    prop::collection::vec(mutation, 1..6)
-}
-
-fn mutate(text: &str, mutations: &[Mutation]) -> String {
-    let mut lines: Vec<String> = text.lines().map(str::to_string).collect();
-    for mutation in mutations {
-        let place = |index: &Index| index.index(lines.len());
-        match mutation {
-            Mutation::Drop(at) => drop(lines.remove(place(at))),
-            Mutation::Swap(a, b) => {
-                let (a, b) = (place(a), place(b));
-                lines.swap(a, b);
+/// Changes a trace once for each seed: a line is removed, swapped or doubled, or gets another digit or that character.
+fn mutate(text: &str, mutations: &[(u64, char)]) -> String {
+    let mut lines: Vec<Vec<char>> = text.lines().map(|line| line.chars().collect()).collect();
+    for &(seed, character) in mutations {
+        let mut rng = Prng::new(seed);
+        let mut below = |bound: usize| rng.below(bound as u64) as usize;
+        let (at, other) = (below(lines.len()), below(lines.len()));
+        let column = below(lines[at].len());
+        let mut digits = Vec::from_iter(lines[at].iter_mut().filter(|c| c.is_ascii_digit()));
+        match below(5) {
+            0 => drop(lines.remove(at)),
+            1 => lines.swap(at, other),
+            2 => lines.insert(at, lines[at].clone()),
+            3 if !digits.is_empty() => {
+                *digits.remove(below(digits.len())) = char::from(b'0' + below(10) as u8);
             }
-            Mutation::Duplicate(at) => {
-                let at = place(at);
-                lines.insert(at, lines[at].clone());
-            }
-            Mutation::Digit(line, at, digit) => {
-                let line = place(line);
-                let digits: Vec<_> = lines[line]
-                    .match_indices(|c: char| c.is_ascii_digit())
-                    .collect();
-                if !digits.is_empty() {
-                    let at = digits[at.index(digits.len())].0;
-                    lines[line].replace_range(at..=at, &digit.to_string());
-                }
-            }
-            Mutation::Character(line, at, character) => {
-                let line = place(line);
-                let mut text: Vec<char> = lines[line].chars().collect();
-                let at = at.index(text.len());
-                text[at] = *character;
-                lines[line] = text.into_iter().collect();
-            }
+            _ => lines[at][column] = character,
         }
     }
-    lines.join("\n")
+    String::from_iter(lines.join(&'\n'))
 }
 
 /// Opens a text as a trace and reads every part of its state.
@@ -244,9 +186,12 @@ fn read_everything(text: &str) {
 
 proptest! {
     #[test]
-    fn mutated_traces_never_panic(which in any::<Index>(), mutations in mutations()) {
+    fn mutated_traces_never_panic(
+        which in any::<prop::sample::Index>(),
+        mutations in prop::collection::vec(any::<(u64, char)>(), 1..6),
+    ) {
         thread_local!(static TRACES: Vec<String> = valid_traces());
-        TRACES.with(|traces| read_everything(&mutate(&traces[which.index(traces.len())], &mutations)));
+        TRACES.with(|traces| read_everything(&mutate(which.get::<String>(traces), &mutations)));
     }
 
     #[test]

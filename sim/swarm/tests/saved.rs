@@ -17,9 +17,7 @@ fn recorded(seed: u64, count: usize) -> Timeline {
     let mut timeline = Timeline::new(Lab::Cluster(cluster));
     let mut sent = 0;
     for at in 0..count {
-        let Lab::Cluster(cluster) = timeline.lab() else {
-            unreachable!("a cluster stays one");
-        };
+        let cluster = timeline.lab().cluster().expect("a cluster stays one");
         let input = match rng.below(6) {
             0 => random_machine_input(&mut rng, cluster),
             _ => random_input(&mut rng, cluster.node_count(), sent, 70),

@@ -131,12 +131,9 @@ fn clusters_recover_from_faults() {
             cluster.apply(&input);
         }
         run_for(&mut cluster, 10_000);
-        run_until(&mut cluster, "a leader", |c| leader(c).is_some());
-        let leader = leader(&cluster).expect("there is one");
-        propose(&mut cluster, leader, "end=1");
-        run_until(&mut cluster, "end=1 everywhere", |c| {
-            (1..=3).all(|id| value(c, id, "end").as_deref() == Some("1"))
-        });
+        let leader = run_until_led(&mut cluster);
+        propose(&mut cluster, leader, "x=end");
+        run_until_x_is(&mut cluster, 1..=3, "end");
         assert_eq!(cluster.violations(), [], "seed {seed}");
     }
 }
