@@ -4,27 +4,28 @@
 mod replication;
 mod services;
 
-use crate::cluster::{Cluster, append, entries, id, message, sent};
-use raft_core::{MessageType, StateType, Term};
+use crate::cluster::*;
+use raft_core::{
+    MessageType::*,
+    StateType::{self, *},
+    Term,
+};
 use std::collections::BTreeSet;
 
 /// Section 5.1: terms are the clock; whoever meets a later one adopts it and follows.
 #[test]
 fn any_role_follows_on_a_message_of_a_later_term() {
-    for role in [StateType::Follower, StateType::Candidate, StateType::Leader] {
+    for role in [Follower, Candidate, Leader] {
         let mut cluster = Cluster::new(3);
         match role {
-            StateType::Follower => {}
-            StateType::Candidate => cluster.node_mut(1).campaign().unwrap(),
+            Follower => {}
+            Candidate => cluster.node_mut(1).campaign().unwrap(),
             _ => cluster.elect(1),
         }
         assert_eq!(cluster.state(1), role);
-        cluster.step(append(2, 1, 9, id(0, 0), vec![]));
+        cluster.step(append(2, 1, 9, id(0, 0), &[]));
         let raft = cluster.node(1).raft();
-        assert_eq!(
-            (raft.term(), raft.state(), raft.lead()),
-            (9, StateType::Follower, 2)
-        );
+        assert_eq!((raft.term(), raft.state(), raft.lead()), (9, Follower, 2));
     }
 }
 
@@ -33,20 +34,9 @@ fn any_role_follows_on_a_message_of_a_later_term() {
 fn a_message_of_an_earlier_term_changes_nothing() {
     let mut cluster = Cluster::with_logs(&[&[1, 2], &[1, 2], &[1, 2]], |_| ());
     let before = cluster.node(1).raft().log().clone();
-    cluster.step(append(2, 1, 1, id(1, 1), entries(&[1, 1])[1..].to_vec()));
+    cluster.step(append(2, 1, 1, id(1, 1), &[1]));
     assert_eq!(cluster.node(1).raft().log(), &before);
     assert!(sent(cluster.node_mut(1)).is_empty());
-}
-
-/// Section 5.2: every node starts as a follower.
-#[test]
-fn a_node_starts_as_a_follower() {
-    let cluster = Cluster::new(3);
-    assert!(
-        [1, 2, 3]
-            .iter()
-            .all(|&id| cluster.state(id) == StateType::Follower)
-    );
 }
 
 /// Section 5.2: a leader keeps its authority by heartbeats at an interval.
@@ -64,36 +54,34 @@ fn a_leader_sends_heartbeats_at_its_interval() {
     };
     assert_eq!(heartbeats(&mut cluster), []);
     assert_eq!(heartbeats(&mut cluster), []);
-    let beat = MessageType::MsgHeartbeat;
-    assert_eq!(heartbeats(&mut cluster), [(beat, 2), (beat, 3)]);
+    assert_eq!(
+        heartbeats(&mut cluster),
+        [(MsgHeartbeat, 2), (MsgHeartbeat, 3)]
+    );
 }
 
-/// Section 5.2: an election begins with a new term, the own vote, and requests to all others at once.
+/// Section 5.2: every node starts as a follower. An election begins with a new term, the own vote, and requests to all
+/// others at once.
 #[test]
 fn a_follower_without_a_leader_campaigns() {
     let mut cluster = Cluster::new(3);
     let timeout = cluster.node(1).raft().randomized_election_timeout();
     cluster.tick(1, timeout - 1);
-    assert_eq!(cluster.state(1), StateType::Follower);
+    assert_eq!(cluster.state(1), Follower);
     cluster.tick(1, 1);
     let raft = cluster.node(1).raft();
-    assert_eq!(
-        (raft.state(), raft.term(), raft.vote()),
-        (StateType::Candidate, 1, 1)
-    );
+    assert_eq!((raft.state(), raft.term(), raft.vote()), (Candidate, 1, 1));
     let requests = sent(cluster.node_mut(1));
     let requests: Vec<_> = requests
         .iter()
         .map(|m| (m.msg_type, m.to, m.term))
         .collect();
-    let vote = MessageType::MsgVote;
-    assert_eq!(requests, [(vote, 2, 1), (vote, 3, 1)]);
+    assert_eq!(requests, [(MsgVote, 2, 1), (MsgVote, 3, 1)]);
 }
 
 /// Section 5.2: a majority of the votes of one term wins.
 #[test]
 fn a_majority_of_votes_wins_and_a_majority_of_refusals_loses() {
-    use StateType::{Candidate, Follower, Leader};
     let cases: [(u64, &[bool], StateType); 8] = [
         (1, &[], Leader),
         (3, &[true], Leader),
@@ -109,7 +97,7 @@ fn a_majority_of_votes_wins_and_a_majority_of_refusals_loses() {
         cluster.node_mut(1).campaign().unwrap();
         sent(cluster.node_mut(1));
         for (from, granted) in (2..).zip(answers) {
-            let mut answer = message(MessageType::MsgVoteResp, from, 1, 1);
+            let mut answer = message(MsgVoteResp, from, 1, 1);
             answer.reject = !granted;
             cluster.step(answer);
         }
@@ -126,7 +114,7 @@ fn a_majority_of_votes_wins_and_a_majority_of_refusals_loses() {
 fn a_node_votes_once_per_term_and_again_for_the_same_candidate() {
     let mut cluster = Cluster::new(3);
     let mut ask = |from: u64, term: Term| {
-        let answers = cluster.ask(message(MessageType::MsgVote, from, 1, term));
+        let answers = cluster.ask(message(MsgVote, from, 1, term));
         (answers[0].to, !answers[0].reject)
     };
     assert_eq!(ask(2, 1), (2, true));
@@ -140,12 +128,9 @@ fn a_node_votes_once_per_term_and_again_for_the_same_candidate() {
 fn a_candidate_follows_the_leader_of_its_term() {
     let mut cluster = Cluster::new(3);
     cluster.node_mut(1).campaign().unwrap();
-    cluster.step(append(2, 1, 1, id(0, 0), vec![]));
+    cluster.step(append(2, 1, 1, id(0, 0), &[]));
     let raft = cluster.node(1).raft();
-    assert_eq!(
-        (raft.state(), raft.lead(), raft.vote()),
-        (StateType::Follower, 2, 1)
-    );
+    assert_eq!((raft.state(), raft.lead(), raft.vote()), (Follower, 2, 1));
 }
 
 /// Section 5.2: election timeouts are drawn from an interval.
@@ -173,7 +158,7 @@ fn ticking_alone_elects_a_leader() {
             (1..=5).for_each(|id| cluster.tick(id, 1));
             cluster.run();
         }
-        let leaders = (1..=5).filter(|&id| cluster.state(id) == StateType::Leader);
+        let leaders = (1..=5).filter(|&id| cluster.state(id) == Leader);
         assert_eq!(leaders.count(), 1, "seed {seed}");
     }
 }

@@ -1,9 +1,9 @@
 //! How nodes begin: founders, those that join, and those that come back.
 
-use crate::cluster::{Cluster, append, entries, id};
+use crate::cluster::*;
 use raft_core::{
-    ConfChange, ConfState, Config, ConfigError, HardState, MemoryStorage, Message, MessageType,
-    Peer, RawNode, Snapshot, SnapshotMetadata, SnapshotStatus, StateType, StorageError,
+    ConfState, Config, ConfigError, HardState, MemoryStorage, Message, MessageType, Peer, RawNode,
+    Snapshot, SnapshotMetadata, SnapshotStatus, StateType, StorageError,
 };
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
@@ -24,11 +24,7 @@ fn with_newcomer() -> Cluster {
         config.founders_outside_log = false;
     });
     cluster.elect(1);
-    let addition = ConfChange {
-        node_id: 4,
-        ..ConfChange::default()
-    };
-    cluster.change(1, addition);
+    cluster.change(1, v2("v4"));
     cluster
 }
 
@@ -75,15 +71,11 @@ fn a_snapshot_has_the_members_of_its_index_though_a_received_one_has_others() {
         term: 2,
     };
     node.step(Message {
-        msg_type: MessageType::MsgSnap,
-        from: 2,
-        to: 1,
-        term: 2,
         snapshot: Some(Box::new(Snapshot {
             data: "state".into(),
             metadata: metadata.clone(),
         })),
-        ..Message::default()
+        ..message(MessageType::MsgSnap, 2, 1, 2)
     })
     .unwrap();
     let later = Err(StorageError::SnapshotTemporarilyUnavailable);
@@ -153,12 +145,9 @@ fn what_is_applied_is_committed_though_the_disk_lost_the_commit_index() {
 #[test]
 fn a_disk_that_cannot_be_read_ends_the_node_and_loses_nothing() {
     let mut cluster = Cluster::new(3);
-    let node = cluster.node_mut(2);
-    let sent = append(1, 2, 1, id(0, 0), entries(&[1, 1, 1]));
-    node.step(sent).unwrap();
-    cluster.handle_ready(2);
+    cluster.ask(append(1, 2, 1, id(0, 0), &[1, 1, 1]));
     cluster.set_odds(1);
-    let delayed = append(1, 2, 1, id(0, 0), entries(&[1, 1]));
+    let delayed = append(1, 2, 1, id(0, 0), &[1, 1]);
     let node = cluster.node_mut(2);
     let panic = catch_unwind(AssertUnwindSafe(|| node.step(delayed))).unwrap_err();
     let message = panic.downcast_ref::<String>().unwrap();

@@ -1,11 +1,10 @@
 //! Random clusters under random faults keep the paper's promises; random messages break nothing.
 
-use crate::cluster::{Cluster, config};
+use crate::cluster::*;
 use proptest::prelude::*;
 use raft_core::{
-    ConfChangeV2, ConfState, Config, Entry, EntryType, MemoryStorage, Message, MessageType, NodeId,
-    Payload, Prng, ProbeStrategy, RawNode, ReadOnlyOption, Snapshot, SnapshotMetadata, StateType,
-    Term, conf_changes_from_str,
+    ConfState, Config, Entry, EntryType, MemoryStorage, Message, MessageType, NodeId, Payload,
+    Prng, ProbeStrategy, RawNode, ReadOnlyOption, Snapshot, SnapshotMetadata, StateType, Term,
 };
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -44,12 +43,9 @@ impl Promises {
             assert!(log.committed() <= log.last_index());
             let before = self.commits.insert(id, log.committed()).unwrap_or(0);
             assert!(before <= log.committed(), "the commit index of {id} fell");
-            let progress = raft.trk().progress().iter().map(|(_, progress)| progress);
-            assert!(
-                progress
-                    .clone()
-                    .all(|progress| progress.matched < progress.next)
-            );
+            for (_, progress) in raft.trk().progress().iter() {
+                assert!(progress.matched < progress.next);
+            }
         }
         check_log_matching(cluster);
         check_acknowledged(cluster);
@@ -134,23 +130,17 @@ fn act(cluster: &mut Cluster, dice: &mut Prng, step: u64) -> bool {
         0..30 => cluster.node_mut(id).tick(),
         30..60 if cluster.node(id).has_ready() => cluster.handle_ready(id),
         60..63 => drop(cluster.node_mut(id).propose(format!("{step}"))),
-        63 => propose_change(cluster, id, dice),
+        63 => {
+            // Node 1 stays, so that every change can be applied.
+            let text = ["l2", "v2", "l3 v2", "v3 l2", "v3"][dice.below(5) as usize];
+            let _ = cluster.node_mut(id).propose_conf_change(v2(text));
+        }
         64 => cluster.node_mut(id).transfer_leader(other),
         65 => cluster.node_mut(id).report_unreachable(other),
         66 => return false,
         _ => deliver_some(cluster, dice),
     }
     true
-}
-
-fn propose_change(cluster: &mut Cluster, id: NodeId, dice: &mut Prng) {
-    // Node 1 stays, so that every change can be applied.
-    let text = ["l2", "v2", "l3 v2", "v3 l2", "v3"][dice.below(5) as usize];
-    let changes = conf_changes_from_str(text).unwrap();
-    let _ = cluster.node_mut(id).propose_conf_change(ConfChangeV2 {
-        changes,
-        ..Default::default()
-    });
 }
 
 fn deliver_some(cluster: &mut Cluster, dice: &mut Prng) {
@@ -190,16 +180,12 @@ fn disks_that_cannot_be_read_break_no_promise() {
 fn the_same_calls_have_the_same_outcome() {
     let run = |seed| {
         let mut cluster = Cluster::with(5, |config| config.election_seed = seed);
-        let mut lines = Vec::new();
         for round in 0..100 {
             (1..=5).for_each(|id| cluster.tick(id, 1));
             let _ = cluster.node_mut(1 + round % 5).propose(format!("{round}"));
             cluster.run();
-            let events = (1..=5)
-                .flat_map(|id| cluster.node_mut(id).take_events())
-                .map(|e| e.to_string());
-            lines.extend(events.collect::<Vec<_>>());
         }
+        let lines: Vec<_> = cluster.nodes.values_mut().flat_map(lines).collect();
         (lines, cluster.nodes)
     };
     let (lines, nodes) = run(3);
@@ -332,7 +318,6 @@ proptest! {
             max_inflight_msgs: 2,
             ..config(1)
         };
-        let storage = MemoryStorage::with_conf_state(ConfState::from_voters([1, 2, 3]));
-        step_all(RawNode::new(config, storage).unwrap(), messages, is_async);
+        step_all(RawNode::new(config, stored(3, &[], 0)).unwrap(), messages, is_async);
     }
 }

@@ -1,9 +1,9 @@
 //! Elections, leases, transfers and reads where ports of etcd's raft tend to differ from it.
 
-use crate::cluster::{Cluster, append, entries, id, message, sent};
+use crate::cluster::*;
 use raft_core::{
-    ConfState, Config, Error, Message, MessageType, NONE, RaftEvent, ReadOnlyOption, Snapshot,
-    StateType, Storage, Term,
+    ConfState, Config, Error, Message, MessageType::*, NONE, RaftEvent, ReadOnlyOption, Snapshot,
+    StateType::*, Storage, Term,
 };
 
 fn pre_vote(config: &mut Config) {
@@ -14,28 +14,16 @@ fn check_quorum(config: &mut Config) {
     config.check_quorum = true;
 }
 
-fn lines(cluster: &mut Cluster, id: u64) -> Vec<String> {
-    let events = cluster.node_mut(id).take_events();
-    events
-        .iter()
-        .map(|event| format!("{} {event}", event.level()))
-        .collect()
-}
-
 #[test]
 fn a_pre_vote_changes_neither_term_nor_vote_nor_timers() {
     let mut cluster = Cluster::with(3, pre_vote);
     cluster.node_mut(1).campaign().unwrap();
-    let candidate = cluster.node(1).raft();
-    assert_eq!(
-        (candidate.state(), candidate.term()),
-        (StateType::PreCandidate, 0)
-    );
+    assert_eq!((cluster.state(1), cluster.term(1)), (PreCandidate, 0));
     let requests = sent(cluster.node_mut(1));
     assert!(
         requests
             .iter()
-            .all(|m| m.msg_type == MessageType::MsgPreVote && m.term == 1)
+            .all(|m| m.msg_type == MsgPreVote && m.term == 1)
     );
     cluster.tick(2, 1);
     let answer = cluster.ask(requests[0].clone()).remove(0);
@@ -46,11 +34,7 @@ fn a_pre_vote_changes_neither_term_nor_vote_nor_timers() {
         (0, NONE, 1)
     );
     cluster.step(answer);
-    let candidate = cluster.node(1).raft();
-    assert_eq!(
-        (candidate.state(), candidate.term()),
-        (StateType::Candidate, 1)
-    );
+    assert_eq!((cluster.state(1), cluster.term(1)), (Candidate, 1));
 }
 
 #[test]
@@ -59,21 +43,17 @@ fn a_lost_election_makes_a_follower_of_the_same_term() {
         let mut cluster = Cluster::with_logs(&[&[1], &[1, 1], &[1, 1]], configure);
         cluster.node_mut(1).campaign().unwrap();
         cluster.run();
-        assert_eq!(cluster.state(1), StateType::Follower);
-        let asked_in_vain = lines(&mut cluster, 1);
-        assert!(
-            asked_in_vain
-                .iter()
-                .any(|line| line.ends_with("and 2 vote rejections"))
-        );
+        assert_eq!(cluster.state(1), Follower);
+        let said = lines(cluster.node_mut(1)).join("\n");
+        assert!(said.contains("and 2 vote rejections"), "{said}");
     }
 }
 
 #[test]
 fn a_node_that_knows_a_leader_gives_its_vote_to_nobody() {
     let mut cluster = Cluster::new(3);
-    cluster.ask(append(2, 1, 3, id(0, 0), vec![]));
-    let request = message(MessageType::MsgVote, 3, 1, 3);
+    cluster.ask(append(2, 1, 3, id(0, 0), &[]));
+    let request = message(MsgVote, 3, 1, 3);
     assert!(cluster.ask(request.clone())[0].reject);
     cluster.node_mut(1).forget_leader().unwrap();
     assert!(!cluster.ask(request)[0].reject);
@@ -84,16 +64,16 @@ fn a_node_that_knows_a_leader_gives_its_vote_to_nobody() {
 fn within_the_lease_no_vote_changes_the_term_unless_the_leader_asked_for_it() {
     let mut cluster = Cluster::with(3, check_quorum);
     cluster.elect(1);
-    lines(&mut cluster, 2);
+    lines(cluster.node_mut(2));
     let request = Message {
         log_term: 9,
         index: 9,
-        ..message(MessageType::MsgVote, 3, 2, 5)
+        ..message(MsgVote, 3, 2, 5)
     };
     cluster.step(request.clone());
     assert_eq!(cluster.term(2), 1);
     assert_eq!(
-        lines(&mut cluster, 2),
+        lines(cluster.node_mut(2)),
         [
             "INFO 2 [logterm: 1, index: 1, vote: 1] ignored MsgVote from 3 [logterm: 9, index: 9] \
              at term 1: lease is not expired (remaining ticks: 10)"
@@ -122,16 +102,9 @@ fn a_leader_without_a_quorum_steps_down_after_an_election_timeout() {
     cluster.elect(1);
     cluster.isolated.insert(1);
     cluster.tick(1, 10);
-    assert_eq!(
-        cluster.state(1),
-        StateType::Leader,
-        "it had heard of them before"
-    );
+    assert_eq!(cluster.state(1), Leader, "it had heard of them before");
     cluster.tick(1, 10);
-    assert_eq!(
-        (cluster.state(1), cluster.term(1)),
-        (StateType::Follower, 1)
-    );
+    assert_eq!((cluster.state(1), cluster.term(1)), (Follower, 1));
 }
 
 #[test]
@@ -142,22 +115,17 @@ fn a_leader_of_an_old_term_is_told_so_with_check_quorum_or_pre_vote() {
         (|_: &mut Config| (), 0),
     ] {
         let mut cluster = Cluster::with_logs(&[&[5], &[], &[]], configure);
-        let told = cluster.ask(message(MessageType::MsgHeartbeat, 2, 1, 4));
+        let told = cluster.ask(message(MsgHeartbeat, 2, 1, 4));
         assert_eq!(told.len(), answers);
-        assert!(
-            told.iter()
-                .all(|m| m.msg_type == MessageType::MsgAppResp && m.term == 5)
-        );
+        assert!(told.iter().all(|m| m.msg_type == MsgAppResp && m.term == 5));
     }
 }
 
 #[test]
 fn a_pre_vote_of_an_earlier_term_is_refused_aloud() {
     let mut cluster = Cluster::with_logs(&[&[5], &[], &[]], |_| ());
-    let answer = cluster
-        .ask(message(MessageType::MsgPreVote, 2, 1, 3))
-        .remove(0);
-    assert_eq!(answer.msg_type, MessageType::MsgPreVoteResp);
+    let answer = cluster.ask(message(MsgPreVote, 2, 1, 3)).remove(0);
+    assert_eq!(answer.msg_type, MsgPreVoteResp);
     assert_eq!((answer.term, answer.reject), (5, true));
 }
 
@@ -168,7 +136,7 @@ fn snapshot(message_term: Term) -> Message {
     (snapshot.metadata.index, snapshot.metadata.term) = (5, 1);
     Message {
         snapshot: Some(Box::new(snapshot)),
-        ..message(MessageType::MsgSnap, 2, 1, message_term)
+        ..message(MsgSnap, 2, 1, message_term)
     }
 }
 
@@ -177,11 +145,11 @@ fn a_follower_with_a_snapshot_to_install_does_not_campaign() {
     let mut cluster = Cluster::new(3);
     cluster.step(snapshot(1));
     cluster.node_mut(1).campaign().unwrap();
-    assert_eq!(cluster.state(1), StateType::Follower);
+    assert_eq!(cluster.state(1), Follower);
     cluster.handle_ready(1);
     assert_eq!(cluster.node(1).storage().last_index(), Ok(5));
     cluster.node_mut(1).campaign().unwrap();
-    assert_eq!(cluster.state(1), StateType::Candidate);
+    assert_eq!(cluster.state(1), Candidate);
 }
 
 #[test]
@@ -203,10 +171,7 @@ fn a_transfer_hands_over_and_drops_proposals_meanwhile() {
     assert_eq!(cluster.node(1).raft().lead_transferee(), 2);
     assert!(cluster.node_mut(1).propose("x").is_err());
     cluster.run();
-    assert_eq!(
-        (cluster.state(1), cluster.state(2)),
-        (StateType::Follower, StateType::Leader)
-    );
+    assert_eq!((cluster.state(1), cluster.state(2)), (Follower, Leader));
     assert_eq!(
         cluster.term(2),
         2,
@@ -216,8 +181,7 @@ fn a_transfer_hands_over_and_drops_proposals_meanwhile() {
 
 #[test]
 fn a_transfer_waits_for_a_target_that_lags_and_gives_up_after_an_election_timeout() {
-    let mut cluster = Cluster::new(3);
-    cluster.elect(1);
+    let mut cluster = Cluster::led(3);
     cluster.isolated.insert(3);
     cluster.propose(1, "x");
     cluster.node_mut(1).transfer_leader(3);
@@ -230,20 +194,19 @@ fn a_transfer_waits_for_a_target_that_lags_and_gives_up_after_an_election_timeou
     cluster.node_mut(1).propose("y").unwrap();
     waiting.isolated.clear();
     waiting.run();
-    assert_eq!(waiting.state(3), StateType::Leader);
+    assert_eq!(waiting.state(3), Leader);
 }
 
 #[test]
 fn requests_for_a_transfer_that_cannot_be_are_explained() {
-    let mut cluster = Cluster::new(3);
-    cluster.elect(1);
+    let mut cluster = Cluster::led(3);
     cluster.isolated.insert(3);
     cluster.propose(1, "x");
-    lines(&mut cluster, 1);
+    lines(cluster.node_mut(1));
     [1, 3, 3, 2]
         .iter()
         .for_each(|&target| cluster.node_mut(1).transfer_leader(target));
-    let said = lines(&mut cluster, 1);
+    let said = lines(cluster.node_mut(1));
     assert_eq!(
         said,
         [
@@ -260,19 +223,18 @@ fn requests_for_a_transfer_that_cannot_be_are_explained() {
 
 #[test]
 fn followers_forward_proposals_and_transfers_and_reads() {
-    let mut cluster = Cluster::new(3);
-    cluster.elect(1);
+    let mut cluster = Cluster::led(3);
     cluster.propose(2, "through 2");
     assert_eq!(cluster.applied_data(3), ["through 2"]);
     cluster.node_mut(2).read_index("read");
     let read = sent(cluster.node_mut(2)).remove(0);
     assert_eq!(
         (read.msg_type, read.to, read.from, read.term),
-        (MessageType::MsgReadIndex, 1, 2, 0)
+        (MsgReadIndex, 1, 2, 0)
     );
     cluster.node_mut(2).transfer_leader(3);
     cluster.run();
-    assert_eq!(cluster.state(3), StateType::Leader);
+    assert_eq!(cluster.state(3), Leader);
 }
 
 #[test]
@@ -280,10 +242,10 @@ fn without_forwarding_or_a_leader_proposals_are_dropped() {
     let mut cluster = Cluster::with(3, |config| config.disable_proposal_forwarding = true);
     assert!(cluster.node_mut(2).propose("x").is_err());
     cluster.elect(1);
-    lines(&mut cluster, 2);
+    lines(cluster.node_mut(2));
     assert!(cluster.node_mut(2).propose("x").is_err());
     assert_eq!(
-        lines(&mut cluster, 2),
+        lines(cluster.node_mut(2)),
         ["INFO 2 not forwarding to leader 1 at term 1; dropping proposal"]
     );
 }
@@ -293,28 +255,20 @@ fn a_read_before_the_first_commit_of_the_term_is_held() {
     let mut cluster = Cluster::with_logs(&[&[1, 1], &[1, 1], &[]], |_| ());
     cluster.node_mut(1).campaign().unwrap();
     sent(cluster.node_mut(1));
-    cluster.step(message(MessageType::MsgVoteResp, 2, 1, 2));
+    cluster.step(message(MsgVoteResp, 2, 1, 2));
     cluster.node_mut(1).read_index("r");
-    let beats = |messages: Vec<Message>| {
-        messages
-            .into_iter()
-            .filter(|m| m.msg_type == MessageType::MsgHeartbeat)
-            .count()
-    };
-    assert_eq!(beats(sent(cluster.node_mut(1))), 0);
+    let is_beat = |m: &Message| m.msg_type == MsgHeartbeat;
+    assert!(!sent(cluster.node_mut(1)).iter().any(is_beat));
     let ack = Message {
-        index: 3,
-        ..message(MessageType::MsgAppResp, 2, 1, 2)
+        term: 2,
+        ..acked(2, 3)
     };
-    let messages = cluster.ask(ack);
-    let context = messages
-        .iter()
-        .find(|m| m.msg_type == MessageType::MsgHeartbeat);
-    let context = context.expect("the read asks around now").context.clone();
+    let beat = cluster.ask(ack).into_iter().find(is_beat);
+    let context = beat.expect("the read asks around now").context;
     assert_eq!(context.as_slice(), 1u64.to_le_bytes());
     let answer = Message {
         context,
-        ..message(MessageType::MsgHeartbeatResp, 2, 1, 2)
+        ..message(MsgHeartbeatResp, 2, 1, 2)
     };
     cluster.step(answer);
     let reads = cluster.node_mut(1).ready().read_states;
@@ -338,39 +292,30 @@ fn a_lease_answers_reads_at_once() {
 #[test]
 fn messages_that_nobody_sends_are_refused_and_change_nothing() {
     let mut cluster = Cluster::with_logs(&[&[1, 1], &[], &[]], |_| ());
-    let node = cluster.node_mut(1);
-    node.step(Message {
-        commit: 1,
-        ..append(2, 1, 1, id(1, 2), vec![])
-    })
-    .unwrap();
-    sent(node);
-    let mut gap = append(2, 1, 1, id(1, 1), entries(&[1, 1, 1]));
-    gap.entries = gap.entries[2..].into();
+    cluster.ask(with_commit(1, append(2, 1, 1, id(1, 2), &[])));
+    let mut gap = append(2, 1, 1, id(1, 1), &[1, 1]);
+    gap.entries = gap.entries[1..].into();
     let cases = [
-        (message(MessageType::MsgVote, 2, 1, 0), "it has no term"),
-        (append(1, 1, 1, id(0, 0), vec![]), "the sender is this node"),
+        (message(MsgVote, 2, 1, 0), "it has no term"),
+        (append(1, 1, 1, id(0, 0), &[]), "the sender is this node"),
         (
-            message(MessageType::MsgHeartbeatResp, 1, 1, 1),
+            message(MsgHeartbeatResp, 1, 1, 1),
             "the sender is this node",
         ),
         (
             Message {
                 reject: true,
-                ..message(MessageType::MsgAppResp, 1, 1, 1)
+                ..message(MsgAppResp, 1, 1, 1)
             },
             "the sender is this node",
         ),
         (gap, "its entries are not a piece of one log"),
         (
-            Message {
-                commit: 9,
-                ..message(MessageType::MsgHeartbeat, 2, 1, 1)
-            },
+            with_commit(9, message(MsgHeartbeat, 2, 1, 1)),
             "tocommit(9) is out of range [lastIndex(2)]. Was the raft log corrupted, truncated, \
              or lost?",
         ),
-        (message(MessageType::MsgProp, 2, 1, 0), "it has 0 entries"),
+        (message(MsgProp, 2, 1, 0), "it has 0 entries"),
     ];
     for (request, problem) in cases {
         let node = cluster.node_mut(1);
@@ -390,15 +335,10 @@ fn messages_that_nobody_sends_are_refused_and_change_nothing() {
 fn network_messages_are_filtered() {
     let mut cluster = Cluster::new(3);
     let node = cluster.node_mut(1);
-    let error = |node: &mut crate::cluster::Node, m| node.step(m).unwrap_err().to_string();
-    assert_eq!(
-        error(node, message(MessageType::MsgHup, 2, 1, 0)),
-        "raft: cannot step raft local message"
-    );
-    assert_eq!(
-        error(node, message(MessageType::MsgAppResp, 9, 1, 0)),
-        "raft: cannot step as peer not found"
-    );
+    let mut error = |kind, from| node.step(message(kind, from, 1, 0)).unwrap_err();
+    let (local, stranger) = (error(MsgHup, 2), error(MsgAppResp, 9));
+    assert_eq!(local.to_string(), "raft: cannot step raft local message");
+    assert_eq!(stranger.to_string(), "raft: cannot step as peer not found");
 }
 
 /// A thread that stored zeros here would make the node forget its vote.
@@ -406,11 +346,11 @@ fn network_messages_are_filtered() {
 fn an_append_thread_is_given_a_hard_state_only_when_it_changes() {
     let mut cluster = Cluster::with(3, |config| config.async_storage_writes = true);
     let node = cluster.node_mut(1);
-    let to_store = |node: &mut crate::cluster::Node| node.ready().messages[0].hard_state();
-    node.step(message(MessageType::MsgVote, 2, 1, 5)).unwrap();
+    let to_store = |node: &mut Node| node.ready().messages[0].hard_state();
+    node.step(message(MsgVote, 2, 1, 5)).unwrap();
     let state = to_store(node).expect("the vote is new");
     assert_eq!((state.term, state.vote), (5, 2));
-    node.step(append(2, 1, 5, id(0, 0), entries(&[5]))).unwrap();
+    node.step(append(2, 1, 5, id(0, 0), &[5])).unwrap();
     assert_eq!(to_store(node), None);
 }
 
@@ -418,9 +358,9 @@ fn an_append_thread_is_given_a_hard_state_only_when_it_changes() {
 fn what_is_for_another_node_or_of_an_absurd_term_is_refused() {
     let mut cluster = Cluster::new(3);
     let node = cluster.node_mut(1);
-    let astray = node.step(message(MessageType::MsgHeartbeat, 2, 3, 5));
+    let astray = node.step(message(MsgHeartbeat, 2, 3, 5));
     assert_eq!(astray, Err(Error::WrongReceiver { to: 3 }));
-    let last_term = node.step(message(MessageType::MsgHeartbeat, 2, 1, u64::MAX));
+    let last_term = node.step(message(MsgHeartbeat, 2, 1, u64::MAX));
     assert!(matches!(last_term, Err(Error::MalformedMessage { .. })));
     assert_eq!(node.raft().term(), 0);
 }

@@ -1,58 +1,48 @@
 //! Replication where ports of etcd's raft tend to differ from it.
 
-use crate::cluster::{Cluster, Node, append, config, entries, id, message, sent};
+use crate::cluster::*;
 use raft_core::{
-    ConfState, Config, DropReason, Entry, EntryType, Error, LOCAL_APPEND_THREAD,
-    LOCAL_APPLY_THREAD, MemoryStorage, Message, MessageType, NO_LIMIT, ProbeStrategy, Progress,
-    ProgressState, RawNode, Storage,
+    Config, DropReason, Entry, EntryType, Error, LOCAL_APPEND_THREAD, LOCAL_APPLY_THREAD, Message,
+    MessageType::*, NO_LIMIT, ProbeStrategy, ProgressState, RawNode, Storage,
 };
+
+/// Node 1 of three.
+fn follower(configure: impl Fn(&mut Config)) -> Node {
+    Cluster::with(3, configure).nodes.remove(&1).unwrap()
+}
 
 /// A leader of three whose own entries are stored and who has heard of nobody.
 fn leader(configure: impl Fn(&mut Config)) -> Node {
-    let mut cluster = Cluster::with(3, configure);
-    let mut node = cluster.nodes.remove(&1).unwrap();
+    let mut node = follower(configure);
     node.campaign().unwrap();
     sent(&mut node);
-    node.step(message(MessageType::MsgVoteResp, 2, 1, 1))
-        .unwrap();
+    node.step(message(MsgVoteResp, 2, 1, 1)).unwrap();
     sent(&mut node);
     assert_eq!(node.raft().lead(), 1);
     node
 }
 
-fn progress(node: &Node, id: u64) -> &Progress {
-    node.raft()
-        .trk()
-        .progress()
-        .get(id)
-        .expect("it is a member")
-}
-
-fn acked(from: u64, index: u64) -> Message {
-    Message {
-        index,
-        ..message(MessageType::MsgAppResp, from, 1, 1)
-    }
-}
-
 fn rejected(from: u64, index: u64, hint: raft_core::EntryId) -> Message {
-    let reject = Message {
+    Message {
         reject: true,
         reject_hint: hint.index,
-        ..acked(from, index)
-    };
-    Message {
         log_term: hint.term,
-        ..reject
+        ..acked(from, index)
     }
 }
 
 fn heartbeat_answer(from: u64) -> Message {
-    message(MessageType::MsgHeartbeatResp, from, 1, 1)
+    message(MsgHeartbeatResp, from, 1, 1)
 }
 
 fn propose(node: &mut Node, count: usize) {
     (0..count).for_each(|_| node.propose("x").unwrap());
+}
+
+/// The number of entries in each message that node 2 is sent now.
+fn entries_to_2(node: &mut Node) -> Vec<usize> {
+    let to_2 = sent(node).into_iter().filter(|m| m.to == 2);
+    to_2.map(|m| m.entries.len()).collect()
 }
 
 #[test]
@@ -74,49 +64,26 @@ fn a_lone_node_commits_only_what_it_has_stored() {
 
 #[test]
 fn a_refusal_names_the_best_guess_and_not_just_the_last_entry() {
-    for (strategy, hint, term) in [
-        (ProbeStrategy::Decrement, 0, 0),
-        (ProbeStrategy::LastIndex, 5, 0),
-        (ProbeStrategy::TermHint, 2, 1),
+    for (strategy, log, hint) in [
+        (ProbeStrategy::Decrement, [1, 1, 3, 3, 3], id(0, 0)),
+        (ProbeStrategy::LastIndex, [1, 1, 3, 3, 3], id(0, 5)),
+        (ProbeStrategy::TermHint, [1, 1, 3, 3, 3], id(1, 2)),
+        // It never lies behind the refused place.
+        (ProbeStrategy::TermHint, [1, 1, 1, 1, 1], id(1, 4)),
     ] {
-        let log: &[u64] = &[1, 1, 3, 3, 3];
         let configure = |config: &mut Config| config.probe_strategy = strategy;
-        let mut cluster = Cluster::with_logs(&[log, &[], &[]], configure);
-        let node = cluster.node_mut(1);
-        node.step(append(2, 1, 4, id(2, 4), vec![])).unwrap();
-        let answer = sent(node).remove(0);
-        assert_eq!(
-            (answer.reject, answer.reject_hint, answer.log_term),
-            (true, hint, term)
-        );
+        let mut cluster = Cluster::with_logs(&[&log, &[], &[]], configure);
+        let answer = cluster.ask(append(2, 1, 4, id(2, 4), &[])).remove(0);
+        assert_eq!((answer.reject, answer.index), (true, 4));
+        assert_eq!(id(answer.log_term, answer.reject_hint), hint);
     }
-}
-
-#[test]
-fn the_hint_never_lies_behind_the_refused_place() {
-    let mut cluster = Cluster::with_logs(&[&[1, 1, 1, 1, 1], &[], &[]], |_| ());
-    let node = cluster.node_mut(1);
-    node.step(append(2, 1, 4, id(3, 3), vec![])).unwrap();
-    let answer = sent(node).remove(0);
-    assert_eq!(
-        (answer.index, answer.reject_hint, answer.log_term),
-        (3, 3, 1)
-    );
 }
 
 #[test]
 fn an_append_before_the_commit_index_is_answered_with_the_commit_index() {
     let mut cluster = Cluster::new(3);
-    let node = cluster.node_mut(1);
-    let request = append(2, 1, 1, id(0, 0), entries(&[1, 1, 1]));
-    node.step(Message {
-        commit: 2,
-        ..request
-    })
-    .unwrap();
-    sent(node);
-    node.step(append(2, 1, 1, id(9, 1), vec![])).unwrap();
-    let answer = sent(node).remove(0);
+    cluster.ask(with_commit(2, append(2, 1, 1, id(0, 0), &[1, 1, 1])));
+    let answer = cluster.ask(append(2, 1, 1, id(9, 1), &[])).remove(0);
     assert_eq!((answer.reject, answer.index), (false, 2));
 }
 
@@ -152,17 +119,10 @@ fn a_full_window_lets_one_empty_append_through_per_heartbeat() {
     node.step(acked(2, 1)).unwrap();
     sent(&mut node);
     propose(&mut node, 3);
-    let to_2 = |node: &mut Node| -> Vec<usize> {
-        sent(node)
-            .iter()
-            .filter(|m| m.to == 2)
-            .map(|m| m.entries.len())
-            .collect()
-    };
-    assert_eq!(to_2(&mut node), [1, 1]);
+    assert_eq!(entries_to_2(&mut node), [1, 1]);
     assert!(progress(&node, 2).is_paused());
     node.step(heartbeat_answer(2)).unwrap();
-    assert_eq!(to_2(&mut node), [0]);
+    assert_eq!(entries_to_2(&mut node), [0]);
     assert_eq!(
         progress(&node, 2).inflights.count(),
         2,
@@ -170,7 +130,7 @@ fn a_full_window_lets_one_empty_append_through_per_heartbeat() {
     );
     assert!(progress(&node, 2).is_paused());
     node.step(acked(2, 2)).unwrap();
-    assert_eq!(to_2(&mut node), [1]);
+    assert_eq!(entries_to_2(&mut node), [1]);
 }
 
 #[test]
@@ -222,22 +182,9 @@ fn a_caught_up_follower_in_probe_returns_to_replicate() {
     assert_eq!(progress(&node, 2).state, ProgressState::Probe);
     node.step(heartbeat_answer(2)).unwrap();
     let probe = sent(&mut node);
-    assert_eq!(
-        (probe[0].msg_type, probe[0].entries.len()),
-        (MessageType::MsgApp, 0)
-    );
+    assert_eq!((probe[0].msg_type, probe[0].entries.len()), (MsgApp, 0));
     node.step(acked(2, 1)).unwrap();
     assert_eq!(progress(&node, 2).state, ProgressState::Replicate);
-}
-
-#[test]
-fn a_heartbeat_never_commits_more_than_matches() {
-    let mut node = leader(|_| ());
-    node.step(acked(2, 1)).unwrap();
-    sent(&mut node);
-    node.tick();
-    let beats: Vec<_> = sent(&mut node).iter().map(|m| (m.to, m.commit)).collect();
-    assert_eq!(beats, [(2, 1), (3, 0)]);
 }
 
 #[test]
@@ -248,9 +195,7 @@ fn messages_are_cut_at_their_size_and_carry_one_entry_at_least() {
         propose(&mut node, 2);
         sent(&mut node);
         node.step(acked(2, 0)).unwrap();
-        let to_2 = sent(&mut node).into_iter().filter(|m| m.to == 2);
-        let lengths: Vec<_> = to_2.map(|m| m.entries.len()).collect();
-        assert_eq!(lengths, counts, "limit {limit}");
+        assert_eq!(entries_to_2(&mut node), counts, "limit {limit}");
     }
 }
 
@@ -282,13 +227,7 @@ fn sizes_are_those_of_the_protobuf_encoding() {
 
 #[test]
 fn application_is_paced_by_what_is_outstanding_and_by_what_was_held_back() {
-    let mut storage = MemoryStorage::with_conf_state(ConfState::from_voters([1, 2]));
-    storage.append(&entries(&[1, 1, 1])).unwrap();
-    storage.set_hard_state(raft_core::HardState {
-        term: 1,
-        vote: 0,
-        commit: 3,
-    });
+    let storage = stored(2, &entries(&[1, 1, 1]), 3);
     let config = Config {
         async_storage_writes: true,
         max_committed_size_per_ready: 11,
@@ -342,7 +281,7 @@ fn no_snapshot_is_sent_to_a_peer_that_may_be_down() {
     let snapshots = |node: &mut Node| {
         sent(node)
             .iter()
-            .filter(|m| m.msg_type == MessageType::MsgSnap && m.to == 3)
+            .filter(|m| m.msg_type == MsgSnap && m.to == 3)
             .count()
     };
     assert_eq!(snapshots(&mut node), 0, "node 3 never answered");
@@ -353,14 +292,6 @@ fn no_snapshot_is_sent_to_a_peer_that_may_be_down() {
     let progress = progress(&node, 3);
     assert_eq!((progress.state, progress.next), (ProgressState::Probe, 1));
     assert!(progress.is_paused(), "the next heartbeat is awaited");
-}
-
-/// A follower of node 2 that writes asynchronously.
-fn async_follower() -> Node {
-    Cluster::with(3, |config| config.async_storage_writes = true)
-        .nodes
-        .remove(&1)
-        .unwrap()
 }
 
 fn storage_append(node: &mut Node) -> Message {
@@ -374,9 +305,9 @@ fn storage_append(node: &mut Node) -> Message {
 
 #[test]
 fn acceptance_and_refusal_both_wait_for_the_write() {
-    let mut node = async_follower();
-    node.step(append(2, 1, 1, id(0, 0), entries(&[1]))).unwrap();
-    node.step(append(2, 1, 1, id(1, 7), vec![])).unwrap();
+    let mut node = follower(|config| config.async_storage_writes = true);
+    node.step(append(2, 1, 1, id(0, 0), &[1])).unwrap();
+    node.step(append(2, 1, 1, id(1, 7), &[])).unwrap();
     let ready = node.ready();
     assert_eq!(ready.messages.len(), 1, "nothing goes to node 2 directly");
     let types: Vec<_> = ready.messages[0]
@@ -384,26 +315,15 @@ fn acceptance_and_refusal_both_wait_for_the_write() {
         .iter()
         .map(|m| (m.msg_type, m.reject))
         .collect();
-    let answer = MessageType::MsgAppResp;
-    assert_eq!(
-        types,
-        [
-            (answer, false),
-            (answer, true),
-            (MessageType::MsgStorageAppendResp, false)
-        ]
-    );
+    let stored = (MsgStorageAppendResp, false);
+    assert_eq!(types, [(MsgAppResp, false), (MsgAppResp, true), stored]);
 }
 
 #[test]
 fn asynchronous_application_never_runs_ahead_of_storage() {
-    let mut node = async_follower();
-    let request = append(2, 1, 1, id(0, 0), entries(&[1, 1]));
-    node.step(Message {
-        commit: 2,
-        ..request
-    })
-    .unwrap();
+    let mut node = follower(|config| config.async_storage_writes = true);
+    let request = append(2, 1, 1, id(0, 0), &[1, 1]);
+    node.step(with_commit(2, request)).unwrap();
     let ready = node.ready();
     assert!(ready.committed_entries.is_empty());
     let work = &ready.messages[0];
@@ -418,11 +338,10 @@ fn asynchronous_application_never_runs_ahead_of_storage() {
 
 #[test]
 fn a_report_of_an_earlier_term_does_not_make_entries_stable() {
-    let mut node = async_follower();
-    node.step(append(2, 1, 1, id(0, 0), entries(&[1]))).unwrap();
+    let mut node = follower(|config| config.async_storage_writes = true);
+    node.step(append(2, 1, 1, id(0, 0), &[1])).unwrap();
     let first = storage_append(&mut node);
-    node.step(message(MessageType::MsgHeartbeat, 3, 1, 2))
-        .unwrap();
+    node.step(message(MsgHeartbeat, 3, 1, 2)).unwrap();
     let second = storage_append(&mut node);
     node.storage_mut().append(&first.entries).unwrap();
     let report = |work: &Message| work.responses.last().unwrap().clone();
@@ -442,13 +361,10 @@ fn a_report_of_an_earlier_term_does_not_make_entries_stable() {
 
 #[test]
 fn entries_being_written_are_not_written_again_unless_they_are_replaced() {
-    let mut node = async_follower();
-    node.step(append(2, 1, 1, id(0, 0), entries(&[1, 1, 1])))
-        .unwrap();
+    let mut node = follower(|config| config.async_storage_writes = true);
+    node.step(append(2, 1, 1, id(0, 0), &[1, 1, 1])).unwrap();
     assert_eq!(storage_append(&mut node).entries.len(), 3);
-    let mut new = entries(&[1, 2, 2]);
-    new.remove(0);
-    node.step(append(3, 1, 2, id(1, 1), new)).unwrap();
+    node.step(append(3, 1, 2, id(1, 1), &[2, 2])).unwrap();
     let rewritten: Vec<_> = storage_append(&mut node)
         .entries
         .iter()
@@ -463,8 +379,7 @@ fn a_dropped_proposal_says_whether_to_wait_or_to_ask_another_node() {
         Err(Error::ProposalDropped(reason)) => reason,
         other => panic!("{other:?}"),
     };
-    let alone = Cluster::new(3).nodes.remove(&1);
-    assert_eq!(reason(&mut alone.unwrap()), DropReason::NoLeader);
+    assert_eq!(reason(&mut follower(|_| ())), DropReason::NoLeader);
     let mut node = leader(|config| config.max_uncommitted_entries_size = 1);
     node.propose("x").unwrap();
     assert_eq!(reason(&mut node), DropReason::QuotaUsedUp);
@@ -493,12 +408,8 @@ fn one_entry_each_is_applied_to_the_end() {
 #[test]
 fn only_the_own_storage_threads_vouch_for_the_disk() {
     for async_storage_writes in [false, true] {
-        let mut cluster = Cluster::with(3, |config| {
-            config.async_storage_writes = async_storage_writes;
-        });
-        let node = cluster.node_mut(1);
-        node.step(append(2, 1, 1, id(0, 0), entries(&[1, 1])))
-            .unwrap();
+        let mut node = follower(|config| config.async_storage_writes = async_storage_writes);
+        node.step(append(2, 1, 1, id(0, 0), &[1, 1])).unwrap();
         let ready = node.ready();
         let forged = |from, msg_type, index| Message {
             log_term: 1,
@@ -506,20 +417,16 @@ fn only_the_own_storage_threads_vouch_for_the_disk() {
             ..message(msg_type, from, 1, 1)
         };
         for lie in [
-            forged(LOCAL_APPEND_THREAD, MessageType::MsgStorageAppendResp, 1),
-            forged(LOCAL_APPLY_THREAD, MessageType::MsgHup, 0),
-            forged(1, MessageType::MsgAppResp, 9),
-            forged(1, MessageType::MsgVoteResp, 0),
+            forged(LOCAL_APPEND_THREAD, MsgStorageAppendResp, 1),
+            forged(LOCAL_APPLY_THREAD, MsgHup, 0),
+            forged(1, MsgAppResp, 9),
+            forged(1, MsgVoteResp, 0),
         ] {
             assert!(node.step(lie.clone()).is_err(), "{lie:?}");
         }
         assert_eq!(node.raft().log().unstable().entries().len(), 2);
         if async_storage_writes {
-            let mut to_thread = ready
-                .messages
-                .iter()
-                .filter(|m| m.to == LOCAL_APPEND_THREAD);
-            let task = to_thread.next().unwrap();
+            let task = &ready.messages[0];
             node.storage_mut().append(&task.entries).unwrap();
             let answers = task.responses.iter().filter(|m| m.to == 1);
             answers.for_each(|answer| node.step(answer.clone()).unwrap());

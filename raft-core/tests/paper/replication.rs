@@ -1,13 +1,12 @@
 //! Sections 5.3 and 5.4: replicating the log, and what may be committed.
 
-use crate::cluster::{Cluster, append, entries, id, message, sent};
-use raft_core::{EntryId, Message, MessageType, NONE, ProbeStrategy, Term};
+use crate::cluster::*;
+use raft_core::{EntryId, Message, MessageType::*, NONE, ProbeStrategy, Term};
 
 /// Section 5.3: a command becomes an entry of the leader's log and is sent to all others at once.
 #[test]
 fn a_proposal_is_appended_and_sent_to_everybody() {
-    let mut cluster = Cluster::new(3);
-    cluster.elect(1);
+    let mut cluster = Cluster::led(3);
     cluster.node_mut(1).propose("x").unwrap();
     assert_eq!(cluster.log_terms(1), [1, 1]);
     let appends = sent(cluster.node_mut(1));
@@ -22,14 +21,11 @@ fn a_proposal_is_appended_and_sent_to_everybody() {
 #[test]
 fn an_entry_is_committed_once_a_majority_has_it() {
     for (size, acks, committed) in [(1, 0, 2), (3, 0, 1), (3, 1, 2), (5, 1, 1), (5, 2, 2)] {
-        let mut cluster = Cluster::new(size);
-        cluster.elect(1);
+        let mut cluster = Cluster::led(size);
         cluster.node_mut(1).propose("x").unwrap();
         sent(cluster.node_mut(1));
         for from in 2..2 + acks {
-            let mut ack = message(MessageType::MsgAppResp, from, 1, 1);
-            ack.index = 2;
-            cluster.step(ack);
+            cluster.step(acked(from, 2));
         }
         assert_eq!(cluster.committed(1), committed, "{acks} of {size}");
     }
@@ -38,16 +34,10 @@ fn an_entry_is_committed_once_a_majority_has_it() {
 /// Section 5.3: what is known to be committed is applied, in the order of the log.
 #[test]
 fn everybody_applies_committed_entries_in_log_order() {
-    let mut cluster = Cluster::new(3);
-    cluster.elect(1);
-    ["a", "b", "c"]
-        .iter()
-        .for_each(|data| cluster.propose(1, data));
-    assert!(
-        [1, 2, 3]
-            .iter()
-            .all(|&id| cluster.applied_data(id) == ["a", "b", "c"])
-    );
+    let mut cluster = Cluster::led(3);
+    let commands = ["a", "b", "c"];
+    commands.iter().for_each(|data| cluster.propose(1, data));
+    assert!((1..=3).all(|id| cluster.applied_data(id) == commands));
 }
 
 /// Section 5.3: the consistency check: entries that do not connect are refused.
@@ -61,11 +51,7 @@ fn a_follower_refuses_entries_that_do_not_connect() {
         (id(2, 3), false),
     ] {
         let mut cluster = Cluster::with_logs(&[&[1, 2], &[], &[]], |_| ());
-        let answer = {
-            let node = cluster.node_mut(1);
-            node.step(append(2, 1, 2, prev, vec![])).unwrap();
-            sent(node).remove(0)
-        };
+        let answer = cluster.ask(append(2, 1, 2, prev, &[])).remove(0);
         assert_eq!(!answer.reject, accepted, "after {prev:?}");
         assert_eq!(answer.index, prev.index);
     }
@@ -85,8 +71,6 @@ fn conflicting_entries_are_overwritten_and_matching_ones_stay() {
     for (log, prev, new, expected) in cases {
         let mut cluster = Cluster::with_logs(&[log, &[], &[]], |_| ());
         let prev_term = prev.checked_sub(1).map_or(0, |at| log[at as usize]);
-        let mut new = entries(new);
-        new.iter_mut().for_each(|entry| entry.index += prev);
         cluster.step(append(2, 1, 3, id(prev_term, prev), new));
         assert_eq!(cluster.log_terms(1), expected, "{log:?} after {prev}");
     }
@@ -111,7 +95,7 @@ fn every_follower_of_figure_7_ends_with_the_leaders_log() {
     for strategy in ProbeStrategy::ALL {
         let mut cluster = Cluster::with_logs(&FIGURE_7, |config| config.probe_strategy = strategy);
         // Node 5 is of term 7 and would refuse a vote of a term before 8.
-        cluster.step(message(MessageType::MsgHeartbeat, 5, 1, 7));
+        cluster.step(message(MsgHeartbeat, 5, 1, 7));
         cluster.elect(1);
         for follower in 2..=7 {
             assert_eq!(
@@ -121,7 +105,7 @@ fn every_follower_of_figure_7_ends_with_the_leaders_log() {
             );
         }
         assert_eq!(cluster.log_terms(1).last(), Some(&8));
-        let rejected = |m: &Message| m.msg_type == MessageType::MsgAppResp && m.reject;
+        let rejected = |m: &Message| m.msg_type == MsgAppResp && m.reject;
         rejections.push(cluster.count_delivered(rejected));
     }
     assert_eq!(rejections, [19, 12, 4]);
@@ -141,7 +125,7 @@ fn a_vote_needs_a_log_that_is_at_least_as_up_to_date() {
     ];
     for (log, last, granted) in cases {
         let mut cluster = Cluster::with_logs(&[log, &[], &[]], |_| ());
-        let mut request = message(MessageType::MsgVote, 2, 1, 5);
+        let mut request = message(MsgVote, 2, 1, 5);
         (request.log_term, request.index) = (last.term, last.index);
         let answer = cluster.ask(request).remove(0);
         assert_eq!(
@@ -162,28 +146,15 @@ fn an_entry_of_an_earlier_term_is_committed_only_with_one_of_the_leaders_own() {
     let logs: [&[Term]; 5] = [&[1, 2], &[1, 2], &[1], &[1], &[1, 3]];
     // One entry per message: otherwise the leader's own entry would come along at once.
     let mut cluster = Cluster::with_logs(&logs, |config| config.max_size_per_msg = 0);
-    cluster.step(message(MessageType::MsgHeartbeat, 5, 1, 3));
+    cluster.step(message(MsgHeartbeat, 5, 1, 3));
     cluster.isolated.extend([4, 5]);
     cluster.node_mut(1).campaign().unwrap();
     let mut committed_with = Vec::new();
-    while cluster.handle_all() || !cluster.queue.is_empty() {
-        if let Some(message) = cluster.queue.pop_front() {
-            cluster.deliver(message);
-        }
-        let holders = (1..=5)
-            .filter(|&id| cluster.log_terms(id).get(1) == Some(&2))
-            .count();
-        let own = (1..=5)
-            .filter(|&id| cluster.log_terms(id).get(2) == Some(&4))
-            .count();
-        if holders >= 3 && own < 3 {
-            assert_eq!(
-                cluster.committed(1),
-                0,
-                "{holders} nodes hold the entry of term 2"
-            );
-        }
-        committed_with.push((holders, cluster.committed(1)));
+    while cluster.round() {
+        let logs = [1, 2, 3, 4, 5].map(|id| cluster.log_terms(id));
+        let holders = |term| logs.iter().filter(|log| log.contains(&term)).count();
+        assert!(holders(4) >= 3 || cluster.committed(1) == 0, "{logs:?}");
+        committed_with.push((holders(2), cluster.committed(1)));
     }
     assert!(
         committed_with.contains(&(3, 0)),

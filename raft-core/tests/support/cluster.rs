@@ -1,16 +1,16 @@
 //! A cluster in one queue: everything that is sent arrives, in order, unless a test says otherwise.
-#![allow(dead_code, reason = "each test file uses its part")]
 
 use crate::disk::Disk;
 use raft_core::{
-    ConfState, Config, Entry, EntryId, EntryType, Index, IntoConfChangeEntry, MemoryStorage,
-    Message, MessageType, NodeId, RawNode, StateType, Term,
+    ConfChangeV2, ConfState, Config, Entry, EntryId, EntryType, HardState, Index,
+    IntoConfChangeEntry, MemoryStorage, Message, MessageType, NodeId, Progress, RawNode, ReadState,
+    Ready, StateType, Term, conf_changes_from_str,
 };
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 pub type Node = RawNode<Disk>;
 
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub struct Cluster {
     pub nodes: BTreeMap<NodeId, Node>,
     pub queue: VecDeque<Message>,
@@ -20,6 +20,8 @@ pub struct Cluster {
     pub isolated: BTreeSet<NodeId>,
     /// Everything that was delivered.
     pub delivered: Vec<Message>,
+    /// Confirmed reads, each with its node.
+    pub reads: Vec<(NodeId, ReadState)>,
     /// The node that did something last.
     pub at_work: NodeId,
 }
@@ -30,6 +32,7 @@ pub fn config(id: NodeId) -> Config {
         id,
         founders_outside_log: true,
         record_events: true,
+        election_seed: 7,
         ..Config::default()
     }
 }
@@ -39,60 +42,41 @@ impl Cluster {
         Self::with(size, |_| ())
     }
 
+    /// Node 1 leads, and its first entry is applied everywhere.
+    pub fn led(size: u64) -> Self {
+        let mut cluster = Self::new(size);
+        cluster.elect(1);
+        cluster
+    }
+
     /// Nodes 1 to `size`, all voters, with a configuration of their own.
     pub fn with(size: u64, configure: impl Fn(&mut Config)) -> Self {
-        let voters = ConfState::from_voters(1..=size);
-        let storage = || MemoryStorage::with_conf_state(voters.clone());
-        Self::from_storages((1..=size).map(|id| (id, storage())), configure)
+        Self::with_logs(&vec![&[][..]; size as usize], configure)
     }
 
     pub fn from_storages(
         storages: impl IntoIterator<Item = (NodeId, MemoryStorage)>,
         configure: impl Fn(&mut Config),
     ) -> Self {
-        let start = |(id, storage)| {
-            let mut config = Config {
-                election_seed: 7,
-                ..config(id)
-            };
+        let mut cluster = Self::default();
+        for (id, storage) in storages {
+            let mut config = config(id);
             configure(&mut config);
-            (
-                id,
-                RawNode::new(config, Disk::from(storage)).expect("the configuration is valid"),
-            )
-        };
-        let nodes: BTreeMap<_, _> = storages.into_iter().map(start).collect();
-        let applied = nodes.keys().map(|&id| (id, Vec::new())).collect();
-        Self {
-            nodes,
-            applied,
-            queue: VecDeque::new(),
-            isolated: BTreeSet::new(),
-            delivered: Vec::new(),
-            at_work: 0,
+            cluster.start(config, storage.into());
         }
+        cluster
+    }
+
+    fn start(&mut self, config: Config, disk: Disk) {
+        let id = config.id;
+        self.nodes.insert(id, RawNode::new(config, disk).unwrap());
+        self.applied.insert(id, Vec::new());
     }
 
     /// Nodes that start with logs of these terms, nothing of it committed.
     pub fn with_logs(logs: &[&[Term]], configure: impl Fn(&mut Config)) -> Self {
-        let voters = ConfState::from_voters(1..=logs.len() as u64);
-        let storage = |terms: &[Term]| {
-            let mut storage = MemoryStorage::with_conf_state(voters.clone());
-            storage
-                .append(&entries(terms))
-                .expect("the entries are consecutive");
-            let term = terms.last().copied().unwrap_or(0);
-            storage.set_hard_state(raft_core::HardState {
-                term,
-                vote: 0,
-                commit: 0,
-            });
-            storage
-        };
-        Self::from_storages(
-            (1..).zip(logs.iter().map(|terms| storage(terms))),
-            configure,
-        )
+        let storage = |terms: &&[Term]| stored(logs.len() as u64, &entries(terms), 0);
+        Self::from_storages((1..).zip(logs.iter().map(storage)), configure)
     }
 
     pub fn node(&self, id: NodeId) -> &Node {
@@ -114,19 +98,9 @@ impl Cluster {
     pub fn handle_ready(&mut self, id: NodeId) {
         self.at_work = id;
         let node = self.nodes.get_mut(&id).expect("the node exists");
-        let mut ready = node.ready();
-        let storage = node.storage_mut();
-        if let Some(hard_state) = ready.hard_state {
-            storage.set_hard_state(hard_state);
-        }
-        if let Some(snapshot) = ready.snapshot.take() {
-            storage
-                .apply_snapshot(*snapshot)
-                .expect("the snapshot is newer");
-        }
-        storage
-            .append(&ready.entries)
-            .expect("entries are consecutive");
+        let mut ready = stored_ready(node);
+        self.reads
+            .extend(ready.read_states.drain(..).map(|read| (id, read)));
         self.queue.extend(ready.messages.drain(..));
         for entry in ready.committed_entries.drain(..) {
             apply_conf_change(node, &entry);
@@ -136,22 +110,15 @@ impl Cluster {
     }
 
     /// Lets every node do what it wants, once; says whether anybody wanted anything.
-    pub fn handle_all(&mut self) -> bool {
-        let busy: Vec<_> = self
-            .nodes
-            .iter()
-            .filter(|(_, node)| node.has_ready())
-            .map(|(&id, _)| id)
-            .collect();
+    fn handle_all(&mut self) -> bool {
+        let mut busy = Vec::from_iter(self.nodes.keys().copied());
+        busy.retain(|&id| self.node(id).has_ready());
         busy.iter().for_each(|&id| self.handle_ready(id));
         !busy.is_empty()
     }
 
     pub fn deliver(&mut self, message: Message) {
-        let blocked = [message.from, message.to]
-            .iter()
-            .any(|id| self.isolated.contains(id));
-        if blocked {
+        if self.isolated.contains(&message.from) || self.isolated.contains(&message.to) {
             return;
         }
         self.delivered.push(message.clone());
@@ -161,30 +128,27 @@ impl Cluster {
         }
     }
 
+    /// Lets all nodes work and delivers one message; says whether there was anything to do.
+    pub fn round(&mut self) -> bool {
+        let worked = self.handle_all();
+        let Some(message) = self.queue.pop_front() else {
+            return worked;
+        };
+        self.deliver(message);
+        true
+    }
+
     /// Goes on until nothing is left to do.
     pub fn run(&mut self) {
-        for _ in 0..10_000 {
-            let worked = self.handle_all();
-            let Some(message) = self.queue.pop_front() else {
-                if worked {
-                    continue;
-                }
-                return;
-            };
-            self.deliver(message);
-        }
-        panic!("the cluster does not come to rest");
+        let rests = (0..10_000).any(|_| !self.round());
+        assert!(rests, "the cluster does not come to rest");
     }
 
     /// Makes a node leader.
     pub fn elect(&mut self, id: NodeId) {
         self.node_mut(id).campaign().expect("a campaign can start");
         self.run();
-        assert_eq!(
-            self.state(id),
-            StateType::Leader,
-            "node {id} lost the election"
-        );
+        assert_eq!(self.state(id), StateType::Leader, "node {id} lost");
     }
 
     pub fn propose(&mut self, id: NodeId, data: &str) {
@@ -220,14 +184,7 @@ impl Cluster {
 
     /// Loses everything but storage.
     pub fn restart(&mut self, id: NodeId) {
-        let storage = self.node(id).storage().clone();
-        let config = Config {
-            election_seed: 7,
-            ..config(id)
-        };
-        let node = RawNode::new(config, storage).expect("storage is consistent");
-        self.nodes.insert(id, node);
-        self.applied.insert(id, Vec::new());
+        self.start(config(id), self.node(id).storage().clone());
     }
 
     pub fn state(&self, id: NodeId) -> StateType {
@@ -291,14 +248,43 @@ pub fn message(msg_type: MessageType, from: NodeId, to: NodeId, term: Term) -> M
     }
 }
 
-/// An append that follows `prev`.
-pub fn append(from: NodeId, to: NodeId, term: Term, prev: EntryId, new: Vec<Entry>) -> Message {
-    let place = message(MessageType::MsgApp, from, to, term);
+/// An append of entries of these terms that follow `prev`.
+pub fn append(from: NodeId, to: NodeId, term: Term, prev: EntryId, terms: &[Term]) -> Message {
+    let mut new = entries(terms);
+    new.iter_mut().for_each(|entry| entry.index += prev.index);
     Message {
         log_term: prev.term,
         index: prev.index,
         entries: new.into(),
-        ..place
+        ..message(MessageType::MsgApp, from, to, term)
+    }
+}
+
+/// Tells node 1, the leader of term 1, that a log matches up to `index`.
+pub fn acked(from: NodeId, index: Index) -> Message {
+    Message {
+        index,
+        ..message(MessageType::MsgAppResp, from, 1, 1)
+    }
+}
+
+pub fn with_commit(commit: Index, message: Message) -> Message {
+    Message { commit, ..message }
+}
+
+/// A change in etcd's notation: `v4 l5 r1`.
+pub fn v2(changes: &str) -> ConfChangeV2 {
+    ConfChangeV2 {
+        changes: conf_changes_from_str(changes).unwrap(),
+        ..ConfChangeV2::default()
+    }
+}
+
+/// The same through a joint configuration that is not left by itself.
+pub fn explicit(changes: &str) -> ConfChangeV2 {
+    ConfChangeV2 {
+        transition: raft_core::ConfChangeTransition::ConfChangeTransitionJointExplicit,
+        ..v2(changes)
     }
 }
 
@@ -311,14 +297,41 @@ pub fn sent(node: &mut Node) -> Vec<Message> {
     if !node.has_ready() {
         return Vec::new();
     }
-    let mut ready = node.ready();
-    if let Some(hard_state) = ready.hard_state {
-        node.storage_mut().set_hard_state(hard_state);
-    }
-    node.storage_mut()
-        .append(&ready.entries)
-        .expect("entries are consecutive");
+    let mut ready = stored_ready(node);
     let messages = std::mem::take(&mut ready.messages);
     node.advance(ready);
     messages
+}
+
+/// Takes a Ready and stores what it says.
+pub fn stored_ready(node: &mut Node) -> Box<Ready> {
+    let mut ready = node.ready();
+    let storage = node.storage_mut();
+    if let Some(hard_state) = ready.hard_state {
+        storage.set_hard_state(hard_state);
+    }
+    if let Some(snapshot) = ready.snapshot.take() {
+        storage.apply_snapshot(*snapshot).expect("it is newer");
+    }
+    storage.append(&ready.entries).expect("there is no gap");
+    ready
+}
+
+/// The storage of one of the voters 1 to `size`, in the term of its last entry.
+pub fn stored(size: u64, log: &[Entry], commit: Index) -> MemoryStorage {
+    let mut storage = MemoryStorage::with_conf_state(ConfState::from_voters(1..=size));
+    storage.append(log).expect("there is no gap");
+    let (term, vote) = (log.last().map_or(0, |entry| entry.term), 0);
+    storage.set_hard_state(HardState { term, vote, commit });
+    storage
+}
+
+/// What a node has logged since the last call, each line behind its level.
+pub fn lines(node: &mut Node) -> Vec<String> {
+    let events = node.take_events().into_iter();
+    events.map(|e| format!("{} {e}", e.level())).collect()
+}
+
+pub fn progress(node: &Node, id: NodeId) -> &Progress {
+    node.raft().trk().progress().get(id).expect("a member")
 }
