@@ -108,6 +108,11 @@ fn run_swarm(seed: u64, odds: u64) {
         cluster.set_odds(odds);
         let lives = catch_unwind(AssertUnwindSafe(|| act(&mut cluster, &mut dice, step)));
         cluster.set_odds(0);
+        if let Err(panic) = &lives {
+            let text = panic.downcast_ref::<String>().map_or("", String::as_str);
+            let by_disk = text.contains("the disk failed") || text.contains("Err(Io(");
+            assert!(by_disk, "seed {seed}: {text}");
+        }
         if !lives.unwrap_or(false) {
             let id = cluster.at_work;
             cluster.restart(id);
