@@ -318,44 +318,26 @@ mod tests {
 
     #[test]
     fn only_an_acknowledgement_of_the_same_term_makes_entries_stable() {
-        let cases = [
-            ((1, 5), 6, None),
-            ((1, 6), 7, None),
-            (
-                (1, 7),
-                5,
-                Some("entry at index 7 missing from unstable log; ignoring"),
-            ),
-            (
-                (1, 3),
-                5,
-                Some("entry at index 3 missing from unstable log; ignoring"),
-            ),
-            (
-                (1, 4),
-                5,
-                Some("entry at index 4 matched unstable snapshot; ignoring"),
-            ),
-            (
-                (2, 6),
-                5,
-                Some(
-                    "entry at (index,term)=(6,2) mismatched with entry at (6,1) \
-                     in unstable log; ignoring",
-                ),
-            ),
-        ];
-        for ((term, index), offset, line) in cases {
+        let acknowledge = |term, index| {
             let mut unstable = unstable(5, 5, &[(1, 5), (1, 6)]);
             unstable.snapshot = Some(Box::new(snapshot(1, 4)));
             let mut events = EventLog::default();
             unstable.stable_to(EntryId { term, index }, &mut events);
+            assert_eq!(unstable.offset, unstable.offset_in_progress);
             let lines: Vec<_> = events.take().iter().map(ToString::to_string).collect();
-            assert_eq!(lines, Vec::from_iter(line.map(str::to_owned)));
-            assert_eq!(
-                (unstable.offset, unstable.offset_in_progress),
-                (offset, offset)
-            );
+            (unstable.offset, lines)
+        };
+        assert_eq!(acknowledge(1, 5), (6, vec![]));
+        assert_eq!(acknowledge(1, 6), (7, vec![]));
+        let mismatch = "(index,term)=(6,2) mismatched with entry at (6,1) in unstable log";
+        for (term, index, why) in [
+            (1, 7, "index 7 missing from unstable log"),
+            (1, 3, "index 3 missing from unstable log"),
+            (1, 4, "index 4 matched unstable snapshot"),
+            (2, 6, mismatch),
+        ] {
+            let line = format!("entry at {why}; ignoring");
+            assert_eq!(acknowledge(term, index), (5, vec![line]));
         }
     }
 

@@ -4,19 +4,28 @@ use super::*;
 use crate::raftpb::entries_size;
 use crate::storage::MemoryStorage;
 
-fn entry((term, index): (Term, Index)) -> Entry {
-    Entry {
+fn numbered(first: Index, terms: &[Term]) -> Vec<Entry> {
+    let entry = |(index, &term)| Entry {
         term,
         index,
         ..Entry::default()
-    }
+    };
+    (first..).zip(terms).map(entry).collect()
 }
 
-fn numbered(first: Index, terms: &[Term]) -> Vec<Entry> {
-    (first..)
-        .zip(terms)
-        .map(|(index, &term)| entry((term, index)))
-        .collect()
+fn id(term: Term, index: Index) -> EntryId {
+    EntryId { term, index }
+}
+
+/// Offers entries of these terms behind `prev`; returns the last new index if they are taken.
+fn offer(
+    log: &mut RaftLog<MemoryStorage>,
+    prev: EntryId,
+    terms: &[Term],
+    commit: Index,
+) -> Result<Option<Index>, Malformed> {
+    let (mut new, mut events) = (numbered(prev.index + 1, terms).into(), EventLog::default());
+    log.maybe_append(prev, &mut new, commit, Rules::default(), &mut events)
 }
 
 /// A log whose first `stable` entries are in storage and whose others are not.
@@ -88,54 +97,23 @@ fn a_snapshot_that_is_not_stored_yet_hides_what_storage_has() {
 
 #[test]
 fn appending_cuts_at_the_first_conflict() {
-    // log, previous entry, new terms, leader's commit -> last new, log afterwards, commit
-    type Case = (
-        &'static [Term],
-        EntryId,
-        &'static [Term],
-        Index,
-        Option<Index>,
-        Vec<Term>,
-        Index,
-    );
-    let id = |term, index| EntryId { term, index };
-    let cases: [Case; 8] = [
-        (&[1, 2, 3], id(3, 3), &[4], 1, Some(4), vec![1, 2, 3, 4], 1),
-        (&[1, 2, 3], id(2, 3), &[4], 1, None, vec![1, 2, 3], 0),
-        (&[1, 2, 3], id(3, 4), &[4], 1, None, vec![1, 2, 3], 0),
-        (&[1, 2, 3], id(3, 3), &[], 3, Some(3), vec![1, 2, 3], 3),
-        (&[1, 2, 3], id(1, 1), &[2], 3, Some(2), vec![1, 2, 3], 2),
-        (&[1, 2, 3], id(1, 1), &[4, 4], 9, Some(3), vec![1, 4, 4], 3),
-        (
-            &[1, 2, 3],
-            id(0, 0),
-            &[1, 2, 3, 4],
-            2,
-            Some(4),
-            vec![1, 2, 3, 4],
-            2,
-        ),
-        (&[1, 2, 3], id(2, 2), &[4], 2, Some(3), vec![1, 2, 4], 2),
+    // previous entry, new terms, leader's commit -> last new, log afterwards, commit
+    let cases: [(_, &[Term], _, _, &[Term], _); 8] = [
+        (id(3, 3), &[4], 1, Some(4), &[1, 2, 3, 4], 1),
+        (id(2, 3), &[4], 1, None, &[1, 2, 3], 0),
+        (id(3, 4), &[4], 1, None, &[1, 2, 3], 0),
+        (id(3, 3), &[], 3, Some(3), &[1, 2, 3], 3),
+        (id(1, 1), &[2], 3, Some(2), &[1, 2, 3], 2),
+        (id(1, 1), &[4, 4], 9, Some(3), &[1, 4, 4], 3),
+        (id(0, 0), &[1, 2, 3, 4], 2, Some(4), &[1, 2, 3, 4], 2),
+        (id(2, 2), &[4], 2, Some(3), &[1, 2, 4], 2),
     ];
-    for (old, prev, new, commit, last, expected, committed) in cases {
-        for stable in 0..=old.len() {
-            let mut log = log_of(old, stable);
-            let mut slice = numbered(prev.index + 1, new).into();
-            let appended = log
-                .maybe_append(
-                    prev,
-                    &mut slice,
-                    commit,
-                    Rules::default(),
-                    &mut EventLog::default(),
-                )
-                .unwrap();
-            let outcome = (appended, terms(&log), log.committed);
-            assert_eq!(
-                outcome,
-                (last, expected.clone(), committed),
-                "{old:?} {prev:?} {new:?}"
-            );
+    for (prev, new, commit, last, expected, committed) in cases {
+        for stable in 0..=3 {
+            let mut log = log_of(&[1, 2, 3], stable);
+            let appended = offer(&mut log, prev, new, commit).unwrap();
+            let outcome = (appended, &terms(&log)[..], log.committed);
+            assert_eq!(outcome, (last, expected, committed), "{prev:?} {new:?}");
         }
     }
 }
@@ -144,21 +122,11 @@ fn appending_cuts_at_the_first_conflict() {
 fn a_conflict_with_committed_entries_is_refused() {
     let mut log = log_of(&[1, 1, 1], 3);
     log.commit_to(2).unwrap();
-    let (prev, mut slice) = (EntryId { term: 1, index: 1 }, numbered(2, &[2]).into());
-    let refused = log.maybe_append(
-        prev,
-        &mut slice,
-        3,
-        Rules::default(),
-        &mut EventLog::default(),
-    );
-    assert_eq!(
-        refused,
-        Err(Malformed::ConflictsWithCommitted {
-            index: 2,
-            committed: 2
-        })
-    );
+    let conflict = Malformed::ConflictsWithCommitted {
+        index: 2,
+        committed: 2,
+    };
+    assert_eq!(offer(&mut log, id(1, 1), &[2], 3), Err(conflict));
     assert_eq!(terms(&log), [1, 1, 1]);
 }
 
@@ -193,32 +161,20 @@ fn the_guess_goes_back_to_a_term_that_may_match_and_stops_where_terms_are_unknow
     ];
     for (log, index, term, (expected_term, expected_index)) in cases {
         let guess = log_of(log, log.len() / 2).find_conflict_by_term(index, term);
-        let expected = EntryId {
-            term: expected_term,
-            index: expected_index,
-        };
+        let expected = id(expected_term, expected_index);
         assert_eq!(guess, expected, "{log:?} at {index} for {term}");
     }
     let compacted = log_after_snapshot().find_conflict_by_term(5, 0);
-    assert_eq!(compacted, EntryId { term: 0, index: 2 });
+    assert_eq!(compacted, id(0, 2));
 }
 
 #[test]
 fn committing_needs_an_entry_of_the_given_term() {
     let mut log = log_of(&[1, 1, 2], 1);
-    assert!(
-        !log.maybe_commit(EntryId { term: 2, index: 2 }),
-        "the entry is of an earlier term"
-    );
-    assert!(
-        !log.maybe_commit(EntryId { term: 2, index: 4 }),
-        "there is no such entry"
-    );
-    assert!(log.maybe_commit(EntryId { term: 2, index: 3 }));
-    assert!(
-        !log.maybe_commit(EntryId { term: 2, index: 3 }),
-        "it is committed already"
-    );
+    assert!(!log.maybe_commit(id(2, 2)), "it is of an earlier term");
+    assert!(!log.maybe_commit(id(2, 4)), "there is no such entry");
+    assert!(log.maybe_commit(id(2, 3)));
+    assert!(!log.maybe_commit(id(2, 3)), "it is committed already");
 }
 
 #[test]
@@ -240,28 +196,18 @@ fn slices_keep_to_their_size_across_the_border() {
     let log = log_after_snapshot();
     let count = |lo, max| log.slice(lo, 8, max).unwrap().len();
     // Every entry takes 4 bytes.
-    let cases = [
-        (4, 0, 1),
-        (4, 4, 1),
-        (4, 7, 1),
-        (4, 8, 2),
-        (4, 11, 2),
-        (4, 12, 3),
-        (4, 16, 4),
-    ];
-    for (lo, max, expected) in cases {
-        assert_eq!(count(lo, max), expected, "{max} bytes from {lo}");
-    }
+    let counts = [0, 4, 7, 8, 11, 12, 16].map(|max| count(4, max));
+    assert_eq!(counts, [1, 1, 1, 2, 2, 3, 4]);
     assert_eq!((count(6, 0), count(6, 7), count(6, 8)), (1, 1, 2));
 }
 
-/// Committed up to the end, entries of 4 bytes each.
 fn handed_out(log: &RaftLog<MemoryStorage>, allow_unstable: bool) -> Vec<Entry> {
     let mut entries = Vec::new();
     log.next_committed_entries(allow_unstable, &mut entries);
     entries
 }
 
+/// Committed up to the end, entries of 4 bytes each.
 fn paced(max: u64) -> RaftLog<MemoryStorage> {
     let mut log = log_of(&[1, 1, 1, 1], 2);
     log.max_applying_size = max;

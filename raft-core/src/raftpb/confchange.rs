@@ -364,19 +364,14 @@ mod tests {
     #[test]
     fn several_changes_or_an_explicit_transition_need_a_joint_configuration() {
         use ConfChangeTransition::*;
-        assert_eq!(v2(ConfChangeTransitionAuto, "v1").enter_joint(), None);
-        assert_eq!(
-            v2(ConfChangeTransitionAuto, "v1 v2").enter_joint(),
-            Some(true)
-        );
-        assert_eq!(
-            v2(ConfChangeTransitionJointImplicit, "v1").enter_joint(),
-            Some(true)
-        );
-        assert_eq!(
-            v2(ConfChangeTransitionJointExplicit, "v1").enter_joint(),
-            Some(false)
-        );
+        for (transition, changes, auto_leave) in [
+            (ConfChangeTransitionAuto, "v1", None),
+            (ConfChangeTransitionAuto, "v1 v2", Some(true)),
+            (ConfChangeTransitionJointImplicit, "v1", Some(true)),
+            (ConfChangeTransitionJointExplicit, "v1", Some(false)),
+        ] {
+            assert_eq!(v2(transition, changes).enter_joint(), auto_leave);
+        }
         assert!(v2(ConfChangeTransitionAuto, "").leave_joint());
         assert!(!v2(ConfChangeTransitionJointExplicit, "").leave_joint());
     }
