@@ -46,6 +46,7 @@ pub struct Cluster {
     clients: Box<Clients>,
     checker: Checker,
     violations: Vec<Violation>,
+    was_modified: bool,
 }
 
 /// Effects of the input that is being applied.
@@ -78,6 +79,7 @@ impl Cluster {
             clients: Box::new(Clients::new(&config)),
             checker: Checker::new(&Hosts(&hosts)),
             violations: Vec::new(),
+            was_modified: !config.rules.all_hold(),
             hosts,
             config: Box::new(config),
         };

@@ -183,9 +183,10 @@ impl<'a> Moment<'a> {
         self.nodes.iter().any(knows) || self.keeps_guarantees() && self.leaders().iter().any(counts)
     }
 
-    /// Whether the guarantees of Raft hold: no rule is off, no disk was lost, and no invariant was violated.
+    /// Whether the guarantees of Raft hold: no rule was off, no disk was lost, and no invariant was violated.
     pub fn keeps_guarantees(&self) -> bool {
         let lab = self.lab;
-        lab.rules().all_hold() && lab.nodes_without_disk().is_empty() && lab.violations().is_empty()
+        let was_modified = lab.cluster().is_some_and(cluster::Cluster::was_modified);
+        !was_modified && lab.nodes_without_disk().is_empty() && lab.violations().is_empty()
     }
 }

@@ -5,6 +5,11 @@ use crate::event::{Event, LabEvent, NetworkEvent, SettingEffect};
 use crate::input::{LinkSettings, Refusal, Setting};
 
 impl Cluster {
+    /// Whether a rule was ever off: the harm may show long after it is on again.
+    pub fn was_modified(&self) -> bool {
+        self.was_modified
+    }
+
     pub(super) fn check_setting(&self, setting: &Setting) -> Result<(), Refusal> {
         match setting {
             Setting::Link { link, settings } => {
@@ -49,6 +54,7 @@ impl Cluster {
     fn set_everywhere(&mut self, setting: &Setting) -> bool {
         let config = self.config.with(setting);
         let mut changed = config != *self.config;
+        self.was_modified |= !config.rules.all_hold();
         *self.config = config;
         let restart_ms = self.supervisor_ms();
         for host in &mut self.hosts {
