@@ -202,7 +202,8 @@ impl Options {
         Prefs {
             theme: self.theme.unwrap_or(stored.theme),
             locale: self.locale.unwrap_or(stored.locale),
-            ..stored.with_depth(self.depth.unwrap_or(stored.depth))
+            depth: self.depth.unwrap_or(stored.depth),
+            ..stored
         }
     }
 }

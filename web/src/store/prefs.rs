@@ -96,42 +96,8 @@ impl Prefs {
             ..Self::default()
         }
     }
-
-    /// Changes the level of detail, and with it the default step: whoever looks inside steps from event to event.
-    pub fn with_depth(self, depth: Depth) -> Self {
-        if depth == self.depth {
-            return self;
-        }
-        let stop = match depth {
-            Depth::Paper => StopAt::News,
-            Depth::Etcd => StopAt::Event,
-        };
-        Prefs {
-            depth,
-            stop,
-            ..self
-        }
-    }
 }
 
 pub fn find_by_name<T: Copy>(all: &[T], as_str: fn(T) -> &'static str, name: &str) -> Option<T> {
     all.iter().copied().find(|value| as_str(*value) == name)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn paper_depth_steps_to_news_unless_chosen_otherwise() {
-        let inside = Prefs::default().with_depth(Depth::Etcd);
-        let paper = inside.with_depth(Depth::Paper);
-        assert_eq!(paper.stop, StopAt::News);
-        let chosen = Prefs {
-            stop: StopAt::Input,
-            ..paper
-        };
-        assert_eq!(chosen.with_depth(Depth::Paper), chosen);
-        assert_eq!(chosen.with_depth(Depth::Etcd).stop, StopAt::Event);
-    }
 }

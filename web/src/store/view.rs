@@ -158,10 +158,7 @@ impl Store {
         match view {
             View::Theme(theme) => replace(&mut state.prefs.theme, theme),
             View::Locale(locale) => replace(&mut state.prefs.locale, locale),
-            View::Depth(depth) => {
-                let prefs = state.prefs.with_depth(depth);
-                replace(&mut state.prefs, prefs)
-            }
+            View::Depth(depth) => replace(&mut state.prefs.depth, depth),
             View::Stop(stop) => replace(&mut state.prefs.stop, stop),
             // An audience sees no panels. The speaker's window is the one thing of the presentation's panel that is needed then.
             View::Open(Dialog::Present) if state.presentation.presenting => {

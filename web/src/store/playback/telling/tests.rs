@@ -1,8 +1,8 @@
 //! Where the telling of a scenario stops.
-use crate::action::Time;
+use crate::action::{Time, View};
 use crate::i18n::Locale;
 use crate::store::Store;
-use crate::store::prefs::StopAt;
+use crate::store::prefs::{Depth, StopAt};
 use crate::view_model;
 use std::collections::BTreeSet;
 
@@ -74,4 +74,13 @@ fn a_run_stops_at_the_same_steps_in_every_language() {
         );
         assert!(stops[0].last() > Some(&7), "{id}: {stops:?}");
     }
+}
+
+#[test]
+fn figure_7_is_told_in_sentences_at_every_level_of_detail() {
+    let mut store = Store::opened_with(&[("scenario", "figure-7"), ("depth", "paper")]);
+    store.view.prefs.stop = StopAt::default();
+    store.reduce(View::Depth(Depth::Etcd));
+    store.repeat(35, Time::Remote(true));
+    assert_eq!(store.told().headline, "told.quiet");
 }
