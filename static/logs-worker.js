@@ -84,7 +84,7 @@ const message = (line) => {
 const lineAt = async (offset, source, isPacked) => {
   if (!plain.has(source)) plain.set(source, isPacked ? textOf(files[source]) : files[source]);
   const whole = await plain.get(source);
-  const [line] = (await whole.slice(offset, offset + 4096).text()).split('\n');
+  const [line] = (await whole.slice(offset, offset + 4096).text()).split(/[\r\n]/);
   return message(line);
 };
 

@@ -51,6 +51,7 @@ pub struct Reader {
     partial: Vec<u8>,
     /// Bytes that were cut off this line.
     truncated: u64,
+    has_bare_returns: bool,
     object: Option<PartialObject>,
     unpacker: Unpacker,
     /// The name of the opened file.
@@ -154,7 +155,13 @@ impl Reader {
 
     fn read(&mut self, bytes: &[u8]) {
         let mut start = 0;
-        for end in memchr_iter(b'\n', bytes) {
+        // The beginning of a file shows how its lines end: with a carriage return alone on old Macs.
+        if self.collector.place.line == 0 {
+            let mut returns = memchr_iter(b'\r', bytes);
+            self.has_bare_returns = !bytes.contains(&b'\n') && returns.nth(2).is_some();
+        }
+        let line_end = if self.has_bare_returns { b'\r' } else { b'\n' };
+        for end in memchr_iter(line_end, bytes) {
             let line = &bytes[start..end];
             start = end + 1;
             if self.partial.is_empty() {

@@ -86,6 +86,17 @@ fn reads_xz() {
 }
 
 #[test]
+fn reads_the_line_ends_of_any_system() {
+    for end in ["\r\n", "\r"] {
+        let mut files = logs();
+        for (_, text) in &mut files {
+            *text = text.replace('\n', end);
+        }
+        assert_eq!(story(&files), story(&logs()), "{end:?}");
+    }
+}
+
+#[test]
 fn reads_what_windows_writes() {
     let utf16 = |text: &str, big: bool| -> Vec<u8> {
         match big {
