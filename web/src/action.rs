@@ -137,7 +137,8 @@ pub enum Run {
     TakeScript,
     /// A script was dropped, chosen or fetched. `true` opens it at once, `false` only shows its text.
     ScriptLoaded(String, bool),
-    FileUnreadable,
+    /// The key of the notice that says why, and the name of the file.
+    FileUnreadable(&'static str, String),
     /// Fetches and opens a lesson, a challenge or a script at an address.
     OpenSource(String),
     SourceMissing(String),

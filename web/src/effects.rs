@@ -11,7 +11,6 @@ pub mod speaker;
 
 use crate::i18n::Locale;
 use crate::store::prefs::{self, Depth, Prefs, StopAt, Theme};
-use crate::store::setup::MAX_TRACE_BYTES;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlInputElement, Storage, Window};
 
@@ -61,17 +60,6 @@ pub fn reduced_motion() -> bool {
             .flatten()
     });
     query.is_some_and(|query| query.matches())
-}
-
-/// Reads a chosen file as text; `None` on failure and for binary files.
-pub async fn read_text(file: web_sys::File) -> Option<String> {
-    if file.size() > MAX_TRACE_BYTES as f64 {
-        return None;
-    }
-    let bytes = wasm_bindgen_futures::JsFuture::from(file.array_buffer())
-        .await
-        .ok()?;
-    script::decode(js_sys::Uint8Array::new(&bytes).to_vec()).ok()
 }
 
 /// Focuses the field for a proposal; `false` if there is none.

@@ -206,7 +206,7 @@ fn code(key: &str) -> Option<&'static str> {
         "notice.link_engine" => "link-of-another-engine",
         "notice.cannot_start" => "cannot-start",
         "notice.unknown_scenario" => "scenario-missing",
-        "notice.file" => "file-unreadable",
+        key if key.starts_with("notice.file") => "file-unreadable",
         "notice.not_fetched" => "rest",
         _ if key.starts_with("option.") => "option-wrong",
         _ => return None,

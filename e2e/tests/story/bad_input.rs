@@ -32,7 +32,7 @@ async fn a_dropped_picture_is_no_script() -> Result {
     glass
         .drop_files(&[("a.png", "\u{89}PNG\0\0\0\rIHDR")])
         .await?;
-    let view = glass.notice("That is no plain text").await?;
+    let view = glass.notice("is no plain text").await?;
     assert!(!view.has("script-dialog"));
     glass.finish().await
 }

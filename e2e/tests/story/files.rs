@@ -63,5 +63,7 @@ async fn files_that_are_dropped_together_are_one_thing_or_named() -> Result {
         .drop_files(&[("mine.zip", "PK\u{3}\u{4}\0mine/lesson.raft")])
         .await?;
     glass.until(|view| view.has_notice("unpack it")).await?;
+    glass.drop_files(&[(".DS_Store", "")]).await?;
+    glass.notice("There is no file").await?;
     glass.finish().await
 }

@@ -40,7 +40,7 @@ mod write;
 
 pub use act::act;
 pub use commands::{command as command_text, reset, settings};
-pub use datadriven::{Difference, ERROR_LIMIT, ScriptError, decode, similar};
+pub use datadriven::{Difference, ERROR_LIMIT, NoText, ScriptError, decode, similar};
 pub use format::format;
 pub use kind::{Kind, is_scenario, kind_of};
 pub use player::MARK_LIMIT;

@@ -105,9 +105,9 @@ impl App {
     pub(super) fn read(&mut self, ctx: &Context<Self>, dropped: Dropped) -> bool {
         let link = ctx.link().clone();
         ctx.link().send_future(async move {
-            let files = dropped::files(dropped).await;
-            let Some((loaded, only)) = lessons::read(files).await else {
-                return Msg::Act(Run::FileUnreadable.into());
+            let (loaded, only) = match dropped::read(dropped).await {
+                Ok(read) => read,
+                Err((why, name)) => return Msg::Act(Run::FileUnreadable(why, name).into()),
             };
             let open = Msg::Act(open_action(loaded, false));
             let Some(only) = only else {

@@ -1,5 +1,10 @@
-//! Files that were dropped on the page or chosen, with their paths in dropped folders.
+//! Files that were dropped on the page or chosen: which of them belong together, and why one is refused.
+use super::lessons::Loaded;
+use crate::store::lesson::Files;
+use crate::store::setup::MAX_TRACE_BYTES;
+use course::lesson::{Kind, language};
 use js_sys::{Array, Promise, Reflect};
+use script::NoText;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{
@@ -46,7 +51,7 @@ pub fn of_list(list: &FileList) -> Vec<PathAndFile> {
 }
 
 /// Reads the folders. What cannot be read is skipped.
-pub async fn files(dropped: Dropped) -> Vec<PathAndFile> {
+async fn files(dropped: Dropped) -> Vec<PathAndFile> {
     let entries = match dropped {
         Dropped::Files(files) => return files,
         Dropped::Entries(entries) => entries,
@@ -100,3 +105,92 @@ async fn entries_of(folder: FileSystemDirectoryEntry) -> Vec<FileSystemEntry> {
         entries.extend(batch.iter().map(JsCast::unchecked_into));
     }
 }
+
+/// The key of the notice that says why, and the name of the file.
+type Refused = (&'static str, String);
+
+async fn read_text(file: &File) -> Result<String, Refused> {
+    if file.size() > MAX_TRACE_BYTES as f64 {
+        return Err(("notice.file_long", file.name()));
+    }
+    let bytes = JsFuture::from(file.array_buffer()).await;
+    match bytes.map(|bytes| script::decode(js_sys::Uint8Array::new(&bytes).to_vec())) {
+        Ok(Ok(text)) => Ok(text),
+        Ok(Err(NoText::OldEncoding)) => Err(("notice.file_encoding", file.name())),
+        _ => Err(("notice.file", file.name())),
+    }
+}
+
+/// Reads files that were dropped or chosen together: a lesson, the traces of several machines, or else one script. Returns also what was
+/// opened if something was left out.
+pub async fn read(dropped: Dropped) -> Result<(Loaded, Option<String>), Refused> {
+    let files = files(dropped).await;
+    // Where the page about etcd is at hand, it takes over meanwhile.
+    let is_wal = |(path, _): &&PathAndFile| path.trim_end_matches(".gz").ends_with(".wal");
+    if let Some((_, file)) = files.iter().find(is_wal) {
+        return Err(("notice.file_etcd", file.name()));
+    }
+    let name = |path: &str| path.rsplit('/').next().unwrap_or(path).to_owned();
+    for kind in [Kind::Lesson, Kind::Challenge] {
+        let mut scripts = files.iter().filter(|(path, _)| name(path) == kind.script());
+        let Some((path, script)) = scripts.next() else {
+            continue;
+        };
+        let script = read_text(script).await?;
+        let folder = path.strip_suffix(kind.script()).unwrap_or_default();
+        let mut texts = Vec::new();
+        for (path, file) in &files {
+            if let Some(tag) = path.strip_prefix(folder).and_then(language) {
+                texts.push((tag.to_owned(), read_text(file).await?));
+            }
+        }
+        let id = name(folder.trim_end_matches('/'));
+        let lesson = Files {
+            is_built_in: false,
+            id: id.clone(),
+            kind,
+            script,
+            texts,
+        };
+        return Ok((Loaded::Lesson(lesson), scripts.next().map(|_| id)));
+    }
+    let mut opened: Option<(String, String)> = None;
+    let (mut is_all, mut refused) = (true, ("notice.file_none", String::new()));
+    for (path, file) in files {
+        let name = name(&path);
+        if name.starts_with('.') || SYSTEM_FILES.contains(&&*name) {
+            continue;
+        }
+        let read = read_text(&file).await;
+        match (read, &mut opened) {
+            (Ok(text), None) => opened = Some((name, text)),
+            (Ok(other), Some((names, text))) if belong_together(text, &other) => {
+                *names = format!("{names}, {name}");
+                *text = format!("{text}\n{TRACE_HEAD}\n{other}");
+            }
+            (Ok(text), Some(first)) if !is_run(&first.1) && is_run(&text) => {
+                *first = (name, text);
+                is_all = false;
+            }
+            (Err(why), _) => (is_all, refused) = (false, why),
+            _ => is_all = false,
+        }
+    }
+    let (names, text) = opened.ok_or(refused)?;
+    Ok((Loaded::Script(text), (!is_all).then_some(names)))
+}
+
+/// What Windows puts into the folders of people; files of other systems begin with a dot.
+const SYSTEM_FILES: [&str; 2] = ["Thumbs.db", "desktop.ini"];
+
+/// Whether a text is surely more than a note beside a run.
+fn is_run(text: &str) -> bool {
+    script::is_scenario(text) || trace::is_trace(text)
+}
+
+fn belong_together(text: &str, other: &str) -> bool {
+    text.len() + other.len() < MAX_TRACE_BYTES && trace::is_trace(text) && trace::is_trace(other)
+}
+
+/// Separates the traces of several machines, of which each may lack its first line.
+const TRACE_HEAD: &str = r#"{"trace":"raftglass","version":1,"nodes":[]}"#;

@@ -1,10 +1,10 @@
-//! Loads lessons and challenges: fetched from next to the page, from an address, or read from a dropped folder.
+//! Fetches lessons, challenges and scripts: from next to the page, or from an address.
 use crate::i18n::Locale;
 use crate::store::catalogue;
 use crate::store::lesson::Files;
-use crate::store::setup::{MAX_TRACE_BYTES, is_builtin};
+use crate::store::setup::is_builtin;
 use course::earlier;
-use course::lesson::{Kind, language};
+use course::lesson::Kind;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;
@@ -100,73 +100,6 @@ fn own_place(address: &str, base: &str) -> Option<String> {
         _ => None,
     }
 }
-
-/// Reads files that were dropped or chosen together: a lesson, the traces of several machines, or else one script. Returns also what was
-/// opened if something was left out; `None` if reading fails.
-pub async fn read(files: Vec<(String, web_sys::File)>) -> Option<(Loaded, Option<String>)> {
-    let name = |path: &str| path.rsplit('/').next().unwrap_or(path).to_owned();
-    for kind in [Kind::Lesson, Kind::Challenge] {
-        let mut scripts = files.iter().filter(|(path, _)| name(path) == kind.script());
-        let Some((path, script)) = scripts.next() else {
-            continue;
-        };
-        let script = super::read_text(script.clone()).await?;
-        let folder = path.strip_suffix(kind.script()).unwrap_or_default();
-        let mut texts = Vec::new();
-        for (path, file) in &files {
-            if let Some(tag) = path.strip_prefix(folder).and_then(language) {
-                texts.push((tag.to_owned(), super::read_text(file.clone()).await?));
-            }
-        }
-        let id = name(folder.trim_end_matches('/'));
-        let lesson = Files {
-            is_built_in: false,
-            id: id.clone(),
-            kind,
-            script,
-            texts,
-        };
-        return Some((Loaded::Lesson(lesson), scripts.next().map(|_| id)));
-    }
-    let mut opened: Option<(String, String)> = None;
-    let mut is_all = true;
-    for (path, file) in files {
-        let name = name(&path);
-        if name.starts_with('.') || SYSTEM_FILES.contains(&&*name) {
-            continue;
-        }
-        let read = super::read_text(file).await;
-        match (read, &mut opened) {
-            (Some(text), None) => opened = Some((name, text)),
-            (Some(other), Some((names, text))) if belong_together(text, &other) => {
-                *names = format!("{names}, {name}");
-                *text = format!("{text}\n{TRACE_HEAD}\n{other}");
-            }
-            (Some(text), Some(first)) if !is_run(&first.1) && is_run(&text) => {
-                *first = (name, text);
-                is_all = false;
-            }
-            _ => is_all = false,
-        }
-    }
-    let (names, text) = opened?;
-    Some((Loaded::Script(text), (!is_all).then_some(names)))
-}
-
-/// What Windows puts into the folders of people; files of other systems begin with a dot.
-const SYSTEM_FILES: [&str; 2] = ["Thumbs.db", "desktop.ini"];
-
-/// Whether a text is surely more than a note beside a run.
-fn is_run(text: &str) -> bool {
-    script::is_scenario(text) || trace::is_trace(text)
-}
-
-fn belong_together(text: &str, other: &str) -> bool {
-    text.len() + other.len() < MAX_TRACE_BYTES && trace::is_trace(text) && trace::is_trace(other)
-}
-
-/// Separates the traces of several machines, of which each may lack its first line.
-const TRACE_HEAD: &str = r#"{"trace":"raftglass","version":1,"nodes":[]}"#;
 
 /// Fetches a text. A change of the network breaks requests, so a broken one is repeated.
 pub async fn text(address: String) -> Option<String> {

@@ -211,11 +211,12 @@ impl Store {
             Run::ScriptText(text) => self.write_script(text),
             Run::TakeScript => self.write_script(self.run_text()),
             Run::ScriptLoaded(text, at_once) => self.script_loaded(text, at_once),
-            Run::FileUnreadable => {
+            Run::FileUnreadable(why, name) => {
                 // The library would hide the notice.
                 self.view.dialog = None;
                 self.fetch_ended();
-                self.notify("notice.file", Vec::new())
+                let limit = (MAX_TRACE_BYTES >> 20).to_string();
+                self.notify(why, vec![("name", name), ("limit", limit)])
             }
             Run::OpenSource(address) => self.effect(Effect::FetchSource(address)),
             Run::SourceMissing(address) => {
