@@ -6,50 +6,12 @@ pub mod keys;
 pub mod lesson_progress;
 pub mod lessons;
 pub mod picture;
+pub mod prefs;
 pub mod saved_runs;
 pub mod speaker;
 
-use crate::i18n::Locale;
-use crate::store::prefs::{self, Depth, Prefs, StopAt, Theme};
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlInputElement, Storage, Window};
-
-const KEY: &str = "raftglass.prefs.1";
-/// Stored for larger type.
-const BIG: &str = "big";
-
-/// The preferences of the last visit; without a stored language, the browser's.
-pub fn load_prefs() -> Prefs {
-    let stored = storage()
-        .and_then(|storage| storage.get_item(KEY).ok().flatten())
-        .unwrap_or_default();
-    let mut words = stored.split(' ');
-    let mut next = || words.next().unwrap_or_default();
-    Prefs {
-        theme: prefs::find_by_name(&Theme::ALL, Theme::as_str, next()).unwrap_or_default(),
-        locale: Locale::from_tag(next())
-            .or_else(page_locale)
-            .unwrap_or_default(),
-        // A first visit starts with the paper's level of detail.
-        depth: prefs::find_by_name(&Depth::ALL, Depth::as_str, next()).unwrap_or(Depth::Paper),
-        stop: prefs::find_by_name(&StopAt::ALL, StopAt::as_str, next()).unwrap_or_default(),
-        big: next() == BIG,
-    }
-}
-
-/// Stores the preferences, where storage is allowed.
-pub fn save_prefs(prefs: Prefs) {
-    let words = [
-        prefs.theme.as_str(),
-        prefs.locale.tag(),
-        prefs.depth.as_str(),
-        prefs.stop.as_str(),
-        if prefs.big { BIG } else { "usual" },
-    ];
-    if let Some(storage) = storage() {
-        let _ = storage.set_item(KEY, &words.join(" "));
-    }
-}
 
 /// The system setting for reduced motion.
 pub fn reduced_motion() -> bool {
@@ -86,15 +48,6 @@ pub fn address() -> Option<String> {
 
 pub fn document() -> Option<Document> {
     window()?.document()
-}
-
-fn page_locale() -> Option<Locale> {
-    let window = window()?;
-    window
-        .navigator()
-        .language()
-        .as_deref()
-        .and_then(Locale::from_tag)
 }
 
 fn storage() -> Option<Storage> {

@@ -119,7 +119,7 @@ pub fn learn(name: &str, text: &str) -> bool {
 /// Stored preferences apply to the page on its own; an embedded page looks as its host page says.
 fn prefs(options: &Options) -> Prefs {
     match options.page_keys {
-        true => effects::load_prefs(),
+        true => effects::prefs::load(),
         false => Prefs {
             depth: Depth::Paper,
             ..Prefs::default()

@@ -62,7 +62,7 @@ impl Autosave {
     pub fn update(&mut self, store: &Store, link: &Scope<App>) {
         if self.is_standalone && self.prefs != store.view.prefs {
             self.prefs = store.view.prefs;
-            effects::save_prefs(self.prefs);
+            effects::prefs::save(self.prefs);
         }
         if self.lesson_progress != store.study.lesson_progress {
             self.lesson_progress = store.study.lesson_progress.clone();

@@ -1,0 +1,41 @@
+//! The theme, language and level of detail with which a visit begins, and storing them.
+use super::{storage, window};
+use crate::i18n::Locale;
+use crate::store::prefs::{self, Depth, Prefs, StopAt, Theme};
+
+const KEY: &str = "raftglass.prefs.1";
+/// Stored for larger type.
+const BIG: &str = "big";
+
+/// The preferences of the last visit; without a stored language, the browser's.
+pub fn load() -> Prefs {
+    let stored = storage()
+        .and_then(|storage| storage.get_item(KEY).ok().flatten())
+        .unwrap_or_default();
+    let mut words = stored.split(' ');
+    let mut next = || words.next().unwrap_or_default();
+    Prefs {
+        theme: prefs::find_by_name(&Theme::ALL, Theme::as_str, next()).unwrap_or_default(),
+        locale: Locale::from_tag(next())
+            .or_else(|| Locale::from_tag(&window()?.navigator().language()?))
+            .unwrap_or_default(),
+        // A first visit starts with the paper's level of detail.
+        depth: prefs::find_by_name(&Depth::ALL, Depth::as_str, next()).unwrap_or(Depth::Paper),
+        stop: prefs::find_by_name(&StopAt::ALL, StopAt::as_str, next()).unwrap_or_default(),
+        big: next() == BIG,
+    }
+}
+
+/// Stores the preferences, where storage is allowed.
+pub fn save(prefs: Prefs) {
+    let words = [
+        prefs.theme.as_str(),
+        prefs.locale.tag(),
+        prefs.depth.as_str(),
+        prefs.stop.as_str(),
+        if prefs.big { BIG } else { "usual" },
+    ];
+    if let Some(storage) = storage() {
+        let _ = storage.set_item(KEY, &words.join(" "));
+    }
+}
