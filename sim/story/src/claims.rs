@@ -129,6 +129,7 @@ impl Subject<'_> {
     fn holds(&self, claim: &Claim) -> Option<bool> {
         let step = self.step;
         let each = |test: &dyn Fn(&CellView) -> bool| match self.arg("value")? {
+            Arg::Entries(entries) if entries.iter().any(|entry| has_double(step, entry)) => None,
             Arg::Entries(entries) if !entries.is_empty() => Some(entries.iter().all(test)),
             _ => None,
         };
@@ -189,6 +190,14 @@ impl Subject<'_> {
         };
         ids.iter().map(|id| self.step.node(*id)).collect()
     }
+}
+
+/// Two leaders of one term can give different entries the same index and term. Which one is meant is not known then.
+fn has_double(step: &Moment, entry: &CellView) -> bool {
+    let nodes = step.nodes.iter();
+    let mut others = nodes.filter_map(|node| step.cell(node.id, entry.index));
+    !step.keeps_guarantees()
+        && others.any(|other| other.term == entry.term && other.text != entry.text)
 }
 
 fn is_gone(step: &Moment, entry: &CellView) -> bool {
