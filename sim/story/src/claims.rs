@@ -26,6 +26,7 @@ pub(crate) enum Claim {
     Gone,
     InLog(Who),
     OnlyInMemory(Who),
+    Written(Who),
     OnDisk(Who),
     /// On the disks of a majority, as this node counts.
     OnMajority(Who),
@@ -67,10 +68,10 @@ fn claims(key: &str) -> &'static [Claim] {
         "crash_copy_why" => &[InLog("others")],
         "confirmed" => &[InLog("node")],
         "in_memory" | "takes_why" => &[OnlyInMemory("node")],
-        "written" => &[InLog("node"), Not(&OnlyInMemory("node"))],
+        "written" => &[Written("node")],
         "on_disk" => &[OnDisk("node"), Leads("node")],
         "on_disk_follower" => &[OnDisk("node")],
-        "on_disk_leader" => &[Uncommitted, Not(&OnMajority("node"))],
+        "on_disk_leader" => &[Uncommitted, Not(&OnMajority("node")), Guarantees],
         "under_way_why" => &[Uncommitted, Not(&OnMajority("leader"))],
         "stuck_why" => &[Uncommitted, InLog("leader")],
 
@@ -146,6 +147,7 @@ impl Subject<'_> {
             Gone => each(&|entry| is_gone(step, entry))?,
             InLog(who) => each_at(who, &|node, entry| step.copy(node, entry).is_some())?,
             OnlyInMemory(who) => copies(who, Durability::Unstable)?,
+            Written(who) => copies(who, Durability::Written)?,
             OnDisk(who) => copies(who, Durability::Stored)?,
             OnMajority(who) => each_at(who, &|node, entry| {
                 step.count(node, &step.holders(entry)).is_enough
