@@ -9,7 +9,7 @@ use std::fmt::Write;
 const SHOWN: u64 = 60;
 const BEFORE: u64 = 8;
 
-/// Further behind the place up to which all agree, entries do not say what they are.
+/// Further behind the beginning of every log, entries do not say what they are: the script has to fit into a link.
 const WITH_TEXT: u64 = 300;
 
 impl Cluster {
@@ -17,8 +17,9 @@ impl Cluster {
     pub fn script(&self) -> String {
         let mut ids: Vec<NodeId> = self.members.iter().map(|member| member.id).collect();
         let mut disks = String::new();
-        for (member, start) in self.members.iter().zip(self.starts()) {
-            disks += &self.disk(member, start, &mut ids);
+        let starts = self.starts();
+        for (member, start) in self.members.iter().zip(&starts) {
+            disks += &Self::disk(member, *start, &starts, &mut ids);
         }
         let [en, zh] = self.headline();
         let names: Vec<_> = (1..)
@@ -69,7 +70,7 @@ impl Cluster {
         members().map(start).collect()
     }
 
-    fn disk(&self, member: &Member, start: Index, ids: &mut Vec<NodeId>) -> String {
+    fn disk(member: &Member, start: Index, starts: &[Index], ids: &mut Vec<NodeId>) -> String {
         let mut node = |id: NodeId| {
             let known = ids.iter().position(|other| *other == id);
             known.unwrap_or_else(|| {
@@ -95,7 +96,7 @@ impl Cluster {
                         }])
                     )
                 }
-                None if index > self.agree + WITH_TEXT => ":…".to_owned(),
+                None if !has_text(index, starts) => ":…".to_owned(),
                 None => {
                     let put = says
                         .strip_prefix("txn ")
@@ -142,6 +143,12 @@ impl Cluster {
     }
 }
 
+/// The same for all members, or equal entries would differ.
+fn has_text(index: Index, starts: &[Index]) -> bool {
+    let is_near = |start: &Index| index > *start && index - start <= WITH_TEXT;
+    starts.iter().any(is_near)
+}
+
 /// A word of a script, in quotes where it needs them.
 fn quoted(text: &str) -> String {
     match text
@@ -150,5 +157,14 @@ fn quoted(text: &str) -> String {
     {
         true => text.to_owned(),
         false => format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\"")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_member_that_is_far_behind_does_not_hide_the_keys_of_the_others() {
+        let said = [20, 4_000, 9_010].map(|index| super::has_text(index, &[10, 9_000, 9_000]));
+        assert_eq!(said, [true, false, true]);
     }
 }
