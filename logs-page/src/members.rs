@@ -39,6 +39,9 @@ impl Page {
             .iter()
             .map(|note| format!("<p>{}</p>", say(note)))
             .collect();
+        let name = |(node, member): (usize, &Member)| format!("n{node} = {}", escape(&member.name));
+        let names: Vec<String> = (1..).zip(&cluster.members).map(name).collect();
+        let invitation = fill(self.text(words::IN_THE_PICTURE), &[&names.join(", ")]);
         let link = crate::link::link(&cluster.script());
         let tells = match self.members.with_values {
             true => words::LINK_WITH_VALUES,
@@ -46,7 +49,7 @@ impl Page {
         };
         let with_values = self.members.with_values;
         format!(
-            "<div class=\"logs-members\"><h1 class=\"big-title\">{}</h1>{notes}\
+            "<div class=\"logs-members\"><h1 class=\"big-title\">{}</h1>{notes}<p class=\"note\">{invitation}</p>\
              <raft-glass link=\"{link}\" locale=\"{}\" controls=\"full\"></raft-glass>\
              <p class=\"note\">{}</p>\
              <div class=\"deeds\"><button type=\"button\" class=\"button go\" data-name=\"copy-link\" data-copy=\"./{link}\" data-done=\"{}\">{}</button>\

@@ -147,6 +147,10 @@ pub(crate) const LINE: Words = ["{}, line {}", "{}，第 {} 行"];
 
 pub(crate) const COPY_LINK: Words = ["Copy the link", "复制链接"];
 pub(crate) const WITH_VALUES: Words = ["Values, too", "包括值"];
+pub(crate) const IN_THE_PICTURE: Words = [
+    "In the picture {}. Press play to see what happens when they hear each other again.",
+    "图中 {}。按播放，看看它们重新连通之后会发生什么。",
+];
 pub(crate) const LINK_WITHOUT_VALUES: Words = [
     "The link tells whoever gets it the names of your members and the keys in the picture, no values. Nothing is uploaded.",
     "链接会告诉收到它的人：成员的名称和图中的键，不含值。不会上传任何内容。",
