@@ -70,7 +70,9 @@ pub fn folds(store: &Store) -> Vec<FoldVm> {
         let summary = clients(store, &open);
         lines.push(line(Fold::Clients, store.text("fold.clients"), summary));
     }
+    let is_doubtful = lab.recording().is_some_and(|trace| trace.is_doubtful());
     let (key, count, good) = match (lab.violations().len(), lab.checked().len()) {
+        (0, _) if is_doubtful => ("fold.doubtful", 0, None),
         (0, 0) => ("fold.not_checked", 0, None),
         (0, checked) => ("fold.all_hold", checked, Some(true)),
         (broken, _) => ("fold.broken", broken, Some(false)),

@@ -146,6 +146,8 @@ mod tests {
         assert_eq!(vm.left_out.len(), 1);
         assert!(vm.left_out[0].starts_with("line 3: ") && vm.left_out[0].contains("Vote"));
         assert!(!vm.sound);
+        let rules = crate::view_model::folds::folds(&opened(&misspelt)).pop();
+        assert_eq!(rules.map(|rules| rules.good), Some(None));
         let whole = trace(&opened(example())).expect("a trace is played");
         assert!(whole.left_out.is_empty());
     }
