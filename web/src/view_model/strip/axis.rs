@@ -53,7 +53,7 @@ impl Axis {
         let current = timeline.mark_at(timeline.position()).ordinal;
         let has_requests = look.tall && timeline.chronicle().asked().next().is_some();
         let left = match height {
-            ..LOW => 2,
+            ..LOW => RIGHT,
             _ if has_requests => LEFT_OF_REQUESTS,
             _ => LEFT,
         };
