@@ -432,6 +432,8 @@ impl Store {
         if !lesson.solution_shown {
             self.study.lesson_progress.goal_reached(&lesson.id, count);
         }
+        // The panel with which it was done would hide the card.
+        self.view.dialog = None;
         lesson.reached = Some(Reached {
             inputs: count,
             link,

@@ -394,11 +394,10 @@ fn the_goal_is_reached_under_any_leader() {
         via: Some(leader),
         text: "z=9".to_owned(),
     });
-    for _ in 0..200 {
-        store.reduce(Time::Step);
-    }
+    store.reduce(View::Open(crate::action::Dialog::Network));
+    store.repeat(200, Time::Step);
     let lesson = store.study.lesson.as_ref().expect("it is under way");
-    assert!(lesson.reached.is_some());
+    assert!(lesson.reached.is_some() && store.view.dialog.is_none());
 }
 
 #[test]
