@@ -415,8 +415,9 @@ impl Picture<'_> {
             lost: letter.lost.is_some(),
             held: message.held,
             selected: self.moment.message == Some(message.id.0),
-            // One answer of several is enough.
-            count: (letter.count > 1 && !letter.is_reply).then(|| format!("×{}", letter.count)),
+            // One answer or heartbeat of several is enough.
+            count: (letter.count > 1 && !letter.is_reply && look != Look::Beat)
+                .then(|| format!("×{}", letter.count)),
             title,
             ..FlightVm::default()
         }

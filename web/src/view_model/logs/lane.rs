@@ -8,6 +8,7 @@ use crate::action::Hover;
 use crate::i18n::args;
 use crate::view_model::mark::{RoleMark, hue, text_width};
 use crate::view_model::moment::Moment;
+use crate::view_model::pins::Pin;
 use crate::view_model::words;
 use cluster::event::{Event, MachineEvent, NodeEvent};
 use cluster::view::{CellView, NodeView};
@@ -74,6 +75,8 @@ pub(super) fn lane(moment: &Moment, node: &NodeView, columns: &Columns, frame: &
             .pins
             .places(node.id)
             .filter(|(index, _)| columns.shows(*index))
+            // The frame of an answer around nothing would look like an entry.
+            .filter(|(index, pin)| *pin == Pin::Look || *index <= node.log.last)
             .map(|(index, pin)| (columns.left(index), pin))
             .collect(),
         asks_index: moment.pins.asks_index,
@@ -105,11 +108,22 @@ fn is_candidate(moment: &Moment, voter: &NodeView) -> bool {
     nodes.any(|node| node.up && node.term == voter.term && node.role != StateType::Follower)
 }
 
+/// As the leader sees it: a node that is down may never have heard of it.
+fn is_removed(moment: &Moment, node: &NodeView) -> bool {
+    moment.leaders().first().is_some_and(|leader| {
+        let config = &leader.config;
+        let members = [&config.voters, &config.voters_outgoing, &config.learners];
+        !config.voters.is_empty() && !members.iter().any(|some| some.contains(&node.id))
+    })
+}
+
 fn head(moment: &Moment, node: &NodeView, frame: &Frame) -> HeadVm {
     let locale = moment.locale;
     let role = RoleMark::of(node.up, node.role);
     let term = moment.fill("picture.head.term", args![term = node.term]);
     let meta = match role {
+        _ if !node.up && is_removed(moment, node) => moment.text("picture.head.outside"),
+        _ if node.up && node.host.disk_stalled => moment.text("picture.head.stalled"),
         RoleMark::Candidate | RoleMark::PreCandidate => words::votes(locale, node),
         RoleMark::Follower if node.lead == 0 && is_candidate(moment, node) => {
             moment.fill("picture.head.voted", args![vote = node.vote])

@@ -361,3 +361,13 @@ fn the_rail_moves_when_an_entry_is_applied() {
     let marks = marks(&vm.lanes[node as usize - 1]);
     assert!(marks.contains(&"applied to 2".to_owned()), "{marks:?}");
 }
+
+#[test]
+fn a_lane_says_that_its_node_was_removed_or_that_its_disk_stalls() {
+    let text = "cluster nodes=5\ncampaign 1\nrun 1s\ncrash 4\ncrash 5\n\
+                propose-conf-change 1 r5\nrun 1s\nstall-disk 3 on";
+    let run = script::play(text, &Default::default()).expect("it plays");
+    let vm = of_moment(&moment(&run.timeline), SIZE);
+    let said: Vec<&str> = vm.lanes.iter().map(|lane| &*lane.head.meta).collect();
+    assert_eq!(said[2..], ["disk stalls", "term 1", "no member"]);
+}
