@@ -64,6 +64,9 @@ pub struct PendingStart {
     saved: Option<String>,
     /// The seed of the address, for a challenge that begins.
     seed: Option<u64>,
+    /// For a step of a path that one returns to: the card, or the position in its script. Its end, if it has fewer.
+    within_step: Option<usize>,
+    is_script_of_path: bool,
 }
 
 /// Everything on the page is a function of this.
@@ -114,8 +117,8 @@ impl Store {
         let pending = PendingStart {
             start: options.start,
             autoplay: options.autoplay,
-            saved: None,
             seed: Some(options.seed).filter(|seed| *seed != script::library::DEFAULT_SEED),
+            ..PendingStart::default()
         };
         match lesson.or(source) {
             // Its start has to wait until it is fetched.
@@ -221,6 +224,13 @@ impl Store {
         }
         if let Some(start) = pending.start {
             self.start_at(&start);
+        }
+        match (&self.study.lesson, pending.within_step) {
+            (Some(lesson), Some(card)) => {
+                self.show_card(card.min(lesson.count() - 1));
+            }
+            (None, position) if pending.is_script_of_path => self.begin_script(position),
+            _ => {}
         }
         if pending.autoplay && !self.playback.reduced_motion && !self.playback.playing {
             let touched = self.run.touched;

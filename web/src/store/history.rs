@@ -109,6 +109,15 @@ impl Store {
         }
     }
 
+    /// Undoes all actions in this run. Returns whether there were any.
+    pub(super) fn undo_all(&mut self) -> bool {
+        let count = self.run.acts.done.len();
+        for _ in 0..count {
+            self.undo();
+        }
+        count > 0
+    }
+
     /// Redoes the last undone action, or returns to the next run.
     pub(super) fn redo(&mut self) -> bool {
         self.pause();

@@ -63,7 +63,7 @@ pub struct Lesson {
     /// Answers by question.
     given: BTreeMap<String, String>,
     /// Questions whose answer was shown, not given.
-    shown_answers: BTreeSet<String>,
+    pub shown_answers: BTreeSet<String>,
     /// Number of hints shown.
     pub hints: usize,
     pub reached: Option<Reached>,

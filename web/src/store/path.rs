@@ -5,12 +5,15 @@ mod tests;
 
 use super::frame::Start;
 use super::lesson_progress::{LessonProgress, Record};
-use super::setup::Source;
 use super::{PendingStart, Store, catalogue};
 use crate::action::{Run, Study};
+use timeline::Stop;
 
 /// The paths of this build: a name and a line of steps.
 const PATHS: &str = include_str!("../../../lessons/paths.txt");
+
+/// A script is followed beyond its last command if it comes to rest within so many events, as the repair of Figure 7 does.
+const MAX_EVENTS_TO_REST: usize = 300;
 
 /// A step of a path.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -137,6 +140,7 @@ impl Store {
         }
         let first = step.first().filter(|first| !first.is_empty());
         let pending = self.pending.get_or_insert_default();
+        pending.is_script_of_path = step.what.ends_with(".raft");
         pending.start = pending
             .start
             .take()
@@ -167,23 +171,71 @@ impl Store {
         Some((next, step))
     }
 
-    /// A remote was pressed outside of a lesson: returns to the card that was left, or goes on after the end of a script.
-    pub(super) fn continue_plan(&mut self) -> bool {
-        let Some((plan, step)) = self
-            .study
-            .plan
-            .clone()
-            .and_then(|plan| Some((plan.clone(), plan.step()?)))
-        else {
+    /// Returns to a step: to a card of its lesson, or to a position in its script.
+    pub(super) fn return_to_step(&mut self, path: &str, at: usize, within: usize) {
+        self.pending = Some(PendingStart {
+            within_step: Some(within),
+            ..PendingStart::default()
+        });
+        self.follow(path, Some(at));
+    }
+
+    /// Opens the step before the current one, at its end.
+    pub(super) fn step_before(&mut self) -> bool {
+        let plan = self.study.plan.clone();
+        let Some(plan) = plan.filter(|plan| plan.at > 0 && self.pending.is_none()) else {
             return false;
         };
-        let is_script = step.what.ends_with(".raft");
-        if is_script && matches!(self.run.setup.source, Source::Own(_)) {
-            let timeline = &self.run.timeline;
-            let end = step.last().and_then(|last| timeline.named(last));
-            let is_at_end = timeline.position() >= end.unwrap_or(timeline.len());
-            let next = self.step_after().filter(|_| is_at_end);
+        self.return_to_step(&plan.path, plan.at - 1, usize::MAX);
+        true
+    }
+
+    /// The script of the current step has come. If nothing follows the moment at which it opens, it is told from its beginning.
+    pub(super) fn begin_script(&mut self, position: Option<usize>) {
+        let Some(step) = self.study.plan.as_ref().and_then(Plan::step) else {
+            return;
+        };
+        let timeline = &self.run.timeline;
+        let last = step.last().and_then(|last| timeline.named(last));
+        let end = last.unwrap_or_else(|| {
+            let mut ahead = timeline.clone();
+            ahead.seek(timeline.len());
+            let rest = (0..MAX_EVENTS_TO_REST).find_map(|_| {
+                let here = ahead.position();
+                let told = story::tell(ahead.lab(), ahead.events(), self.depth());
+                (told.headline.starts_with("told.quiet") || !ahead.step_until(Stop::Event))
+                    .then_some(here)
+            });
+            rest.unwrap_or(timeline.len())
+        });
+        if step.first().is_none_or(str::is_empty) && self.position() >= end {
+            self.begin_telling();
+        }
+        self.run.part_of_path = Some((self.position(), end));
+        if let Some(position) = position {
+            self.start_at(&Start::Step(position.min(end)));
+        }
+    }
+
+    /// A remote was pressed backwards at the beginning of a script.
+    pub(super) fn back_in_plan(&mut self) -> bool {
+        let part = self.run.part_of_path;
+        part.is_some_and(|(first, _)| self.position() <= first) && self.step_before()
+    }
+
+    /// A remote was pressed outside of a lesson: returns to what was left, or goes on after the end of a script.
+    pub(super) fn continue_plan(&mut self) -> bool {
+        let plan = self.study.plan.clone();
+        let Some((step, plan)) = plan.as_ref().and_then(Plan::step).zip(plan) else {
+            return false;
+        };
+        if let Some((_, end)) = self.run.part_of_path {
+            if self.pending.is_some() || self.undo_all() {
+                return true;
+            }
+            let next = self.step_after().filter(|_| self.position() >= end);
             return next.is_some_and(|(next, _)| {
+                self.pending = Some(PendingStart::default());
                 self.follow(&next.path, Some(next.at));
                 true
             });

@@ -20,6 +20,8 @@ pub struct RunState {
     /// Why the Progress of followers changed.
     pub causes: Causes,
     pub comparison: Comparison,
+    /// The positions at which it begins and ends as a script of a path.
+    pub part_of_path: Option<(usize, usize)>,
     /// The positions at which → stops while a scenario is told, in order; empty before that.
     pub stops: Vec<usize>,
     /// Number of accepted proposals; numbers the next suggestion.
@@ -45,6 +47,7 @@ impl RunState {
             causes: Causes::default(),
             comparison: Comparison::default(),
             stops: Vec::new(),
+            part_of_path: None,
             proposals: 0,
             touched: false,
             is_given: false,

@@ -72,6 +72,13 @@ impl Store {
             self.view.presentation.presenting,
             thumbnail::rows(timeline.lab()).join(" ")
         );
+        let plan = match &self.study.lesson {
+            Some(lesson) => lesson.plan.as_ref(),
+            None => self.run.part_of_path.and(self.study.plan.as_ref()),
+        };
+        if let Some(plan) = plan {
+            let _ = writeln!(text, "path {} {}", plan.at, plan.path);
+        }
         if let Some(lesson) = &self.study.lesson {
             let _ = writeln!(
                 text,
@@ -80,9 +87,6 @@ impl Store {
                 lesson.place().name,
                 lesson.hints
             );
-            if let Some(plan) = &lesson.plan {
-                let _ = writeln!(text, "path {} {}", plan.at, plan.path);
-            }
             if let Some(files) = &lesson.own_files {
                 let texts = files.texts.iter().map(|(tag, text)| (&**tag, text));
                 for (name, file) in texts.chain([(files.kind.script(), &files.script)]) {
@@ -91,6 +95,9 @@ impl Store {
             }
             for (name, given, _) in lesson.answers() {
                 let _ = writeln!(text, "answer {name} {given}");
+            }
+            for name in &lesson.shown_answers {
+                let _ = writeln!(text, "shown {name}");
             }
             if let Some(reached) = &lesson.reached {
                 let link = reached.link.as_deref().unwrap_or_default();
@@ -126,17 +133,17 @@ impl Store {
         };
         let source = fetches.find(is_source);
         let pending = std::mem::take(&mut self.pending);
-        self.view.presentation.presenting = saved.value("presenting") == Some("true");
+        self.view.presentation.presenting |= saved.value("presenting") == Some("true");
+        let path = saved.value("path").and_then(|value| value.split_once(' '));
+        self.study.plan = path.and_then(|(at, path)| {
+            Some(Plan {
+                path: path.to_owned(),
+                at: at.parse().ok()?,
+                card: None,
+            })
+        });
         if let Some(lesson) = saved.value("lesson") {
             let pending = pending.unwrap_or_default();
-            let path = saved.value("path").and_then(|value| value.split_once(' '));
-            self.study.plan = path.and_then(|(at, path)| {
-                Some(Plan {
-                    path: path.to_owned(),
-                    at: at.parse().ok()?,
-                    card: None,
-                })
-            });
             self.pending = Some(super::PendingStart {
                 saved: Some(text.to_owned()),
                 ..pending
@@ -151,6 +158,11 @@ impl Store {
             return true;
         }
         let changed = saved.value("changed") == Some("true");
+        // The saved script lacks the remarks of its author.
+        if let Some(plan) = self.study.plan.clone().filter(|_| !changed) {
+            self.return_to_step(&plan.path, plan.at, saved.number("position").unwrap_or(0));
+            return true;
+        }
         if !self.restore(&saved) {
             return false;
         }
@@ -210,6 +222,9 @@ impl Store {
         for (name, given) in answers {
             lesson.take_answer(name, given);
         }
+        lesson
+            .shown_answers
+            .extend(saved.values("shown").map(str::to_owned));
         lesson.hints = saved.number("hints").unwrap_or(0);
         if let Some((inputs, link)) = saved.value("reached").and_then(|line| line.split_once(' ')) {
             lesson.reached = inputs.parse().ok().map(|inputs| Reached {

@@ -339,8 +339,9 @@ impl Store {
     }
 
     pub(super) fn replace_run(&mut self, setup: Setup, timeline: Timeline) -> bool {
-        // Nobody misses the run of the lesson before.
-        let was_touched = self.run.touched && self.study.lesson.is_none();
+        // Nobody misses the run of the lesson before, or of the step of a path.
+        let is_own = self.study.lesson.is_none() && self.run.part_of_path.is_none();
+        let was_touched = self.run.touched && is_own;
         self.switch_run(RunState::new(setup, timeline));
         if was_touched {
             let undo = ("notice.undo", Run::Undo.into());

@@ -2,6 +2,7 @@
 use super::words;
 use crate::i18n::{Locale, args};
 use crate::store::lesson::Lesson;
+use crate::store::setup::is_builtin;
 use crate::store::{Store, catalogue};
 use course::lesson::Kind;
 pub use course::lesson::{Block, Inline};
@@ -229,7 +230,17 @@ fn exam(locale: Locale, lesson: &Lesson, text: &Text) -> Option<ExamVm> {
 /// The label of the next card, or of the next lesson.
 fn next(store: &Store, lesson: &Lesson) -> String {
     let locale = store.view.prefs.locale;
-    let title = |what: &str| catalogue::title(what, locale).unwrap_or(what).to_owned();
+    let title = |what: &str| {
+        let file = what
+            .trim_end_matches('/')
+            .rsplit('/')
+            .next()
+            .unwrap_or(what);
+        match file.trim_end_matches(".raft") {
+            id if is_builtin(id) => store.text(&format!("scenario.{id}")),
+            name => catalogue::title(name, locale).unwrap_or(name).to_owned(),
+        }
+    };
     let after = match store.step_after() {
         _ if !lesson.is_last() => None,
         Some((_, step)) => Some(title(&step.what)),

@@ -36,6 +36,7 @@ impl Store {
             (true, None, _) => self.play_to_card(lesson.at + 1),
             (false, Some(_), _) => self.show_card(lesson.at),
             (false, None, Some(before)) => self.show_card(before),
+            (false, None, None) if lesson.plan.is_some() => self.step_before(),
             // Before the first card comes the previous lesson, if this one followed it.
             (false, None, None) => self.history.is_after_lesson() && self.undo(),
         }

@@ -11,9 +11,12 @@ fn file(name: &str) -> String {
     read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))
 }
 
-/// Does what the browser does with a fetched lesson.
+/// Does what the browser does with a fetched lesson or scenario.
 fn fetch(store: &mut Store, effects: Vec<Effect>) {
     for effect in effects {
+        if let Effect::FetchSource(address) = &effect {
+            store.reduce(Run::ScriptLoaded(file(&format!("sim/{address}")), true));
+        }
         if let Effect::FetchLesson(id, _) = effect {
             store.reduce(Study::Start(Box::new(Files {
                 is_built_in: true,
@@ -33,18 +36,32 @@ fn opened(options: &[(&str, &str)]) -> Store {
     store
 }
 
+/// In a script, the position.
 fn card(store: &Store) -> String {
-    let lesson = store.study.lesson.as_ref().expect("a lesson is open");
+    let Some(lesson) = &store.study.lesson else {
+        return store.position().to_string();
+    };
     format!("{}/{}", &lesson.id[..2], lesson.place().name)
+}
+
+fn press(store: &mut Store, forward: bool) -> String {
+    let effects = store.reduce(Time::Remote(forward));
+    fetch(store, effects);
+    card(store)
+}
+
+fn reloaded(store: &Store, options: &[(&str, &str)]) -> Store {
+    let mut again = Store::opened_with(options).resuming(Default::default(), store.to_resume());
+    let effects = again.take_effects();
+    fetch(&mut again, effects);
+    again
 }
 
 /// Presses the key of a remote, and returns the cards that it shows.
 fn remote(store: &mut Store, times: usize) -> Vec<String> {
     let mut cards = Vec::new();
     for _ in 0..times {
-        let effects = store.reduce(Time::Remote(true));
-        fetch(store, effects);
-        cards.push(card(store));
+        cards.push(press(store, true));
     }
     cards.dedup();
     cards
@@ -149,4 +166,37 @@ fn a_learner_goes_on_where_the_path_was_left() {
     fetch(&mut reloaded, effects);
     let next = reloaded.step_after().expect("the path goes on").1;
     assert_eq!(next.what, "04-the-life-of-an-entry");
+}
+
+#[test]
+fn a_script_of_a_path_is_told_whole_despite_questions_and_reloads() {
+    for id in ["lease-read", "figure-7", "two-leaders"] {
+        let path = format!("01:start,one-log,scenarios/{id}.raft,02:start");
+        let options = [("path", &*path), ("present", "")];
+        let plan = remote(&mut opened(&options), 600);
+        assert!(plan.len() > 20, "{id}: {plan:?}");
+        assert_eq!(plan[plan.len() - 1], "02/start");
+
+        let mut store = opened(&options);
+        remote(&mut store, 2);
+        assert_eq!(press(&mut store, false), "01/one-log");
+        remote(&mut store, 5);
+        let mut store = reloaded(&store, &options);
+        store.reduce(cluster::input::Input::AddNode);
+        store.repeat(9, Time::Step);
+        assert_eq!(remote(&mut store, 600), plan[5..], "{id}");
+        let mut store = reloaded(&store, &options);
+        assert_eq!(press(&mut store, false), plan[plan.len() - 2]);
+    }
+}
+
+#[test]
+fn a_reload_presents_again_and_a_shown_answer_stays_one() {
+    let options = [("path", "01:whose-log"), ("present", "")];
+    let mut store = opened(&options);
+    press(&mut store, true);
+    store.reduce(View::Present);
+    let store = reloaded(&store, &options);
+    assert!(store.view.presentation.presenting);
+    assert!(store.study.lesson.is_some_and(|lesson| lesson.was_shown()));
 }

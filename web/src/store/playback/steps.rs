@@ -199,7 +199,7 @@ impl Store {
             (Some(_), true) => self.advance_lesson(),
             (Some(_), false) => self.take_answer_back() || self.change_card(false),
             (None, true) => self.continue_plan() || self.step_by_preference(),
-            (None, false) => self.back_by_preference(),
+            (None, false) => self.back_in_plan() || self.back_by_preference(),
         }
     }
 

@@ -15,7 +15,7 @@ impl Store {
         is_at_end && has_notes && run.timeline.lab().peek().is_none()
     }
 
-    pub(super) fn begin_telling(&mut self) -> bool {
+    pub(in crate::store) fn begin_telling(&mut self) -> bool {
         let first = self.run.setup.notes.first_command();
         self.run.stops = self.find_stops(first);
         self.seek(first)
