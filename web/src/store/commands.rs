@@ -176,7 +176,8 @@ impl Store {
         self.record_act(before);
         self.run.update_notes_until();
         self.view.notices.go_on();
-        if self.run.timeline.branches().len() > branches {
+        // In front of a class the notice would cover the logs.
+        if self.run.timeline.branches().len() > branches && !self.view.presentation.presenting {
             self.notify("notice.forked", Vec::new());
         }
         self.show_position();

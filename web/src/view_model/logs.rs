@@ -61,7 +61,9 @@ pub fn of_moment(moment: &Moment, size: Size) -> LogsVm {
         (_, true) => (100, 200),
         _ => (100, 140),
     };
-    let wanted = columns::end(moment).max(MIN_COLUMNS) as i32 * frame::MAX_COLUMN;
+    // The back row needs large letters more than room for entries to come.
+    let spare = if moment.presenting { 2 } else { 0 };
+    let wanted = columns::end(moment).max(MIN_COLUMNS - spare) as i32 * frame::MAX_COLUMN;
     let frame = Frame::new(size, count, moment.is_deep(), wanted, zooms);
     let columns = Columns::choose(moment, frame.width, frame.widths(letters));
     let frame = frame.for_columns(columns.cell);
