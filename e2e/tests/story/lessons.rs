@@ -152,7 +152,7 @@ async fn a_challenge_can_be_solved_by_keyboard_and_its_link_opens_the_run() -> R
     begin_challenge(&glass, "01-two-leaders").await?;
     glass.keys("Escape 2 x").await?;
     glass
-        .until(|view| view.text("inputs").starts_with("1 inputs so far"))
+        .until(|view| view.text("inputs").starts_with("Inputs so far: 1;"))
         .await?;
     glass
         .keys_until("]", |view| view.has("goal-reached"))

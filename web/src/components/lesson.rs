@@ -228,7 +228,8 @@ fn inline(word: &Inline) -> Html {
     match word {
         Inline::Text(text) => html! { { text.clone() } },
         Inline::Emphasis(text) => html! { <em>{ text.clone() }</em> },
-        Inline::Strong(text) => html! { <strong>{ text.clone() }</strong> },
+        // Spans do not nest: code within it is only strong.
+        Inline::Strong(text) => html! { <strong>{ text.replace('`', "") }</strong> },
         Inline::Code(text) => html! { <code>{ text.clone() }</code> },
         Inline::Link { text, to } => {
             html! { <a href={to.clone()} target="_blank" rel="noreferrer">{ text.clone() }</a> }
