@@ -22,6 +22,8 @@ class Source {
   read(bytes) {
     const part = new FileReaderSync().readAsArrayBuffer(this.#file.slice(this.#at, this.#at + bytes.length));
     bytes.set(new Uint8Array(part));
+    // Chromium keeps a hidden copy of each part until it next collects garbage. Memory that is never touched costs nothing, and makes it do so sooner.
+    new ArrayBuffer(32 << 20);
     this.#at += part.byteLength;
     return part.byteLength;
   }
