@@ -93,6 +93,8 @@ pub struct Playback {
     /// The shown virtual time. While playing it lies between two steps.
     pub display_ms: f64,
     pub reduced_motion: bool,
+    /// The position that was sought last, unless time has moved since. Nothing flies to get there.
+    pub sought: Option<usize>,
     /// What bigger steps look for; `None`: whatever changes the story.
     pub event_filter: Option<Kind>,
     target: Option<Target>,
@@ -118,6 +120,10 @@ impl Store {
     pub(super) fn reduce_time(&mut self, time: Time) -> bool {
         let exponent = self.playback.speed.exponent();
         self.view.notices.go_on();
+        self.playback.sought = match time {
+            Time::Seek(position) => Some(position),
+            _ => None,
+        };
         match time {
             Time::Elapsed(ms) => self.elapsed(ms),
             Time::TogglePlay => self.toggle_play(),

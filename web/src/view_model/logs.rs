@@ -34,6 +34,7 @@ impl Tempo {
     pub fn of(store: &Store) -> Self {
         let flight_ms = match store.pace() {
             _ if store.playback.reduced_motion => 0.0,
+            None if store.playback.sought == Some(store.position()) => 0.0,
             None => FLIGHT_MS,
             Some(pace) => FLIGHT_MS.min(FLIGHT_VIRTUAL_MS / pace),
         };

@@ -109,3 +109,14 @@ fn dots_count_the_disks_until_the_entry_is_committed() {
     }
     assert_eq!(seen, [Some((0, 2)), Some((1, 2)), None]);
 }
+
+#[test]
+fn messages_fly_after_a_step_but_not_after_a_seek() {
+    use crate::action::Time;
+    let mut store = Store::fresh();
+    store.playback.reduced_motion = false;
+    for (time, flies) in [(Time::Seek(20), false), (Time::Step, true)] {
+        store.reduce(time);
+        assert_eq!(Tempo::of(&store).flight_ms > 0, flies);
+    }
+}
