@@ -357,8 +357,10 @@ impl Store {
         }
         // Numbers of messages and stages fit only the run that the script was written for.
         let names_seed = |line: &str| line.starts_with("cluster ") && line.contains(" seed=");
+        // Nor does a step of a path depend on the one before it.
+        let is_step = self.pending.as_ref().is_some_and(|it| it.is_script_of_path);
         let mut setup = Setup {
-            uses_script_seed: text.lines().any(names_seed),
+            uses_script_seed: is_step || text.lines().any(names_seed),
             source: Source::Own(text),
             ..self.run.setup.clone()
         };
