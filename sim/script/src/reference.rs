@@ -2,7 +2,6 @@
 use super::commands::GROUPS;
 use super::predicate::{FIELDS, FUNCTIONS, Param};
 use super::table::{Arg, Row};
-use super::{ACTION_LIMIT, CONDITION_LIMIT, ERROR_LIMIT, INPUT_LIMIT, MARK_LIMIT};
 use cluster::{invariants, rule};
 use std::fmt::Write;
 
@@ -111,7 +110,7 @@ pub fn reference() -> String {
         let _ = writeln!(page, "| `{}` | {} |", invariant.name, invariant.claim);
     }
     page.push_str(PANICS);
-    limits(&mut page);
+    page.push_str("\n## Limits\n\nHow long a script and its run may be: [limits](limits.md).\n");
     page
 }
 
@@ -195,11 +194,4 @@ fn param_text(param: &Param) -> &'static str {
         Param::Request => "NUMBER",
         Param::Messages => "[from=NODES, to=NODES, type=TYPES]",
     }
-}
-
-fn limits(page: &mut String) {
-    let _ = write!(
-        page,
-        "\n## Limits\n\nA scenario has at most {INPUT_LIMIT} steps, {ACTION_LIMIT} of them other than the passing of time, and {MARK_LIMIT} marks, a condition at most {CONDITION_LIMIT} bytes and 64 levels of parentheses. At most {ERROR_LIMIT}\nerrors of a file are reported, the first of each line.\n"
-    );
 }
