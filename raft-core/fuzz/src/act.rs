@@ -210,7 +210,6 @@ impl Node {
     pub(crate) fn check(&mut self) {
         let raft = self.raw.raft();
         let log = raft.log();
-        assert!(log.applied() <= log.applying().max(log.applied()));
         assert!(log.applied() <= log.committed() && log.committed() <= log.last_index());
         assert!(
             self.committed <= log.committed(),
