@@ -75,21 +75,31 @@ impl Cluster {
         let best = able().filter(|member| keeps(member) == most);
         let best: Vec<String> = best.map(|member| member.name.clone()).collect();
         let [en, zh] = list(&best, "or");
+        let [all, every] = match self.members.iter().any(|member| self.is_removed(member)) {
+            true => ["all that were not removed", "启动所有未被移除的成员"],
+            false => ["them all", "全部启动"],
+        };
         let mut text = [
             format!(
-                "If most of the members still start, start them all: they agree by themselves. To recover from a single one, keep {en}."
+                "If most of the members still start, start {all}: they agree by themselves. To recover from a single one, keep {en}."
             ),
             format!(
-                "如果多数成员还能启动，就全部启动：它们会自行达成一致。若只能从一个成员恢复，请保留 {zh}。"
+                "如果多数成员还能启动，就{every}：它们会自行达成一致。若只能从一个成员恢复，请保留 {zh}。"
             ),
         ];
         if self.committed().is_some_and(|committed| committed > most.0) {
             let from = most.0 + 1;
+            let newest = *self.newest().first()?;
+            let texts = (from..).map_while(|index| self.entry(newest, index));
+            let first = texts.map(|(_, text)| text).find(|text| !text.is_empty());
+            let [en, zh] = first.map_or_else(Words::default, |text| {
+                [format!(" (first: {text})"), format!("（首先是 {text}）")]
+            });
             text[0] += &format!(
-                " With --force-new-cluster it may lose the entries from {from} on, as it does not know whether they were committed: look afterwards, and write again what is missing."
+                " With --force-new-cluster it may lose the entries from {from} on{en}, although clients may have been told that they are done: copy its whole folder first, look afterwards, and write again what is missing."
             );
             text[1] += &format!(
-                "使用 --force-new-cluster 时，它可能丢失从 {from} 起的条目，因为它不知道这些条目是否已提交：请事后检查，并重新写入缺少的内容。"
+                "使用 --force-new-cluster 时，它可能丢失从 {from} 起的条目{zh}，尽管客户端可能已得到成功的答复：请先复制整个目录，事后检查，并重新写入缺少的内容。"
             );
         }
         Some(text)

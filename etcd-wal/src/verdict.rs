@@ -28,6 +28,11 @@ impl Cluster {
         [config.voters, config.learners].concat()
     }
 
+    pub(crate) fn is_removed(&self, member: &Member) -> bool {
+        let belong = self.belong();
+        !belong.is_empty() && !belong.contains(&member.id) && !self.has_fork()
+    }
+
     /// Voters and learners whose folders are missing.
     pub fn absent(&self) -> Vec<NodeId> {
         let mut absent = self.belong();
@@ -207,10 +212,7 @@ impl Cluster {
         notes.extend(self.open_tail());
         let mut absent: Vec<String> = self.absent().into_iter().map(|id| self.name(id)).collect();
         absent.sort_unstable();
-        let belong = self.belong();
-        let removed = self.members.iter().filter(|member| {
-            !belong.is_empty() && !belong.contains(&member.id) && !self.has_fork()
-        });
+        let removed = self.members.iter().filter(|member| self.is_removed(member));
         let removed: Vec<_> = removed.collect();
         if !removed.is_empty() {
             let [en, zh] = names(&removed);

@@ -126,6 +126,7 @@ fn changed_members_are_known_by_name() {
             .any(|note| note == "m1 was removed from the cluster: do not start it again."),
         "{notes:?}"
     );
+    assert!(notes.concat().contains("start all that were not removed"));
     assert!(
         notes[0].starts_with("The last two entries of m3 were not committed"),
         "{notes:?}"
@@ -195,7 +196,7 @@ fn a_restored_member_does_not_belong_to_the_old_ones() {
 #[test]
 fn what_a_forced_new_cluster_costs_is_named() {
     let notes = notes(&read(&files("learner")));
-    let advice = "keep m3. With --force-new-cluster it may lose the entries from 17 on,";
+    let advice = "keep m3. With --force-new-cluster it may lose the entries from 17 on (first: put with=learner),";
     assert!(notes.contains(advice), "{notes}");
 }
 
