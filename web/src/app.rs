@@ -227,7 +227,7 @@ impl App {
         let changed = snapshot(&self.store) != before;
         self.keep_running(ctx);
         self.host_events.report(&self.store);
-        if !self.store.moving() {
+        if !self.store.moving() || self.store.playback.is_holding() {
             self.redraws.at_once(self.store.revision);
             return changed;
         }

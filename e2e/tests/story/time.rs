@@ -104,3 +104,27 @@ async fn an_entry_flies_to_its_place_and_back_in_time_nothing_moves() -> Result 
     page.expect("moved", moved).await?;
     glass.finish().await
 }
+
+#[tokio::test]
+async fn every_sentence_for_which_time_waits_is_drawn() -> Result {
+    let glass = Glass::open(Size::DESKTOP, "?speed=0.25").await?;
+    let page = &glass.page;
+    page.js(
+        "window.said = '';
+         const live = document.querySelector('[data-name=live]');
+         new MutationObserver(() => { said += live.textContent; }).observe(live, { subtree: true, childList: true, characterData: true })",
+    )
+    .await?;
+    glass.keys("p Space").await?;
+    page.until("said.includes('All quiet')").await?;
+    let said: String = page.read("return said").await?;
+    for news in [
+        "n3 sends x=1",
+        "x=1 is committed: it is on 2",
+        "n3 knows that x=1",
+        "x=1 is done",
+    ] {
+        assert!(said.contains(news), "{news}: {said}");
+    }
+    glass.finish().await
+}

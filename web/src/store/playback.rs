@@ -105,6 +105,11 @@ pub struct Playback {
 }
 
 impl Playback {
+    /// Whether time waits for a new sentence to be read.
+    pub fn is_holding(&self) -> bool {
+        self.target.is_none() && self.held.1 > 0.0
+    }
+
     /// Paused at a time.
     pub fn at(now_ms: u64, options: &Options, reduced_motion: bool) -> Self {
         Playback {
@@ -174,7 +179,7 @@ impl Store {
         if self.playback.playing {
             match self.playback.target {
                 Some(target) => self.play_span(target, ms),
-                None if self.playback.held.1 > 0.0 => {
+                None if self.playback.is_holding() => {
                     self.playback.held.1 -= ms;
                     false
                 }
