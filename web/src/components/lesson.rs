@@ -58,14 +58,12 @@ pub fn LessonCard(props: &CardProps) -> Html {
                     <p data-name="exam"><strong>{ exam.count.clone() }</strong></p>
                     <ul>{ for exam.wrong.iter().map(|(title, taught)| html! { <li>{ title.clone() }{ " → " }{ inline(taught) }</li> }) }</ul>
                 }
-                if !vm.left_out.is_empty() {
+                if !vm.left_out.is_empty() || vm.sources.is_some() {
                     <details class="left-out">
-                        <summary>{ props.text("lesson.left_out") }</summary>
+                        <summary>{ props.text(if vm.left_out.is_empty() { "lesson.to_read" } else { "lesson.left_out" }) }</summary>
                         { blocks(&vm.left_out) }
                         { for vm.sources.iter().map(|sources| html! { <p class="note">{ sources.clone() }</p> }) }
                     </details>
-                } else if let Some(sources) = &vm.sources {
-                    <p class="note">{ sources.clone() }</p>
                 }
             </div>
             <div class="card-ways">
