@@ -92,7 +92,7 @@ pub(super) fn lane(moment: &Moment, node: &NodeView, columns: &Columns, frame: &
             .collect(),
         rails: rails(moment, node, columns),
         dots: dots::dots(moment, node, columns),
-        waiting: waiting(moment, node, columns),
+        waiting: waiting(moment, node, columns).filter(|(x, width, ..)| x + width <= frame.width),
         belief: beliefs::belief(moment, node, columns, frame),
         rejection: outcome::rejection(moment, node, columns),
         search: outcome::search(moment, node, columns),
