@@ -69,12 +69,15 @@ fn number(name: &str, default: u64) -> u64 {
     value.unwrap_or(default)
 }
 
+/// Seeds of what is rare: two entries with one id, a commit without a majority, a write that is overtaken, a gap in a log.
+const RARE: [u64; 4] = [1_496, 3_563, 3_587, 12_365];
+
 /// `RUNS`, `FROM` and `WILD=1` choose others.
 #[test]
 fn sentences_of_random_runs_are_true() {
     let (from, runs) = (number("FROM", 0), number("RUNS", 60));
     let mut found = Found::default();
-    for seed in from..from + runs {
+    for seed in (from..from + runs).chain(RARE) {
         let wild = number("WILD", seed % 2) == 1;
         let depth = Depth::ALL[(seed % 4 / 2) as usize];
         let (config, inputs) = runs::inputs(seed, wild, 1_500);

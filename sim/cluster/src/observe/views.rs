@@ -101,10 +101,16 @@ fn readable_end<S: Storage>(log: &RaftLog<S>) -> Index {
 fn entries<S: Storage>(log: &RaftLog<S>, range: RangeInclusive<Index>) -> Vec<Entry> {
     let first = (*range.start()).max(log.first_index());
     let end = readable_end(log).min(range.end().saturating_add(1));
-    if first >= end {
-        return Vec::new();
-    }
-    log.slice(first, end, NO_LIMIT).unwrap_or_default()
+    let part = |first, end| match first < end {
+        true => log.slice(first, end, NO_LIMIT).unwrap_or_default(),
+        false => Vec::new(),
+    };
+    // Without `truncate-only-on-conflict`, a late asynchronous write can leave a gap between the two parts.
+    let offset = log.unstable().offset();
+    let stored_end = log.storage().last_index().map_or(0, |last| last + 1);
+    let mut entries = part(first, end.min(offset).min(stored_end));
+    entries.extend(part(first.max(offset), end));
+    entries
 }
 
 /// The view of a running node, as far as its raft shows it; the caller fills in the rest.
