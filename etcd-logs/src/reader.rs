@@ -158,7 +158,8 @@ impl Reader {
         // The beginning of a file shows how its lines end: with a carriage return alone on old Macs.
         if self.collector.place.line == 0 {
             let mut returns = memchr_iter(b'\r', bytes);
-            self.has_bare_returns = !bytes.contains(&b'\n') && returns.nth(2).is_some();
+            self.has_bare_returns =
+                !bytes.trim_ascii_end().contains(&b'\n') && returns.nth(2).is_some();
         }
         let line_end = if self.has_bare_returns { b'\r' } else { b'\n' };
         for end in memchr_iter(line_end, bytes) {

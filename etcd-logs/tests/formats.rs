@@ -87,10 +87,10 @@ fn reads_xz() {
 
 #[test]
 fn reads_the_line_ends_of_any_system() {
-    for end in ["\r\n", "\r"] {
+    for (end, last) in [("\r\n", ""), ("\r", ""), ("\r", "\n")] {
         let mut files = logs();
         for (_, text) in &mut files {
-            *text = text.replace('\n', end);
+            *text = text.replace('\n', end) + last;
         }
         assert_eq!(story(&files), story(&logs()), "{end:?}");
     }
