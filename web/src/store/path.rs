@@ -162,8 +162,12 @@ impl Store {
             Some(lesson) => lesson.plan.as_ref(),
             None => self.study.plan.as_ref(),
         }?;
+        // A step that could not be opened has shown no card, and is passed over.
+        let failed = self.study.plan.as_ref().filter(|tried| {
+            tried.path == plan.path && tried.card.is_none() && self.pending.is_none()
+        });
         let next = Plan {
-            at: plan.at + 1,
+            at: plan.at.max(failed.map_or(0, |tried| tried.at)) + 1,
             card: None,
             ..plan.clone()
         };

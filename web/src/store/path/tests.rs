@@ -200,3 +200,12 @@ fn a_reload_presents_again_and_a_shown_answer_stays_one() {
     assert!(store.view.presentation.presenting);
     assert!(store.study.lesson.is_some_and(|lesson| lesson.was_shown()));
 }
+
+#[test]
+fn a_step_that_is_missing_is_named_and_the_next_press_goes_on() {
+    let mut store = opened(&[("path", "01:start,nothing.raft,02:start")]);
+    store.reduce(Time::Remote(true));
+    store.reduce(Run::SourceMissing("nothing.raft".to_owned()));
+    assert_eq!(store.notice_keys(), ["notice.no_source"]);
+    assert_eq!(press(&mut store, true), "02/start");
+}
