@@ -267,7 +267,7 @@ impl Page {
             false => duration(leaderless, self.view.language),
         };
         let total = |value: &str, name: &str| format!("<div><dd>{value}</dd><dt>{name}</dt></div>");
-        // A line tells of the last leader, but none of its end.
+        // The logs name the last leader, but not when it stopped leading.
         let is_open = story.leaders.last().is_some_and(|lead| !lead.ended);
         let at_the_end = match (last, shutdown) {
             (Some(lead), _) => total(

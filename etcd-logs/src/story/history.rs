@@ -179,7 +179,7 @@ impl History {
         self.members[member].has_log
     }
 
-    /// Whether lines tell of processes of a member, and none of them runs at this time.
+    /// Whether the logs show processes of a member, and none of them is running at this time.
     pub fn is_down(&self, member: usize, at: Time) -> bool {
         !self.processes[member].is_empty() && self.process_at(member, at).is_none()
     }

@@ -194,7 +194,7 @@ impl Store {
         true
     }
 
-    /// The script of the current step has come. If nothing follows the moment at which it opens, it is told from its beginning.
+    /// Sets up the fetched script of the current step. One that opens at its end is replayed from its beginning.
     pub(super) fn begin_script(&mut self, position: Option<usize>) {
         let Some(step) = self.study.plan.as_ref().and_then(Plan::step) else {
             return;
