@@ -5,6 +5,7 @@
 //! Out of scope: running a cluster. Whatever runs one writes the records.
 #![forbid(unsafe_code)]
 
+mod fields;
 mod json;
 mod merge;
 mod objects;

@@ -1,7 +1,7 @@
 //! All nodes and messages of a trace at one moment, and how a record changes them.
 use super::flights::{Flights, Route};
 use super::node::Node;
-use crate::read::{payload, raft_entries};
+use crate::fields::{payload, raft_entries};
 use crate::{NodeAtStart, Record, What};
 use cluster::event::{
     Event, LogEvent, LossReason, MachineEvent, NetworkEvent, NodeEvent, TruncateReason, Was,
