@@ -57,20 +57,26 @@ fn what_earlier_releases_made_still_works() {
                 "cards.txt" => lines(&name, &read(&path), cards, &mut note),
                 "links.txt" => lines(&name, &read(&path), link, &mut note),
                 "results.txt" => lines(&name, &read(&path), result, &mut note),
+                "paths.txt" => lines(&name, &read(&path), path_cards, &mut note),
+                // The tests of the CLI compare these files.
+                "json" => {}
                 _ => {
                     for file in names(&path) {
                         let place = format!("{name}/{file}");
                         let path = path.join(&file);
                         let checked = match &*name {
-                            "scripts" | "traces" => script(&read(&path)),
-                            "runs" => run(&read(&path)),
-                            "lessons" => folder_of_lesson(&path).map(|()| None),
+                            "scripts" | "traces" => script(&read(&path)).and_then(|timeline| {
+                                expected.check(&place, |condition| holds(condition, &timeline))
+                            }),
+                            "runs" => run(&read(&path)).and_then(|store| {
+                                expected.check(&place, |state| shows(&store, state))
+                            }),
+                            "progress" => {
+                                expected.check(&place, |line| resumes_path(&read(&path), line))
+                            }
+                            "lessons" => folder_of_lesson(&path),
                             _ => Err("released/README.md does not know this folder".to_owned()),
                         };
-                        let checked = checked.and_then(|timeline| match timeline {
-                            Some(timeline) => expected.holds(&place, &timeline),
-                            None => Ok(()),
-                        });
                         note(place, checked);
                     }
                 }
@@ -89,12 +95,12 @@ impl Expected {
         lines.filter_map(move |(name, text)| (name == file).then_some(text.trim()))
     }
 
-    fn holds(&self, file: &str, timeline: &Timeline) -> Checked {
+    fn check(&self, file: &str, check: impl Fn(&str) -> Checked) -> Checked {
         let mut conditions = self.of(file).peekable();
         if conditions.peek().is_none() {
             return Err("expected.txt does not say what has to come out".to_owned());
         }
-        conditions.try_for_each(|condition| holds(condition, timeline))
+        conditions.try_for_each(check)
     }
 
     fn names_only_files_in(&self, folder: &Path) -> Checked {
@@ -149,7 +155,13 @@ fn lesson_files(id: &str, kind: Kind, folder: &Path) -> Files {
 
 /// Fetches the lesson that the page asked for.
 fn fetch(store: &mut Store) {
-    for effect in store.take_effects() {
+    let effects = store.take_effects();
+    fetch_lessons(store, effects);
+}
+
+/// Performs the effects that fetch a lesson, as the browser would.
+fn fetch_lessons(store: &mut Store, effects: Vec<Effect>) {
+    for effect in effects {
         if let Effect::FetchLesson(id, (parent, kind, _)) = effect {
             let files = lesson_files(id, kind, &root().join(parent).join(id));
             store.reduce(Study::Start(Box::new(files)));
@@ -159,12 +171,18 @@ fn fetch(store: &mut Store) {
 
 /// Opens the page with a query. Only a number that means another lesson today may be remarked on.
 fn open(query: &str) -> Result<Store, String> {
+    open_with_progress(query, LessonProgress::default())
+}
+
+/// Opens the page with a query, for a visitor with stored progress.
+fn open_with_progress(query: &str, progress: LessonProgress) -> Result<Store, String> {
     let words = query.trim_start_matches('?').split('&');
     let entries = words.map(|word| {
         let (name, value) = word.split_once('=').unwrap_or((word, ""));
         (name.to_owned(), value.replace('+', " "))
     });
-    let mut store = Store::new(Options::parse(entries), Prefs::default(), true);
+    let store = Store::new(Options::parse(entries), Prefs::default(), true);
+    let mut store = store.resuming(progress, None);
     fetch(&mut store);
     let notices = store.view.notices.list().iter();
     let mut complaints = notices.filter(|notice| notice.key != "notice.earlier_lesson");
@@ -176,13 +194,53 @@ fn open(query: &str) -> Result<Store, String> {
 
 /// A query opens the card of a lesson, `LESSON/CARD`, or a run in which a condition holds.
 fn address(query: &str, expected: &str) -> Checked {
-    let store = open(query)?;
-    let Some(lesson) = &store.study.lesson else {
+    shows(&open(query)?, expected)
+}
+
+/// Checks that the page shows `expected`: a card as `LESSON/CARD`, or a run in which a condition
+/// holds.
+fn shows(store: &Store, expected: &str) -> Checked {
+    if !expected.contains('/') {
         return holds(expected, &store.run.timeline);
-    };
+    }
+    let lesson = store.study.lesson.as_ref().ok_or("no lesson is open")?;
     let opened = format!("{}/{}", lesson.id, lesson.place().name);
-    let problem = format!("{query} opened {opened}, not {expected}");
-    require(opened == expected, problem)
+    require(opened == expected, format!("{opened} is not {expected}"))
+}
+
+/// Checks that a path still shows its cards in order. `expected` has a `LESSON/CARD,CARD,…` for
+/// each step. The path may have gained steps and cards.
+fn path_cards(query: &str, expected: &str) -> Checked {
+    let mut store = open(query)?;
+    let path = store.study.plan.clone().ok_or("no path is open")?.path;
+    let mut shown = Vec::new();
+    for step in 0..crate::store::path::steps(&path)?.len() {
+        let effects = store.reduce(Study::Follow(path.clone(), Some(step)));
+        fetch_lessons(&mut store, effects);
+        let lesson = store.study.lesson.as_ref().ok_or("a step does not open")?;
+        let names = lesson.places.iter().map(|card| &card.name);
+        shown.extend(names.map(|name| format!("{}/{name}", lesson.id)));
+    }
+    let mut shown = shown.into_iter();
+    for step in expected.split(' ') {
+        let (lesson, cards) = step.split_once('/').ok_or("expected LESSON/CARD")?;
+        for card in cards.split(',').map(|card| format!("{lesson}/{card}")) {
+            let is_shown = shown.any(|other| other == card);
+            require(is_shown, format!("{card} is missing or out of order"))?;
+        }
+    }
+    Ok(())
+}
+
+/// Checks that stored progress is kept in full and resumes a path. `expected` is the query of the
+/// path and the lesson that it opens.
+fn resumes_path(stored: &str, expected: &str) -> Checked {
+    let (query, expected) = expected.split_once(' ').ok_or("expected QUERY LESSON")?;
+    let progress = LessonProgress::parse(stored);
+    require(progress.write() == stored, "it is not kept".to_owned())?;
+    let store = open_with_progress(query, progress)?;
+    let opened = store.study.lesson.ok_or("no lesson is open")?.id;
+    require(opened == expected, format!("{opened} is not {expected}"))
 }
 
 /// A lesson has its cards, those with another name today as `THEN=TODAY`.
@@ -219,15 +277,15 @@ fn result(text: &str, inputs: &str) -> Checked {
     }
 }
 
-fn script(text: &str) -> Result<Option<Timeline>, String> {
+fn script(text: &str) -> Result<Timeline, String> {
     let run = script::play(text, &OpenOptions::default());
     let mut timeline = run.map_err(|errors| errors[0].to_string())?.timeline;
     while timeline.lab().recording().is_some() && timeline.step() {}
-    Ok(Some(timeline))
+    Ok(timeline)
 }
 
 /// A saved run goes on. That of a tab has the address of its page in front.
-fn run(text: &str) -> Result<Option<Timeline>, String> {
+fn run(text: &str) -> Result<Store, String> {
     let (address, rest) = text.split_once('\n').unwrap_or_default();
     let text = if address.contains("://") { rest } else { text };
     let mut store = Store::new(Options::default(), Prefs::default(), true);
@@ -235,7 +293,7 @@ fn run(text: &str) -> Result<Option<Timeline>, String> {
         return Err("it cannot be read".to_owned());
     }
     fetch(&mut store);
-    Ok(Some(store.run.timeline))
+    Ok(store)
 }
 
 fn folder_of_lesson(folder: &Path) -> Checked {

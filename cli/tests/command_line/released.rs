@@ -1,5 +1,6 @@
 //! What earlier releases made, and how they were called. `web/tests/released.rs` opens all of `released/`.
-use crate::support::{Folder, assert_like, exits};
+use crate::support::{Folder, assert_like, exits, project};
+use serde_json::Value;
 use std::fs;
 
 const RELEASED: &str = "released/5858931";
@@ -55,4 +56,41 @@ fn options_that_went_are_taken_and_explained() {
     let with_inputs = trace("--format jsonl --inputs");
     assert_eq!(with_inputs.out, trace("--format jsonl").out);
     assert_like(&with_inputs.err, "--inputs: …");
+}
+
+/// Asserts that `current` has every field of `released` with the same value. It may have more.
+fn assert_extends(current: &Value, released: &Value, path: &str) {
+    match (current, released) {
+        (Value::Object(current), Value::Object(released)) => {
+            for (name, value) in released {
+                let path = format!("{path}.{name}");
+                assert_extends(current.get(name).expect(&path), value, &path);
+            }
+        }
+        (Value::Array(current), Value::Array(released)) => {
+            assert_eq!(current.len(), released.len(), "{path}");
+            for (index, (current, released)) in current.iter().zip(released).enumerate() {
+                assert_extends(current, released, &format!("{path}[{index}]"));
+            }
+        }
+        _ => assert_eq!(current, released, "{path}"),
+    }
+}
+
+#[test]
+fn json_output_keeps_the_fields_and_values_of_every_release() {
+    let parse = |text: &str| serde_json::from_str::<Value>(text).expect("valid JSON");
+    let mut compared = 0;
+    let releases = fs::read_dir(project("released")).expect("released/ exists");
+    for release in releases.flatten().filter(|entry| entry.path().is_dir()) {
+        let release = Folder(release.path());
+        let expected = release.read("expected.txt");
+        let lines = expected.lines().filter_map(|line| line.split_once(' '));
+        for (file, command) in lines.filter(|(file, _)| file.starts_with("json/")) {
+            let current = parse(&exits(0, command).out);
+            assert_extends(&current, &parse(&release.read(file)), file);
+            compared += 1;
+        }
+    }
+    assert!(compared >= 6, "only {compared} files were compared");
 }
