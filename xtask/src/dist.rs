@@ -9,6 +9,7 @@ use anyhow::{Context, Result, bail};
 use base64::{Engine, prelude::BASE64_STANDARD};
 
 use crate::{
+    output_dir,
     page::{self, APP, Profile, files_in, root},
     process::{built, run},
 };
@@ -36,11 +37,11 @@ pub(crate) fn compile() -> Result<[PathBuf; 2]> {
 
 /// Builds the page from scratch, by default in `dist/`, and returns its folder.
 pub(crate) fn build(to: Option<PathBuf>) -> Result<PathBuf> {
-    let modules = compile()?;
     let folder = to.unwrap_or_else(|| root().join("dist"));
-    if folder.exists() {
-        fs::remove_dir_all(&folder)?;
-    }
+    // Report a wrong directory now, not after minutes of compiling.
+    output_dir::check(&folder)?;
+    let modules = compile()?;
+    output_dir::clear(&folder)?;
     for module in modules {
         page::bind(&module, &folder)?;
     }

@@ -6,6 +6,7 @@ mod browser;
 mod commands;
 mod dist;
 mod extras;
+mod output_dir;
 mod page;
 mod process;
 mod report;
@@ -19,7 +20,7 @@ const HELP: &str = "\
 cargo xtask serve [--port N]     the page at http://127.0.0.1:8080 (or port N), built again when a file changes
 cargo xtask test                 format, lints, native tests, scripts, and the stories in Chromium
 cargo xtask test --all           also Firefox and WebKit, the generators of the examples, documentation, packages, weight
-cargo xtask build [FOLDER]       the page as static files in dist/ or FOLDER, to put on any web server
+cargo xtask build [FOLDER]       the page as static files in dist/ or FOLDER, which must be empty or an earlier build
 cargo xtask single-file [PATH]   the page as one file that opens from a disk: dist/raftglass.html, or PATH
 cargo xtask conformance PATH...  runs etcd's test scripts (files or folders) and shows the first difference of each
 cargo xtask shots [MOMENT...]    pictures of the page at its named moments, at four sizes, in target/shots
