@@ -2,7 +2,7 @@
 use crate::finding::{Certainty, Finding, Value};
 use crate::story::Story;
 use crate::summary::{OTHERS, blank};
-use crate::words::words;
+use crate::words::{destructive_remedy, words};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Language {
@@ -44,12 +44,15 @@ impl Story {
             "[ **{member}** itself had no leader for another {alone}, and requests to it failed.]",
             "[**{member}** 自己另有 {alone}没有领导者，发给它的请求失败了。]",
         ];
+        let remedy = destructive_remedy(finding.kind)
+            .filter(|_| self.has_healthy_majority(finding))
+            .unwrap_or(words.remedy);
         Explanation {
             headline,
             why: fill(words.why) + &fill(alone),
             sure: self.sure(finding, language),
             unlike: fill(words.unlike),
-            remedy: fill(words.remedy),
+            remedy: fill(remedy),
         }
     }
 

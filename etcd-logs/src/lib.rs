@@ -10,6 +10,7 @@ mod event;
 mod explanation;
 mod finding;
 mod json;
+mod majority;
 mod message;
 mod prune;
 mod reader;

@@ -8,6 +8,7 @@ pub(crate) struct Words {
     pub headline: [&'static str; 2],
     pub why: [&'static str; 2],
     pub unlike: [&'static str; 2],
+    /// The default advice, which must never discard data. See [`destructive_remedy`].
     pub remedy: [&'static str; 2],
 }
 
@@ -61,7 +62,7 @@ words! {
         ["[{have} of {all} members ran; {needed} are needed.][At most {most} of {all} members ran; {needed} are needed.][Too few members run: {peers} cannot be reached.]", "[{all} 个成员中只有 {have} 个在运行，需要 {needed} 个。][{all} 个成员中最多只有 {most} 个在运行，需要 {needed} 个。][运行的成员太少：无法连接 {peers}。]"],
         ["Without a majority nobody can be elected, however often the rest try.[ There was none any more without **{member}**.]", "没有多数派就无法选出领导者，无论其余成员尝试多少次。[缺了 **{member}**，就不再有多数派。]"],
         ["A broken network: but then enough processes would run, and not hear each other.", "网络中断：但那样运行的进程足够多，只是彼此收不到消息。"],
-        ["Bring the members back. If they are gone for good, restore a snapshot, or start one member with `--force-new-cluster`. Add members one at a time, as learners.", "让成员恢复运行。如果它们无法恢复，就从快照恢复，或用 `--force-new-cluster` 启动一个成员。以后一次只添加一个成员，先作为学习者。"];
+        ["Bring the members back with their existing data directories. If they are gone for good, first back up every data directory that is left, and keep the originals unchanged. Then restore a snapshot into a new directory, or start one member with `--force-new-cluster` on a copy of its data directory. Either way, recent writes might be missing; `raftglass wal` shows which member to recover from. Add further members one at a time, as learners.", "让成员使用原有的数据目录恢复运行。如果它们无法恢复，先备份现存的每个数据目录，并保持原目录不变。然后把快照恢复到新目录，或在某个成员数据目录的副本上用 `--force-new-cluster` 启动它。两种方式都可能缺少最近的写入；`raftglass wal` 会指出应从哪个成员恢复。之后一次只添加一个成员，先作为学习者。"];
     NeverReachable:
         ["[**{asker}** has asked for votes {count} times. ]Nobody answers[: {peers}].", "[**{asker}** 已请求投票 {count} 次。]没有节点应答[：{peers}]。"],
         ["Too few members could be reached since the start.", "启动以来能连上的成员太少。"],
@@ -71,17 +72,17 @@ words! {
         ["**{member}** does not fit into this cluster.[ It belongs to cluster {theirs}, not to {ours}.][ It said: “{words}”.]", "**{member}** 与这个集群不符。[它属于集群 {theirs}，而不是 {ours}。][它写道：“{words}”。]"],
         ["It was started with the settings or the data of another cluster, or as a new member that the others already know. So it follows nobody.", "它启动时用了另一个集群的设置或数据，或者作为新成员启动，而其他成员早已认识它。因此它没有领导者可跟随。"],
         ["A broken network or a firewall: but here the connections work, and what they carry is refused.", "网络中断或防火墙：但这里连接是通的，被拒绝的是内容。"],
-        ["If it is on the list of members, run `member remove`. Then run `member add`, and start it with `--initial-cluster-state existing` and an empty data directory. Use one token for each cluster.", "如果它在成员列表中，先执行 `member remove`。再执行 `member add`，然后用 `--initial-cluster-state existing` 和空的数据目录启动它。每个集群使用各自的 token。"];
+        ["Keep its data directory and back up all of it: these logs do not show a healthy majority without this member, so it might hold the only copy of your data. Check that `--data-dir`, `--initial-cluster` and `--initial-cluster-token` belong to this cluster. Then get the other members running and analyze the current logs of all members.", "保留它的数据目录，并完整备份：这些日志没有表明其余成员构成健康的多数派，它保存的可能是唯一的一份数据。检查 `--data-dir`、`--initial-cluster` 和 `--initial-cluster-token` 是否属于这个集群。然后让其他成员恢复运行，再分析所有成员的最新日志。"];
     DamagedLog:
         ["**{member}** lost data that it had confirmed, and cannot go on[: “{words}”].[ It starts again and again, and ended {ends} times.]", "**{member}** 丢失了它确认过的数据，无法继续运行[：“{words}”]。[它反复启动，已退出 {ends} 次。]"],
         ["Raft counts on disks. Its log or its database is damaged, or shorter than what it had confirmed, so its process ends rather than go on.", "Raft 依赖磁盘。它的日志或数据库已损坏，或比它确认过的短，所以进程退出，不再继续。"],
         ["A process that was killed: but that one would start again without trouble.", "被强行终止：但那样的进程可以正常重启。"],
-        ["Remove the member, empty its data directory, and add it again. Never bring back an old copy of a data directory.", "移除该成员，清空数据目录，再重新添加。不要恢复旧的数据目录副本。"];
+        ["Keep its data directory and back up all of it: these logs do not show a healthy majority without this member, so it might hold the only copy of your data. If the cluster has other members, get them running and analyze the current logs of all members. If no healthy member is left, run `etcdutl snapshot restore` (`etcdctl` before etcd 3.5) to restore your latest snapshot into a new directory. Without a snapshot, use a copy of the file `member/snap/db` and add `--skip-hash-check`. Either way, recent writes might be missing.", "保留它的数据目录，并完整备份：这些日志没有表明其余成员构成健康的多数派，它保存的可能是唯一的一份数据。如果集群还有其他成员，先让它们恢复运行，再分析所有成员的最新日志。如果已没有健康的成员，用 `etcdutl snapshot restore`（etcd 3.5 之前用 `etcdctl`）把最新的快照恢复到新目录。没有快照时，改用 `member/snap/db` 文件的副本，并加上 `--skip-hash-check`。两种方式都可能缺少最近的写入。"];
     Removed:
         ["**{member}** was removed from the cluster.", "**{member}** 已被移出集群。"],
         ["A member that is removed ends by itself.[ It led, so the others elected **{next}**.]", "被移除的成员会自行退出。[它曾是领导者，其他节点随后选出了 **{next}**。]"],
         ["A member of another cluster: but the cluster ids are equal.", "别的集群的成员：但集群 ID 相同。"],
-        ["To bring it back, empty its data directory, run `member add`, and start it as a new member. Hand over before you remove a leader.", "要让它回来，先清空数据目录，执行 `member add`，再作为新成员启动。移除领导者之前先移交领导权。"];
+        ["Keep its data directory and back up all of it: these logs do not show a healthy majority without this member, so it might hold the only copy of your data. Before you add the member again, get the remaining members running and analyze their current logs. In future, transfer leadership before you remove a leader.", "保留它的数据目录，并完整备份：这些日志没有表明其余成员构成健康的多数派，它保存的可能是唯一的一份数据。重新添加该成员之前，先让其余成员恢复运行，并分析它们的最新日志。以后移除领导者之前，先转移领导权。"];
     NoLeaderYet:
         ["The members had just started.", "成员刚刚启动。"],
         ["[Only after {waited} enough of them ran. ]They wait for an election timeout before one of them stands.[ Then **{next}** was elected.]", "[过了 {waited} 才有足够的成员运行。]它们先等待一个选举超时，之后才有成员参选。[随后 **{next}** 当选。]"],
@@ -101,7 +102,7 @@ words! {
         ["The disk of **{member}** is full[: “{words}”].[ It starts again and again, and ended {ends} times.]", "**{member}** 的磁盘已满[：“{words}”]。[它反复启动，已退出 {ends} 次。]"],
         ["It cannot write, so its process ended.[ The others elected **{next}**.]", "它无法写入，进程因此退出。[其他节点选出了 **{next}**。]"],
         ["A database that reached its quota: but then etcd goes on running, and refuses writes.", "数据库达到配额：但那样 etcd 仍会运行，只是拒绝写入。"],
-        ["Free space on its disk, and start it again.", "释放磁盘空间，再重新启动它。"];
+        ["Enlarge its disk or move unrelated files off it, then start the member again. Keep every file in its data directory, including the WAL files.", "扩容它的磁盘，或移走无关的文件，再重新启动该成员。保留数据目录中的所有文件，包括 WAL 文件。"];
     OutOfMemory:
         ["The kernel killed **{member}**: out of memory.", "内存不足，内核终止了 **{member}**。"],
         ["The others noticed after an election timeout[ and elected **{next}**].", "其他节点过了一个选举超时才察觉[，选出了 **{next}**]。"],
@@ -111,12 +112,12 @@ words! {
         ["**{member}** was too far behind, and got a snapshot[ of {size}].", "**{member}** 落后太多，收到了一份快照[（{size}）]。"],
         ["What it needed was no longer in the leader's log. It has no part in decisions until it is back.", "它需要的条目已不在领导者的日志里。赶上之前，它不参与决定。"],
         ["A slow disk of its own: then its log says so, too.", "它自己的磁盘缓慢：那样它的日志也会说明。"],
-        ["Once is no harm. If it happens again and again, compact and defragment the database, or look at the link between them.", "偶尔一次没有关系。如果反复出现，就压缩数据库并整理碎片，或检查两者之间的网络。"];
+        ["A single snapshot is harmless. If it keeps happening, check the network between this member and the leader, and the size of the database.", "偶尔一次没有关系。如果反复出现，检查该成员与领导者之间的网络，以及数据库的大小。"];
     SpaceExceeded:
         ["The database is full: writes are refused.", "数据库已满：写入被拒绝。"],
         ["There is a leader. Etcd has reached the quota that was set for it.", "领导者仍在，但 etcd 达到了为它设置的配额。"],
         ["A full disk: but then the process would have ended.", "磁盘本身已满：但那样进程会退出。"],
-        ["Compact, defragment, then run `alarm disarm`. Raise `--quota-backend-bytes` if it needs more.", "先压缩并整理碎片，再执行 `alarm disarm`。需要更多空间时调大 `--quota-backend-bytes`。"];
+        ["Back up the database with `etcdctl snapshot save`. Then raise `--quota-backend-bytes`, defragment, and run `alarm disarm`. These logs do not show a healthy majority, so analyze the current logs of all members before you discard old revisions.", "先用 `etcdctl snapshot save` 备份数据库。然后调大 `--quota-backend-bytes`，整理碎片，再执行 `alarm disarm`。这些日志没有表明存在健康的多数派，因此丢弃旧版本之前，请先分析所有成员的最新日志。"];
     Certificates:
         ["Members refuse each other's certificates[: “{words}”]. [**{member}** had no leader {took}, while **{leader}** led the others.][**{lone}** lost contact {took}; its file cannot tell whether the others had a leader.]", "成员之间的证书被拒绝[：“{words}”]。[**{member}** 与领导者断开{took}，而其他成员一直由 **{leader}** 领导。][**{lone}** 失去联系{took}；它的日志无法说明其他成员当时是否有领导者。]"],
         ["Connections that stand go on. New ones fail, so it shows at the next restart.", "已有的连接继续工作，新的连接会失败，因此下次重启时才会显现。"],
@@ -166,10 +167,42 @@ words! {
         ["**{member}** ended by itself[: “{words}”].[ It starts again and again, and ended {ends} times.]", "**{member}** 自行退出[：“{words}”]。[它反复启动，已退出 {ends} 次。]"],
         ["That is the reason that it wrote itself.[ The others elected **{next}**.]", "这是它自己写下的原因。[其他成员选出了 **{next}**。]"],
         ["Nothing else: these are its last words.", "没有别的可能：这是它最后写下的内容。"],
-        ["Look for these words in etcd's issues, and run the latest patch release[: this was etcd {version}]. If they name the database or the log, remove the member, empty its data directory, and add it again.", "在 etcd 的 issue 中查找这段文字，并升级到最新的补丁版本[（当时是 etcd {version}）]。如果它提到数据库或日志，就移除该成员，清空数据目录，再重新添加。"];
+        ["Search etcd's issues for this message, and run the latest patch release[ (this was etcd {version})]. Keep its data directory and back up all of it: these logs do not show a healthy majority without this member, so it might hold the only copy of your data. If the cluster has other members, get them running and analyze the current logs of all members.", "在 etcd 的 issue 中搜索这条消息，并升级到最新的补丁版本[（当时是 etcd {version}）]。保留它的数据目录，并完整备份：这些日志没有表明其余成员构成健康的多数派，它保存的可能是唯一的一份数据。如果集群还有其他成员，先让它们恢复运行，再分析所有成员的最新日志。"];
     AllCrashed:
         ["All members ended without being asked.", "所有成员都意外终止。"],
         ["None of them wrote a last word[; it happened at some time in the {gap} before they started again].[ After they had started again, they elected **{next}**.]", "它们都没有留下说明[；事情发生在它们再次启动之前的 {gap}内]。[重新启动之后，它们选出了 **{next}**。]"],
         ["An orderly stop: then each of them would have written that it got a signal.", "正常停止：那样每个成员都会写下收到了信号。"],
         ["Look at what they share: power, a host, its memory, its storage. Put each member on a machine of its own.", "检查它们共用的部分：电源、主机、内存、存储。让每个成员运行在各自的机器上。"];
+}
+
+/// Returns the advice that discards data, for the kinds that have any. It replaces the default advice
+/// only if the logs show a healthy majority, and it must ask for a backup first.
+pub(crate) fn destructive_remedy(kind: Kind) -> Option<[&'static str; 2]> {
+    Some(match kind {
+        Kind::DamagedLog => [
+            "The other members form a healthy majority at the end of these logs. Confirm that they still do with `etcdctl endpoint health --cluster`, then back up the cluster with `etcdctl snapshot save` and copy this member's data directory to a safe place. Only then run `member remove` and `member add`, and start the member with `--initial-cluster-state existing` and an empty data directory. Never start a member of a running cluster from an old copy of its data directory.",
+            "在这些日志的末尾，其余成员构成健康的多数派。先用 `etcdctl endpoint health --cluster` 确认现在仍然如此，再用 `etcdctl snapshot save` 备份集群，并把该成员的数据目录复制到安全的位置。完成之后再执行 `member remove` 和 `member add`，并用 `--initial-cluster-state existing` 和空的数据目录启动该成员。不要用旧的数据目录副本启动运行中集群的成员。",
+        ],
+        Kind::Failed => [
+            "Search etcd's issues for this message, and run the latest patch release[ (this was etcd {version})]. If the message names the database or the WAL, you can replace the member. The other members form a healthy majority at the end of these logs. Confirm that they still do with `etcdctl endpoint health --cluster`, then back up the cluster with `etcdctl snapshot save` and copy this member's data directory to a safe place. Only then run `member remove` and `member add`, and start the member with `--initial-cluster-state existing` and an empty data directory.",
+            "在 etcd 的 issue 中搜索这条消息，并升级到最新的补丁版本[（当时是 etcd {version}）]。如果消息提到数据库或 WAL，可以替换该成员。在这些日志的末尾，其余成员构成健康的多数派。先用 `etcdctl endpoint health --cluster` 确认现在仍然如此，再用 `etcdctl snapshot save` 备份集群，并把该成员的数据目录复制到安全的位置。完成之后再执行 `member remove` 和 `member add`，并用 `--initial-cluster-state existing` 和空的数据目录启动该成员。",
+        ],
+        Kind::WrongCluster => [
+            "The other members form a healthy majority at the end of these logs. Confirm that they still do with `etcdctl endpoint health --cluster`, then back up the cluster with `etcdctl snapshot save` and copy this member's data directory to a safe place. Only then run `member remove` (if the member is listed) and `member add`, and start the member with `--initial-cluster-state existing` and an empty data directory. Give each cluster its own token.",
+            "在这些日志的末尾，其余成员构成健康的多数派。先用 `etcdctl endpoint health --cluster` 确认现在仍然如此，再用 `etcdctl snapshot save` 备份集群，并把该成员的数据目录复制到安全的位置。完成之后再执行 `member remove`（如果它在成员列表中）和 `member add`，并用 `--initial-cluster-state existing` 和空的数据目录启动该成员。每个集群使用各自的 token。",
+        ],
+        Kind::Removed => [
+            "If you still need this member and have not added it again, it must join as a new member. The other members form a healthy majority at the end of these logs. Confirm that they still do with `etcdctl endpoint health --cluster`, then back up the cluster with `etcdctl snapshot save` and copy this member's data directory to a safe place. Only then run `member add`, and start the member with `--initial-cluster-state existing` and an empty data directory. In future, transfer leadership before you remove a leader.",
+            "如果仍需要该成员且尚未重新添加，它必须作为新成员加入。在这些日志的末尾，其余成员构成健康的多数派。先用 `etcdctl endpoint health --cluster` 确认现在仍然如此，再用 `etcdctl snapshot save` 备份集群，并把该成员的数据目录复制到安全的位置。完成之后再执行 `member add`，并用 `--initial-cluster-state existing` 和空的数据目录启动该成员。以后移除领导者之前，先转移领导权。",
+        ],
+        Kind::FarBehind => [
+            "A single snapshot is harmless. If it keeps happening, check the network between this member and the leader. To shrink the database, back up the cluster with `etcdctl snapshot save`, then compact (which discards old revisions) and defragment.",
+            "偶尔一次没有关系。如果反复出现，检查该成员与领导者之间的网络。要缩小数据库，先用 `etcdctl snapshot save` 备份集群，再压缩（会丢弃旧版本）并整理碎片。",
+        ],
+        Kind::SpaceExceeded => [
+            "Back up the database with `etcdctl snapshot save`. Then compact (which discards old revisions), defragment, and run `alarm disarm`. Raise `--quota-backend-bytes` if the database needs more space.",
+            "先用 `etcdctl snapshot save` 备份数据库。然后压缩（会丢弃旧版本）、整理碎片，再执行 `alarm disarm`。需要更多空间时调大 `--quota-backend-bytes`。",
+        ],
+        _ => return None,
+    })
 }

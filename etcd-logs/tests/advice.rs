@@ -1,0 +1,271 @@
+//! Advice discards data only if the logs show a healthy majority, and only after a backup.
+mod support;
+
+use etcd_logs::{Finding, Kind, Language, Story};
+use support::{files, read, read_named, recording, recordings};
+
+/// The phrases that the tests look for in the advice of one language.
+struct Phrases {
+    language: Language,
+    /// Steps that delete data, remove a member or discard old revisions.
+    destructive: &'static [&'static str],
+    /// Steps that overwrite data unless they are applied to a copy or a new directory.
+    recovery: &'static [&'static str],
+    copy: &'static [&'static str],
+    backup: &'static str,
+}
+
+const PHRASES: [Phrases; 2] = [
+    Phrases {
+        language: Language::English,
+        destructive: &["empty", "member remove", "remove the member", "compact"],
+        recovery: &["restore", "--force-new-cluster"],
+        copy: &["a copy", "a new directory"],
+        backup: "back up",
+    },
+    Phrases {
+        language: Language::Chinese,
+        destructive: &["清空", "空的", "member remove", "移除该成员", "压缩"],
+        recovery: &["快照恢复", "restore", "--force-new-cluster"],
+        copy: &["副本", "新目录"],
+        backup: "备份",
+    },
+];
+
+const ALL_KINDS: [Kind; 30] = [
+    Kind::SlowDisk,
+    Kind::StoodStill,
+    Kind::Killed,
+    Kind::Stopped,
+    Kind::Network,
+    Kind::HandedOver,
+    Kind::DisruptiveMember,
+    Kind::QuorumLost,
+    Kind::NeverReachable,
+    Kind::WrongCluster,
+    Kind::DamagedLog,
+    Kind::Removed,
+    Kind::NoLeaderYet,
+    Kind::EverybodyStopped,
+    Kind::Unknown,
+    Kind::DiskFull,
+    Kind::OutOfMemory,
+    Kind::FarBehind,
+    Kind::SpaceExceeded,
+    Kind::Certificates,
+    Kind::Defragmented,
+    Kind::ClocksDiffer,
+    Kind::LateHeartbeats,
+    Kind::AllStoodStill,
+    Kind::LostContact,
+    Kind::Unheard,
+    Kind::Mute,
+    Kind::SlowWrites,
+    Kind::Failed,
+    Kind::AllCrashed,
+];
+
+const THREE_VOTERS: &str = "161 162 163";
+const STOP: &str = "received signal; shutting down";
+
+/// Returns a line in zap's JSON format, written this many seconds after 05:00:00.
+fn line(second: u32, level: &str, message: &str) -> String {
+    let time = format!("2026-03-04T05:{:02}:{:02}.000Z", second / 60, second % 60);
+    format!("{{\"level\":\"{level}\",\"ts\":\"{time}\",\"msg\":\"{message}\"}}\n")
+}
+
+/// Returns the start of a member's log, in which `a1` is elected. `voters` lists decimal ids.
+fn election(id: &str, voters: &str) -> String {
+    let role = if id == "a1" { "leader" } else { "follower" };
+    let messages = [
+        format!("{id} switched to configuration voters=({voters})"),
+        format!("{id} became {role} at term 2"),
+        format!("raft.node: {id} elected leader a1 at term 2"),
+    ];
+    messages.map(|text| line(1, "info", &text)).concat()
+}
+
+/// Returns the log of a member that is still running at second 30.
+fn healthy(id: &str, voters: &str) -> String {
+    election(id, voters) + &line(30, "info", "saved snapshot")
+}
+
+/// Returns the log of a member that exits at second 20 because its WAL is damaged.
+fn damaged(id: &str, voters: &str) -> String {
+    election(id, voters) + &line(20, "fatal", "walpb: crc mismatch")
+}
+
+/// Returns the log of a cluster's only member, which is stopped and then fails to start twice.
+fn damaged_single_member() -> String {
+    let failed_start = |second| {
+        line(second, "info", "starting an etcd server")
+            + &line(second, "fatal", "walpb: crc mismatch")
+    };
+    election("a1", "161") + &line(10, "info", STOP) + &failed_start(20) + &failed_start(25)
+}
+
+fn analyze(logs: &[String]) -> Story {
+    let names = (1..).map(|number| format!("m{number}.log"));
+    read_named(names.zip(logs)).story()
+}
+
+/// Returns the logs of a cluster of three in which only `a3` is damaged.
+fn healthy_majority() -> [String; 3] {
+    [
+        healthy("a1", THREE_VOTERS),
+        healthy("a2", THREE_VOTERS),
+        damaged("a3", THREE_VOTERS),
+    ]
+}
+
+fn find(story: &Story, kind: Kind) -> &Finding {
+    let finding = story.findings.iter().find(|finding| finding.kind == kind);
+    finding.unwrap_or_else(|| panic!("no {kind:?} in {:?}", story.findings))
+}
+
+/// Returns whether the advice for a finding is destructive. Also asserts that both languages
+/// agree, that a backup precedes every risky step, and that a recovery works on a copy.
+fn is_destructive(story: &Story, finding: &Finding) -> bool {
+    let [english, chinese] = PHRASES.map(|phrases| {
+        let advice = story.say(finding, phrases.language).remedy.to_lowercase();
+        let first = |any: &[&str]| any.iter().filter_map(|phrase| advice.find(phrase)).min();
+        let (destructive, recovery) = (first(phrases.destructive), first(phrases.recovery));
+        for step in destructive.into_iter().chain(recovery) {
+            let has_backup = advice[..step].contains(phrases.backup);
+            assert!(has_backup, "a backup must come first: {advice}");
+        }
+        let uses_copy = recovery.is_none() || first(phrases.copy).is_some();
+        assert!(uses_copy, "a recovery must work on a copy: {advice}");
+        destructive.is_some()
+    });
+    assert_eq!(english, chinese, "the languages differ: {finding:?}");
+    english
+}
+
+/// Asserts that no advice is destructive, and that the damaged member's data is to be backed up.
+#[track_caller]
+fn assert_keeps_data(story: &Story) {
+    for finding in &story.findings {
+        assert!(!is_destructive(story, finding), "{finding:?}");
+    }
+    for phrases in PHRASES {
+        let explanation = story.say(find(story, Kind::DamagedLog), phrases.language);
+        let advice = explanation.remedy.to_lowercase();
+        assert!(advice.contains(phrases.backup), "{advice}");
+    }
+}
+
+#[test]
+fn keeps_the_data_of_a_single_member_cluster() {
+    assert_keeps_data(&analyze(&[damaged_single_member()]));
+}
+
+#[test]
+fn replaces_a_member_after_a_backup_if_a_majority_is_healthy() {
+    let story = analyze(&healthy_majority());
+    assert!(is_destructive(&story, find(&story, Kind::DamagedLog)));
+    let story = read(&recording("founded-anew")).story();
+    assert!(is_destructive(&story, find(&story, Kind::WrongCluster)));
+}
+
+#[test]
+fn keeps_the_data_if_logs_of_the_majority_are_missing() {
+    let [a1, _, a3] = healthy_majority();
+    assert_keeps_data(&analyze(std::slice::from_ref(&a3)));
+    assert_keeps_data(&analyze(&[a1, a3]));
+}
+
+#[test]
+fn keeps_the_data_if_another_member_is_unhealthy() {
+    let stops = line(31, "info", STOP);
+    let follows_while_stopping =
+        stops.clone() + &line(32, "info", "raft.node: a2 elected leader a1 at term 3");
+    for end in [
+        stops,
+        follows_while_stopping,
+        line(31, "fatal", "walpb: crc mismatch"),
+        line(31, "info", "raft.node: a2 lost leader a1 at term 2"),
+    ] {
+        let [a1, a2, a3] = healthy_majority();
+        assert_keeps_data(&analyze(&[a1, a2 + &end, a3]));
+    }
+}
+
+#[test]
+fn keeps_the_data_if_the_healthy_members_are_a_minority() {
+    for voters in ["161 162 163 164", "161 162 163 164 165"] {
+        let (a1, a2) = (healthy("a1", voters), healthy("a2", voters));
+        assert_keeps_data(&analyze(&[a1, a2, damaged("a3", voters)]));
+    }
+}
+
+#[test]
+fn does_not_count_a_learner_towards_the_majority() {
+    let [a1, _, a3] = healthy_majority();
+    assert_keeps_data(&analyze(&[a1, healthy("a4", THREE_VOTERS), a3]));
+}
+
+#[test]
+fn keeps_the_data_if_the_cluster_size_is_unknown() {
+    let logs = healthy_majority().map(|log| log.replace("switched to", "ignored"));
+    assert_keeps_data(&analyze(&logs));
+}
+
+#[test]
+fn keeps_the_data_if_the_other_logs_end_too_early() {
+    let [a1, a2, a3] = healthy_majority();
+    let ends_before_the_failure = election("a2", THREE_VOTERS);
+    assert_keeps_data(&analyze(&[a1.clone(), ends_before_the_failure, a3.clone()]));
+    let fails_again_much_later = a3 + &line(600, "fatal", "walpb: crc mismatch");
+    assert_keeps_data(&analyze(&[a1, a2, fails_again_much_later]));
+}
+
+#[test]
+fn keeps_the_data_if_the_whole_cluster_has_stopped() {
+    assert_keeps_data(&read(&recording("bad-database")).story());
+}
+
+#[test]
+fn no_kind_of_finding_discards_data_without_a_majority_and_a_backup() {
+    let healthy = analyze(&healthy_majority());
+    let single = analyze(&[damaged_single_member()]);
+    let mut destructive_kinds = Vec::new();
+    for kind in ALL_KINDS {
+        let with_kind = |story: &Story| Finding {
+            kind,
+            ..find(story, Kind::DamagedLog).clone()
+        };
+        if is_destructive(&healthy, &with_kind(&healthy)) {
+            destructive_kinds.push(kind);
+        }
+        assert!(!is_destructive(&single, &with_kind(&single)), "{kind:?}");
+        let unattributed = Finding {
+            member: None,
+            values: Vec::new(),
+            ..with_kind(&healthy)
+        };
+        assert!(!is_destructive(&Story::default(), &unattributed));
+        // A full database concerns the whole cluster, so that finding never names a member.
+        let is_cluster_wide = kind == Kind::SpaceExceeded;
+        assert_eq!(is_destructive(&healthy, &unattributed), is_cluster_wide);
+    }
+    let expected = [
+        Kind::WrongCluster,
+        Kind::DamagedLog,
+        Kind::Removed,
+        Kind::FarBehind,
+        Kind::SpaceExceeded,
+        Kind::Failed,
+    ];
+    assert_eq!(destructive_kinds, expected);
+}
+
+#[test]
+fn a_single_log_of_a_recording_never_leads_to_destructive_advice() {
+    for file in recordings().iter().flat_map(|directory| files(directory)) {
+        let story = read(std::slice::from_ref(&file)).story();
+        for finding in &story.findings {
+            assert!(!is_destructive(&story, finding), "{file:?}: {finding:?}");
+        }
+    }
+}
