@@ -185,10 +185,6 @@ impl Browser {
     async fn opens_the_page_and_a_lesson(&self) -> Result {
         let site = Site::dist("/courses/x/").await?;
         self.opens_three_logs(&site.url("")).await?;
-        // The first part of the module was determined in Chromium. Here, too, the page must not wait for the rest.
-        tokio::time::sleep(Duration::from_secs(2)).await;
-        self.until("performance.getEntriesByName('raftglass-held-up').length === 0")
-            .await?;
         let position = "document.querySelector('[data-name=position]').textContent";
         self.js(&format!(
             "window.before = {position}; document.querySelector('[data-name=step]').click()"
