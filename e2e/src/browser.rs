@@ -1,4 +1,5 @@
-//! Starts browsers. A story leaves its browser to the next one, because starting one takes longer than most stories.
+//! A pool of browser processes. Tests reuse browsers, because starting a browser takes longer than
+//! most tests.
 
 use std::{
     env,
@@ -10,9 +11,9 @@ use std::{
 
 use crate::{Error, Result};
 
-/// Runs the browser with a profile that is deleted afterwards. `--remote-debugging-pipe` makes it end when the pipe closes, and so
-/// with the process of the tests at the latest.
-const START: &str = r#"
+/// A shell script that runs the browser with a temporary profile. `--remote-debugging-pipe` makes
+/// the browser exit when the pipe closes, so it never outlives the test process.
+const START_SCRIPT: &str = r#"
 profile=$(mktemp -d)
 "$0" "$@" --user-data-dir="$profile" --remote-debugging-port=0 --remote-debugging-pipe about:blank 3<&0 4>/dev/null
 rm -rf "$profile""#;
@@ -28,10 +29,10 @@ const FLAGS: [&str; 8] = [
     "--force-color-profile=srgb",
 ];
 
-/// The browsers of finished stories.
+/// The browsers that finished tests have released.
 static IDLE: Mutex<Vec<Browser>> = Mutex::new(Vec::new());
 
-/// A running browser. Dropping it closes its pipe, which ends it.
+/// A running browser. Dropping it closes the pipe, which makes the browser exit.
 #[derive(Debug)]
 pub(crate) struct Browser {
     /// Host and port to which a driver connects.
@@ -40,28 +41,28 @@ pub(crate) struct Browser {
 }
 
 impl Browser {
-    /// One that is idle, or a new one.
-    pub(crate) fn take() -> Result<Self> {
+    /// Returns an idle browser, or starts one if there is none.
+    pub(crate) fn acquire() -> Result<Self> {
         let idle = idle().pop();
         idle.map_or_else(Self::start, Ok)
     }
 
-    /// Leaves it to the next story.
-    pub(crate) fn give_back(self) {
+    /// Returns this browser to the pool for the next test.
+    pub(crate) fn release(self) {
         idle().push(self);
     }
 
     fn start() -> Result<Self> {
         let program = env::var("CHROME").unwrap_or_else(|_| "chromium".to_owned());
         let mut process = Command::new("sh")
-            .args(["-c", START, &program])
+            .args(["-c", START_SCRIPT, &program])
             .args(FLAGS)
             .stdin(Stdio::piped())
             .stdout(Stdio::null())
             .stderr(Stdio::piped())
             .spawn()
             .map_err(Error::io("sh"))?;
-        let mut output = BufReader::new(process.stderr.take().expect("it is piped"));
+        let mut output = BufReader::new(process.stderr.take().expect("the stream is piped"));
         let mut lines = output.by_ref().lines().map_while(io::Result::ok);
         let address = lines.find_map(|line| address_in(&line));
         // A full pipe would block the browser.
@@ -78,7 +79,7 @@ fn idle() -> MutexGuard<'static, Vec<Browser>> {
     IDLE.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// The address in `DevTools listening on ws://127.0.0.1:41235/devtools/browser/…`.
+/// Extracts host and port from `DevTools listening on ws://127.0.0.1:41235/devtools/browser/…`.
 fn address_in(line: &str) -> Option<String> {
     let (_, rest) = line.split_once("listening on ws://")?;
     rest.split('/').next().map(str::to_owned)

@@ -9,15 +9,15 @@ use tokio::{
 
 use crate::{Error, Result};
 
-/// A chromedriver on a free port, which ends when dropped.
+/// A chromedriver process on a free port. Dropping it kills the process.
 #[derive(Debug)]
 pub(crate) struct Chromedriver {
     port: u16,
     _process: Child,
 }
 
-/// Number of attempts to start it. It picks a port that is free for one IP version and then needs it for the other one too,
-/// where another program may have taken it.
+/// The number of attempts to start chromedriver. It picks a port that is free for one IP version
+/// and then also binds it for the other version, where another program might be using it.
 const ATTEMPTS: usize = 3;
 
 impl Chromedriver {
@@ -34,7 +34,8 @@ impl Chromedriver {
                 .kill_on_drop(true)
                 .spawn()
                 .map_err(|reason| fail(reason.to_string()))?;
-            let mut lines = BufReader::new(process.stdout.take().expect("it is piped")).lines();
+            let mut lines =
+                BufReader::new(process.stdout.take().expect("the stream is piped")).lines();
             output.clear();
             while let Ok(Some(line)) = lines.next_line().await {
                 if let Some(port) = port_in(&line) {
@@ -49,7 +50,7 @@ impl Chromedriver {
             }
         }
         let output = output.join("; ");
-        Err(fail(format!("it ended before it listened: {output}")))
+        Err(fail(format!("it exited before it was listening: {output}")))
     }
 
     pub(crate) fn url(&self) -> String {
@@ -57,7 +58,7 @@ impl Chromedriver {
     }
 }
 
-/// The port in `ChromeDriver was started successfully on port 41235.`
+/// Extracts the port from `ChromeDriver was started successfully on port 41235.`
 fn port_in(line: &str) -> Option<u16> {
     let (_, rest) = line.split_once("successfully on port ")?;
     rest.trim_end_matches('.').parse().ok()

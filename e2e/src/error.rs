@@ -4,13 +4,14 @@ use std::{fmt, io};
 
 use thirtyfour::error::WebDriverError;
 
+/// The result of a browser test or of one of its steps.
 pub type Result<T = ()> = std::result::Result<T, Error>;
 
 /// An error of a test. `Debug` is the same as `Display`, because failed tests print the former.
 pub struct Error(pub String);
 
 impl Error {
-    /// Adds the file or address to an I/O error.
+    /// Returns a function that prefixes an I/O error with the file or address it concerns.
     pub fn io(what: impl fmt::Display) -> impl FnOnce(io::Error) -> Self {
         move |error| Self(format!("{what}: {error}"))
     }
@@ -30,9 +31,9 @@ impl fmt::Debug for Error {
 
 impl std::error::Error for Error {}
 
-/// A command failed: no such element, an exception in a script, a lost session.
+/// Converts a failed WebDriver command, such as a missing element or an exception in a script.
 impl From<WebDriverError> for Error {
     fn from(error: WebDriverError) -> Self {
-        Self(format!("the browser refused: {error}"))
+        Self(format!("the WebDriver command failed: {error}"))
     }
 }

@@ -4,8 +4,8 @@ use thirtyfour::Key;
 
 use crate::{Error, Result};
 
-/// The code points that WebDriver uses for keys that are held together, in the order in which they are pressed. A single character
-/// stands for its key; the space bar is `Space`.
+/// Parses a key combination into WebDriver's code points, in the order in which the keys are
+/// pressed. A single character names its own key. The space bar is `Space`.
 pub(crate) fn chord(word: &str) -> Result<Vec<char>> {
     let expected = "expected a character or a name such as Enter, Tab, ArrowLeft, Shift+Tab";
     let unknown = || Error(format!("unknown key {word:?}: {expected}"));

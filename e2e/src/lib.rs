@@ -1,7 +1,8 @@
-//! The harness of the end-to-end tests: drives a headless Chromium with the built page through chromedriver, by `thirtyfour`.
+//! The harness of the browser tests. It drives the built web app in headless Chromium, through
+//! chromedriver and `thirtyfour`.
 //!
 //! ```no_run
-//! # async fn story() -> e2e::Result<()> {
+//! # async fn example() -> e2e::Result<()> {
 //! use e2e::{Page, Site, Size};
 //! let site = Site::dist("/courses/x/").await?;
 //! let page = Page::open(Size::DESKTOP).await?;
@@ -13,13 +14,15 @@
 //! # }
 //! ```
 //!
-//! `dist/` must have been built (`cargo xtask build`); `cargo xtask test` does that before it runs the tests. chromedriver and
-//! the browser are the ones on PATH, or those named by the environment variables `CHROMEDRIVER` and `CHROME`.
+//! The tests need `dist/`, which `cargo xtask test` builds first. The environment variables
+//! `CHROME` and `CHROMEDRIVER` select the browser and its driver; by default both are found on
+//! PATH.
 
 #![forbid(unsafe_code)]
 
 mod browser;
 mod chromedriver;
+mod compat;
 mod error;
 mod keys;
 mod page;
@@ -30,14 +33,17 @@ mod size;
 
 pub mod moments;
 
-/// Every n-th item, beginning with the first. All of them if `RAFTGLASS_ALL` is set, as by `cargo xtask test --all`.
-pub fn some_of<T: Clone>(list: &[T], n: usize) -> Vec<T> {
+/// Returns every `n`-th item, starting with the first. Returns all items if `RAFTGLASS_ALL` is set,
+/// as it is by `cargo xtask test --all`.
+pub fn sample<T: Clone>(list: &[T], n: usize) -> Vec<T> {
     let n = std::env::var_os("RAFTGLASS_ALL").map_or(n, |_| 1);
     list.iter().step_by(n).cloned().collect()
 }
 
+#[allow(deprecated)]
+pub use compat::{app, some_of};
 pub use error::{Error, Result};
 pub use page::Page;
-pub use site::{CSP, Site, app, copy_dist, dist_dir, single_file_url, workspace};
+pub use site::{CSP, Site, app_dir_name, copy_dist, dist_dir, single_file_url, workspace};
 pub use size::Size;
 pub use thirtyfour;

@@ -1,13 +1,14 @@
-//! Twelve named moments of the page, for screenshots, and for checks of accessibility and layout.
+//! Twelve named states of the web app, used for screenshots and for accessibility and layout
+//! checks.
 
 use crate::{Page, Result, Site};
 
-/// A state of the page, and the way to reach it.
+/// A state of the web app and the keys that lead to it.
 #[derive(Clone, Copy, Debug)]
 pub struct Moment {
-    /// Its name, for files.
+    /// The name used on the command line and in file names.
     pub name: &'static str,
-    /// The scenario and its options.
+    /// The URL query that selects the scenario and its options.
     pub query: &'static str,
     /// Keys to press first.
     pub first: &'static str,
@@ -22,20 +23,21 @@ pub struct Moment {
 /// Maximum number of times that [`Moment::step`] is pressed.
 pub const MAX_STEPS: usize = 150;
 
-const ANY: &str = "document.querySelectorAll('.lane').length > 0";
+const LOGS_ARE_SHOWN: &str = "document.querySelectorAll('.lane').length > 0";
 
-/// The page as it opens.
-const OPENED: Moment = Moment {
+/// The state right after the page opens.
+const OPENING: Moment = Moment {
     name: "opening",
     query: "nodes=3",
     first: "",
     step: "",
-    condition: ANY,
+    condition: LOGS_ARE_SHOWN,
     last: "",
 };
 
+/// All moments, in the order of their screenshots.
 pub const ALL: [Moment; 12] = [
-    OPENED,
+    OPENING,
     Moment {
         name: "election",
         query: "scenario=election",
@@ -50,14 +52,14 @@ pub const ALL: [Moment; 12] = [
         first: "p",
         step: "ArrowRight",
         condition: "document.querySelector('.cell--unstable')",
-        ..OPENED
+        ..OPENING
     },
     Moment {
         name: "figure-7-probing",
         query: "scenario=figure-7&depth=etcd",
         step: "]",
         condition: "document.querySelector('.search')",
-        ..OPENED
+        ..OPENING
     },
     Moment {
         name: "full-window",
@@ -65,14 +67,14 @@ pub const ALL: [Moment; 12] = [
         first: "Home Home",
         step: "ArrowRight",
         condition: "document.querySelector('.cell--unstable')",
-        ..OPENED
+        ..OPENING
     },
     Moment {
         name: "figure-8",
         query: "scenario=figure-8",
         step: "[",
         condition: "document.querySelector('.lane.is-down')",
-        ..OPENED
+        ..OPENING
     },
     Moment {
         name: "snapshot",
@@ -80,7 +82,7 @@ pub const ALL: [Moment; 12] = [
         first: "Home Home",
         step: "]",
         condition: "document.querySelector('.lane .snapshot')",
-        ..OPENED
+        ..OPENING
     },
     Moment {
         name: "divided-network",
@@ -88,20 +90,20 @@ pub const ALL: [Moment; 12] = [
         step: "[",
         condition: "document.querySelector('.logs__cut')",
         last: "n",
-        ..OPENED
+        ..OPENING
     },
     Moment {
         name: "joint-consensus",
         query: "scenario=membership",
         step: "[",
         condition: "/majorities|两个多数派/.test(document.querySelector('[data-name=headline]')?.textContent)",
-        ..OPENED
+        ..OPENING
     },
     Moment {
         name: "requests",
         query: "scenario=stale-read",
         last: "q",
-        ..OPENED
+        ..OPENING
     },
     Moment {
         name: "space-time",
@@ -109,25 +111,22 @@ pub const ALL: [Moment; 12] = [
         first: "p ArrowRight ArrowRight ArrowRight ArrowRight ArrowRight ArrowRight [ [ 2 c ArrowRight ArrowRight ArrowRight z",
         condition: "document.querySelector('.track')",
         last: ">",
-        ..OPENED
+        ..OPENING
     },
     Moment {
         name: "settings",
         query: "nodes=5",
         last: "s",
-        ..OPENED
+        ..OPENING
     },
 ];
 
 impl Moment {
-    /// Opens the page at this moment.
-    ///
-    /// # Errors
-    /// Errors of the browser; also if the moment is not reached.
+    /// Fails on a browser error, or if the moment is not reached.
     pub async fn visit(&self, page: &Page, site: &Site, options: &str) -> Result {
         page.visit(&site.url(&format!("?{}{options}", self.query)))
             .await?;
-        page.until(ANY).await?;
+        page.until(LOGS_ARE_SHOWN).await?;
         page.keys(self.first).await?;
         let holds = format!("return !!({})", self.condition);
         for _ in 0..MAX_STEPS {
@@ -141,12 +140,14 @@ impl Moment {
     }
 }
 
+/// The values of the `theme` option that the checks cover.
 pub const THEMES: [&str; 3] = ["light", "dark", "projector"];
+/// The values of the `locale` option that the checks cover.
 pub const LOCALES: [&str; 2] = ["en", "zh"];
 
-/// Finds texts that are cut off, and elements that are wider than their pane or the page. Texts with an ellipsis and scrolling
-/// code are fine.
-const CUT_OFF: &str = "
+/// A script that finds clipped text, and elements that are wider than their pane or the page. It
+/// allows text with an ellipsis and code that scrolls.
+const FIND_CLIPPED: &str = "
   const found = [];
   const root = document.querySelector('.raftglass');
   if (root.scrollWidth > innerWidth + 1) found.push(`the page is ${root.scrollWidth} wide`);
@@ -162,10 +163,10 @@ const CUT_OFF: &str = "
   }
   return found;";
 
-/// Visits a moment, and returns its problems of accessibility and layout.
+/// Opens the page at a moment and returns its accessibility and layout problems.
 ///
 /// # Errors
-/// Errors of the browser; also if the moment is not reached.
+/// Fails on a browser error, or if the moment is not reached.
 pub async fn problems(
     page: &Page,
     site: &Site,
@@ -173,7 +174,7 @@ pub async fn problems(
     options: &str,
 ) -> Result<Vec<String>> {
     moment.visit(page, site, options).await?;
-    let cut: Vec<String> = page.read(CUT_OFF).await?;
+    let cut: Vec<String> = page.read(FIND_CLIPPED).await?;
     let found = page.axe().await?.into_iter().chain(cut);
     Ok(found
         .map(|problem| format!("{}{options}: {problem}", moment.name))

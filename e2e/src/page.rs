@@ -19,7 +19,7 @@ use crate::{Error, Result, Size, browser::Browser, chromedriver::Chromedriver, w
 const TIMEOUT: Duration = Duration::from_secs(20);
 const POLL: Duration = Duration::from_millis(25);
 
-/// A browser window. Dropping it ends the browser; [`Page::finish`] also checks the console.
+/// A browser window. End a test with [`Page::finish`], which also checks the console.
 #[derive(Debug)]
 pub struct Page {
     driver: WebDriver,
@@ -31,7 +31,7 @@ impl Page {
     /// Opens an empty page of the given size.
     pub async fn open(size: Size) -> Result<Self> {
         let chromedriver = Chromedriver::start().await?;
-        let browser = Browser::take()?;
+        let browser = Browser::acquire()?;
         let driver = WebDriver::new(chromedriver.url(), capabilities(&browser)?).await?;
         let page = Self {
             driver,
@@ -42,14 +42,14 @@ impl Page {
         Ok(page)
     }
 
-    /// Opens a URL at the main size, and waits for the load event.
-    pub async fn at(url: &str) -> Result<Self> {
+    /// Opens a URL at the desktop size and waits for the load event.
+    pub async fn open_url(url: &str) -> Result<Self> {
         let page = Self::open(Size::DESKTOP).await?;
         page.goto(url).await?;
         Ok(page)
     }
 
-    /// The WebDriver session, for everything that this type does not cover.
+    /// Returns the WebDriver session, for operations that this type does not wrap.
     pub fn driver(&self) -> &WebDriver {
         &self.driver
     }
@@ -59,7 +59,7 @@ impl Page {
         Ok(self.driver.goto(url).await?)
     }
 
-    /// Opens a URL and waits until the application has rendered, be it an error.
+    /// Opens a URL and waits until the app has rendered its content or an error.
     pub async fn visit(&self, url: &str) -> Result {
         self.goto(url).await?;
         // Ignore the loading screen: keys pressed there would be lost.
@@ -71,6 +71,7 @@ impl Page {
             .map(drop)
     }
 
+    /// Sets the viewport size and switches touch emulation on or off.
     pub async fn resize(&self, size: Size) -> Result {
         let metrics = json!({ "width": size.width, "height": size.height, "deviceScaleFactor": 1, "mobile": size.touch });
         self.emulate("setDeviceMetricsOverride", metrics).await?;
@@ -78,14 +79,14 @@ impl Page {
         self.emulate("setTouchEmulationEnabled", touch).await
     }
 
-    /// Sends a command of the domain `Emulation` of the Chrome DevTools protocol.
+    /// Sends a command of the `Emulation` domain of the Chrome DevTools protocol.
     pub async fn emulate(&self, command: &str, params: Value) -> Result {
         self.cdp(&format!("Emulation.{command}"), params).await?;
         Ok(())
     }
 
-    /// Emulates media features such as `("prefers-color-scheme", "dark")`, `("prefers-reduced-motion", "reduce")`,
-    /// `("forced-colors", "active")`. Replaces those set before.
+    /// Emulates media features such as `("prefers-color-scheme", "dark")`. Replaces the features
+    /// that were set before.
     pub async fn emulate_media(&self, features: &[(&str, &str)]) -> Result {
         let features: Vec<Value> = features
             .iter()
@@ -102,14 +103,14 @@ impl Page {
         self.emulate("setUserAgentOverride", languages).await
     }
 
-    /// Runs a script before those of every page that is opened from now on.
-    pub async fn run_first(&self, source: &str) -> Result {
+    /// Registers a script that runs before the scripts of every page opened from now on.
+    pub async fn add_init_script(&self, source: &str) -> Result {
         let command = "Page.addScriptToEvaluateOnNewDocument";
         self.cdp(command, json!({ "source": source })).await?;
         Ok(())
     }
 
-    /// Lets requests fail whose URL matches a pattern with `*`.
+    /// Blocks requests whose URL matches `pattern`, in which `*` is a wildcard.
     pub async fn block(&self, pattern: &str) -> Result {
         self.cdp("Network.enable", json!({})).await?;
         let urls = json!({ "urls": [pattern] });
@@ -121,14 +122,15 @@ impl Page {
         self.read(body).await
     }
 
-    /// As [`Page::js`], for a value of a known type.
+    /// Runs the body of an async JavaScript function and deserializes its value.
     pub async fn read<T: DeserializeOwned>(&self, body: &str) -> Result<T> {
         let wrapped = format!("return (async () => {{ {body}\n }})()");
         Ok(self.driver.execute(wrapped, Vec::new()).await?.convert()?)
     }
 
-    /// Reads a property or calls a method of the first element that matches: `value`, `focus()`.
-    pub async fn of(&self, css: &str, member: &str) -> Result<Value> {
+    /// Reads a property or calls a method, such as `value` or `focus()`, on the first element that
+    /// matches `css`.
+    pub async fn eval_on(&self, css: &str, member: &str) -> Result<Value> {
         self.js(&format!("return document.querySelector({css:?}).{member}"))
             .await
     }
@@ -147,37 +149,39 @@ impl Page {
 
     /// Waits until a JavaScript expression is truthy, and returns its value.
     pub async fn until(&self, condition: &str) -> Result<Value> {
-        let look = async || self.js(&format!("return ({condition})")).await;
-        self.wait_for(condition, look, is_truthy).await
+        let poll = async || self.js(&format!("return ({condition})")).await;
+        self.wait_for(condition, poll, is_truthy).await
     }
 
-    /// Waits until an element matches.
-    pub async fn shows(&self, css: &str) -> Result {
-        self.says(css, "").await
+    /// Waits until an element matches `css`.
+    pub async fn wait_for_element(&self, css: &str) -> Result {
+        self.wait_for_text(css, "").await
     }
 
-    /// Waits until the first element that matches contains these words.
-    pub async fn says(&self, css: &str, words: &str) -> Result {
-        let says = format!("document.querySelector({css:?})?.textContent.includes({words:?})");
-        self.until(&says).await.map(drop)
+    /// Waits until the first element that matches `css` contains `text`.
+    pub async fn wait_for_text(&self, css: &str, text: &str) -> Result {
+        let wait_for_text =
+            format!("document.querySelector({css:?})?.textContent.includes({text:?})");
+        self.until(&wait_for_text).await.map(drop)
     }
 
-    /// Waits until the logs of so many nodes are drawn.
-    pub async fn shows_lanes(&self, count: usize) -> Result {
+    /// Waits until the diagram shows the logs of `count` nodes.
+    pub async fn wait_for_lanes(&self, count: usize) -> Result {
         let drawn = format!("document.querySelectorAll('.lane').length === {count}");
         self.until(&drawn).await.map(drop)
     }
 
-    /// Looks again and again until what is seen meets a condition, and returns it.
+    /// Calls `poll` until its value satisfies `holds`, and returns that value. After a timeout,
+    /// fails with a screenshot and the description in `condition`.
     pub async fn wait_for<T: Debug>(
         &self,
         condition: &str,
-        look: impl AsyncFn() -> Result<T>,
+        poll: impl AsyncFn() -> Result<T>,
         holds: impl Fn(&T) -> bool,
     ) -> Result<T> {
         let start = Instant::now();
         loop {
-            let seen = look().await?;
+            let seen = poll().await?;
             if holds(&seen) {
                 return Ok(seen);
             }
@@ -186,7 +190,7 @@ impl Page {
                 let mut text =
                     format!("not true within {TIMEOUT:?}: {condition} (last value: {seen:?})");
                 if let Ok(picture) = self.screenshot(&name).await {
-                    text += &format!("; picture: {}", picture.display());
+                    text += &format!("; screenshot: {}", picture.display());
                 }
                 return Err(Error(text));
             }
@@ -194,21 +198,22 @@ impl Page {
         }
     }
 
-    /// The first element that matches a CSS selector.
+    /// Returns the first element that matches a CSS selector.
     pub async fn find(&self, css: &str) -> Result<WebElement> {
         Ok(self.driver.find(By::Css(css)).await?)
     }
 
+    /// Returns the number of elements that match a CSS selector.
     pub async fn count(&self, css: &str) -> Result<usize> {
         Ok(self.driver.find_all(By::Css(css)).await?.len())
     }
 
-    /// The visible text of the first element that matches.
+    /// Returns the visible text of the first element that matches.
     pub async fn text(&self, css: &str) -> Result<String> {
         Ok(self.find(css).await?.text().await?)
     }
 
-    /// The visible texts of all elements that match, in document order.
+    /// Returns the visible text of every element that matches, in document order.
     pub async fn texts(&self, css: &str) -> Result<Vec<String>> {
         let mut texts = Vec::new();
         for element in self.driver.find_all(By::Css(css)).await? {
@@ -217,7 +222,8 @@ impl Page {
         Ok(texts)
     }
 
-    /// An attribute of the first element that matches; `None` if it has no such attribute.
+    /// Returns an attribute of the first element that matches, or `None` if the attribute is
+    /// absent.
     pub async fn attr(&self, css: &str, name: &str) -> Result<Option<String>> {
         Ok(self.find(css).await?.attr(name).await?)
     }
@@ -229,10 +235,10 @@ impl Page {
         Ok(path)
     }
 
-    /// Takes a screenshot, and creates the folder if necessary.
+    /// Saves a screenshot at `path`, creating its directory if necessary.
     pub async fn screenshot_to(&self, path: &std::path::Path) -> Result {
-        if let Some(folder) = path.parent() {
-            std::fs::create_dir_all(folder).map_err(Error::io(folder.display()))?;
+        if let Some(dir) = path.parent() {
+            std::fs::create_dir_all(dir).map_err(Error::io(dir.display()))?;
         }
         Ok(self.driver.screenshot(path).await?)
     }
@@ -244,8 +250,9 @@ impl Page {
         console
     }
 
-    /// Closes the page without checking the console, for tests that cause errors. The next story gets the browser with one empty
-    /// window and no data. Each site has its own port, and so its own data; only files share theirs.
+    /// Closes the page without checking the console, for tests that provoke errors. The next test
+    /// gets the browser with one empty window. Only the storage of `file://` needs clearing,
+    /// because every site has its own port and therefore its own storage.
     pub async fn close(mut self) -> Result {
         let old = self.driver.windows().await?;
         let empty = self.driver.new_tab().await?;
@@ -258,25 +265,25 @@ impl Page {
         self.cdp("Storage.clearDataForOrigin", files).await?;
         self.driver.clone().quit().await?;
         if let Some(browser) = self.browser.take() {
-            browser.give_back();
+            browser.release();
         }
         Ok(())
     }
 }
 
 impl Drop for Page {
-    /// A failed test leaves its session open, and closing it properly would take a minute.
+    /// Abandons the session of a failed test, because closing it properly would take a minute.
     fn drop(&mut self) {
         let _ = self.driver.clone().leak();
     }
 }
 
 fn capabilities(browser: &Browser) -> Result<ChromeCapabilities> {
-    let mut wanted = ChromeCapabilities::new();
-    wanted.set_logging_prefs("browser", LoggingPrefsLogLevel::All)?;
-    wanted.set_logging_prefs("performance", LoggingPrefsLogLevel::All)?;
-    wanted.add_experimental_option("debuggerAddress", &browser.address)?;
-    Ok(wanted)
+    let mut capabilities = ChromeCapabilities::new();
+    capabilities.set_logging_prefs("browser", LoggingPrefsLogLevel::All)?;
+    capabilities.set_logging_prefs("performance", LoggingPrefsLogLevel::All)?;
+    capabilities.add_experimental_option("debuggerAddress", &browser.address)?;
+    Ok(capabilities)
 }
 
 fn is_truthy(value: &Value) -> bool {

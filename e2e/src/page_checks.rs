@@ -9,13 +9,14 @@ const RUN_AXE: &str = "const found = await axe.run(document, { resultTypes: ['vi
     return found.violations.map(v => `${v.id}: ${v.help} ${JSON.stringify(v.nodes.map(n => n.target))}`);";
 
 impl Page {
-    /// Errors and warnings in the console since the last call, including violated policies and failed requests.
+    /// Returns the console's errors and warnings since the last call, including policy violations
+    /// and failed requests.
     pub async fn console(&self) -> Result<Vec<String>> {
         let log = self.driver().browser_log().await?;
-        let loud = log
+        let problems = log
             .into_iter()
             .filter(|entry| !matches!(entry.level.as_str(), "INFO" | "DEBUG" | "FINE"));
-        Ok(loud
+        Ok(problems
             .map(|entry| format!("{} {}", entry.level, entry.message))
             .collect())
     }
@@ -25,7 +26,7 @@ impl Page {
         expect_none("console", self.console().await?)
     }
 
-    /// The requested URLs since the last call, including blocked ones.
+    /// Returns the URLs requested since the last call, including blocked ones.
     pub async fn requests(&self) -> Result<Vec<String>> {
         let log = self.driver().get_log("performance").await?;
         Ok(log
@@ -43,7 +44,7 @@ impl Page {
         expect_none("network log", foreign)
     }
 
-    /// The violations that axe-core finds, as `rule: description [elements]`.
+    /// Returns the violations that axe-core finds, as `rule: description [elements]`.
     pub async fn axe(&self) -> Result<Vec<String>> {
         self.driver().execute(AXE, Vec::new()).await?;
         self.read(RUN_AXE).await
@@ -55,13 +56,15 @@ impl Page {
     }
 }
 
-fn expect_none(place: &str, lines: Vec<String>) -> Result {
+/// Fails with a list of `lines` unless it is empty. `source` names where they were found.
+fn expect_none(source: &str, lines: Vec<String>) -> Result {
     match (lines.len(), lines.join("\n  ")) {
         (0, _) => Ok(()),
-        (count, all) => Err(Error(format!("{count} unwanted in the {place}:\n  {all}"))),
+        (count, all) => Err(Error(format!("{count} unwanted in the {source}:\n  {all}"))),
     }
 }
 
+/// Returns the URL if an entry of the performance log records a request.
 fn requested_url(log_message: &str) -> Option<String> {
     let event: Value = serde_json::from_str(log_message).ok()?;
     let event = &event["message"];

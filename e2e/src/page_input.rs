@@ -1,4 +1,4 @@
-//! Input to a page: mouse, touch, keyboard.
+//! Sends mouse, touch and keyboard input to a page.
 
 use serde_json::json;
 
@@ -8,7 +8,7 @@ impl Page {
     /// Scrolls the first matching element into view and clicks its centre. Fails if another element covers it.
     pub async fn click(&self, css: &str) -> Result {
         let element = self.find(css).await?;
-        // The driver does not scroll to elements behind a sticky one.
+        // The driver does not scroll to an element that a sticky element covers.
         self.driver().execute(
             "arguments[0].scrollIntoView({ block: 'nearest', inline: 'nearest', behavior: 'instant' })",
             vec![element.to_json()?],
@@ -18,7 +18,8 @@ impl Page {
         self.wait_for_frame().await
     }
 
-    /// Taps the centre of the element. The page needs a size with touch.
+    /// Taps the centre of the first matching element. The page must have a [`Size`](crate::Size)
+    /// with touch.
     pub async fn tap(&self, css: &str) -> Result {
         let element = self.find(css).await?;
         element.scroll_into_view().await?;
@@ -43,11 +44,11 @@ impl Page {
         .map(drop)
     }
 
-    /// Empties a field and types into it.
+    /// Replaces the content of a text field by typing `text`.
     pub async fn fill(&self, css: &str, text: &str) -> Result {
         let field = self.find(css).await?;
         // Select the old text, so that typing replaces it.
-        self.of(css, "select()").await?;
+        self.eval_on(css, "select()").await?;
         let delete = char::from(thirtyfour::Key::Delete).to_string();
         let keys = if text.is_empty() { &delete } else { text };
         Ok(field.send_keys(keys).await?)
@@ -72,7 +73,8 @@ impl Page {
         Ok(())
     }
 
-    /// The focused element as `button "Step"`: the tag, then the accessible label or the text; `body ""` if there is none.
+    /// Describes the focused element by its tag and its accessible label or text, for example
+    /// `button "Step"`. Returns `body ""` if nothing has the focus.
     pub async fn focused(&self) -> Result<String> {
         self.read(
             "let e = document.activeElement;

@@ -1,4 +1,5 @@
-//! A static web server for the built page, under any prefix and with its Content-Security-Policy as a header.
+//! A static web server that serves the built web app under any path, with its
+//! Content-Security-Policy as a header.
 
 use std::{
     env, fs,
@@ -18,20 +19,22 @@ use tower_http::{
 
 use crate::{Error, Result};
 
-/// The policy of the page; `cargo xtask build` writes the same one into the HTML.
+/// The Content-Security-Policy of the web app. `cargo xtask build` writes the same policy into the
+/// HTML.
 pub const CSP: &str = include_str!("../../xtask/csp.txt").trim_ascii();
 
-/// Serves a folder on a free local port until dropped.
+/// A server on a free local port. Dropping it stops the server.
 #[derive(Debug)]
 pub struct Site {
-    /// The URL of the folder, with a trailing slash.
+    /// The base URL, with a trailing slash.
     base: String,
     task: JoinHandle<()>,
 }
 
 impl Site {
-    /// Serves the built page under `prefix`, such as `/` or `/courses/x/`, with an empty service worker. The real one, which
-    /// [`Site::folder`] serves, would fetch every file at the first visit.
+    /// Serves the built web app under `prefix`, such as `/` or `/courses/x/`, with an empty service
+    /// worker. The real worker, which [`Site::directory`] serves, would fetch every file on the
+    /// first visit.
     pub async fn dist(prefix: &str) -> Result<Self> {
         let dir = dist_dir();
         if !dir.join("index.html").is_file() {
@@ -43,17 +46,18 @@ impl Site {
     }
 
     /// Serves the built page with gzip compression.
-    pub async fn packed() -> Result<Self> {
+    pub async fn compressed() -> Result<Self> {
         Self::serve(files(&dist_dir()).layer(CompressionLayer::new()), "").await
     }
 
-    /// Serves a folder at the root, without the policy.
-    pub async fn open_folder(dir: &Path) -> Result<Self> {
+    /// Serves a directory at the root, without a Content-Security-Policy.
+    pub async fn without_policy(dir: &Path) -> Result<Self> {
         Self::serve(files(dir), "").await
     }
 
-    /// Serves host pages at the root and the built page under `/raftglass/`, whose files every origin may load. `policy` adds the
-    /// Content-Security-Policy, extended by frames of the same site. Some tools for slides do not work with it.
+    /// Serves host pages at the root, and the built web app under `/raftglass/` for every origin.
+    /// If `policy` is true, adds the Content-Security-Policy and allows iframes of the same site.
+    /// Some slide tools do not work with the policy.
     pub async fn course(pages: &Path, policy: bool) -> Result<Self> {
         let router = files(pages).nest_service("/raftglass", ServeDir::new(dist_dir()));
         let mut router = with_header(router, header::ACCESS_CONTROL_ALLOW_ORIGIN, "*");
@@ -64,34 +68,34 @@ impl Site {
         Self::serve(router, "").await
     }
 
-    /// Serves a folder under `prefix`, with the policy.
-    pub async fn folder(dir: &Path, prefix: &str) -> Result<Self> {
+    /// Serves a directory under `prefix`, with the Content-Security-Policy.
+    pub async fn directory(dir: &Path, prefix: &str) -> Result<Self> {
         Self::with_policy(files(dir), prefix).await
     }
 
     async fn with_policy(files: Router, prefix: &str) -> Result<Self> {
-        let bare = prefix.trim_matches('/');
-        let router = match bare {
+        let path = prefix.trim_matches('/');
+        let router = match path {
             "" => files,
-            _ => Router::new().nest_service(&format!("/{bare}"), files),
+            _ => Router::new().nest_service(&format!("/{path}"), files),
         };
         let router = with_header(router, header::CONTENT_SECURITY_POLICY, CSP);
-        Self::serve(router, bare).await
+        Self::serve(router, path).await
     }
 
-    async fn serve(router: Router, bare: &str) -> Result<Self> {
+    async fn serve(router: Router, path: &str) -> Result<Self> {
         let listener = TcpListener::bind("127.0.0.1:0")
             .await
             .map_err(Error::io("127.0.0.1:0"))?;
         let address = listener.local_addr().map_err(Error::io("127.0.0.1:0"))?;
         let task =
             tokio::spawn(async move { axum::serve(listener, router).await.unwrap_or_default() });
-        let slash = if bare.is_empty() { "" } else { "/" };
-        let base = format!("http://{address}/{bare}{slash}");
+        let slash = if path.is_empty() { "" } else { "/" };
+        let base = format!("http://{address}/{path}{slash}");
         Ok(Self { base, task })
     }
 
-    /// The URL of `rest` (a file name, a query, or nothing) below the prefix.
+    /// Returns the URL of `rest` below the prefix. `rest` is a file name, a query, or empty.
     pub fn url(&self, rest: &str) -> String {
         format!("{}{rest}", self.base)
     }
@@ -108,16 +112,17 @@ fn files(dir: &Path) -> Router {
 }
 
 fn with_header(router: Router, name: header::HeaderName, value: &str) -> Router {
-    let value = HeaderValue::from_str(value).expect("it is made of plain letters");
+    let value = HeaderValue::from_str(value).expect("the header value is ASCII");
     router.layer(SetResponseHeaderLayer::overriding(name, value))
 }
 
+/// Returns the error for a missing build output, naming the xtask `command` that creates it.
 fn not_built(file: &Path, command: &str) -> Error {
     let file = file.display();
     Error(format!("no {file}: run `cargo xtask {command}` first"))
 }
 
-/// Copies the built page to a folder that does not exist yet.
+/// Copies the built web app to a directory that does not exist yet.
 pub fn copy_dist(to: &Path) -> Result {
     fs::create_dir_all(to.parent().unwrap_or(to)).map_err(Error::io(to.display()))?;
     let mut copy = Command::new("cp");
@@ -126,13 +131,14 @@ pub fn copy_dist(to: &Path) -> Result {
     Ok(())
 }
 
-/// The folder of the built page: `RAFTGLASS_DIST`, or else `dist/` of this workspace.
+/// Returns the directory of the built web app: `RAFTGLASS_DIST`, or else `dist/`.
 pub fn dist_dir() -> PathBuf {
     env::var_os("RAFTGLASS_DIST").map_or_else(|| workspace().join("dist"), PathBuf::from)
 }
 
-/// The folder in `dist/` with everything that the pages load, such as `app-0123456789abcdef`.
-pub fn app() -> String {
+/// Returns the name of the directory in `dist/` that holds the assets, such as
+/// `app-0123456789abcdef`.
+pub fn app_dir_name() -> String {
     let entries = fs::read_dir(dist_dir()).into_iter().flatten().flatten();
     let mut names = entries.map(|entry| entry.file_name().to_string_lossy().into_owned());
     names
@@ -140,7 +146,7 @@ pub fn app() -> String {
         .expect("the page is built")
 }
 
-/// The URL of the single-file page in `dist/`, made by `cargo xtask single-file`.
+/// Returns the URL of the single-file page that `cargo xtask single-file` writes.
 pub fn single_file_url() -> Result<String> {
     let file = dist_dir().join("raftglass.html");
     if file.is_file() {
@@ -150,7 +156,7 @@ pub fn single_file_url() -> Result<String> {
     }
 }
 
-/// The folder of the repository.
+/// Returns the root directory of the repository.
 pub fn workspace() -> PathBuf {
     let e2e = env::var_os("CARGO_MANIFEST_DIR")
         .map_or_else(|| env!("CARGO_MANIFEST_DIR").into(), PathBuf::from);

@@ -45,7 +45,7 @@ pub(crate) fn steps(browser: &Browser, report: &mut Report) -> Result<()> {
     })?;
     report.step("more tools", install_tools)?;
     report.step("all stories", || {
-        stories(browser, "story", "", &[(ALL, "1".into())])
+        stories(browser, "chromium", "", &[(ALL, "1".into())])
     })?;
     report.step("elsewhere", || {
         let path = env::var_os("PATH").unwrap_or_default();
@@ -55,7 +55,7 @@ pub(crate) fn steps(browser: &Browser, report: &mut Report) -> Result<()> {
             ("PATH", path),
             ("PYTHONPATH", tools().join("python").into()),
         ];
-        stories(browser, "elsewhere", "", &variables)
+        stories(browser, "compat", "", &variables)
     })
 }
 
@@ -69,7 +69,7 @@ fn trunk(browser: &Browser) -> Result<()> {
         .env_remove("RUSTC_WORKSPACE_WRAPPER"))?;
     stories(
         browser,
-        "story",
+        "chromium",
         "one_entry",
         &[("RAFTGLASS_DIST", dist.into())],
     )

@@ -68,7 +68,7 @@ fn steps(all: bool, report: &mut Report) -> Result<()> {
     if all {
         return extras::steps(&browser, report);
     }
-    report.step("stories", || stories(&browser, "story", "", &[]))?;
+    report.step("stories", || stories(&browser, "chromium", "", &[]))?;
     report.skipped(
         "long stories, more lessons and themes, other browsers, generators, packages: `cargo xtask test --all`",
     );

@@ -1,5 +1,6 @@
-//! Counts the instructions that three nodes need to commit an entry of 16 bytes. Without an argument, the program runs
-//! itself under valgrind; with a number, it makes that many proposals, one after another.
+//! Counts the instructions that three nodes need to commit an entry of 16 bytes. Without an
+//! argument, the benchmark runs itself under valgrind. With a number, it makes that many proposals,
+//! one after another.
 use raft_core::{Config, MemoryStorage, Message, RawNode};
 use std::process::Command;
 
@@ -13,7 +14,7 @@ fn main() {
     println!("instructions per proposal: {instructions}");
 }
 
-/// Number of instructions of a whole run.
+/// Runs this program under valgrind and returns the number of instructions it executed.
 fn count(proposals: u64) -> u64 {
     let output = Command::new("valgrind")
         .args(["--tool=callgrind", "--callgrind-out-file=/dev/null"])
@@ -28,6 +29,7 @@ fn count(proposals: u64) -> u64 {
     count.parse().expect("valgrind gives a number")
 }
 
+/// Elects node 1, then commits and applies `proposals` entries on three nodes.
 fn propose(proposals: u64) {
     let mut nodes = [1, 2, 3].map(Node::new);
     let mut network = Vec::new();
@@ -78,6 +80,8 @@ impl Node {
         Self { raw, applied: 0 }
     }
 
+    /// Runs the Ready loop: persists the entries, queues the messages and applies committed
+    /// entries.
     fn handle_readies(&mut self, network: &mut Vec<Message>) {
         while self.raw.has_ready() {
             let mut ready = self.raw.ready();
@@ -88,7 +92,7 @@ impl Node {
             }
             network.append(&mut ready.messages);
             for entry in &ready.committed_entries {
-                // The first entry of a leader is empty.
+                // A new leader's no-op entry has no data.
                 if !entry.data.is_empty() {
                     assert_eq!(entry.data.as_slice(), self.applied.to_le_bytes());
                     self.applied += 1;

@@ -1,4 +1,5 @@
-//! Measures the laboratory: seeking in a long recorded run, and a swarm of clusters under all invariants.
+//! Measures the simulator: seeking in a long recorded run, and a swarm of clusters with all
+//! invariants checked.
 use cluster::input::{Input, NetworkInput, NodeInput};
 use cluster::prng::Prng;
 use cluster::{Cluster, ClusterConfig};
@@ -15,6 +16,7 @@ fn main() {
     swarm();
 }
 
+/// Records a long run of seven nodes, then measures seeks to random positions.
 fn record_and_seek() {
     const EVENTS: usize = 200_000;
     let mut timeline = Timeline::new(cluster(7, 1));
@@ -41,6 +43,7 @@ fn record_and_seek() {
     println!("seek: median {median:.2} ms, p99 {p99:.2} ms, worst {worst:.2} ms");
 }
 
+/// Measures the throughput of many short runs of five nodes.
 fn swarm() {
     const EVENTS: usize = 20_000;
     const SEEDS: u64 = 50;
@@ -66,7 +69,7 @@ fn print_speed(what: &str, events: usize, start: Instant) {
     println!("{what}: {speed:.0} events per second");
 }
 
-/// Peak memory of the process, on Linux.
+/// Returns the peak memory of the process. Works only on Linux.
 fn peak_mib() -> Option<u64> {
     let status = std::fs::read_to_string("/proc/self/status").ok()?;
     let peak = status
@@ -85,7 +88,7 @@ fn cluster(nodes: u64, seed: u64) -> Lab {
     Lab::Cluster(Cluster::new(config).expect("the configuration is valid"))
 }
 
-/// Random proposals, crashes and cut links.
+/// A generator of random proposals, crashes and cut links.
 struct Workload {
     rng: Prng,
     nodes: u64,
@@ -107,7 +110,7 @@ impl Workload {
         }
     }
 
-    /// The next input, possibly invalid.
+    /// Returns the next random input. The simulator might reject it.
     fn next(&mut self, lab: &Lab) -> Input {
         self.recovery_in -= 1;
         if self.recovery_in == 0 {

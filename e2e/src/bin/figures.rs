@@ -1,18 +1,21 @@
-//! Measures the built page: frame times while time runs, and first visits over a slow network. Run by `cargo xtask bench`.
+//! Measures the built web app: frame times during playback, and first visits over a slow network.
+//! `cargo xtask bench` runs it.
 
 #![forbid(unsafe_code)]
 
 use e2e::{Page, Result, Site, Size};
 use serde_json::{Value, json};
 
-/// Seven nodes with long logs and forty messages in flight.
+/// A script with seven nodes, long logs and forty messages in flight.
 const BUSY: &str = include_str!("busy.raft");
 
-/// "Fast 3G" as in browsers' developer tools: bytes per second down and up, and latency in ms.
+/// The "Fast 3G" preset of browser developer tools: bytes per second down and up, and latency in
+/// ms.
 const FAST_3G: [u32; 3] = [200_000, 93_750, 150];
 
-/// Measures for six seconds how long each frame occupies the main thread, ms: from its first callback to the next task.
-const FRAMES: &str = "
+/// Measures for six seconds how long each animation frame occupies the main thread, from its first
+/// callback to the next task. Returns the median and p99 in ms, and the frames per second.
+const MEASURE_FRAMES: &str = "
   const took = [];
   const channel = new MessageChannel();
   let began = 0;
@@ -27,8 +30,8 @@ const FRAMES: &str = "
   took.sort((a, b) => a - b);
   return [took[took.length >> 1], took[Math.floor(took.length * 0.99)], took.length / 6];";
 
-/// Records when the poster and when the logs appear. Runs before any script of the page.
-const WATCH: &str = "const look = () => {
+/// Records when the poster and the logs first appear. Runs before any script of the page.
+const RECORD_LOAD_TIMES: &str = "const look = () => {
   const root = document.querySelector('raft-glass')?.shadowRoot ?? document;
   const poster = root.querySelector('.boot img, .raftglass-poster img');
   if (poster?.complete && poster.naturalWidth) window.posterAt ??= performance.now();
@@ -39,15 +42,15 @@ look();";
 
 #[tokio::main]
 async fn main() -> Result {
-    let site = Site::packed().await?;
+    let site = Site::compressed().await?;
     println!("frames while time runs, ms: median, p99; frames per second");
     for rate in [1, 4] {
         let page = Page::open(Size::DESKTOP).await?;
         page.visit(&site.url("?locale=en&nodes=7")).await?;
         play(&page).await?;
         slow_down(&page, rate).await?;
-        let [median, p99, rate_of_frames] = numbers(page.js(FRAMES).await?);
-        println!("  processor 1/{rate}: {median:.1}, {p99:.1}; {rate_of_frames:.0}");
+        let [median, p99, frame_rate] = numbers(page.js(MEASURE_FRAMES).await?);
+        println!("  processor 1/{rate}: {median:.1}, {p99:.1}; {frame_rate:.0}");
         page.close().await?;
     }
     println!("first visits over fast 3G, processor 1/4, ms: something to look at, ready");
@@ -64,7 +67,7 @@ async fn main() -> Result {
         page.cdp("Network.emulateNetworkConditions", network)
             .await?;
         slow_down(&page, 4).await?;
-        page.run_first(WATCH).await?;
+        page.add_init_script(RECORD_LOAD_TIMES).await?;
         page.goto(&site.url(query)).await?;
         page.until("window.readyAt").await?;
         let [poster, ready] = numbers(page.js("return [window.posterAt, readyAt]").await?);
@@ -74,7 +77,7 @@ async fn main() -> Result {
     Ok(())
 }
 
-/// Opens the busy scenario and lets time run.
+/// Opens the busy scenario and starts playback.
 async fn play(page: &Page) -> Result {
     page.keys("o").await?;
     let text = Value::from(BUSY);
@@ -96,6 +99,7 @@ async fn slow_down(page: &Page, rate: u32) -> Result {
         .await
 }
 
+/// Converts a JSON array to numbers. A missing item becomes NaN.
 fn numbers<const N: usize>(list: Value) -> [f64; N] {
     std::array::from_fn(|at| list[at].as_f64().unwrap_or(f64::NAN))
 }

@@ -1,4 +1,5 @@
-//! Takes a screenshot of a page: `cargo run -p e2e --bin shot -- dist:?nodes=5 target/screenshots/a.png 1440 900`.
+//! Takes a screenshot of a page:
+//! `cargo run -p e2e --bin shot -- dist:?nodes=5 target/screenshots/a.png 1440 900`.
 
 #![forbid(unsafe_code)]
 
@@ -48,9 +49,9 @@ struct Shot {
     media: Vec<(&'static str, &'static str)>,
     /// Preferred languages, as in `Accept-Language`.
     languages: Option<String>,
-    /// JavaScript to run first.
+    /// JavaScript to run before the keys are pressed.
     js: Option<String>,
-    /// Keys to press next.
+    /// Keys to press before the screenshot.
     keys: Option<String>,
     /// The delay before the screenshot.
     wait: Duration,
@@ -92,7 +93,7 @@ impl Shot {
         Ok(shot)
     }
 
-    /// Opens the page, executes the options, prints the errors of the console, and takes the screenshot.
+    /// Opens the page, applies the options, prints console errors, and takes the screenshot.
     async fn take(&self) -> Result {
         let page = Page::open(self.size).await?;
         page.emulate_media(&self.media).await?;
@@ -131,6 +132,7 @@ impl Shot {
     }
 }
 
+/// Parses the value of the option `name` as a whole number.
 fn number(name: &str, text: &str) -> Result<u32> {
     text.parse()
         .map_err(|_| Error(format!("{name} must be a whole number, not {text:?}")))

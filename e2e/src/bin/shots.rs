@@ -1,4 +1,5 @@
-//! Takes screenshots of all named moments: `cargo xtask shots`, or `cargo run -p e2e --bin shots -- FOLDER [MOMENT...]`.
+//! Takes screenshots of the named moments: `cargo xtask shots`, or
+//! `cargo run -p e2e --bin shots -- DIR [MOMENT...]`.
 
 #![forbid(unsafe_code)]
 
@@ -14,7 +15,7 @@ use e2e::{Page, Result, Site, Size};
 #[tokio::main]
 async fn main() -> ExitCode {
     let mut args = env::args().skip(1);
-    let Some(folder) = args.next().map(PathBuf::from) else {
+    let Some(dir) = args.next().map(PathBuf::from) else {
         eprintln!("shots: the folder is missing\nusage: shots FOLDER [MOMENT...]");
         return ExitCode::from(2);
     };
@@ -25,9 +26,9 @@ async fn main() -> ExitCode {
         eprintln!("shots: there is no moment “{name}”; known are {names}");
         return ExitCode::from(2);
     }
-    match take(&folder, &wanted).await {
+    match take(&dir, &wanted).await {
         Ok(count) => {
-            println!("{count} pictures in {}", folder.display());
+            println!("{count} pictures in {}", dir.display());
             ExitCode::SUCCESS
         }
         Err(error) => {
@@ -37,8 +38,9 @@ async fn main() -> ExitCode {
     }
 }
 
-/// Takes all screenshots, and writes an overview page for each moment.
-async fn take(folder: &Path, wanted: &[String]) -> Result<usize> {
+/// Takes the screenshots of the `wanted` moments, or of all if it is empty. Writes an overview page
+/// for each moment, and returns the number of screenshots.
+async fn take(dir: &Path, wanted: &[String]) -> Result<usize> {
     let site = Site::dist("/").await?;
     let mut count = 0;
     for moment in moments::ALL
@@ -53,23 +55,23 @@ async fn take(folder: &Path, wanted: &[String]) -> Result<usize> {
                     let name = format!("{}-{width}x{height}-{theme}-{locale}.png", moment.name);
                     let options = format!("&theme={theme}&locale={locale}");
                     moment.visit(&page, &site, &options).await?;
-                    // Wait for the animations of messages.
+                    // Wait until the message animations have ended.
                     tokio::time::sleep(std::time::Duration::from_millis(320)).await;
-                    page.screenshot_to(&folder.join(&name)).await?;
+                    page.screenshot_to(&dir.join(&name)).await?;
                     sheet.push(name);
                     count += 1;
                 }
             }
             page.finish().await?;
         }
-        contact_sheet(folder, moment.name, &sheet)?;
+        contact_sheet(dir, moment.name, &sheet)?;
         println!("{}: {} pictures", moment.name, sheet.len());
     }
     Ok(count)
 }
 
 /// Writes a page with all screenshots of a moment side by side.
-fn contact_sheet(folder: &Path, name: &str, pictures: &[String]) -> Result {
+fn contact_sheet(dir: &Path, name: &str, pictures: &[String]) -> Result {
     let images: String = pictures
         .iter()
         .map(|picture| {
@@ -80,6 +82,6 @@ fn contact_sheet(folder: &Path, name: &str, pictures: &[String]) -> Result {
         "<!doctype html><meta charset=\"utf-8\"><title>{name}</title><style>body{{margin:8px;background:#777;font:11px sans-serif}}\
          main{{display:grid;grid-template-columns:repeat(6,1fr);gap:8px}}figure{{margin:0}}img{{width:100%}}</style><main>{images}</main>"
     );
-    let file = folder.join(format!("{name}.html"));
+    let file = dir.join(format!("{name}.html"));
     std::fs::write(&file, html).map_err(e2e::Error::io(file.display()))
 }

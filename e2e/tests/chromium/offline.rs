@@ -1,11 +1,13 @@
-//! The page offline: after a first visit, during an update, and as a single file.
+//! Tests offline use: after a first visit, during an update, and as a single file.
 
 use std::{
     fs,
     path::{Path, PathBuf},
 };
 
-use e2e::{CSP, Error, Page, Result, Site, Size, app, copy_dist, dist_dir, single_file_url};
+use e2e::{
+    CSP, Error, Page, Result, Site, Size, app_dir_name, copy_dist, dist_dir, single_file_url,
+};
 use serde_json::json;
 use tokio::runtime::Runtime;
 
@@ -31,8 +33,15 @@ fn write(dir: &Path, name: &str, text: &str) -> Result {
     fs::write(dir.join(name), text).map_err(Error::io(name))
 }
 
-/// Appends to a file of a build, and returns the worker's list with its new hash.
-async fn change(page: &Page, dir: &Path, name: &str, addition: &str, list: &str) -> Result<String> {
+/// Appends `addition` to a file of a build, and returns the service worker's file `list` with the
+/// new hash.
+async fn append_to_build(
+    page: &Page,
+    dir: &Path,
+    name: &str,
+    addition: &str,
+    list: &str,
+) -> Result<String> {
     let text = read(dir, name)? + addition;
     write(dir, name, &text)?;
     let hash: String = page
@@ -51,11 +60,11 @@ async fn change(page: &Page, dir: &Path, name: &str, addition: &str, list: &str)
 
 #[tokio::test]
 async fn after_one_visit_the_page_can_be_installed_and_works_offline_with_its_lessons() -> Result {
-    let network = Runtime::new().map_err(Error::io("a runtime of its own"))?;
+    let network = Runtime::new().map_err(Error::io("a separate runtime"))?;
     let site = network
-        .spawn(async { Site::folder(&dist_dir(), "/courses/x/").await })
+        .spawn(async { Site::directory(&dist_dir(), "/courses/x/").await })
         .await
-        .expect("it does not panic")?;
+        .expect("the server task does not panic")?;
     let page = Page::open(Size::DESKTOP).await?;
     page.visit(&site.url("?locale=en")).await?;
     page.until(IS_CACHED).await?;
@@ -67,14 +76,14 @@ async fn after_one_visit_the_page_can_be_installed_and_works_offline_with_its_le
     network.shutdown_background(); // also closes open connections
     page.keys("e").await?;
     page.click(&format!("[data-lesson='{LESSON}']")).await?;
-    page.shows("[data-name=lesson]").await?;
+    page.wait_for_element("[data-name=lesson]").await?;
     page.visit(&site.url(&format!("?locale=zh&lesson={LESSON}")))
         .await?;
-    page.shows("[data-name=lesson]").await?;
-    page.shows(".lane").await?;
+    page.wait_for_element("[data-name=lesson]").await?;
+    page.wait_for_element(".lane").await?;
     page.visit(&site.url("index.html?locale=en&nodes=5"))
         .await?;
-    page.shows_lanes(5).await?;
+    page.wait_for_lanes(5).await?;
     page.expect_only_requests_to(&site).await?;
     page.expect_clean_console().await?;
     let response = page
@@ -87,20 +96,27 @@ async fn after_one_visit_the_page_can_be_installed_and_works_offline_with_its_le
 #[tokio::test]
 async fn a_new_build_is_used_only_when_complete_and_no_old_page_is_open() -> Result {
     let dir = copy_of_dist("offline-update/x")?;
-    let site = Site::folder(&dir.join(".."), "/").await?;
+    let site = Site::directory(&dir.join(".."), "/").await?;
     write(&dir, "../outside.html", "<p>Not in the page's folder.</p>")?;
     let page = Page::open(Size::DESKTOP).await?;
     page.visit(&site.url("x/?locale=en")).await?;
     page.until(IS_CACHED).await?;
     let first = page.until(CACHED_BUILDS).await?;
 
-    // The list and one of two new files are published, the other is not: nothing is cached.
+    // Publish the list and only one of the two changed files. The worker must cache nothing.
     let list = read(&dir, "sw.js")?.replace(first.as_str().expect("a name"), "second");
-    let lesson = &format!("{}/lessons/{LESSON}/en.txt", app());
+    let lesson = &format!("{}/lessons/{LESSON}/en.txt", app_dir_name());
     let old_text = read(&dir, lesson)?;
     let boot = "document.documentElement.dataset.edition = 'two';\n";
-    let list = change(&page, &dir, &format!("{}/boot.js", app()), boot, &list).await?;
-    let list = change(&page, &dir, lesson, "edition two\n", &list).await?;
+    let list = append_to_build(
+        &page,
+        &dir,
+        &format!("{}/boot.js", app_dir_name()),
+        boot,
+        &list,
+    )
+    .await?;
+    let list = append_to_build(&page, &dir, lesson, "edition two\n", &list).await?;
     let new_text = read(&dir, lesson)?;
     write(&dir, lesson, &old_text)?;
     write(&dir, "sw.js", &list)?;
@@ -113,7 +129,7 @@ async fn a_new_build_is_used_only_when_complete_and_no_old_page_is_open() -> Res
     page.until("window.end === 'redundant'").await?;
     assert_eq!(page.until(CACHED_BUILDS).await?, first);
 
-    // Complete: it is cached, and waits.
+    // Publish the second file. The worker caches the build and waits.
     write(&dir, lesson, &new_text)?;
     page.js("await (await navigator.serviceWorker.ready).update()")
         .await?;
@@ -127,7 +143,7 @@ async fn a_new_build_is_used_only_when_complete_and_no_old_page_is_open() -> Res
         assert_eq!(page.js(editions).await?, json!(["one", "one"]));
     }
 
-    // When the page is left, the new build takes over.
+    // The new build becomes active once the page is closed.
     page.goto(&site.url("outside.html")).await?;
     page.until(&format!("{CACHED_BUILDS} === 'second'")).await?;
     page.visit(&site.url("x/?locale=en")).await?;
@@ -140,11 +156,11 @@ async fn a_new_build_is_used_only_when_complete_and_no_old_page_is_open() -> Res
 #[ignore = "takes long: cargo xtask test --all"]
 async fn a_worker_without_a_build_unregisters_itself_and_deletes_the_cache() -> Result {
     let dir = copy_of_dist("offline-dev")?;
-    let site = Site::folder(&dir, "/").await?;
+    let site = Site::directory(&dir, "/").await?;
     let page = Page::open(Size::DESKTOP).await?;
     page.visit(&site.url("?locale=en")).await?;
     page.until(IS_CACHED).await?;
-    // As if `cargo xtask serve` ran at the same address.
+    // Simulate `cargo xtask serve` at the same URL.
     let html = read(&dir, "index.html")?;
     let unmarked = html.replace("<meta name=\"offline\" content=\"sw.js\">", "");
     assert_ne!(html, unmarked, "a build has the element");
@@ -166,8 +182,8 @@ async fn a_worker_without_a_build_unregisters_itself_and_deletes_the_cache() -> 
 async fn a_page_in_a_frame_registers_no_worker() -> Result {
     let dir = copy_of_dist("offline-frame")?;
     write(&dir, "host.html", "<iframe src='index.html'></iframe>")?;
-    let site = Site::open_folder(&dir).await?;
-    let page = Page::at(&site.url("host.html")).await?;
+    let site = Site::without_policy(&dir).await?;
+    let page = Page::open_url(&site.url("host.html")).await?;
     // A page registers its worker after ten seconds.
     page.until(
         "frames[0].document.documentElement.dataset.ready && frames[0].performance.now() > 12_000",
@@ -178,10 +194,11 @@ async fn a_page_in_a_frame_registers_no_worker() -> Result {
     page.close().await
 }
 
-/// Service workers are forbidden, the first download breaks, and the server gives the program a wrong type.
+/// Service workers are forbidden, the first download fails, and the server sends the module with
+/// the wrong content type.
 #[tokio::test]
-async fn the_page_starts_where_browser_network_and_server_make_it_hard() -> Result {
-    const HARD: &str = "
+async fn the_app_starts_despite_browser_network_and_server_faults() -> Result {
+    const FAULTS: &str = "
         Object.defineProperty(Navigator.prototype, 'serviceWorker', { get() { throw new DOMException('forbidden', 'SecurityError'); } });
         const fetched = window.fetch;
         window.programs = 0;
@@ -193,9 +210,9 @@ async fn the_page_starts_where_browser_network_and_server_make_it_hard() -> Resu
         };";
     let site = Site::dist("/").await?;
     let page = Page::open(Size::DESKTOP).await?;
-    page.run_first(HARD).await?;
+    page.add_init_script(FAULTS).await?;
     page.visit(&site.url("?locale=en")).await?;
-    page.shows_lanes(3).await?;
+    page.wait_for_lanes(3).await?;
     page.expect("window.programs", 2).await?;
     page.finish().await
 }
@@ -205,18 +222,18 @@ async fn the_single_file_works_with_lessons_in_both_languages() -> Result {
     let file = single_file_url()?;
     let page = Page::open(Size::DESKTOP).await?;
     page.visit(&format!("{file}?locale=en")).await?;
-    page.shows_lanes(3).await?;
+    page.wait_for_lanes(3).await?;
     page.keys("e").await?;
     page.click(&format!("[data-lesson='{LESSON}']")).await?;
-    page.shows("[data-name=lesson]").await?;
+    page.wait_for_element("[data-name=lesson]").await?;
     page.visit(&format!("{file}?locale=zh&lesson={LESSON}"))
         .await?;
-    page.says("[data-name=lesson]", "领导者").await?;
-    page.shows(".raftglass[lang=zh-Hans]").await?;
+    page.wait_for_text("[data-name=lesson]", "领导者").await?;
+    page.wait_for_element(".raftglass[lang=zh-Hans]").await?;
     let mut other = page.requests().await?;
     other.retain(|url| !url.starts_with(&file) && !url.starts_with("data:"));
     assert_eq!(other, Vec::<String>::new(), "it requests nothing");
-    // Its policy is as strict as that of the page.
+    // The single file's policy is as strict as the site's.
     let policy = page
         .attr("meta[http-equiv=Content-Security-Policy]", "content")
         .await?

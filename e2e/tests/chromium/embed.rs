@@ -1,10 +1,11 @@
-//! The element and the frame in a host page with a strict policy.
+//! Tests the `<raft-app>` element and the iframe in a host page with a strict
+//! Content-Security-Policy.
 
-use crate::course::{course, course_with, inside, put};
+use crate::host_page::{add_element, open_host_page, open_host_page_with, wait_inside};
 use e2e::{Page, Result, Site, Size};
 use serde_json::{Value, json};
 
-/// The number of nodes in the element.
+/// An expression for the number of nodes in the element.
 const NODES: &str = "(await el.glass(1).state()).value.nodes.length";
 
 /// Calls a method of the element's interface, and returns the result.
@@ -12,19 +13,20 @@ async fn call(page: &Page, call: &str) -> Result<Value> {
     page.js(&format!("return el.glass(1).{call}")).await
 }
 
+/// Calls a method of the element's interface, asserts that it succeeds, and returns its value.
 async fn call_ok(page: &Page, text: &str) -> Result<Value> {
-    let answer = call(page, text).await?;
-    assert_eq!(answer["ok"], true, "{text}: {answer}");
-    Ok(answer["value"].clone())
+    let response = call(page, text).await?;
+    assert_eq!(response["ok"], true, "{text}: {response}");
+    Ok(response["value"].clone())
 }
 
 #[tokio::test]
 async fn an_element_shows_a_lesson_without_affecting_the_page() -> Result {
-    let (_site, page) = course().await?;
-    page.of("#field", "focus()").await?;
+    let (_site, page) = open_host_page().await?;
+    page.eval_on("#field", "focus()").await?;
     let small = "{ id: 'one', lesson: '07', controls: 'mini', panes: 'logs explain time' }";
-    put(&page, small).await?;
-    inside(&page, "[data-name=lesson]").await?;
+    add_element(&page, small).await?;
+    wait_inside(&page, "[data-name=lesson]").await?;
     let shown = "(css) => el.shadowRoot.querySelectorAll(css).length";
     let count = async |css: &str| page.js(&format!("return ({shown})({css:?})")).await;
     assert_eq!(count(".lane").await?, 7);
@@ -44,14 +46,14 @@ async fn an_element_shows_a_lesson_without_affecting_the_page() -> Result {
         "/course.html",
     )
     .await?;
-    // Styles of the page do not affect the element …
+    // The host page's styles do not affect the element.
     let colour =
         "getComputedStyle(el.shadowRoot.querySelector('.card-ways .button')).backgroundColor";
     assert_ne!(
         page.js(&format!("return {colour}")).await?,
         "rgb(255, 0, 0)"
     );
-    // … and vice versa.
+    // The element's styles do not affect the host page.
     page.expect(
         "getComputedStyle(document.querySelector('h1')).margin !== '0px'",
         true,
@@ -70,7 +72,8 @@ async fn an_element_shows_a_lesson_without_affecting_the_page() -> Result {
 #[tokio::test]
 async fn a_host_page_controls_an_element_and_gets_events() -> Result {
     let (_site, page) =
-        course_with("{ id: 'one', scenario: 'figure-8', mark: 'c', loading: 'eager' }").await?;
+        open_host_page_with("{ id: 'one', scenario: 'figure-8', mark: 'c', loading: 'eager' }")
+            .await?;
     let state = call_ok(&page, "state()").await?;
     let marks = state["marks"].as_array().cloned().unwrap_or_default();
     let place = marks.iter().find(|mark| mark["name"] == "c");
@@ -102,8 +105,8 @@ async fn a_host_page_controls_an_element_and_gets_events() -> Result {
         ("load(null)", "argument-wrong"),
         ("load({ nodez: 3 })", "argument-wrong"),
     ] {
-        let answer = call(&page, text).await?;
-        assert_eq!(answer["error"]["code"], code, "{text}: {answer}");
+        let response = call(&page, text).await?;
+        assert_eq!(response["error"]["code"], code, "{text}: {response}");
     }
     assert_eq!(
         page.js("return el.glass(2).step()").await?["error"]["code"],
@@ -118,17 +121,18 @@ async fn a_host_page_controls_an_element_and_gets_events() -> Result {
 #[tokio::test]
 async fn a_host_page_gets_events_for_answers_and_the_goal() -> Result {
     let (_site, page) =
-        course_with("{ id: 'one', lesson: '02-an-election', step: '2', loading: 'eager' }").await?;
-    inside(&page, "[data-answer]").await?;
+        open_host_page_with("{ id: 'one', lesson: '02-an-election', step: '2', loading: 'eager' }")
+            .await?;
+    wait_inside(&page, "[data-answer]").await?;
     page.js("el.shadowRoot.querySelectorAll('[data-answer]')[0].click()")
         .await?;
-    let answer = page
+    let response = page
         .until("events.find(([name]) => name === 'answer')?.[1]")
         .await?;
-    assert_eq!(answer["lesson"], "02-an-election");
+    assert_eq!(response["lesson"], "02-an-election");
     assert!(
-        answer["right"].is_boolean() && answer["given"].is_string(),
-        "{answer}"
+        response["right"].is_boolean() && response["given"].is_string(),
+        "{response}"
     );
     call_ok(&page, "seek('goal')").await?;
     page.js("el.shadowRoot.querySelector('[data-name=solution]').click()")
@@ -140,9 +144,10 @@ async fn a_host_page_gets_events_for_answers_and_the_goal() -> Result {
 
 #[tokio::test]
 async fn invalid_options_are_reported_and_the_element_still_works() -> Result {
-    let (_site, page) =
-        course_with("{ id: 'one', nodes: '300', panes: 'logs pictures', controls: 'none' }")
-            .await?;
+    let (_site, page) = open_host_page_with(
+        "{ id: 'one', nodes: '300', panes: 'logs pictures', controls: 'none' }",
+    )
+    .await?;
     let notices: String = page
         .read("return el.shadowRoot.querySelector('.notices').textContent")
         .await?;
@@ -174,15 +179,16 @@ async fn invalid_options_are_reported_and_the_element_still_works() -> Result {
 
 #[tokio::test]
 async fn elements_share_a_module_and_load_near_the_viewport() -> Result {
-    let (_site, page) = course().await?;
+    let (_site, page) = open_host_page().await?;
     page.js("for (let n = 1; n <= 10; n += 1) put('raft-glass', { id: `e${n}`, lesson: String(n).padStart(2, '0'), class: n > 2 ? 'far' : '' })").await?;
     page.until("document.getElementById('e1').shadowRoot.querySelector('[data-name=lesson]')")
         .await?;
     let drawn = "[...document.querySelectorAll('raft-glass')].filter((el) => el.shadowRoot.querySelector('.lane')).length";
-    // The others are far away.
+    // The other elements are far from the viewport.
     page.expect(drawn, 2).await?;
     for number in 3..=10 {
-        page.of(&format!("#e{number}"), "scrollIntoView()").await?;
+        page.eval_on(&format!("#e{number}"), "scrollIntoView()")
+            .await?;
         page.until(&format!(
             "document.getElementById('e{number}').shadowRoot.querySelector('[data-name=lesson]')"
         ))
@@ -190,7 +196,11 @@ async fn elements_share_a_module_and_load_near_the_viewport() -> Result {
     }
     page.expect(drawn, 10).await?;
     let loads = "performance.getEntriesByType('resource').filter(({ name }) => name.endsWith('.wasm')).length";
-    assert_eq!(page.js(&format!("return {loads}")).await?, 1, "one for all");
+    assert_eq!(
+        page.js(&format!("return {loads}")).await?,
+        1,
+        "the module loads once"
+    );
     page.finish().await
 }
 
@@ -198,7 +208,7 @@ async fn elements_share_a_module_and_load_near_the_viewport() -> Result {
 #[tokio::test]
 #[ignore = "takes long: cargo xtask test --all"]
 async fn random_changes_of_attributes_never_break_the_element() -> Result {
-    let (_site, page) = course_with("{ id: 'one', loading: 'eager' }").await?;
+    let (_site, page) = open_host_page_with("{ id: 'one', loading: 'eager' }").await?;
     page.js(
         "let seed = 7;
          const draw = (list) => { seed = (seed * 48271) % 2147483647; return list[seed % list.length]; };
@@ -236,7 +246,7 @@ async fn random_changes_of_attributes_never_break_the_element() -> Result {
 #[tokio::test]
 #[ignore = "takes long: cargo xtask test --all"]
 async fn removed_elements_free_their_resources() -> Result {
-    let (_site, page) = course().await?;
+    let (_site, page) = open_host_page().await?;
     page.js("window.rounds = async (count) => {
            for (let n = 0; n < count; n += 1) {
              const el = put('raft-glass', { lesson: '05', autoplay: '', loading: 'eager' });
@@ -268,53 +278,54 @@ async fn removed_elements_free_their_resources() -> Result {
     // Garbage collection may take a while.
     let name = format!("listeners, nodes, heap and pages are at most {bounds:?}");
     let is_freed = |after: &[u64; 4]| (0..4).all(|at| after[at] <= bounds[at]);
-    let look = async || resources(&page).await;
-    let after = page.wait_for(&name, look, is_freed).await?;
+    let poll = async || resources(&page).await;
+    let after = page.wait_for(&name, poll, is_freed).await?;
     println!("after 15 elements {before:?}, after 45 {after:?}");
     page.finish().await
 }
 
-/// Event listeners, nodes, bytes of the JavaScript heap, and 64 KiB pages of the program's memory.
+/// Collects garbage, then returns the number of event listeners, DOM nodes, bytes of JavaScript
+/// heap, and 64 KiB pages of WebAssembly memory.
 async fn resources(page: &Page) -> Result<[u64; 4]> {
     page.cdp("HeapProfiler.collectGarbage", json!({})).await?;
     let all = page.cdp("Performance.getMetrics", json!({})).await?;
-    let of = |name: &str| {
+    let metric = |name: &str| {
         let mut metrics = all["metrics"].as_array().into_iter().flatten();
-        let named = metrics.find(|metric| metric["name"] == name);
-        let value = named.and_then(|metric| metric["value"].as_f64());
+        let selector = metrics.find(|metric| metric["name"] == name);
+        let value = selector.and_then(|metric| metric["value"].as_f64());
         value.unwrap_or_else(|| panic!("no {name}")) as u64
     };
     let memory = page
         .js(&format!(
             "const {{ default: init }} = await import('./raftglass/{}/raftglass-web.js');
              return (await init()).memory.buffer.byteLength / 65536;",
-            e2e::app()
+            e2e::app_dir_name()
         ))
         .await?;
     let pages = memory.as_f64().expect("a number") as u64;
     Ok([
-        of("JSEventListeners"),
-        of("Nodes"),
-        of("JSHeapUsedSize"),
+        metric("JSEventListeners"),
+        metric("Nodes"),
+        metric("JSHeapUsedSize"),
         pages,
     ])
 }
 
 #[tokio::test]
 async fn a_frame_accepts_messages_only_from_its_host_page() -> Result {
-    let (_site, page) = course().await?;
+    let (_site, page) = open_host_page().await?;
     page.js("window.frame = put('iframe', { src: 'raftglass/embed.html?scenario=figure-8&panes=logs&controls=mini', title: 'Figure 8' })").await?;
     page.until("messages.some(({ type, name }) => type === 'event' && name === 'ready')")
         .await?;
     page.until("messages.some(({ type, height }) => type === 'resize' && height > 100)")
         .await?;
-    let answer = page.js("return ask(frame, 'seek', 'c')").await?;
-    assert_eq!(answer["ok"], true, "{answer}");
+    let response = page.js("return ask(frame, 'seek', 'c')").await?;
+    assert_eq!(response["ok"], true, "{response}");
     let state = page.js("return ask(frame, 'state')").await?;
     assert_eq!(state["value"]["nodes"].as_array().map(Vec::len), Some(5));
     let invalid = page.js("return ask(frame, 'input', 'crash 77')").await?;
     assert_eq!(invalid["error"]["code"], "input-wrong");
-    // Ten thousand invalid messages.
+    // Send ten thousand invalid messages.
     page.js(
         "const values = [null, undefined, 1, 'x', [], {}, { raftglass: 1 }, { raftglass: 2, id: 1, type: 'step' }, { raftglass: 1, id: {}, type: 'step' },
            { raftglass: 1, id: 1, type: 'constructor' }, { raftglass: 1, id: 1, type: '__proto__' }, { raftglass: 1, id: 1, type: 'version' }, { raftglass: 1, id: 1, type: 'ready' },
@@ -324,7 +335,7 @@ async fn a_frame_accepts_messages_only_from_its_host_page() -> Result {
     .await?;
     let after = page.js("return ask(frame, 'state')").await?;
     assert_eq!(after["value"]["position"], state["value"]["position"]);
-    // Another frame is not the host page.
+    // Messages from a sibling iframe are ignored.
     page.js("window.other = put('iframe', { src: 'other.html', title: 'Another' })")
         .await?;
     page.until("!!other.contentWindow.poke").await?;
@@ -333,7 +344,7 @@ async fn a_frame_accepts_messages_only_from_its_host_page() -> Result {
     let after = page.js("return ask(frame, 'state')").await?;
     assert_eq!(after["value"]["position"], state["value"]["position"]);
     page.expect_clean_console().await?;
-    // A frame that is meant for another host page.
+    // An iframe whose `origin` names a different host page ignores this one.
     page.js("frame.remove(); other.remove(); messages.length = 0")
         .await?;
     page.js("window.frame = put('iframe', { src: 'raftglass/embed.html?nodes=5&origin=https://course.example', title: 'For another page' })").await?;
@@ -352,7 +363,7 @@ async fn a_frame_accepts_messages_only_from_its_host_page() -> Result {
 
 #[tokio::test]
 async fn elements_of_every_size_show_all_nodes_the_text_and_the_controls() -> Result {
-    const CUT: &str = "
+    const FIND_CLIPPED: &str = "
         await document.fonts.ready;
         await new Promise((done) => setTimeout(done, 250));
         const root = document.querySelector('raft-glass').shadowRoot;
@@ -376,7 +387,7 @@ async fn elements_of_every_size_show_all_nodes_the_text_and_the_controls() -> Re
         page.until("document.querySelector('raft-glass')?.shadowRoot.querySelector('.raftglass:not(.waiting) .lane')").await?;
         for (width, height) in [(800, 580), (720, 440), (640, 420), (360, 560), (360, 480)] {
             page.resize(Size::new(width, height)).await?;
-            let cut = page.js(CUT).await?;
+            let cut = page.js(FIND_CLIPPED).await?;
             if cut != json!([]) {
                 problems.push(format!("{width}x{height} {query}: {cut}"));
             }

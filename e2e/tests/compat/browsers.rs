@@ -1,5 +1,6 @@
-//! Tests in Firefox and WebKit: the page, a lesson, elements and frames in a host page, the page offline and as a single file.
-//! If a browser is missing, its tests are skipped, and the output says what to install (docs/browsers.md).
+//! Tests in Firefox and WebKit: the web app, a lesson, embeds in a host page, offline use and the
+//! single file. If a browser is missing, its test is skipped and the output says what to install
+//! (docs/browsers.md).
 
 use std::{
     fs,
@@ -22,9 +23,9 @@ use crate::report_skipped;
 const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// A child process that is killed when dropped.
-struct Program(Child);
+struct ChildGuard(Child);
 
-impl Drop for Program {
+impl Drop for ChildGuard {
     fn drop(&mut self) {
         let _ = self.0.kill();
         let _ = self.0.wait();
@@ -34,10 +35,10 @@ impl Drop for Program {
 /// A browser with its driver and other processes, which are killed when dropped.
 struct Browser {
     driver: WebDriver,
-    _programs: Vec<Program>,
+    _children: Vec<ChildGuard>,
 }
 
-/// Whether a program is installed; reports it if not.
+/// Returns whether `program` is installed. If it is not, reports the test as skipped with `advice`.
 fn is_installed(program: &str, advice: &str) -> bool {
     let found = Command::new(program).arg("--version").output();
     if found.is_err() {
@@ -59,12 +60,14 @@ async fn firefox() -> Result<Option<Browser>> {
         return Ok(None);
     }
     let driver = Command::new("geckodriver");
-    let mut wanted = DesiredCapabilities::firefox();
-    wanted.set_headless()?;
-    open(driver, wanted.into(), Vec::new()).await.map(Some)
+    let mut capabilities = DesiredCapabilities::firefox();
+    capabilities.set_headless()?;
+    open(driver, capabilities.into(), Vec::new())
+        .await
+        .map(Some)
 }
 
-/// Starts WebKitGTK on a virtual screen; `None` if a part of it is missing.
+/// Starts WebKitGTK on a virtual display. Returns `None` if a required program is missing.
 async fn webkit() -> Result<Option<Browser>> {
     let advice = "`apt-get install webkit2gtk-driver xvfb` has it";
     if !is_installed("WebKitWebDriver", advice) {
@@ -74,13 +77,13 @@ async fn webkit() -> Result<Option<Browser>> {
         report_skipped(&format!("no MiniBrowser; {advice}"));
         return Ok(None);
     };
-    // It chooses a free display and prints its number.
+    // Xvfb chooses a free display and prints its number.
     let screen = Command::new("Xvfb")
         .args(["-displayfd", "1", "-screen", "0", "1440x900x24"])
         .stdout(Stdio::piped())
         .stderr(Stdio::null())
         .spawn();
-    let Ok(mut screen) = screen.map(Program) else {
+    let Ok(mut screen) = screen.map(ChildGuard) else {
         report_skipped(&format!("no Xvfb; {advice}"));
         return Ok(None);
     };
@@ -96,23 +99,24 @@ async fn webkit() -> Result<Option<Browser>> {
         .env("LIBGL_ALWAYS_SOFTWARE", "1")
         // The sandbox does not work in containers, and the browser opens only our page.
         .env("WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS", "1");
-    let mut wanted = Capabilities::new();
+    let mut capabilities = Capabilities::new();
     let options = json!({ "binary": browser, "args": ["--automation"] });
-    wanted.set("webkitgtk:browserOptions", options)?;
-    open(driver, wanted, vec![screen]).await.map(Some)
+    capabilities.set("webkitgtk:browserOptions", options)?;
+    open(driver, capabilities, vec![screen]).await.map(Some)
 }
 
-/// WebKitGTK's browser for automation on Debian: `/usr/lib/<machine>/webkit2gtk-4.1/MiniBrowser`.
+/// Finds WebKitGTK's automation browser, which Debian installs as
+/// `/usr/lib/<machine>/webkit2gtk-4.1/MiniBrowser`.
 fn mini_browser() -> Option<PathBuf> {
-    let below = |folder: PathBuf| {
-        let entries = fs::read_dir(folder).into_iter().flatten().flatten();
+    let below = |dir: PathBuf| {
+        let entries = fs::read_dir(dir).into_iter().flatten().flatten();
         entries.map(|entry| entry.path())
     };
     below("/usr/lib".into())
-        .filter(|folder| folder.to_string_lossy().contains("-linux-"))
+        .filter(|dir| dir.to_string_lossy().contains("-linux-"))
         .flat_map(below)
-        .filter(|folder| folder.to_string_lossy().contains("/webkit"))
-        .map(|folder| folder.join("MiniBrowser"))
+        .filter(|dir| dir.to_string_lossy().contains("/webkit"))
+        .map(|dir| dir.join("MiniBrowser"))
         .filter(|file| file.is_file())
         .max()
 }
@@ -120,21 +124,21 @@ fn mini_browser() -> Option<PathBuf> {
 /// Starts a driver on a free port, and a browser with it.
 async fn open(
     mut driver: Command,
-    wanted: Capabilities,
-    mut programs: Vec<Program>,
+    capabilities: Capabilities,
+    mut children: Vec<ChildGuard>,
 ) -> Result<Browser> {
     let free = TcpListener::bind("127.0.0.1:0").and_then(|listener| listener.local_addr());
     let port = free.map_err(Error::io("127.0.0.1:0"))?.port();
     driver.arg(format!("--port={port}"));
     let child = driver.stdout(Stdio::null()).stderr(Stdio::null()).spawn();
-    programs.push(Program(child.map_err(Error::io("the driver"))?));
+    children.push(ChildGuard(child.map_err(Error::io("the driver"))?));
     let start = Instant::now();
     loop {
-        match WebDriver::new(format!("http://127.0.0.1:{port}"), wanted.clone()).await {
+        match WebDriver::new(format!("http://127.0.0.1:{port}"), capabilities.clone()).await {
             Ok(driver) => {
                 return Ok(Browser {
                     driver,
-                    _programs: programs,
+                    _children: children,
                 });
             }
             Err(error) if start.elapsed() > TIMEOUT => return Err(error.into()),
@@ -144,11 +148,11 @@ async fn open(
 }
 
 impl Browser {
-    async fn opens_everything(&self, name: &str) -> Result {
-        self.opens_the_page_and_a_lesson().await?;
-        self.opens_an_element_and_a_frame().await?;
-        self.opens_the_single_file(&format!("alone-{name}")).await?;
-        self.works_offline_after_one_visit().await
+    async fn check_all(&self, name: &str) -> Result {
+        self.check_stepping_and_lesson().await?;
+        self.check_embeds().await?;
+        self.check_single_file(&format!("alone-{name}")).await?;
+        self.check_offline().await
     }
 
     /// Waits until a JavaScript expression is truthy.
@@ -164,13 +168,13 @@ impl Browser {
         Ok(())
     }
 
-    async fn opens_three_logs(&self, page: &str) -> Result {
+    async fn check_start_page(&self, page: &str) -> Result {
         self.driver.goto(format!("{page}?locale=en")).await?;
         self.until("document.querySelectorAll('.lane').length === 3")
             .await
     }
 
-    async fn opens_a_lesson_in_chinese(&self, page: &str) -> Result {
+    async fn check_chinese_lesson(&self, page: &str) -> Result {
         let lesson = format!("{page}?locale=zh&lesson=02-an-election");
         self.driver.goto(lesson).await?;
         self.until(CHINESE_LESSON).await
@@ -182,20 +186,20 @@ impl Browser {
     }
 
     /// Steps the page, and opens a lesson in Chinese.
-    async fn opens_the_page_and_a_lesson(&self) -> Result {
+    async fn check_stepping_and_lesson(&self) -> Result {
         let site = Site::dist("/courses/x/").await?;
-        self.opens_three_logs(&site.url("")).await?;
+        self.check_start_page(&site.url("")).await?;
         let position = "document.querySelector('[data-name=position]').textContent";
         self.js(&format!(
             "window.before = {position}; document.querySelector('[data-name=step]').click()"
         ))
         .await?;
         self.until(&format!("{position} !== before")).await?;
-        self.opens_a_lesson_in_chinese(&site.url("")).await
+        self.check_chinese_lesson(&site.url("")).await
     }
 
-    /// The element and the frame render, and react to attributes and calls.
-    async fn opens_an_element_and_a_frame(&self) -> Result {
+    /// Checks that the element and the iframe render, and respond to attributes and calls.
+    async fn check_embeds(&self) -> Result {
         let pages = Path::new(env!("CARGO_MANIFEST_DIR")).join("pages");
         let site = Site::course(&pages, true).await?;
         self.driver.goto(site.url("course.html")).await?;
@@ -217,35 +221,35 @@ impl Browser {
         self.js("el.remove(); window.gone = true").await
     }
 
-    /// The single-file page, copied to a folder of its own, because an automated Firefox lets pages read other files in their
-    /// folder.
-    async fn opens_the_single_file(&self, folder: &str) -> Result {
+    /// Opens a copy of the single-file page in an otherwise empty directory, because an automated
+    /// Firefox lets a page read the other files in its directory.
+    async fn check_single_file(&self, dir: &str) -> Result {
         let built = single_file_url()?;
-        let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(folder);
-        let alone = folder.join("raftglass.html");
-        fs::create_dir_all(&folder)
-            .and_then(|()| fs::copy(built.trim_start_matches("file://"), &alone))
-            .map_err(Error::io(alone.display()))?;
-        let file = format!("file://{}", alone.display());
-        self.opens_three_logs(&file).await?;
-        self.opens_a_lesson_in_chinese(&file).await
+        let dir = Path::new(env!("CARGO_TARGET_TMPDIR")).join(dir);
+        let copy = dir.join("raftglass.html");
+        fs::create_dir_all(&dir)
+            .and_then(|()| fs::copy(built.trim_start_matches("file://"), &copy))
+            .map_err(Error::io(copy.display()))?;
+        let file = format!("file://{}", copy.display());
+        self.check_start_page(&file).await?;
+        self.check_chinese_lesson(&file).await
     }
 
-    async fn works_offline_after_one_visit(&self) -> Result {
-        let network = Runtime::new().map_err(Error::io("a runtime of its own"))?;
+    async fn check_offline(&self) -> Result {
+        let network = Runtime::new().map_err(Error::io("a separate runtime"))?;
         let site = network
-            .spawn(async { Site::folder(&e2e::dist_dir(), "/courses/x/").await })
+            .spawn(async { Site::directory(&e2e::dist_dir(), "/courses/x/").await })
             .await
-            .expect("it does not panic")?;
+            .expect("the server task does not panic")?;
         let visit = async || {
             self.driver.goto(site.url("?locale=en")).await?;
             self.until("navigator.serviceWorker.controller").await
         };
         let visited = visit().await;
-        network.shutdown_background(); // in any case: dropping it here would panic
+        network.shutdown_background(); // Dropping a runtime in async code would panic.
         visited?;
-        self.opens_a_lesson_in_chinese(&site.url("")).await?;
-        // The site is really gone.
+        self.check_chinese_lesson(&site.url("")).await?;
+        // Confirm that the server has stopped.
         self.js("fetch('not-of-the-build').then(({ status }) => { window.asked = status; }, () => { window.asked = 'gone'; })")
             .await?;
         self.until("window.asked === 'gone'").await
@@ -255,12 +259,13 @@ impl Browser {
 const CHINESE_LESSON: &str = "document.querySelectorAll('.lane').length > 0 \
     && document.querySelector('[data-name=lesson]')?.textContent.includes('领导者')";
 
-/// Ends the browser whatever the test found: dropping it waits for minutes.
+/// Runs the checks and quits the browser even if they fail, because dropping the browser blocks for
+/// minutes.
 async fn check(browser: Option<Browser>, name: &str) -> Result {
     let Some(browser) = browser else {
         return Ok(());
     };
-    let found = browser.opens_everything(name).await;
+    let found = browser.check_all(name).await;
     let ended = browser.driver.clone().quit().await;
     found?;
     Ok(ended?)

@@ -1,4 +1,4 @@
-//! The examples that work without a build tool.
+//! Tests the examples that work without a build tool.
 
 use e2e::{Page, Result, Site, workspace};
 
@@ -8,7 +8,7 @@ const STATE: &str =
 #[tokio::test]
 async fn plain_html_controls_one_element_and_gets_events_from_the_other() -> Result {
     let site = Site::course(&workspace().join("examples/plain-html"), true).await?;
-    let page = Page::at(&site.url("")).await?;
+    let page = Page::open_url(&site.url("")).await?;
     page.until("document.getElementById('figure')?.shadowRoot?.querySelector('.lane')")
         .await?;
     let before = &page.js(&format!("return ({STATE})('figure')")).await?["position"];
@@ -27,13 +27,13 @@ async fn plain_html_controls_one_element_and_gets_events_from_the_other() -> Res
     page.finish().await
 }
 
-/// In the frame without an origin, access to storage throws, but the page works.
+/// The sandboxed iframe has no origin, so storage access throws there. The app must still work.
 #[tokio::test]
-async fn frames_in_a_course_system_work() -> Result {
+async fn iframes_work_in_an_lms() -> Result {
     let site = Site::course(&workspace().join("examples/lms"), true).await?;
-    let page = Page::at(&site.url("")).await?;
+    let page = Page::open_url(&site.url("")).await?;
     for (id, lanes) in [("usual", 7), ("strict", 5)] {
-        page.of(&format!("#{id}"), "scrollIntoView()").await?;
+        page.eval_on(&format!("#{id}"), "scrollIntoView()").await?;
         let frame = page.find(&format!("#{id}")).await?;
         frame.enter_frame().await?;
         let drawn =

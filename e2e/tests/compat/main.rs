@@ -1,4 +1,5 @@
-//! The published page in other browsers and in pages made by site generators. Run by `cargo xtask test --all`.
+//! Tests the built web app in other browsers and in sites made by generators, and checks its
+//! download size. `cargo xtask test --all` runs these tests.
 
 mod browsers;
 mod generators;

@@ -1,4 +1,4 @@
-//! The built page works under any path and under its policy.
+//! Tests that the built web app works under any path and with its Content-Security-Policy.
 
 use e2e::{Page, Result, Site, Size};
 
@@ -14,7 +14,8 @@ async fn the_page_works_under_a_prefix_and_its_policy_without_other_hosts() -> R
     page.screenshot("opening").await?;
     page.expect_only_requests_to(&site).await?;
     page.expect_clean_console().await?;
-    // The policy forbids inline styles and other hosts, and the checks above notice what they are for.
+    // The policy forbids inline styles and other hosts. Violating it also proves that the two
+    // checks above can fail.
     page.js("document.body.setAttribute('style', 'color: red'); await fetch('icon.svg'); await fetch('https://elsewhere.example/').catch(() => 0)")
         .await?;
     page.until("getComputedStyle(document.body).color !== 'rgb(255, 0, 0)'")

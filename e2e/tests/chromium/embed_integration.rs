@@ -1,16 +1,17 @@
-//! The element as a guest of another page: room, focus, keys, and what it says when it cannot run.
+//! Tests how an embed cooperates with its host page: height, focus, keys, and errors at startup.
 
-use crate::course::{course, course_with, inside, put};
-use crate::glass::Glass;
+use crate::app::App;
+use crate::host_page::{add_element, open_host_page, open_host_page_with, wait_inside};
 use e2e::{Page, Result, Site, Size, dist_dir};
 use serde_json::json;
 
 const CARD: &str = "el.shadowRoot.querySelector('.card')";
 
-/// A host page as in the guide: it gives the frame the height that the frame asks for.
+/// The host page follows docs/embedding.md: it gives the iframe the height that the iframe
+/// requests.
 #[tokio::test]
 async fn a_frame_settles_at_the_height_that_shows_its_card() -> Result {
-    let (_site, page) = course().await?;
+    let (_site, page) = open_host_page().await?;
     page.js(
         "window.heights = new Map();
          addEventListener('message', ({ source, data }) => {
@@ -46,11 +47,11 @@ async fn a_frame_settles_at_the_height_that_shows_its_card() -> Result {
 
 #[tokio::test]
 async fn an_element_grows_with_its_card_unless_the_page_sets_its_height() -> Result {
-    let (_site, page) = course().await?;
-    page.of("#place", "style.width = '375px'").await?;
+    let (_site, page) = open_host_page().await?;
+    page.eval_on("#place", "style.width = '375px'").await?;
     let question = "{ lesson: '08', mark: 'committed-yet', controls: 'mini' }";
-    put(&page, question).await?;
-    // The style sheet of the page says 460 px.
+    add_element(&page, question).await?;
+    // The host page's style sheet sets the height to 460 px.
     let hidden = format!(
         "return (() => {{
            const [box, text] = [el, {CARD}].map((each) => each.getBoundingClientRect());
@@ -75,7 +76,7 @@ async fn an_element_grows_with_its_card_unless_the_page_sets_its_height() -> Res
 
 #[tokio::test]
 async fn load_resolves_when_its_run_is_shown_and_the_last_one_wins() -> Result {
-    let (_site, page) = course_with("{ scenario: 'two-leaders' }").await?;
+    let (_site, page) = open_host_page_with("{ scenario: 'two-leaders' }").await?;
     let found = page
         .js("const glass = el.glass(1);
              const loaded = await glass.load({ scenario: 'figure-8' });
@@ -92,8 +93,8 @@ async fn load_resolves_when_its_run_is_shown_and_the_last_one_wins() -> Result {
 }
 
 #[tokio::test]
-async fn keys_stay_in_an_element_that_was_pressed() -> Result {
-    let (_site, page) = course_with("{ scenario: 'figure-8', mark: 'b' }").await?;
+async fn a_clicked_element_captures_its_keys() -> Result {
+    let (_site, page) = open_host_page_with("{ scenario: 'figure-8', mark: 'b' }").await?;
     page.js(
         "window.heard = [];
          for (const kind of ['keydown', 'keyup']) document.addEventListener(kind, ({ key }) => heard.push(key));
@@ -114,15 +115,15 @@ async fn keys_stay_in_an_element_that_was_pressed() -> Result {
     page.until(&format!("{position}.then((now) => now > {before})"))
         .await?;
     page.expect("heard", json!([])).await?;
-    // The element has no settings: this key is for the page.
+    // The element does not handle the settings key, so the host page receives it.
     page.keys("s").await?;
     page.expect("heard", json!(["capturing s", "s", "s"]))
         .await?;
     page.finish().await
 }
 
-/// The program comes when the test says so.
-const SLOW: &str = "{
+/// A script that delays the WebAssembly module until the test calls `go()`.
+const DELAY_MODULE: &str = "{
     const original = window.fetch;
     const wait = new Promise((go) => { window.go = go; });
     window.fetch = async (address, options) => {
@@ -132,9 +133,9 @@ const SLOW: &str = "{
   }";
 
 #[tokio::test]
-async fn keys_that_are_pressed_while_the_program_loads_are_carried_out() -> Result {
-    let (_site, page) = course().await?;
-    page.js(SLOW).await?;
+async fn keys_pressed_while_the_module_loads_are_handled_afterwards() -> Result {
+    let (_site, page) = open_host_page().await?;
+    page.js(DELAY_MODULE).await?;
     page.js("window.el = put('raft-glass', { lesson: '08' })")
         .await?;
     page.until("el.shadowRoot.querySelector('.raftglass-poster img')?.clientWidth > 100")
@@ -145,12 +146,12 @@ async fn keys_that_are_pressed_while_the_program_loads_are_carried_out() -> Resu
     page.until("el.glass(1).state().then(({ value }) => value.card.number === 2)")
         .await?;
     page.finish().await?;
-    // The page itself.
+    // The standalone page also queues keys.
     let site = Site::dist("/").await?;
     let page = Page::open(Size::DESKTOP).await?;
-    page.run_first(SLOW).await?;
+    page.add_init_script(DELAY_MODULE).await?;
     page.goto(&site.url("?locale=en&lesson=08")).await?;
-    page.shows("#app progress").await?;
+    page.wait_for_element("#app progress").await?;
     page.keys("Enter").await?;
     page.js("go()").await?;
     page.until("document.querySelector('[data-name=lesson-step]')?.textContent.startsWith('2 of')")
@@ -159,20 +160,20 @@ async fn keys_that_are_pressed_while_the_program_loads_are_carried_out() -> Resu
 }
 
 #[tokio::test]
-async fn an_element_that_cannot_start_says_why_beside_its_poster() -> Result {
-    let (_site, page) = course().await?;
+async fn an_element_that_cannot_start_shows_the_error_below_its_poster() -> Result {
+    let (_site, page) = open_host_page().await?;
     page.js("window.fetch = async () => { throw new Error('no network'); }; window.el = put('raft-glass', { lesson: '07' })")
         .await?;
-    inside(&page, "[role=alert]").await?;
+    wait_inside(&page, "[role=alert]").await?;
     let found = page
         .js("const [text, picture] = ['[role=alert]', '.raftglass-poster'].map((css) => el.shadowRoot.querySelector(css));
              return [text.getBoundingClientRect().top >= picture.getBoundingClientRect().bottom, text.querySelector('a').href.split('/').pop()]")
         .await?;
     assert_eq!(found, json!([true, "index.html?locale=en&lesson=07"]));
     page.close().await?;
-    // A frame without an origin, on a server that does not let it load modules.
-    let site = Site::open_folder(&dist_dir()).await?;
-    let page = Page::at(&site.url("package.json")).await?;
+    // A sandboxed iframe has no origin, and this server does not allow it to load modules.
+    let site = Site::without_policy(&dist_dir()).await?;
+    let page = Page::open_url(&site.url("package.json")).await?;
     page.js("const frame = document.createElement('iframe'); frame.sandbox = 'allow-scripts'; frame.src = 'embed.html?lesson=07'; document.body.append(frame)")
         .await?;
     let frame = page.find("iframe").await?;
@@ -190,27 +191,27 @@ async fn an_element_that_cannot_start_says_why_beside_its_poster() -> Result {
 }
 
 #[tokio::test]
-async fn copying_works_without_the_clipboard_of_secure_pages() -> Result {
-    let glass = Glass::open(Size::DESKTOP, "?").await?;
-    let page = &glass.page;
+async fn copying_works_without_the_clipboard_api() -> Result {
+    let app = App::open(Size::DESKTOP, "?").await?;
+    let page = &app.page;
     let permissions = json!({ "permissions": ["clipboardReadWrite"] });
     page.cdp("Browser.grantPermissions", permissions).await?;
     page.js("window.clipboard = navigator.clipboard; Object.defineProperty(navigator, 'clipboard', { value: undefined })")
         .await?;
-    glass.keys("u").await?;
-    glass.press("copy-link").await?;
-    glass.notice("Copied").await?;
+    app.keys("u").await?;
+    app.click("copy-link").await?;
+    app.wait_for_notice("Copied").await?;
     let copied = page.js("return clipboard.readText()").await?;
-    let link = page.of("[data-name=share-link]", "value").await?;
+    let link = page.eval_on("[data-name=share-link]", "value").await?;
     assert_eq!(copied, link);
-    glass.finish().await
+    app.finish().await
 }
 
-/// With the steps between two cards, which reduced motion leaves out.
+/// Runs with animations, because reduced motion skips the steps between two cards.
 #[tokio::test]
 async fn a_screen_reader_gets_each_card_once() -> Result {
-    let glass = Glass::open_page(Size::DESKTOP, "?locale=en&lesson=08&step=4&speed=8").await?;
-    let page = &glass.page;
+    let app = App::open_page(Size::DESKTOP, "?locale=en&lesson=08&step=4&speed=8").await?;
+    let page = &app.page;
     page.js(
         "window.said = [];
          const live = '[role=status], [role=alert], [aria-live]';
@@ -223,17 +224,17 @@ async fn a_screen_reader_gets_each_card_once() -> Result {
     )
     .await?;
     page.keys("Enter").await?;
-    page.shows(".answer").await?;
+    page.wait_for_element(".answer").await?;
     assert_eq!(page.focused().await?, "h2 \"Three of five\"");
-    // The way is silent.
+    // The steps between the cards are not announced.
     page.expect("said", json!([])).await?;
     page.keys("Tab").await?;
     let first = "document.activeElement === document.querySelector('.answer')";
     page.expect(first, true).await?;
     page.keys("Enter").await?;
     page.until("said.length > 0").await?;
-    let [said]: [String; 1] = page.read("return said").await?;
-    assert!(said.contains("n5 can still win"), "{said}");
+    let [announced]: [String; 1] = page.read("return said").await?;
+    assert!(announced.contains("n5 can still win"), "{announced}");
     assert_ne!(page.focused().await?, "body \"\"");
-    glass.finish().await
+    app.finish().await
 }

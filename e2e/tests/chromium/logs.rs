@@ -1,10 +1,10 @@
-//! Logs of etcd: dropped on the page, explained, and replayed.
+//! Tests the logs page: dropping etcd logs, reading the findings, and replaying them.
 
-use crate::glass::Glass;
+use crate::app::App;
 use e2e::{Result, Size, workspace};
 
-/// Drops logs of the built-in example.
-const DROP: &str = "
+/// A script that drops two logs of the built-in example on the app.
+const DROP_LOGS: &str = "
   const dataTransfer = new DataTransfer();
   const { BASE } = await import(document.querySelector('[href$=\"load.js\"]').href);
   for (const name of ['m1.log', 'm3.log']) {
@@ -16,32 +16,32 @@ const DROP: &str = "
 
 const TIME: &str = "[data-name=time]";
 
-/// Opens the address in an attribute of an element.
-async fn follow(glass: &Glass, css: &str, attribute: &str) -> Result {
-    let link = glass.page.attr(css, attribute).await?.expect("a link");
-    let url = glass.site.url(link.trim_start_matches("./"));
-    glass.page.visit(&url).await
+/// Navigates to the URL in an attribute of an element.
+async fn follow_link(app: &App, css: &str, attribute: &str) -> Result {
+    let link = app.page.attr(css, attribute).await?.expect("a link");
+    let url = app.site.url(link.trim_start_matches("./"));
+    app.page.visit(&url).await
 }
 
 #[tokio::test]
 async fn logs_dropped_on_the_main_page_are_explained_with_their_lines() -> Result {
-    let glass = Glass::open(Size::DESKTOP, "?").await?;
-    let page = &glass.page;
-    page.js(DROP).await?;
-    page.shows("[data-name=finding]").await?;
+    let app = App::open(Size::DESKTOP, "?").await?;
+    let page = &app.page;
+    page.js(DROP_LOGS).await?;
+    page.wait_for_element("[data-name=finding]").await?;
     let found = page.text("[data-name=finding]").await?;
     assert!(found.contains("m1 did nothing for 4.1 s."), "{found}");
     assert!(page.js("return location.pathname").await? == "/courses/x/logs.html");
 
-    // The picture, the sentences and the lines share one cursor.
+    // The chart, the findings and the log lines share one cursor.
     let before = page.attr(TIME, "aria-valuetext").await?;
     page.keys("ArrowLeft").await?;
-    page.says("[data-name=events] [aria-current]", "m1.log, line")
+    page.wait_for_text("[data-name=events] [aria-current]", "m1.log, line")
         .await?;
     assert_ne!(page.attr(TIME, "aria-valuetext").await?, before);
     page.click("[data-name=proof] summary").await?;
     page.click("[data-name=proof] button").await?;
-    page.says(
+    page.wait_for_text(
         "[data-name=proof]",
         "leader failed to send out heartbeat on time",
     )
@@ -49,40 +49,41 @@ async fn logs_dropped_on_the_main_page_are_explained_with_their_lines() -> Resul
     page.until("document.querySelector('.logs-events').open")
         .await?;
     assert_eq!(page.attr(TIME, "aria-valuetext").await?, before);
-    glass.is_accessible().await?;
-    glass.finish().await
+    app.expect_accessible().await?;
+    app.finish().await
 }
 
 #[tokio::test]
-async fn the_example_is_replayed_in_the_laboratory() -> Result {
-    let glass = Glass::open_page(Size::PHONE, "logs.html?locale=zh").await?;
-    let page = &glass.page;
-    glass.is_accessible().await?;
-    glass.press("example").await?;
-    page.says("[data-name=finding]", "停住了").await?;
-    glass.is_accessible().await?;
-    // It opens in a new tab, which this test does without.
-    follow(&glass, "[data-name=replay]", "href").await?;
-    page.shows_lanes(3).await?;
-    glass.finish().await
+async fn the_example_is_replayed_in_the_simulator() -> Result {
+    let app = App::open_page(Size::PHONE, "logs.html?locale=zh").await?;
+    let page = &app.page;
+    app.expect_accessible().await?;
+    app.click("example").await?;
+    page.wait_for_text("[data-name=finding]", "停住了").await?;
+    app.expect_accessible().await?;
+    // The link opens a new tab. Follow it in this tab instead.
+    follow_link(&app, "[data-name=replay]", "href").await?;
+    page.wait_for_lanes(3).await?;
+    app.finish().await
 }
 
 #[tokio::test]
 async fn typed_lines_are_read_after_a_pause() -> Result {
-    let glass = Glass::open_page(Size::DESKTOP, "logs.html?locale=en").await?;
-    let page = &glass.page;
+    let app = App::open_page(Size::DESKTOP, "logs.html?locale=en").await?;
+    let page = &app.page;
     let line = "2026-03-04 05:06:07.891234 I | raft: a1 became leader at term 7";
     page.fill("[data-name=paste]", line).await?;
-    page.says(".sums", "term 7").await?;
-    glass.finish().await
+    page.wait_for_text(".sums", "term 7").await?;
+    app.finish().await
 }
 
-/// As `kubectl logs > m1.log` writes it in PowerShell. The page finds the lines in the unpacked text.
+/// PowerShell writes `kubectl logs > m1.log` as UTF-16. The page must find the lines in the decoded
+/// text.
 #[tokio::test]
-async fn lines_of_a_file_that_is_no_plain_text_are_shown() -> Result {
-    let glass = Glass::open_page(Size::DESKTOP, "logs.html?locale=en").await?;
-    let page = &glass.page;
-    page.shows("[data-name=choose] input").await?;
+async fn lines_of_a_utf16_file_are_shown() -> Result {
+    let app = App::open_page(Size::DESKTOP, "logs.html?locale=en").await?;
+    let page = &app.page;
+    page.wait_for_element("[data-name=choose] input").await?;
     page.js(
         "const line = '2026-03-04 05:06:07.891234 I | raft: a1 became leader at term 7\\n';
         const letters = Uint16Array.from(`\\ufeff${line}`, (letter) => letter.charCodeAt(0));
@@ -93,24 +94,24 @@ async fn lines_of_a_file_that_is_no_plain_text_are_shown() -> Result {
         input.dispatchEvent(new Event('change', { bubbles: true }));",
     )
     .await?;
-    page.says(".sums", "term 7").await?;
+    page.wait_for_text(".sums", "term 7").await?;
     page.click(".logs-events summary").await?;
-    page.says("[data-name=events]", "a1 became leader at term 7")
+    page.wait_for_text("[data-name=events]", "a1 became leader at term 7")
         .await?;
-    glass.finish().await
+    app.finish().await
 }
 
-/// The data folders of a cluster, as the page gets them from a file dialog.
+/// Selects the WAL files of a cluster as a file dialog would.
 #[tokio::test]
-async fn data_folders_are_compared_and_raft_starts_from_them() -> Result {
-    let glass = Glass::open_page(Size::DESKTOP, "logs.html?locale=en").await?;
-    let page = &glass.page;
+async fn data_directories_are_compared_and_simulated() -> Result {
+    let app = App::open_page(Size::DESKTOP, "logs.html?locale=en").await?;
+    let page = &app.page;
     let recording = workspace().join("etcd-wal/tests/recordings/split");
     let log = "member/wal/0000000000000000-0000000000000000.wal";
     let files = ["m1", "m2", "m3"].map(|name| recording.join(name).join(log).display().to_string());
     let field = page.find("[data-name=choose] input").await?;
     field.send_keys(files.join("\n")).await?;
-    page.shows(".logs-members").await?;
+    page.wait_for_element(".logs-members").await?;
     let found = page.text(".logs-members").await?;
     assert!(
         found.starts_with("m2 and m3 have the newest log. m1 has three entries"),
@@ -125,12 +126,13 @@ async fn data_folders_are_compared_and_raft_starts_from_them() -> Result {
     )
     .await?;
     page.click("[data-act=values]").await?;
-    page.says(".logs-members", "2 put lost1=x").await?;
-    glass.is_accessible().await?;
+    page.wait_for_text(".logs-members", "2 put lost1=x").await?;
+    app.expect_accessible().await?;
     // axe copies the element with its style, which the policy forbids.
     page.console().await?;
-    // The link opens the laboratory, which comes to one log.
-    follow(&glass, "[data-name=copy-link]", "data-copy").await?;
-    page.says("[data-name=why]", "m1 has three entries").await?;
-    glass.finish().await
+    // The link opens the simulator with the members' logs.
+    follow_link(&app, "[data-name=copy-link]", "data-copy").await?;
+    page.wait_for_text("[data-name=why]", "m1 has three entries")
+        .await?;
+    app.finish().await
 }

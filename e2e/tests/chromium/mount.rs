@@ -1,6 +1,7 @@
-//! The interface of the module for host pages: `mount(element, options)` and the handle that it returns.
+//! Tests the module's interface for host pages: `mount(element, options)` and the handle that it
+//! returns.
 
-use crate::glass::Glass;
+use crate::app::App;
 use e2e::{Result, Size};
 use serde_json::json;
 
@@ -25,9 +26,9 @@ const HELPERS: &str = "
          window.headline = ({ place }) => place.querySelector('[data-name=live]').textContent;";
 
 #[tokio::test]
-async fn instances_are_independent_remove_everything_and_ignore_odd_options() -> Result {
-    let glass = Glass::open_page(Size::DESKTOP, "?locale=en").await?;
-    let page = &glass.page;
+async fn instances_are_independent_unmount_cleanly_and_ignore_invalid_options() -> Result {
+    let app = App::open_page(Size::DESKTOP, "?locale=en").await?;
+    let page = &app.page;
     page.js(HELPERS).await?;
     let found = page
         .js("window.one = await show({ locale: 'en', nodes: 5 });
@@ -55,5 +56,5 @@ async fn instances_are_independent_remove_everything_and_ignore_odd_options() ->
              return [...shown, roots.size];")
         .await?;
     assert_eq!(found, json!([3, 3, 3, 3, 1]), "and the root is reused");
-    glass.finish().await
+    app.finish().await
 }

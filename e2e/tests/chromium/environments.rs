@@ -1,20 +1,21 @@
-//! The page away from home: little height, paper, a user's own colours, and boxes in pages of every theme.
+//! Tests unusual environments: low windows, print, and embeds in light and dark host pages.
 
-use crate::course::{course, put};
-use crate::glass::Glass;
+use crate::app::App;
+use crate::host_page::{add_element, open_host_page};
 use e2e::{Result, Size};
 use serde_json::json;
 
 /// A laptop of 1366×768 at 200 % and at 150 %, and two phones held sideways.
-const LOW: [Size; 4] = [
+const LOW_SIZES: [Size; 4] = [
     Size::new(683, 384),
     Size::new(911, 512),
     Size::new(844, 390),
     Size::new(667, 375),
 ];
 
-/// The controls that something covers when they are scrolled into view, and texts of more than a line that show less than three.
-const HIDDEN: &str = "const found = [];
+/// A script that finds controls that stay covered when scrolled into view, and longer texts of
+/// which fewer than three lines are visible.
+const FIND_HIDDEN: &str = "const found = [];
     for (const control of document.querySelectorAll('.raftglass :is(button, select, input, a[href])')) {
       control.scrollIntoView({ block: 'center' });
       const box = control.getBoundingClientRect();
@@ -27,35 +28,34 @@ const HIDDEN: &str = "const found = [];
     return found";
 
 #[tokio::test]
-async fn everything_can_be_read_and_pressed_where_there_is_little_height() -> Result {
-    let glass = Glass::open(LOW[0], "?").await?;
-    for size in LOW {
-        glass.page.resize(size).await?;
+async fn everything_is_readable_and_clickable_in_a_low_window() -> Result {
+    let app = App::open(LOW_SIZES[0], "?").await?;
+    for size in LOW_SIZES {
+        app.page.resize(size).await?;
         for (query, keys) in [
             ("?", ""),
             ("?", "p"),
             ("?lesson=03&step=3", ""),
             ("?lesson=03&step=3", "f"),
         ] {
-            glass.visit(&format!("{query}&seed=1")).await?;
-            glass
-                .until(|view| !query.contains("lesson") || view.has("lesson"))
+            app.visit(&format!("{query}&seed=1")).await?;
+            app.until(|view| !query.contains("lesson") || view.has("lesson"))
                 .await?;
-            glass.keys(keys).await?;
-            glass.wait_for_layout().await?;
-            let hidden = glass.page.js(HIDDEN).await?;
+            app.keys(keys).await?;
+            app.wait_for_layout().await?;
+            let hidden = app.page.js(FIND_HIDDEN).await?;
             assert_eq!(hidden, json!([]), "{size:?} {query} {keys}");
         }
     }
-    glass.finish().await
+    app.finish().await
 }
 
 #[tokio::test]
-async fn a_box_has_the_colours_of_the_page_around_it() -> Result {
-    let (_site, page) = course().await?;
+async fn an_embed_follows_the_theme_of_its_host_page() -> Result {
+    let (_site, page) = open_host_page().await?;
     page.emulate_media(&[("prefers-color-scheme", "dark")])
         .await?;
-    put(&page, "{ scenario: 'first-light' }").await?;
+    add_element(&page, "{ scenario: 'first-light' }").await?;
     let theme = async |theme: &str| {
         let is = format!("el.shadowRoot.querySelector('.raftglass').dataset.theme === '{theme}'");
         page.until(&is).await
@@ -74,10 +74,10 @@ async fn a_box_has_the_colours_of_the_page_around_it() -> Result {
 }
 
 #[tokio::test]
-async fn paper_shows_whole_logs_and_no_controls() -> Result {
-    let glass = Glass::open(Size::DESKTOP, "?lesson=07").await?;
-    glass.until(|view| view.has("lesson")).await?;
-    let (page, paper) = (&glass.page, json!({ "media": "print" }));
+async fn print_shows_complete_logs_and_no_controls() -> Result {
+    let app = App::open(Size::DESKTOP, "?lesson=07").await?;
+    app.until(|view| view.has("lesson")).await?;
+    let (page, paper) = (&app.page, json!({ "media": "print" }));
     page.emulate("setEmulatedMedia", paper).await?;
     let problems = page
         .js("const box = (element) => element.getBoundingClientRect();
@@ -92,5 +92,5 @@ async fn paper_shows_whole_logs_and_no_controls() -> Result {
              return [lanes.length, controls.length]")
         .await?;
     assert_eq!(problems, json!([0, 0]));
-    glass.finish().await
+    app.finish().await
 }

@@ -1,22 +1,23 @@
 //! Limits how much the page shows at once, at every size.
 
-use crate::glass::Glass;
+use crate::app::App;
 use e2e::{Result, Size};
 use serde::Deserialize;
 
 #[derive(Debug, Deserialize)]
 struct Measured {
     controls: usize,
-    /// Words outside of the picture.
+    /// The number of words outside the diagram.
     words: usize,
-    /// Smallest font size, pixels.
+    /// The smallest font size, in pixels.
     smallest: f64,
     /// Labels that do not fit into their control.
     cut: Vec<String>,
     scrolling: Vec<String>,
 }
 
-/// Query, keys to press, and the maximum numbers of controls and of words.
+/// The limits for each state: its query, the keys to press, and the maximum numbers of controls and
+/// words.
 const LIMITS: [(&str, &str, usize, usize); 6] = [
     ("?", "", 24, 200),
     ("?", "p", 24, 200),
@@ -28,21 +29,20 @@ const LIMITS: [(&str, &str, usize, usize); 6] = [
 
 #[tokio::test]
 async fn the_page_shows_a_limited_amount_at_every_size() -> Result {
-    let glass = Glass::open(Size::DESKTOP, "?").await?;
+    let app = App::open(Size::DESKTOP, "?").await?;
     let mut problems = Vec::new();
-    for (query, keys, controls, words) in LIMITS {
-        glass.visit(&format!("{query}&seed=1")).await?;
-        glass
-            .until(|view| !query.contains("lesson") || view.has("lesson"))
+    for (query, keys, controls, max_words) in LIMITS {
+        app.visit(&format!("{query}&seed=1")).await?;
+        app.until(|view| !query.contains("lesson") || view.has("lesson"))
             .await?;
-        glass.keys(keys).await?;
+        app.keys(keys).await?;
         for size in Size::ALL {
-            glass.page.resize(size).await?;
-            glass.wait_for_layout().await?;
-            let measured: Measured = glass.page.read(include_str!("first_look.js")).await?;
+            app.page.resize(size).await?;
+            app.wait_for_layout().await?;
+            let measured: Measured = app.page.read(include_str!("first_look.js")).await?;
             let scrolling = if size.touch { 1 } else { 0 };
             let is_within_limits = measured.controls <= controls
-                && (3..=words).contains(&measured.words)
+                && (3..=max_words).contains(&measured.words)
                 && measured.smallest >= 11.0
                 && measured.cut.is_empty()
                 && measured.scrolling.len() <= scrolling;
@@ -52,5 +52,5 @@ async fn the_page_shows_a_limited_amount_at_every_size() -> Result {
         }
     }
     assert!(problems.is_empty(), "{}", problems.join("\n"));
-    glass.finish().await
+    app.finish().await
 }

@@ -1,9 +1,10 @@
-//! Accessibility and layout of the named moments.
+//! Checks the accessibility and layout of the named moments.
 
 use e2e::moments::{self, LOCALES, THEMES};
-use e2e::{Page, Result, Site, Size, some_of};
+use e2e::{Page, Result, Site, Size, sample};
 
-/// Alternates between themes and languages, and with `qps`, whose texts are longer than those of real languages.
+/// Alternates themes and languages. Also uses the pseudo-locale `qps`, whose texts are longer than
+/// those of any real language.
 #[tokio::test]
 async fn moments_are_accessible_and_fit() -> Result {
     let site = Site::dist("/").await?;
@@ -17,7 +18,7 @@ async fn moments_are_accessible_and_fit() -> Result {
         }
     }
     let mut problems = Vec::new();
-    for (size, moment, theme, locale) in some_of(&all, 19) {
+    for (size, moment, theme, locale) in sample(&all, 19) {
         page.resize(size).await?;
         let options = format!("&theme={theme}&locale={locale}");
         problems.extend(moments::problems(&page, &site, moment, &options).await?);

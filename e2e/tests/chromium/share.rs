@@ -1,15 +1,15 @@
-//! The share dialog and its links.
+//! Tests the share dialog and its links.
 
-use crate::glass::Glass;
+use crate::app::App;
 use e2e::{Result, Size};
 
 #[tokio::test]
 async fn a_shared_link_opens_the_same_state() -> Result {
-    let glass = Glass::open_page(Size::DESKTOP, "?locale=en&scenario=figure-8&mark=c").await?;
-    let Glass { page, site } = &glass;
+    let app = App::open_page(Size::DESKTOP, "?locale=en&scenario=figure-8&mark=c").await?;
+    let App { page, site } = &app;
     let position = page.text("[data-name=position]").await?;
     page.keys("u").await?;
-    page.shows("[data-name=share-link]").await?;
+    page.wait_for_element("[data-name=share-link]").await?;
     page.expect_accessible().await?;
     page.screenshot("share").await?;
     let value = async |name: &str| {
@@ -29,12 +29,12 @@ async fn a_shared_link_opens_the_same_state() -> Result {
     assert_eq!(page.text("[data-name=position]").await?, position);
     // In a lesson, the link leads to the card.
     page.goto("about:blank").await?;
-    glass.visit("?lesson=07&mark=rejected").await?;
-    page.shows("[data-name=lesson]").await?;
+    app.visit("?lesson=07&mark=rejected").await?;
+    page.wait_for_element("[data-name=lesson]").await?;
     page.keys("u").await?;
-    page.shows("[data-name=share-link]").await?;
+    page.wait_for_element("[data-name=share-link]").await?;
     let card = site.url("?locale=en&lesson=07-when-logs-disagree&mark=rejected");
     assert_eq!(value("share-link").await?, card);
     assert_eq!(page.count(".share-code").await?, 1);
-    glass.finish().await
+    app.finish().await
 }

@@ -6,17 +6,17 @@ use e2e::{Page, Result, Site, Size, dist_dir};
 
 use crate::report_skipped;
 
-/// Maximum size of a first visit, bytes.
+/// The maximum size of a first visit with Brotli, in bytes.
 const LIMIT: u64 = 750_000;
 
-/// Compresses files with Brotli, and prints the sum of their sizes.
-const PACK: &str = "
+/// A Node.js script that compresses files with Brotli and prints their total size.
+const COMPRESS: &str = "
   const { readFileSync } = require('node:fs');
   const { brotliCompressSync } = require('node:zlib');
   console.log(process.argv.slice(1).reduce((sum, file) => sum + brotliCompressSync(readFileSync(file)).length, 0));";
 
-/// The files that the page has requested so far.
-const FETCHED: &str = "return [performance.getEntriesByType('navigation')[0], ...performance.getEntriesByType('resource')]
+/// A script that returns the files that the page has requested so far.
+const REQUESTED_FILES: &str = "return [performance.getEntriesByType('navigation')[0], ...performance.getEntriesByType('resource')]
   .map(({ name }) => new URL(name).pathname.slice(1) || 'index.html')";
 
 #[tokio::test]
@@ -31,7 +31,7 @@ async fn first_visits_stay_below_their_size_limit() -> Result {
     ] {
         let page = Page::open(Size::DESKTOP).await?;
         page.visit(&site.url(query)).await?;
-        let files: Vec<String> = page.read(FETCHED).await?;
+        let files: Vec<String> = page.read(REQUESTED_FILES).await?;
         page.close().await?;
         assert!(
             files.iter().any(|name| name.ends_with(".wasm")),
@@ -39,12 +39,16 @@ async fn first_visits_stay_below_their_size_limit() -> Result {
         );
         let paths = files.iter().map(|name| dist_dir().join(name));
         let paths = paths.filter(|file| file.is_file());
-        let Ok(packed) = Command::new("node").args(["-e", PACK]).args(paths).output() else {
+        let Ok(compressed) = Command::new("node")
+            .args(["-e", COMPRESS])
+            .args(paths)
+            .output()
+        else {
             report_skipped("the weight of the page: no node");
             return Ok(());
         };
-        let packed = String::from_utf8_lossy(&packed.stdout);
-        let size: u64 = packed.trim().parse().expect("node prints a number");
+        let compressed = String::from_utf8_lossy(&compressed.stdout);
+        let size: u64 = compressed.trim().parse().expect("node prints a number");
         println!("{query:?}: {size} bytes");
         assert!(
             size <= LIMIT,

@@ -1,15 +1,16 @@
-//! Posters of elements, shown while the program loads.
+//! Tests the posters that an embed shows while the WebAssembly module loads.
 
 use std::fs;
 
-use e2e::{Page, Result, app, dist_dir, some_of, workspace};
+use e2e::{Page, Result, app_dir_name, dist_dir, sample, workspace};
 use serde_json::Value;
 
-use crate::course::{course, put};
+use crate::host_page::{add_element, open_host_page};
 
-const PICTURE: &str = "el.shadowRoot.querySelector('.raftglass-poster img')";
+const IMAGE: &str = "el.shadowRoot.querySelector('.raftglass-poster img')";
 
-/// Replaces the element by one with these attributes and children (texts, or tags with texts).
+/// Replaces the element with one that has these attributes and children. A child is a string or a
+/// `[tag, text]` pair.
 async fn replace_element(page: &Page, attributes: &str, children: &str) -> Result {
     page.js(&format!(
         "const box = document.createElement('raft-glass');
@@ -27,14 +28,13 @@ async fn replace_element(page: &Page, attributes: &str, children: &str) -> Resul
 }
 
 #[tokio::test]
-async fn an_element_shows_its_poster_while_the_program_loads() -> Result {
-    let (_site, page) = course().await?;
-    // As if the program were still loading.
+async fn an_element_shows_its_poster_while_the_module_loads() -> Result {
+    let (_site, page) = open_host_page().await?;
+    // Block the module, as if it were still loading.
     page.block("*raftglass-web*").await?;
-    let drawn = format!(
-        "{PICTURE}?.complete && {PICTURE}.naturalWidth > 300 && {PICTURE}.clientWidth > 300"
-    );
-    for (attributes, inside, file) in [
+    let drawn =
+        format!("{IMAGE}?.complete && {IMAGE}.naturalWidth > 300 && {IMAGE}.clientWidth > 300");
+    for (attributes, wait_inside, file) in [
         ("{ lesson: '07', theme: 'dark' }", "[]", "07"),
         (
             "{ lesson: '01-two-leaders' }",
@@ -48,27 +48,29 @@ async fn an_element_shows_its_poster_while_the_program_loads() -> Result {
         ),
         ("{}", "[]", "first-light"),
     ] {
-        replace_element(&page, attributes, inside).await?;
+        replace_element(&page, attributes, wait_inside).await?;
         page.until(&drawn).await?;
-        let src: String = page.read(&format!("return {PICTURE}.src")).await?;
+        let src: String = page.read(&format!("return {IMAGE}.src")).await?;
         assert!(src.ends_with(&format!("posters/{file}.svg")), "{src}");
     }
-    // There is none for another position or an unknown name, and children of the element take precedence.
+    // There is no poster for a different position or an unknown name. The element's own children
+    // take precedence over the poster.
     replace_element(&page, "{ lesson: '07', mark: 'rejected' }", "[]").await?;
-    page.expect(PICTURE, Value::Null).await?;
+    page.expect(IMAGE, Value::Null).await?;
     replace_element(&page, "{ lesson: 'nothing-of-ours' }", "[]").await?;
-    page.until(&format!("!{PICTURE}")).await?;
+    page.until(&format!("!{IMAGE}")).await?;
     for own in ["[['p', 'Wait.']]", "['Wait.']"] {
         replace_element(&page, "{ lesson: '07' }", own).await?;
-        page.expect(PICTURE, Value::Null).await?;
+        page.expect(IMAGE, Value::Null).await?;
         let slot = "el.shadowRoot.querySelector('slot').assignedNodes()[0].textContent";
         page.expect(slot, "Wait.").await?;
     }
     page.close().await
 }
 
-/// The nodes of a poster: name with role and colour, and index and term of the last drawn entry.
-const OF_POSTER: &str = "async (app, file) => {
+/// A function that describes each node of a poster: its name, role and colour, and the index and
+/// term of its last drawn entry.
+const DESCRIBE_POSTER: &str = "async (app, file) => {
     // The policy forbids parsing text as a document.
     const picture = await new Promise((loaded) => {
         const request = new XMLHttpRequest();
@@ -87,8 +89,9 @@ const OF_POSTER: &str = "async (app, file) => {
     });
 }";
 
-/// The same for the element, without entries before the last ten, which a poster does not draw.
-const OF_ELEMENT: &str = "async () => {
+/// A function that describes each node of the element like [`DESCRIBE_POSTER`]. It considers only
+/// the last ten indexes, because a poster draws no others.
+const DESCRIBE_ELEMENT: &str = "async () => {
     const { value: { nodes } } = await el.glass(1).state();
     const before = Math.max(...nodes.map(({ last }) => last)) - 10;
     return [...el.shadowRoot.querySelectorAll('.lane')].map((lane, at) => {
@@ -103,30 +106,34 @@ const OF_ELEMENT: &str = "async () => {
 
 #[tokio::test]
 async fn posters_match_the_initial_state_of_the_element() -> Result {
-    let (_site, page) = course().await?;
+    let (_site, page) = open_host_page().await?;
     let scenarios = workspace().join("sim/scenarios");
-    let posters = fs::read_dir(dist_dir().join(app()).join("posters")).expect("the page is built");
+    let posters =
+        fs::read_dir(dist_dir().join(app_dir_name()).join("posters")).expect("the page is built");
     let (mut compared, mut differences) = (0, Vec::new());
     let mut posters: Vec<_> = posters.flatten().map(|entry| entry.path()).collect();
     posters.sort();
-    for file in some_of(&posters, 6) {
+    for file in sample(&posters, 6) {
         let name = file.file_stem().unwrap_or_default().to_string_lossy();
         let is_scenario = scenarios.join(format!("{name}.raft")).is_file();
         let attribute = if is_scenario { "scenario" } else { "lesson" };
         let attributes = format!("{{ {attribute}: {name:?}, loading: 'eager' }}");
-        put(&page, &attributes).await?;
+        add_element(&page, &attributes).await?;
         let poster = page
-            .js(&format!("return ({OF_POSTER})({:?}, {name:?})", app()))
+            .js(&format!(
+                "return ({DESCRIBE_POSTER})({:?}, {name:?})",
+                app_dir_name()
+            ))
             .await?;
-        let of_element = page.js(&format!("return ({OF_ELEMENT})()")).await?;
-        if poster != of_element {
-            differences.push(format!("{name}: {poster} {of_element}"));
+        let element = page.js(&format!("return ({DESCRIBE_ELEMENT})()")).await?;
+        if poster != element {
+            differences.push(format!("{name}: {poster} {element}"));
         }
         compared += 1;
         page.js("el.remove()").await?;
     }
     assert!(compared > 10, "{compared}");
     assert!(differences.is_empty(), "{}", differences.join("\n"));
-    // Reading a poster as a document causes messages about the policy in the console.
+    // Parsing a poster as a document logs policy violations, so the console is not checked.
     page.close().await
 }

@@ -1,13 +1,13 @@
-//! Tests of the built page in Chromium.
-mod abroad;
+//! Tests the built web app in Chromium.
+mod app;
 mod bad_input;
-mod course;
 mod embed;
+mod embed_integration;
+mod environments;
 mod examples;
 mod files;
 mod first_look;
-mod glass;
-mod guest;
+mod host_page;
 mod lecture;
 mod lessons;
 mod logs;
@@ -15,10 +15,10 @@ mod moments;
 mod mount;
 mod offline;
 mod one_entry;
-mod page_rules;
+mod panels;
 mod posters;
 mod share;
 mod smoke;
-mod time;
+mod timeline;
 mod traces;
-mod workbench;
+mod whole_page;

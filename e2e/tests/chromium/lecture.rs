@@ -1,0 +1,188 @@
+//! Tests lecturing with a presentation clicker, and restoring earlier work.
+
+use crate::app::{App, View};
+use e2e::thirtyfour::WindowHandle;
+use e2e::{Result, Size};
+use std::time::Duration;
+
+/// Waits for a window that is not among `known`.
+async fn new_window(app: &App, known: &[WindowHandle]) -> Result<WindowHandle> {
+    loop {
+        let windows = app.page.driver().windows().await?;
+        if let Some(window) = windows.into_iter().find(|window| !known.contains(window)) {
+            return Ok(window);
+        }
+        tokio::time::sleep(Duration::from_millis(50)).await;
+    }
+}
+
+/// Returns a condition that holds while the card with this number is shown.
+fn card(number: u32) -> impl Fn(&View) -> bool {
+    move |view| view.text_contains("lesson-step", &format!("{number} of"))
+}
+
+#[tokio::test]
+async fn a_clicker_steps_through_lessons() -> Result {
+    let app = App::open(Size::PROJECTOR, "?lesson=01").await?;
+    app.until(card(1)).await?;
+    app.keys("PageDown PageDown PageDown").await?;
+    app.until(|view| card(4)(view) && view.has("question"))
+        .await?;
+    app.keys("PageDown").await?;
+    app.until(|view| view.has("lesson-verdict")).await?;
+    app.keys("PageUp").await?;
+    app.until(|view| card(4)(view) && !view.has("lesson-verdict"))
+        .await?;
+    app.keys("PageUp").await?;
+    app.until(card(3)).await?;
+    app.keys_until("PageDown", card(10)).await?;
+    app.keys("PageDown").await?;
+    app.until(|view| view.text_contains("name", "An election") && card(1)(view))
+        .await?;
+    app.keys("PageUp").await?;
+    app.until(card(10)).await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn the_first_key_on_a_black_screen_only_restores_the_page() -> Result {
+    let app = App::open(Size::PROJECTOR, "?").await?;
+    app.keys("ArrowRight").await?;
+    let before = app.view().await?;
+    for key in ["PageDown", "c", "Space"] {
+        app.keys("b").await?;
+        app.until(|view| view.has("black-screen")).await?;
+        app.keys(key).await?;
+        let after = app.until(|view| !view.has("black-screen")).await?;
+        assert_eq!(
+            (after.position(), &after.lanes),
+            (before.position(), &before.lanes),
+            "{key}"
+        );
+    }
+    app.finish().await
+}
+
+#[tokio::test]
+async fn a_crash_can_be_undone_redone_and_branched_around() -> Result {
+    let app = App::open(Size::DESKTOP, "?").await?;
+    let leader = app.view().await?.leader().expect("there is a leader");
+    let is_down = |view: &View| view.lane(leader).role == "Down";
+    app.keys("p ArrowRight c").await?;
+    app.until(is_down).await?;
+    app.keys("Control+z").await?;
+    app.until(|view| !is_down(view)).await?;
+    app.keys("Control+y").await?;
+    app.until(is_down).await?;
+    app.keys("PageUp").await?;
+    app.until(|view| view.has("part")).await?;
+    app.keys("a").await?;
+    app.until(|view| !view.has("part")).await?;
+    let confirmed = app
+        .keys_until("PageDown", |view| {
+            view.text_contains("client-answer", "confirmed")
+        })
+        .await?;
+    assert!(!is_down(&confirmed));
+    app.finish().await
+}
+
+#[tokio::test]
+async fn a_lesson_continues_after_a_reload_with_its_answers() -> Result {
+    let app = App::open(Size::DESKTOP, "?").await?;
+    app.click("begin-learn").await?;
+    app.until(card(1)).await?;
+    app.keys("Enter Enter Enter 3").await?;
+    let answered = app.until(|view| view.has("lesson-verdict")).await?;
+    app.page.driver().refresh().await?;
+    let again = app.until(|view| view.has("lesson-verdict")).await?;
+    assert_eq!(
+        again.text("lesson-verdict"),
+        answered.text("lesson-verdict")
+    );
+    assert!(card(4)(&again));
+    app.finish().await
+}
+
+#[tokio::test]
+async fn runs_in_other_tabs_are_kept_separately() -> Result {
+    let app = App::open(Size::DESKTOP, "?").await?;
+    app.keys("p ArrowRight").await?;
+    let before = app.view().await?;
+    let driver = app.page.driver();
+    let first = driver.window().await?;
+    driver.new_tab().await?;
+    let second = new_window(&app, std::slice::from_ref(&first)).await?;
+    driver.switch_to_window(second).await?;
+    app.visit("?scenario=partition").await?;
+    app.keys("p ArrowRight e").await?;
+    app.until(|view| view.has("library")).await?;
+    let runs = app.page.texts(".runs button b").await?;
+    assert!(runs.contains(&"Partition".to_owned()), "{runs:?}");
+    driver.close_window().await?;
+    driver.switch_to_window(first).await?;
+    driver.refresh().await?;
+    let after = app.until(|view| !view.lanes.is_empty()).await?;
+    assert_eq!(
+        (after.position(), &after.lanes),
+        (before.position(), &before.lanes)
+    );
+    app.keys("e").await?;
+    app.until(|view| view.has("library")).await?;
+    app.click_css(".runs [data-run]:has(svg)").await?;
+    app.until(|view| !view.has("library")).await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn the_speakers_window_turns_cards_and_survives_reloads() -> Result {
+    let app = App::open(Size::DESKTOP, "?lesson=01").await?;
+    app.until(card(1)).await?;
+    app.keys("v").await?;
+    let driver = app.page.driver();
+    let main = driver.window().await?;
+    app.click("speaker").await?;
+    let window = new_window(&app, std::slice::from_ref(&main)).await?;
+    for (turn, notes) in [
+        (2, "The filled disc is the leader"),
+        (3, "Read the first column"),
+    ] {
+        driver.switch_to_window(window.clone()).await?;
+        app.page
+            .until("document.querySelector('[data-name=remote]')")
+            .await?;
+        match turn {
+            2 => app.page.keys("PageDown").await?,
+            _ => app.page.click("[data-name=remote]").await?,
+        }
+        app
+            .page
+            .until(&format!(
+                "document.querySelector('#notes').textContent.includes({notes:?}) && document.querySelector('#next li')"
+            ))
+            .await?;
+        app.expect_accessible().await?;
+        driver.switch_to_window(main.clone()).await?;
+        app.until(card(turn)).await?;
+        driver.refresh().await?;
+        app.until(card(turn)).await?;
+    }
+    // The speaker's window notices when the logs page replaces the app, through a link or a dropped
+    // log.
+    let is_lost = "document.querySelector('.is-lost #now')";
+    app.page.goto(&app.site.url("logs.html")).await?;
+    driver.switch_to_window(window.clone()).await?;
+    app.page.until(is_lost).await?;
+    driver.switch_to_window(main.clone()).await?;
+    app.visit("?").await?;
+    driver.switch_to_window(window.clone()).await?;
+    app.page.until(&format!("!{is_lost}")).await?;
+    driver.switch_to_window(main.clone()).await?;
+    let line = "2026-03-04 05:06:07.891234 I | etcdserver: starting server";
+    app.drop_files(&[("etcd.log", line)]).await?;
+    driver.switch_to_window(window).await?;
+    app.page.until(is_lost).await?;
+    driver.close_window().await?;
+    driver.switch_to_window(main).await?;
+    app.finish().await
+}

@@ -1,0 +1,267 @@
+//! Tests lessons and challenges in every language, with the keyboard and the mouse.
+
+use crate::app::App;
+use e2e::{Result, Size, sample};
+use std::collections::BTreeSet;
+use std::path::Path;
+
+/// Opens a lesson from the library.
+async fn open_lesson(app: &App, lesson: &str) -> Result {
+    app.keys("e").await?;
+    app.click_css(&format!("[data-lesson='{lesson}']")).await?;
+    app.until(|view| view.has("lesson")).await.map(drop)
+}
+
+/// Returns the IDs of the lessons or challenges in the library that match `css`.
+async fn library_ids(app: &App, css: &str) -> Result<Vec<String>> {
+    app.keys("e").await?;
+    let mut ids = Vec::new();
+    for button in app
+        .page
+        .driver()
+        .find_all(e2e::thirtyfour::By::Css(css))
+        .await?
+    {
+        ids.extend(button.attr("data-lesson").await?);
+    }
+    app.keys("Escape").await?;
+    Ok(ids)
+}
+
+/// Returns the number of lessons or challenges in a directory of the repository.
+fn count_dirs(dir: &str) -> usize {
+    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(dir);
+    let entries = std::fs::read_dir(dir)
+        .expect("the directory exists")
+        .flatten();
+    entries.filter(|entry| entry.path().is_dir()).count()
+}
+
+/// Steps through the cards to the goal, choosing the last answer to every question. Returns the
+/// number of questions.
+async fn step_to_goal(app: &App) -> Result<usize> {
+    let mut questions = 0;
+    for _ in 0..40 {
+        let card = app.view().await?;
+        if card.has("goal") {
+            return Ok(questions);
+        }
+        if card.has("question") {
+            questions += 1;
+            if card.has("answer") {
+                app.fill("answer", "999").await?
+            } else {
+                app.click_css(".question li:last-child button, .question button:last-of-type")
+                    .await?
+            }
+            let verdict = app
+                .until(|view| view.text("lesson-verdict").chars().count() > 8)
+                .await?;
+            assert_ne!(
+                verdict.text("card-title"),
+                card.text("card-title"),
+                "the title contains the verdict"
+            );
+        }
+        let step = card.text("lesson-step").to_owned();
+        app.click("card-next").await?;
+        app.until(|view| view.text("lesson-step") != step).await?;
+    }
+    panic!("there is no goal")
+}
+
+#[tokio::test]
+async fn lessons_lead_to_a_goal_that_their_solution_reaches() -> Result {
+    for (first, locale) in ["en", "zh"].into_iter().enumerate() {
+        let app = App::open(Size::PROJECTOR, &format!("?locale={locale}")).await?;
+        let lessons = library_ids(&app, ".course [data-lesson]").await?;
+        let lessons: Vec<String> = BTreeSet::from_iter(lessons).into_iter().collect();
+        assert_eq!(lessons.len(), count_dirs("lessons"));
+        for lesson in sample(&lessons[first..], lessons.len()) {
+            open_lesson(&app, &lesson).await?;
+            let questions = step_to_goal(&app).await?;
+            assert!(questions >= 2, "{lesson} asks {questions} questions");
+            while app.view().await?.has("hint") {
+                app.click("hint").await?;
+            }
+            assert!(!app.view().await?.has("goal-reached"));
+            app.click("solution").await?;
+            app.until(|view| view.has("goal-reached")).await?;
+        }
+        app.expect_accessible().await?;
+        app.finish().await?;
+    }
+    Ok(())
+}
+
+#[tokio::test]
+async fn the_first_lesson_can_be_completed_by_keyboard() -> Result {
+    let app = App::open(Size::DESKTOP, "?speed=1").await?;
+    open_lesson(&app, "01-one-leader-one-log").await?;
+    app.keys("Enter Enter Enter").await?;
+    app.until(|view| view.has("question")).await?;
+    app.keys("Enter").await?;
+    app.until(|view| view.has_notice("Answer the question"))
+        .await?;
+    app.keys("3").await?;
+    app.until(|view| view.text_contains("card-title", "n2, not n3"))
+        .await?;
+    app.keys("j k").await?;
+    app.until(|view| view.text_contains("lesson-step", "4 of 10"))
+        .await?;
+    app.keys("j j 1 j j j").await?;
+    app.until(|view| view.has("goal")).await?;
+    app.keys("Escape 3 c p Space").await?;
+    app.until(|view| view.has("goal-reached")).await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn a_lesson_fits_a_phone_and_leaving_it_keeps_the_run() -> Result {
+    let app = App::open(Size::PHONE, "?").await?;
+    app.click("begin-learn").await?;
+    app.until(|view| view.has("lesson")).await?;
+    for card in 2..=4 {
+        app.click("card-next").await?;
+        app.until(|view| view.text_contains("lesson-step", &format!("{card} of")))
+            .await?;
+    }
+    let here = app.view().await?.lanes;
+    app.click("leave-lesson").await?;
+    let left = app.until(|view| !view.has("lesson")).await?;
+    assert_eq!(left.lanes.len(), here.len());
+    app.finish().await
+}
+
+/// Opens a challenge from the library at its goal.
+async fn open_challenge(app: &App, challenge: &str) -> Result {
+    open_lesson(app, challenge).await?;
+    app.keys("j").await?;
+    app.until(|view| view.has("goal")).await.map(drop)
+}
+
+#[tokio::test]
+async fn a_challenge_can_be_solved_by_keyboard_and_its_link_opens_the_run() -> Result {
+    let app = App::open(Size::DESKTOP, "?").await?;
+    open_challenge(&app, "01-two-leaders").await?;
+    app.keys("Escape 2 x").await?;
+    app.until(|view| view.text("inputs").starts_with("Inputs so far: 1;"))
+        .await?;
+    app.keys_until("]", |view| view.has("goal-reached")).await?;
+    app.expect_accessible().await?;
+    let link = app
+        .page
+        .attr("[data-name=result-link]", "href")
+        .await?
+        .expect("the link has a URL");
+    assert!(link.starts_with("#r1.") && link.len() < 2_000, "{link}");
+    app.keys("e").await?;
+    app.until(|view| view.text_contains("library", "✓")).await?;
+    app.visit("?locale=en#top").await?;
+    // If only the fragment changes, the page reloads itself.
+    app.until(|view| view.has_notice("cannot be opened"))
+        .await?;
+    app.visit(&format!("?locale=en{link}")).await?;
+    let opened = app.until(|view| view.has_notice("01-two-leaders")).await?;
+    assert_eq!(
+        opened
+            .lanes
+            .iter()
+            .filter(|lane| lane.role == "Leader")
+            .count(),
+        2
+    );
+    app.keys("e").await?;
+    app.click("forget-learned").await?;
+    app.click("forget-learned").await?;
+    app.until(|view| !view.text_contains("library", "✓"))
+        .await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn lessons_open_by_name_by_url_and_from_files() -> Result {
+    let app = App::open(Size::DESKTOP, "?lesson=03-a-split-vote").await?;
+    app.until(|view| view.text_contains("name", "A split vote"))
+        .await?;
+    app.visit("?locale=zh&src=lessons/02-an-election/").await?;
+    app.until(|view| view.text_contains("name", "一次选举"))
+        .await?;
+    app.visit("?src=lessons/04-the-life-of-an-entry/lesson.raft")
+        .await?;
+    app.until(|view| !view.has("lesson")).await?;
+    let file = |name: &str| {
+        let path = Path::new(env!("CARGO_MANIFEST_DIR"))
+            .join("../challenges/01-two-leaders")
+            .join(name);
+        std::fs::read_to_string(path).expect("the challenge is there")
+    };
+    app.drop_files(&[
+        ("challenge.raft", &file("challenge.raft")),
+        ("en.md", &file("en.md")),
+    ])
+    .await?;
+    app.until(|view| view.text("card-title") == "A calm cluster")
+        .await?;
+    // Lesson authors open their directory through this file input.
+    app.keys("e").await?;
+    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("../lessons/03-a-split-vote");
+    let dir = dir.canonicalize().expect("the lesson is there");
+    let field = app.page.find("[data-name=lesson-folder]").await?;
+    field
+        .send_keys(dir.to_str().expect("the path is UTF-8"))
+        .await?;
+    app.until(|view| view.text_contains("name", "A split vote"))
+        .await?;
+    app.finish().await
+}
+
+/// The browser logs missing files to its console, so this test does not check the console.
+#[tokio::test]
+async fn missing_lessons_are_reported_and_the_run_stays() -> Result {
+    let app = App::open(Size::DESKTOP, "?").await?;
+    let lanes = app.view().await?.lanes;
+    for (query, missing) in [
+        ("?src=lessons/nowhere", "lessons/nowhere"),
+        ("?lesson=nothing", "nothing"),
+    ] {
+        app.visit(query).await?;
+        let view = app.until(|view| view.has_notice(missing)).await?;
+        assert_eq!(view.lanes.len(), lanes.len());
+    }
+    app.page.close().await
+}
+
+#[tokio::test]
+async fn a_number_can_be_typed_without_clicking_its_field() -> Result {
+    let app = App::open(Size::DESKTOP, "?lesson=26-how-many-may-fail").await?;
+    app.keys("j 2 Enter").await?;
+    app.until(|view| view.has("lesson-verdict")).await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn a_question_for_an_index_is_answered_by_clicking_an_entry() -> Result {
+    let app = App::open(Size::DESKTOP, "?lesson=04-the-life-of-an-entry").await?;
+    app.keys("j j j").await?;
+    app.until(|view| view.has("question")).await?;
+    app.click_css(".lane__log--asks .cell:last-child .cell__box")
+        .await?;
+    app.until(|view| view.has("lesson-verdict")).await?;
+    assert!(app.page.count(".pin--wrong").await? > 0 && app.page.count(".pin--right").await? > 0);
+    app.expect_accessible().await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn the_library_groups_scenarios_by_topic() -> Result {
+    let app = App::open(Size::DESKTOP, "?").await?;
+    app.click("learn").await?;
+    assert_eq!(app.page.count(".topic").await?, 9);
+    assert_eq!(app.page.count("[data-scenario]").await?, 40);
+    app.click_css(".topic summary").await?;
+    app.expect_accessible().await?;
+    app.click_css("[data-scenario='split-vote']").await?;
+    app.until(|view| view.text("name") == "Split vote").await?;
+    app.finish().await
+}

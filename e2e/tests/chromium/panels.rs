@@ -1,0 +1,160 @@
+//! Tests panels and dialogs: settings, the host and its disk, presenting, image export and scripts.
+
+use crate::app::App;
+use e2e::{Result, Size};
+
+#[tokio::test]
+async fn settings_change_by_keyboard_and_modified_rules_stay_visible() -> Result {
+    let app = App::open(Size::PROJECTOR, "?nodes=3").await?;
+    app.keys("s").await?;
+    app.until(|view| view.has("settings-dialog")).await?;
+    app.click_css(".settings-group summary").await?;
+    app.fill("set-max_inflight_msgs", "2").await?;
+    app.until(|view| view.text("set-max_inflight_msgs") == "2")
+        .await?;
+    app.click_css(".settings-group:nth-of-type(3) summary")
+        .await?;
+    app.fill("set-delay", "nonsense").await?;
+    let view = app.wait_for_notice("“nonsense” is no range").await?;
+    assert!(!view.has("modified"));
+    assert_ne!(view.text("set-delay"), "nonsense");
+    let rules = ".settings-group:last-of-type summary";
+    app.click_css(rules).await?;
+    app.focus("set-persist-vote").await?;
+    app.keys("Space").await?;
+    app.wait_for_text("modified", "persist-vote").await?;
+    app.expect_accessible().await?;
+    app.keys("Escape f").await?;
+    app.until(|view| view.has("modified") && !view.has("menu"))
+        .await?;
+    app.keys("f").await?;
+    app.click("fold-rules").await?;
+    app.keys("s").await?;
+    app.click_css(rules).await?;
+    app.click("set-persist-vote").await?;
+    app.until(|view| !view.has("modified")).await?;
+    let page = &app.page;
+    page.eval_on(".column > .scrolls", "scrollTop = 9999")
+        .await?;
+    app.keys("Escape").await?;
+    let top = page.eval_on(".story", "scrollTop").await?;
+    assert_eq!(top, 0, "the sentence is in view again");
+    app.finish().await
+}
+
+#[tokio::test]
+async fn a_process_crashes_after_the_chosen_stage() -> Result {
+    let app = App::open(Size::DESKTOP, "?nodes=3&depth=etcd").await?;
+    app.keys("p").await?;
+    app.click("fold-inside").await?;
+    app.click("stage-WalSave").await?;
+    app.wait_for_text("fold-inside", "fsync").await?;
+    assert_eq!(app.page.count(".fsync-line").await?, 1);
+    app.click("mode-crash").await?;
+    app.click("stage-WalSync").await?;
+    let down = app
+        .keys_until("ArrowRight", |view| {
+            view.text_contains("node-title", "down")
+        })
+        .await?;
+    assert!(down.has("restart") && !down.has("crash"));
+    assert_eq!(
+        app.page.count(".record.is-behind").await?,
+        0,
+        "only fsynced records are left"
+    );
+    app.finish().await
+}
+
+#[tokio::test]
+async fn runs_survive_a_reload_and_a_new_run_can_be_undone() -> Result {
+    let app = App::open(Size::DESKTOP, "?").await?;
+    app.keys("p ArrowRight ArrowRight ArrowRight").await?;
+    let before = app.view().await?.position();
+    app.page
+        .until("sessionStorage.getItem('raftglass.here.1')")
+        .await?;
+    app.visit("?").await?;
+    let again = app.wait_for_notice("goes on where you left it").await?;
+    assert_eq!(again.position(), before);
+    app.click("menu").await?;
+    app.click("fresh").await?;
+    app.until(|view| view.position() != before).await?;
+    app.click("offer").await?;
+    app.until(|view| view.position() == before).await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn presentation_mode_hides_panels() -> Result {
+    let app = App::open(Size::PROJECTOR, "?nodes=5&theme=projector").await?;
+    app.click("present").await?;
+    let stage = app.until(|view| !view.has("menu")).await?;
+    assert!(stage.lanes.len() == 5 && stage.has("headline") && !stage.has("play"));
+    app.keys("Escape").await?;
+    app.until(|view| view.has("menu")).await?;
+    app.keys("z").await?;
+    let strip = app.page.find(".strip-box").await?.rect().await?;
+    assert!(strip.height > 240.0, "{strip:?}");
+    app.expect_accessible().await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn the_diagram_is_exported_as_standalone_svg_and_png() -> Result {
+    let app = App::open(Size::DESKTOP, "?nodes=3&depth=etcd").await?;
+    app.keys("p v").await?;
+    let page = &app.page;
+    // Intercept the download link that the page clicks.
+    page.js(
+        "window.saved = null;
+         HTMLAnchorElement.prototype.click = function () { window.saved = { name: this.download, text: fetchable(this.href) }; };
+         const blobs = new Map(), real = URL.createObjectURL;
+         URL.createObjectURL = (blob) => { const address = real.call(URL, blob); blobs.set(address, blob); return address; };
+         window.fetchable = (address) => blobs.get(address) ?? address;",
+    )
+    .await?;
+    app.click("export-svg").await?;
+    page.until("window.saved?.name === 'raftglass.svg'").await?;
+    let svg: String = page.read("return await window.saved.text.text()").await?;
+    assert!(svg.starts_with("<svg ") && svg.trim_end().ends_with("</svg>"));
+    assert!(svg.contains("x=1") && svg.contains("fill=\"rgb("), "{svg}");
+    for word in [">Leader<", ">Follower<", ">Replicate<"] {
+        assert!(svg.contains(word), "{word}: {svg}");
+    }
+    assert!(
+        !svg.contains("var(--"),
+        "it does not depend on styles of the page"
+    );
+    app.click("export-png").await?;
+    page.until(
+        "window.saved?.name === 'raftglass.png' && window.saved.text.startsWith('data:image/png')",
+    )
+    .await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn a_scenario_is_played_by_commands_and_a_typed_script_opens() -> Result {
+    let app = App::open(Size::DESKTOP, "?scenario=split-vote").await?;
+    app.keys("Home Home").await?;
+    app.click("pace").await?;
+    app.choose("stop", "one command").await?;
+    app.keys("Escape").await?;
+    let mut captions = Vec::new();
+    for _ in 0..6 {
+        app.keys("ArrowRight").await?;
+        captions.push(app.page.text("[data-name=why]").await.unwrap_or_default());
+    }
+    captions.dedup();
+    assert!(captions.len() >= 2, "{captions:?}");
+    app.keys("o").await?;
+    app.click("take-script").await?;
+    app.until(|view| view.text("script-text").starts_with("cluster "))
+        .await?;
+    let script = "cluster nodes=5 seed=3\n\nrun until quiet\n";
+    app.page.fill("[data-name=script-text]", script).await?;
+    app.click("open-script").await?;
+    app.until(|view| view.lanes.len() == 5).await?;
+    app.finish().await
+}

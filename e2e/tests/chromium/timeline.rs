@@ -1,0 +1,127 @@
+//! Tests the timeline: branches, comparing two runs, and message animations.
+
+use crate::app::App;
+use e2e::{Result, Size};
+
+#[tokio::test]
+async fn a_branch_is_selected_by_keyboard_and_compared() -> Result {
+    let app = App::open(Size::PROJECTOR, "?nodes=3").await?;
+    // Step back and crash a node, which starts a branch.
+    app.keys("p ArrowRight ArrowRight ArrowRight ArrowRight ArrowRight [ [ 2 c z")
+        .await?;
+    app.until(|view| view.has("track-0")).await?;
+    app.until(|view| view.lane(2).role == "Down").await?;
+    app.focus("track-0").await?;
+    app.keys("Enter").await?;
+    app.until(|view| view.has("track-0") && view.lane(2).role != "Down")
+        .await?;
+    app.expect_accessible().await?;
+    app.keys("w").await?;
+    let kept = app
+        .page
+        .texts("select[data-name=compare-branch] option")
+        .await?;
+    app.choose("compare-branch", &kept[1]).await?;
+    app.keys("ArrowRight ArrowRight ArrowRight ArrowRight ArrowRight ArrowRight")
+        .await?;
+    assert_eq!(app.page.count(".pair").await?, 6);
+    assert!(app.page.count(".besides .differs").await? > 0);
+    assert!(app.page.count(".track.is-beside").await? > 0);
+    app.expect_accessible().await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn every_panel_can_be_opened_on_a_phone() -> Result {
+    let app = App::open(Size::PHONE, "?nodes=3").await?;
+    app.click("begin-propose").await?;
+    for (name, dialog) in [
+        ("settings", "settings-dialog"),
+        ("compare", "compare-dialog"),
+        ("script", "script-dialog"),
+        ("presenting", "present-dialog"),
+        ("requests", "requests-dialog"),
+        ("marks-all", "marks-dialog"),
+        ("library-open", "library"),
+        ("sharing", "share-dialog"),
+        ("pacing", "pace-dialog"),
+    ] {
+        app.click("menu").await?;
+        app.click(name).await?;
+        app.until(|view| view.has(dialog)).await?;
+        app.click("close").await?;
+        app.until(|view| !view.has(dialog)).await?;
+    }
+    app.click("more").await?;
+    app.click("network").await?;
+    app.click("side-n3").await?;
+    app.click("divide").await?;
+    app.click("close").await?;
+    app.click("heal").await?;
+    app.until(|view| !view.has("cuts")).await?;
+    app.click("more").await?;
+    app.until(|view| view.has("node-dialog")).await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn an_entry_is_animated_to_its_index_but_not_when_stepping_back() -> Result {
+    const COPIES: &str =
+        "[...document.querySelectorAll('.letter')].filter((it) => it.textContent.includes('x=1'))";
+    let app = App::open(Size::DESKTOP, "?").await?;
+    let page = &app.page;
+    page.emulate_media(&[("prefers-reduced-motion", "no-preference")])
+        .await?;
+    app.visit("?").await?;
+    // Count the animations that start, so that a short one cannot be missed.
+    page.js(
+        "window.moved = 0;
+         const animate = Element.prototype.animate;
+         Element.prototype.animate = function (...how) { moved += 1; return animate.apply(this, how); }",
+    )
+    .await?;
+    app.keys("p").await?;
+    while page.js(&format!("return {COPIES}.length")).await? != 2 {
+        app.keys("ArrowRight").await?;
+    }
+    page.until(&format!(
+        "moved >= 2 && {COPIES}.every((it) => !it.getAnimations().length)"
+    ))
+    .await?;
+    let column = "(it) => it.getBoundingClientRect().left";
+    let apart: Vec<f64> = page.read(&format!(
+            "const places = {COPIES}.map({column});
+             const entry = [...document.querySelectorAll('.cell')].find((it) => it.textContent.includes('x=1'));
+             return places.map((place) => Math.abs(place - ({column})(entry.querySelector('.cell__box'))))"
+        ))
+        .await?;
+    assert!(apart.iter().all(|pixels| *pixels < 2.0), "{apart:?}");
+    let moved = page.js("return moved").await?;
+    app.keys("ArrowLeft").await?;
+    page.expect("moved", moved).await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn playback_shows_every_headline_that_it_pauses_for() -> Result {
+    let app = App::open(Size::DESKTOP, "?speed=0.25").await?;
+    let page = &app.page;
+    page.js(
+        "window.said = '';
+         const live = document.querySelector('[data-name=live]');
+         new MutationObserver(() => { said += live.textContent; }).observe(live, { subtree: true, childList: true, characterData: true })",
+    )
+    .await?;
+    app.keys("p Space").await?;
+    page.until("said.includes('All quiet')").await?;
+    let announced: String = page.read("return said").await?;
+    for headline in [
+        "n3 sends x=1",
+        "x=1 is committed: it is on 2",
+        "n3 knows that x=1",
+        "x=1 is done",
+    ] {
+        assert!(announced.contains(headline), "{headline}: {announced}");
+    }
+    app.finish().await
+}

@@ -1,0 +1,171 @@
+//! Tests properties of the whole page: sizes, idleness, languages and focus.
+
+use crate::app::App;
+use e2e::{Page, Result, Site, Size, sample};
+
+#[tokio::test]
+async fn seven_logs_fit_every_size_above_the_time_controls() -> Result {
+    let app = App::open(Size::DESKTOP, "?nodes=7").await?;
+    for size in Size::ALL.into_iter().chain([Size {
+        width: 320,
+        ..Size::PHONE
+    }]) {
+        app.page.resize(size).await?;
+        app.visit("?nodes=7").await?;
+        app.wait_for_layout().await?;
+        let last = app.page.find(".lane:last-child").await?.rect().await?;
+        let time = app.page.find(".time").await?.rect().await?;
+        assert!(
+            last.y + last.height <= time.y,
+            "{size:?}: {last:?} {time:?}"
+        );
+        assert!(
+            (time.y + time.height - f64::from(size.height)).abs() < 2.0,
+            "{size:?}: {time:?}"
+        );
+        app
+            .page
+            .until("document.scrollingElement.scrollHeight <= innerHeight && document.scrollingElement.scrollWidth <= innerWidth")
+            .await?;
+    }
+    app.finish().await
+}
+
+#[tokio::test]
+async fn playing_advances_time_and_a_paused_page_does_nothing() -> Result {
+    let app = App::open(Size::DESKTOP, "?speed=2").await?;
+    let before = app.view().await?.text("now").to_owned();
+    app.keys("Space").await?;
+    app.until(|view| view.text("now") != before).await?;
+    app.keys("Space").await?;
+    let frames = app
+        .page
+        .js("await new Promise(done => setTimeout(done, 400));
+             let asked = 0;
+             const real = window.requestAnimationFrame;
+             window.requestAnimationFrame = f => { asked += 1; return real(f); };
+             const changed = [];
+             new MutationObserver(m => changed.push(m.length)).observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true });
+             await new Promise(done => setTimeout(done, 700));
+             return [asked, changed.length];")
+        .await?;
+    assert_eq!(frames, serde_json::json!([0, 0]));
+    app.finish().await
+}
+
+#[tokio::test]
+async fn language_and_theme_are_saved_for_the_next_visit() -> Result {
+    let app = App::open_page(Size::DESKTOP, "").await?;
+    app.click("menu").await?;
+    app.choose("theme", "Dark colours").await?;
+    app.click_css(".segment[data-name=locale] button:last-child")
+        .await?;
+    let kept = "document.querySelector('.raftglass').lang === 'zh-Hans' && document.querySelector('.raftglass').dataset.theme === 'dark'";
+    app.page.until(kept).await?;
+    app.page.visit(&app.site.url("")).await?;
+    app.page.until(kept).await?;
+    assert!(app.view().await?.text_contains("welcome", "三台机器"));
+    app.finish().await
+}
+
+#[tokio::test]
+async fn letters_typed_in_a_field_are_not_shortcuts() -> Result {
+    let app = App::open(Size::DESKTOP, "?").await?;
+    app.keys("p i").await?;
+    assert_eq!(app.page.focused().await?, r#"input "Value""#);
+    app.page.type_text("crash=1").await?;
+    let typed = app.view().await?;
+    assert!(typed.leader().is_some(), "letters in the field are letters");
+    app.keys("Escape c").await?;
+    app.wait_for_text("node-title", "is down").await?;
+    app.keys("?").await?;
+    app.wait_for_text("keys-dialog", "Crash the selected node")
+        .await?;
+    app.keys("Escape").await?;
+    app.until(|view| !view.has("keys-dialog")).await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn every_theme_is_accessible_with_open_panels_and_dialogs() -> Result {
+    let app = App::open(Size::DESKTOP, "?").await?;
+    for theme in sample(&["light", "dark", "projector"], 3) {
+        app.visit(&format!("?theme={theme}&colour=1&depth=etcd"))
+            .await?;
+        app.expect_accessible().await?;
+        app.keys(
+            "p ArrowRight ArrowRight ArrowRight ArrowRight ArrowRight ArrowRight ArrowRight m",
+        )
+        .await?;
+        app.until(|view| view.has("deliver")).await?;
+        for name in [
+            "fold-source",
+            "fold-majority",
+            "fold-beliefs",
+            "fold-inside",
+            "fold-messages",
+            "fold-rules",
+        ] {
+            app.click(name).await?;
+        }
+        app.expect_accessible().await?;
+        for key in ["o", "?", "l", "u", "e"] {
+            app.keys(key).await?;
+            app.expect_accessible().await?;
+        }
+    }
+    app.finish().await
+}
+
+#[tokio::test]
+async fn messages_can_be_selected_delivered_and_dropped() -> Result {
+    let app = App::open(Size::DESKTOP, "?").await?;
+    app.keys("p ArrowRight ArrowRight ArrowRight ArrowRight ArrowRight m")
+        .await?;
+    app.until(|view| view.has("deliver")).await?;
+    app.click("drop").await?;
+    app.wait_for_text("headline", "does not reach").await?;
+    app.keys("m d").await?;
+    app.until(|view| !view.has("deliver")).await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn an_error_at_startup_is_shown() -> Result {
+    let site = Site::dist("/").await?;
+    let page = Page::open(Size::DESKTOP).await?;
+    page.block("*_bg.wasm").await?;
+    page.goto(&site.url("?locale=en")).await?;
+    page.until("document.querySelector('[role=alert]')?.textContent.startsWith('Raftglass could not start')").await?;
+    page.close().await
+}
+
+/// A demo often starts with the mouse and continues with a presentation clicker.
+#[tokio::test]
+async fn keys_work_after_using_the_mouse() -> Result {
+    let app = App::open(Size::DESKTOP, "?").await?;
+    app.click("begin-propose").await?;
+    app.click("propose").await?;
+    app.click_css(".lane:first-child .lane__head").await?;
+    let before = app.view().await?;
+    app.keys("Space").await?;
+    let playing = app
+        .until(|view| view.position() > before.position())
+        .await?;
+    app.keys("Space").await?;
+    let leader = playing.leader().expect("there is a leader");
+    assert_eq!(
+        playing.lane(leader).entries.len(),
+        before.lane(leader).entries.len(),
+        "Space plays"
+    );
+    app.click("menu").await?;
+    app.page.fill("[data-name=seed]", "7").await?;
+    app.keys("Enter").await?;
+    assert_eq!(
+        app.page.focused().await?,
+        r#"body """#,
+        "Enter leaves the field"
+    );
+    app.finish().await
+}
