@@ -14,8 +14,9 @@ use crate::{
     browser::Browser,
     dist,
     page::{self, root},
-    process::{cargo, exit_code, output, run as run_command},
-    serve, single_file, suite,
+    process::{Binaries, cargo, exit_code, output, run as run_command},
+    serve, single_file,
+    suite::{self, Scope},
 };
 
 /// Runs a command. Unknown arguments are an error.
@@ -33,24 +34,28 @@ pub(crate) fn run(mut args: Arguments) -> Result<ExitCode> {
             serve::serve(port)?;
         }
         "test" => {
-            let all = args.contains("--all");
+            let scope = if args.contains("--all") {
+                Scope::Release
+            } else {
+                Scope::Change
+            };
             finish(args)?;
-            suite::test(all)?;
+            suite::test(scope)?;
         }
         "build" => {
             let to = args.opt_free_from_os_str(|path| Ok::<_, &str>(PathBuf::from(path)))?;
             finish(args)?;
-            dist::build(to)?;
+            dist::build(to, Binaries::BuildOnDemand)?;
         }
         // Called by trunk, see Trunk.toml.
         "complete-trunk" => {
-            let folder = std::env::var_os("TRUNK_STAGING_DIR").context("this is for trunk")?;
-            page::complete_trunk(&PathBuf::from(folder))?;
+            let dir = std::env::var_os("TRUNK_STAGING_DIR").context("this is for trunk")?;
+            page::complete_trunk(&PathBuf::from(dir))?;
         }
         "single-file" => {
             let to = args.opt_free_from_os_str(|path| Ok::<_, &str>(PathBuf::from(path)))?;
             finish(args)?;
-            single_file::write(&dist::build(None)?, to)?;
+            single_file::write(&dist::build(None, Binaries::BuildOnDemand)?, to)?;
         }
         "conformance" => return conformance(args.finish()),
         "shots" => shots(args.finish())?,
@@ -68,6 +73,7 @@ pub(crate) fn run(mut args: Arguments) -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
+/// Fails if an argument was not consumed.
 fn finish(args: Arguments) -> Result<()> {
     match args.finish().first() {
         None => Ok(()),
@@ -75,7 +81,7 @@ fn finish(args: Arguments) -> Result<()> {
     }
 }
 
-/// Runs in the current folder, because paths may be relative to it.
+/// Runs `raftglass conformance` in the current directory, because `paths` may be relative to it.
 fn conformance(paths: Vec<OsString>) -> Result<ExitCode> {
     let manifest = root().join("Cargo.toml");
     let mut command = Command::new(cargo().get_program());
@@ -89,34 +95,36 @@ fn conformance(paths: Vec<OsString>) -> Result<ExitCode> {
     exit_code(&mut command)
 }
 
+/// Builds the site and takes screenshots of the named moments, or of all if none is named.
 fn shots(moments: Vec<OsString>) -> Result<()> {
     let browser = Browser::find_or_install()?;
-    dist::build(None)?;
-    let mut shots = with_browser("shots");
+    dist::build(None, Binaries::BuildOnDemand)?;
+    let mut shots = e2e_binary("shots");
     run_command(browser.set_env(shots.arg("target/shots").args(moments)))
 }
 
-/// Measures the release build of the page.
+/// Runs the benchmarks of `raft-core`, the simulator and the web app.
 fn bench() -> Result<()> {
     let browser = Browser::find_or_install()?;
     for program in ["core", "seeks"] {
         run_command(cargo().args(["run", "--release", "--package=bench", "--bin", program]))?;
     }
-    dist::build(None)?;
-    run_command(browser.set_env(&mut with_browser("figures")))
+    dist::build(None, Binaries::BuildOnDemand)?;
+    run_command(browser.set_env(&mut e2e_binary("figures")))
 }
 
-/// A program of the crate `e2e`, without its arguments.
-fn with_browser(program: &str) -> Command {
+/// Returns a command that runs a binary of the `e2e` crate.
+fn e2e_binary(program: &str) -> Command {
     let mut command = cargo();
     command.args(["run", "--package=e2e", "--features=browser", "--bin"]);
     command.args([program, "--"]);
     command
 }
 
-/// Does the same as cargo-fuzz with the stable compiler: libFuzzer is a dependency, and the compiler instruments the edges.
+/// Fuzzes `raft-core` as cargo-fuzz would, but with the stable compiler: libFuzzer is a dependency,
+/// and compiler flags add the coverage instrumentation.
 fn fuzz(seconds: u32) -> Result<()> {
-    const COUNT_EDGES: &str = "-Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=4 \
+    const COVERAGE_FLAGS: &str = "-Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=4 \
         -Cllvm-args=-sanitizer-coverage-inline-8bit-counters -Cllvm-args=-sanitizer-coverage-pc-table \
         --cfg fuzzing -Ccodegen-units=1";
     let version = output(Command::new("rustc").args(["--version", "--verbose"]))?;
@@ -124,12 +132,12 @@ fn fuzz(seconds: u32) -> Result<()> {
         .lines()
         .find_map(|line| line.strip_prefix("host: "))
         .context("rustc does not name its host")?;
-    let folder = root().join("raft-core/fuzz");
-    std::fs::create_dir_all(folder.join("target/corpus"))?;
+    let dir = root().join("raft-core/fuzz");
+    std::fs::create_dir_all(dir.join("target/corpus"))?;
     let mut command = cargo();
     command
-        .current_dir(folder)
-        .env("RUSTFLAGS", COUNT_EDGES)
+        .current_dir(dir)
+        .env("RUSTFLAGS", COVERAGE_FLAGS)
         // With an explicit target, the flags do not apply to build scripts.
         .args([
             "run",

@@ -1,4 +1,5 @@
-//! Builds the page for publication: with a Content-Security-Policy, posters, and a service worker for offline use.
+//! Builds the site for publication, with a Content-Security-Policy, posters, and a service worker
+//! for offline use.
 
 use std::{
     fs,
@@ -11,22 +12,24 @@ use base64::{Engine, prelude::BASE64_STANDARD};
 use crate::{
     output_dir,
     page::{self, APP, Profile, files_in, root},
-    process::{built, run},
+    process::{Binaries, run},
 };
 
-/// The policy of the page. The browser tests send the same text as a header.
+/// The site's Content-Security-Policy. The browser tests send the same text as a header.
 const CSP: &str = include_str!("../csp.txt").trim_ascii();
 
 /// The policy is inserted after this element, before anything that it governs.
 const CHARSET: &str = "<meta charset=\"utf-8\">";
 
-/// Makes `boot.js` register the service worker. `embed.html` does not have it, because embedded pages are not cached.
+/// The element that makes `boot.js` register the service worker. `embed.html` omits it, because
+/// embeds are not cached.
 const OFFLINE: &str = "\n  <meta name=\"offline\" content=\"sw.js\">";
 
-/// The line of the worker to replace with the list of files.
+/// The line of the service worker that is replaced by the list of files.
 const BUILD: &str = "const BUILD = null;";
 
-/// Compiles the modules of the page, one by one: compiled together, cargo would unify the features of their common dependencies.
+/// Compiles the WebAssembly modules separately, because cargo would otherwise unify the features of
+/// their common dependencies.
 pub(crate) fn compile() -> Result<[PathBuf; 2]> {
     page::ensure_target()?;
     Ok([
@@ -35,32 +38,49 @@ pub(crate) fn compile() -> Result<[PathBuf; 2]> {
     ])
 }
 
-/// Builds the page from scratch, by default in `dist/`, and returns its folder.
-pub(crate) fn build(to: Option<PathBuf>) -> Result<PathBuf> {
-    let folder = to.unwrap_or_else(|| root().join("dist"));
+/// Builds the site from scratch in `to`, by default `dist/`, and returns that directory.
+pub(crate) fn build(to: Option<PathBuf>, binaries: Binaries) -> Result<PathBuf> {
+    let dir = to.unwrap_or_else(|| root().join("dist"));
     // Report a wrong directory now, not after minutes of compiling.
-    output_dir::check(&folder)?;
+    output_dir::check(&dir)?;
     let modules = compile()?;
-    output_dir::clear(&folder)?;
+    output_dir::clear(&dir)?;
     for module in modules {
-        page::bind(&module, &folder)?;
+        page::bind(&module, &dir)?;
     }
-    page::copy_static(&folder)?;
-    page::copy_index(&folder)?;
-    for name in files_in(&folder)? {
-        let file = folder.join(&name);
-        let pack: fn(&str) -> Result<String> = match name.rsplit_once('.') {
-            Some((_, "css")) => |css| Ok(without_comments(css)),
-            Some((_, "js")) => |js| Ok(without_comment_lines(js)),
+    page::copy_static(&dir)?;
+    page::copy_index(&dir)?;
+    minify(&dir)?;
+    run(binaries
+        .command("posters")?
+        .arg(dir.join(APP).join("posters")))?;
+    add_policy(&dir)?;
+    add_content_hash(&dir)?;
+    complete_service_worker(&dir)?;
+    println!("The page is in {}.", dir.display());
+    Ok(dir)
+}
+
+/// Removes comments and indentation from every style sheet, script and JSON file in `dir`.
+fn minify(dir: &Path) -> Result<()> {
+    for name in files_in(dir)? {
+        let file = dir.join(&name);
+        let minify: fn(&str) -> Result<String> = match name.rsplit_once('.') {
+            Some((_, "css")) => |css| Ok(minify_css(css)),
+            Some((_, "js")) => |js| Ok(minify_js(js)),
             Some((_, "json")) => {
                 |json| Ok(serde_json::from_str::<serde_json::Value>(json)?.to_string())
             }
             _ => continue,
         };
         let text = fs::read_to_string(&file)?;
-        fs::write(&file, pack(&text).with_context(|| name)?)?;
+        fs::write(&file, minify(&text).with_context(|| name)?)?;
     }
-    run(built("posters")?.arg(folder.join(APP).join("posters")))?;
+    Ok(())
+}
+
+/// Writes the Content-Security-Policy into each page, because many hosts cannot set headers.
+fn add_policy(dir: &Path) -> Result<()> {
     for (page, offline) in [
         ("index.html", OFFLINE),
         ("logs.html", ""),
@@ -68,35 +88,38 @@ pub(crate) fn build(to: Option<PathBuf>) -> Result<PathBuf> {
     ] {
         let policy = format!("<meta http-equiv=\"Content-Security-Policy\" content=\"{CSP}\">");
         let head = format!("{CHARSET}\n  {policy}{offline}");
-        replace(&folder.join(page), CHARSET, &head)?;
+        replace(&dir.join(page), CHARSET, &head)?;
     }
-    name_after_content(&folder)?;
-    let list = list_of_files(&folder)?;
-    // Jupyter Book adds all scripts to its pages: there, the worker does nothing and defines no names.
-    let worker = fs::read_to_string(folder.join("sw.js"))?;
-    let worker = format!("if ('ServiceWorkerGlobalScope' in globalThis) {{\n{worker}}}\n");
-    fs::write(folder.join("sw.js"), &worker)?;
-    // The id changes with any file and with the worker.
-    let id = short_hash(&format!("{worker}{list}"));
-    let build = format!("const BUILD = {{ id: '{id}', files: {{\n{list}}} }};");
-    replace(&folder.join("sw.js"), BUILD, &build)?;
-    println!("The page is in {}.", folder.display());
-    Ok(folder)
+    Ok(())
 }
 
-/// Puts a hash into the name of the folder [`APP`], so that no page that a browser has kept loads a file of another build.
-fn name_after_content(folder: &Path) -> Result<()> {
-    let app = folder.join(APP);
+/// Writes the list of files and the build ID into the service worker.
+fn complete_service_worker(dir: &Path) -> Result<()> {
+    let list = cached_file_list(dir)?;
+    // Jupyter Book adds every script to its pages, where the worker must not run or define names.
+    let worker = fs::read_to_string(dir.join("sw.js"))?;
+    let worker = format!("if ('ServiceWorkerGlobalScope' in globalThis) {{\n{worker}}}\n");
+    fs::write(dir.join("sw.js"), &worker)?;
+    // The ID changes whenever the worker or any file changes.
+    let id = short_hash(&format!("{worker}{list}"));
+    let build = format!("const BUILD = {{ id: '{id}', files: {{\n{list}}} }};");
+    replace(&dir.join("sw.js"), BUILD, &build)
+}
+
+/// Adds a hash of its content to the name of [`APP`], so that a cached page never loads a file of a
+/// different build.
+fn add_content_hash(dir: &Path) -> Result<()> {
+    let app = dir.join(APP);
     let mut hashes = String::new();
     for name in files_in(&app)? {
         hashes += &format!("{name} {}\n", integrity(&fs::read(app.join(&name))?));
     }
     let name = format!("{APP}-{}", short_hash(&hashes));
-    fs::rename(app, folder.join(&name))?;
-    for entry in files_in(folder)? {
+    fs::rename(app, dir.join(&name))?;
+    for entry in files_in(dir)? {
         let is_entry = !entry.contains('/') && (entry.ends_with(".html") || entry.ends_with(".js"));
         if is_entry {
-            let file = folder.join(&entry);
+            let file = dir.join(&entry);
             let text = fs::read_to_string(&file)?.replace(&format!("{APP}/"), &format!("{name}/"));
             fs::write(file, text)?;
         }
@@ -104,14 +127,14 @@ fn name_after_content(folder: &Path) -> Result<()> {
     Ok(())
 }
 
-/// The name of the folder [`APP`] in a built page.
-pub(crate) fn app(dist: &Path) -> Result<String> {
+/// Returns the hashed name of [`APP`] in a built site.
+pub(crate) fn app_dir_name(dist: &Path) -> Result<String> {
     let names = files_in(dist)?;
     let app = names.iter().find_map(|name| name.strip_suffix("/boot.js"));
     Ok(app.context("a built page has boot.js")?.to_owned())
 }
 
-/// A hash for names, 16 digits.
+/// Returns 16 hexadecimal digits of the SHA-256 hash of `text`.
 fn short_hash(text: &str) -> String {
     hmac_sha256::Hash::hash(text.as_bytes())[..8]
         .iter()
@@ -120,7 +143,7 @@ fn short_hash(text: &str) -> String {
 }
 
 /// Removes the comments and the indentation of a style sheet.
-fn without_comments(css: &str) -> String {
+fn minify_css(css: &str) -> String {
     let mut parts = css.split("/*");
     let start = parts.next().unwrap_or_default().to_owned();
     let after_comment = |part: &str| part.split_once("*/").map(|(_, rest)| rest.to_owned());
@@ -131,7 +154,7 @@ fn without_comments(css: &str) -> String {
 }
 
 /// Removes the indentation of a script, and the lines that are nothing but a comment.
-fn without_comment_lines(js: &str) -> String {
+fn minify_js(js: &str) -> String {
     let (mut code, mut in_comment) = (String::new(), false);
     for line in js.lines() {
         let text = line.trim();
@@ -145,7 +168,7 @@ fn without_comment_lines(js: &str) -> String {
     code
 }
 
-/// Replaces a text that has to occur exactly once in a file.
+/// Replaces `old` in a file. Fails unless it occurs exactly once.
 fn replace(file: &Path, old: &str, new: &str) -> Result<()> {
     let before = fs::read_to_string(file).with_context(|| file.display().to_string())?;
     if before.matches(old).count() != 1 {
@@ -154,11 +177,11 @@ fn replace(file: &Path, old: &str, new: &str) -> Result<()> {
     Ok(fs::write(file, before.replace(old, new))?)
 }
 
-/// The files that the worker caches, as lines of JavaScript with their hashes. Posters are only needed before the page is
-/// cached.
-fn list_of_files(folder: &Path) -> Result<String> {
+/// Returns the files that the service worker caches, with their hashes, as lines of JavaScript.
+/// Posters are omitted, because they are needed only before the app is cached.
+fn cached_file_list(dir: &Path) -> Result<String> {
     let mut list = String::new();
-    for name in files_in(folder)? {
+    for name in files_in(dir)? {
         let is_plain = |c: char| c.is_ascii_alphanumeric() || "._-/".contains(c);
         if !name.chars().all(is_plain) {
             bail!(
@@ -166,14 +189,14 @@ fn list_of_files(folder: &Path) -> Result<String> {
             );
         }
         if name != "sw.js" && !name.contains("/posters/") {
-            let hash = integrity(&fs::read(folder.join(&name))?);
+            let hash = integrity(&fs::read(dir.join(&name))?);
             list += &format!("  '{name}': '{hash}',\n");
         }
     }
     Ok(list)
 }
 
-/// The hash of a file in the format of subresource integrity.
+/// Returns the hash of `bytes` in the format of Subresource Integrity.
 pub(crate) fn integrity(bytes: &[u8]) -> String {
     let hash = BASE64_STANDARD.encode(hmac_sha256::Hash::hash(bytes));
     format!("sha256-{hash}")

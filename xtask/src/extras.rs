@@ -1,5 +1,6 @@
-//! The additional steps of `cargo xtask test --all`, for releases and the weekly run: every combination in the stories, other
-//! browsers, the site generators of the examples, documentation and packages.
+//! The additional steps of `cargo xtask test --all`, for releases and the weekly run: the
+//! exhaustive browser tests, other browsers, site generators, documentation, packages and released
+//! sources.
 
 use std::{env, path::PathBuf, process::Command};
 
@@ -8,19 +9,20 @@ use anyhow::Result;
 use crate::{
     browser::{Browser, install},
     page::{root, target_dir},
-    process::{cargo, run, runs},
+    process::{cargo, is_installed, run},
+    released_sources,
     report::Report,
-    suite::{ALL, stories},
+    suite::{ALL, browser_tests},
 };
 
-/// The driver of Firefox, which distributions do not package.
+/// Firefox's WebDriver server, which distributions do not package.
 const GECKODRIVER: &str = "geckodriver@0.37.1";
 
-/// Site generators from PyPI; the second brings Sphinx.
-const PYTHON: [&str; 2] = ["mkdocs==1.6.1", "jupyter-book==1.0.4.post1"];
+/// Site generators from PyPI. Jupyter Book also installs Sphinx.
+const PYTHON_PACKAGES: [&str; 2] = ["mkdocs==1.6.1", "jupyter-book==1.0.4.post1"];
 
-/// Site generators from npm, and what they leave to the site.
-const NODE: [&str; 6] = [
+/// Site generators from npm, with their peer dependencies.
+const NODE_PACKAGES: [&str; 6] = [
     "vitepress@1.6.4",
     "@docusaurus/core@3.10.2",
     "@docusaurus/plugin-content-pages@3.10.2",
@@ -29,11 +31,12 @@ const NODE: [&str; 6] = [
     "react-dom@19.2.0",
 ];
 
+/// Runs the additional steps until one fails.
 pub(crate) fn steps(browser: &Browser, report: &mut Report) -> Result<()> {
-    if runs("trunk") {
+    if is_installed("trunk") {
         report.step("trunk", || trunk(browser))?;
     } else {
-        report.skipped("the page as trunk builds it: there is no trunk");
+        report.skipped("the trunk build, because trunk is not installed");
     }
     report.step("documentation", || {
         let mut doc = cargo();
@@ -43,31 +46,30 @@ pub(crate) fn steps(browser: &Browser, report: &mut Report) -> Result<()> {
     report.step("package", || {
         run(cargo().args(["package", "--quiet", "--package=raft-core", "--allow-dirty"]))
     })?;
+    report.step("released sources", released_sources::check)?;
     report.step("more tools", install_tools)?;
-    report.step("all stories", || {
-        stories(browser, "chromium", "", &[(ALL, "1".into())])
+    report.step("all browser tests", || {
+        browser_tests(browser, "chromium", "", &[(ALL, "1".into())])
     })?;
-    report.step("elsewhere", || {
+    report.step("compatibility", || {
         let path = env::var_os("PATH").unwrap_or_default();
-        let dirs = ["bin", "python/bin", "node_modules/.bin"].map(|dir| tools().join(dir));
+        let dirs = ["bin", "python/bin", "node_modules/.bin"].map(|dir| tools_dir().join(dir));
         let path = env::join_paths(dirs.into_iter().chain(env::split_paths(&path)))?;
         let variables = [
             ("PATH", path),
-            ("PYTHONPATH", tools().join("python").into()),
+            ("PYTHONPATH", tools_dir().join("python").into()),
         ];
-        stories(browser, "compat", "", &variables)
+        browser_tests(browser, "compat", "", &variables)
     })
 }
 
-/// Builds the page with trunk, from the same files, and plays the first story with it.
+/// Builds the site with trunk and runs one browser test against it.
 fn trunk(browser: &Browser) -> Result<()> {
     let dist = target_dir().join("trunk");
     let mut build = Command::new("trunk");
     build.args(["build", "--release", "--dist"]).arg(&dist);
-    run(build
-        .current_dir(root())
-        .env_remove("RUSTC_WORKSPACE_WRAPPER"))?;
-    stories(
+    run(build.current_dir(root()))?;
+    browser_tests(
         browser,
         "chromium",
         "one_entry",
@@ -75,37 +77,41 @@ fn trunk(browser: &Browser) -> Result<()> {
     )
 }
 
-/// The folder that cargo names to integration tests: packages of Node.js are found by the sites that the tests write there.
-fn tools() -> PathBuf {
+/// Returns the directory for optional tools. It is cargo's `CARGO_TARGET_TMPDIR`, so the sites that
+/// the tests write there find the Node.js packages.
+fn tools_dir() -> PathBuf {
     target_dir().join("tmp")
 }
 
 /// Installs optional tools. A failure is only printed, because the tests report what they skip.
 fn install_tools() -> Result<()> {
-    let show = |result: Result<()>| {
-        result.unwrap_or_else(|error| println!("Going on without it: {error:#}"))
+    let warn_on_error = |result: Result<()>| {
+        result.unwrap_or_else(|error| println!("Continuing without this tool: {error:#}"))
     };
-    show(install(&[
+    warn_on_error(install(&[
         "firefox-esr",
         "webkit2gtk-driver",
         "xvfb",
         "hugo",
         "jekyll",
     ]));
-    if !runs("geckodriver") && !runs(tools().join("bin/geckodriver")) {
-        show(run(cargo()
+    if !is_installed("geckodriver") && !is_installed(tools_dir().join("bin/geckodriver")) {
+        warn_on_error(run(cargo()
             .args(["install", "--locked", GECKODRIVER, "--root"])
-            .arg(tools())));
+            .arg(tools_dir())));
     }
-    if !tools().join("python").exists() {
+    if !tools_dir().join("python").exists() {
         let mut pip = Command::new("python3");
         pip.args(["-m", "pip", "install", "--quiet", "--target"])
-            .arg(tools().join("python"))
-            .args(PYTHON);
-        show(run(&mut pip));
+            .arg(tools_dir().join("python"))
+            .args(PYTHON_PACKAGES);
+        warn_on_error(run(&mut pip));
     }
-    for (folder, packages) in [(tools(), &NODE[..]), (root().join("examples/reveal"), &[])] {
-        if !folder.join("node_modules").exists() {
+    for (dir, packages) in [
+        (tools_dir(), &NODE_PACKAGES[..]),
+        (root().join("examples/reveal"), &[]),
+    ] {
+        if !dir.join("node_modules").exists() {
             let mut npm = Command::new("npm");
             npm.args([
                 "install",
@@ -115,9 +121,9 @@ fn install_tools() -> Result<()> {
                 "--no-package-lock",
                 "--prefix",
             ])
-            .arg(&folder)
+            .arg(&dir)
             .args(packages);
-            show(run(&mut npm));
+            warn_on_error(run(&mut npm));
         }
     }
     Ok(())

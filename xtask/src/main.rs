@@ -6,9 +6,11 @@ mod browser;
 mod commands;
 mod dist;
 mod extras;
+mod lints;
 mod output_dir;
 mod page;
 mod process;
+mod released_sources;
 mod report;
 mod serve;
 mod single_file;
@@ -18,8 +20,8 @@ use std::{env, process::ExitCode};
 
 const HELP: &str = "\
 cargo xtask serve [--port N]     the page at http://127.0.0.1:8080 (or port N), built again when a file changes
-cargo xtask test                 format, lints, native tests, scripts, and the stories in Chromium
-cargo xtask test --all           also Firefox and WebKit, the generators of the examples, documentation, packages, weight
+cargo xtask test                 format, lints, native tests, scripts, and the browser tests in Chromium
+cargo xtask test --all           also Firefox and WebKit, site generators, documentation, packages, released sources, weight
 cargo xtask build [FOLDER]       the page as static files in dist/ or FOLDER, which must be empty or an earlier build
 cargo xtask single-file [PATH]   the page as one file that opens from a disk: dist/raftglass.html, or PATH
 cargo xtask conformance PATH...  runs etcd's test scripts (files or folders) and shows the first difference of each

@@ -1,34 +1,38 @@
-//! Assembles the folder of the page. At its top are the files that people and browsers address; everything that these load is
-//! in the folder [`APP`]: the compiled modules with their JavaScript, the styles, the texts of each language, the scenarios, the
-//! lessons and the challenges.
+//! Assembles the site directory. Its top level holds the files with stable URLs. Everything that
+//! they load is in [`APP`]: the compiled modules with their JavaScript, styles, translations,
+//! scenarios, lessons and challenges.
 
 use std::{
     env, fs,
-    path::{Path, PathBuf},
+    path::{MAIN_SEPARATOR, Path, PathBuf},
     process::Command,
 };
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
+use walkdir::WalkDir;
 use walrus::Module;
 use wasm_bindgen_cli_support::Bindgen;
 
 use crate::process::{cargo, output, run};
 
-const TARGET: &str = "wasm32-unknown-unknown";
+/// The compilation target of the web app.
+pub(crate) const TARGET: &str = "wasm32-unknown-unknown";
 
-/// Name of the package and of its JavaScript; the module is called `…_bg.wasm`.
+/// The package of the main app. Its JavaScript has the same name, and its module ends in
+/// `_bg.wasm`.
 pub(crate) const MODULE: &str = "raftglass-web";
 
-/// The package of the page about logs.
+/// The package of the logs page.
 pub(crate) const LOGS: &str = "raftglass-logs";
 
-/// The example of the page about logs.
+/// The recording that the logs page offers as its example.
 const EXAMPLE: &str = "etcd-logs/tests/recordings/paused";
 
-/// The folder of everything that the pages load.
+/// The directory of the assets that the pages load.
 pub(crate) const APP: &str = "app";
 
-/// The script that host pages include. The two files that it needs first are requested at once.
+/// The entry script for host pages. It imports two files so that the browser fetches them in
+/// parallel.
 const ELEMENT: &str = "import './app/load.js';\nexport * from './app/raft-glass.js';\n";
 
 /// A cargo profile.
@@ -40,13 +44,14 @@ pub(crate) enum Profile {
     Page,
 }
 
-/// The folder of the workspace.
+/// Returns the root directory of the workspace.
 pub(crate) fn root() -> PathBuf {
     let xtask = env::var_os("CARGO_MANIFEST_DIR")
         .map_or_else(|| env!("CARGO_MANIFEST_DIR").into(), PathBuf::from);
     xtask.parent().map(Path::to_path_buf).unwrap_or(xtask)
 }
 
+/// Returns cargo's target directory.
 pub(crate) fn target_dir() -> PathBuf {
     env::var_os("CARGO_TARGET_DIR").map_or_else(|| root().join("target"), |dir| root().join(dir))
 }
@@ -56,7 +61,7 @@ fn cargo_home() -> Option<PathBuf> {
     home.or_else(|| Some(env::home_dir()?.join(".cargo")))
 }
 
-/// Installs the target of the page if it is missing.
+/// Installs the WebAssembly target with rustup if it is missing.
 pub(crate) fn ensure_target() -> Result<()> {
     let dir = output(Command::new("rustc").args(["--print=target-libdir", "--target", TARGET]))?;
     if Path::new(dir.trim()).is_dir() {
@@ -67,9 +72,9 @@ pub(crate) fn ensure_target() -> Result<()> {
     })
 }
 
-/// Compiles a package of the page and returns its module.
+/// Compiles a package to WebAssembly and returns the path of the module.
 pub(crate) fn compile(profile: Profile, module: &str) -> Result<PathBuf> {
-    let (name, folder) = match profile {
+    let (name, dir) = match profile {
         Profile::Dev => ("dev", "debug"),
         Profile::Page => ("page", "page"),
     };
@@ -84,21 +89,21 @@ pub(crate) fn compile(profile: Profile, module: &str) -> Result<PathBuf> {
         name,
     ]);
     if profile == Profile::Page {
-        // The published page has to compile without warnings, and names no folder of the machine that built it.
+        // A published build must compile without warnings and must not contain local paths.
         let mut flags = "-Dwarnings".to_owned();
-        for folder in [cargo_home(), Some(root())].into_iter().flatten() {
-            flags += &format!("\x1f--remap-path-prefix={}=", folder.display());
+        for dir in [cargo_home(), Some(root())].into_iter().flatten() {
+            flags += &format!("\x1f--remap-path-prefix={}=", dir.display());
         }
         build.env("CARGO_ENCODED_RUSTFLAGS", flags);
     }
-    run(build.env_remove("RUSTC_WORKSPACE_WRAPPER"))?;
-    let file = target_dir().join(TARGET).join(folder).join(module);
+    run(&mut build)?;
+    let file = target_dir().join(TARGET).join(dir).join(module);
     Ok(file.with_extension("wasm"))
 }
 
-/// Writes the module for browsers and its JavaScript.
-pub(crate) fn bind(module: &Path, folder: &Path) -> Result<()> {
-    let folder = &folder.join(APP);
+/// Runs wasm-bindgen on `module`, and writes the result and its JavaScript into the site `dir`.
+pub(crate) fn bind(module: &Path, dir: &Path) -> Result<()> {
+    let dir = &dir.join(APP);
     let name = module.file_stem().and_then(|name| name.to_str());
     let name = name.context("a module has a name")?;
     Bindgen::new()
@@ -109,10 +114,10 @@ pub(crate) fn bind(module: &Path, folder: &Path) -> Result<()> {
         .remove_name_section(true)
         .remove_producers_section(true)
         .out_name(name)
-        .generate(folder)?;
+        .generate(dir)?;
     let (script, module) = (
-        folder.join(format!("{name}.js")),
-        folder.join(format!("{name}_bg.wasm")),
+        dir.join(format!("{name}.js")),
+        dir.join(format!("{name}_bg.wasm")),
     );
     let text = shorten_imports(&module, fs::read_to_string(&script)?)?;
     // The progress bar needs the length, which a compressed response does not contain.
@@ -123,7 +128,8 @@ pub(crate) fn bind(module: &Path, folder: &Path) -> Result<()> {
     )?)
 }
 
-/// Shortens the names of the functions that the module calls. Each has 16 random digits, which do not compress, in both files.
+/// Shortens the names of the module's imports, and returns `script` with the new names. Each name
+/// has 16 random digits, which do not compress and appear in both files.
 fn shorten_imports(module: &Path, mut script: String) -> Result<String> {
     let mut wasm = Module::from_file(module)?;
     for (number, import) in wasm.imports.iter_mut().enumerate() {
@@ -137,50 +143,55 @@ fn shorten_imports(module: &Path, mut script: String) -> Result<String> {
 }
 
 /// Copies all files that are not compiled.
-pub(crate) fn copy_static(folder: &Path) -> Result<()> {
-    copy("static", folder, |name| match is_addressed(name) {
-        true => name.to_owned(),
-        false => format!("{APP}/{name}"),
+pub(crate) fn copy_static(dir: &Path) -> Result<()> {
+    copy("static", dir, |name| {
+        if needs_stable_url(name) {
+            name.to_owned()
+        } else {
+            format!("{APP}/{name}")
+        }
     })?;
     for name in ["lessons", "challenges", "sim/scenarios", "web/locales"] {
         let (_, last) = name.rsplit_once('/').unwrap_or(("", name));
-        copy(name, &folder.join(APP).join(last), |name| {
+        copy(name, &dir.join(APP).join(last), |name| {
             name.replace(".md", ".txt")
         })?;
     }
-    // With `.gz`, some servers would make browsers unpack the logs, and the hashes would not match.
-    copy(EXAMPLE, &folder.join(APP).join("logs-example"), |name| {
+    // Drop `.gz`: some servers would make the browser decompress the files, so their hashes would
+    // not match.
+    copy(EXAMPLE, &dir.join(APP).join("logs-example"), |name| {
         name.replace(".gz", "")
     })?;
-    Ok(fs::write(folder.join("raft-glass.js"), ELEMENT)?)
+    Ok(fs::write(dir.join("raft-glass.js"), ELEMENT)?)
 }
 
-/// Whether a file of `static/` is addressed by people or browsers, and not only by the page.
-fn is_addressed(name: &str) -> bool {
+/// Whether a file in `static/` needs a stable URL because users or browsers request it directly.
+fn needs_stable_url(name: &str) -> bool {
     let endings = [".html", ".d.ts", ".svg", ".png", ".webmanifest"];
     endings.iter().any(|end| name.ends_with(end)) || ["package.json", "sw.js"].contains(&name)
 }
 
-/// Writes the page itself without the elements for trunk.
-pub(crate) fn copy_index(folder: &Path) -> Result<()> {
+/// Writes `index.html` without the elements that only trunk reads.
+pub(crate) fn copy_index(dir: &Path) -> Result<()> {
     let html = fs::read_to_string(root().join("index.html"))?;
     let lines = html.lines().filter(|line| !line.contains("data-trunk"));
     let html: String = lines.map(|line| format!("{line}\n")).collect();
-    Ok(fs::write(folder.join("index.html"), html)?)
+    Ok(fs::write(dir.join("index.html"), html)?)
 }
 
-/// Completes the folder that trunk has built: trunk puts the module at its top.
-pub(crate) fn complete_trunk(folder: &Path) -> Result<()> {
-    fs::create_dir_all(folder.join(APP))?;
-    for name in files_in(folder)? {
+/// Completes a trunk build: moves the module from the top level into [`APP`] and adds the static
+/// files.
+pub(crate) fn complete_trunk(dir: &Path) -> Result<()> {
+    fs::create_dir_all(dir.join(APP))?;
+    for name in files_in(dir)? {
         if name.starts_with(MODULE) {
-            fs::rename(folder.join(&name), folder.join(APP).join(&name))?;
+            fs::rename(dir.join(&name), dir.join(APP).join(&name))?;
         }
     }
-    copy_static(folder)
+    copy_static(dir)
 }
 
-/// Copies a folder of the repository, with a new name for each file.
+/// Copies a directory of the repository, mapping each relative file name with `rename`.
 fn copy(from: &str, to: &Path, rename: impl Fn(&str) -> String) -> Result<()> {
     let from = root().join(from);
     for name in files_in(&from)? {
@@ -190,7 +201,8 @@ fn copy(from: &str, to: &Path, rename: impl Fn(&str) -> String) -> Result<()> {
         }
         let mut content = fs::read(from.join(&name))?;
         if name.ends_with(".md") {
-            // Site generators make pages of `.md`, and Jekyll of every file that begins with `---`.
+            // Site generators convert `.md` files to pages, and Jekyll converts every file that
+            // starts with `---`.
             content.insert(0, b'\n');
         }
         fs::write(&target, content)
@@ -199,20 +211,17 @@ fn copy(from: &str, to: &Path, rename: impl Fn(&str) -> String) -> Result<()> {
     Ok(())
 }
 
-/// The paths of all files below a folder, relative to it, sorted and with `/`.
-pub(crate) fn files_in(folder: &Path) -> Result<Vec<String>> {
+/// Returns the sorted paths of all files below `dir`, relative to it and separated by `/`.
+pub(crate) fn files_in(dir: &Path) -> Result<Vec<String>> {
+    ensure!(dir.is_dir(), "{}: not a directory", dir.display());
     let mut names = Vec::new();
-    let entries = fs::read_dir(folder).with_context(|| folder.display().to_string())?;
-    for entry in entries {
+    for entry in WalkDir::new(dir).follow_links(true) {
         let entry = entry?;
-        let Ok(name) = entry.file_name().into_string() else {
-            bail!("{}: a name that is no text", entry.path().display());
+        let Some(name) = entry.relative_path().to_str() else {
+            bail!("{}: the name is not valid UTF-8", entry.path().display());
         };
-        if entry.path().is_dir() {
-            let below = files_in(&entry.path())?;
-            names.extend(below.iter().map(|rest| format!("{name}/{rest}")));
-        } else {
-            names.push(name);
+        if !entry.file_type().is_dir() {
+            names.push(name.replace(MAIN_SEPARATOR, "/"));
         }
     }
     names.sort();
@@ -223,18 +232,19 @@ pub(crate) fn files_in(folder: &Path) -> Result<Vec<String>> {
 mod tests {
     use super::*;
 
-    /// Course authors copy the folder into their site. Generators convert Markdown and what begins like it, leave out names with
-    /// `_` or `.` in front, and Jupyter Book runs every script in its pages, where a module only fails to start.
+    /// Course authors copy the site into their own. Site generators convert Markdown and files with
+    /// front matter, and skip names that start with `_` or `.`. Jupyter Book runs every script in
+    /// its pages, where an ES module harmlessly fails to start.
     #[test]
-    fn site_generators_find_nothing_to_convert_to_leave_out_or_to_run() -> Result<()> {
-        let folder = env::temp_dir().join(format!("raftglass-static-{}", std::process::id()));
-        copy_static(&folder)?;
+    fn site_generators_leave_the_static_files_alone() -> Result<()> {
+        let dir = env::temp_dir().join(format!("raftglass-static-{}", std::process::id()));
+        copy_static(&dir)?;
         let is_module = |text: &str| {
             text.lines()
                 .any(|line| line.starts_with("import ") || line.starts_with("export "))
         };
-        for name in files_in(&folder)? {
-            let content = fs::read(folder.join(&name))?;
+        for name in files_in(&dir)? {
+            let content = fs::read(dir.join(&name))?;
             assert!(
                 !name.ends_with(".md") && !content.starts_with(b"---"),
                 "{name}"
@@ -243,13 +253,14 @@ mod tests {
                 name.split('/').all(|part| !part.starts_with(['_', '.'])),
                 "{name}"
             );
-            // These two are no modules, and look first whether they are in their own place.
+            // These two scripts are not modules, but they check where they run before doing
+            // anything.
             let is_script = name.ends_with(".js") && !["sw.js", "app/frame.js"].contains(&&*name);
             assert!(
                 !is_script || is_module(&String::from_utf8(content)?),
                 "{name}"
             );
         }
-        Ok(fs::remove_dir_all(folder)?)
+        Ok(fs::remove_dir_all(dir)?)
     }
 }

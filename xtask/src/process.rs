@@ -7,34 +7,44 @@ use std::{
 
 use anyhow::{Context, Result, bail};
 
-use crate::{
-    page::{root, target_dir},
-    suite,
-};
+use crate::page::{root, target_dir};
 
-/// The cargo that started us, in the root folder.
+/// Returns a command for the cargo that started xtask, with the workspace root as its directory.
 pub(crate) fn cargo() -> Command {
     let mut cargo = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     cargo.current_dir(root());
     cargo
 }
 
-/// A program of the workspace. The tests have built it already, and cargo would compile its libraries again with other features.
-pub(crate) fn built(program: &str) -> Result<Command> {
-    if !suite::is_running() {
-        run(cargo().args(["build", "--quiet", "--workspace", "--bin", program]))?;
+/// Where the binaries of the workspace come from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Binaries {
+    /// `cargo test` has already built them. `cargo build` would compile their libraries again with
+    /// different features.
+    BuiltByTests,
+    /// Each binary is built when it is needed.
+    BuildOnDemand,
+}
+
+impl Binaries {
+    /// Returns a command that runs the binary `name` in the workspace root.
+    pub(crate) fn command(self, name: &str) -> Result<Command> {
+        if self == Self::BuildOnDemand {
+            run(cargo().args(["build", "--quiet", "--workspace", "--bin", name]))?;
+        }
+        let mut command = Command::new(target_dir().join("debug").join(name));
+        command.current_dir(root());
+        Ok(command)
     }
-    let mut command = Command::new(target_dir().join("debug").join(program));
-    command.current_dir(root());
-    Ok(command)
 }
 
 /// Runs a command, and returns an error unless it succeeds.
 pub(crate) fn run(command: &mut Command) -> Result<()> {
     let status = command.status().with_context(|| not_started(command))?;
-    match status.success() {
-        true => Ok(()),
-        false => bail!("this failed with {status}:\n  {}", command_line(command)),
+    if status.success() {
+        Ok(())
+    } else {
+        bail!("this failed with {status}:\n  {}", command_line(command))
     }
 }
 
@@ -58,8 +68,8 @@ pub(crate) fn output(command: &mut Command) -> Result<String> {
     Ok(String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
-/// Whether a program exists and supports `--version`.
-pub(crate) fn runs(program: impl AsRef<std::ffi::OsStr>) -> bool {
+/// Whether a program is installed, which is tested by running it with `--version`.
+pub(crate) fn is_installed(program: impl AsRef<std::ffi::OsStr>) -> bool {
     output(Command::new(program).arg("--version")).is_ok()
 }
 

@@ -1,4 +1,5 @@
-//! `cargo xtask serve`: serves the page locally, and rebuilds and reloads it when a file changes.
+//! `cargo xtask serve`: serves the web app locally, and rebuilds and reloads it when a file
+//! changes.
 
 use std::{
     fs,
@@ -13,10 +14,10 @@ use tiny_http::{Header, Request, Response, Server};
 
 use crate::page::{self, Profile, files_in, root, target_dir};
 
-/// Where the page is served unless `--port` says otherwise.
+/// The default for `--port`.
 pub(crate) const PORT: u16 = 8080;
 
-/// The sources of the page.
+/// The files and directories that the web app is built from.
 const SOURCES: [&str; 11] = [
     "Cargo.toml",
     "index.html",
@@ -31,16 +32,17 @@ const SOURCES: [&str; 11] = [
     "logs-page",
 ];
 
-/// Reloads the page after the next build, when the server answers `changed`. Also reloads after a restart of the server.
+/// A script that reloads the page after the next build, when the server responds to `changed`. It
+/// also reloads after the server restarts.
 const RELOAD: &str = "\
 const wait = (answer) => fetch('changed').then(() => location.reload(), () => setTimeout(wait, 1000));
 wait();
 ";
 
-/// Number of finished builds.
+/// The number of finished builds, and a condition variable that signals the next one.
 type Builds = Arc<(Mutex<u64>, Condvar)>;
 
-/// Builds the page, serves it, and watches its sources.
+/// Builds the web app, serves it, and watches its sources.
 pub(crate) fn serve(port: u16) -> Result<()> {
     let other = port.checked_add(1).unwrap_or(PORT);
     let server = Server::http(("127.0.0.1", port)).map_err(|error| {
@@ -49,62 +51,65 @@ pub(crate) fn serve(port: u16) -> Result<()> {
         )
     })?;
     println!("Building the page: about three minutes the first time, seconds after a change.");
-    let folder = target_dir().join("served");
+    let dir = target_dir().join("served");
     let mut build = Build::default();
     page::ensure_target()?;
-    build.run(&folder)?;
+    build.run(&dir)?;
     println!("\n  Raftglass is at  http://127.0.0.1:{port}/\n  Ctrl-C stops it.\n");
     let builds = Builds::default();
     let watched = builds.clone();
-    let served = folder.clone();
+    let served = dir.clone();
     thread::spawn(move || watch(&mut build, &served, &watched));
     for request in server.incoming_requests() {
-        let (folder, builds) = (folder.clone(), builds.clone());
+        let (dir, builds) = (dir.clone(), builds.clone());
         // Ignore errors of closed connections.
-        thread::spawn(move || answer(request, &folder, &builds).ok());
+        thread::spawn(move || respond(request, &dir, &builds).ok());
     }
     Ok(())
 }
 
+/// An incremental development build.
 #[derive(Default)]
 struct Build {
-    /// Modification times of the modules at their last `bind`.
+    /// The modification time of each module when its bindings were last generated.
     bound: [Option<SystemTime>; 2],
 }
 
 impl Build {
-    fn run(&mut self, folder: &Path) -> Result<()> {
+    /// Compiles the modules and writes the site into `dir`.
+    fn run(&mut self, dir: &Path) -> Result<()> {
         for (name, bound) in [page::MODULE, page::LOGS].iter().zip(&mut self.bound) {
             let module = page::compile(Profile::Dev, name)?;
             let compiled = fs::metadata(&module)?.modified()?;
             if *bound != Some(compiled) {
-                page::bind(&module, folder)?;
+                page::bind(&module, dir)?;
                 *bound = Some(compiled);
             }
         }
-        page::copy_static(folder)?;
-        page::copy_index(folder)?;
-        let index = folder.join("index.html");
+        page::copy_static(dir)?;
+        page::copy_index(dir)?;
+        let index = dir.join("index.html");
         let reload = "<script type=\"module\" src=\"reload.js\"></script>\n</head>";
         let html = fs::read_to_string(&index)?.replace("</head>", reload);
         fs::write(index, html)?;
-        Ok(fs::write(folder.join("reload.js"), RELOAD)?)
+        Ok(fs::write(dir.join("reload.js"), RELOAD)?)
     }
 }
 
-fn watch(build: &mut Build, folder: &Path, builds: &Builds) {
-    let mut seen = state_of_sources();
+/// Polls the sources forever, and rebuilds the site in `dir` after each change.
+fn watch(build: &mut Build, dir: &Path, builds: &Builds) {
+    let mut seen = source_fingerprint();
     loop {
         thread::sleep(Duration::from_millis(300));
-        let now = state_of_sources();
+        let now = source_fingerprint();
         if now == seen {
             continue;
         }
         seen = now;
-        match build.run(folder) {
+        match build.run(dir) {
             Ok(()) => {
-                println!("The page is built anew.");
-                *builds.0.lock().expect("nobody panics with it") += 1;
+                println!("The page was rebuilt.");
+                *builds.0.lock().expect("the lock is not poisoned") += 1;
                 builds.1.notify_all();
             }
             Err(error) => eprintln!("{error:#}\nWaiting for the next change."),
@@ -112,8 +117,9 @@ fn watch(build: &mut Build, folder: &Path, builds: &Builds) {
     }
 }
 
-/// Number of source files, and the last modification time.
-fn state_of_sources() -> (usize, Option<SystemTime>) {
+/// Returns the number of source files and their latest modification time, which change whenever a
+/// file is added, removed or edited.
+fn source_fingerprint() -> (usize, Option<SystemTime>) {
     let mut files: Vec<PathBuf> = Vec::new();
     for source in SOURCES.map(|source| root().join(source)) {
         match files_in(&source) {
@@ -125,40 +131,40 @@ fn state_of_sources() -> (usize, Option<SystemTime>) {
     (files.len(), files.iter().filter_map(changed).max())
 }
 
-fn answer(request: Request, folder: &Path, builds: &Builds) -> std::io::Result<()> {
+/// Responds with a file from `dir`. A request for `changed` blocks until the next build.
+fn respond(request: Request, dir: &Path, builds: &Builds) -> std::io::Result<()> {
     let path = request.url().split(['?', '#']).next().unwrap_or_default();
     let name = match path.trim_start_matches('/') {
         "" => "index.html",
         name => name,
     };
     if name == "changed" {
-        let count = builds.0.lock().expect("nobody panics with it");
+        let count = builds.0.lock().expect("the lock is not poisoned");
         let before = *count;
         let next = builds.1.wait_while(count, |count| *count == before);
         drop(next);
         return request.respond(Response::empty(204));
     }
     let is_normal = |part: Component| matches!(part, Component::Normal(_));
-    let file = folder.join(name);
-    match Path::new(name).components().all(is_normal) && file.is_file() {
-        true => {
-            let kind = mime_guess::from_path(name).first_or_octet_stream();
-            let kind = format!("Content-Type: {kind}");
-            let header = |text: &str| text.parse::<Header>().expect("a header");
-            let response = Response::from_file(fs::File::open(file)?)
-                .with_header(header(&kind))
-                .with_header(header("Cache-Control: no-cache"));
-            request.respond(response)
-        }
-        false => request.respond(Response::from_string("not here").with_status_code(404)),
+    let file = dir.join(name);
+    if Path::new(name).components().all(is_normal) && file.is_file() {
+        let kind = mime_guess::from_path(name).first_or_octet_stream();
+        let kind = format!("Content-Type: {kind}");
+        let header = |text: &str| text.parse::<Header>().expect("a header");
+        let response = Response::from_file(fs::File::open(file)?)
+            .with_header(header(&kind))
+            .with_header(header("Cache-Control: no-cache"));
+        request.respond(response)
+    } else {
+        request.respond(Response::from_string("not here").with_status_code(404))
     }
 }
 
 #[cfg(test)]
 mod tests {
-    /// Here, and where the program builds the page that it contains.
+    /// `cli/build.rs` has its own list, because the CLI embeds the web app.
     #[test]
-    fn the_readers_of_the_page_about_logs_are_watched() {
+    fn the_etcd_crates_of_the_logs_page_are_watched() {
         let manifest = include_str!("../../logs-page/Cargo.toml");
         for line in manifest.lines().filter(|line| line.starts_with("etcd-")) {
             let source = line.replace(".workspace = true", "/src");

@@ -1,7 +1,7 @@
-//! `cargo xtask single-file`: writes the page as one file that opens without a server.
+//! `cargo xtask single-file`: writes the web app as one HTML file that opens without a server.
 //!
-//! A page from `file://` may neither fetch nor import other files, so everything is embedded. Its policy allows only the
-//! embedded scripts and styles, by hash.
+//! A page from `file://` may neither fetch nor import other files, so everything is embedded. Its
+//! policy allows only the embedded scripts and styles, by hash.
 
 use std::{
     fs,
@@ -16,13 +16,14 @@ use crate::{
     page::{MODULE, files_in, root},
 };
 
-/// Serves the embedded files instead of the network, and replaces what `boot.js` imports.
-const INSIDE: &str = include_str!("inside.js");
+/// A script that serves the embedded files in place of the network, and defines what `boot.js`
+/// imports.
+const EMBEDDED_FILES: &str = include_str!("inside.js");
 
 /// The only import of `boot.js`.
 const IMPORT: &str = "import { BASE, keepKeys, load, poster, trouble } from './load.js';\n";
 
-/// Writes the built page as one file, by default into its folder.
+/// Writes the site in `dist` as one HTML file at `to`, by default `raftglass.html` in `dist`.
 pub(crate) fn write(dist: &Path, to: Option<PathBuf>) -> Result<()> {
     let to = to.unwrap_or_else(|| dist.join("raftglass.html"));
     let read = |name: &str| {
@@ -30,21 +31,21 @@ pub(crate) fn write(dist: &Path, to: Option<PathBuf>) -> Result<()> {
         // Browsers hash the parsed text, with normalized line ends.
         Ok(text.replace("\r\n", "\n"))
     };
-    let app = dist::app(dist)?;
+    let app = dist::app_dir_name(dist)?;
     let script = script(
         &read(&format!("{app}/{MODULE}.js"))?,
         &read(&format!("{app}/boot.js"))?,
     )?;
     let mut texts = serde_json::Map::new();
     for name in files_in(&dist.join(&app))? {
-        let folders = [
+        let dirs = [
             "lessons/",
             "challenges/",
             "scenarios/",
             "locales/",
             "functions.json",
         ];
-        if folders.iter().any(|folder| name.starts_with(folder)) {
+        if dirs.iter().any(|dir| name.starts_with(dir)) {
             texts.insert(name.clone(), read(&format!("{app}/{name}"))?.into());
         }
     }
@@ -63,7 +64,8 @@ pub(crate) fn write(dist: &Path, to: Option<PathBuf>) -> Result<()> {
     Ok(())
 }
 
-/// Rewrites the head of the page line by line: embeds the style sheets and the icon, and removes other links.
+/// Returns the head of the page with the style sheets and the icon embedded and other links
+/// removed. `script` is the hash of the only script that the policy allows.
 fn head(html: &str, script: &str, read: impl Fn(&str) -> Result<String>) -> Result<String> {
     let (mut head, mut hashes) = (String::new(), String::new());
     for line in html.lines().take_while(|line| !line.starts_with("<body")) {
@@ -73,7 +75,7 @@ fn head(html: &str, script: &str, read: impl Fn(&str) -> Result<String>) -> Resu
             .and_then(|rest| rest.split('"').next());
         match target {
             Some(sheet) if line.contains("rel=\"stylesheet\"") => {
-                let css = with_fonts(&read(sheet)?)?;
+                let css = embed_fonts(&read(sheet)?)?;
                 ensure!(
                     !css.contains("url(\"fonts/"),
                     "{sheet}: a font has to be inside a single file"
@@ -100,8 +102,8 @@ fn head(html: &str, script: &str, read: impl Fn(&str) -> Result<String>) -> Resu
     Ok(head.replace("{{policy}}", &policy))
 }
 
-/// Embeds the fonts of a style sheet.
-fn with_fonts(css: &str) -> Result<String> {
+/// Returns a style sheet with its fonts embedded as data URLs.
+fn embed_fonts(css: &str) -> Result<String> {
     let mut parts = css.split("url(\"fonts/");
     let mut inside = parts.next().unwrap_or_default().to_owned();
     for part in parts {
@@ -120,7 +122,7 @@ fn script(engine: &str, boot: &str) -> Result<String> {
     let Some((before, after)) = boot.split_once(IMPORT) else {
         bail!("boot.js: expected {IMPORT:?}");
     };
-    let script = format!("\n{engine}\n{{\n{before}{INSIDE}\n{after}}}\n");
+    let script = format!("\n{engine}\n{{\n{before}{EMBEDDED_FILES}\n{after}}}\n");
     let imports = |line: &str| line.starts_with("import ");
     ensure!(
         !script.lines().any(imports),

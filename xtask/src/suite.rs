@@ -1,104 +1,94 @@
 //! `cargo xtask test`: the checks for every change, and with `--all` those for a release.
 
-use std::{env, ffi::OsString, process::Command, thread};
+use std::{ffi::OsString, process::Command, thread};
 
 use anyhow::Result;
 
 use crate::{
     browser::Browser,
-    dist, extras,
+    dist, extras, lints,
     page::{self, root},
-    process::{built, cargo, run, runs},
+    process::{Binaries, cargo, is_installed, run},
     report::Report,
     single_file,
 };
 
-/// etcd's own scripts, which are not part of this repository.
+/// The directory of etcd's test scripts, which are not part of this repository.
 const ETCD_SCRIPTS: &str = "../shared/conformance";
 
-/// The variable with which stories go through everything, also those that take long.
+/// The environment variable that makes the browser tests cover every case, including slow ones.
 pub(crate) const ALL: &str = "RAFTGLASS_ALL";
 
-/// Number of parallel stories. Half of their time is spent waiting.
-const THREADS: usize = 3;
+/// The number of browser tests that run in parallel. They spend half of their time waiting.
+const BROWSER_THREADS: usize = 3;
 
-/// All tests but those of xtask, which is compiled already: together with the others it would get other features, and its libraries
-/// would be compiled again.
-const WORKSPACE: [&str; 3] = ["test", "--workspace", "--exclude=xtask"];
+/// The cargo arguments that test every crate except xtask. xtask is already compiled, and testing
+/// it with the others would change its features and compile its libraries again.
+const TEST_WORKSPACE: [&str; 3] = ["test", "--workspace", "--exclude=xtask"];
 
-/// The variable with the program that cargo runs instead of rustc for the crates of the workspace.
-const COMPILER: &str = "RUSTC_WORKSPACE_WRAPPER";
-
-const CLIPPY: &str = "clippy-driver";
-
-/// Whether this process or one that it belongs to runs the tests.
-pub(crate) fn is_running() -> bool {
-    env::var_os(COMPILER).is_some_and(|compiler| compiler == CLIPPY)
+/// The set of checks to run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Scope {
+    /// The checks that every change must pass.
+    Change,
+    /// The checks that a release must pass (`--all`).
+    Release,
 }
 
 /// Runs the steps until one fails, and prints a summary.
-///
-/// Restarts itself with clippy as the compiler, so that one compilation gives both the lints and the programs. `cargo clippy`
-/// would compile everything a second time.
-pub(crate) fn test(all: bool) -> Result<()> {
-    if !is_running() {
-        let mut again = Command::new(env::current_exe()?);
-        again.args(env::args_os().skip(1)).env(COMPILER, CLIPPY);
-        // The same value as `cargo clippy -- -D warnings` sets.
-        again.env(
-            "CLIPPY_ARGS",
-            "-D__CLIPPY_HACKERY__warnings__CLIPPY_HACKERY__",
-        );
-        return run(&mut again);
-    }
+pub(crate) fn test(scope: Scope) -> Result<()> {
     let mut report = Report::default();
-    let result = steps(all, &mut report);
+    let result = steps(scope, &mut report);
     println!("\n== summary\n{}", report.table());
     result
 }
 
-fn steps(all: bool, report: &mut Report) -> Result<()> {
+fn steps(scope: Scope, report: &mut Report) -> Result<()> {
     let browser = report.step("set-up", set_up)?;
-    thread::scope(|scope| {
-        // Side by side, so that no processor waits for the last large crate. The step "page" reports errors.
-        scope.spawn(dist::compile);
+    thread::scope(|threads| {
+        // Compile the modules in parallel, so that no core idles during the last large crate. The
+        // "page" step reports any error.
+        threads.spawn(dist::compile);
         native_steps(report)
     })?;
-    report.step("page", || single_file::write(&dist::build(None)?, None))?;
-    if all {
+    report.step("page", || {
+        single_file::write(&dist::build(None, Binaries::BuiltByTests)?, None)
+    })?;
+    if scope == Scope::Release {
         return extras::steps(&browser, report);
     }
-    report.step("stories", || stories(&browser, "chromium", "", &[]))?;
+    report.step("browser tests", || {
+        browser_tests(&browser, "chromium", "", &[])
+    })?;
     report.skipped(
-        "long stories, more lessons and themes, other browsers, generators, packages: `cargo xtask test --all`",
+        "slow browser tests, other browsers, site generators, packages and released sources: `cargo xtask test --all`",
     );
     Ok(())
 }
 
-/// Everything that needs no page.
+/// Runs the steps that do not need the built site.
 fn native_steps(report: &mut Report) -> Result<()> {
-    report.step("format", || run(cargo().args(["fmt", "--all", "--check"])))?;
-    report.step("lints", || {
-        run(cargo().args(["test", "--package=xtask", "--no-run"]))?;
-        run(cargo().args(WORKSPACE).arg("--no-run"))
-    })?;
+    report.step("format", lints::check_format)?;
+    report.step("lints", lints::run_clippy)?;
     report.step("native tests", || {
         run(cargo().args(["test", "--package=xtask"]))?;
-        run(cargo().args(WORKSPACE))
+        run(cargo().args(TEST_WORKSPACE))
     })?;
     if root().join(ETCD_SCRIPTS).is_dir() {
         report.step("etcd's scripts", || {
-            run(built("raftglass")?.args(["conformance", ETCD_SCRIPTS]))
+            let mut raftglass = Binaries::BuiltByTests.command("raftglass")?;
+            run(raftglass.args(["conformance", ETCD_SCRIPTS]))
         })?;
     } else {
-        report.skipped(format!("etcd's scripts: {ETCD_SCRIPTS} is not there"));
+        report.skipped(format!("etcd's scripts: {ETCD_SCRIPTS} does not exist"));
     }
     Ok(())
 }
 
+/// Installs the missing Rust components and the WebAssembly target, and finds a browser.
 fn set_up() -> Result<Browser> {
     for (program, component) in [("cargo-fmt", "rustfmt"), ("cargo-clippy", "clippy")] {
-        if !runs(program) {
+        if !is_installed(program) {
             run(Command::new("rustup").args(["component", "add", component]))?;
         }
     }
@@ -106,21 +96,21 @@ fn set_up() -> Result<Browser> {
     Browser::find_or_install()
 }
 
-/// Runs the tests of a target of the browser tests whose names contain `filter`. Selects the whole workspace like the native
-/// tests, so that nothing is compiled again with other features.
-pub(crate) fn stories(
+/// Runs the tests of the `e2e` test target `target` whose names contain `filter`. Selects the whole
+/// workspace, as the native tests do, so that nothing is compiled again with different features.
+pub(crate) fn browser_tests(
     browser: &Browser,
     target: &str,
     filter: &str,
     variables: &[(&str, OsString)],
 ) -> Result<()> {
     let is_all = variables.iter().any(|(name, _)| *name == ALL);
-    let mut stories = cargo();
-    stories
-        .args(WORKSPACE)
+    let mut command = cargo();
+    command
+        .args(TEST_WORKSPACE)
         .args(["--features=e2e/browser", "--test", target])
-        .args(["--", filter, &format!("--test-threads={THREADS}")])
+        .args(["--", filter, &format!("--test-threads={BROWSER_THREADS}")])
         .args(is_all.then_some("--include-ignored"))
         .envs(variables.iter().map(|(name, value)| (name, value)));
-    run(browser.set_env(&mut stories))
+    run(browser.set_env(&mut command))
 }

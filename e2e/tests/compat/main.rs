@@ -9,5 +9,5 @@ use std::io::Write;
 
 /// Reports a skipped test. Writes to stderr directly, because the harness captures the output of passing tests.
 fn report_skipped(reason: &str) {
-    let _ = writeln!(std::io::stderr(), "left out: {reason}");
+    let _ = writeln!(std::io::stderr(), "skipped: {reason}");
 }
