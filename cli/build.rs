@@ -1,9 +1,11 @@
-//! Embeds the scripts of the challenges, so that results can be graded without the repository, and in release builds the page.
+//! Embeds the challenge scripts, so that the CLI can grade results without the repository. Release
+//! builds also embed the web app.
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
+use walkdir::WalkDir;
 
-/// What the page is built from.
+/// The files and directories that the web app is built from.
 const SOURCES: [&str; 11] = [
     "index.html",
     "static",
@@ -19,43 +21,46 @@ const SOURCES: [&str; 11] = [
 ];
 
 fn main() {
-    let root = Path::new(&variable("CARGO_MANIFEST_DIR")).join("..");
-    let out = PathBuf::from(variable("OUT_DIR"));
+    let root = Path::new(&cargo_variable("CARGO_MANIFEST_DIR")).join("..");
+    let out = PathBuf::from(cargo_variable("OUT_DIR"));
     let write_list = |name: &str, items: Vec<String>| {
         let code = format!("&[{}]", items.join(",\n"));
-        fs::write(out.join(name), code).expect("the output folder can be written");
+        fs::write(out.join(name), code).expect("OUT_DIR is writable");
     };
     write_list("challenges.rs", challenges(&root.join("challenges")));
-    let has_page = env::var_os("CARGO_FEATURE_PAGE").is_some() && variable("PROFILE") == "release";
+    let has_page =
+        env::var_os("CARGO_FEATURE_PAGE").is_some() && cargo_variable("PROFILE") == "release";
     write_list("page.rs", if has_page { page(&root, &out) } else { vec![] });
 }
 
-fn variable(name: &str) -> String {
-    env::var(name).expect("cargo sets it")
+fn cargo_variable(name: &str) -> String {
+    env::var(name).expect("cargo sets this variable")
 }
 
-fn challenges(folder: &Path) -> Vec<String> {
-    println!("cargo:rerun-if-changed={}", folder.display());
+/// Returns a Rust tuple of ID and script for each challenge in `dir`.
+fn challenges(dir: &Path) -> Vec<String> {
+    println!("cargo:rerun-if-changed={}", dir.display());
     let item = |name: &String| {
         let id = name.strip_suffix("/challenge.raft")?;
-        Some(format!("({id:?}, include_str!({:?}))", folder.join(name)))
+        Some(format!("({id:?}, include_str!({:?}))", dir.join(name)))
     };
-    files_below(folder).iter().filter_map(item).collect()
+    files_in(dir).iter().filter_map(item).collect()
 }
 
-/// Builds the page as `cargo xtask build` does, in a target folder of its own, because cargo holds a lock on the other.
+/// Builds the web app and returns a Rust tuple of name and content for each of its files. The build
+/// uses a separate target directory, because cargo holds the lock of the main one.
 fn page(root: &Path, out: &Path) -> Vec<String> {
     for source in SOURCES {
         println!("cargo:rerun-if-changed={}", root.join(source).display());
     }
-    let folder = out.join("page");
-    let mut build = Command::new(variable("CARGO"));
+    let dir = out.join("page");
+    let mut build = Command::new(cargo_variable("CARGO"));
     build
         .args(["run", "--locked", "--package=xtask", "--", "build"])
-        .arg(&folder)
+        .arg(&dir)
         .current_dir(root)
         .env("CARGO_TARGET_DIR", out.join("target"))
-        // Set for this build script, and wrong for the page.
+        // Cargo sets these for the build script, and they would be wrong for the web app.
         .env_remove("CARGO_ENCODED_RUSTFLAGS")
         .env_remove("RUSTC_WORKSPACE_WRAPPER");
     let status = build.status().expect("cargo can be started");
@@ -63,24 +68,18 @@ fn page(root: &Path, out: &Path) -> Vec<String> {
         status.success(),
         "the page cannot be built, see above; `--no-default-features` leaves it out"
     );
-    let item = |name: &String| format!("({name:?}, include_bytes!({:?}))", folder.join(name));
-    files_below(&folder).iter().map(item).collect()
+    let item = |name: &String| format!("({name:?}, include_bytes!({:?}))", dir.join(name));
+    files_in(&dir).iter().map(item).collect()
 }
 
-/// The paths of all files below a folder, relative to it, sorted and with `/`.
-fn files_below(folder: &Path) -> Vec<String> {
-    let mut names = Vec::new();
-    for entry in fs::read_dir(folder).expect("it can be read").flatten() {
-        let (path, name) = (entry.path(), entry.file_name().display().to_string());
-        match path.is_dir() {
-            true => names.extend(
-                files_below(&path)
-                    .iter()
-                    .map(|rest| format!("{name}/{rest}")),
-            ),
-            false => names.push(name),
-        }
-    }
+/// Returns the sorted paths of all files below `dir`, relative to it and separated by `/`.
+fn files_in(dir: &Path) -> Vec<String> {
+    let entries = WalkDir::new(dir).follow_links(true).into_iter();
+    let entries = entries.map(|entry| entry.expect("the directory is readable"));
+    let mut names: Vec<String> = entries
+        .filter(|entry| !entry.file_type().is_dir())
+        .map(|entry| entry.relative_path().to_string_lossy().replace('\\', "/"))
+        .collect();
     names.sort();
     names
 }

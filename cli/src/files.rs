@@ -1,67 +1,77 @@
-//! File access.
-use crate::outcome::Outcome;
+//! Finds, reads and writes files, and prints to the standard streams.
+use crate::error::CliError;
 use cluster::observe::visible;
+use std::fmt::Display;
 use std::fs;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
+use walkdir::WalkDir;
 
-#[derive(Debug)]
-pub struct PathError {
+/// A file or directory that cannot be read or written.
+#[derive(Debug, thiserror::Error)]
+#[error("{}: {reason}", path.display())]
+pub(crate) struct PathError {
     pub path: PathBuf,
     pub reason: String,
 }
 
-/// The path itself if it is a file; for a folder, all files below it with one of the extensions, sorted by path.
-pub fn find(path: &Path, extensions: &[&str]) -> Result<Vec<PathBuf>, PathError> {
-    let fail = |reason: String| PathError {
-        path: path.to_path_buf(),
-        reason,
-    };
-    let metadata = fs::metadata(path).map_err(|error| fail(error.to_string()))?;
+impl PathError {
+    pub(crate) fn new(path: &Path, reason: impl Display) -> Self {
+        Self {
+            path: path.to_path_buf(),
+            reason: reason.to_string(),
+        }
+    }
+}
+
+/// Returns `path` itself if it is a file. For a directory, returns the sorted paths of all files
+/// below it that have one of the `extensions`.
+pub(crate) fn find(path: &Path, extensions: &[&str]) -> Result<Vec<PathBuf>, PathError> {
+    let metadata = fs::metadata(path).map_err(|error| PathError::new(path, error))?;
     if metadata.is_file() {
         return Ok(vec![path.to_path_buf()]);
     }
+    if !metadata.is_dir() {
+        return Err(PathError::new(
+            path,
+            io::Error::from(io::ErrorKind::NotADirectory),
+        ));
+    }
+    // macOS writes a `._` metadata file next to each file on a foreign file system.
+    let walk = WalkDir::new(path)
+        .min_depth(1)
+        .sort_by_file_name()
+        .into_iter();
     let mut files = Vec::new();
-    collect(path, extensions, &mut files).map_err(|error| fail(error.to_string()))?;
-    files.sort();
-    match files.is_empty() {
-        true => Err(fail(format!(
-            "no *.{} file in this folder",
-            extensions.join(" or *.")
-        ))),
-        false => Ok(files),
-    }
-}
-
-fn collect(folder: &Path, extensions: &[&str], files: &mut Vec<PathBuf>) -> io::Result<()> {
-    for entry in fs::read_dir(folder)? {
-        let entry = entry?;
-        let path = entry.path();
-        if entry.file_name().to_string_lossy().starts_with("._") {
-            // What macOS writes beside each file on other disks.
-            continue;
-        }
-        if entry.file_type()?.is_dir() {
-            collect(&path, extensions, files)?;
-        } else if path
-            .extension()
-            .is_some_and(|extension| extensions.iter().any(|other| extension == *other))
-        {
-            files.push(path);
+    for entry in walk.filter_entry(|entry| !entry.file_name().to_string_lossy().starts_with("._")) {
+        let entry = entry.map_err(|error| walk_error(path, &error))?;
+        let extension = entry.path().extension().unwrap_or_default();
+        if !entry.file_type().is_dir() && extensions.iter().any(|wanted| extension == *wanted) {
+            files.push(entry.into_path());
         }
     }
-    Ok(())
+    if files.is_empty() {
+        let reason = format!("no *.{} file in this folder", extensions.join(" or *."));
+        return Err(PathError::new(path, reason));
+    }
+    Ok(files)
 }
 
-/// Upper limit for a text, bytes: a trace of 200,000 events has about 50 MB.
+/// Converts an error from walking the directory `root`, naming the entry that could not be read.
+pub(crate) fn walk_error(root: &Path, error: &walkdir::Error) -> PathError {
+    let reason = error
+        .io_error()
+        .map_or_else(|| error.to_string(), ToString::to_string);
+    PathError::new(error.path().unwrap_or(root), reason)
+}
+
+/// The maximum size of a text file. A trace of 200,000 events is about 50 MB.
 const MAX_BYTES: u64 = 256 << 20;
 
-/// The text of a file, or of the built-in scenario with this name if there is no such file.
-pub fn read(path: &Path) -> Result<String, PathError> {
-    let fail = |reason: String| PathError {
-        path: path.to_path_buf(),
-        reason,
-    };
+/// Reads a text file. If the file does not exist but a built-in scenario has that name, returns the
+/// scenario.
+pub(crate) fn read(path: &Path) -> Result<String, PathError> {
+    let fail = |reason: String| PathError::new(path, reason);
     let size = fs::metadata(path).map_or(0, |metadata| metadata.len());
     if size > MAX_BYTES {
         let (size, limit) = (size >> 20, MAX_BYTES >> 20);
@@ -80,8 +90,8 @@ pub fn read(path: &Path) -> Result<String, PathError> {
     }
 }
 
-/// Creates a folder and its parents if they do not exist.
-pub fn make_folder(path: &Path) -> Result<(), PathError> {
+/// Creates a directory and its parents if they do not exist.
+pub(crate) fn create_dir(path: &Path) -> Result<(), PathError> {
     fs::create_dir_all(path).map_err(|error| PathError {
         path: path.to_path_buf(),
         reason: match error.kind() {
@@ -93,34 +103,29 @@ pub fn make_folder(path: &Path) -> Result<(), PathError> {
     })
 }
 
-/// Prints to stdout or stderr and ignores errors such as a closed pipe. Control characters of a file command no terminal.
-pub fn print(mut out: impl Write, text: std::fmt::Arguments<'_>) {
+/// Prints to stdout or stderr, ignoring errors such as a closed pipe. Control characters are made
+/// visible, so that a file's content cannot control the terminal.
+pub(crate) fn print(mut out: impl Write, text: std::fmt::Arguments<'_>) {
     let text = visible(text.to_string().into());
     let _ignored = out.write_all(text.as_bytes()).and_then(|()| out.flush());
 }
 
-/// Writes to the file of the option `--out`, or to stdout if there is none, where a closed pipe is no error.
-pub fn put(out: Option<&Path>, text: &str) -> Result<(), Outcome> {
-    let failed = match out {
-        Some(path) => {
-            write(path, text).map_err(|error| format!("--out {}: {}", path.display(), error.reason))
+/// Writes `text` to the file given with `--out`, or else to stdout. A closed pipe is not an error.
+pub(crate) fn write_output(out: Option<&Path>, text: &str) -> Result<(), CliError> {
+    if let Some(path) = out {
+        return write(path, text).map_err(CliError::Out);
+    }
+    match io::stdout().lock().write_all(text.as_bytes()) {
+        Err(error) if error.kind() != io::ErrorKind::BrokenPipe => {
+            Err(CliError::Usage(format!("it cannot be printed: {error}")))
         }
-        None => match io::stdout().lock().write_all(text.as_bytes()) {
-            Err(error) if error.kind() != io::ErrorKind::BrokenPipe => {
-                Err(format!("it cannot be printed: {error}"))
-            }
-            _ => Ok(()),
-        },
-    };
-    failed.map_err(|reason| Outcome::Impossible.because(reason))
+        _ => Ok(()),
+    }
 }
 
 /// Replaces a file atomically.
-pub fn write(path: &Path, text: &str) -> Result<(), PathError> {
+pub(crate) fn write(path: &Path, text: &str) -> Result<(), PathError> {
     let part = path.with_extension("part");
     let written = fs::write(&part, text).and_then(|()| fs::rename(&part, path));
-    written.map_err(|error| PathError {
-        path: path.to_path_buf(),
-        reason: error.to_string(),
-    })
+    written.map_err(|error| PathError::new(path, error))
 }

@@ -1,4 +1,5 @@
-//! Interrupts: the first one ends a command after the current runs, the second one immediately.
+//! Handles interrupts. The first one stops a command after its current runs, and the second one
+//! exits immediately.
 use std::io::{self, IsTerminal};
 use std::process;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -6,7 +7,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 static INTERRUPTED: AtomicBool = AtomicBool::new(false);
 
 /// Installs the handler for SIGINT, SIGTERM and SIGHUP (Ctrl-C on Windows).
-pub fn install_handler() {
+pub(crate) fn install_handler() {
     let handler = || {
         if INTERRUPTED.swap(true, Ordering::Relaxed) {
             process::exit(130);
@@ -21,6 +22,7 @@ pub fn install_handler() {
     }
 }
 
-pub fn was_interrupted() -> bool {
+/// Whether an interrupt has been received.
+pub(crate) fn was_interrupted() -> bool {
     INTERRUPTED.load(Ordering::Relaxed)
 }

@@ -1,31 +1,34 @@
-//! Catches panics of the laboratory, so that other runs continue.
+//! Catches panics of the simulator, so that the other runs continue.
 use std::any::Any;
 use std::cell::RefCell;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 thread_local! {
-    /// Source location of the last panic of this thread.
+    /// The source location of this thread's last panic.
     static LOCATION: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
 /// Runs `work`, and returns the message if it panics.
-pub fn catch<T>(work: impl FnOnce() -> T) -> Result<T, String> {
+pub(crate) fn catch<T>(work: impl FnOnce() -> T) -> Result<T, String> {
     catch_unwind(AssertUnwindSafe(work)).map_err(|payload| panic_text(&*payload))
 }
 
-/// As [`catch`], with the source location if [`silence`] was called before.
-pub fn catch_with_location<T>(work: impl FnOnce() -> T) -> Result<T, String> {
+/// Runs `work`, and returns the message if it panics. The message includes the source location if
+/// [`silence`] was called before.
+pub(crate) fn catch_with_location<T>(work: impl FnOnce() -> T) -> Result<T, String> {
     catch(work).map_err(|message| {
         let location = LOCATION.with_borrow_mut(std::mem::take);
-        match location.is_empty() {
-            true => message,
-            false => format!("{message} ({location})"),
+        if location.is_empty() {
+            message
+        } else {
+            format!("{message} ({location})")
         }
     })
 }
 
-/// Replaces the default output of panics, because commands report them. Keeps it if panics abort the process.
-pub fn silence() {
+/// Stops panics from printing, because the commands report them. Does nothing if panics abort the
+/// process.
+pub(crate) fn silence() {
     if cfg!(panic = "unwind") {
         std::panic::set_hook(Box::new(|info| {
             let location = info.location().map(ToString::to_string);

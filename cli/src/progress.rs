@@ -1,23 +1,25 @@
-//! Reports the progress of a search on stderr: as a bar on a terminal, otherwise as a line every few seconds.
+//! Reports the progress of a search on stderr: as a bar on a terminal, otherwise as a line every
+//! few seconds.
 use indicatif::{ProgressBar, ProgressStyle};
 use std::io::{self, IsTerminal, Write};
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
-/// Time between two lines.
+/// The time between two progress lines when stderr is not a terminal.
 const INTERVAL: Duration = Duration::from_secs(5);
 
 const TEMPLATE: &str = "{elapsed_precise} {wide_bar} {pos}/{len} seeds, {msg}, left {eta}";
 
-pub struct Progress {
-    /// Draws nothing unless stderr is a terminal.
+/// The progress display of a search over a range of seeds.
+pub(crate) struct Progress {
+    /// The progress bar, which is drawn only if stderr is a terminal.
     bar: ProgressBar,
     seeds: u64,
     last_line: Mutex<Instant>,
 }
 
 impl Progress {
-    pub fn new(seeds: u64) -> Self {
+    pub(crate) fn new(seeds: u64) -> Self {
         let style = ProgressStyle::with_template(TEMPLATE).expect("the template is valid");
         Self {
             bar: ProgressBar::new(seeds).with_style(style),
@@ -26,8 +28,8 @@ impl Progress {
         }
     }
 
-    /// Updates the number of finished seeds, the number of events and the findings.
-    pub fn update(&self, seeds: u64, events: u64, found: &str) {
+    /// Shows the number of finished seeds, the number of events, and a summary of what was `found`.
+    pub(crate) fn update(&self, seeds: u64, events: u64, found: &str) {
         if io::stderr().is_terminal() {
             self.bar.set_message(format!("{events} events, {found}"));
             self.bar.set_position(seeds);
@@ -40,18 +42,18 @@ impl Progress {
     }
 
     /// Prints a message above the bar.
-    pub fn message(&self, text: &str) {
+    pub(crate) fn message(&self, text: &str) {
         self.bar.suspend(|| eprintln!("{text}"));
     }
 
     /// Prints a result to stdout.
-    pub fn result(&self, text: &str) {
-        // A closed pipe is no error: the scripts are in files.
+    pub(crate) fn result(&self, text: &str) {
+        // Ignore a closed pipe, because the scripts are already written to files.
         let _ignored = self.bar.suspend(|| writeln!(io::stdout(), "{text}"));
     }
 
     /// Removes the bar.
-    pub fn end(&self) {
+    pub(crate) fn finish(&self) {
         self.bar.finish_and_clear();
     }
 }

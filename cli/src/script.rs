@@ -1,55 +1,55 @@
-//! How all commands play and report scripts.
-use crate::files;
-use crate::outcome::Outcome;
+//! Plays script files and reports their results, for all commands.
+use crate::error::CliError;
+use crate::files::{self, PathError};
+use cluster::event::Violation;
 use script::{self, OpenOptions, Run, ScriptError};
 use std::path::Path;
+use timeline::Timeline;
 
-/// Plays the script in a file up to its end or the first error. If the file cannot be read or parsed, prints the reason and
-/// returns the outcome.
-pub fn play_file(file: &Path) -> Result<(Run, Option<ScriptError>), Outcome> {
+/// The maximum number of steps played of an etcd test script or a trace.
+pub(crate) const STEP_LIMIT: usize = 1_000_000;
+
+/// Plays the script in a file up to its end or its first error, and returns the run with that
+/// error. Fails if the file cannot be read or parsed.
+pub(crate) fn play_file(file: &Path) -> Result<(Run, Option<ScriptError>), CliError> {
     read_and_play(file).map(|(_, run, failure)| (run, failure))
 }
 
-/// As [`play_file`], with the text of the file.
-pub fn read_and_play(file: &Path) -> Result<(String, Run, Option<ScriptError>), Outcome> {
-    let source = files::read(file).map_err(|error| impossible(file, &error.reason))?;
+/// Like [`play_file`], but also returns the source text.
+pub(crate) fn read_and_play(file: &Path) -> Result<(String, Run, Option<ScriptError>), CliError> {
+    let source = files::read(file)?;
     match script::play_until_error(&source, &OpenOptions::default()) {
         Ok((run, failure)) => {
-            warn(file, &run);
+            print_warnings(file, &run);
             Ok((source, run, failure))
         }
-        Err(errors) => Err(Outcome::Failed.because(report(file, &errors))),
+        Err(errors) => Err(CliError::Failed(format_errors(file, &errors))),
     }
 }
 
-/// The outcome of a command that played a script: it fails if an error ended the run.
-pub fn finished(file: &Path, failure: Option<ScriptError>) -> Result<Outcome, Outcome> {
+/// Fails with the error that ended a run, if there was one.
+pub(crate) fn check_completed(file: &Path, failure: Option<ScriptError>) -> Result<(), CliError> {
     match failure {
-        None => Ok(Outcome::Passed),
-        Some(error) => Err(Outcome::Failed.because(report(file, &[error]))),
+        None => Ok(()),
+        Some(error) => Err(CliError::Failed(format_errors(file, &[error]))),
     }
 }
 
-/// The outcome where a file cannot be used as the options ask for.
-pub fn impossible(file: &Path, reason: &str) -> Outcome {
-    Outcome::Impossible.because(format_args!("{}: {reason}", file.display()))
-}
-
-/// Prints to stderr what its author should know of a script that ran.
-pub fn warn(file: &Path, run: &Run) {
+/// Prints the warnings of a run to stderr, in line order.
+pub(crate) fn print_warnings(file: &Path, run: &Run) {
     let mut warnings = [&run.remarks[..], &run.departures].concat();
     warnings.sort_by_key(ScriptError::line);
     if !warnings.is_empty() {
-        eprintln!("{}", lines(file, "warning: ", &warnings));
+        eprintln!("{}", format_lines(file, "warning: ", &warnings));
     }
 }
 
-/// Errors as `file:line:column: reason`, one per line.
-pub fn report(file: &Path, errors: &[ScriptError]) -> String {
-    lines(file, "", errors)
+/// Formats errors as `file:line:column: reason`, one per line.
+pub(crate) fn format_errors(file: &Path, errors: &[ScriptError]) -> String {
+    format_lines(file, "", errors)
 }
 
-fn lines(file: &Path, kind: &str, errors: &[ScriptError]) -> String {
+fn format_lines(file: &Path, kind: &str, errors: &[ScriptError]) -> String {
     let line = |error: &ScriptError| {
         let column = error
             .column()
@@ -58,4 +58,73 @@ fn lines(file: &Path, kind: &str, errors: &[ScriptError]) -> String {
         format!("{}:{line}{column}: {kind}{reason}", file.display())
     };
     errors.iter().map(line).collect::<Vec<_>>().join("\n")
+}
+
+/// Fails if the run has a violation that its script does not expect.
+pub(crate) fn check_violations(file: &Path, run: &Run) -> Result<(), CliError> {
+    run.unexpected_violation().map_or(Ok(()), |violation| {
+        Err(CliError::Failed(format!(
+            "{}: {}",
+            file.display(),
+            describe_violation(violation)
+        )))
+    })
+}
+
+/// Describes a violation with its evidence.
+pub(crate) fn describe_violation(found: &Violation) -> String {
+    format!("{} is violated: {}", found.invariant, found.evidence)
+}
+
+/// Summarizes a run: its steps, time, marks, expectations, questions and goals.
+pub(crate) fn summary(run: &Run) -> String {
+    let (steps, ms) = (run.timeline.len(), run.timeline.lab().now_ms());
+    let mut text = format!("{steps} steps, {ms} ms");
+    for (count, what) in [
+        (run.timeline.names().len(), "marks"),
+        (run.expectations.len(), "expectations"),
+        (run.asks.len(), "questions"),
+        (run.goals.len(), "goals"),
+    ] {
+        if count > 0 {
+            text.push_str(&format!(", {count} {what}"));
+        }
+    }
+    text
+}
+
+/// Plays an etcd test script or a trace to its end. Unlike scenarios, they open at their start.
+fn play_to_end(timeline: &mut Timeline) {
+    if !timeline.lab().is_open() {
+        timeline.reach(STEP_LIMIT);
+    }
+}
+
+/// Resolves `text`, a mark or a number of steps, to a position. `option` names its source in the
+/// error.
+pub(crate) fn resolve_position(
+    file: &Path,
+    timeline: &mut Timeline,
+    option: &str,
+    text: &str,
+) -> Result<usize, PathError> {
+    play_to_end(timeline);
+    let end = timeline.len();
+    if let Some(position) = timeline.named(text) {
+        return Ok(position);
+    }
+    let number = text.parse().ok().filter(|position| *position <= end);
+    number.ok_or_else(|| {
+        let marks: Vec<_> = timeline.names().iter().map(|(name, _)| &**name).collect();
+        let marks = if marks.is_empty() {
+            "the script has no marks".to_string()
+        } else {
+            format!("the marks are {}", marks.join(", "))
+        };
+        let expected = format!("expected a mark or a position from 0 to {end}");
+        PathError::new(
+            file,
+            format!("{option}: {expected}, found `{text}`; {marks}"),
+        )
+    })
 }

@@ -1,4 +1,4 @@
-//! Options that `swarm` and `find` share: seeds, time limit, threads.
+//! The options that `swarm` and `find` share: seeds, time limit and threads.
 use crate::interrupt;
 use clap::Args;
 use std::num::NonZeroUsize;
@@ -7,9 +7,10 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 #[derive(Debug, Args)]
-pub struct Limits {
-    /// Stop after so many minutes, which may be a fraction such as 0.5; runs under way are finished.
-    #[arg(long, value_parser = minutes, value_name = "N")]
+pub(crate) struct Limits {
+    /// Stop after so many minutes, which may be a fraction such as 0.5; runs under way are
+    /// finished.
+    #[arg(long, value_parser = parse_minutes, value_name = "N")]
     minutes: Option<Duration>,
     /// How many runs are made at once; without it as many as there are cores.
     #[arg(long, value_name = "N")]
@@ -17,19 +18,20 @@ pub struct Limits {
 }
 
 impl Limits {
-    /// Whether a search that began at `start` is out of time, or was interrupted.
-    pub fn is_over(&self, start: Instant) -> bool {
+    /// Whether a search that began at `start` has run out of time or was interrupted.
+    pub(crate) fn is_over(&self, start: Instant) -> bool {
         interrupt::was_interrupted() || self.minutes.is_some_and(|limit| start.elapsed() >= limit)
     }
 
-    pub fn jobs(&self) -> usize {
+    /// Returns the number of threads, by default one per core.
+    pub(crate) fn jobs(&self) -> usize {
         let cores = || thread::available_parallelism().map_or(1, usize::from);
         self.jobs.map_or_else(cores, usize::from)
     }
 }
 
-/// Parses `A..B`.
-pub fn seeds(text: &str) -> Result<Range<u64>, String> {
+/// Parses a non-empty range of seeds, `A..B`.
+pub(crate) fn parse_seeds(text: &str) -> Result<Range<u64>, String> {
     let expected = || "expected two numbers such as 0..1000, the smaller first".to_string();
     let (from, to) = text.split_once("..").ok_or_else(expected)?;
     let range = from.parse().ok().zip(to.parse().ok());
@@ -39,10 +41,10 @@ pub fn seeds(text: &str) -> Result<Range<u64>, String> {
         .ok_or_else(expected)
 }
 
-/// A year, which a `Duration` can hold.
+/// The upper limit of `--minutes`: one year, which safely fits into a `Duration`.
 const MINUTES_LIMIT: f64 = 525_600.0;
 
-fn minutes(text: &str) -> Result<Duration, String> {
+fn parse_minutes(text: &str) -> Result<Duration, String> {
     let read = text.parse().ok();
     read.filter(|minutes| (0.0..=MINUTES_LIMIT).contains(minutes))
         .map(|minutes: f64| Duration::from_secs_f64(60.0 * minutes))

@@ -5,7 +5,8 @@ use serde_json::json;
 use crate::{Page, Result, keys::chord};
 
 impl Page {
-    /// Scrolls the first matching element into view and clicks its centre. Fails if another element covers it.
+    /// Scrolls the first matching element into view and clicks its centre. Fails if another element
+    /// covers it.
     pub async fn click(&self, css: &str) -> Result {
         let element = self.find(css).await?;
         // The driver does not scroll to an element that a sticky element covers.
@@ -60,7 +61,8 @@ impl Page {
         Ok(typing.perform().await?)
     }
 
-    /// Presses keys one after another, such as `Tab Tab Enter`, `Shift+Tab`, `x`. The space bar is `Space`.
+    /// Presses keys one after another, such as `Tab Tab Enter`, `Shift+Tab`, `x`. The space bar is
+    /// `Space`.
     pub async fn keys(&self, keys: &str) -> Result {
         for word in keys.split_whitespace() {
             let held = chord(word)?.into_iter();

@@ -1,15 +1,15 @@
-//! Files as people save them.
-use super::support::{folder, raftglass, stderr, stdout, text};
+//! Tests input files as editors and operating systems save them.
+use super::support::{empty_dir, path_str, raftglass, stderr, stdout};
 use std::fs;
 
 const SCRIPT: &str = "# An election\n# zh：一次选举\ncluster nodes=3 seed=7\nrun until leader\n";
 
-/// What `check` says of a file with this content.
+/// Runs `check` on a file with this content. Returns whether it passed, and its output.
 fn check(name: &str, content: &[u8]) -> (bool, String) {
-    // Tests run beside each other, and a folder begins empty.
-    let file = folder(&format!("people-{name}")).join(name);
-    fs::write(&file, content).expect("the folder is there");
-    let output = raftglass(&["check", text(&file)]);
+    // Tests run in parallel and each directory starts empty, so each file needs its own.
+    let file = empty_dir(&format!("people-{name}")).join(name);
+    fs::write(&file, content).expect("the directory exists");
+    let output = raftglass(&["check", path_str(&file)]);
     (output.status.success(), stdout(&output) + &stderr(&output))
 }
 
@@ -20,16 +20,16 @@ fn the_encoding_of_a_file_does_not_matter() {
     let wide: Vec<u8> = [0xff, 0xfe].into_iter().chain(wide).collect();
     let (_, expected) = check("plain.raft", SCRIPT.as_bytes());
     for content in [format!("\u{feff}{windows}").into_bytes(), wide] {
-        let (passed, said) = check("plain.raft", &content);
-        assert!(passed && said == expected, "{said}");
+        let (passed, printed) = check("plain.raft", &content);
+        assert!(passed && printed == expected, "{printed}");
     }
-    let (passed, said) = check("old.raft", b"# \xd2\xbb\xb4\xce\ncluster\n");
-    assert!(!passed && said.contains("save it in UTF-8"), "{said}");
+    let (passed, printed) = check("old.raft", b"# \xd2\xbb\xb4\xce\ncluster\n");
+    assert!(!passed && printed.contains("save it in UTF-8"), "{printed}");
 }
 
 #[test]
-fn files_beside_those_of_a_lesson_are_left_alone() {
-    let lesson = folder("lesson-of-a-mac");
+fn unrelated_files_in_a_lesson_directory_are_ignored() {
+    let lesson = empty_dir("lesson-of-a-mac");
     for name in ["lesson.raft", "en.md", "zh.md"] {
         let from = format!(
             "{}/../lessons/01-one-leader-one-log/{name}",
@@ -40,8 +40,8 @@ fn files_beside_those_of_a_lesson_are_left_alone() {
             .expect("a file can be written");
     }
     fs::write(lesson.join("README.md"), "# Mine\n").expect("a file can be written");
-    let said = stdout(&raftglass(&["check", text(&lesson)]));
-    assert!(said.ends_with("1 passed, 0 failed\n"), "{said}");
+    let printed = stdout(&raftglass(&["check", path_str(&lesson)]));
+    assert!(printed.ends_with("1 passed, 0 failed\n"), "{printed}");
 }
 
 #[test]
@@ -49,21 +49,23 @@ fn a_trace_with_a_misspelt_event_does_not_pass() {
     let head = r#"{"trace":"raftglass","version":1,"nodes":[{"node":1},{"node":2}]}"#;
     let leads = |node| format!(r#"{{"node":{node},"term":1,"what":"Role","role":"StateLeader"}}"#);
     let trace = [head.to_owned(), leads(1), leads(2)].join("\n");
-    let (passed, said) = check("misspelt.jsonl", trace.as_bytes());
+    let (passed, printed) = check("misspelt.jsonl", trace.as_bytes());
     assert!(
-        !passed && said.contains("misspelt.jsonl:2: ") && said.contains("did you mean `role`?"),
-        "{said}"
+        !passed
+            && printed.contains("misspelt.jsonl:2: ")
+            && printed.contains("did you mean `role`?"),
+        "{printed}"
     );
 }
 
 #[test]
-fn values_command_no_terminal() {
+fn escape_sequences_in_values_do_not_reach_the_terminal() {
     let script =
         "cluster nodes=1\nrun until leader\npropose 1 \"\\u{1b}[2J\"\nrun 1s\nraft-log 1\n";
-    let (passed, said) = check("escape.raft", script.as_bytes());
+    let (passed, printed) = check("escape.raft", script.as_bytes());
     assert!(
-        passed && said.contains("[2J") && !said.contains('\u{1b}'),
-        "{said}"
+        passed && printed.contains("[2J") && !printed.contains('\u{1b}'),
+        "{printed}"
     );
 }
 
@@ -90,7 +92,7 @@ fn the_page_about_limits_is_up_to_date() {
 }
 
 #[test]
-fn results_are_found_in_the_tables_of_course_systems() {
+fn submissions_are_found_in_lms_exports() {
     let released = include_str!("../../../released/4d8aadc/results.txt");
     let link = released.split(' ').next().expect("it begins with a link");
     let lines = [
@@ -100,9 +102,9 @@ fn results_are_found_in_the_tables_of_course_systems() {
         ",",
         "Dan,",
     ];
-    let file = folder("results-of-a-table").join("results.csv");
-    fs::write(&file, lines.join("\r\n")).expect("the folder is there");
-    let said = stdout(&raftglass(&["check", "--links", text(&file), "--csv"]));
+    let file = empty_dir("results-of-a-table").join("results.csv");
+    fs::write(&file, lines.join("\r\n")).expect("the directory exists");
+    let printed = stdout(&raftglass(&["check", "--links", path_str(&file), "--csv"]));
     let none = "refused,,,there is no link in this line";
     let expected = [
         "who,challenge,result,inputs,par,why",
@@ -110,5 +112,5 @@ fn results_are_found_in_the_tables_of_course_systems() {
         "李雷,01-two-leaders,reached,1,1,",
         &format!("Dan,,{none}"),
     ];
-    assert_eq!(said.lines().collect::<Vec<_>>(), expected);
+    assert_eq!(printed.lines().collect::<Vec<_>>(), expected);
 }

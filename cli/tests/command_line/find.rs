@@ -1,5 +1,5 @@
 //! `raftglass find`.
-use crate::support::{Folder, Printed, assert_like, exits};
+use crate::support::{Printed, TestDir, assert_like, exits};
 
 #[test]
 fn the_script_is_printed_and_replays() {
@@ -7,21 +7,21 @@ fn the_script_is_printed_and_replays() {
     let Printed { out, err } = exits(0, find);
     assert_like(&out, "…expect count(leaders) == 2\n");
     assert_like(&err, "found with seed … seeds, …");
-    let folder = Folder::new("find-printed");
-    folder.write("found.raft", &out);
-    folder.exits(0, "check found.raft");
+    let dir = TestDir::new("find-printed");
+    dir.write("found.raft", &out);
+    dir.exits(0, "check found.raft");
     // The result does not depend on the number of threads.
     assert_eq!(exits(0, &format!("{find} --jobs 3")).out, out);
 }
 
 #[test]
 fn the_script_is_written_to_a_file() {
-    let folder = Folder::new("find-file");
-    let Printed { out, err } = folder.exits(0, r#"find "rejections(3) >= 2" --out found.raft"#);
+    let dir = TestDir::new("find-file");
+    let Printed { out, err } = dir.exits(0, r#"find "rejections(3) >= 2" --out found.raft"#);
     assert_eq!(out, "");
     assert_like(&err, "…written to …");
-    assert_like(&folder.read("found.raft"), "…expect rejections(3) >= 2\n");
-    let instead = folder.exits(2, "find leader --out found.raft/inside").out;
+    assert_like(&dir.read("found.raft"), "…expect rejections(3) >= 2\n");
+    let instead = dir.exits(2, "find leader --out found.raft/inside").out;
     assert_like(&instead, "…expect leader\n");
 }
 
@@ -59,7 +59,7 @@ fn an_invalid_condition_is_reported_with_its_column() {
 }
 
 #[test]
-fn a_search_knows_no_marks() {
+fn a_condition_that_refers_to_marks_is_rejected() {
     let err = exits(2, r#"find "term(1) > at(elected,term(1))""#).err;
     assert_like(&err, "…a search has none…");
 }

@@ -1,6 +1,7 @@
-//! Checks the shipped lessons, and the example in `docs/lessons.md`; `UPDATE_EXPECT=1 cargo test -p raftglass lessons` updates it.
-use crate::page::with_output;
-use crate::support::{Folder, project};
+//! Checks the shipped lessons and the example in `docs/lessons.md`.
+//! `UPDATE_EXPECT=1 cargo test -p raftglass lessons` updates the example.
+use crate::docs::regenerate;
+use crate::support::{TestDir, repo_path};
 use course::lesson::{Kind, check};
 use expect_test::expect_file;
 use std::fs;
@@ -9,22 +10,22 @@ const PAGE: &str = include_str!("../../../docs/lessons.md");
 
 #[test]
 fn the_guide_is_up_to_date() {
-    let page = with_output(PAGE, &Folder::new("guide"), "my-lesson");
+    let page = regenerate(PAGE, &TestDir::new("guide"), "my-lesson");
     expect_file!["../../../docs/lessons.md"].assert_eq(&page);
 }
 
 #[test]
 fn every_lesson_and_challenge_is_well_formed() {
     for (kind, name) in [(Kind::Lesson, "lessons"), (Kind::Challenge, "challenges")] {
-        let entries = fs::read_dir(project(name)).expect("the folder is there");
+        let entries = fs::read_dir(repo_path(name)).expect("the directory exists");
         let paths = entries.flatten().map(|entry| entry.path());
         let found: Vec<_> = paths.filter(|path| path.is_dir()).collect();
         assert!(found.len() >= 12, "{found:?}");
-        for folder in found.into_iter().map(Folder) {
-            let texts = ["en.md", "zh.md"].map(|name| (name.to_owned(), folder.read(name)));
-            let report = check(kind, &folder.read(kind.script()), &texts);
-            assert_eq!(report.problems, [], "{:?}", folder.0);
-            assert_eq!(report.remarks, [], "{:?}", folder.0);
+        for dir in found.into_iter().map(TestDir) {
+            let texts = ["en.md", "zh.md"].map(|name| (name.to_owned(), dir.read(name)));
+            let report = check(kind, &dir.read(kind.script()), &texts);
+            assert_eq!(report.problems, [], "{:?}", dir.0);
+            assert_eq!(report.remarks, [], "{:?}", dir.0);
         }
     }
 }

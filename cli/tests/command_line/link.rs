@@ -1,16 +1,16 @@
 //! `raftglass link` and `raftglass check LINK`.
-use crate::support::{Folder, assert_like, exits};
+use crate::support::{TestDir, assert_like, exits};
 
-/// A challenge with an attempt.
+/// A script with a goal, and inputs that reach it.
 const CHALLENGE: &str =
     "cluster nodes=3 clock=off\ngoal leader == 2\ncampaign 2\nstabilize\nmark led\ncrash 2\n";
 
 #[test]
 fn a_link_is_described_and_its_goal_is_met() {
-    let folder = Folder::new("link-met");
-    folder.write("a.raft", CHALLENGE);
+    let dir = TestDir::new("link-met");
+    dir.write("a.raft", CHALLENGE);
     let line = "link a.raft --at led --base https://example.org/raft/?theme=dark";
-    let link = folder.exits(0, line).out;
+    let link = dir.exits(0, line).out;
     assert_like(&link, "https://example.org/raft/?theme=dark#r1.…");
     let out = exits(0, &format!("check {link}")).out;
     let version = env!("CARGO_PKG_VERSION");
@@ -24,9 +24,9 @@ fn a_link_is_described_and_its_goal_is_met() {
 
 #[test]
 fn an_unmet_goal_fails() {
-    let folder = Folder::new("link-not-met");
-    folder.write("a.raft", CHALLENGE.replace("leader == 2", "leader == 3"));
-    let link = folder.exits(0, "link a.raft").out;
+    let dir = TestDir::new("link-not-met");
+    dir.write("a.raft", CHALLENGE.replace("leader == 2", "leader == 3"));
+    let link = dir.exits(0, "link a.raft").out;
     let out = exits(1, &format!("check {link}")).out;
     assert_like(&out, "…  goal not met: leader == 3\n…");
 }

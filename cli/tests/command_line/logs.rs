@@ -1,5 +1,5 @@
 //! `raftglass logs`, with recordings of real clusters.
-use crate::support::{Folder, assert_like, command, exits, stderr};
+use crate::support::{TestDir, assert_like, command, exits, stderr};
 use std::fs;
 use std::io::Write;
 use std::process::Stdio;
@@ -19,36 +19,39 @@ fn standard_input_is_read_and_a_closed_pipe_is_no_error() {
     let mut input = child.stdin.take().expect("a pipe");
     input.write_all(text.as_bytes()).expect("it reads");
     drop(input);
-    let output = child.wait_with_output().expect("it ends");
+    let output = child.wait_with_output().expect("the process exits");
     assert_eq!(output.status.code(), Some(0));
     assert_eq!(stderr(&output), "");
 }
 
 #[test]
-fn files_without_a_line_of_etcd_are_named() {
+fn files_without_etcd_log_lines_are_named() {
     let err = exits(0, &format!("logs {PAUSED} LICENSE")).err;
     assert_eq!(err, "LICENSE: no line of an etcd member\n");
 }
 
 #[test]
-fn other_logs_fail_and_missing_files_are_misuse() {
-    let folder = Folder::new("logs-other");
-    folder.write("other.log", "one\ntwo\n");
-    let err = folder.exits(1, "logs other.log").err;
+fn other_logs_fail_and_missing_files_are_usage_errors() {
+    let dir = TestDir::new("logs-other");
+    dir.write("other.log", "one\ntwo\n");
+    let err = dir.exits(1, "logs other.log").err;
     assert_like(&err, "no line of an etcd member among 2 lines…");
     exits(2, "logs");
     exits(2, "logs nowhere.log");
 }
 
-/// The page offers a scenario for most findings.
+/// The logs page offers a scenario for most findings.
 #[test]
 fn every_scenario_of_a_finding_runs() {
     let mut played = 0;
     let recordings = concat!(env!("CARGO_MANIFEST_DIR"), "/../etcd-logs/tests/recordings");
     for recording in fs::read_dir(recordings).expect("the recordings are there") {
         let mut reader = etcd_logs::Reader::default();
-        let recording = recording.expect("a folder").path();
-        for file in fs::read_dir(&recording).expect("a folder").flatten() {
+        let recording = recording.expect("a readable directory").path();
+        for file in fs::read_dir(&recording)
+            .expect("a readable directory")
+            .flatten()
+        {
             reader.open(&file.path().to_string_lossy(), None);
             reader.push(&fs::read(file.path()).expect("a file"));
         }

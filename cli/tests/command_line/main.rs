@@ -1,10 +1,10 @@
 //! Tests of the binary: exit codes and output.
+mod docs;
 mod files;
 mod find;
 mod lessons;
 mod link;
 mod logs;
-mod page;
 mod poster;
 mod released;
 mod run;

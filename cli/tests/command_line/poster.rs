@@ -18,9 +18,9 @@ fn an_unknown_mark_is_reported_with_the_existing_ones() {
     assert_like(&err, "…`never`…term-hint…");
 }
 
-/// Unlike scenarios, etcd's scripts are opened at their beginning and have to be played first.
+/// Unlike scenarios, etcd test scripts open at their start and must be played first.
 #[test]
-fn positions_of_etcds_scripts_are_drawn() {
+fn positions_in_etcd_test_scripts_are_drawn() {
     let script = "sim/tests/testdata/async.txt";
     let draw = |at: u32| format!("poster {script} --at {at}");
     let (early, late) = (exits(0, &draw(0)).out, exits(0, &draw(40)).out);

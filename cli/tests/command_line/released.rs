@@ -1,5 +1,6 @@
-//! What earlier releases made, and how they were called. `web/tests/released.rs` opens all of `released/`.
-use crate::support::{Folder, assert_like, exits, project};
+//! Tests the files, options and output of earlier releases. The `released` test of the web crate
+//! opens the other files in `released/`.
+use crate::support::{TestDir, assert_like, exits, repo_path};
 use serde_json::Value;
 use std::fs;
 
@@ -26,20 +27,20 @@ fn events_that_are_not_checked_are_named() {
 }
 
 #[test]
-fn a_link_says_where_its_run_goes_another_way() {
-    let links = fs::read_to_string(format!("../{RELEASED}/links.txt")).expect("it is there");
-    let goes_on = "!leader && reached(after)";
-    let line = links.lines().find(|line| line.ends_with(goes_on));
+fn a_link_reports_where_its_run_diverges() {
+    let links = fs::read_to_string(format!("../{RELEASED}/links.txt")).expect("the file exists");
+    let condition = "!leader && reached(after)";
+    let line = links.lines().find(|line| line.ends_with(condition));
     let link = line.and_then(|line| line.split(' ').next());
     // An expectation fails.
-    let out = exits(1, &format!("check {}", link.expect("there is one"))).out;
-    let way = "…2 marks…goes another way now: line 7: `count(running) == 3` does not hold…";
-    assert_like(&out, way);
+    let out = exits(1, &format!("check {}", link.expect("the link exists"))).out;
+    let report = "…2 marks…goes another way now: line 7: `count(running) == 3` does not hold…";
+    assert_like(&out, report);
 }
 
 #[test]
-fn a_folder_may_hold_other_texts() {
-    let course = Folder::new("course");
+fn other_text_files_in_a_directory_are_ignored() {
+    let course = TestDir::new("course");
     course.write("requirements.txt", "mkdocs==1.6.1\n");
     course.write("one.raft", "cluster\nrun until leader\n");
     assert_like(&course.exits(0, "check .").out, "…\n1 passed, 0 failed\n");
@@ -48,11 +49,11 @@ fn a_folder_may_hold_other_texts() {
 }
 
 #[test]
-fn options_that_went_are_taken_and_explained() {
+fn retired_options_are_accepted_with_a_warning() {
     let trace = |more: &str| exits(0, &format!("trace two-leaders --to two-leaders {more}"));
-    let picture = trace("--format svg");
-    assert_like(&picture.out, "<svg …");
-    assert_like(&picture.err, "…poster…");
+    let poster = trace("--format svg");
+    assert_like(&poster.out, "<svg …");
+    assert_like(&poster.err, "…poster…");
     let with_inputs = trace("--format jsonl --inputs");
     assert_eq!(with_inputs.out, trace("--format jsonl").out);
     assert_like(&with_inputs.err, "--inputs: …");
@@ -81,9 +82,9 @@ fn assert_extends(current: &Value, released: &Value, path: &str) {
 fn json_output_keeps_the_fields_and_values_of_every_release() {
     let parse = |text: &str| serde_json::from_str::<Value>(text).expect("valid JSON");
     let mut compared = 0;
-    let releases = fs::read_dir(project("released")).expect("released/ exists");
+    let releases = fs::read_dir(repo_path("released")).expect("released/ exists");
     for release in releases.flatten().filter(|entry| entry.path().is_dir()) {
-        let release = Folder(release.path());
+        let release = TestDir(release.path());
         let expected = release.read("expected.txt");
         let lines = expected.lines().filter_map(|line| line.split_once(' '));
         for (file, command) in lines.filter(|(file, _)| file.starts_with("json/")) {

@@ -1,19 +1,19 @@
 //! `raftglass run`.
-use crate::support::{Folder, Printed, assert_like, exits};
+use crate::support::{Printed, TestDir, assert_like, exits};
 use serde_json::Value;
 
-/// Runs a script, and checks the exit code.
-fn played(code: i32, script: &str, format: &str) -> Printed {
-    let folder = Folder::new(&format!("run-{format}-{code}"));
-    folder.write("a.raft", script);
-    folder.exits(code, &format!("run a.raft --format {format}"))
+/// Runs a script in the given output format, and asserts the exit code.
+fn run_script(code: i32, script: &str, format: &str) -> Printed {
+    let dir = TestDir::new(&format!("run-{format}-{code}"));
+    dir.write("a.raft", script);
+    dir.exits(code, &format!("run a.raft --format {format}"))
 }
 
 const ELECTION: &str = "cluster clock=off\ncampaign 1\nstabilize\nexpect leader == 1\n";
 
 #[test]
 fn every_event_is_a_json_object_with_its_own_fields() {
-    let lines = played(0, ELECTION, "jsonl").out;
+    let lines = run_script(0, ELECTION, "jsonl").out;
     let events: Vec<Value> = lines
         .lines()
         .map(|line| serde_json::from_str(line).expect("a line is JSON"))
@@ -42,7 +42,7 @@ fn every_event_is_a_json_object_with_its_own_fields() {
 
 #[test]
 fn events_are_printed_as_readable_lines() {
-    let lines = played(0, ELECTION, "events").out;
+    let lines = run_script(0, ELECTION, "events").out;
     for line in [
         "1 0ms n1 is StateCandidate at term 1, was StateFollower",
         "1 0ms n1 votes for n1 at term 1",
@@ -57,7 +57,7 @@ fn events_are_printed_as_readable_lines() {
 #[test]
 fn a_failed_expectation_is_reported_after_the_events_before_it() {
     let script = ELECTION.replace("leader == 1", "term(1) == 2");
-    let Printed { out, err } = played(1, &script, "events");
+    let Printed { out, err } = run_script(1, &script, "events");
     assert_like(&out, "…n1 is StateLeader at term 1…");
     assert_like(
         &err,
@@ -68,18 +68,18 @@ fn a_failed_expectation_is_reported_after_the_events_before_it() {
 #[test]
 fn a_different_output_fails() {
     let script = "log-level none\n----\nok\n\nadd-nodes 1\n----\nfine\n";
-    let Printed { out, err } = played(1, script, "text");
+    let Printed { out, err } = run_script(1, script, "text");
     assert_like(&out, "…add-nodes 1\n…");
     assert_like(&err, "…a.raft:5: what is printed is not what is recorded…");
 }
 
 #[test]
-fn a_missing_file_is_misuse() {
+fn a_missing_file_is_a_usage_error() {
     assert_like(&exits(2, "run nowhere.raft").err, "nowhere.raft: …");
 }
 
 #[test]
 fn a_built_in_scenario_is_played_by_its_name() {
-    let of_file = exits(0, "run sim/scenarios/figure-8.raft").out;
-    assert_eq!(exits(0, "run figure-8").out, of_file);
+    let from_file = exits(0, "run sim/scenarios/figure-8.raft").out;
+    assert_eq!(exits(0, "run figure-8").out, from_file);
 }

@@ -1,26 +1,26 @@
 //! `raftglass conformance`, `check`, `fmt` and `reference`.
-use crate::support::{Folder, Printed, assert_like, exits};
+use crate::support::{Printed, TestDir, assert_like, exits};
 
 const PASSING: &str = "log-level none\n----\nok\n\nadd-nodes 3 voters=(1,2,3) index=2\n----\nok\n";
 const FAILING: &str = "log-level none\n----\nok\n\nadd-nodes 1\n----\nfine\n";
 
 #[test]
-fn files_and_folders_are_run_and_counted() {
-    let folder = Folder::new("counted");
-    folder.write("b.txt", PASSING);
-    folder.write("inner/a.txt", FAILING);
-    folder.write("notes.md", "no script");
-    let out = folder.exits(1, "conformance .").out;
+fn files_and_directories_are_run_and_counted() {
+    let dir = TestDir::new("counted");
+    dir.write("b.txt", PASSING);
+    dir.write("inner/a.txt", FAILING);
+    dir.write("notes.md", "no script");
+    let out = dir.exits(1, "conformance .").out;
     assert_like(&out, "…a.txt:5: add-nodes 1\n…! fine     | ok\n…");
     assert_like(&out, "…\n1 passed, 1 failed\n");
-    let out = folder.exits(0, "conformance b.txt").out;
+    let out = dir.exits(0, "conformance b.txt").out;
     assert_eq!(out, "1 passed, 0 failed\n");
 }
 
 #[test]
 fn a_path_without_scripts_fails() {
-    let folder = Folder::new("nowhere");
-    let out = folder.exits(1, "conformance . missing.txt").out;
+    let dir = TestDir::new("nowhere");
+    let out = dir.exits(1, "conformance . missing.txt").out;
     assert_like(&out, "…no *.txt or *.raft file in this folder…");
     assert_like(&out, "…\n0 passed, 2 failed\n");
 }
@@ -34,7 +34,7 @@ fn an_invalid_command_line_exits_with_2() {
 
 #[test]
 fn invalid_scripts_are_reported_with_file_line_and_reason() {
-    let folder = Folder::new("wrong");
+    let dir = TestDir::new("wrong");
     for (script, expected) in [
         ("", ":1: there is no command in this file"),
         (
@@ -46,8 +46,8 @@ fn invalid_scripts_are_reported_with_file_line_and_reason() {
             ":5: unknown command `fly`",
         ),
     ] {
-        folder.write("wrong.txt", script);
-        let out = folder.exits(1, "conformance wrong.txt").out;
+        dir.write("wrong.txt", script);
+        let out = dir.exits(1, "conformance wrong.txt").out;
         assert_like(&out, &format!("…wrong.txt{expected}…"));
     }
 }
@@ -64,11 +64,11 @@ fn a_different_strategy_prints_different_hints() {
 fn rewriting_records_the_current_outputs() {
     let old = "# Why.\nfly\n----\n----\nold\n\nold\n----\n----\n\nadd-nodes 0\n----\nold\n";
     let new = "# Why.\nfly\n----\nunknown command\n\nadd-nodes 0\n----\nok\n";
-    let folder = Folder::new("rewrite");
-    folder.write("a.txt", old);
-    folder.exits(0, "conformance --rewrite a.txt");
-    assert_eq!(folder.read("a.txt"), new);
-    folder.exits(0, "conformance a.txt");
+    let dir = TestDir::new("rewrite");
+    dir.write("a.txt", old);
+    dir.exits(0, "conformance --rewrite a.txt");
+    assert_eq!(dir.read("a.txt"), new);
+    dir.exits(0, "conformance a.txt");
 }
 
 const QUORUM: &str = "vote cfg=(1,2) votes=(y,n)\n----\nVoteLost\n";
@@ -76,26 +76,26 @@ const CONFCHANGE: &str = "simple\nv1\n----\nvoters=(1)\n1: StateProbe match=0 ne
 
 #[test]
 fn scripts_of_all_kinds_are_recognized_by_their_commands() {
-    let folder = Folder::new("kinds");
-    folder.write("confchange.txt", QUORUM);
-    folder.write("quorum.txt", CONFCHANGE);
-    folder.write("scenario.txt", PASSING);
-    folder.write("interaction.raft", "cluster nodes=3\nrun until leader\n");
-    folder.write("wrong.txt", QUORUM.replace("Lost", "Won"));
-    let out = folder.exits(1, "conformance .").out;
+    let dir = TestDir::new("kinds");
+    dir.write("confchange.txt", QUORUM);
+    dir.write("quorum.txt", CONFCHANGE);
+    dir.write("scenario.txt", PASSING);
+    dir.write("interaction.raft", "cluster nodes=3\nrun until leader\n");
+    dir.write("wrong.txt", QUORUM.replace("Lost", "Won"));
+    let out = dir.exits(1, "conformance .").out;
     assert_like(&out, "…wrong.txt:1: vote cfg=(1,2) votes=(y,n)\n…");
     assert_like(&out, "…  ! VoteWon  | VoteLost\n…\n4 passed, 1 failed\n");
 }
 
 #[test]
 fn scripts_of_all_kinds_are_rewritten() {
-    let folder = Folder::new("rewrite-kinds");
+    let dir = TestDir::new("rewrite-kinds");
     let comment = "# A comment.\n\n";
     for (name, script) in [("a.txt", QUORUM), ("b.txt", CONFCHANGE), ("c.txt", PASSING)] {
         let separator = script.find("----").expect("it records an output");
-        folder.write(name, format!("{comment}{}----\n", &script[..separator]));
-        folder.exits(0, &format!("conformance --rewrite {name}"));
-        let now = folder.read(name);
+        dir.write(name, format!("{comment}{}----\n", &script[..separator]));
+        dir.exits(0, &format!("conformance --rewrite {name}"));
+        let now = dir.read(name);
         let first = script.split("\n\n").next().expect("it has a command");
         assert_eq!(now.trim_end(), format!("{comment}{}", first.trim_end()));
     }
@@ -107,34 +107,34 @@ fn scenarios_are_checked() {
     let out = exits(0, check).out;
     assert_like(&out, "…5 marks, 11 expectations, 1 questions\n…");
     assert_like(&out, "…\n2 passed, 0 failed\n");
-    let folder = Folder::new("scenarios");
-    folder.write("a.raft", "cluster nodes=3\ncrash 1\ncrash 1\n");
-    let out = folder.exits(1, "check a.raft").out;
+    let dir = TestDir::new("scenarios");
+    dir.write("a.raft", "cluster nodes=3\ncrash 1\ncrash 1\n");
+    let out = dir.exits(1, "check a.raft").out;
     assert_like(&out, "a.raft:3: `crash 1` is not possible: n1 has crashed…");
 }
 
 #[test]
 fn every_invalid_line_of_a_scenario_is_reported() {
-    let folder = Folder::new("every-line");
-    folder.write("a.raft", "cluster nodes=3\ncrush 1\n\nput 9 x=1\n");
+    let dir = TestDir::new("every-line");
+    dir.write("a.raft", "cluster nodes=3\ncrush 1\n\nput 9 x=1\n");
     let expected = "a.raft:2:1: unknown command `crush` (did you mean `crash`?)…\
                     a.raft:4:5: expected a node from 1 to 3, found `9`…";
     for line in ["check a.raft", "fmt a.raft", "fmt --check a.raft"] {
-        assert_like(&folder.exits(1, line).out, expected);
+        assert_like(&dir.exits(1, line).out, expected);
     }
 }
 
 #[test]
 fn a_failed_expectation_is_reported_with_current_values() {
-    let folder = Folder::new("expectation");
-    folder.write("a.raft", "cluster clock=off\nexpect leader == 1\n");
-    let out = folder.exits(1, "check a.raft").out;
+    let dir = TestDir::new("expectation");
+    dir.write("a.raft", "cluster clock=off\nexpect leader == 1\n");
+    let out = dir.exits(1, "check a.raft").out;
     assert_like(&out, "a.raft:2: `leader == 1` does not hold: leader is 0…");
 }
 
 #[test]
-fn typos_in_scripts_of_etcds_are_named() {
-    let folder = Folder::new("typos");
+fn typos_in_etcd_test_scripts_get_suggestions() {
+    let dir = TestDir::new("typos");
     let start = "log-level none\n----\nok\n\nadd-nodes 3 voters=(1,2,3) index=2";
     for (name, script, expected) in [
         (
@@ -153,9 +153,9 @@ fn typos_in_scripts_of_etcds_are_named() {
             "(did you mean `prevote`?), found `prevoet=true`",
         ),
     ] {
-        folder.write(&format!("{name}.txt"), script);
+        dir.write(&format!("{name}.txt"), script);
         for command in ["check", "run"] {
-            let Printed { out, err } = folder.exits(1, &format!("{command} {name}.txt"));
+            let Printed { out, err } = dir.exits(1, &format!("{command} {name}.txt"));
             assert_like(&(out + &err), &format!("…{expected}…"));
         }
     }
@@ -163,15 +163,15 @@ fn typos_in_scripts_of_etcds_are_named() {
 
 #[test]
 fn formatting_is_idempotent() {
-    let folder = Folder::new("layout");
+    let dir = TestDir::new("layout");
     let unformatted = "\n\n#why\ncluster   seed=2 nodes=3\n\n\n\n  run   1000ms\n\n";
-    folder.write("a.raft", unformatted);
-    folder.exits(1, "fmt --check a.raft");
-    assert_eq!(folder.read("a.raft"), unformatted);
-    folder.exits(0, "fmt a.raft");
-    let new = folder.read("a.raft");
+    dir.write("a.raft", unformatted);
+    dir.exits(1, "fmt --check a.raft");
+    assert_eq!(dir.read("a.raft"), unformatted);
+    dir.exits(0, "fmt a.raft");
+    let new = dir.read("a.raft");
     assert_eq!(new, "# why\ncluster nodes=3 seed=2\n\nrun 1s\n");
-    folder.exits(0, "fmt --check a.raft");
+    dir.exits(0, "fmt --check a.raft");
 }
 
 #[test]

@@ -1,78 +1,79 @@
-//! Runs the binary.
+//! Helpers that run the binary and check its output.
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
-/// Creates an empty folder for a test.
-pub fn folder(name: &str) -> PathBuf {
+/// Creates an empty directory for a test.
+pub(crate) fn empty_dir(name: &str) -> PathBuf {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     let _ = fs::remove_dir_all(&path);
-    fs::create_dir_all(&path).expect("a folder can be made");
+    fs::create_dir_all(&path).expect("the directory can be created");
     path
 }
 
-/// A file or folder of the project.
-pub fn project(path: &str) -> PathBuf {
+/// Returns the path of a file or directory in the repository.
+pub(crate) fn repo_path(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(path)
 }
 
-/// A command that runs the binary in the folder of the project.
-pub fn command(args: &[&str]) -> Command {
+/// Returns a command that runs the binary in the repository root.
+pub(crate) fn command(args: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_raftglass"));
-    command.args(args).current_dir(project(""));
+    command.args(args).current_dir(repo_path(""));
     command
 }
 
-pub fn raftglass(args: &[&str]) -> Output {
+pub(crate) fn raftglass(args: &[&str]) -> Output {
     command(args).output().expect("the binary runs")
 }
 
-pub fn stdout(output: &Output) -> String {
+pub(crate) fn stdout(output: &Output) -> String {
     String::from_utf8_lossy(&output.stdout).into_owned()
 }
 
-pub fn stderr(output: &Output) -> String {
+pub(crate) fn stderr(output: &Output) -> String {
     String::from_utf8_lossy(&output.stderr).into_owned()
 }
 
-pub fn text(path: &Path) -> &str {
-    path.to_str().expect("a path of letters")
+pub(crate) fn path_str(path: &Path) -> &str {
+    path.to_str().expect("the path is UTF-8")
 }
 
 /// What the binary wrote to stdout and to stderr.
-pub struct Printed {
+pub(crate) struct Printed {
     pub out: String,
     pub err: String,
 }
 
-/// Runs a command line in the folder of the project, and checks its exit code.
+/// Runs a command line in the repository root, and asserts its exit code.
 #[track_caller]
-pub fn exits(code: i32, line: &str) -> Printed {
-    Folder(project("")).exits(code, line)
+pub(crate) fn exits(code: i32, line: &str) -> Printed {
+    TestDir(repo_path("")).exits(code, line)
 }
 
-/// A folder in which commands run.
-pub struct Folder(pub PathBuf);
+/// A working directory for commands.
+pub(crate) struct TestDir(pub PathBuf);
 
-impl Folder {
-    /// An empty one; no other test may use its name.
-    pub fn new(name: &str) -> Self {
-        Self(folder(name))
+impl TestDir {
+    /// Creates an empty directory. No other test may use the same name.
+    pub(crate) fn new(name: &str) -> Self {
+        Self(empty_dir(name))
     }
 
-    /// Writes a file, and makes its folders.
-    pub fn write(&self, name: &str, content: impl AsRef<[u8]>) {
+    /// Writes a file, creating its parent directories.
+    pub(crate) fn write(&self, name: &str, content: impl AsRef<[u8]>) {
         let path = self.0.join(name);
-        fs::create_dir_all(path.parent().expect("it is in a folder")).expect("it can be made");
+        fs::create_dir_all(path.parent().expect("the file has a parent"))
+            .expect("the directory can be created");
         fs::write(path, content).expect("a file can be written");
     }
 
-    pub fn read(&self, name: &str) -> String {
-        fs::read_to_string(self.0.join(name)).expect("the file is there")
+    pub(crate) fn read(&self, name: &str) -> String {
+        fs::read_to_string(self.0.join(name)).expect("the file exists")
     }
 
-    /// Runs a command line, whose words may be quoted.
-    pub fn run(&self, line: &str) -> Output {
+    /// Runs a command line. Double quotes group words into one argument.
+    pub(crate) fn run(&self, line: &str) -> Output {
         let mut command = command(&[]);
         command.current_dir(&self.0);
         for (at, part) in line.split('"').enumerate() {
@@ -84,9 +85,9 @@ impl Folder {
         command.output().expect("the binary runs")
     }
 
-    /// As [`Folder::run`], and checks the exit code.
+    /// Runs a command line and asserts its exit code.
     #[track_caller]
-    pub fn exits(&self, code: i32, line: &str) -> Printed {
+    pub(crate) fn exits(&self, code: i32, line: &str) -> Printed {
         let output = self.run(line);
         let (out, err) = (stdout(&output), stderr(&output));
         assert_eq!(output.status.code(), Some(code), "{line}\n{out}{err}");
@@ -94,9 +95,9 @@ impl Folder {
     }
 }
 
-/// Checks a whole text against a pattern in which `…` stands for anything.
+/// Asserts that all of `text` matches a pattern in which `…` matches anything.
 #[track_caller]
-pub fn assert_like(text: &str, pattern: &str) {
+pub(crate) fn assert_like(text: &str, pattern: &str) {
     let mut parts = pattern.split('…');
     let (start, end) = parts.next().zip(parts.next_back()).expect("it has a `…`");
     let mut rest = text.strip_prefix(start);

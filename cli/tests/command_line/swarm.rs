@@ -1,9 +1,9 @@
 //! `raftglass swarm`.
-use crate::support::{Folder, Printed, assert_like, exits};
+use crate::support::{Printed, TestDir, assert_like, exits};
 use std::path::Path;
 
-fn count_files(folder: &Path) -> usize {
-    folder.read_dir().expect("the folder is there").count()
+fn count_files(dir: &Path) -> usize {
+    dir.read_dir().expect("the directory exists").count()
 }
 
 #[test]
@@ -17,19 +17,19 @@ fn seeds_without_violations_are_counted() {
 
 #[test]
 fn a_failure_is_shrunk_written_and_replayed() {
-    let folder = Folder::new("swarm-failure");
+    let dir = TestDir::new("swarm-failure");
     let swarm = "swarm --seeds 0..50 --rule-off quorum-size --jobs 1 --out made/here";
-    let Printed { out, err } = folder.exits(1, swarm);
+    let Printed { out, err } = dir.exits(1, swarm);
     let report = "seed 0: committed-is-durable is violated: …\
                   seed-0.raft; replayed: committed-is-durable is violated again\n\
                   1 seeds, … events, 1 violations\n";
     assert_like(&out, report);
     assert_like(&err, "…not played: go on with --seeds 1..50\n");
-    let written = folder.read("made/here/seed-0.raft");
+    let written = dir.read("made/here/seed-0.raft");
     assert_like(&written, "# Seed 0: committed-is-durable is violated: …");
     assert_like(&written, "…expect violated(committed-is-durable)\n");
-    folder.exits(0, "check made/here/seed-0.raft");
-    assert_eq!(count_files(&folder.0.join("made/here")), 1);
+    dir.exits(0, "check made/here/seed-0.raft");
+    assert_eq!(count_files(&dir.0.join("made/here")), 1);
 }
 
 #[test]
@@ -41,9 +41,9 @@ fn a_swarm_ends_at_its_time_limit() {
 }
 
 #[test]
-fn invalid_options_are_misuse() {
-    let folder = Folder::new("swarm-misuse");
-    folder.write("file", "");
+fn invalid_options_are_usage_errors() {
+    let dir = TestDir::new("swarm-misuse");
+    dir.write("file", "");
     for (options, expected) in [
         ("0..1 --out file", "expected a folder, found a file\n"),
         (
@@ -58,7 +58,7 @@ fn invalid_options_are_misuse() {
         ("0..1 --jobs 0", "invalid value '0' for '--jobs <N>'"),
         ("0..1 --rule-off gravity", "invalid value 'gravity'"),
     ] {
-        let err = folder.exits(2, &format!("swarm --seeds {options}")).err;
+        let err = dir.exits(2, &format!("swarm --seeds {options}")).err;
         assert!(err.contains(expected), "{err}");
     }
 }
@@ -66,11 +66,12 @@ fn invalid_options_are_misuse() {
 #[cfg(unix)]
 mod interrupts {
     use super::count_files;
-    use crate::support::{assert_like, command, folder, stdout, text};
+    use crate::support::{assert_like, command, empty_dir, path_str, stdout};
     use std::io::{BufRead, BufReader};
     use std::process::{Child, Command, Stdio};
 
-    /// Starts an endless swarm, and waits until its interrupt handler is installed. Returns it with the further lines of its stderr.
+    /// Starts an endless swarm and waits until its interrupt handler is installed. Returns the
+    /// process and the remaining lines of its stderr.
     fn swarm(args: &[&str]) -> (Child, impl Iterator<Item = String> + use<>) {
         let mut child = command(&["swarm", "--jobs", "2", "--seeds", "0..1000000000"])
             .args(args)
@@ -87,14 +88,14 @@ mod interrupts {
     fn interrupt(child: &Child) {
         let id = child.id().to_string();
         let done = Command::new("kill").args(["-INT", &id]).status();
-        assert!(done.expect("there is a kill").success());
+        assert!(done.expect("`kill` runs").success());
     }
 
     #[test]
     fn the_first_interrupt_ends_a_swarm_after_the_current_runs() {
         let (child, lines) = swarm(&[]);
         interrupt(&child);
-        let output = child.wait_with_output().expect("it ends");
+        let output = child.wait_with_output().expect("the process exits");
         assert_eq!(output.status.code(), Some(130));
         assert_like(&stdout(&output), "… events, 0 violations\n");
         let rest: String = lines.collect();
@@ -104,10 +105,10 @@ mod interrupts {
 
     #[test]
     fn failures_are_written_before_they_are_reported() {
-        let out = folder("swarm-interrupted");
+        let out = empty_dir("swarm-interrupted");
         // Shrinking this violation takes a while.
         let (mut child, mut lines) =
-            swarm(&["--rule-off", "log-matching-check", "--out", text(&out)]);
+            swarm(&["--rule-off", "log-matching-check", "--out", path_str(&out)]);
         assert!(lines.any(|line| line.contains("is violated")));
         let written = count_files(&out);
         assert!(written > 0, "it is written before it is reported");
@@ -115,7 +116,7 @@ mod interrupts {
         // Wait until the first interrupt was handled.
         lines.find(|line| line.starts_with("interrupted"));
         interrupt(&child);
-        let code = child.wait().expect("it ends").code();
+        let code = child.wait().expect("the process exits").code();
         assert!(matches!(code, Some(1 | 130)), "{code:?}");
         assert!(count_files(&out) >= written);
     }

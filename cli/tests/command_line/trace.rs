@@ -1,5 +1,5 @@
 //! `raftglass trace`.
-use crate::support::{Folder, Printed, assert_like, exits};
+use crate::support::{Printed, TestDir, assert_like, exits};
 use serde_json::Value;
 
 #[test]
@@ -28,19 +28,19 @@ fn lines_have_the_documented_fields() {
 
 #[test]
 fn a_part_between_two_marks_is_written() {
-    let folder = Folder::new("trace-part");
-    folder.write("a.raft",  "cluster clock=off\ncampaign 1\nstabilize\nmark led\npropose 1 x=1\nstabilize\nmark done\npropose 1 x=2\n");
+    let dir = TestDir::new("trace-part");
+    dir.write("a.raft",  "cluster clock=off\ncampaign 1\nstabilize\nmark led\npropose 1 x=1\nstabilize\nmark done\npropose 1 x=2\n");
     let part = |from, to| format!("trace a.raft --format jsonl --from {from} --to {to}");
-    let text = folder.exits(0, &part("led", "done")).out;
+    let text = dir.exits(0, &part("led", "done")).out;
     assert!(
         text.contains("\"x=1\"") && !text.contains("\"x=2\"") && !text.contains("MsgVote"),
         "{text}"
     );
-    let err = folder.exits(2, &part("later", "done")).err;
+    let err = dir.exits(2, &part("later", "done")).err;
     assert_like(&err, "…--from: expected a mark or a position from 0 to …");
-    let err = folder.exits(2, &part("0", "9999")).err;
+    let err = dir.exits(2, &part("0", "9999")).err;
     assert_like(&err, "…found `9999`; the marks are led, done…");
-    let err = folder.exits(2, &part("done", "led")).err;
+    let err = dir.exits(2, &part("done", "led")).err;
     assert_like(&err, "…after --to, which is position …");
 }
 
@@ -54,27 +54,27 @@ fn heartbeats_can_be_left_out() {
 
 #[test]
 fn a_trace_is_written_to_a_file() {
-    let folder = Folder::new("trace-out");
+    let dir = TestDir::new("trace-out");
     let trace = "trace first-light --format jsonl";
-    assert_eq!(folder.exits(0, &format!("{trace} --out run.jsonl")).out, "");
-    assert_eq!(folder.read("run.jsonl"), exits(0, trace).out);
+    assert_eq!(dir.exits(0, &format!("{trace} --out run.jsonl")).out, "");
+    assert_eq!(dir.read("run.jsonl"), exits(0, trace).out);
 }
 
 #[test]
-fn etcds_scripts_are_traced() {
-    let folder = Folder::new("trace-etcd");
+fn etcd_test_scripts_are_traced() {
+    let dir = TestDir::new("trace-etcd");
     let script = "add-nodes 3 voters=(1,2,3) index=2\n\ncampaign 1\n\nstabilize\n";
-    folder.write("a.txt", script);
-    let out = folder.exits(0, "trace a.txt --format jsonl").out;
+    dir.write("a.txt", script);
+    let out = dir.exits(0, "trace a.txt --format jsonl").out;
     assert_like(&out, r#"…"what":"role","role":"StateLeader"…"#);
 }
 
 #[test]
 fn a_failing_script_is_traced_up_to_its_error() {
-    let folder = Folder::new("trace-fails");
+    let dir = TestDir::new("trace-fails");
     let script = "cluster clock=off\ncampaign 1\nexpect leader == 1\n";
-    folder.write("a.raft", script);
-    let Printed { out, err } = folder.exits(1, "trace a.raft --format jsonl");
+    dir.write("a.raft", script);
+    let Printed { out, err } = dir.exits(1, "trace a.raft --format jsonl");
     assert_like(&out, "…StateCandidate…");
     assert_like(&err, "…a.raft:3: `leader == 1` does not hold…");
 }

@@ -2,9 +2,9 @@
 use crate::support::{raftglass, stderr, stdout};
 use script::OpenOptions;
 
-/// The laboratory starts from what etcd wrote, and comes to one log.
+/// The simulator starts from the logs that etcd wrote, and the members converge on one log.
 #[test]
-fn the_scenario_of_each_recording_comes_to_an_agreement() {
+fn the_scenario_of_each_recording_converges() {
     for (recording, end) in [
         (
             "split",
@@ -15,8 +15,8 @@ fn the_scenario_of_each_recording_comes_to_an_agreement() {
             "log(2) == log(4) && voters(3) == (2,3,4) && entry(2,32) == \"lost1=x\"",
         ),
     ] {
-        let folder = format!("etcd-wal/tests/recordings/{recording}");
-        let output = raftglass(&["wal", &folder, "--format", "script", "--values"]);
+        let dir = format!("etcd-wal/tests/recordings/{recording}");
+        let output = raftglass(&["wal", &dir, "--format", "script", "--values"]);
         let source = format!(
             "{}run until leader\nrun 1s\nexpect !violated && {end}\n",
             stdout(&output)
@@ -27,8 +27,8 @@ fn the_scenario_of_each_recording_comes_to_an_agreement() {
 }
 
 #[test]
-fn folders_without_a_member_fail_and_missing_ones_are_misuse() {
-    for (folder, code, reason) in [
+fn directories_without_a_member_fail_and_missing_ones_are_usage_errors() {
+    for (dir, code, reason) in [
         (
             "etcd-logs/tests/recordings/paused",
             1,
@@ -37,8 +37,8 @@ fn folders_without_a_member_fail_and_missing_ones_are_misuse() {
         ("etcd-wal/src", 2, "no *.wal"),
         ("nowhere", 2, "nowhere"),
     ] {
-        let output = raftglass(&["wal", folder]);
-        assert_eq!(output.status.code(), Some(code), "{folder}");
+        let output = raftglass(&["wal", dir]);
+        assert_eq!(output.status.code(), Some(code), "{dir}");
         assert!(stderr(&output).contains(reason), "{}", stderr(&output));
     }
 }

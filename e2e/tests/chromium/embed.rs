@@ -268,7 +268,8 @@ async fn removed_elements_free_their_resources() -> Result {
         page.js("rounds(10).then(() => { done += 10 })").await?;
         page.until(&format!("done === {}", 15 + round * 10)).await?;
     }
-    // Limits for listeners, nodes, the JavaScript heap (the browser keeps some data about resources), and memory pages.
+    // Limits for listeners, nodes, the JavaScript heap (the browser keeps some data about
+    // resources), and memory pages.
     let bounds = [
         before[0],
         before[1] + 10,

@@ -1,5 +1,5 @@
-//! Helpers for the host page `pages/open_host_page.html`, which has a strict Content-Security-Policy. Test
-//! scripts refer to its `<raft-app>` element as `el`.
+//! Helpers for the host page `pages/open_host_page.html`, which has a strict
+//! Content-Security-Policy. Test scripts refer to its `<raft-app>` element as `el`.
 
 use e2e::{Page, Result, Site, workspace};
 

@@ -7,7 +7,8 @@ mod weight;
 
 use std::io::Write;
 
-/// Reports a skipped test. Writes to stderr directly, because the harness captures the output of passing tests.
+/// Reports a skipped test. Writes to stderr directly, because the harness captures the output of
+/// passing tests.
 fn report_skipped(reason: &str) {
     let _ = writeln!(std::io::stderr(), "skipped: {reason}");
 }

@@ -1,16 +1,17 @@
 //! `raftglass poster`: draws the state of a run as an SVG.
+use crate::error::CliError;
 use crate::files;
 use crate::outcome::Outcome;
-use crate::script::{finished, impossible, play_file};
-use crate::trace::position;
+use crate::script::{check_completed, play_file, resolve_position};
 use clap::Args;
 use std::path::PathBuf;
 
 #[derive(Debug, Args)]
-pub struct Options {
+pub(crate) struct Options {
     /// The script: a scenario, a lesson's, one of etcd's interaction tests, or a trace.
     file: PathBuf,
-    /// The moment: a mark of the script, or a number of steps; without it the one at which the page opens it.
+    /// The moment: a mark of the script, or a number of steps; without it the one at which the page
+    /// opens it.
     #[arg(long, value_name = "MARK|N")]
     at: Option<String>,
     /// The file that it is written to; without it it is printed.
@@ -18,17 +19,17 @@ pub struct Options {
     out: Option<PathBuf>,
 }
 
-pub fn run(options: &Options) -> Result<Outcome, Outcome> {
+/// Plays the script and writes the poster of the chosen position.
+pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     let file = &options.file;
     let (mut run, failure) = play_file(file)?;
-    finished(file, failure)?;
+    check_completed(file, failure)?;
     if let Some(at) = &options.at {
-        let position = position(&mut run.timeline, "--at", at);
-        let position = position.map_err(|reason| impossible(file, &reason))?;
+        let position = resolve_position(file, &mut run.timeline, "--at", at)?;
         run.timeline.seek(position);
     }
     let name = file.file_stem().unwrap_or_default().to_string_lossy();
     let picture = course::poster::svg(run.timeline.lab(), &name);
-    files::put(options.out.as_deref(), &picture)?;
+    files::write_output(options.out.as_deref(), &picture)?;
     Ok(Outcome::Passed)
 }

@@ -1,7 +1,7 @@
 //! Writes a failed run as a script, shrinks it, and replays it.
-use crate::check::violated;
-use crate::files;
+use crate::files::{self, PathError};
 use crate::panics::catch;
+use crate::script::describe_violation;
 use cluster::ClusterConfig;
 use cluster::event::Violation;
 use cluster::input::Input;
@@ -11,11 +11,12 @@ use swarm::{self, RandomRun};
 
 enum Fault {
     Violation(Violation),
-    /// With message and source location.
+    /// The simulator panicked. The string has the message and the source location.
     Panic(String),
 }
 
-pub struct Failure {
+/// A random run that violated an invariant or panicked.
+pub(super) struct Failure {
     seed: u64,
     fault: Fault,
     config: ClusterConfig,
@@ -23,8 +24,9 @@ pub struct Failure {
 }
 
 impl Failure {
-    /// The failure of a run, with the message if it panicked; `None` if the run is fine.
-    pub fn of(seed: u64, run: &RandomRun, panic: Option<String>) -> Option<Self> {
+    /// Returns the failure of a run, or `None` if it passed. `panic` is the message if the run
+    /// panicked.
+    pub(super) fn from_run(seed: u64, run: &RandomRun, panic: Option<String>) -> Option<Self> {
         let violation = || run.violation().cloned().map(Fault::Violation);
         Some(Self {
             seed,
@@ -34,11 +36,11 @@ impl Failure {
         })
     }
 
-    /// Writes the script, shrinks the run, overwrites the script with the short one, and replays it. Returns the report;
-    /// `notify` gets a message before the run is shrunk.
-    pub fn write(mut self, folder: &Path, notify: impl Fn(&str)) -> String {
-        let path = folder.join(format!("seed-{}.raft", self.seed));
-        // Shrinking takes a while. If it is interrupted, the failure is not lost.
+    /// Writes the script, shrinks the run, overwrites the script with the shorter one, and replays
+    /// it. Returns a report. `notify` receives the description before shrinking starts.
+    pub(super) fn write(mut self, dir: &Path, notify: impl Fn(&str)) -> String {
+        let path = dir.join(format!("seed-{}.raft", self.seed));
+        // Save first, so that the failure is not lost if the slow shrinking is interrupted.
         let first = self.save(&path);
         let description = format!("seed {}: {}", self.seed, self.description());
         notify(&description);
@@ -50,22 +52,23 @@ impl Failure {
                 path.display(),
                 self.replay()
             ),
-            Err(reason) => format!("{description}\n  {}: {reason}", path.display()),
+            Err(error) => format!("{description}\n  {error}"),
         }
     }
 
-    fn save(&self, path: &Path) -> Result<(), String> {
-        files::write(path, &self.script()).map_err(|error| error.reason)
+    fn save(&self, path: &Path) -> Result<(), PathError> {
+        files::write(path, &self.script())
     }
 
     fn description(&self) -> String {
         match &self.fault {
-            Fault::Violation(violation) => violated(violation),
+            Fault::Violation(violation) => describe_violation(violation),
             Fault::Panic(message) => format!("the laboratory panicked: {message}"),
         }
     }
 
-    /// Shrinks a violation. Shrinking a panic would have to trigger it over and over.
+    /// Shrinks the run if it violated an invariant. A panic is not shrunk, because that would
+    /// trigger it repeatedly.
     fn shrink(&mut self) {
         if let Fault::Violation(Violation { invariant, .. }) = &self.fault {
             let fails = |config: &_, inputs: &[_]| swarm::run_breaks(config, inputs, invariant);
@@ -76,6 +79,7 @@ impl Failure {
         }
     }
 
+    /// Returns a script that reproduces the failure.
     fn script(&self) -> String {
         let (played, end) = match (&self.fault, &self.inputs[..]) {
             // The last input panics, so it is written without being played.
@@ -101,9 +105,10 @@ impl Failure {
             (_, Ok(Err(errors))) => format!("replayed: it cannot be read: {}", errors[0]),
             (Fault::Violation(Violation { invariant, .. }), Ok(Ok((run, _)))) => {
                 let violations = run.timeline.lab().violations();
-                match violations.iter().any(|found| found.invariant == *invariant) {
-                    true => format!("replayed: {invariant} is violated again"),
-                    false => format!("replayed: {invariant} holds"),
+                if violations.iter().any(|found| found.invariant == *invariant) {
+                    format!("replayed: {invariant} is violated again")
+                } else {
+                    format!("replayed: {invariant} holds")
                 }
             }
         }
@@ -120,19 +125,17 @@ mod tests {
     fn panics_are_written_with_their_message_and_the_input_that_caused_them() {
         let mut run = RandomRun::new(1, Recipe::Everything, None);
         run.play(60);
-        let failure = Failure::of(1, &run, Some("index 5\nis too far (raft.rs:7)".into()));
-        let folder = std::env::temp_dir().join(format!("raftglass-panic-{}", std::process::id()));
-        files::make_folder(&folder).expect("a folder can be made");
-        let report = failure
-            .expect("a panic is a failure")
-            .write(&folder, |_| {});
+        let failure = Failure::from_run(1, &run, Some("index 5\nis too far (raft.rs:7)".into()));
+        let dir = std::env::temp_dir().join(format!("raftglass-panic-{}", std::process::id()));
+        files::create_dir(&dir).expect("the directory can be created");
+        let report = failure.expect("a panic is a failure").write(&dir, |_| {});
         assert!(
             report.contains("seed 1: the laboratory panicked: index 5\nis too far (raft.rs:7)")
         );
-        // The panic is made up.
+        // The simulator did not really panic.
         assert!(report.ends_with("replayed: it does not panic"), "{report}");
-        let text = fs::read_to_string(folder.join("seed-1.raft")).expect("it is written");
-        fs::remove_dir_all(&folder).expect("it can be removed");
+        let text = fs::read_to_string(dir.join("seed-1.raft")).expect("it is written");
+        fs::remove_dir_all(&dir).expect("it can be removed");
         assert!(
             text.starts_with(
                 "# Seed 1: the laboratory panicked: index 5 is too far (raft.rs:7)\ncluster "

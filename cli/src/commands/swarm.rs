@@ -1,12 +1,13 @@
 //! `raftglass swarm`: plays random runs under all invariants, on all cores.
 mod failure;
 
+use crate::error::CliError;
 use crate::files;
 use crate::interrupt;
 use crate::outcome::Outcome;
 use crate::panics;
 use crate::progress::Progress;
-use crate::seeds::{Limits, seeds};
+use crate::seeds::{Limits, parse_seeds};
 use clap::Args;
 use cluster::rule::Rule;
 use failure::Failure;
@@ -17,25 +18,28 @@ use std::thread;
 use std::time::{Duration, Instant};
 use swarm::{RUN_LENGTH, RandomRun, Recipe, hunt_of};
 
-/// Maximum number of inputs of a hunt, which needs more of them: every delivery and every stage is one.
+/// The maximum number of inputs in a run with a rule switched off. These runs need more inputs,
+/// because every delivery and every stage is a separate input.
 const HUNT_LENGTH: usize = 2_500;
 
 #[derive(Debug, Args)]
-pub struct Options {
-    /// The seeds, the last one excluded, such as 0..1000. The same seed is the same run everywhere, so a job runner can
-    /// give each machine a range of its own.
-    #[arg(long, value_parser = seeds, value_name = "A..B")]
+pub(crate) struct Options {
+    /// The seeds, the last one excluded, such as 0..1000. The same seed is the same run everywhere,
+    /// so a job runner can give each machine a range of its own.
+    #[arg(long, value_parser = parse_seeds, value_name = "A..B")]
     seeds: Range<u64>,
     #[command(flatten)]
     limits: Limits,
     /// Take a rule away, look for what breaks without it, and stop at the first run that does.
     #[arg(long, value_name = "NAME")]
     rule_off: Option<Rule>,
-    /// The folder that scripts of failures are written to, each as soon as it is found; it is made when it is not there.
+    /// The folder that scripts of failures are written to, each as soon as it is found; it is made
+    /// when it is not there.
     #[arg(long, default_value = ".", value_name = "DIR")]
     out: PathBuf,
 }
 
+/// The state that the worker threads share.
 struct Shared<'a> {
     options: &'a Options,
     progress: Progress,
@@ -48,11 +52,8 @@ struct Shared<'a> {
 }
 
 /// Plays the seeds. Fails if a run violates an invariant or panics.
-pub fn run(options: &Options) -> Outcome {
-    if let Err(error) = files::make_folder(&options.out) {
-        eprintln!("--out {}: {}", error.path.display(), error.reason);
-        return Outcome::Impossible;
-    }
+pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
+    files::create_dir(&options.out).map_err(CliError::Out)?;
     interrupt::install_handler();
     // Panics are reported with their seed.
     panics::silence();
@@ -70,16 +71,19 @@ pub fn run(options: &Options) -> Outcome {
         failures: AtomicU64::new(0),
     };
     thread::scope(|scope| {
-        let workers: Vec<_> = (0..jobs).map(|_| scope.spawn(|| work(&shared))).collect();
-        watch(&shared, || {
+        let workers: Vec<_> = (0..jobs)
+            .map(|_| scope.spawn(|| run_worker(&shared)))
+            .collect();
+        monitor(&shared, || {
             workers.iter().all(|worker| worker.is_finished())
         });
     });
-    summary(&shared)
+    Ok(report_totals(&shared))
 }
 
-fn summary(shared: &Shared) -> Outcome {
-    shared.progress.end();
+/// Prints the totals and returns the outcome of the swarm.
+fn report_totals(shared: &Shared) -> Outcome {
+    shared.progress.finish();
     let count = |number: &AtomicU64| number.load(Relaxed);
     let (seeds, failures) = (count(&shared.seeds), count(&shared.failures));
     // All seeds before `next` are finished.
@@ -91,11 +95,12 @@ fn summary(shared: &Shared) -> Outcome {
     println!("{seeds} seeds, {events} events, {failures} violations");
     match (failures, interrupt::was_interrupted()) {
         (0, true) => Outcome::Interrupted,
-        (failures, _) => Outcome::of(failures == 0),
+        (failures, _) => Outcome::from_passed(failures == 0),
     }
 }
 
-fn work(shared: &Shared) {
+/// Plays the next unplayed seed until none is left or the swarm is stopped.
+fn run_worker(shared: &Shared) {
     let is_over = || shared.stop.load(Relaxed) || interrupt::was_interrupted();
     let after = |seed| (seed < shared.options.seeds.end).then(|| seed + 1);
     while !is_over()
@@ -106,7 +111,7 @@ fn work(shared: &Shared) {
     }
 }
 
-/// Plays a seed, and writes a failure immediately.
+/// Plays one seed. If it fails, writes its script immediately.
 fn play_seed(seed: u64, shared: &Shared) {
     let rule_off = shared.options.rule_off;
     let (recipe, length) = match rule_off {
@@ -116,7 +121,7 @@ fn play_seed(seed: u64, shared: &Shared) {
     let mut run = RandomRun::new(seed, recipe, rule_off);
     let panic = panics::catch_with_location(|| run.play(length)).err();
     shared.events.fetch_add(run.events(), Relaxed);
-    let Some(failure) = Failure::of(seed, &run, panic) else {
+    let Some(failure) = Failure::from_run(seed, &run, panic) else {
         return;
     };
     // With a rule off, the first failure ends the search.
@@ -129,8 +134,8 @@ fn play_seed(seed: u64, shared: &Shared) {
     shared.progress.result(&report);
 }
 
-/// Reports the progress until all threads have finished.
-fn watch(shared: &Shared, finished: impl Fn() -> bool) {
+/// Shows the progress and enforces the time limit until `finished` returns true.
+fn monitor(shared: &Shared, finished: impl Fn() -> bool) {
     let start = Instant::now();
     while !finished() {
         if shared.options.limits.is_over(start) {

@@ -1,18 +1,19 @@
-//! Formats a difference: location, command, and both outputs side by side.
+//! Formats the difference between a command's recorded and actual output, side by side.
 use script::Difference;
 use std::fmt::Write;
 use std::iter::zip;
 
-/// Number of equal lines shown before and after the difference.
+/// The number of equal lines shown before and after the difference.
 const CONTEXT: usize = 3;
 
-/// Maximum number of lines shown.
-const LIMIT: usize = 40;
+/// The maximum number of rows shown.
+const MAX_ROWS: usize = 40;
 
-/// Maximum width of the left column, characters.
+/// The maximum width of the left column, in characters.
 const MAX_WIDTH: usize = 100;
 
-pub fn describe(file: &str, difference: &Difference) -> String {
+/// Formats a difference: its location and command, then both outputs side by side.
+pub(super) fn describe(file: &str, difference: &Difference) -> String {
     let mut text = format!("{file}:{}: {}\n", difference.line, difference.command);
     if let Some(error) = &difference.error {
         let _ = writeln!(text, "  error: {}", error.reason());
@@ -20,24 +21,25 @@ pub fn describe(file: &str, difference: &Difference) -> String {
     let expected: Vec<&str> = difference.expected.lines().collect();
     let actual: Vec<&str> = difference.actual.lines().collect();
     let rows = rows(&expected, &actual);
-    let shown = &window(&rows)[..];
+    let shown = &visible_rows(&rows)[..];
     let widths = shown.iter().map(|(_, left, _)| left.chars().count());
     let width = widths.max().unwrap_or(0).clamp("expected".len(), MAX_WIDTH);
     let _ = writeln!(text, "    {:<width$} | actual", "expected");
-    for (mark, left, right) in shown {
-        let line = format!("  {mark} {left:<width$} | {right}");
+    for (marker, left, right) in shown {
+        let line = format!("  {marker} {left:<width$} | {right}");
         let _ = writeln!(text, "{}", line.trim_end());
     }
     text
 }
 
-/// A mark, and the lines of both outputs; the mark of equal lines is a blank.
+/// A diff marker, the expected line and the actual line. Equal lines have a space as their marker.
 type Row<'a> = (char, &'a str, &'a str);
 
-/// Stands for omitted lines.
+/// The row that replaces omitted lines.
 const GAP: Row = (' ', "…", "…");
 
-/// Aligns both outputs by their common beginning and end, and pairs the lines between line by line.
+/// Aligns both outputs by their common prefix and suffix, and pairs the lines in between one by
+/// one.
 fn rows<'a>(expected: &[&'a str], actual: &[&'a str]) -> Vec<Row<'a>> {
     let head = zip(expected, actual).take_while(|(a, b)| a == b).count();
     let (e, a) = (&expected[head..], &actual[head..]);
@@ -49,26 +51,26 @@ fn rows<'a>(expected: &[&'a str], actual: &[&'a str]) -> Vec<Row<'a>> {
     let mut rows: Vec<Row> = same(&expected[..head]);
     for at in 0..e.len().max(a.len()) {
         let (e, a) = (e.get(at), a.get(at));
-        let mark = match (e, a) {
+        let marker = match (e, a) {
             _ if e == a => ' ',
             (Some(_), None) => '-',
             (None, _) => '+',
             _ => '!',
         };
         let line = |line: Option<&&'a str>| line.copied().unwrap_or_default();
-        rows.push((mark, line(e), line(a)));
+        rows.push((marker, line(e), line(a)));
     }
     rows.extend::<Vec<Row>>(same(&expected[expected.len() - tail..]));
     rows
 }
 
-/// The rows around the differences.
-fn window<'a>(rows: &[Row<'a>]) -> Vec<Row<'a>> {
+/// Returns the rows that differ, with their context, limited to [`MAX_ROWS`].
+fn visible_rows<'a>(rows: &[Row<'a>]) -> Vec<Row<'a>> {
     let differs = |row: &Row| row.0 != ' ';
     let first = rows.iter().position(differs).unwrap_or(0);
     let last = rows.iter().rposition(differs).unwrap_or(0);
     let from = first.saturating_sub(CONTEXT);
-    let to = (last + 1 + CONTEXT).min(rows.len()).min(from + LIMIT);
+    let to = (last + 1 + CONTEXT).min(rows.len()).min(from + MAX_ROWS);
     let mut shown = Vec::new();
     if from > 0 {
         shown.push(GAP);
@@ -113,6 +115,10 @@ mod tests {
     fn long_differences_are_truncated() {
         let long = "line\n".repeat(500);
         let text = report(&long, "other\n");
-        assert!(text.lines().count() < LIMIT + 5, "{}", text.lines().count());
+        assert!(
+            text.lines().count() < MAX_ROWS + 5,
+            "{}",
+            text.lines().count()
+        );
     }
 }

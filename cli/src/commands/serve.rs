@@ -1,40 +1,41 @@
-//! `raftglass serve`: serves the page, which is part of the program.
+//! `raftglass serve`: serves the web app that is embedded in the binary.
+use crate::error::CliError;
 use crate::outcome::Outcome;
 use clap::Args;
 use tiny_http::{Header, Request, Response, Server};
 
-/// The files of the page by their names. A debug build has none.
+/// The name and content of each file of the web app. The list is empty in a debug build.
 static PAGE: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/page.rs"));
 
 #[derive(Debug, Args)]
-pub struct Options {
+pub(crate) struct Options {
     /// The port on this machine.
     #[arg(long, default_value_t = 8080)]
     port: u16,
 }
 
-/// Serves until the program is ended.
-pub fn run(options: &Options) -> Result<Outcome, Outcome> {
+/// Serves the web app until the process is terminated.
+pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     if PAGE.is_empty() {
-        return Err(Outcome::Impossible.because("this program was built without the page: use a release build, or `cargo xtask serve` in the repository"
-        ));
+        let reason = "this program was built without the page: use a release build, or `cargo xtask serve` in the repository";
+        return Err(CliError::Usage(reason.to_owned()));
     }
     let port = options.port;
     let server = Server::http(("127.0.0.1", port)).map_err(|error| {
         let reason = format!("port {port} cannot be used ({error}); choose another with --port");
-        Outcome::Impossible.because(reason)
+        CliError::Usage(reason)
     })?;
     if let Some(address) = server.server_addr().to_ip() {
         println!("Raftglass is at http://{address}/ until Ctrl-C ends it.");
     }
     for request in server.incoming_requests() {
         // Ignore errors of closed connections.
-        let _ignored = answer(request);
+        let _ignored = respond(request);
     }
     Ok(Outcome::Passed)
 }
 
-fn answer(request: Request) -> std::io::Result<()> {
+fn respond(request: Request) -> std::io::Result<()> {
     let path = request.url().split(['?', '#']).next().unwrap_or_default();
     let name = match path.trim_start_matches('/') {
         "" => "index.html",

@@ -1,6 +1,9 @@
-//! Runs a script and compares its outputs.
-use super::report::describe;
-use crate::{check, panics::catch, script::report};
+//! Runs an etcd test script and compares its outputs with the recorded ones.
+mod diff;
+
+use crate::error::CliError;
+use crate::panics::catch;
+use crate::script::{check_violations, format_errors};
 use datadriven::Form;
 use raft_core::ProbeStrategy;
 use rafttest::interaction::{self, Interaction, Script};
@@ -8,18 +11,33 @@ use rafttest::suites::{self, Suite};
 use script::{self, Difference, Kind, OpenOptions, ScriptError, is_scenario, kind_of};
 use std::path::Path;
 
-/// Runs a script of any kind. A scenario passes if it runs to its end without an unexpected violation, any other script if every
-/// output matches the recorded one. The error is a report that ends with a line break.
-pub fn judge(file: &Path, source: &str, probe: ProbeStrategy) -> Result<(), String> {
+/// Checks an etcd test script and returns its summary line. The error describes the first
+/// difference.
+pub(crate) fn check(file: &Path, source: &str) -> Result<String, CliError> {
+    // Without recorded outputs there is nothing to compare, but the commands might be invalid.
+    if !source.lines().any(|line| line.trim() == "----")
+        && let Err(errors) = script::play(source, &OpenOptions::default())
+    {
+        return Err(CliError::Failed(format_errors(file, &errors)));
+    }
+    compare(file, source, ProbeStrategy::default())?;
+    Ok("prints what it records".to_string())
+}
+
+/// Runs a script of any kind. A scenario passes if it runs to its end without an unexpected
+/// violation. Any other script passes if every output matches the recorded one. The error is a
+/// report that ends with a newline.
+pub(crate) fn compare(file: &Path, source: &str, probe: ProbeStrategy) -> Result<(), CliError> {
     let name = &file.display().to_string();
-    let invalid = |error| report(file, &[error]) + "\n";
+    let invalid = |error| CliError::Failed(format_errors(file, &[error]) + "\n");
     if is_scenario(source) {
         let options = OpenOptions {
             probe: Some(probe),
             ..OpenOptions::default()
         };
         let run = script::play(source, &options).map_err(|mut errors| invalid(errors.remove(0)))?;
-        return check::verdict(&run).map_err(|reason| format!("{name}: {reason}\n"));
+        return check_violations(file, &run)
+            .map_err(|error| CliError::Failed(format!("{error}\n")));
     }
     let directives = datadriven::parse(source, Form::Strict).map_err(invalid)?;
     if directives.is_empty() {
@@ -38,25 +56,33 @@ pub fn judge(file: &Path, source: &str, probe: ProbeStrategy) -> Result<(), Stri
     let difference = catch(|| suites::judge(suite, &directives))
         .map_err(|reason| panicked(name, directives[0].line, "this script", &reason))?
         .map_err(invalid)?;
-    difference.map_or(Ok(()), |difference| Err(describe(name, &difference)))
+    difference.map_or(Ok(()), |difference| {
+        Err(CliError::Failed(diff::describe(name, &difference)))
+    })
 }
 
-/// Plays a script and catches panics of raft, so that the other scripts still run.
+/// Runs an interaction script with `judge`, catching panics so that the remaining scripts still
+/// run.
 fn play(
     file: &str,
     mut interaction: Interaction,
     judge: impl FnOnce(&mut Interaction) -> Result<(), Box<Difference>>,
-) -> Result<(), String> {
+) -> Result<(), CliError> {
     match (catch(|| judge(&mut interaction)), interaction.current()) {
-        (Ok(judged), _) => judged.map_err(|difference| describe(file, &difference)),
+        (Ok(judged), _) => {
+            judged.map_err(|difference| CliError::Failed(diff::describe(file, &difference)))
+        }
         (Err(reason), Some(at)) => Err(panicked(file, at.line, &at.text, &reason)),
         (Err(reason), None) => Err(panicked(file, 0, "", &reason)),
     }
 }
 
-/// raft panics, as etcd's does, when its own invariants are violated.
-fn panicked(file: &str, line: usize, command: &str, reason: &str) -> String {
-    format!("{file}:{line}: {command}\n  raft panicked: {reason}\n")
+/// Returns the error for a panic. Like etcd, `raft-core` panics when one of its invariants is
+/// violated.
+fn panicked(file: &str, line: usize, command: &str, reason: &str) -> CliError {
+    CliError::Failed(format!(
+        "{file}:{line}: {command}\n  raft panicked: {reason}\n"
+    ))
 }
 
 #[cfg(test)]
@@ -65,12 +91,13 @@ mod tests {
 
     #[test]
     fn a_panic_is_reported_as_a_failure() {
-        let script = Script::parse("raft-state\n----\nok\n", Form::Strict).expect("it is right");
+        let script =
+            Script::parse("raft-state\n----\nok\n", Form::Strict).expect("the script is valid");
         let verdict = play("a.txt", Interaction::new(script), |interaction| {
             interaction.apply(&cluster::input::Input::Next);
             panic!("tocommit(3) is out of range [lastIndex(2)]");
         });
-        let report = verdict.expect_err("the panic is not lost");
+        let report = verdict.expect_err("the panic is not lost").to_string();
         assert!(report.ends_with("raft panicked: tocommit(3) is out of range [lastIndex(2)]\n"));
     }
 }

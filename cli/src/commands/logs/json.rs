@@ -1,11 +1,11 @@
-//! Prints the report as a JSON object.
+//! Formats the analysis of etcd logs as JSON. docs/command-line.md documents the fields.
 use etcd_logs::{Certainty, Progress, Story, Time};
 use serde::Serialize;
 
 #[derive(Serialize)]
-struct Printed {
+struct Report {
     members: Vec<Member>,
-    leaders: Vec<Lead>,
+    leaders: Vec<Leadership>,
     gaps: Vec<Gap>,
     unread: u64,
 }
@@ -17,7 +17,7 @@ struct Member {
 }
 
 #[derive(Serialize)]
-struct Lead {
+struct Leadership {
     term: u64,
     leader: String,
     from: String,
@@ -35,7 +35,8 @@ struct Gap {
     lines: Vec<String>,
 }
 
-pub fn print(story: &Story, progress: &Progress) -> String {
+/// Returns the analysis as one line of JSON.
+pub(super) fn format(story: &Story, progress: &Progress) -> String {
     let id = |member: usize| format!("{:x}", story.members[member].id);
     let until = |time: Option<Time>| time.map(|time| time.to_string());
     let members = story.members.iter().enumerate();
@@ -43,7 +44,7 @@ pub fn print(story: &Story, progress: &Progress) -> String {
         id: id(at),
         name: member.name.clone(),
     });
-    let leaders = story.leaders.iter().map(|lead| Lead {
+    let leaders = story.leaders.iter().map(|lead| Leadership {
         term: lead.term,
         leader: id(lead.leader),
         from: lead.from.to_string(),
@@ -61,7 +62,7 @@ pub fn print(story: &Story, progress: &Progress) -> String {
         },
         lines: gap.lines.iter().map(|line| story.place(*line)).collect(),
     });
-    let printed = Printed {
+    let printed = Report {
         members: members.collect(),
         leaders: leaders.collect(),
         gaps: gaps.collect(),

@@ -1,6 +1,6 @@
-//! Runs the examples in `docs/command-line.md` and generates its table of events from the comments in the source.
-//! `UPDATE_EXPECT=1 cargo test -p raftglass page` updates them.
-use crate::support::{Folder, exits, project, stderr, stdout};
+//! Runs the examples in `docs/command-line.md`, and generates its table of events from the doc
+//! comments of the event types. `UPDATE_EXPECT=1 cargo test -p raftglass docs` updates both.
+use crate::support::{TestDir, exits, repo_path, stderr, stdout};
 use course::challenge::result;
 use expect_test::expect_file;
 use script::OpenOptions;
@@ -21,23 +21,24 @@ const EVENTS: [&str; 6] = [
 ];
 
 #[test]
-fn the_page_shows_the_current_outputs() {
-    let page = with_output(PAGE, &scenarios(), "");
+fn the_command_line_page_shows_the_current_outputs() {
+    let page = regenerate(PAGE, &example_dir(), "");
     expect_file!["../../../docs/command-line.md"].assert_eq(&page);
 }
 
-/// Runs the examples in `docs/your-raft.md`, whose traces are on the page too.
+/// Runs the examples in `docs/your-raft.md` on the traces that the same page contains.
 #[test]
 fn the_page_about_traces_shows_the_current_outputs() {
-    let page = with_output(YOUR_RAFT, &Folder::new("your-raft"), "");
+    let page = regenerate(YOUR_RAFT, &TestDir::new("your-raft"), "");
     expect_file!["../../../docs/your-raft.md"].assert_eq(&page);
     for checked in trace::recording::CHECKED {
         assert!(page.contains(&format!("| `{checked}` |")), "{checked}");
     }
 }
 
-/// Updates the outputs and the tables on a page. Code blocks with a file name are written to that file below `files`.
-pub fn with_output(old: &str, folder: &Folder, files: &str) -> String {
+/// Returns a Markdown page with its console outputs and its event table regenerated. A code block
+/// with a file name is first written to that file below `files`.
+pub(crate) fn regenerate(old: &str, dir: &TestDir, files: &str) -> String {
     let mut page = String::new();
     let mut lines = old.lines();
     while let Some(line) = lines.next() {
@@ -48,9 +49,9 @@ pub fn with_output(old: &str, folder: &Folder, files: &str) -> String {
             let block: Vec<_> = lines.by_ref().take_while(|line| *line != "```").collect();
             let mut text = block.join("\n") + "\n";
             if let Some(options) = info.strip_prefix("console") {
-                text = example(block[0], options, folder);
+                text = example(block[0], options, dir);
             } else if let Some((_, name)) = info.split_once(' ') {
-                folder.write(&format!("./{files}/{name}"), &text);
+                dir.write(&format!("./{files}/{name}"), &text);
             }
             page.push_str(&text);
             page.push_str("```\n");
@@ -64,21 +65,21 @@ pub fn with_output(old: &str, folder: &Folder, files: &str) -> String {
     page
 }
 
-/// The folder in which the examples run, with the files that they use.
-fn scenarios() -> Folder {
-    let root = Folder::new("page");
-    let copy = |from, to: String| root.write(&to, fs::read(from).expect("the file is there"));
+/// Creates the directory in which the examples run, with the files that they use.
+fn example_dir() -> TestDir {
+    let root = TestDir::new("page");
+    let copy = |from, to: String| root.write(&to, fs::read(from).expect("the file exists"));
     for (from, to) in [
         ("sim/scenarios", "scenarios"),
         ("etcd-logs/tests/recordings/paused", "etcd"),
     ] {
-        let entries = fs::read_dir(project(from)).expect("the folder is there");
+        let entries = fs::read_dir(repo_path(from)).expect("the directory exists");
         for file in entries.flatten().filter(|entry| entry.path().is_file()) {
             copy(file.path(), format!("{to}/{}", file.file_name().display()));
         }
     }
     for member in ["m1", "m2", "m3"] {
-        let data = project("etcd-wal/tests/recordings/split").join(member);
+        let data = repo_path("etcd-wal/tests/recordings/split").join(member);
         let log = data.join("member/wal/0000000000000000-0000000000000000.wal");
         copy(log, format!("members/{member}.wal"));
     }
@@ -103,17 +104,19 @@ fn scenarios() -> Folder {
     root
 }
 
-/// A command with its output, limited to the first N lines by `first=N`.
-fn example(line: &str, options: &str, folder: &Folder) -> String {
+/// Runs the command in `line` and returns it with its output. The option `first=N` limits the
+/// output to N lines.
+fn example(line: &str, options: &str, dir: &TestDir) -> String {
     let words = line.strip_prefix("$ raftglass");
-    let output = folder.run(words.expect("a block begins with a command"));
+    let output = dir.run(words.expect("a block begins with a command"));
     let printed = stdout(&output) + &stderr(&output);
     let first = options.trim().strip_prefix("first=");
     let first: usize = first.map_or(usize::MAX, |count| count.parse().expect("a number"));
     // The page lists the exit codes only once.
-    let printed = match line.ends_with("--help") {
-        true => printed.split("\nExit codes:").next().unwrap_or_default(),
-        false => &printed,
+    let printed = if line.ends_with("--help") {
+        printed.split("\nExit codes:").next().unwrap_or_default()
+    } else {
+        &printed
     };
     let mut text = format!("{line}\n");
     // Progress depends on the speed of the machine.
@@ -134,7 +137,7 @@ fn example(line: &str, options: &str, folder: &Folder) -> String {
     text
 }
 
-/// The kind, the fields and the comment of every event.
+/// Returns the kind, the JSON fields and the doc comment of every event, parsed from the source.
 fn events() -> Vec<(String, Vec<String>, String)> {
     let lines = EVENTS.iter().flat_map(|file| {
         let (_, body) = file.split_once("Event {\n").expect("an enum of events");
@@ -154,7 +157,7 @@ fn events() -> Vec<(String, Vec<String>, String)> {
                 let (name, rest) = line.split_once(' ').expect("a text follows");
                 let fields = rest.split("=>").next().unwrap_or_default();
                 let fields = fields.split(['{', ',']).filter_map(field).collect();
-                events.push((kebab(name), fields, std::mem::take(&mut comment)));
+                events.push((to_kebab_case(name), fields, std::mem::take(&mut comment)));
             }
             (12, None) => {
                 if let Some(name) = field(line) {
@@ -168,13 +171,14 @@ fn events() -> Vec<(String, Vec<String>, String)> {
     events
 }
 
-/// The name of a field in `name: Type`.
+/// Returns the JSON name of a field declared as `name: Type`.
 fn field(text: &str) -> Option<String> {
     let (name, _) = text.trim().split_once(": ")?;
     let is_name = name.chars().all(|c| c.is_ascii_lowercase() || c == '_');
-    is_name.then(|| camel(name))
+    is_name.then(|| to_camel_case(name))
 }
 
+/// Returns the Markdown table of events.
 fn table() -> String {
     let mut text = String::from("| `kind` | its fields | when |\n|---|---|---|\n");
     for (kind, fields, comment) in events() {
@@ -184,7 +188,7 @@ fn table() -> String {
     text
 }
 
-fn kebab(name: &str) -> String {
+fn to_kebab_case(name: &str) -> String {
     let mut text = String::new();
     for letter in name.chars() {
         if letter.is_uppercase() && !text.is_empty() {
@@ -195,7 +199,7 @@ fn kebab(name: &str) -> String {
     text
 }
 
-fn camel(name: &str) -> String {
+fn to_camel_case(name: &str) -> String {
     let mut parts = name.split('_');
     let mut text = parts.next().unwrap_or_default().to_string();
     for part in parts {

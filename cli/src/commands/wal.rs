@@ -1,7 +1,9 @@
-//! `raftglass wal`: the logs of an etcd cluster side by side, from the data folders of its members.
-use crate::files;
+//! `raftglass wal`: compares the logs of an etcd cluster's members, read from their data
+//! directories.
+use crate::error::CliError;
+use crate::files::{self, PathError};
 use crate::outcome::Outcome;
-use crate::script::impossible;
+use crate::table;
 use clap::{Args, ValueEnum};
 use etcd_wal::{Cluster, Member, Reader};
 use serde_json::{Value, json};
@@ -10,8 +12,9 @@ use std::fs::File;
 use std::path::PathBuf;
 
 #[derive(Debug, Args)]
-pub struct Options {
-    /// The data folder of each member, or its files; as they are, or packed as `.gz`, `.tar.gz` or `.zip`.
+pub(crate) struct Options {
+    /// The data folder of each member, or its files; as they are, or packed as `.gz`, `.tar.gz` or
+    /// `.zip`.
     #[arg(required = true, value_name = "MEMBER")]
     members: Vec<PathBuf>,
     /// What is printed.
@@ -32,19 +35,19 @@ enum Format {
     Script,
 }
 
-pub fn run(options: &Options) -> Result<Outcome, Outcome> {
+/// Reads the data directories and prints the comparison.
+pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     let mut reader = Reader::new(options.values || options.format == Format::Json);
     for member in &options.members {
         let found = files::find(member, &["wal", "snap", "gz", "tgz", "tar", "zip"]);
-        for path in found.map_err(|error| impossible(&error.path, &error.reason))? {
-            let mut file =
-                File::open(&path).map_err(|error| impossible(&path, &error.to_string()))?;
+        for path in found? {
+            let mut file = File::open(&path).map_err(|error| PathError::new(&path, error))?;
             reader.add(&path.to_string_lossy(), &mut file);
         }
     }
     let cluster = reader
         .finish()
-        .map_err(|[reason, _]| Outcome::Failed.because(reason))?;
+        .map_err(|[reason, _]| CliError::Failed(reason))?;
     if options.format != Format::Text {
         for [trouble, _] in cluster.troubles() {
             eprintln!("{trouble}");
@@ -55,10 +58,11 @@ pub fn run(options: &Options) -> Result<Outcome, Outcome> {
         Format::Json => format!("{}\n", json(&cluster)),
         Format::Script => cluster.script(),
     };
-    files::put(None, &printed)?;
+    files::write_output(None, &printed)?;
     Ok(Outcome::Passed)
 }
 
+/// Returns the comparison as JSON. docs/command-line.md documents the fields.
 fn json(cluster: &Cluster) -> Value {
     let member = |member: &Member| {
         let (first, last) = (member.first(), member.last().index);
@@ -82,11 +86,21 @@ fn json(cluster: &Cluster) -> Value {
     json!({ "agree": cluster.agree, "members": members })
 }
 
+/// Returns the verdict and its notes, followed by the tables of states and of entries.
 fn text(cluster: &Cluster) -> String {
     let mut text = format!("{}\n", cluster.headline()[0]);
     for [note, _] in cluster.notes() {
         let _ = writeln!(text, "{note}");
     }
+    let _ = writeln!(text, "\n{}", state_table(cluster));
+    if cluster.members.len() > 1 {
+        let _ = writeln!(text, "Up to {} all agree.\n", cluster.agree);
+    }
+    text + &entry_table(cluster)
+}
+
+/// Returns a table with each member's `HardState`, snapshot index and range of entries.
+fn state_table(cluster: &Cluster) -> String {
     let members = &cluster.members;
     let mut rows = vec![
         ["member", "term", "vote", "commit", "snapshot", "entries"]
@@ -108,10 +122,12 @@ fn text(cluster: &Cluster) -> String {
             entries,
         ]
     }));
-    text += &format!("\n{}\n", table(&rows));
-    if members.len() > 1 {
-        let _ = writeln!(text, "Up to {} all agree.\n", cluster.agree);
-    }
+    table::format(&rows)
+}
+
+/// Returns a table with the members' entries side by side. `…` replaces omitted indexes.
+fn entry_table(cluster: &Cluster) -> String {
+    let members = &cluster.members;
     let mut rows = vec![vec!["index".to_owned()]];
     rows[0].extend(members.iter().map(|member| member.name.clone()));
     let mut before = None;
@@ -132,16 +148,5 @@ fn text(cluster: &Cluster) -> String {
                 .collect(),
         );
     }
-    text + &table(&rows)
-}
-
-/// Columns as wide as their longest cell.
-fn table(rows: &[Vec<String>]) -> String {
-    let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max();
-    let line = |row: &Vec<String>| {
-        let cells = row.iter().enumerate();
-        let cells = cells.map(|(column, cell)| format!("{cell:<0$}", width(column).unwrap_or(0)));
-        format!("{}\n", cells.collect::<Vec<_>>().join("  ").trim_end())
-    };
-    rows.iter().map(line).collect()
+    table::format(&rows)
 }

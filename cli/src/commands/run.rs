@@ -1,7 +1,7 @@
 //! `raftglass run`: plays a script and prints its events.
-use crate::check;
+use crate::error::CliError;
 use crate::outcome::Outcome;
-use crate::script::{finished, play_file};
+use crate::script::{STEP_LIMIT, check_completed, check_violations, play_file};
 use clap::{Args, ValueEnum};
 use cluster::event::{Event, LabEvent, NodeEvent};
 use script::{Ask, command_text};
@@ -11,13 +11,10 @@ use std::path::PathBuf;
 use timeline::Timeline;
 use timeline::lab::Lab;
 
-/// Maximum number of steps of a script that is not a scenario.
-pub const STEP_LIMIT: usize = 1_000_000;
-
 #[derive(Debug, Args)]
-pub struct Options {
-    /// The script: a scenario of our own, one of etcd's interaction tests, or a trace. The name of a built-in scenario, such as
-    /// `figure-8`, will do, too.
+pub(crate) struct Options {
+    /// The script: a scenario of our own, one of etcd's interaction tests, or a trace. The name of
+    /// a built-in scenario, such as `figure-8`, will do, too.
     file: PathBuf,
     /// What is printed.
     #[arg(long, value_enum, default_value_t = Format::Text)]
@@ -35,14 +32,14 @@ enum Format {
 }
 
 /// Plays the script, prints its events, and reports whether its expectations hold.
-pub fn run(options: &Options) -> Result<Outcome, Outcome> {
+pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     let file = &options.file;
     let (mut run, failure) = play_file(file)?;
     let mut remarks: Vec<(usize, String)> = Vec::new();
     if options.format == Format::Text {
         let prints = run.prints.iter();
         remarks.extend(prints.map(|print| (print.position, print.text.clone())));
-        remarks.extend(run.asks.iter().map(answer));
+        remarks.extend(run.asks.iter().map(answer_remark));
         remarks.sort_by_key(|(position, _)| *position);
     }
     let differs = match print_all(&mut run.timeline, options.format, &remarks) {
@@ -50,26 +47,25 @@ pub fn run(options: &Options) -> Result<Outcome, Outcome> {
         Err(error) if error.kind() == ErrorKind::BrokenPipe => return Ok(Outcome::Passed),
         Err(error) => {
             let reason = format!("what happens cannot be printed: {error}");
-            return Err(Outcome::Impossible.because(reason));
+            return Err(CliError::Usage(reason));
         }
     };
-    finished(file, failure)?;
+    check_completed(file, failure)?;
     if let Some(line) = differs {
         if let Lab::Interaction(interaction) = run.timeline.lab() {
-            finished(file, interaction.script().mistake(line))?;
+            check_completed(file, interaction.script().mistake(line))?;
         }
-        return Err(Outcome::Failed.because(format_args!(
+        return Err(CliError::Failed(format!(
             "{}:{line}: what is printed is not what is recorded; `raftglass conformance` shows the difference",
             file.display()
         )));
     }
-    let broken = |reason| Outcome::Failed.because(format_args!("{}: {reason}", file.display()));
-    check::verdict(&run).map_err(broken)?;
+    check_violations(file, &run)?;
     Ok(Outcome::Passed)
 }
 
-/// The position of a question, and a line with its answer.
-fn answer(ask: &Ask) -> (usize, String) {
+/// Returns the position of a question and a line that states its answer.
+fn answer_remark(ask: &Ask) -> (usize, String) {
     let right = ask.right.as_ref();
     let right = right.map_or("nothing".to_string(), ToString::to_string);
     (
@@ -78,8 +74,8 @@ fn answer(ask: &Ask) -> (usize, String) {
     )
 }
 
-/// Prints every step, and the remarks at their positions. Returns the line of the first command whose output differs from
-/// the recorded one.
+/// Prints every step, and each remark at its position. Returns the line of the first command whose
+/// output differs from the recorded one.
 fn print_all(
     timeline: &mut Timeline,
     format: Format,
@@ -88,9 +84,10 @@ fn print_all(
     let mut out = BufWriter::new(io::stdout().lock());
     let mut differs = None;
     timeline.seek(0);
-    let end = match timeline.lab().is_open() {
-        true => timeline.len(),
-        false => STEP_LIMIT,
+    let end = if timeline.lab().is_open() {
+        timeline.len()
+    } else {
+        STEP_LIMIT
     };
     let mut remarks = remarks.iter().peekable();
     loop {
@@ -100,13 +97,14 @@ fn print_all(
         if timeline.position() >= end || !timeline.step() {
             break;
         }
-        step(&mut out, timeline, format)?;
+        print_step(&mut out, timeline, format)?;
         differs = differs.or_else(|| timeline.events().iter().find_map(different_output));
     }
     out.flush()?;
     Ok(differs)
 }
 
+/// Returns the script line of a command whose output differs from the recorded one.
 fn different_output(event: &Event) -> Option<usize> {
     match event {
         Event::Lab(LabEvent::ScriptOutput {
@@ -119,8 +117,8 @@ fn different_output(event: &Event) -> Option<usize> {
     }
 }
 
-/// Prints the last step.
-fn step(out: &mut impl Write, timeline: &Timeline, format: Format) -> io::Result<()> {
+/// Prints the input and the events of the step that was just played.
+fn print_step(out: &mut impl Write, timeline: &Timeline, format: Format) -> io::Result<()> {
     if let (Format::Text, true, Some(input)) =
         (format, timeline.lab().is_open(), timeline.last_input())
     {
@@ -130,21 +128,22 @@ fn step(out: &mut impl Write, timeline: &Timeline, format: Format) -> io::Result
         }
     }
     for event in timeline.events() {
-        line(out, timeline, event, format)?;
+        print_event(out, timeline, event, format)?;
     }
     Ok(())
 }
 
-/// An event as a JSON object, with its position and time.
+/// The JSON form of an event, with its position and time.
 #[derive(Serialize)]
-struct Line<'a> {
+struct JsonEvent<'a> {
     position: usize,
     ms: u64,
     #[serde(flatten)]
     event: &'a Event,
 }
 
-fn line(
+/// Prints one event, unless the format omits it.
+fn print_event(
     out: &mut impl Write,
     timeline: &Timeline,
     event: &Event,
@@ -161,7 +160,7 @@ fn line(
         (Format::Text, _) => Ok(()),
         (Format::Events, event) => writeln!(out, "{position} {ms}ms {event}"),
         (Format::Jsonl, event) => {
-            let line = Line {
+            let line = JsonEvent {
                 position,
                 ms,
                 event,

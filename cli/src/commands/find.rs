@@ -1,10 +1,12 @@
-//! `raftglass find`: searches random runs for one in which a condition holds, and writes the shortest script.
+//! `raftglass find`: searches random runs for one in which a condition holds, and writes the
+//! shortest script.
+use crate::error::CliError;
 use crate::files;
 use crate::interrupt;
 use crate::outcome::Outcome;
 use crate::panics::{self, catch_with_location};
 use crate::progress::Progress;
-use crate::seeds::{Limits, seeds};
+use crate::seeds::{Limits, parse_seeds};
 use clap::Args;
 use cluster::MAX_NODES;
 use cluster::rule::Rule;
@@ -16,30 +18,33 @@ use std::thread;
 use std::time::Instant;
 use swarm::{Found, Search, SearchSpace};
 
-/// Number of seeds per batch. A result is chosen among all runs of a batch, so that it does not depend on the number of
-/// threads.
+/// The number of seeds per batch. The result is chosen among all runs of a batch, so that it does
+/// not depend on the number of threads.
 const BATCH: u64 = 32;
 
-/// Number of runs of a batch that are shortened.
-const SHORTENED: usize = 4;
+/// The maximum number of matching runs per batch that are shrunk.
+const MAX_SHRUNK: usize = 4;
 
 #[derive(Debug, Args)]
-pub struct Options {
+pub(crate) struct Options {
     /// The condition, in the words of docs/script-language.md, such as "count(leaders) == 2".
-    #[arg(value_parser = condition, value_name = "PREDICATE")]
+    #[arg(value_parser = parse_condition, value_name = "PREDICATE")]
     condition: Predicate,
-    /// The seeds, the last one excluded. Odd ones are played by hand, even ones with the clock running.
-    #[arg(long, value_parser = seeds, value_name = "A..B", default_value = "0..10000")]
+    /// The seeds, the last one excluded. Odd ones are played by hand, even ones with the clock
+    /// running.
+    #[arg(long, value_parser = parse_seeds, value_name = "A..B", default_value = "0..10000")]
     seeds: Range<u64>,
     #[command(flatten)]
     limits: Limits,
-    /// How many nodes there are; without it as many as the condition names, at least three, and fewer where fewer do.
+    /// How many nodes there are; without it as many as the condition names, at least three, and
+    /// fewer where fewer do.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=MAX_NODES as u64))]
     nodes: Option<u64>,
     /// Take a rule away.
     #[arg(long, value_name = "NAME")]
     rule_off: Option<Rule>,
-    /// Nothing fails: no crash, no partition, no loss; elections, proposals, snapshots and changes of the membership remain.
+    /// Nothing fails: no crash, no partition, no loss; elections, proposals, snapshots and changes
+    /// of the membership remain.
     #[arg(long)]
     no_faults: bool,
     /// The file that the script is written to; without it it is printed.
@@ -47,20 +52,22 @@ pub struct Options {
     out: Option<PathBuf>,
 }
 
-fn condition(text: &str) -> Result<Predicate, String> {
+/// Parses the condition argument. The error points at the offending column.
+fn parse_condition(text: &str) -> Result<Predicate, String> {
     let condition = Predicate::parse(text).map_err(|error| {
         let shown = text.replace(char::is_control, " ");
-        let mark = " ".repeat(error.column - 1);
-        format!("{error}\n  {shown}\n  {mark}^")
+        let indent = " ".repeat(error.column - 1);
+        format!("{error}\n  {shown}\n  {indent}^")
     })?;
-    match condition.refers_to_marks() {
-        true => Err("`at` and `reached` need a script with marks; a search has none".to_string()),
-        false => Ok(condition),
+    if condition.refers_to_marks() {
+        Err("`at` and `reached` need a script with marks; a search has none".to_string())
+    } else {
+        Ok(condition)
     }
 }
 
 /// Searches for the condition. Fails if it is not found.
-pub fn run(options: &Options) -> Outcome {
+pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     interrupt::install_handler();
     panics::silence();
     let nodes = options.nodes;
@@ -75,14 +82,15 @@ pub fn run(options: &Options) -> Outcome {
         fewer_nodes: nodes.is_none(),
     };
     let progress = Progress::new(options.seeds.end - options.seeds.start);
-    let searched = search_seeds(options, &search, &progress);
-    progress.end();
-    let counts = format!("{} seeds, {} events", searched.seeds, searched.events);
-    let Some(found) = searched.found else {
+    let totals = search_seeds(options, &search, &progress);
+    progress.finish();
+    let counts = format!("{} seeds, {} events", totals.seeds, totals.events);
+    let Some(found) = totals.found else {
         eprintln!("not found: {} ({counts})", search.condition);
-        return match interrupt::was_interrupted() {
-            true => Outcome::Interrupted,
-            false => Outcome::Failed,
+        return if interrupt::was_interrupted() {
+            Ok(Outcome::Interrupted)
+        } else {
+            Ok(Outcome::Failed)
         };
     };
     let steps = match found.inputs.len() {
@@ -90,48 +98,48 @@ pub fn run(options: &Options) -> Outcome {
         steps => format!("{steps} steps"),
     };
     eprintln!("found with seed {}: {steps} ({counts})", found.seed);
-    write(options, &search, &found)
+    write_script(options, &search, &found)
 }
 
-fn write(options: &Options, search: &Search, found: &Found) -> Outcome {
+/// Writes the script of the run that was found to `--out` or stdout.
+fn write_script(options: &Options, search: &Search, found: &Found) -> Result<Outcome, CliError> {
     let script = search.script(found);
     if !search.replays(&script) {
         eprintln!("the script does not replay; this is a defect of raftglass");
         print!("{script}");
-        return Outcome::Failed;
+        return Ok(Outcome::Failed);
     }
     let Some(path) = &options.out else {
         print!("{script}");
-        return Outcome::Passed;
+        return Ok(Outcome::Passed);
     };
-    match files::write(path, &script) {
-        Ok(()) => Outcome::Passed.because(format_args!("written to {}", path.display())),
-        Err(error) => {
-            // Do not lose the script.
-            print!("{script}");
-            eprintln!("--out {}: {}", path.display(), error.reason);
-            Outcome::Impossible
-        }
+    if let Err(error) = files::write(path, &script) {
+        // Print the script, so that the result of the search is not lost.
+        print!("{script}");
+        return Err(CliError::Out(error));
     }
+    eprintln!("written to {}", path.display());
+    Ok(Outcome::Passed)
 }
 
+/// The totals of a search, and its best result.
 #[derive(Default)]
-struct Searched {
+struct SearchResult {
     seeds: u64,
     events: u64,
     found: Option<Found>,
 }
 
-/// Plays batch after batch until one contains a result.
-fn search_seeds(options: &Options, search: &Search, progress: &Progress) -> Searched {
+/// Plays batches of seeds until a batch contains a match or the search has to stop.
+fn search_seeds(options: &Options, search: &Search, progress: &Progress) -> SearchResult {
     let start = Instant::now();
     let is_over = || options.limits.is_over(start);
     let jobs = options.limits.jobs();
-    let mut searched = Searched::default();
+    let mut totals = SearchResult::default();
     let mut from = options.seeds.start;
     while from < options.seeds.end && !is_over() {
         let to = from.saturating_add(BATCH).min(options.seeds.end);
-        let runs = in_parallel(jobs, (from..to).collect(), &|seed: &u64| {
+        let runs = map_in_parallel(jobs, (from..to).collect(), &|seed: &u64| {
             let result = (!is_over()).then(|| catch_with_location(|| search.try_seed(*seed)));
             if let Some(Err(message)) = &result {
                 progress.message(&format!("seed {seed}: the laboratory panicked: {message}"));
@@ -141,35 +149,36 @@ fn search_seeds(options: &Options, search: &Search, progress: &Progress) -> Sear
         let mut found = Vec::new();
         for played in runs.into_iter().flatten() {
             let (run, events) = played.unwrap_or_default();
-            searched.seeds += 1;
-            searched.events += events;
+            totals.seeds += 1;
+            totals.events += events;
             found.extend(run);
         }
         let count = format!("{} found", found.len());
-        progress.update(searched.seeds, searched.events, &count);
+        progress.update(totals.seeds, totals.events, &count);
         if !found.is_empty() {
-            searched.found = shortest(jobs, search, found);
+            totals.found = shortest(jobs, search, found);
             break;
         }
         from = to;
     }
-    searched
+    totals
 }
 
-/// Shortens the shortest runs, and returns the best.
+/// Shrinks the shortest of the `found` runs, and returns the shortest result.
 fn shortest(jobs: usize, search: &Search, mut found: Vec<Found>) -> Option<Found> {
     let rank = |found: &Found| (found.inputs.len(), found.seed);
     found.sort_by_key(rank);
-    found.truncate(SHORTENED);
-    let short = in_parallel(jobs, found, &|found: &Found| {
-        // If shortening panics, keep the run as it is.
+    found.truncate(MAX_SHRUNK);
+    let short = map_in_parallel(jobs, found, &|found: &Found| {
+        // If shrinking panics, keep the run as it is.
         catch_with_location(|| search.shorten(found)).unwrap_or_else(|_| found.clone())
     });
     short.into_iter().min_by_key(rank)
 }
 
-/// Maps the items on several threads, and keeps their order.
-fn in_parallel<I: Sync, T: Send>(
+/// Applies `work` to the items on `jobs` threads, and returns the results in the order of the
+/// items.
+fn map_in_parallel<I: Sync, T: Send>(
     jobs: usize,
     items: Vec<I>,
     work: &(impl Fn(&I) -> T + Sync),

@@ -1,4 +1,4 @@
-//! Prints the report as text: the leaders, then the findings by severity.
+//! Formats the analysis of etcd logs as text: the leaders, then the findings by severity.
 use etcd_logs::{Finding, Language, Member, Progress, Story, Time};
 use std::fmt::Write;
 
@@ -17,7 +17,8 @@ const LIKE: Words = ["What else it could be:", "还可能是什么："];
 const REMEDY: Words = ["What to do:", "怎么办："];
 const LINES: Words = ["Lines:", "记录："];
 
-pub fn print(story: &Story, progress: &Progress, language: Language) -> String {
+/// Returns the report, or an empty string if the logs contain neither members nor findings.
+pub(super) fn format(story: &Story, progress: &Progress, language: Language) -> String {
     let own = |words: Words| words[language as usize];
     if story.members.is_empty() && story.findings.is_empty() {
         return String::new();
@@ -32,7 +33,7 @@ pub fn print(story: &Story, progress: &Progress, language: Language) -> String {
         let until = match lead.until {
             Some(until) => {
                 let words = if lead.ended { UNTIL } else { FOLLOWED };
-                format!("{} {}", own(words), clock(until))
+                format!("{} {}", own(words), time_of_day(until))
             }
             None => own(NOW).to_owned(),
         };
@@ -62,6 +63,7 @@ pub fn print(story: &Story, progress: &Progress, language: Language) -> String {
     text
 }
 
+/// Appends a finding to `text`: its time span, explanation, advice and log lines.
 fn write_finding(text: &mut String, story: &Story, finding: &Finding, language: Language) {
     let own = |words: Words| words[language as usize];
     let explanation = story.say(finding, language);
@@ -69,7 +71,7 @@ fn write_finding(text: &mut String, story: &Story, finding: &Finding, language: 
         .until
         .filter(|until| *until > finding.from)
         .map_or(String::new(), |until| {
-            format!(" {} {}", own(UNTIL), clock(until))
+            format!(" {} {}", own(UNTIL), time_of_day(until))
         });
     let _ = writeln!(text, "{}{until}", finding.from);
     let mut line = |start: &str, value: &str| {
@@ -97,9 +99,9 @@ fn write_finding(text: &mut String, story: &Story, finding: &Finding, language: 
     line(own(LINES), &lines.join(", "));
 }
 
-/// The time of day.
-fn clock(time: Time) -> String {
+/// Formats a time without its date.
+fn time_of_day(time: Time) -> String {
     let text = time.to_string();
     text.split_once('T')
-        .map_or(text.clone(), |(_, clock)| clock.to_owned())
+        .map_or(text.clone(), |(_, time_of_day)| time_of_day.to_owned())
 }

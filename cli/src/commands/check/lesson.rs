@@ -1,25 +1,26 @@
 //! `raftglass check` for lessons and challenges.
-use crate::files;
+use crate::error::CliError;
+use crate::files::{self, PathError};
 use course::lesson::{self, Kind, Report};
 use std::path::Path;
 
-/// The kind of the folder, given its script; `None` for any other script.
-pub fn kind_of(script: &Path) -> Option<Kind> {
+/// Returns whether `script` belongs to a lesson or a challenge, judging by its file name. Returns
+/// `None` for any other script.
+pub(super) fn kind_of(script: &Path) -> Option<Kind> {
     [Kind::Lesson, Kind::Challenge]
         .into_iter()
         .find(|kind| script.file_name().is_some_and(|name| name == kind.script()))
 }
 
-/// Checks a lesson. Returns a summary line, or a line for each problem.
-pub fn check(kind: Kind, script: &Path) -> Result<String, String> {
-    let folder = script.parent().unwrap_or_else(|| Path::new("."));
-    let with_path = |reason: String| format!("{}: {reason}", script.display());
-    let source = files::read(script).map_err(|error| with_path(error.reason))?;
-    let texts = texts(folder).map_err(with_path)?;
+/// Checks a lesson and returns its summary line. The error has a line for each problem.
+pub(super) fn check(kind: Kind, script: &Path) -> Result<String, CliError> {
+    let dir = script.parent().unwrap_or_else(|| Path::new("."));
+    let source = files::read(script)?;
+    let texts = read_translations(dir, script)?;
     let report = lesson::check(kind, &source, &texts);
     for remark in &report.remarks {
         let (file, line, message) = (&remark.file, remark.line, &remark.message);
-        eprintln!("{}/{file}:{line}: warning: {message}", folder.display());
+        eprintln!("{}/{file}:{line}: warning: {message}", dir.display());
     }
     if report.problems.is_empty() {
         return Ok(summary(kind, &report));
@@ -27,19 +28,21 @@ pub fn check(kind: Kind, script: &Path) -> Result<String, String> {
     let lines = report
         .problems
         .iter()
-        .map(|problem| format!("{}/{problem}", folder.display()));
-    Err(lines.collect::<Vec<_>>().join("\n"))
+        .map(|problem| format!("{}/{problem}", dir.display()));
+    Err(CliError::Failed(lines.collect::<Vec<_>>().join("\n")))
 }
 
-/// The texts of a folder by name; other Markdown files are left alone.
-fn texts(folder: &Path) -> Result<Vec<(String, String)>, String> {
-    let entries = std::fs::read_dir(folder).map_err(|error| error.to_string())?;
+/// Returns the name and content of each translation in `dir`, ignoring other Markdown files. Errors
+/// name the lesson by its `script`.
+fn read_translations(dir: &Path, script: &Path) -> Result<Vec<(String, String)>, PathError> {
+    let entries = std::fs::read_dir(dir).map_err(|error| PathError::new(script, error))?;
     let mut texts = Vec::new();
     for entry in entries.flatten() {
         let path = entry.path();
         let name = entry.file_name().to_string_lossy().into_owned();
         if name.ends_with(".md") && lesson::language(&name).is_some() {
-            let text = files::read(&path).map_err(|error| format!("{name}: {}", error.reason))?;
+            let text = files::read(&path)
+                .map_err(|error| PathError::new(script, format!("{name}: {}", error.reason)))?;
             texts.push((name, text));
         }
     }

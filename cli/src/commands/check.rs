@@ -1,0 +1,138 @@
+//! `raftglass check`: runs scenarios, lessons, links and traces to their end.
+mod lesson;
+mod link;
+mod submissions;
+
+use crate::error::CliError;
+use crate::outcome::Outcome;
+use crate::script::{check_completed, check_violations, format_errors, print_warnings, summary};
+use crate::{etcd_script, files};
+use clap::Args;
+use datadriven::Form;
+use script::{self, Kind, OpenOptions, kind_of};
+use std::path::{Path, PathBuf};
+use trace::recording::{Finding, Recording};
+
+#[derive(Debug, Args)]
+pub(crate) struct Options {
+    /// Scripts of any kind, traces, folders that are searched for `*.raft`, `*.txt` and `*.jsonl`,
+    /// or links: `#r1.…`, alone or behind an address.
+    #[arg(required_unless_present = "links", value_name = "PATH|LINK")]
+    paths: Vec<PathBuf>,
+    /// A file of results of challenges, one in a line: a name, if any, and the link. Each is
+    /// replayed and judged.
+    #[arg(long, value_name = "FILE", conflicts_with = "paths")]
+    links: Option<PathBuf>,
+    /// A folder of challenges of your own that results may be of, beside those that come with the
+    /// program.
+    #[arg(long, value_name = "DIR", requires = "links")]
+    challenges: Vec<PathBuf>,
+    /// Print the table of results as comma-separated values.
+    #[arg(long, requires = "links")]
+    csv: bool,
+}
+
+/// Grades the submissions given with `--links`, or else checks every path and link.
+pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
+    let Some(file) = &options.links else {
+        return Ok(check_all(&options.paths));
+    };
+    let format = if options.csv {
+        submissions::Format::Csv
+    } else {
+        submissions::Format::Table
+    };
+    submissions::run(file, &options.challenges, format)
+}
+
+/// Checks every link, file and directory, and prints a summary or a report for each.
+fn check_all(paths: &[PathBuf]) -> Outcome {
+    let mut results = Vec::new();
+    let mut record = |result: Result<String, CliError>| {
+        results.push(result.is_ok());
+        println!("{}", result.unwrap_or_else(|error| error.to_string()));
+    };
+    for path in paths {
+        if let Some(text) = path.to_str().filter(|text| link::is_link(text)) {
+            record(link::check(text));
+            continue;
+        }
+        let files = match files::find(path, &["raft", "jsonl", "txt"]) {
+            Ok(files) => files,
+            Err(error) => {
+                record(Err(error.into()));
+                continue;
+            }
+        };
+        for file in files
+            .iter()
+            .filter(|file| path.is_file() || is_script(file))
+        {
+            let result = match lesson::kind_of(file) {
+                Some(kind) if path.is_dir() => lesson::check(kind, file),
+                _ => check_file(file),
+            };
+            record(result.map(|line| format!("{}: {line}", file.display())));
+        }
+    }
+    Outcome::report_counts(&results)
+}
+
+/// Whether a file found in a directory should be checked. A `.txt` file is checked only if its
+/// content looks like a script or a trace.
+fn is_script(file: &Path) -> bool {
+    if file.extension().is_none_or(|extension| extension != "txt") {
+        return true;
+    }
+    let source = files::read(file).unwrap_or_default();
+    let first = datadriven::parse(&source, Form::Loose).unwrap_or_default();
+    script::is_scenario(&source)
+        || trace::is_trace(&source)
+        || source.lines().any(|line| line.trim() == "----")
+        || !matches!(
+            kind_of(&first[..first.len().min(1)]),
+            Kind::Unknown | Kind::Scenario
+        )
+}
+
+/// Checks a script or a trace, and returns its summary line.
+fn check_file(file: &Path) -> Result<String, CliError> {
+    let source = files::read(file)?;
+    if !script::is_scenario(&source) && !trace::is_trace(&source) {
+        return etcd_script::check(file, &source);
+    }
+    let played = script::play_until_error(&source, &OpenOptions::default());
+    let (run, failure) = played.map_err(|errors| CliError::Failed(format_errors(file, &errors)))?;
+    for print in &run.prints {
+        println!("{}:{print}", file.display());
+    }
+    print_warnings(file, &run);
+    check_completed(file, failure)?;
+    if let Some(recording) = run.timeline.lab().recording() {
+        return check_trace(file, recording);
+    }
+    check_violations(file, &run)?;
+    Ok(summary(&run))
+}
+
+/// Checks a trace and returns its summary line. The error has a line for each finding.
+fn check_trace(file: &Path, recording: &Recording) -> Result<String, CliError> {
+    let file = file.display();
+    let mut findings = String::new();
+    for Finding {
+        line, violation, ..
+    } in recording.findings().iter()
+    {
+        let (invariant, evidence) = (violation.invariant, &violation.evidence);
+        findings += &format!("{file}:{line}: {invariant}: {evidence}\n");
+    }
+    let mut summary = format!("a trace of {} steps", recording.steps());
+    if recording.is_doubtful() {
+        summary.push_str(", not all of it checked: see the warnings");
+    }
+    if findings.is_empty() && !recording.is_doubtful() {
+        Ok(summary)
+    } else {
+        Err(CliError::Failed(format!("{findings}{file}: {summary}")))
+    }
+}

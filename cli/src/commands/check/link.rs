@@ -1,0 +1,55 @@
+//! `raftglass check` for links.
+use crate::error::CliError;
+use crate::script::{describe_violation, summary};
+use course::link::{ENGINE, Link};
+use script::{OpenOptions, ScriptError};
+use std::path::Path;
+
+/// Whether an argument is a link rather than a path: it looks like a link and no such file exists.
+pub(super) fn is_link(text: &str) -> bool {
+    let looks_like_one = text.starts_with('#') || text.contains("://") || text.contains("#r");
+    looks_like_one && !Path::new(text).exists()
+}
+
+/// Replays a link and checks its goals. Returns a report, which is the error if the check fails.
+pub(super) fn check(text: &str) -> Result<String, CliError> {
+    let link = Link::parse(text).map_err(|error| CliError::Failed(format!("link: {error}")))?;
+    let mut engine = format!("engine {}", link.engine);
+    if !link.is_current_engine() {
+        engine += &format!(", played by {ENGINE}, which may play it differently");
+    }
+    let describe = |errors: Vec<ScriptError>| {
+        let lines = errors.iter().map(|error| format!("\nlink: {error}"));
+        CliError::Failed(format!("link: {engine}{}", lines.collect::<String>()))
+    };
+    let mut run = link.open().map_err(describe)?;
+    let steps = run.timeline.len();
+    let at = match link.position {
+        Some(position) => format!(", looks at step {}", position.min(steps)),
+        None => String::new(),
+    };
+    let mut lines = vec![format!("link: {engine}, {}{at}", summary(&run))];
+    let departures = run.departures.iter();
+    lines.extend(departures.map(|error| format!("  goes another way now: {error}")));
+    let plays =
+        run.departures.is_empty() || script::play(&link.script, &OpenOptions::default()).is_ok();
+    let violation = run.unexpected_violation().map(describe_violation);
+    let mut met = 0;
+    for goal in &run.goals {
+        lines.push(match goal.first_reached(&mut run.timeline) {
+            Some(step) => {
+                met += 1;
+                format!("  goal met at step {step}: {}", goal.condition)
+            }
+            None => format!("  goal not met: {}", goal.condition),
+        });
+    }
+    let failed = met < run.goals.len() || violation.is_some() || !plays;
+    lines.extend(violation.map(|violation| format!("  {violation}")));
+    let text = lines.join("\n");
+    if failed {
+        Err(CliError::Failed(text))
+    } else {
+        Ok(text)
+    }
+}

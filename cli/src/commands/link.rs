@@ -1,0 +1,46 @@
+//! `raftglass link`: prints the link of a script.
+use crate::error::CliError;
+use crate::files::PathError;
+use crate::outcome::Outcome;
+use crate::script::{check_completed, read_and_play, resolve_position};
+use clap::Args;
+use course::link::Link;
+use std::path::PathBuf;
+
+#[derive(Debug, Args)]
+pub(crate) struct Options {
+    /// The script.
+    file: PathBuf,
+    /// The position to look at: a mark of the script, or a number of steps; without it the end.
+    #[arg(long, value_name = "MARK|N")]
+    at: Option<String>,
+    /// The address of the page; without it only what stands behind it is printed.
+    #[arg(long, value_name = "URL", default_value = "")]
+    base: String,
+    /// Name of the challenge whose result the script is.
+    #[arg(long, value_name = "ID")]
+    challenge: Option<String>,
+}
+
+/// Plays the script to validate it, then prints its link.
+pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
+    let file = &options.file;
+    let (source, mut run, failure) = read_and_play(file)?;
+    check_completed(file, failure)?;
+    let at = options
+        .at
+        .as_ref()
+        .map(|at| resolve_position(file, &mut run.timeline, "--at", at));
+    let position = at.transpose()?;
+    let link = match &options.challenge {
+        Some(id) => course::challenge::result(id, source, run.timeline.len()),
+        None => Link {
+            position,
+            script: source,
+            ..Link::default()
+        },
+    };
+    let link = link.encode().map_err(|error| PathError::new(file, error))?;
+    println!("{}{link}", options.base.trim_end_matches('#'));
+    Ok(Outcome::Passed)
+}

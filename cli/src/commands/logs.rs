@@ -1,0 +1,139 @@
+//! `raftglass logs`: reports the leaders of an etcd cluster, the gaps without a leader, and their
+//! causes.
+use crate::error::CliError;
+use crate::files::{self, PathError};
+use crate::outcome::Outcome;
+use clap::{Args, ValueEnum};
+use etcd_logs::{Language, Reader};
+use std::fs::File;
+use std::io::{self, Read};
+use std::path::{Path, PathBuf};
+use std::time::{SystemTime, UNIX_EPOCH};
+use walkdir::WalkDir;
+
+mod json;
+mod text;
+
+/// The size of the chunks in which files are read.
+const CHUNK_BYTES: usize = 1 << 18;
+
+#[derive(Debug, Args)]
+pub(crate) struct Options {
+    /// Logs of the members, as they are, packed or exported, folders with them, or `-` for standard
+    /// input.
+    #[arg(required = true, value_name = "FILE")]
+    files: Vec<PathBuf>,
+    /// What is printed.
+    #[arg(long, value_enum, default_value_t = Format::Text)]
+    format: Format,
+    /// The language of the text.
+    #[arg(long, value_enum, default_value_t = LanguageOption::En)]
+    language: LanguageOption,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+enum Format {
+    /// Who led, why nobody did, and what to do about it.
+    Text,
+    /// One JSON object; docs/command-line.md has the schema.
+    Json,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+enum LanguageOption {
+    /// English.
+    En,
+    /// Chinese.
+    Zh,
+}
+
+/// Reads the logs and prints the analysis. Fails if they contain nothing from an etcd member.
+pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
+    let mut reader = Reader::default();
+    for path in &options.files {
+        read(&mut reader, path)?;
+    }
+    reader.close();
+    let story = reader.story();
+    let progress = reader.progress();
+    let language = match options.language {
+        LanguageOption::En => Language::English,
+        LanguageOption::Zh => Language::Chinese,
+    };
+    let printed = match options.format {
+        Format::Json => json::format(&story, &progress),
+        Format::Text => text::format(&story, &progress, language),
+    };
+    files::write_output(None, &printed)?;
+    for (name, problem) in &story.unreadable {
+        eprintln!("{name} {}", problem.say(language));
+    }
+    if story.members.is_empty() && story.findings.is_empty() {
+        return Err(CliError::Failed(
+            match (story.unreadable.is_empty(), progress.etcd) {
+                (true, 0) => format!(
+                    "no line of an etcd member among {} lines; expected the logs of etcd itself, with level info",
+                    progress.lines
+                ),
+                (true, lines) => format!(
+                    "{lines} lines of etcd, but none of them names a member; expected also its start, or lines of level info"
+                ),
+                _ => "no other file holds lines of an etcd member".to_owned(),
+            },
+        ));
+    }
+    for name in &story.other_files {
+        eprintln!("{name}: no line of an etcd member");
+    }
+    Ok(Outcome::Passed)
+}
+
+/// Feeds a file, all files below a directory, or standard input (`-`) to the reader.
+fn read(reader: &mut Reader, path: &Path) -> Result<(), PathError> {
+    let fail = |error: io::Error| PathError::new(path, error);
+    if path == Path::new("-") {
+        reader.open("-", millis(SystemTime::now()));
+        return push_all(reader, io::stdin().lock()).map_err(fail);
+    }
+    if !path.is_dir() {
+        return read_file(reader, path);
+    }
+    for entry in WalkDir::new(path).sort_by_file_name() {
+        let entry = entry.map_err(|error| files::walk_error(path, &error))?;
+        // Symbolic links to directories are skipped, because they might form a loop.
+        let is_skipped =
+            entry.file_type().is_dir() || (entry.path_is_symlink() && !entry.path().is_file());
+        if !is_skipped {
+            read_file(reader, entry.path())?;
+        }
+    }
+    Ok(())
+}
+
+/// Feeds one file to the reader.
+fn read_file(reader: &mut Reader, path: &Path) -> Result<(), PathError> {
+    let fail = |error: io::Error| PathError::new(path, error);
+    let file = File::open(path).map_err(fail)?;
+    let modified = file.metadata().and_then(|metadata| metadata.modified());
+    reader.open(&path.to_string_lossy(), modified.ok().and_then(millis));
+    push_all(reader, file).map_err(fail)
+}
+
+/// Converts a time to milliseconds since the Unix epoch.
+fn millis(time: SystemTime) -> Option<i64> {
+    let since = time.duration_since(UNIX_EPOCH).ok()?;
+    i64::try_from(since.as_millis()).ok()
+}
+
+/// Feeds everything in `from` to the reader, in chunks.
+fn push_all(reader: &mut Reader, mut from: impl Read) -> io::Result<()> {
+    let mut buffer = vec![0; CHUNK_BYTES];
+    loop {
+        match from.read(&mut buffer) {
+            Ok(0) => return Ok(()),
+            Ok(length) => reader.push(&buffer[..length]),
+            Err(error) if error.kind() == io::ErrorKind::Interrupted => {}
+            Err(error) => return Err(error),
+        }
+    }
+}
