@@ -1,5 +1,5 @@
-//! From one configuration to the next, by the rules that keep two majorities from disagreeing
-//! (thesis, chapter 4).
+//! Computes the configuration that results from a membership change. The rules ensure that two
+//! disjoint majorities can never both decide (thesis, chapter 4).
 
 use crate::errors::ConfChangeError;
 use crate::raftpb::{ConfChangeSingle, ConfChangeType, ConfChangeV2};
@@ -11,20 +11,22 @@ mod restore;
 
 pub use restore::restore;
 
-/// A configuration and the progress of its members.
+/// The result of a change: the new configuration and the `Progress` of its members.
 pub type Change = (TrackerConfig, ProgressMap);
 
-/// Computes configurations; changes nothing itself (etcd `confchange.Changer`).
+/// Computes new configurations without modifying the tracker (etcd `confchange.Changer`).
 #[derive(Clone, Copy, Debug)]
 pub struct Changer<'a> {
-    /// What the change starts from.
+    /// The tracker that holds the current configuration.
     pub tracker: &'a ProgressTracker,
-    /// Last index of the leader's log: where the probing of new members begins.
+    /// Last index of the leader's log. Probing of new members starts here.
     pub last_index: Index,
 }
 
 impl Changer<'_> {
-    /// Carries out a change in the way that it asks for: leave, enter joint, or directly.
+    /// Dispatches `change` to [`leave_joint`](Self::leave_joint),
+    /// [`enter_joint`](Self::enter_joint) or [`simple`](Self::simple), depending on its transition
+    /// and its number of operations.
     pub fn change(&self, change: &ConfChangeV2) -> Result<Change, ConfChangeError> {
         if change.leave_joint() {
             return self.leave_joint();
@@ -35,7 +37,8 @@ impl Changer<'_> {
         }
     }
 
-    /// Copies the voters to the outgoing half and applies the changes to the incoming one.
+    /// Enters a joint configuration: copies the voters to the outgoing half and applies `changes`
+    /// to the incoming half (etcd `EnterJoint`).
     pub fn enter_joint(
         &self,
         auto_leave: bool,
@@ -54,7 +57,8 @@ impl Changer<'_> {
         next.check_and_return()
     }
 
-    /// Drops the outgoing half; learners that waited for that become learners.
+    /// Leaves the joint configuration: drops the outgoing half and turns `learners_next` into
+    /// learners (etcd `LeaveJoint`).
     pub fn leave_joint(&self) -> Result<Change, ConfChangeError> {
         let mut next = self.check_and_copy()?;
         if !next.config.voters.is_joint() {
@@ -76,7 +80,8 @@ impl Changer<'_> {
         next.check_and_return()
     }
 
-    /// Applies changes of which at most one concerns a voter.
+    /// Applies `changes` without a joint configuration. Fails if they add or remove more than one
+    /// voter (etcd `Simple`).
     pub fn simple(&self, changes: &[ConfChangeSingle]) -> Result<Change, ConfChangeError> {
         let mut next = self.check_and_copy()?;
         if next.config.voters.is_joint() {
@@ -95,6 +100,7 @@ impl Changer<'_> {
         next.check_and_return()
     }
 
+    /// Copies the current configuration and checks its invariants (etcd `checkAndCopy`).
     fn check_and_copy(&self) -> Result<Draft, ConfChangeError> {
         let draft = Draft {
             config: self.tracker.config.clone_without_auto_leave(),
@@ -105,7 +111,8 @@ impl Changer<'_> {
                     self.tracker.max_inflight,
                     self.tracker.max_inflight_bytes,
                 ),
-                // Otherwise the next quorum check could depose the leader before it is heard of.
+                // Otherwise the next CheckQuorum could make the leader step down before the new
+                // member has had a chance to respond.
                 recent_active: true,
                 ..Progress::default()
             },
@@ -115,15 +122,16 @@ impl Changer<'_> {
     }
 }
 
-/// A configuration in the making.
+/// A working copy of the configuration to which changes are applied.
 struct Draft {
     config: TrackerConfig,
     progress: ProgressMap,
-    /// What a node that was no member starts with.
+    /// The initial `Progress` of a node that is added.
     new_member: Progress,
 }
 
 impl Draft {
+    /// Applies each operation in order, skipping those on node 0. Fails if no voter is left.
     fn apply(&mut self, changes: &[ConfChangeSingle]) -> Result<(), ConfChangeError> {
         for change in changes.iter().filter(|change| change.node_id != 0) {
             match change.change_type {
@@ -139,6 +147,7 @@ impl Draft {
         Ok(())
     }
 
+    /// Adds the node as a voter, or promotes it if it is a learner (etcd `makeVoter`).
     fn make_voter(&mut self, id: NodeId) {
         match self.progress.get_mut(id) {
             Some(progress) => progress.is_learner = false,
@@ -149,7 +158,9 @@ impl Draft {
         self.config.voters.incoming.insert(id);
     }
 
-    /// A voter of the outgoing half cannot be a learner too: it becomes one when that half goes.
+    /// Adds the node as a learner, or demotes it if it is a voter (etcd `makeLearner`). An outgoing
+    /// voter cannot also be a learner, so it goes to `learners_next` until the joint configuration
+    /// is left.
     fn make_learner(&mut self, id: NodeId) {
         let Some(progress) = self.progress.get(id) else {
             let learner = Progress {
@@ -179,6 +190,8 @@ impl Draft {
         };
     }
 
+    /// Removes the node from the incoming voters and the learners. An outgoing voter keeps its
+    /// `Progress` (etcd `remove`).
     fn remove(&mut self, id: NodeId) {
         if !self.progress.contains(id) {
             return;
@@ -201,7 +214,7 @@ impl Draft {
     }
 }
 
-/// The operations in words, for messages: `ConfChangeAddNode(1) ..` (etcd `Describe`).
+/// Formats operations as `ConfChangeAddNode(1) ConfChangeRemoveNode(2)` (etcd `Describe`).
 pub fn describe(changes: &[ConfChangeSingle]) -> String {
     let one = |change: &ConfChangeSingle| format!("{}({})", change.change_type, change.node_id);
     changes.iter().map(one).collect::<Vec<_>>().join(" ")

@@ -1,4 +1,4 @@
-//! How a node behaves, chosen when it starts.
+//! The options that a node is started with.
 
 use crate::errors::{ConfigError, ParseOptionError};
 use crate::raftpb::ConfState;
@@ -8,34 +8,37 @@ use crate::types::{NO_LIMIT, NONE, NodeId, is_local_msg_target};
 use std::fmt;
 use std::str::FromStr;
 
-/// How linearizable reads are confirmed.
+/// How a leader confirms its leadership before it serves a linearizable read.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum ReadOnlyOption {
-    /// By a round of heartbeats to a quorum.
+    /// The leader exchanges a round of heartbeats with a quorum.
     #[default]
     Safe,
-    /// By the leader's lease, which trusts the clocks. Needs `check_quorum`.
+    /// The leader relies on its lease, and so on bounded clock drift. Requires `check_quorum`.
     LeaseBased,
 }
 
-/// How leader and follower find the place where their logs match. Only the refusal and its use
-/// differ; states and throttling are the same.
+/// How a leader finds the last entry that it shares with a follower. The strategies differ only in
+/// the hint that a rejection carries and in how the leader uses it. `Progress` states and flow
+/// control are the same.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum ProbeStrategy {
-    /// One index back per round trip, without a hint (paper, section 5.3).
+    /// The rejection has no hint, and the leader goes back one index per round trip (paper, section
+    /// 5.3).
     Decrement,
-    /// The refusal names the follower's last index (etcd up to 3.4).
+    /// The rejection carries the follower's last index (etcd up to 3.4).
     LastIndex,
-    /// The refusal names index and term of the follower's best guess, and the leader skips what
-    /// its own terms rule out: at most one probe per term (etcd since 3.5).
+    /// The rejection carries the index and term of the follower's best guess, and the leader skips
+    /// the entries that its own terms rule out. This takes at most one probe per term (etcd since
+    /// 3.5).
     #[default]
     TermHint,
 }
 
 impl ProbeStrategy {
-    /// Every strategy.
+    /// All strategies, in declaration order.
     pub const ALL: [Self; 3] = [Self::Decrement, Self::LastIndex, Self::TermHint];
     const NAMES: [&'static str; 3] = ["decrement", "last-index", "term-hint"];
 }
@@ -60,70 +63,80 @@ impl FromStr for ProbeStrategy {
     }
 }
 
-/// What a node is told when it starts (etcd `Config`). Sizes are bytes; ticks are calls of
-/// [`tick`](crate::RawNode::tick). New versions may add fields: end with `..Config::default()`.
+/// The options of a node (etcd `Config`). Sizes are in bytes, and a tick is one call of
+/// [`tick`](crate::RawNode::tick). New versions may add fields, so end a struct literal with
+/// `..Config::default()`.
 ///
-/// A service should [switch on](crate#what-the-application-owes) `check_quorum`, `pre_vote` and `step_down_on_removal`.
+/// A service should [enable](crate#application-responsibilities) `check_quorum`, `pre_vote` and
+/// `step_down_on_removal`.
 #[derive(Clone, Debug, PartialEq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Config {
-    /// Identity of the node, which no other node has, had or will have; has to be set.
+    /// The node's id. It must be set, and no other node may ever use it.
     pub id: NodeId,
-    /// Ticks without a leader after which a follower campaigns; the actual timeout is drawn from
-    /// `election_tick..2 * election_tick`. More than `heartbeat_tick`. Default: 10.
+    /// Ticks without hearing from a leader after which a follower starts an election. The actual
+    /// timeout is drawn from `election_tick..2 * election_tick`. Must be greater than
+    /// `heartbeat_tick`. Default: 10.
     pub election_tick: u64,
     /// Ticks between a leader's heartbeats; at least 1. Default: 1.
     pub heartbeat_tick: u64,
-    /// Whether storing and applying are asked for by messages; see
-    /// [asynchronous storage writes](crate#asynchronous-storage-writes). Default: no.
+    /// Whether the node requests writes and the application of entries through messages; see
+    /// [asynchronous storage writes](crate#asynchronous-storage-writes). Default: false.
     pub async_storage_writes: bool,
-    /// Encoded size of the entries of one append message; 0 = one entry each. Default: 1 MiB.
+    /// Maximum encoded size of the entries in one `MsgApp`; 0 means one entry per message. Default:
+    /// 1 MiB.
     pub max_size_per_msg: u64,
-    /// Encoded size of the entries that are being applied at once; 0 = `max_size_per_msg`. Default: 0.
+    /// Maximum encoded size of the entries that are being applied at one time; 0 means
+    /// `max_size_per_msg`. Default: 0.
     pub max_committed_size_per_ready: u64,
-    /// Data in the uncommitted part of a leader's log, above which proposals are dropped;
-    /// 0 = no limit. Default: 0.
+    /// Maximum payload size of the uncommitted entries in a leader's log. Proposals beyond it are
+    /// dropped; 0 means no limit. Default: 0.
     pub max_uncommitted_entries_size: u64,
-    /// Append messages under way to one follower; at least 1. Default: 256.
+    /// Maximum number of `MsgApp` messages in flight to one follower; at least 1. Default: 256.
     pub max_inflight_msgs: usize,
-    /// Data under way to one follower; at least `max_size_per_msg`, 0 = no limit. Default: 0.
+    /// Maximum payload size in flight to one follower. Must be at least `max_size_per_msg`, or 0
+    /// for no limit. Default: 0.
     pub max_inflight_bytes: u64,
-    /// Whether a leader that hears of no quorum for `election_tick` ticks steps down, and votes are
-    /// refused while a leader is heard of. Default: no.
+    /// Whether a leader steps down if it does not hear from a quorum for `election_tick` ticks, and
+    /// a node ignores vote requests while it hears from a leader. Default: false.
     pub check_quorum: bool,
-    /// Whether elections start with a round that changes nothing, so that a node which was cut off deposes nobody when it
-    /// comes back (thesis, section 9.6). Default: no.
+    /// Whether an election starts with a PreVote round that changes no term, so that a partitioned
+    /// node does not disrupt the leader when it rejoins (thesis, section 9.6). Default: false.
     pub pre_vote: bool,
-    /// How reads are confirmed. Default: by a quorum.
+    /// How a leader confirms its leadership for reads. Default: [`ReadOnlyOption::Safe`].
     pub read_only_option: ReadOnlyOption,
-    /// Whether followers drop proposals instead of sending them to the leader. Default: no.
+    /// Whether followers drop proposals instead of forwarding them to the leader. Default: false.
     pub disable_proposal_forwarding: bool,
-    /// Whether a leader lets every configuration change into its log, even one that cannot be
-    /// applied. Default: no.
+    /// Whether a leader appends every proposed membership change, even one that cannot be applied.
+    /// Default: false.
     pub disable_conf_change_validation: bool,
-    /// Whether a leader that is removed or demoted steps down. Otherwise it goes on leading, and drops proposals, until
-    /// it is stopped. Default: no.
+    /// Whether a leader steps down when it is removed or demoted. Otherwise it remains leader until
+    /// it is stopped, and a removed leader drops proposals. Default: false.
     pub step_down_on_removal: bool,
-    /// How mismatching logs are probed, as leader and as follower. Default: as etcd does today.
+    /// How the node probes mismatching logs, both as leader and as follower. Default:
+    /// [`ProbeStrategy::TermHint`], as in current etcd.
     pub probe_strategy: ProbeStrategy,
-    /// The safety rules in force; all of them, unless it is to be shown what one is for. Only with the feature
-    /// `laboratory`.
+    /// The safety rules that are enabled. Disable a rule only to demonstrate what it prevents.
+    /// Default: all rules. Requires the `laboratory` feature.
     #[cfg(feature = "laboratory")]
     pub rules: Rules,
-    /// Whether the first configuration may lie at index 0, in no snapshot and no entry. Every node has to begin with the
-    /// same one then, also those that join later. Only with the feature `laboratory`.
+    /// Whether the initial configuration may be at index 0, where no snapshot or entry records it.
+    /// Every node must then start with the same configuration, including nodes that join later.
+    /// Requires the `laboratory` feature.
     #[cfg(feature = "laboratory")]
     pub founders_outside_log: bool,
-    /// Whether the node keeps all [events](crate::RaftEvent) for [`take_events`](crate::RawNode::take_events), which has to be
-    /// called then: a follower that is cut off adds about one for every two ticks. Otherwise it keeps the first hundred after each
-    /// call. Default: no.
+    /// Whether the node keeps all [events](crate::RaftEvent) for
+    /// [`take_events`](crate::RawNode::take_events). If true, call that regularly: a partitioned
+    /// follower adds about one event every two ticks. If false, the node keeps the first 100 events
+    /// after each call. Default: false.
     pub record_events: bool,
-    /// Seed of the election timeouts. Nodes with different ids may share it. Default: 0.
+    /// Seed for the randomized election timeouts. Nodes with different ids may share it. Default:
+    /// 0.
     pub election_seed: u64,
 }
 
 impl Default for Config {
-    /// Ten heartbeats per election timeout, 1 MiB per message, 256 messages under way.
+    /// Returns the defaults that are documented on each field. `id` still has to be set.
     fn default() -> Self {
         Self {
             id: NONE,
@@ -153,7 +166,7 @@ impl Default for Config {
 }
 
 impl Config {
-    /// Says what is wrong with the values, if anything (etcd `Config.validate`).
+    /// Checks the options and returns the first error (etcd `Config.validate`).
     pub fn validate(&self) -> Result<(), ConfigError> {
         let checks = [
             (self.id == NONE, ConfigError::NoneAsId),
@@ -177,8 +190,9 @@ impl Config {
         wrong.map_or(Ok(()), |(_, error)| Err(error))
     }
 
-    /// Refuses a configuration that nobody could learn from the log. A node that joins would replay the log without it,
-    /// count itself as the only voter, and commit beside the others.
+    /// Rejects an initial configuration that is not recorded in any snapshot or entry. A node that
+    /// joined later would replay the log without it, count itself as the only voter, and commit
+    /// independently of the others.
     pub(crate) fn check_founders(&self, initial: &InitialState) -> Result<(), ConfigError> {
         #[cfg(feature = "laboratory")]
         if self.founders_outside_log {
@@ -190,6 +204,7 @@ impl Config {
         }
     }
 
+    /// Returns the enabled safety rules: always all of them without the `laboratory` feature.
     pub(crate) fn rules(&self) -> Rules {
         #[cfg(feature = "laboratory")]
         return self.rules;
@@ -197,14 +212,16 @@ impl Config {
         Rules::default()
     }
 
+    /// Returns `max_committed_size_per_ready`, with 0 replaced by its default.
     pub(crate) fn effective_max_committed_size(&self) -> u64 {
         match self.max_committed_size_per_ready {
-            // With a budget of 0 nothing would ever be handed out; with 1 it is one entry at a time.
+            // A limit of 0 would never let an entry be applied. A limit of 1 allows one at a time.
             0 => self.max_size_per_msg.max(1),
             size => size,
         }
     }
 
+    /// Returns `max_uncommitted_entries_size`, with 0 replaced by [`NO_LIMIT`].
     pub(crate) fn effective_max_uncommitted_size(&self) -> u64 {
         match self.max_uncommitted_entries_size {
             0 => NO_LIMIT,
@@ -217,6 +234,7 @@ impl Config {
 mod tests {
     use super::*;
 
+    /// Applies `change` to a valid config and returns the resulting validation error.
     fn problem(change: impl FnOnce(&mut Config)) -> Option<String> {
         let mut config = Config {
             id: 1,

@@ -1,4 +1,4 @@
-//! Messages, entries and states as text: exactly what etcd's `util.go` prints.
+//! Formats messages, entries and states exactly as etcd's `util.go` does.
 
 use crate::raftpb::{
     ConfChange, ConfChangeV2, ConfState, Entry, EntryType, HardState, Message, Snapshot,
@@ -13,7 +13,7 @@ mod quote;
 
 pub use quote::quote;
 
-/// `Term:1 Vote:2 Commit:3`; the vote is left out when there is none.
+/// Formats a hard state as `Term:1 Vote:2 Commit:3`. The vote is omitted if there is none.
 pub fn describe_hard_state(state: &HardState) -> String {
     let vote = match state.vote {
         NONE => String::new(),
@@ -22,12 +22,13 @@ pub fn describe_hard_state(state: &HardState) -> String {
     format!("Term:{}{vote} Commit:{}", state.term, state.commit)
 }
 
-/// `Lead:1 State:StateLeader`.
+/// Formats a soft state as `Lead:1 State:StateLeader`.
 pub fn describe_soft_state(state: &SoftState) -> String {
     format!("Lead:{} State:{}", state.lead, state.state)
 }
 
-/// `Voters:[1 2] VotersOutgoing:[] Learners:[] LearnersNext:[] AutoLeave:false`.
+/// Formats a configuration as `Voters:[1 2] VotersOutgoing:[] Learners:[] LearnersNext:[]
+/// AutoLeave:false`.
 pub fn describe_conf_state(state: &ConfState) -> String {
     format!(
         "Voters:{} VotersOutgoing:{} Learners:{} LearnersNext:{} AutoLeave:{}",
@@ -39,7 +40,7 @@ pub fn describe_conf_state(state: &ConfState) -> String {
     )
 }
 
-/// `Index:5 Term:1 ConfState:..`.
+/// Formats a snapshot's metadata as `Index:5 Term:1 ConfState:..`.
 pub fn describe_snapshot(snapshot: &Snapshot) -> String {
     let metadata = &snapshot.metadata;
     let conf_state = describe_conf_state(&metadata.conf_state);
@@ -49,7 +50,8 @@ pub fn describe_snapshot(snapshot: &Snapshot) -> String {
     )
 }
 
-/// `transition:.. changes:{type:.. node_id:1}`, as log lines show a refused change.
+/// Formats a membership change as `transition:.. changes:{type:.. node_id:1}`, the form in which
+/// log lines show an ignored change.
 pub fn describe_conf_change(change: &ConfChangeV2) -> String {
     let mut text = format!("transition:{}", change.transition);
     for single in &change.changes {
@@ -65,14 +67,15 @@ pub fn describe_conf_change(change: &ConfChangeV2) -> String {
     text
 }
 
-/// `1->2 MsgApp Term:1 Log:1/4 ..`, over several lines when there are several entries, a
-/// snapshot or responses. No final newline. The context is not shown.
+/// Formats a message as `1->2 MsgApp Term:1 Log:1/4 ..`, without its context and without a final
+/// newline. A message with several entries, a snapshot or responses takes several lines.
 pub fn describe_message(message: &Message) -> String {
     let mut text = String::new();
     write_message(&mut text, "", message);
     text
 }
 
+/// Appends the description of `m` to `text`, with each line prefixed by `indent`.
 fn write_message(text: &mut String, indent: &str, m: &Message) {
     let (from, to) = (describe_target(m.from), describe_target(m.to));
     let _ = write!(
@@ -122,7 +125,7 @@ fn write_message(text: &mut String, indent: &str, m: &Message) {
     }
 }
 
-/// A node id in hexadecimal, or the name of a storage thread.
+/// Formats a node id in hexadecimal, or returns the name of a storage thread.
 pub fn describe_target(id: NodeId) -> String {
     match id {
         NONE => "None".into(),
@@ -132,7 +135,8 @@ pub fn describe_target(id: NodeId) -> String {
     }
 }
 
-/// `term/index EntryNormal "data"`; a configuration change shows its operations. No newline.
+/// Formats an entry as `term/index EntryNormal "data"`, without a newline. For a membership change,
+/// the operations are shown instead of the data.
 pub fn describe_entry(entry: &Entry) -> String {
     let data = entry.data.as_slice();
     let changes = |change: ConfChangeV2| conf_changes_to_string(&change.changes);
@@ -151,7 +155,7 @@ pub fn describe_entry(entry: &Entry) -> String {
     )
 }
 
-/// One line per entry, each with its newline.
+/// Formats entries one per line, each followed by a newline.
 pub fn describe_entries(entries: &[Entry]) -> String {
     entries
         .iter()
@@ -159,8 +163,8 @@ pub fn describe_entries(entries: &[Entry]) -> String {
         .collect()
 }
 
-/// `Ready MustSync=..:` and its non-empty parts, each line with its newline; `<empty Ready>`
-/// without one.
+/// Formats a `Ready` as `Ready MustSync=..:` followed by its non-empty parts, each line ending in a
+/// newline. An empty `Ready` is `<empty Ready>`, without a newline.
 pub fn describe_ready(ready: &Ready) -> String {
     let mut text = String::new();
     if let Some(state) = &ready.soft_state {
@@ -202,13 +206,14 @@ pub fn describe_ready(ready: &Ready) -> String {
     format!("Ready MustSync={}:\n{text}", ready.must_sync)
 }
 
-/// `[{5 [97 98]} {6 []}]`: index and the bytes of the context, in decimal.
+/// Formats read states as `[{5 [97 98]} {6 []}]`: the index and the context bytes, in decimal.
 pub fn describe_read_states(states: &[ReadState]) -> String {
     let one =
         |state: &ReadState| format!("{{{} {}}}", state.index, list(state.request_ctx.as_slice()));
     format!("[{}]", states.iter().map(one).collect::<Vec<_>>().join(" "))
 }
 
+/// Formats items as Go's `%v` formats a slice: `[1 2 3]`.
 fn list<T: ToString>(items: &[T]) -> String {
     let items: Vec<_> = items.iter().map(ToString::to_string).collect();
     format!("[{}]", items.join(" "))

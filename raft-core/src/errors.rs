@@ -1,4 +1,4 @@
-//! Everything that can be refused, with etcd's texts where etcd has one.
+//! The error types of this crate. Where etcd has the same error, the text is etcd's.
 
 use crate::describe::quote;
 use crate::raftpb::{DecodeError, MessageType};
@@ -6,31 +6,32 @@ use crate::types::{Index, NodeId, Term};
 use std::{fmt, io};
 
 texts! {
-    /// Why a call or a message was refused. The node goes on as before.
+    /// Why a call or a message was rejected. The node remains usable.
     #[derive(Clone, Debug, PartialEq, Eq)]
     #[non_exhaustive]
     pub enum Error {
-        /// The proposal will not enter the log (etcd `ErrProposalDropped`). The reason says whether to wait or to ask another
-        /// node.
+        /// The proposal will not be appended (etcd `ErrProposalDropped`). The reason tells the
+        /// caller whether to wait or to try another node.
         ProposalDropped(reason: DropReason) => "raft proposal dropped";
-        /// A message that never crosses the network came over the network (etcd `ErrStepLocalMsg`).
+        /// A local-only message arrived over the network (etcd `ErrStepLocalMsg`).
         StepLocalMsg => "raft: cannot step raft local message";
-        /// An answer of a node that this node does not know (etcd `ErrStepPeerNotFound`).
+        /// A response came from a node that is not a member (etcd `ErrStepPeerNotFound`).
         StepPeerNotFound => "raft: cannot step as peer not found";
-        /// The message is for another node.
+        /// The message is addressed to another node.
         WrongReceiver {
-            /// Which one.
+            /// The node that the message is addressed to.
             to: NodeId,
         } => "raft: the message is for {to:x}";
-        /// A proposed configuration change cannot be decoded.
+        /// A proposed membership change cannot be decoded.
         MalformedConfChange(error: DecodeError) => "raft: malformed configuration change: {error}";
-        /// A message that no correct node sends; etcd panics where this is returned.
+        /// No correct node could have sent the message. [`Error::panic`] reports whether etcd
+        /// panics on it.
         MalformedMessage {
             /// Type of the message.
             msg_type: MessageType,
-            /// Who claims to have sent it.
+            /// The sender that the message names.
             from: NodeId,
-            /// What is wrong with it.
+            /// The defect in the message.
             reason: Malformed,
         } => "raft: malformed {msg_type} from {from:x}: {reason}";
         /// Bootstrapping needs at least one peer.
@@ -43,57 +44,61 @@ texts! {
 }
 
 texts! {
-    /// Why a proposal will not enter the log.
+    /// Why a proposal was dropped.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     #[non_exhaustive]
     pub enum DropReason {
-        /// No leader is known. Try again after an election.
+        /// No leader is known. Retry after an election.
         NoLeader => "no leader is known";
-        /// This node does not forward proposals ([`disable_proposal_forwarding`](crate::Config::disable_proposal_forwarding)).
-        /// Ask the leader.
+        /// This node does not forward proposals
+        /// ([`disable_proposal_forwarding`](crate::Config::disable_proposal_forwarding)). Send the
+        /// proposal to the leader.
         NotForwarding {
             /// The leader.
             lead: NodeId,
         } => "only the leader, {lead}, takes proposals";
-        /// Leadership is being handed over. Ask the next leader, or wait.
+        /// A leadership transfer is in progress. Wait, or send the proposal to the next leader.
         Transfer {
-            /// Who is to lead.
+            /// The target of the transfer.
             to: NodeId,
         } => "leadership is being handed over to {to}";
-        /// The leader is no member any more. Try again after an election.
+        /// The leader was removed from the cluster. Retry after an election.
         Removed => "the leader is no member any more";
-        /// Too much is proposed and not committed yet
-        /// ([`max_uncommitted_entries_size`](crate::Config::max_uncommitted_entries_size)). Wait.
+        /// The uncommitted entries have reached
+        /// [`max_uncommitted_entries_size`](crate::Config::max_uncommitted_entries_size). Retry
+        /// later.
         QuotaUsedUp => "too much is not committed yet";
     }
 }
 
 texts! {
-    /// What is wrong with a message.
+    /// The defect in a message that no correct node sends.
     #[derive(Clone, Debug, PartialEq, Eq)]
     #[non_exhaustive]
     pub enum Malformed {
-        /// It says to come from the node itself.
+        /// The message names this node as its sender.
         FromSelf => "the sender is this node";
-        /// It is for the leader, and this follower takes itself for that since a snapshot came from itself; etcd panics.
+        /// The message has to be forwarded to the leader, but this follower has recorded itself as
+        /// the leader because it received a snapshot from itself. etcd panics here.
         LeaderIsSelf => "this follower takes itself for the leader";
-        /// It asks for a vote in no term.
+        /// The message is a vote request without a term.
         NoTerm => "it has no term";
-        /// It asks for a pre-vote that a node which has entries of a snapshot and has seen no term yet
-        /// would have to refuse; etcd panics.
+        /// The message is a pre-vote request that this node has to reject, but the node is still in
+        /// term 0 and a rejection needs a term. This can happen to a node that started from a
+        /// snapshot. etcd panics here.
         NoTermToRefuseIn => "this node has no term to refuse it in";
-        /// A proposal or a read has another number of entries than it must have.
+        /// A proposal or a read request has the wrong number of entries.
         EntryCount(count: usize) => "it has {count} entries";
-        /// Entries are not consecutive, or their terms fall or exceed the sender's.
+        /// The entries are not consecutive, or their terms decrease or exceed the sender's term.
         InconsistentEntries => "its entries are not a piece of one log";
-        /// Its entries differ from entries that are committed here.
+        /// The entries conflict with entries that this node has committed.
         ConflictsWithCommitted {
             /// First index that differs.
             index: Index,
             /// Commit index of this node.
             committed: Index,
         } => "entry {index} conflict with committed entry [committed({committed})]";
-        /// It commits entries that this node does not have.
+        /// The message commits entries that this node does not have.
         CommitOutOfRange {
             /// Commit index in the message.
             commit: Index,
@@ -102,7 +107,7 @@ texts! {
         } =>
             "tocommit({commit}) is out of range [lastIndex({last_index})]. Was the raft log corrupted, \
              truncated, or lost?";
-        /// It acknowledges entries that are not committed or go back.
+        /// The message reports entries as applied that are not committed.
         AppliedOutOfRange {
             /// Index in the message.
             applied: Index,
@@ -112,18 +117,19 @@ texts! {
             committed: Index,
         } =>
             "applied({applied}) is out of range [prevApplied({prev_applied}), committed({committed})]";
-        /// Its snapshot's configuration cannot be built.
+        /// The configuration in the message's snapshot is invalid.
         InvalidConfState(error: ConfChangeError) => "unable to restore config: {error}";
-        /// It speaks of an index that no log reaches.
+        /// The message contains an index that no real log can reach.
         IndexTooLarge(index: Index) => "no log reaches index {index}";
-        /// It speaks of a term that no cluster reaches, and behind which there would not be another one.
+        /// The message has a term so large that no real cluster can reach it, and later terms could
+        /// overflow.
         TermTooLarge(term: Term) => "no cluster reaches term {term}";
     }
 }
 
 impl Error {
-    /// The words with which etcd's process ends where this is returned; `None` where it goes on too. Who has to behave as
-    /// etcd does ends the process with them.
+    /// Returns the message that etcd panics with in this situation, or `None` if etcd keeps
+    /// running. A caller that has to reproduce etcd's behaviour ends the process with this message.
     pub fn panic(&self) -> Option<String> {
         let Self::MalformedMessage {
             msg_type, reason, ..
@@ -157,40 +163,43 @@ impl From<StorageError> for Error {
 }
 
 texts! {
-    /// What a [`Storage`](crate::Storage) cannot do.
+    /// Why a [`Storage`](crate::Storage) operation failed.
     #[derive(Clone, Debug, PartialEq, Eq)]
     #[non_exhaustive]
     pub enum StorageError {
-        /// The entry was discarded; a snapshot stands for it (etcd `ErrCompacted`).
+        /// The entry was compacted into a snapshot (etcd `ErrCompacted`).
         Compacted => "requested index is unavailable due to compaction";
         /// The entry does not exist yet (etcd `ErrUnavailable`).
         Unavailable => "requested entry at index is unavailable";
         /// A newer snapshot is stored (etcd `ErrSnapOutOfDate`).
         SnapOutOfDate => "requested index is older than the existing snapshot";
-        /// Entries up to `index` cannot be discarded: no snapshot includes them all.
+        /// Entries up to `index` cannot be compacted, because the latest snapshot does not include
+        /// them all.
         NotInSnapshot {
-            /// Last index that was to be discarded.
+            /// The index passed to `compact`.
             index: Index,
             /// Index of the latest snapshot.
             snapshot: Index,
         } => "cannot discard entries up to {index}: the latest snapshot is at {snapshot}";
-        /// The snapshot is being made; ask again later (etcd `ErrSnapshotTemporarilyUnavailable`).
+        /// The snapshot is still being created; retry later (etcd
+        /// `ErrSnapshotTemporarilyUnavailable`).
         SnapshotTemporarilyUnavailable => "snapshot is temporarily unavailable";
-        /// The index lies past the end of the log.
+        /// The index is past the end of the log.
         OutOfBound {
-            /// What was asked for: `compact`, `snapshot` or `entries' hi`.
+            /// The failed operation: `compact`, `snapshot` or `entries' hi`.
             what: &'static str,
-            /// Index asked for.
+            /// The requested index.
             index: Index,
             /// Last index stored.
             last_index: Index,
         } => "{what} {index} is out of bound lastindex({last_index})";
-        /// The disk failed. `?` makes this of an [`io::Error`].
+        /// The disk failed. `?` converts an [`io::Error`] into this variant.
         ///
-        /// A node whose storage fails so while it must read it panics: it cannot know what it promised. Whether reading
-        /// failed or writing, [drop the node](crate::RawNode#when-the-disk-fails).
+        /// A node panics if it gets this error from a read that it depends on, because it cannot
+        /// know which entries it has acknowledged. After any failed read or write, [drop the
+        /// node](crate::RawNode#when-the-disk-fails).
         Io(kind: io::ErrorKind) => "the disk failed: {kind}";
-        /// Appending would leave a hole.
+        /// Appending would leave a gap in the log.
         MissingEntries {
             /// Last index stored.
             last_index: Index,
@@ -209,36 +218,36 @@ impl From<io::Error> for StorageError {
 }
 
 texts! {
-    /// Why a [`Config`](crate::Config), or the storage that comes with it, cannot start a node.
+    /// Why a node cannot start with a given [`Config`](crate::Config) and storage.
     #[derive(Clone, Debug, PartialEq, Eq)]
     #[non_exhaustive]
     pub enum ConfigError {
-        /// [`Config::id`](crate::Config::id) was not set, or to 0.
+        /// [`Config::id`](crate::Config::id) is unset or 0.
         NoneAsId => "cannot use none as id";
-        /// The id is that of a storage thread.
+        /// The id is reserved for a storage thread.
         LocalTargetAsId => "cannot use local target as id";
         /// The heartbeat interval is 0 ticks.
         HeartbeatTick => "heartbeat tick must be greater than 0";
         /// The election timeout does not exceed the heartbeat interval.
         ElectionTick => "election tick must be greater than heartbeat tick";
-        /// No append message may be in flight.
+        /// `max_inflight_msgs` is 0.
         MaxInflightMsgs => "max inflight messages must be greater than 0";
-        /// Fewer bytes may be in flight than one message may have.
+        /// `max_inflight_bytes` is smaller than `max_size_per_msg`.
         MaxInflightBytes => "max inflight bytes must be >= max message size";
-        /// Lease-based reads without `check_quorum`.
+        /// Lease-based reads are enabled without `check_quorum`.
         LeaseWithoutCheckQuorum =>
             "CheckQuorum must be enabled when ReadOnlyOption is ReadOnlyLeaseBased";
-        /// The storage begins with a configuration at index 0, which no snapshot and no entry holds. A node that joins later
-        /// would never learn of it and elect itself. New clusters begin with
-        /// [`MemoryStorage::for_founders`](crate::MemoryStorage::for_founders) or
-        /// [`RawNode::bootstrap`](crate::RawNode::bootstrap); a log that is replayed from its beginning begins without
-        /// a configuration.
+        /// The storage has a configuration at index 0, which no snapshot or entry records. A node
+        /// that joins later would never learn of it and would elect itself. Start a new cluster
+        /// with [`MemoryStorage::for_founders`](crate::MemoryStorage::for_founders) or
+        /// [`RawNode::bootstrap`](crate::RawNode::bootstrap). To replay a log from its beginning,
+        /// start without a configuration.
         FoundersOutsideLog =>
             "the configuration at index 0 is in no snapshot and no entry, from which others could learn it";
-        /// The stored configuration cannot be built.
+        /// The stored configuration is invalid.
         ConfState(error: ConfChangeError) => "unable to restore config: {error}";
-        /// The stored commit index lies behind the end of the log: stored entries are lost. The node must not start; see
-        /// [a lost disk](crate#what-the-application-owes).
+        /// The stored commit index is past the end of the log, so persisted entries were lost. The
+        /// node must not start; see [a lost disk](crate#application-responsibilities).
         CommitOutOfRange {
             /// Stored commit index.
             commit: Index,
@@ -246,7 +255,8 @@ texts! {
             last: Index,
         } =>
             "the commit index {commit} lies behind the last entry, {last}: was the log truncated or lost?";
-        /// The state machine ends before the first stored entry, so that some are missing between them, or behind the last.
+        /// The state machine's applied index is outside the log: either entries are missing between
+        /// it and the first stored entry, or it is past the last entry.
         AppliedOutOfRange {
             /// [`InitialState::applied`](crate::InitialState::applied).
             applied: Index,
@@ -270,27 +280,27 @@ impl From<StorageError> for ConfigError {
 }
 
 texts! {
-    /// Why a configuration change cannot be applied.
+    /// Why a membership change cannot be applied.
     #[derive(Clone, Debug, PartialEq, Eq)]
     #[non_exhaustive]
     pub enum ConfChangeError {
         /// A joint configuration must be left before another is entered.
         AlreadyJoint => "config is already joint";
-        /// There is nothing to be joint with.
+        /// A configuration without voters cannot become joint.
         ZeroVoterJoint => "can't make a zero-voter config joint";
         /// Only a joint configuration can be left.
         NotJoint => "can't leave a non-joint config";
-        /// A joint configuration takes no direct change.
+        /// A simple change cannot be applied to a joint configuration.
         SimpleInJoint => "can't apply simple config change in joint config";
         /// More than one voter would change at once.
         MoreThanOneVoter => "more than one voter changed without entering joint config";
         /// No voter would be left.
         RemovedAllVoters => "removed all voters";
-        /// The configuration and the progress of its members do not fit.
+        /// The configuration is inconsistent with the `Progress` of its members.
         Invariant {
-            /// Member that does not fit.
+            /// The member that violates the invariant.
             id: NodeId,
-            /// What was expected of it.
+            /// A description of the violation.
             problem: &'static str,
         } => "{id} {problem}";
         /// The result differs from the configuration that was to be restored.
@@ -301,13 +311,14 @@ texts! {
 impl std::error::Error for ConfChangeError {}
 
 texts! {
-    /// Why a text is not a list of configuration changes; the texts are Go's.
+    /// Why a string cannot be parsed as a list of membership changes. The error texts match those
+    /// of etcd and Go's `strconv`.
     #[derive(Clone, Debug, PartialEq, Eq)]
     #[non_exhaustive]
     pub enum ParseConfChangeError {
-        /// A token is shorter than a letter and a digit.
+        /// A token is too short to hold a letter and a digit.
         UnknownToken(token: String) => "unknown token {token}";
-        /// A token starts with a letter that is none of `v l r u`.
+        /// A token starts with a letter other than `v`, `l`, `r` or `u`.
         UnknownInput(token: String) => "unknown input: {token}";
         /// No number follows the letter.
         InvalidSyntax(digits: String) =>
@@ -320,12 +331,12 @@ texts! {
 
 impl std::error::Error for ParseConfChangeError {}
 
-/// A text that names no value; says which values there are.
+/// The error for a string that is not the name of any value of an option.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ParseOptionError {
-    /// The text.
+    /// The string that was given.
     pub found: String,
-    /// What it could have been.
+    /// The valid names.
     pub expected: &'static [&'static str],
 }
 

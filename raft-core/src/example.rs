@@ -1,9 +1,10 @@
-//! The service that `cargo run -p raft-core --example counter` runs. It is not part of the library.
+//! The source of the example service, `cargo run -p raft-core --example counter`. It is not part of
+//! the library.
 //!
-//! - [`server`]: a member, and the order in which it does things. Begin here.
-//! - [`disk`]: its log in a file.
-//! - [`writer`]: the same with a thread that writes the log.
-//! - [`story`]: what happens to the cluster, and the clients that ask again.
+//! - [`server`]: one member and its `Ready` loop. Start here.
+//! - [`disk`]: the member's log file.
+//! - [`writer`]: synchronous writes, and asynchronous writes on an append thread.
+//! - [`main`]: the scenario that the cluster runs through, and clients that retry.
 
 macro_rules! source {
     ($name:ident, $file:literal) => {

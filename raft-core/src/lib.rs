@@ -1,25 +1,26 @@
 // Ported from etcd-io/raft: translated to Rust and changed. See NOTICE.
 // Copyright 2015-2026 The etcd Authors. Licensed under the Apache License, Version 2.0; see LICENSE.
 
-//! Raft as etcd has it: a faithful port of [etcd-io/raft], without input and output.
+//! A faithful port of [etcd-io/raft], etcd's Raft library, that performs no I/O.
 //!
-//! A [`RawNode`] is one node. It has no clock, no thread, no network and no disk: the application
-//! calls [`tick`](RawNode::tick), hands it the messages of other nodes with
-//! [`step`](RawNode::step), and does what [`ready`](RawNode::ready) asks for. The same calls always
-//! have the same outcome, on every platform.
+//! A [`RawNode`] is one node. It has no clock, thread, network or disk. The application calls
+//! [`tick`](RawNode::tick), passes in messages from other nodes with [`step`](RawNode::step), and
+//! does the work that [`ready`](RawNode::ready) returns. The same calls always have the same
+//! outcome, on every platform.
 //!
-//! # Begin here
+//! # Getting started
 //!
 //! ```text
 //! cargo run -p raft-core --example counter
 //! ```
 //!
-//! runs a counter that three nodes replicate, each with a log in a file. It is a service to start from, and its source is
-//! [here](mod@example).
+//! This runs a counter replicated across three nodes, each with its own log file. Use [its
+//! source](mod@example) as the starting point for a service.
 //!
 //! # The Ready loop
 //!
-//! Three nodes that share a queue of messages. Store first, advance last; send and apply in any order between.
+//! In this example three nodes share a message queue. Persist first and advance last. In between,
+//! send and apply in any order.
 //!
 //! ```
 //! use raft_core::{Config, MemoryStorage, Message, MessageType, RawNode, SnapshotStatus};
@@ -27,14 +28,14 @@
 //!
 //! type Node = RawNode<MemoryStorage>;
 //!
-//! /// Does what a node wants done. After an error the node has to be dropped.
+//! /// Handles one `Ready`. After an error, the node must be dropped.
 //! fn handle_ready(
 //!     node: &mut Node,
 //!     network: &mut VecDeque<Message>,
 //!     text: &mut Vec<u8>,
 //! ) -> Result<(), Box<dyn std::error::Error>> {
 //!     let mut ready = node.ready();
-//!     // In a service all this is on the disk, and synced, before anything else happens.
+//!     // A real service writes and syncs all of this to disk before it continues.
 //!     let storage = node.storage_mut();
 //!     if let Some(snapshot) = ready.snapshot.take() {
 //!         *text = snapshot.data.as_slice().to_vec();
@@ -47,7 +48,7 @@
 //!     network.extend(ready.messages.drain(..));
 //!     for entry in &ready.committed_entries {
 //!         match entry.conf_change()? {
-//!             // Refused by all nodes alike if it does not fit. It calls for a new snapshot, too.
+//!             // All nodes reject an invalid change alike. Take a snapshot after a valid one.
 //!             Some(change) => drop(node.try_apply_conf_change(change)),
 //!             None => text.extend_from_slice(entry.data.as_slice()),
 //!         }
@@ -93,62 +94,76 @@
 //! # }
 //! ```
 //!
-//! # What the application owes
+//! # Application responsibilities
 //!
-//! Raft keeps its promises only if the application keeps these.
+//! Raft's guarantees hold only if the application follows these rules.
 //!
 //! **The disk**
 //!
-//! - **Store before you send.** Sync the entries, hard state and snapshot of a [`Ready`] before its messages leave.
-//!   Otherwise a crash takes back an entry that others count as stored, and committed data is lost.
-//! - **Keep term and vote.** A node that forgets its vote can vote twice, and a term gets two leaders. Write the hard state
-//!   after the entries or together with them: its commit index may refer to them.
-//! - **Drop the node when the disk fails**, and start a new one from the disk ([how](RawNode#when-the-disk-fails)).
-//!   Otherwise raft counts data as stored that is not.
-//! - **A lost disk is a lost node.** A node that lost synced data, or was restored from a backup, no longer knows what it
-//!   promised. Remove it and add a new one. Never reuse an id.
-//! - **Restart from one moment.** The state machine, its index and the configuration at that index belong together
-//!   ([`InitialState`]). With another configuration, two halves of a cluster can both commit.
+//! - **Persist before you send.** Sync the entries, hard state and snapshot of a [`Ready`] before
+//!   you send its messages. Otherwise a crash can lose an entry that other nodes count as
+//!   persisted, and with it committed data.
+//! - **Persist the term and vote.** A node that forgets its vote can vote twice, which allows two
+//!   leaders in one term. Write the hard state after the entries or together with them, because its
+//!   commit index may refer to them.
+//! - **Drop the node when the disk fails**, and start a new one from the disk
+//!   ([details](RawNode#when-the-disk-fails)). Otherwise the node counts data as persisted that is
+//!   not.
+//! - **Treat a lost disk as a lost node.** A node that lost synced data, or was restored from a
+//!   backup, has forgotten votes and entries that it acknowledged. Remove it and add a new node.
+//!   Never reuse an id.
+//! - **Restart from a consistent state.** The state machine, its applied index and the
+//!   configuration at that index belong together ([`InitialState`]). With a different
+//!   configuration, two halves of a cluster can both commit.
 //!
 //! **The state machine**
 //!
-//! - **Apply each committed entry once, in order.** A new leader's first entry has no data. A received snapshot replaces
-//!   the state; the entries before it never come.
-//! - **Apply alike on all nodes.** Use no clock and no randomness, or the nodes drift apart. Never fail because of what an
-//!   entry contains: it would fail again after every restart.
-//! - **Pass on every membership change** ([`try_apply_conf_change`](RawNode::try_apply_conf_change)) when you apply its
-//!   entry, before `advance`. A node that does not know the members elects leaders and commits without them.
-//! - **Take a snapshot before you [compact](MemoryStorage::compact)**, and sync it: nothing else holds the discarded
-//!   entries. Take another one after a membership change, because a new member cannot use an older one.
+//! - **Apply each committed entry once, in order.** A new leader's no-op entry has no data. A
+//!   received snapshot replaces the state, and the entries that it covers are never delivered.
+//! - **Apply deterministically.** Use no clock and no randomness, or the nodes diverge. Never fail
+//!   because of an entry's content, because the failure would repeat after every restart.
+//! - **Pass every membership change to the node**
+//!   ([`try_apply_conf_change`](RawNode::try_apply_conf_change)) when you apply its entry, before
+//!   `advance`. Otherwise the node elects leaders and commits with an outdated set of members.
+//! - **Take and sync a snapshot before you [compact](MemoryStorage::compact)**, because nothing
+//!   else holds the discarded entries. Take another snapshot after a membership change, because a
+//!   new member cannot use an older one.
 //!
 //! **The cluster**
 //!
-//! - **Found it once.** The founders start with the same voters ([`MemoryStorage::for_founders`]). Every later node starts
-//!   with an empty log, and the leader is asked to add it. Founding again makes a second cluster.
-//! - **Switch on [`pre_vote`](Config::pre_vote), [`check_quorum`](Config::check_quorum) and
-//!   [`step_down_on_removal`](Config::step_down_on_removal)**, which are off by default, as in etcd. Without them a node
-//!   that was cut off deposes a working leader when it returns, and a leader that was cut off or removed does not step down.
-//! - **Stop a removed node yourself.** It may never learn of its removal, and would campaign for ever.
-//! - **Add a node as a learner first.** Make it a voter when its [`matched`](Progress::matched) in the leader's
-//!   [`status`](RawNode::status) is close to the leader's. A voter that is far behind can hold up commits.
-//! - **Report every snapshot you send** ([`report_snapshot`](RawNode::report_snapshot)), even a lost one. Until then its
-//!   receiver gets nothing else. Any other message may be lost, duplicated or reordered.
-//! - **Tick all nodes at the same pace.** A leader that was paused still believes that it leads, and with lease-based reads
-//!   it returns old data.
+//! - **Bootstrap only once.** The initial members start with the same voters
+//!   ([`MemoryStorage::for_founders`]). Every later node starts with an empty log and is added
+//!   through the leader. Bootstrapping again creates a second cluster.
+//! - **Enable [`pre_vote`](Config::pre_vote), [`check_quorum`](Config::check_quorum) and
+//!   [`step_down_on_removal`](Config::step_down_on_removal)**, which are off by default, as in
+//!   etcd. Without them, a partitioned node disrupts a healthy leader when it rejoins, and a
+//!   partitioned or removed leader does not step down.
+//! - **Stop a removed node yourself.** It might never learn of its removal and would campaign
+//!   forever.
+//! - **Add a node as a learner first.** Promote it when its [`matched`](Progress::matched) index in
+//!   the leader's [`status`](RawNode::status) is close to the leader's own. A voter that is far
+//!   behind can delay commits.
+//! - **Report the outcome of every snapshot you send**
+//!   ([`report_snapshot`](RawNode::report_snapshot)), even if it was lost. Until then, the leader
+//!   sends that follower no entries. Any other message may be lost, duplicated or reordered.
+//! - **Tick all nodes at the same rate.** A leader that was paused still believes it is the leader,
+//!   and with lease-based reads it returns stale data.
 //!
 //! **The clients**
 //!
-//! - **Retry.** Proposals, membership changes and reads can get lost silently, even after `Ok`.
-//! - **Make retries harmless.** A request that is sent twice can be in the log twice. Each client numbers its requests and
-//!   waits for one before it sends the next. The state machine, and so its snapshot, remembers each client's last number.
-//! - **Read through [`read_index`](RawNode::read_index)**, with a new context each time. A leader that was replaced may not
-//!   know it, and its state machine returns old data.
+//! - **Retry.** Proposals, membership changes and reads can be lost silently, even after `Ok`.
+//! - **Make retries idempotent.** A request that is sent twice can be in the log twice. Have each
+//!   client number its requests and wait for one before it sends the next. Record each client's
+//!   last number in the state machine, and so in its snapshots.
+//! - **Read through [`read_index`](RawNode::read_index)**, with a new context each time. A deposed
+//!   leader might not know that it was replaced, and its state machine returns stale data.
 //!
 //! # Asynchronous storage writes
 //!
-//! With [`Config::async_storage_writes`] a node does not wait for the disk before its next [`Ready`]. What is to be stored
-//! and applied comes as messages to two threads, and there is no `advance`. Each thread does its messages in order, and
-//! delivers the responses of a message when it is done; a thread may also be the application itself:
+//! With [`Config::async_storage_writes`], a node does not wait for the disk before it produces the
+//! next [`Ready`]. It sends the work as messages to an append thread and an apply thread, and
+//! `advance` is not called. Each thread processes its messages in order and delivers a message's
+//! responses after processing it. The application can also do a thread's work inline:
 //!
 //! ```
 //! use raft_core::{Entry, LOCAL_APPEND_THREAD, LOCAL_APPLY_THREAD, MemoryStorage, Message, RawNode};
@@ -163,11 +178,11 @@
 //!             LOCAL_APPEND_THREAD => {
 //!                 let storage = node.storage_mut();
 //!                 if let Some(snapshot) = message.snapshot.take() {
-//!                     // And load it, after everything that was handed out before is applied.
+//!                     // Also load it, once all earlier committed entries are applied.
 //!                     storage.apply_snapshot(*snapshot)?;
 //!                 }
 //!                 storage.append(&message.entries)?;
-//!                 // Most messages change no hard state: the stored one stays.
+//!                 // Most messages have no hard state, and the stored one stays valid.
 //!                 if let Some(hard_state) = message.hard_state() {
 //!                     storage.set_hard_state(hard_state);
 //!                 }
@@ -180,7 +195,7 @@
 //!         }
 //!         for response in message.responses {
 //!             match response.to == node.raft().id() {
-//!                 // Refused when the node was removed meanwhile, which is no failure.
+//!                 // This fails if the node was removed meanwhile, which is harmless.
 //!                 true => drop(node.step(response)),
 //!                 false => to_send.push(response),
 //!             }
@@ -190,37 +205,45 @@
 //! }
 //! ```
 //!
-//! A thread whose write failed answers nothing from then on. The [example](mod@example) has a thread of its own for the
-//! disk.
+//! After a failed write, a thread must not deliver any more responses. The [example](mod@example)
+//! uses a real append thread.
 //!
-//! An apply thread may be behind when a snapshot arrives. Queue the snapshot for it, too, or it applies old entries to the
-//! new state. [Skip](RawNode::try_apply_conf_change) membership changes that the snapshot includes.
+//! The apply thread may be behind when a snapshot arrives. Queue the snapshot for that thread too,
+//! or it will apply old entries to the new state. [Skip](RawNode::try_apply_conf_change) membership
+//! changes that the snapshot already includes.
 //!
-//! # On the wire and on the disk
+//! # Encoding
 //!
-//! [`Message`], [`Entry`], [`HardState`], [`Snapshot`] and configuration changes have `encode` and `decode`: etcd's
-//! protobuf, byte for byte. The feature `serde` derives `Serialize` and `Deserialize` for them and for what is shown.
+//! [`Message`], [`Entry`], [`HardState`], [`Snapshot`] and membership changes have `encode` and
+//! `decode` methods that match etcd's protobuf byte for byte. The `serde` feature implements
+//! `Serialize` and `Deserialize` for these types and for the status types.
 //!
-//! # What it says
+//! # Logging
 //!
-//! [`take_events`](RawNode::take_events) returns what etcd would have logged, as values whose text is etcd's line; with
-//! [`Config::record_events`] all of it, however seldom it is called. The functions in [`describe`] print messages and states as etcd's tools do.
+//! [`take_events`](RawNode::take_events) returns the messages that etcd would have logged, as
+//! values that display as etcd's log lines. With [`Config::record_events`], no event is dropped
+//! however rarely you call it. The functions in [`describe`] format messages and states as etcd's
+//! tools do.
 //!
-//! # What it trusts
+//! # Trust model
 //!
-//! The application. Not the network: a message that no correct node could have sent is refused with an [`Error`], where
-//! etcd panics. What is on this node's disk only its own storage threads can say, in the answers that the node gave them. But whoever
-//! can send messages can lie about votes, so let only members connect.
+//! A node trusts the application but not the network. It returns an [`Error`] for a message that no
+//! correct node could have sent, where etcd would panic. It accepts a claim about its own disk only
+//! from its storage threads, and only in a response that it created itself. However, anyone who can
+//! send messages can forge votes, so allow only members to connect.
 //!
-//! # Between versions
+//! # Compatibility
 //!
-//! - The behaviour is that of etcd-io/raft at the commit that the README names. A later one is a new minor version.
-//! - What `encode` wrote stays readable. What `serde` wrote is for programs of the same version.
-//! - What compiles goes on compiling and doing the same. What is to go is deprecated in a release before, and `CHANGELOG.md` says what to
-//!   use instead. Errors and events get new variants, and [`Config`], [`InitialState`] and [`Message`] new fields, in any version:
+//! - The behaviour matches etcd-io/raft at the commit named in the README. Moving to a later commit
+//!   is a new minor version.
+//! - Data written by `encode` stays readable. Data written with `serde` is only for programs that
+//!   use the same version.
+//! - Code that compiles keeps compiling and behaving the same. An item is deprecated at least one
+//!   release before it is removed, and `CHANGELOG.md` names its replacement. Any version may add
+//!   variants to errors and events, and fields to [`Config`], [`InitialState`] and [`Message`], so
 //!   write `..Config::default()`.
-//! - What [`RawNode::raft`] shows is for looking, and may change in any version.
-//! - Rust 1.85 builds it. A later one is a new minor version.
+//! - The state that [`RawNode::raft`] exposes is for inspection and may change in any version.
+//! - The minimum supported Rust version is 1.85. Raising it is a new minor version.
 //!
 //! Terms such as Progress, Ready or Inflights are etcd's; "paper" is Ongaro and Ousterhout, *In
 //! Search of an Understandable Consensus Algorithm (Extended Version)*, 2014, and "thesis"

@@ -1,5 +1,4 @@
-//! The whole log: what storage has, what it does not have yet, and how far it is committed and
-//! applied.
+//! The Raft log: persisted and unstable entries, and the committed and applied indexes.
 
 use crate::errors::{Malformed, StorageError};
 use crate::event::{EventLog, LogSummary, RaftEvent};
@@ -17,21 +16,24 @@ mod span;
 pub struct RaftLog<S> {
     pub(crate) storage: S,
     pub(crate) unstable: Unstable,
-    /// Highest index known to be on a quorum.
+    /// Highest index known to be persisted on a quorum.
     pub(crate) committed: Index,
-    /// Highest index handed out for applying. Invariant: `applied <= applying <= committed`.
+    /// Highest index given to the application to apply. Invariant:
+    /// `applied <= applying <= committed`.
     pub(crate) applying: Index,
     /// Highest index that the application reported as applied.
     pub(crate) applied: Index,
-    /// Encoded bytes that may be handed out for applying and not yet reported.
+    /// Limit for `applying_size` (etcd `maxApplyingEntsSize`).
     pub(crate) max_applying_size: u64,
+    /// Encoded size of the entries that are being applied but not yet reported as applied.
     applying_size: u64,
-    /// Whether nothing is handed out until more is reported as applied.
+    /// Whether committed entries are withheld until the application reports more as applied.
     applying_paused: bool,
 }
 
 impl<S: Storage> RaftLog<S> {
-    /// The log as storage has it; everything that storage discarded counts as applied.
+    /// Creates a log on top of `storage`. Compacted entries count as committed and applied (etcd
+    /// `newLogWithSize`).
     pub(crate) fn new(storage: S, max_applying_size: u64) -> Result<Self, StorageError> {
         let before = storage.first_index()? - 1;
         let last = storage.last_index()?;
@@ -47,40 +49,41 @@ impl<S: Storage> RaftLog<S> {
         })
     }
 
-    /// Highest index known to be on a quorum.
+    /// Returns the highest index known to be persisted on a quorum.
     pub fn committed(&self) -> Index {
         self.committed
     }
 
-    /// Highest index handed out for applying.
+    /// Returns the highest index given to the application to apply.
     pub fn applying(&self) -> Index {
         self.applying
     }
 
-    /// Highest index that the application reported as applied.
+    /// Returns the highest index that the application reported as applied.
     pub fn applied(&self) -> Index {
         self.applied
     }
 
-    /// The part that storage does not have for sure.
+    /// Returns the part of the log that is not known to be persisted.
     pub fn unstable(&self) -> &Unstable {
         &self.unstable
     }
 
-    /// The stable part.
+    /// Returns the storage, which holds the persisted part of the log.
     pub fn storage(&self) -> &S {
         &self.storage
     }
 
-    /// Index after the snapshot at which the log begins.
+    /// Returns the index of the first entry that is not compacted (etcd `firstIndex`).
     pub fn first_index(&self) -> Index {
         self.unstable
             .maybe_first_index()
             .unwrap_or_else(|| read(self.storage.first_index()))
     }
 
-    /// Index of the last entry, of the snapshot when there is none, 0 for the empty log. Storage answers when nothing is
-    /// unstable: with asynchronous writes it may end elsewhere than where the unstable part began.
+    /// Returns the index of the last entry, the snapshot's index if there are no entries, or 0 for
+    /// an empty log (etcd `lastIndex`). If nothing is unstable, this asks the storage, because with
+    /// asynchronous writes the storage might not end at `unstable.offset - 1`.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn last_index(&self) -> Index {
         match self.unstable.maybe_last_index() {
@@ -89,7 +92,7 @@ impl<S: Storage> RaftLog<S> {
         }
     }
 
-    /// The entry at `index`, if it is the last one and storage does not have it for sure.
+    /// Returns the last unstable entry if its index is `index`.
     pub(crate) fn last_unstable(&self, index: Index) -> Option<&Entry> {
         self.unstable
             .entries
@@ -97,7 +100,7 @@ impl<S: Storage> RaftLog<S> {
             .filter(|entry| entry.index == index)
     }
 
-    /// Term and index of the last entry.
+    /// Returns the term and index of the last entry (etcd `lastEntryID`).
     pub fn last_entry_id(&self) -> EntryId {
         let index = self.last_index();
         let term = self.known_term(index);
@@ -107,7 +110,8 @@ impl<S: Storage> RaftLog<S> {
         }
     }
 
-    /// Term of the entry at `index`; known from the entry before the first one up to the last.
+    /// Returns the term of the entry at `index`, which must be in
+    /// `first_index() - 1..=last_index()` (etcd `term`).
     pub fn term(&self, index: Index) -> Result<Term, StorageError> {
         if let Some(term) = self.known_term(index) {
             return Ok(term);
@@ -121,7 +125,8 @@ impl<S: Storage> RaftLog<S> {
         self.storage.term(index)
     }
 
-    /// The same where the reason does not matter.
+    /// Returns the term of the entry at `index`, or `None` if it is compacted or does not exist.
+    /// This is a cheaper [`term`](Self::term) for callers that do not need the reason.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(crate) fn known_term(&self, index: Index) -> Option<Term> {
         let unstable = &self.unstable;
@@ -130,30 +135,32 @@ impl<S: Storage> RaftLog<S> {
             return unstable.entries.get(at).map(|entry| entry.term);
         }
         match &unstable.snapshot {
-            // Nothing lies behind it, and storage's entries before it count no more.
+            // No entry follows the snapshot, and it supersedes the entries in storage.
             Some(snapshot) => (snapshot.metadata.index == index).then_some(snapshot.metadata.term),
             None => known(self.storage.term(index)),
         }
     }
 
-    /// The same, 0 when the term is not known (etcd `zeroTermOnOutOfBounds`).
+    /// Returns the term of the entry at `index`, or 0 if it is unknown (etcd
+    /// `zeroTermOnOutOfBounds`).
     pub(crate) fn term_or_zero(&self, index: Index) -> Term {
         self.known_term(index).unwrap_or(0)
     }
 
+    /// Returns whether the log has an entry with this index and term (etcd `matchTerm`).
     pub(crate) fn match_term(&self, id: EntryId) -> bool {
         self.known_term(id.index) == Some(id.term)
     }
 
-    /// Whether a log that ends with `id` has everything this one could have committed (paper,
-    /// section 5.4.1).
+    /// Returns whether a log that ends with `id` is at least as up to date as this one (paper,
+    /// section 5.4.1; etcd `isUpToDate`).
     pub fn is_up_to_date(&self, id: EntryId) -> bool {
         id >= self.last_entry_id()
     }
 
-    /// Takes entries of a leader that follow `prev`, if they connect to this log, and commits what
-    /// they cover. Returns the last index known to be the same in both logs, `None` if they do not
-    /// connect.
+    /// Appends a leader's entries if this log contains the previous entry `prev`, and advances the
+    /// commit index as far as the entries reach (etcd `maybeAppend`). Returns the last index known
+    /// to match the leader's log, or `None` if this log does not contain `prev`.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(crate) fn maybe_append(
         &mut self,
@@ -170,9 +177,9 @@ impl<S: Storage> RaftLog<S> {
         }
         let last_new = prev.index + entries.len() as u64;
         if entries.is_empty() {
-            // Only the commit index is new.
+            // There is nothing to append; only the commit index may advance.
         } else if prev.index == self.last_index() {
-            // The common case: they go on where the log ends.
+            // The common case: the entries continue the log at its end.
             self.append(entries, 0, events);
         } else {
             self.append_what_differs(prev.index, entries, rules, events)?;
@@ -181,14 +188,15 @@ impl<S: Storage> RaftLog<S> {
             true => last_new,
             false => self.last_index(),
         };
-        // The log reaches to there: it was just made to, or compared.
+        // `limit` is within the log, because the entries up to it were just appended or matched.
         let commit = committed.min(limit);
         debug_assert!(commit <= self.last_index());
         self.committed = self.committed.max(commit);
         Ok(Some(last_new))
     }
 
-    /// Adds those of the entries after `prev` that this log does not have.
+    /// Appends the entries that follow index `prev`, starting at the first one that this log lacks.
+    /// Fails if that would overwrite a committed entry.
     #[inline(never)]
     fn append_what_differs(
         &mut self,
@@ -215,7 +223,8 @@ impl<S: Storage> RaftLog<S> {
         Ok(())
     }
 
-    /// The last of the entries, as if this log had another one in its place, unless it is committed.
+    /// Reports the last of `entries` as a conflict although it matches, unless it is committed, and
+    /// returns its index. Used only when [`Rule::TruncateOnlyOnConflict`] is disabled.
     fn take_for_conflict(&self, entries: &[Entry], events: &mut EventLog) -> Option<Index> {
         let last = entries.last().filter(|last| last.index > self.committed)?;
         events.push(RaftEvent::FoundConflict {
@@ -226,7 +235,8 @@ impl<S: Storage> RaftLog<S> {
         Some(last.index)
     }
 
-    /// Adds the entries from the `skip`th on, which are moved out. Never touches committed ones.
+    /// Moves `entries` into the log, except for the first `skip` (etcd `append`). Panics if that
+    /// would overwrite a committed entry.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(crate) fn append(&mut self, entries: &mut Entries, skip: usize, events: &mut EventLog) {
         match (skip, entries.take_one()) {
@@ -252,6 +262,7 @@ impl<S: Storage> RaftLog<S> {
             .truncate_and_append(from, entries, skip, events);
     }
 
+    /// Panics if the entry at `from` is committed.
     fn check_uncommitted(&self, from: Index) {
         assert!(
             from > self.committed,
@@ -261,8 +272,8 @@ impl<S: Storage> RaftLog<S> {
         );
     }
 
-    /// Index of the first entry that this log does not have, whether it has another in its place or
-    /// none (etcd `findConflict`).
+    /// Returns the index of the first of `entries` that is missing from this log or has a different
+    /// term in it (etcd `findConflict`).
     fn find_conflict(&self, entries: &[Entry], events: &mut EventLog) -> Option<Index> {
         let entry = entries.iter().find(|entry| !self.match_term(entry.id()))?;
         if entry.index <= self.last_index() {
@@ -275,9 +286,11 @@ impl<S: Storage> RaftLog<S> {
         Some(entry.index)
     }
 
-    /// Highest index up to `index` at which this log may match another one that has `term` there:
-    /// terms never fall, so everything of a later term is out. In a log of terms 1 1 1 4 4 4 4 that is index 3 for index 7 and
-    /// term 2. An unknown term ends the search and is returned as 0 (etcd `findConflictByTerm`).
+    /// Returns the last entry at or before `index` that could match another log whose entry at
+    /// `index` has `term` (etcd `findConflictByTerm`). Terms never decrease along a log, so entries
+    /// with a higher term cannot match. For example, in a log with terms 1 1 1 4 4 4 4, index 7 and
+    /// term 2 give index 3. The search stops at an entry whose term is unknown and returns it with
+    /// term 0.
     pub fn find_conflict_by_term(&self, index: Index, term: Term) -> EntryId {
         let mut index = index;
         while index > 0 {
@@ -290,7 +303,8 @@ impl<S: Storage> RaftLog<S> {
         EntryId::default()
     }
 
-    /// Moves the commit index forward, never back.
+    /// Advances the commit index to `commit`; a lower value is ignored (etcd `commitTo`). Fails if
+    /// `commit` is past the end of the log.
     pub(crate) fn commit_to(&mut self, commit: Index) -> Result<(), Malformed> {
         if commit > self.committed {
             let last_index = self.last_index();
@@ -302,8 +316,9 @@ impl<S: Storage> RaftLog<S> {
         Ok(())
     }
 
-    /// Commits up to `at` if the entry there is of its term: a leader counts replicas for entries
-    /// of its own term only (paper, section 5.4.2).
+    /// Advances the commit index to `at.index` if the entry there has term `at.term`, and returns
+    /// whether it advanced (etcd `maybeCommit`). The term check exists because a leader counts
+    /// replicas only for entries of its own term (paper, section 5.4.2).
     pub(crate) fn maybe_commit(&mut self, at: EntryId) -> bool {
         if at.index <= self.committed || at.term == 0 || !self.match_term(at) {
             return false;
@@ -312,8 +327,8 @@ impl<S: Storage> RaftLog<S> {
         true
     }
 
-    /// Begins anew after a snapshot. Its index is committed at once and applied when the
-    /// application says so.
+    /// Replaces the log with a snapshot (etcd `restore`). The snapshot's index is committed at
+    /// once, and counts as applied when the application reports it.
     pub(crate) fn restore(&mut self, snapshot: Snapshot, events: &mut EventLog) {
         events.push(RaftEvent::StartsRestore {
             log: self.summary(),
@@ -325,7 +340,7 @@ impl<S: Storage> RaftLog<S> {
         self.unstable.restore(snapshot);
     }
 
-    /// The latest snapshot, received or made here.
+    /// Returns the latest snapshot: the unstable one if there is one, otherwise the storage's.
     pub(crate) fn snapshot(&self) -> Result<Snapshot, StorageError> {
         match &self.unstable.snapshot {
             Some(snapshot) => Ok((**snapshot).clone()),
@@ -333,8 +348,9 @@ impl<S: Storage> RaftLog<S> {
         }
     }
 
-    /// Whether a configuration change is committed and not applied. Reads the log in pages. Of entries
-    /// that were compacted before they were applied nothing is known: there may be one (etcd panics).
+    /// Returns whether a membership change is committed but not applied, scanning the log in pages
+    /// (etcd `hasUnappliedConfChanges`). Also returns true if unapplied entries were compacted,
+    /// because they might include a change. etcd panics in that case.
     pub(crate) fn has_unapplied_conf_changes(&self) -> bool {
         let (mut lo, hi) = (self.applied + 1, self.committed + 1);
         while lo < hi {
@@ -354,7 +370,7 @@ impl<S: Storage> RaftLog<S> {
         false
     }
 
-    /// The cursors, as they are printed.
+    /// Returns the indexes that log lines show.
     pub fn summary(&self) -> LogSummary {
         LogSummary {
             committed: self.committed,
@@ -367,8 +383,9 @@ impl<S: Storage> RaftLog<S> {
     }
 }
 
-/// What storage has, `None` for what is not there. A disk that cannot be read says nothing about what is there: a follower
-/// that took it for an absence would cut off entries that it has acknowledged.
+/// Converts a storage result to `None` if the data is compacted or unavailable, but panics on an
+/// I/O error. A follower that mistook a failed read for a missing entry would truncate entries that
+/// it has acknowledged.
 pub(crate) fn known<T>(result: Result<T, StorageError>) -> Option<T> {
     match result {
         Err(StorageError::Io(_)) => Some(read(result)),
@@ -376,7 +393,8 @@ pub(crate) fn known<T>(result: Result<T, StorageError>) -> Option<T> {
     }
 }
 
-/// Reads that fail only with the disk: the log has checked that what it asks for exists.
+/// Unwraps a storage read whose range the log has already checked. Panics on an I/O error or if the
+/// storage is inconsistent.
 fn read<T>(result: Result<T, StorageError>) -> T {
     result.unwrap_or_else(|error| match error {
         StorageError::Io(_) => panic!("storage cannot be read: {error}"),

@@ -1,18 +1,19 @@
-//! The only randomness: a small generator that each node owns and that repeats from its seed.
+//! The crate's only source of randomness: a small seeded generator that each node owns.
 
-/// SplitMix64 (Steele, Lea and Flood, 2014). The same on every platform.
+/// A SplitMix64 generator (Steele, Lea and Flood, 2014). It produces the same numbers on every
+/// platform.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Prng(u64);
 
 impl Prng {
-    /// A generator for one node: different ids draw different numbers from one seed.
+    /// Creates the generator for one node. Different ids produce different sequences from one seed.
     pub fn new(seed: u64, id: u64) -> Self {
         let mut mixer = Self(id);
         let stream = mixer.next_u64();
         Self(seed ^ stream)
     }
 
-    /// A number in `0..bound`. The bound must not be 0.
+    /// Returns a random number in `0..bound`. Panics if `bound` is 0.
     pub fn below(&mut self, bound: u64) -> u64 {
         assert!(bound > 0, "no number is below 0");
         ((u128::from(self.next_u64()) * u128::from(bound)) >> 64) as u64

@@ -1,4 +1,4 @@
-//! Decisions by majority, over one set of voters or over two at once.
+//! Quorum calculations for simple and joint configurations (etcd's `quorum` package).
 
 use crate::types::{Index, NodeId};
 use std::collections::BTreeMap;
@@ -11,15 +11,15 @@ pub use joint::JointConfig;
 pub use majority::MajorityConfig;
 pub(crate) use majority::majority_index;
 
-/// State of a vote.
+/// The outcome of a vote so far.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum VoteResult {
-    /// Missing votes still decide.
+    /// The outcome depends on votes that have not arrived yet.
     VotePending,
     /// A quorum can no longer be reached.
     VoteLost,
-    /// A quorum said yes.
+    /// A quorum granted its votes.
     VoteWon,
 }
 
@@ -29,9 +29,9 @@ impl fmt::Display for VoteResult {
     }
 }
 
-/// Looks up how far a voter has acknowledged (etcd `AckedIndexer`).
+/// Looks up the highest index that each voter has acknowledged (etcd `AckedIndexer`).
 pub trait AckedIndexer {
-    /// Highest index that the voter acknowledged; `None` when it said nothing.
+    /// Returns the highest index that `voter` acknowledged, or `None` if it is unknown.
     fn acked_index(&self, voter: NodeId) -> Option<Index>;
 }
 

@@ -1,5 +1,5 @@
-//! The state machine of one node: what it holds, its timers and terms, and how it changes roles.
-//! How it takes messages, and what each role does with them, is in the modules below.
+//! The Raft state machine of one node: its fields, timers and role changes. The submodules handle
+//! messages.
 
 use crate::confchange;
 use crate::config::{Config, ProbeStrategy};
@@ -32,7 +32,7 @@ mod transfer;
 use step::Refusal;
 pub(crate) use stored::Stored;
 
-/// A node without its surroundings (etcd `raft`). [`RawNode`](crate::RawNode) drives it.
+/// The Raft state machine of one node (etcd `raft`). [`RawNode`](crate::RawNode) drives it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Raft<S> {
     pub(crate) id: NodeId,
@@ -40,31 +40,34 @@ pub struct Raft<S> {
     pub(crate) term: Term,
     /// Candidate voted for in `term`.
     pub(crate) vote: NodeId,
-    /// Reads that may be served, for the next Ready.
+    /// Confirmed reads to include in the next `Ready`.
     pub(crate) read_states: Vec<ReadState>,
     pub(crate) log: RaftLog<S>,
     max_msg_size: u64,
     max_uncommitted_size: u64,
+    /// The configuration, the `Progress` of each member, and the votes of the current election.
     pub(crate) trk: ProgressTracker,
     pub(crate) state: StateType,
     /// Whether this node is a learner of the active configuration.
     is_learner: bool,
-    /// Messages to other nodes that need not wait for anything.
+    /// Messages to other nodes that can be sent without waiting for a write.
     pub(crate) msgs: Vec<Message>,
-    /// Messages that must wait until everything unstable is stable: votes and acknowledgements,
-    /// to others and to this node itself.
+    /// Vote responses and `MsgAppResp` messages, including those to this node itself. They must not
+    /// be delivered until all unstable state is persisted.
     pub(crate) msgs_after_append: Vec<Message>,
+    /// The known leader, or [`NONE`].
     pub(crate) lead: NodeId,
-    /// Target of a leadership transfer under way.
+    /// Target of the leadership transfer in progress, or [`NONE`].
     pub(crate) lead_transferee: NodeId,
-    /// Highest index at which an unapplied configuration change may be; only above it another is
-    /// accepted.
+    /// Highest index at which an unapplied membership change might be. The leader accepts another
+    /// change only after this index is applied.
     pending_conf_index: Index,
     disable_conf_change_validation: bool,
-    /// Data in the uncommitted part of a leader's log, at most an underestimate.
+    /// Payload size of the uncommitted entries in a leader's log. It may be an underestimate.
     uncommitted_size: u64,
     read_only: ReadOnly,
-    /// Ticks since a leader was heard of; on a leader, since the last quorum check.
+    /// Ticks since the node last heard from a leader; on a leader, ticks since the last
+    /// CheckQuorum.
     election_elapsed: u64,
     /// Ticks since a leader's last heartbeat.
     heartbeat_elapsed: u64,
@@ -72,7 +75,8 @@ pub struct Raft<S> {
     pre_vote: bool,
     heartbeat_timeout: u64,
     election_timeout: u64,
-    /// Drawn from `election_timeout..2 * election_timeout` at every reset.
+    /// The actual election timeout, drawn from `election_timeout..2 * election_timeout` at every
+    /// reset.
     randomized_election_timeout: u64,
     disable_proposal_forwarding: bool,
     step_down_on_removal: bool,
@@ -85,7 +89,7 @@ pub struct Raft<S> {
 }
 
 impl<S: Storage> Raft<S> {
-    /// A follower with the state that storage has (etcd `newRaft`).
+    /// Creates a follower from the persisted state (etcd `newRaft`).
     pub(crate) fn new(
         config: &Config,
         storage: S,
@@ -150,7 +154,7 @@ impl<S: Storage> Raft<S> {
         Ok(raft)
     }
 
-    /// Remembers what the node promised (etcd `loadState`).
+    /// Restores the term, vote and commit index from the persisted hard state (etcd `loadState`).
     fn load_state(&mut self, state: HardState) -> Result<(), ConfigError> {
         let (commit, last) = (state.commit, self.log.last_index());
         if commit > last {
@@ -162,8 +166,9 @@ impl<S: Storage> Raft<S> {
         Ok(())
     }
 
-    /// Goes on behind the last entry that the state machine has. It is committed, even where the disk lost the commit
-    /// index, which needs no sync (etcd panics then).
+    /// Restores the applied index. An applied entry is committed, so this also raises the commit
+    /// index if necessary: the commit index is not synced and can be lost in a crash. etcd panics
+    /// in that case.
     fn load_applied(&mut self, applied: Index) -> Result<(), ConfigError> {
         let (first, last) = (self.log.applied, self.log.last_index());
         if !(first..=last).contains(&applied) {
@@ -193,8 +198,9 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// Queues a message. Votes and acknowledgements, refusals included, wait until what they rest
-    /// on is stable; everything else goes out with the next Ready (etcd `send`).
+    /// Fills in the sender and term of a message and queues it (etcd `send`). Vote responses and
+    /// `MsgAppResp`, including rejections, wait until the unstable state is persisted. All other
+    /// messages go out with the next `Ready`.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(crate) fn send(&mut self, mut m: Message) {
         use MessageType::{MsgAppResp, MsgPreVoteResp, MsgProp, MsgReadIndex, MsgVoteResp};
@@ -221,7 +227,7 @@ impl<S: Storage> Raft<S> {
         queue.push(m);
     }
 
-    /// Sends a message on to the leader, with the sender that it has.
+    /// Forwards a message to the leader, keeping its original sender.
     fn forward_to_leader(&mut self, m: &mut Message) -> Result<(), Malformed> {
         if self.lead == self.id {
             return Err(Malformed::LeaderIsSelf);
@@ -234,8 +240,8 @@ impl<S: Storage> Raft<S> {
         Ok(())
     }
 
-    /// Starts a term, or the same one again, with nothing known about the others
-    /// (etcd `reset`).
+    /// Moves to `term` and resets the leader, timers, votes, `Progress` and pending reads (etcd
+    /// `reset`). The node's own vote is cleared only if the term changes.
     fn reset(&mut self, term: Term) {
         if self.term != term {
             self.term = term;
@@ -254,6 +260,7 @@ impl<S: Storage> Raft<S> {
         self.read_only = ReadOnly::new(self.read_only.option);
     }
 
+    /// Resets every member's `Progress` so that probing starts at the end of the log.
     fn reset_progress(&mut self) {
         let last = self.log.last_index();
         let window = Inflights::new(self.trk.max_inflight, self.trk.max_inflight_bytes);
@@ -268,7 +275,8 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// Follows `lead`, or waits for a leader (etcd `becomeFollower`).
+    /// Becomes a follower of `lead` in `term`. `lead` is [`NONE`] if no leader is known (etcd
+    /// `becomeFollower`).
     pub(crate) fn become_follower(&mut self, term: Term, lead: NodeId) {
         self.reset(term);
         self.lead = lead;
@@ -279,7 +287,8 @@ impl<S: Storage> Raft<S> {
         });
     }
 
-    /// Starts a new term and votes for itself (paper, section 5.2).
+    /// Becomes a candidate: increments the term and votes for itself (paper, section 5.2; etcd
+    /// `becomeCandidate`).
     pub(crate) fn become_candidate(&mut self) {
         assert!(
             self.state != StateType::Leader,
@@ -294,7 +303,8 @@ impl<S: Storage> Raft<S> {
         });
     }
 
-    /// Asks around without changing term, vote or timers (thesis, section 9.6).
+    /// Becomes a pre-candidate without changing the term, vote or timers (thesis, section 9.6; etcd
+    /// `becomePreCandidate`).
     pub(crate) fn become_pre_candidate(&mut self) {
         assert!(
             self.state != StateType::Leader,
@@ -309,8 +319,8 @@ impl<S: Storage> Raft<S> {
         });
     }
 
-    /// Leads, and appends an empty entry of its term, by which earlier ones can be committed
-    /// (paper, sections 5.4.2 and 8).
+    /// Becomes the leader and appends a no-op entry. Committing that entry also commits the entries
+    /// of earlier terms (paper, sections 5.4.2 and 8; etcd `becomeLeader`).
     pub(crate) fn become_leader(&mut self) {
         assert!(
             self.state != StateType::Follower,
@@ -323,8 +333,8 @@ impl<S: Storage> Raft<S> {
             progress.become_replicate();
             progress.recent_active = true;
         }
-        // There may be a change in the tail of the log; waiting for all of it is cheaper than
-        // reading it.
+        // The tail of the log might contain a membership change. Waiting until the whole log is
+        // applied is cheaper than scanning it.
         self.pending_conf_index = self.log.last_index();
         let accepted = self.append_entries(&mut Entry::default().into());
         assert!(accepted, "the empty entry has no size and is never dropped");
@@ -334,7 +344,8 @@ impl<S: Storage> Raft<S> {
         });
     }
 
-    /// Counts one tick; timers that fire act as if a message had come (etcd `tick`).
+    /// Advances the node's timers by one tick. An expired timer steps a local message (etcd
+    /// `tick`).
     pub(crate) fn tick(&mut self) {
         match self.state {
             StateType::Leader => self.tick_heartbeat(),
@@ -342,6 +353,8 @@ impl<S: Storage> Raft<S> {
         }
     }
 
+    /// Ticks a follower or candidate, which campaigns when its election timer expires (etcd
+    /// `tickElection`).
     fn tick_election(&mut self) {
         self.election_elapsed += 1;
         if self.promotable() && self.election_elapsed >= self.randomized_election_timeout {
@@ -350,6 +363,8 @@ impl<S: Storage> Raft<S> {
         }
     }
 
+    /// Ticks a leader (etcd `tickHeartbeat`). Every election timeout, it runs CheckQuorum if
+    /// enabled and aborts any leadership transfer. Every heartbeat timeout, it sends heartbeats.
     fn tick_heartbeat(&mut self) {
         self.heartbeat_elapsed += 1;
         self.election_elapsed += 1;
@@ -368,12 +383,13 @@ impl<S: Storage> Raft<S> {
         }
     }
 
+    /// Steps the message of an expired timer, which cannot fail.
     fn fire(&mut self, msg_type: MessageType) {
         let stepped = self.step_timer(msg_type);
         debug_assert_eq!(stepped, Ok(()), "{msg_type} is never refused");
     }
 
-    /// Steps what a timer says when its time has come.
+    /// Steps a timer's local message: `MsgHup`, `MsgBeat` or `MsgCheckQuorum`.
     pub(crate) fn step_timer(&mut self, msg_type: MessageType) -> Result<(), Error> {
         self.step(&mut Message {
             msg_type,

@@ -1,4 +1,4 @@
-//! The records that nodes store and exchange: etcd's `raftpb`, with its names.
+//! The records that nodes persist and exchange. The names are those of etcd's `raftpb` package.
 
 use crate::types::{EntryId, Index, NodeId, Term};
 use std::fmt;
@@ -24,16 +24,16 @@ pub use payload::Payload;
 pub use responses::Responses;
 pub use wire::DecodeError;
 
-/// What an entry means to the state machine.
+/// The kind of data in an entry.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum EntryType {
-    /// Data of the application; empty for the entry that a new leader appends.
+    /// Application data. It is empty in the no-op entry that a new leader appends.
     #[default]
     EntryNormal,
     /// An encoded [`ConfChange`].
     EntryConfChange,
-    /// An encoded [`ConfChangeV2`]; nil data is the change that leaves a joint configuration.
+    /// An encoded [`ConfChangeV2`]. Nil data means "leave the joint configuration".
     EntryConfChangeV2,
 }
 
@@ -47,21 +47,21 @@ impl fmt::Display for EntryType {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Entry {
-    /// What the data is.
+    /// The kind of data in the entry.
     pub entry_type: EntryType,
-    /// Whether the type was written explicitly. It changes the encoded size by two bytes and
-    /// nothing else: false for proposed data and for a leader's first entry.
+    /// Whether the type was set explicitly. Its only effect is to add two bytes to the encoded
+    /// size. It is false for proposed data and for a leader's no-op entry.
     pub type_set: bool,
     /// Term of the leader that created the entry; 0 until a leader appends it.
     pub term: Term,
     /// Position in the log; 0 until a leader appends it.
     pub index: Index,
-    /// The command, or an encoded configuration change.
+    /// The application's command, or an encoded membership change.
     pub data: Payload,
 }
 
 impl Entry {
-    /// An entry of application data as it is proposed: no term and no index yet.
+    /// Creates an entry of application data to propose. It has no term or index yet.
     pub fn normal(data: impl Into<Payload>) -> Self {
         Self {
             data: data.into(),
@@ -69,7 +69,7 @@ impl Entry {
         }
     }
 
-    /// An entry whose type is written explicitly, as configuration changes have it.
+    /// Creates an entry whose type is set explicitly, as it is for membership changes.
     pub fn with_type(entry_type: EntryType, data: impl Into<Payload>) -> Self {
         Self {
             entry_type,
@@ -79,7 +79,7 @@ impl Entry {
         }
     }
 
-    /// Term and index.
+    /// Returns the entry's term and index.
     pub fn id(&self) -> EntryId {
         EntryId {
             term: self.term,
@@ -87,13 +87,14 @@ impl Entry {
         }
     }
 
-    /// Bytes of the protobuf encoding as etcd's raft counts them; what `max_size_per_msg` and
-    /// `max_committed_size_per_ready` limit (etcd `Entry.Size`). [`encode`](Self::encode) takes two more where the type
-    /// is not [set](Self::type_set).
+    /// Returns the encoded size in bytes as etcd's raft counts it (etcd `Entry.Size`). This is the
+    /// size that `max_size_per_msg` and `max_committed_size_per_ready` limit.
+    /// [`encode`](Self::encode) writes two more bytes if the type is not [set](Self::type_set).
     pub fn encoded_size(&self) -> u64 {
         self.encoded_size_with(self.payload_size())
     }
 
+    /// Returns the encoded size, given the already computed payload size.
     fn encoded_size_with(&self, payload: u64) -> u64 {
         let header = if self.type_set { 2 } else { 0 };
         let data = match self.data.is_nil() {
@@ -103,24 +104,24 @@ impl Entry {
         header + 1 + wire::varint_len(self.term) + 1 + wire::varint_len(self.index) + data
     }
 
-    /// Bytes of the data alone; what the uncommitted quota and the inflight bytes count
-    /// (etcd `payloadSize`).
+    /// Returns the size of the data alone (etcd `payloadSize`). This is the size that
+    /// `max_uncommitted_entries_size` and `max_inflight_bytes` limit.
     pub fn payload_size(&self) -> u64 {
         self.data.len() as u64
     }
 }
 
-/// Sum of [`Entry::encoded_size`] (etcd `entsSize`).
+/// Returns the sum of [`Entry::encoded_size`] over `entries` (etcd `entsSize`).
 pub fn entries_size(entries: &[Entry]) -> u64 {
     entries.iter().map(Entry::encoded_size).sum()
 }
 
-/// Sum of [`Entry::payload_size`] (etcd `payloadsSize`).
+/// Returns the sum of [`Entry::payload_size`] over `entries` (etcd `payloadsSize`).
 pub fn payloads_size(entries: &[Entry]) -> u64 {
     entries.iter().map(Entry::payload_size).sum()
 }
 
-/// Both sums in one pass: of the encoded sizes and of the payloads.
+/// Computes [`entries_size`] and [`payloads_size`] in one pass.
 pub(crate) fn both_sizes(entries: &[Entry]) -> (u64, u64) {
     entries.iter().fold((0, 0), |(encoded, payload), entry| {
         let size = entry.payload_size();
@@ -128,16 +129,17 @@ pub(crate) fn both_sizes(entries: &[Entry]) -> (u64, u64) {
     })
 }
 
-/// What the encoded sizes of entries with `payload` bytes of data sum up to at most: quicker than the sum, and mostly
-/// enough to know that a limit is kept.
+/// Returns an upper bound for [`entries_size`], given the total `payload` size. The bound is
+/// cheaper than the exact sum and usually suffices to show that a limit is not exceeded.
 pub(crate) fn at_most(entries: &[Entry], payload: u64) -> u64 {
-    /// A type in two bytes; tags and the longest varints of term, index and length of the data.
+    /// Two bytes for the type, plus a tag and a maximal varint each for the term, the index and the
+    /// data length.
     const MOST_BESIDES_DATA: u64 = 2 + 3 * (1 + 10);
     payload.saturating_add(MOST_BESIDES_DATA * entries.len() as u64)
 }
 
-/// The longest prefix of at most `max_size` encoded bytes, but never less than one entry
-/// (etcd `limitSize`).
+/// Returns the longest prefix of at most `max_size` encoded bytes, but always includes the first
+/// entry (etcd `limitSize`).
 pub fn limit_size(entries: &[Entry], max_size: u64) -> &[Entry] {
     match max_size == u64::MAX || entries.len() <= 1 {
         true => entries,
@@ -145,6 +147,7 @@ pub fn limit_size(entries: &[Entry], max_size: u64) -> &[Entry] {
     }
 }
 
+/// Implements [`limit_size`] for two or more entries and a finite limit.
 fn limit_many(entries: &[Entry], max_size: u64) -> &[Entry] {
     if at_most(entries, payloads_size(entries)) <= max_size {
         return entries;
@@ -159,7 +162,7 @@ fn limit_many(entries: &[Entry], max_size: u64) -> &[Entry] {
     entries
 }
 
-/// What a node must remember over a crash besides its log (paper, Figure 2, persistent state).
+/// The state that a node persists in addition to its log (paper, Figure 2, persistent state).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct HardState {
@@ -167,12 +170,12 @@ pub struct HardState {
     pub term: Term,
     /// Candidate that got this node's vote in `term`, or [`NONE`](crate::NONE).
     pub vote: NodeId,
-    /// Highest index known to be committed. A hint: it may be behind after a crash.
+    /// Highest index known to be committed. It is only a hint and may be stale after a crash.
     pub commit: Index,
 }
 
 impl HardState {
-    /// Whether nothing was ever written (etcd `IsEmptyHardState`).
+    /// Returns whether all fields are zero (etcd `IsEmptyHardState`).
     pub fn is_empty(&self) -> bool {
         *self == Self::default()
     }
@@ -182,7 +185,7 @@ impl HardState {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ConfState {
-    /// Voters, of the incoming half when the configuration is joint.
+    /// The voters; in a joint configuration, those of the incoming half.
     pub voters: Vec<NodeId>,
     /// Nodes that receive the log and do not vote.
     pub learners: Vec<NodeId>,
@@ -190,12 +193,12 @@ pub struct ConfState {
     pub voters_outgoing: Vec<NodeId>,
     /// Voters of the outgoing half that become learners when the joint configuration is left.
     pub learners_next: Vec<NodeId>,
-    /// Whether the leader leaves the joint configuration by itself.
+    /// Whether the leader leaves the joint configuration automatically.
     pub auto_leave: bool,
 }
 
 impl ConfState {
-    /// A configuration of voters only.
+    /// Creates a configuration that has only voters.
     pub fn from_voters(voters: impl IntoIterator<Item = NodeId>) -> Self {
         Self {
             voters: voters.into_iter().collect(),
@@ -203,7 +206,8 @@ impl ConfState {
         }
     }
 
-    /// Whether both describe the same configuration, order aside (etcd `ConfState.Equivalent`).
+    /// Returns whether both describe the same configuration, ignoring the order of ids (etcd
+    /// `ConfState.Equivalent`).
     pub fn is_equivalent(&self, other: &Self) -> bool {
         let same = |a: &[NodeId], b: &[NodeId]| {
             let sorted = |ids: &[NodeId]| {
@@ -221,7 +225,7 @@ impl ConfState {
     }
 }
 
-/// What a snapshot stands for.
+/// The log position and configuration at which a snapshot was taken.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct SnapshotMetadata {
@@ -233,23 +237,23 @@ pub struct SnapshotMetadata {
     pub term: Term,
 }
 
-/// A state of the state machine that replaces the log up to an index (paper, section 7).
+/// A copy of the state machine that replaces the log up to an index (paper, section 7).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Snapshot {
     /// The application's state, opaque to raft.
     pub data: Payload,
-    /// Its place in the log and the configuration there.
+    /// The snapshot's position in the log, and the configuration at that position.
     pub metadata: SnapshotMetadata,
 }
 
 impl Snapshot {
-    /// Whether there is no snapshot here (etcd `IsEmptySnap`).
+    /// Returns whether this is the empty snapshot, whose index is 0 (etcd `IsEmptySnap`).
     pub fn is_empty(&self) -> bool {
         self.metadata.index == 0
     }
 
-    /// Identity of the last entry that the snapshot includes.
+    /// Returns the term and index of the last entry that the snapshot includes.
     pub fn id(&self) -> EntryId {
         EntryId {
             term: self.metadata.term,

@@ -1,4 +1,5 @@
-//! A node as its application drives it: calls and messages in, [`Ready`](crate::Ready) out.
+//! The application's interface to a node: calls and messages go in, and a [`Ready`](crate::Ready)
+//! comes out.
 
 use crate::config::Config;
 use crate::errors::{ConfChangeError, ConfigError, Error, StorageError};
@@ -19,31 +20,34 @@ mod bootstrap;
 use accept::OnAdvance;
 pub use bootstrap::Peer;
 
-/// How sending a snapshot ended.
+/// The outcome of sending a snapshot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum SnapshotStatus {
-    /// The receiver has it.
+    /// The snapshot was delivered.
     Finish,
-    /// It did not arrive.
+    /// The snapshot was not delivered.
     Failure,
 }
 
-/// One node of a cluster (etcd `RawNode`). The crate's front page shows the loop that drives it.
+/// One node of a cluster (etcd `RawNode`). The [crate documentation](crate#the-ready-loop) shows
+/// the loop that drives it.
 ///
 /// # When the disk fails
 ///
-/// Drop the node, and start a new one from what the disk has when it works again. That is a crash, which raft is made
-/// for; nothing else is safe:
+/// Drop the node, and start a new one from the disk's contents once the disk works again. To Raft
+/// this looks like a crash, which it tolerates. Nothing else is safe:
 ///
-/// - *Writing failed* between [`ready`](Self::ready) and [`advance`](Self::advance). What the node handed out is gone, and
-///   `advance` would count it as stored. The next `ready` without it panics.
-/// - *An append thread failed* to write. It must answer nothing from then on, also when later writes succeed: their
-///   answers vouch for everything before them.
-/// - *Reading failed* in the application's [`Storage`]. The node panics where it cannot go on without the answer.
+/// - *A write failed* between [`ready`](Self::ready) and [`advance`](Self::advance). The node does
+///   not return that work again, and `advance` would count it as persisted. Calling `ready` again
+///   without `advance` panics.
+/// - *The append thread failed* to write. It must deliver no more responses, even if later writes
+///   succeed, because each response also acknowledges all earlier writes.
+/// - *A read failed* in the application's [`Storage`]. The node panics if it cannot continue
+///   without the result.
 ///
-/// A disk that lost what was synced, or was restored from a backup, is no crash: that node must not come back under its
-/// id. Remove it from the cluster and add a new one.
+/// Losing synced data or restoring a backup is worse than a crash, and that node must not rejoin
+/// under its old id. Remove it from the cluster and add a new node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RawNode<S> {
     raft: Raft<S>,
@@ -51,27 +55,30 @@ pub struct RawNode<S> {
     prev_soft_state: SoftState,
     prev_hard_state: HardState,
     on_advance: OnAdvance,
-    /// Answers that the storage threads owe. Nobody else can vouch for this node's disk, whatever a message says of its sender.
+    /// Responses that the storage threads have yet to deliver. Only these are accepted as reports
+    /// about this node's disk, whatever sender a message names.
     awaited: Vec<Message>,
-    /// The last Ready, empty, for the next one.
+    /// The last `Ready`, cleared so that the next one can reuse its allocations.
     spare: Option<Box<Ready>>,
-    /// Whether anything happened since a Ready took everything: without it there cannot be another one, and nobody
-    /// need look. Idle nodes are asked as often as busy ones.
+    /// False if nothing changed since the last `Ready`, so that `has_ready` is cheap on an idle
+    /// node.
     stirred: bool,
 }
 
 impl<S: Storage> RawNode<S> {
-    /// Starts a node with the state that storage has. After a restart the application first loads its state machine; see
-    /// [`InitialState`](crate::InitialState).
+    /// Starts a node from the state in `storage` (etcd `NewRawNode`). After a restart, the
+    /// application must load its state machine first; see [`InitialState`](crate::InitialState).
     pub fn new(config: Config, storage: S) -> Result<Self, ConfigError> {
         let initial = storage.initial_state()?;
         config.check_founders(&initial)?;
         Self::start(&config, storage, initial)
     }
 
-    /// Starts a node of a cluster that was founded with [`MemoryStorage::with_conf_state`](crate::MemoryStorage::with_conf_state): its
-    /// first configuration is in no snapshot and no entry, and [`new`](Self::new) refuses it, because a node that joins would
-    /// never learn of it. Take a snapshot soon, and [`new`](Self::new) will do from then on.
+    /// Starts a node of a cluster that was created with
+    /// [`MemoryStorage::with_conf_state`](crate::MemoryStorage::with_conf_state). No snapshot or
+    /// entry records the initial configuration of such a cluster. [`new`](Self::new) rejects that,
+    /// because a node that joins would never learn the configuration. Take a snapshot soon, and use
+    /// `new` from then on.
     pub fn reopen(config: Config, storage: S) -> Result<Self, ConfigError> {
         let initial = storage.initial_state()?;
         Self::start(&config, storage, initial)
@@ -91,13 +98,14 @@ impl<S: Storage> RawNode<S> {
         })
     }
 
-    /// Moves the node's clock by one tick. Ten in a second are usual; all nodes have to keep about the same pace.
+    /// Advances the node's clock by one tick. Ten ticks per second is typical, and all nodes must
+    /// tick at about the same rate.
     pub fn tick(&mut self) {
         self.stir().tick();
     }
 
-    /// Starts an election. A node that leads or may not campaign, such as one that is no member, does nothing; that is no
-    /// error.
+    /// Starts an election. Does nothing, and still returns `Ok`, if the node is already the leader
+    /// or cannot campaign, for example because it is not a member.
     pub fn campaign(&mut self) -> Result<(), Error> {
         self.stir().step(&mut Message {
             msg_type: MessageType::MsgHup,
@@ -105,8 +113,9 @@ impl<S: Storage> RawNode<S> {
         })
     }
 
-    /// Does what [`tick`](Self::tick) does when a timer fires: `MsgHup`, `MsgBeat` or `MsgCheckQuorum`. For an application whose
-    /// clock is elsewhere, such as one that replays a recorded run. Every other message is refused.
+    /// Fires a timer directly, as [`tick`](Self::tick) does when one expires. This is for
+    /// applications that keep their own clock, such as one that replays a recorded run. Fails
+    /// unless `msg_type` is `MsgHup`, `MsgBeat` or `MsgCheckQuorum`.
     pub fn step_timer(&mut self, msg_type: MessageType) -> Result<(), Error> {
         use MessageType::{MsgBeat, MsgCheckQuorum, MsgHup};
         if !matches!(msg_type, MsgHup | MsgBeat | MsgCheckQuorum) {
@@ -115,9 +124,9 @@ impl<S: Storage> RawNode<S> {
         self.stir().step_timer(msg_type)
     }
 
-    /// Proposes data for the log. Success means that the proposal is on its way: it may still be
-    /// lost without a word. It is done when its entry is applied; the data should say whose it is. Who asks again may have
-    /// it in the log twice.
+    /// Proposes data to append to the log. `Ok` only means that the proposal was submitted; it can
+    /// still be lost silently. It is complete when its entry is applied, so the data should
+    /// identify the request. A retried proposal can end up in the log twice.
     pub fn propose(&mut self, data: impl Into<Payload>) -> Result<(), Error> {
         let (from, entries) = (self.raft.id, Entry::normal(data).into());
         let mut message = Message {
@@ -131,9 +140,10 @@ impl<S: Storage> RawNode<S> {
         stepped
     }
 
-    /// Proposes a [`ConfChange`](crate::ConfChange) or a [`ConfChangeV2`]. Success means no more than for
-    /// [`propose`](Self::propose): the leader replaces a change that does not fit the configuration, or that comes while
-    /// another is not applied, by an empty entry. Look at [`conf_state`](Self::conf_state), and ask again.
+    /// Proposes a [`ConfChange`](crate::ConfChange) or a [`ConfChangeV2`]. As with
+    /// [`propose`](Self::propose), `Ok` does not guarantee success. The leader also replaces a
+    /// change with a no-op entry if it is not valid in the current configuration or another change
+    /// is not applied yet. Check [`conf_state`](Self::conf_state) and retry.
     pub fn propose_conf_change(&mut self, change: impl IntoConfChangeEntry) -> Result<(), Error> {
         let (entry_type, data) = change.into_entry();
         let entries = Entry::with_type(entry_type, data).into();
@@ -145,26 +155,28 @@ impl<S: Storage> RawNode<S> {
         })
     }
 
-    /// Puts a committed configuration change into effect, when the application applies its entry and before
-    /// [`advance`](Self::advance). Without it the node counts the votes of the old members. An application that turns a
-    /// change down does so on all nodes, by what its state machine says. Returns the new configuration. Take a snapshot
-    /// soon if somebody joined.
+    /// Applies a committed membership change and returns the new configuration. Call this when you
+    /// apply the change's entry, before [`advance`](Self::advance); otherwise the node keeps
+    /// counting the old members' votes. If the application vetoes a change, it must do so on all
+    /// nodes, based only on its state machine. Take a snapshot soon after a node is added.
     ///
     /// # Panics
     ///
-    /// If the change does not fit the configuration, as etcd does. A change that went through
-    /// the leader's check can still ask for what is not possible, such as removing all voters.
-    /// [`try_apply_conf_change`](Self::try_apply_conf_change) is for where anybody may propose.
+    /// Panics if the change is invalid for the current configuration, as etcd does. A change that
+    /// passed the leader's check can still be invalid, for example if it removes all voters. Use
+    /// [`try_apply_conf_change`](Self::try_apply_conf_change) if proposals are not trusted.
     pub fn apply_conf_change(&mut self, change: impl Into<ConfChangeV2>) -> ConfState {
         self.try_apply_conf_change(change)
             .unwrap_or_else(|error| panic!("cannot apply configuration change: {error}"))
     }
 
-    /// The same; a change that does not fit is refused and the configuration stays. All nodes
-    /// refuse the same changes.
+    /// Applies a committed membership change like [`apply_conf_change`](Self::apply_conf_change),
+    /// but returns an error for an invalid change and keeps the current configuration. All nodes
+    /// reject the same changes.
     ///
-    /// If you [`step`](Self::step) messages between [`ready`](Self::ready) and here, one may be a snapshot that includes the
-    /// change already. Applied again, the change could bring back a removed member, as in etcd. Skip it if
+    /// If you [`step`](Self::step) messages between [`ready`](Self::ready) and this call, one of
+    /// them may be a snapshot that already includes the change. As in etcd, applying the change
+    /// again could bring back a removed member. Skip the change if
     /// [`snapshot_metadata`](Self::snapshot_metadata) fails for the index of its entry.
     pub fn try_apply_conf_change(
         &mut self,
@@ -173,18 +185,20 @@ impl<S: Storage> RawNode<S> {
         self.stir().apply_conf_change(&change.into())
     }
 
-    /// The configuration that the node acts on. It may be ahead of the state machine: that of a received snapshot is in
-    /// force before the snapshot is stored. A snapshot needs [`snapshot_metadata`](Self::snapshot_metadata) instead.
+    /// Returns the active configuration. It can be ahead of the state machine, because the
+    /// configuration of a received snapshot takes effect before the snapshot is persisted. To
+    /// create a snapshot, use [`snapshot_metadata`](Self::snapshot_metadata) instead.
     pub fn conf_state(&self) -> ConfState {
         self.raft.trk.conf_state()
     }
 
-    /// The metadata for a snapshot of the state machine. `applied` is the last index that the state machine has; call this
-    /// when you copy its state, before anything else is applied.
+    /// Returns the metadata for a snapshot of the state machine, whose last applied index is
+    /// `applied`. Call this when you copy the state, before you apply anything else.
     ///
-    /// Fails with [`SnapshotTemporarilyUnavailable`](StorageError::SnapshotTemporarilyUnavailable) while a received snapshot
-    /// is being installed, or if a later index was reported as applied: take the snapshot later. Fails with
-    /// [`Unavailable`](StorageError::Unavailable) if the entry was never handed out.
+    /// Fails with [`SnapshotTemporarilyUnavailable`](StorageError::SnapshotTemporarilyUnavailable)
+    /// while a received snapshot is being installed, or if a later index was reported as applied;
+    /// take the snapshot later. Fails with [`Unavailable`](StorageError::Unavailable) if no `Ready`
+    /// has returned that entry as committed.
     pub fn snapshot_metadata(&self, applied: Index) -> Result<SnapshotMetadata, StorageError> {
         let log = &self.raft.log;
         if log.has_unstable_snapshot() || applied < log.applied {
@@ -200,8 +214,9 @@ impl<S: Storage> RawNode<S> {
         })
     }
 
-    /// Takes a message from another node or a storage thread. Refused are messages for others, those that never cross the
-    /// network, and answers of nodes that are no members. An error is no reason to stop: log it and go on.
+    /// Handles a message from another node or a storage thread (etcd `RawNode.Step`). Rejects
+    /// messages addressed to other nodes, local-only messages, and responses from nodes that are
+    /// not members. An error is not fatal: log it and continue.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn step(&mut self, mut message: Message) -> Result<(), Error> {
         let raft = self.stir();
@@ -216,12 +231,15 @@ impl<S: Storage> RawNode<S> {
         stepped
     }
 
+    /// Handles a message that the fast path declined, with all checks.
     #[inline(never)]
     fn step_any(&mut self, mut message: Message) -> Result<(), Error> {
         self.check_ends(&message)?;
         self.raft.step(&mut message)
     }
 
+    /// Checks that a message is addressed to this node and that its sender may send it. An awaited
+    /// storage response passes once and is then no longer awaited.
     fn check_ends(&mut self, message: &Message) -> Result<(), Error> {
         let id = self.raft.id;
         if message.to != id && message.to != NONE {
@@ -242,13 +260,13 @@ impl<S: Storage> RawNode<S> {
         Ok(())
     }
 
-    /// Whether [`ready`](Self::ready) would return anything.
+    /// Returns whether [`ready`](Self::ready) would return any work (etcd `HasReady`).
     pub fn has_ready(&self) -> bool {
         debug_assert!(self.stirred || !self.has_news(), "news without a cause");
         self.stirred && self.has_news()
     }
 
-    /// Whether there is anything that the last Ready did not say.
+    /// Compares the node's state with the last `Ready` and returns whether there is new work.
     fn has_news(&self) -> bool {
         let raft = &self.raft;
         let hard_state = raft.hard_state();
@@ -262,24 +280,26 @@ impl<S: Storage> RawNode<S> {
             || !raft.read_states.is_empty()
     }
 
-    /// Node and followers at a glance.
+    /// Returns the node's state, its configuration and, on a leader, each member's `Progress`.
     pub fn status(&self) -> Status {
         Status::of(&self.raft)
     }
 
-    /// The node at a glance.
+    /// Returns the node's state without the configuration and `Progress`, which need allocation.
     pub fn basic_status(&self) -> BasicStatus {
         BasicStatus::of(&self.raft)
     }
 
-    /// Tells the leader that a message to `id` could not be sent, so that it sends less until an answer comes.
+    /// Reports that a message to `id` could not be sent. The leader then probes that follower, with
+    /// one `MsgApp` at a time, until it responds.
     pub fn report_unreachable(&mut self, id: NodeId) {
         self.step_about(MessageType::MsgUnreachable, id, false);
     }
 
-    /// Tells the leader how sending a snapshot to `id` ended. This is owed for every
-    /// [`MsgSnap`](MessageType::MsgSnap), also for one that got lost: the leader sends nothing else to `id` until it hears
-    /// of it. Whoever cannot know says [`Failure`](SnapshotStatus::Failure) after a while.
+    /// Reports the outcome of sending a snapshot to `id`. Call this for every
+    /// [`MsgSnap`](MessageType::MsgSnap), even a lost one, because the leader pauses replication to
+    /// `id` until then. If the outcome is unknown, report [`Failure`](SnapshotStatus::Failure)
+    /// after a timeout.
     pub fn report_snapshot(&mut self, id: NodeId, status: SnapshotStatus) {
         self.step_about(
             MessageType::MsgSnapStatus,
@@ -288,12 +308,13 @@ impl<S: Storage> RawNode<S> {
         );
     }
 
-    /// Asks the leader to hand over to `transferee`. It may not come to that: watch who leads.
+    /// Requests a leadership transfer to `transferee`. The transfer can fail silently, so watch for
+    /// a change of leader.
     pub fn transfer_leader(&mut self, transferee: NodeId) {
         self.step_about(MessageType::MsgTransferLeader, transferee, false);
     }
 
-    /// Makes a follower forget its leader, so that it may vote for another one at once.
+    /// Makes a follower forget its leader, so that it can vote for another candidate at once.
     pub fn forget_leader(&mut self) -> Result<(), Error> {
         self.stir().step(&mut Message {
             msg_type: MessageType::MsgForgetLeader,
@@ -301,19 +322,20 @@ impl<S: Storage> RawNode<S> {
         })
     }
 
-    /// Asks for an index that makes a read linearizable: once it is applied, what the application
-    /// then reads is at least as new as this call. It comes with `context` in
-    /// [`Ready::read_states`](crate::Ready::read_states).
+    /// Requests the index for a linearizable read. The index is returned with `context` in
+    /// [`Ready::read_states`](crate::Ready::read_states). Once it is applied, the state machine
+    /// reflects every write committed before this call.
     ///
-    /// Or it never comes: without a leader, after a change of leader or when a message gets lost the request is gone
-    /// without a word. Ask again after an election timeout.
+    /// The request is dropped silently if there is no leader, the leader changes or a message is
+    /// lost. Retry after an election timeout.
     ///
-    /// Every call needs a `context` that this node has never used, not even before a restart: start at a random number and
-    /// count up. Otherwise a late answer to an earlier read passes for the answer to this one, and the client reads old
-    /// data. Discard answers that nobody waits for.
+    /// Every call needs a `context` that this node has never used, not even before a restart. For
+    /// example, start at a random number and count up. Otherwise a late response to an earlier read
+    /// is mistaken for the response to this one, and the client reads stale data. Discard responses
+    /// that no client is waiting for.
     pub fn read_index(&mut self, context: impl Into<Payload>) {
         let (msg_type, entries) = (MessageType::MsgReadIndex, Entry::normal(context).into());
-        // Held, answered or dropped; refused only where a follower takes itself for the leader.
+        // The read is queued, served or dropped. The only error is `Malformed::LeaderIsSelf`.
         let _ = self.stir().step(&mut Message {
             msg_type,
             entries,
@@ -321,38 +343,40 @@ impl<S: Storage> RawNode<S> {
         });
     }
 
-    /// The node's state.
+    /// Returns the Raft state machine, for inspection.
     pub fn raft(&self) -> &Raft<S> {
         &self.raft
     }
 
-    /// The node's state, for the knobs that may be turned while it runs.
+    /// Returns the Raft state machine, for changing options at runtime.
     pub fn raft_mut(&mut self) -> &mut Raft<S> {
         self.stir()
     }
 
-    /// The storage.
+    /// Returns the storage.
     pub fn storage(&self) -> &S {
         &self.raft.log.storage
     }
 
-    /// The storage, to write what [`Ready`](crate::Ready) hands out.
+    /// Returns the storage, for persisting the contents of a [`Ready`](crate::Ready).
     pub fn storage_mut(&mut self) -> &mut S {
         &mut self.raft.log.storage
     }
 
-    /// What happened since the last call, in order: the first [hundred](crate::Config::record_events) events or all.
+    /// Returns the events since the last call, in order. Only the first 100 are kept unless
+    /// [`record_events`](crate::Config::record_events) is set.
     pub fn take_events(&mut self) -> Vec<RaftEvent> {
         self.raft.events.take()
     }
 
-    /// Switches the recording of all events ([`Config::record_events`](crate::Config::record_events)). Off, nothing is kept from now
-    /// on, and those that were not taken are forgotten.
+    /// Enables or disables the recording of all events
+    /// ([`Config::record_events`](crate::Config::record_events)). Disabling it discards the
+    /// buffered events and keeps no new ones at all.
     pub fn set_event_recording(&mut self, on: bool) {
         self.raft.events.set_recording(on);
     }
 
-    /// Tells the node something about a peer; ignored where it does not apply.
+    /// Steps a local message about the peer in its `from` field, ignoring any error.
     fn step_about(&mut self, msg_type: MessageType, from: NodeId, reject: bool) {
         let _ = self.stir().step(&mut Message {
             msg_type,
@@ -362,13 +386,16 @@ impl<S: Storage> RawNode<S> {
         });
     }
 
-    /// The state, for calls that may give the next Ready something to say.
+    /// Returns the Raft state machine for a call that might produce work for the next `Ready`, and
+    /// sets `maybe_has_ready`.
     fn stir(&mut self) -> &mut Raft<S> {
         self.stirred = true;
         &mut self.raft
     }
 
-    /// With synchronous writes entries are stored before they are applied, both by one Ready.
+    /// Returns whether committed entries may be applied while still unstable (etcd
+    /// `applyUnstableEntries`). This is safe with synchronous writes, where the application
+    /// persists a `Ready`'s entries before it applies any.
     fn applies_unstable(&self) -> bool {
         !self.async_storage_writes
     }

@@ -1,5 +1,5 @@
-//! Linearizable reads without log entries: who still believes in this leader? (thesis, section
-//! 6.4)
+//! Tracks the read requests for which a leader is confirming its leadership with heartbeats
+//! (thesis, section 6.4).
 
 use crate::config::ReadOnlyOption;
 use crate::quorum::JointConfig;
@@ -13,11 +13,11 @@ use std::collections::{BTreeMap, VecDeque};
 pub struct ReadState {
     /// Commit index at the time of the request.
     pub index: Index,
-    /// What the caller gave to [`read_index`](crate::RawNode::read_index).
+    /// The context that was passed to [`read_index`](crate::RawNode::read_index).
     pub request_ctx: Payload,
 }
 
-/// A read that waits for heartbeat answers.
+/// A read that is waiting for heartbeat responses.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct ReadIndexRequest {
     pub(crate) request: Message,
@@ -25,12 +25,13 @@ pub(crate) struct ReadIndexRequest {
     pub(crate) index: Index,
 }
 
-/// Reads in order of arrival, numbered from 1; a heartbeat carries the number of the last one and
-/// its answers confirm all reads up to it (etcd `readOnly`).
+/// The queue of unconfirmed reads (etcd `readOnly`). Reads are numbered from 1 in order of arrival.
+/// A heartbeat carries the latest number, and responses from a quorum confirm all reads up to that
+/// number.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct ReadOnly {
     pub(crate) option: ReadOnlyOption,
-    /// Highest number that a node confirmed.
+    /// The highest read number that each node has acknowledged.
     acks: BTreeMap<NodeId, u64>,
     unconfirmed: VecDeque<ReadIndexRequest>,
     /// Number of the last confirmed read.
@@ -47,12 +48,14 @@ impl ReadOnly {
         }
     }
 
+    /// Queues a read that arrived when the commit index was `index` (etcd `addRequest`).
     pub(crate) fn add_request(&mut self, index: Index, request: Message) {
         self.unconfirmed
             .push_back(ReadIndexRequest { request, index });
     }
 
-    /// Records that `from` answered a heartbeat with this context; others than ours are ignored.
+    /// Records a heartbeat response from `from` (etcd `recvAck`). A context that is not an 8-byte
+    /// read number is ignored.
     pub(crate) fn recv_ack(&mut self, from: NodeId, context: &[u8]) {
         if let Ok(bytes) = context.try_into() {
             let ack = self.acks.entry(from).or_default();
@@ -60,7 +63,7 @@ impl ReadOnly {
         }
     }
 
-    /// Takes the reads that a quorum confirmed by now.
+    /// Removes and returns the reads that a quorum has confirmed (etcd `maybeAdvance`).
     pub(crate) fn maybe_advance(&mut self, voters: &JointConfig) -> Vec<ReadIndexRequest> {
         let position = self.confirmed + self.unconfirmed.len() as u64;
         let confirmed = voters.committed_index(&self.acks).min(position);
@@ -72,7 +75,7 @@ impl ReadOnly {
         self.unconfirmed.drain(..count).collect()
     }
 
-    /// The context whose answers confirm all waiting reads; nil when none waits.
+    /// Returns the heartbeat context that confirms all queued reads, or nil if there are none.
     pub(crate) fn heartbeat_context(&self) -> Payload {
         if self.unconfirmed.is_empty() {
             return Payload::nil();

@@ -1,4 +1,4 @@
-//! What a node wants its application to do.
+//! The batch of work that a node gives its application, and the node's volatile state.
 
 use crate::raftpb::{Entry, HardState, Message, Snapshot};
 use crate::read_only::ReadState;
@@ -9,14 +9,14 @@ use std::fmt;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum StateType {
-    /// Answers others; waits for a leader.
+    /// Responds to leaders and candidates.
     #[default]
     Follower,
-    /// Asks for votes.
+    /// Requests votes to become the leader.
     Candidate,
-    /// Takes proposals and replicates them.
+    /// Accepts proposals and replicates them.
     Leader,
-    /// Asks whether it would get votes (thesis, section 9.6).
+    /// Checks whether it could win an election before starting one (thesis, section 9.6).
     PreCandidate,
 }
 
@@ -31,54 +31,57 @@ impl fmt::Display for StateType {
     }
 }
 
-/// What an application may want to know and need not store.
+/// Volatile state that the application may want to observe but does not need to persist.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct SoftState {
-    /// The leader as far as known, or [`NONE`](crate::NONE).
+    /// The known leader, or [`NONE`](crate::NONE).
     pub lead: NodeId,
     /// The node's role.
     pub state: StateType,
 }
 
-/// A batch of work for the application (etcd `Ready`). Store `snapshot`, `entries` and `hard_state` first, in this order,
-/// and [`advance`](crate::RawNode::advance) last; send `messages`, and load the snapshot and apply `committed_entries`, in
-/// any order between. If storing fails, [drop the node](crate::RawNode#when-the-disk-fails).
+/// A batch of work for the application (etcd `Ready`). First persist `snapshot`, `entries` and
+/// `hard_state`, in that order. Then, in any order, send `messages` and update the state machine by
+/// loading the snapshot and applying `committed_entries`. Call [`advance`](crate::RawNode::advance)
+/// last. If a write fails, [drop the node](crate::RawNode#when-the-disk-fails).
 ///
-/// With [`async_storage_writes`](crate::Config::async_storage_writes) only `messages`, `read_states` and `soft_state` are
-/// for the application: storing and applying are asked for by messages to
-/// [`LOCAL_APPEND_THREAD`](crate::LOCAL_APPEND_THREAD) and [`LOCAL_APPLY_THREAD`](crate::LOCAL_APPLY_THREAD), and
-/// `advance` is not called.
+/// With [`async_storage_writes`](crate::Config::async_storage_writes), the application handles only
+/// `messages`, `read_states` and `soft_state`, and does not call `advance`. The rest of the work
+/// arrives as messages to [`LOCAL_APPEND_THREAD`](crate::LOCAL_APPEND_THREAD) and
+/// [`LOCAL_APPLY_THREAD`](crate::LOCAL_APPLY_THREAD).
 #[derive(Clone, Debug, PartialEq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Ready {
-    /// Role and leader, when they changed.
+    /// The role and the leader, if either changed.
     pub soft_state: Option<SoftState>,
-    /// Term, vote and commit index to store, when they changed; `None`: the stored ones stay. Not before the entries,
-    /// of which the commit index may speak.
+    /// The term, vote and commit index to persist, or `None` if they are unchanged. Do not persist
+    /// them before `entries`, because the commit index may refer to those entries.
     pub hard_state: Option<HardState>,
-    /// Reads that may be answered once their index is applied.
+    /// Reads that can be served once their index is applied.
     pub read_states: Vec<ReadState>,
-    /// Entries to store before any message is sent. They replace stored ones from their first
-    /// index on, also those behind the last of them.
+    /// Entries to persist before any message is sent. They replace all persisted entries from their
+    /// first index on, including any beyond their last index.
     pub entries: Vec<Entry>,
-    /// A received snapshot to store; it replaces the log. The application loads it into its state machine, too: the
-    /// entries that it stands for will not come.
+    /// A received snapshot to persist in place of the log. The application must also load it into
+    /// the state machine, because the entries that it covers will not be delivered.
     pub snapshot: Option<Box<Snapshot>>,
-    /// Entries to apply, in order; with synchronous writes they may still have to be stored. Those that
-    /// [change the members](Entry::conf_change) go to
+    /// Entries to apply, in order. With synchronous writes, some may also be in `entries`. Pass
+    /// [membership changes](Entry::conf_change) to
     /// [`try_apply_conf_change`](crate::RawNode::try_apply_conf_change).
     pub committed_entries: Vec<Entry>,
-    /// Messages to send once everything above is stored. Any may get lost, but what became of a `MsgSnap` has to be
-    /// [reported](crate::RawNode::report_snapshot).
+    /// Messages to send once the snapshot, entries and hard state are persisted. Any message may be
+    /// lost, but the outcome of a `MsgSnap` must be [reported](crate::RawNode::report_snapshot).
     pub messages: Vec<Message>,
-    /// Whether what is stored must be synced to the disk before messages are sent; false when only the commit index
-    /// changed, which may get lost. A snapshot is always synced.
+    /// Whether the writes must be synced to disk before messages are sent. It is false if only the
+    /// commit index changed, which is safe to lose. Always sync a snapshot, whatever this flag
+    /// says.
     pub must_sync: bool,
 }
 
 impl Ready {
-    /// Nothing to do. Only nodes make one, so that what `advance` gets back is what `ready` gave out.
+    /// Creates an empty `Ready`. This is private so that `advance` can only receive a `Ready` that
+    /// `ready` returned.
     pub(crate) fn empty() -> Self {
         Self {
             soft_state: None,
@@ -92,7 +95,8 @@ impl Ready {
         }
     }
 
-    /// Empties it; the memory stays. `must_sync` is set anew for every Ready.
+    /// Clears the contents but keeps the allocations. `must_sync` is left as it is, because it is
+    /// overwritten for every `Ready`.
     pub(crate) fn clear(&mut self) {
         self.soft_state = None;
         self.hard_state = None;
@@ -103,7 +107,7 @@ impl Ready {
         self.messages.clear();
     }
 
-    /// Whether there is nothing to do.
+    /// Returns whether there is nothing to do.
     pub fn is_empty(&self) -> bool {
         self.soft_state.is_none()
             && self.hard_state.is_none()

@@ -1,52 +1,53 @@
-//! Safety rules that can be switched off one at a time, to see what each of them is for, and to see that a checker
-//! notices when it is missing. All are in force unless somebody says otherwise, which takes the feature `laboratory`;
-//! etcd has no such switch.
+//! Safety rules that can be disabled individually, to show what each one prevents and to test that
+//! a checker notices its absence. Disabling a rule requires the `laboratory` feature. etcd has no
+//! such switches.
 
 use crate::errors::ParseOptionError;
 use std::fmt;
 use std::str::FromStr;
 
-/// One rule of the protocol.
+/// A safety rule of the protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Rule {
-    /// A leader counts replicas only for entries of its own term (paper, section 5.4.2).
-    /// Without it: commits any entry that a majority holds.
+    /// A leader counts replicas only for entries of its own term (paper, section 5.4.2). If
+    /// disabled, it commits any entry that a majority holds.
     OwnTermCommit,
-    /// A follower takes entries only if it holds the entry before them (paper, section 5.3).
-    /// Without it: takes them wherever they leave no gap.
+    /// A follower accepts entries only if it has the previous entry (paper, section 5.3). If
+    /// disabled, it accepts any entries that leave no gap.
     LogMatchingCheck,
-    /// A vote needs a log that is at least as up to date (paper, section 5.4.1).
-    /// Without it: votes for any log.
+    /// A node votes only for a candidate whose log is at least as up to date as its own (paper,
+    /// section 5.4.1). If disabled, it ignores the candidate's log.
     UpToDateVote,
-    /// A node votes once per term (paper, section 5.2).
-    /// Without it: votes for whoever asks.
+    /// A node votes for at most one candidate per term (paper, section 5.2). If disabled, it can
+    /// vote for several.
     OneVotePerTerm,
-    /// More than half of the voters decide (paper, section 5.2).
-    /// Without it: half of them, rounded down, and at least one.
+    /// A quorum is more than half of the voters (paper, section 5.2). If disabled, it is half of
+    /// them, rounded down, but at least one.
     QuorumSize,
-    /// In a joint configuration both majorities decide (paper, section 6).
-    /// Without it: that of the new voters alone.
+    /// A joint configuration needs a majority of both the old and the new voters (paper, section
+    /// 6). If disabled, a majority of the new voters suffices.
     JointQuorum,
-    /// Before a leader answers a read, a majority confirms that it still leads (paper, section 8).
-    /// Without it: answers at once.
+    /// A leader confirms its leadership with a majority before it serves a read (paper, section 8).
+    /// If disabled, it serves the read at once.
     ReadQuorumRound,
-    /// A leader answers reads only after the first commit of its term (paper, section 8).
-    /// Without it: with the commit index that it had as a follower.
+    /// A leader serves reads only after it has committed an entry of its own term (paper, section
+    /// 8). If disabled, it may use the commit index that it had as a follower.
     ReadAfterOwnCommit,
-    /// A heartbeat's commit index does not pass what is known to match.
-    /// Without it: it is the leader's.
+    /// A heartbeat's commit index is capped at the follower's `Match`. If disabled, it is the
+    /// leader's own commit index.
     HeartbeatCommitLimit,
-    /// A follower commits no further than to the last entry that an append made match (paper, Figure 2).
-    /// Without it: to the leader's commit index, as far as its log goes.
+    /// A follower commits no further than the last entry that a `MsgApp` showed to match (paper,
+    /// Figure 2). If disabled, it commits up to the leader's commit index or the end of its own
+    /// log.
     AppendCommitLimit,
-    /// A follower cuts its log only where it differs from the leader's (paper, Figure 2).
-    /// Without it: behind the last entry of every append that brings entries.
+    /// A follower truncates its log only at a conflicting entry (paper, Figure 2). If disabled, it
+    /// truncates after the last entry of every non-empty `MsgApp`.
     TruncateOnlyOnConflict,
 }
 
 impl Rule {
-    /// All of them.
+    /// All rules, in declaration order.
     pub const ALL: [Self; 11] = [
         Self::OwnTermCommit,
         Self::LogMatchingCheck,
@@ -61,7 +62,7 @@ impl Rule {
         Self::TruncateOnlyOnConflict,
     ];
 
-    /// Their names, in the same order.
+    /// The names of the rules, in the order of [`ALL`](Self::ALL).
     const NAMES: [&'static str; 11] = [
         "own-term-commit",
         "log-matching-check",
@@ -76,7 +77,7 @@ impl Rule {
         "truncate-only-on-conflict",
     ];
 
-    /// Its name in commands and files.
+    /// Returns the name that commands and files use for the rule.
     pub fn name(self) -> &'static str {
         Self::NAMES[self as usize]
     }
@@ -100,23 +101,23 @@ impl FromStr for Rule {
     }
 }
 
-/// Which rules are in force; the default is all of them.
+/// The set of enabled rules. The default is all of them.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Rules {
-    /// One bit for each rule that is switched off.
+    /// One bit for each disabled rule.
     off: u16,
 }
 
 impl Rules {
-    /// All rules but one.
+    /// Returns the set of all rules except `rule`.
     pub fn without(rule: Rule) -> Self {
         let mut rules = Self::default();
         rules.set(rule, false);
         rules
     }
 
-    /// Switches a rule.
+    /// Enables or disables a rule.
     pub fn set(&mut self, rule: Rule, on: bool) {
         match on {
             true => self.off &= !(1 << rule as u16),
@@ -124,17 +125,17 @@ impl Rules {
         }
     }
 
-    /// Whether a rule is in force.
+    /// Returns whether `rule` is enabled.
     pub fn holds(self, rule: Rule) -> bool {
         cfg!(not(feature = "laboratory")) || self.off & (1 << rule as u16) == 0
     }
 
-    /// Whether all are.
+    /// Returns whether all rules are enabled.
     pub fn all_hold(self) -> bool {
         self.off == 0
     }
 
-    /// The rules that are switched off.
+    /// Iterates over the disabled rules.
     pub fn off(self) -> impl Iterator<Item = Rule> {
         Rule::ALL.into_iter().filter(move |rule| !self.holds(*rule))
     }

@@ -1,4 +1,4 @@
-//! A node at a glance.
+//! Summaries of a node's state, for monitoring.
 
 use crate::raft::Raft;
 use crate::raftpb::HardState;
@@ -7,33 +7,33 @@ use crate::storage::Storage;
 use crate::tracker::{ProgressMap, TrackerConfig};
 use crate::types::{Index, NodeId};
 
-/// The state of a node, without what grows with the cluster.
+/// The fixed-size part of a node's status (etcd `BasicStatus`).
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[non_exhaustive]
 pub struct BasicStatus {
-    /// The node.
+    /// The node's id.
     pub id: NodeId,
-    /// Term, vote and commit index, stored or not.
+    /// The current term, vote and commit index, which might not be persisted yet.
     pub hard_state: HardState,
     /// Role and leader.
     pub soft_state: SoftState,
     /// Highest index that the application reported as applied.
     pub applied: Index,
-    /// Target of a leadership transfer under way, or [`NONE`](crate::NONE).
+    /// Target of the leadership transfer in progress, or [`NONE`](crate::NONE).
     pub lead_transferee: NodeId,
 }
 
-/// The state of a node and, on the leader, of its followers.
+/// The state of a node and, on a leader, the `Progress` of each member (etcd `Status`).
 #[derive(Clone, Debug, PartialEq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[non_exhaustive]
 pub struct Status {
-    /// The node itself.
+    /// The node's own state.
     pub basic: BasicStatus,
-    /// The active configuration; `auto_leave` is never shown, as in etcd.
+    /// The active configuration. As in etcd, `auto_leave` is always false here.
     pub config: TrackerConfig,
-    /// Progress of every member; empty unless the node leads.
+    /// The `Progress` of every member; empty unless the node is the leader.
     pub progress: ProgressMap,
 }
 

@@ -1,4 +1,4 @@
-//! The stable part of the log, as the application keeps it.
+//! The interface through which a node reads the log that the application has persisted.
 
 use crate::errors::StorageError;
 use crate::raftpb::{ConfState, Entry, HardState, Snapshot};
@@ -9,37 +9,40 @@ mod memory;
 
 pub use memory::MemoryStorage;
 
-/// Where a node begins, or goes on after a restart: the application's state machine, the configuration there, and what
-/// the node promised others.
+/// The state that a node starts or restarts from: its hard state, the state machine's applied
+/// index, and the configuration at that index.
 ///
-/// `applied` and `conf_state` belong together. From a configuration of another index the node would count other voters
-/// than the rest of the cluster, and two halves could both commit.
+/// `applied` and `conf_state` must match. With a configuration from a different index, the node
+/// would count different voters from the rest of the cluster, and two halves could both commit.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct InitialState {
-    /// What was stored last.
+    /// The last persisted hard state.
     pub hard_state: HardState,
-    /// Last index that the state machine has, now that the application has loaded it: that of its snapshot, or a later
-    /// one if it writes its state itself; 0 for an empty one. Committed entries behind it are handed out again.
+    /// The last index in the state machine that the application has loaded. This is the snapshot's
+    /// index, a later one if the state machine persists itself, or 0 if it is empty. Committed
+    /// entries after this index are delivered again.
     pub applied: Index,
-    /// The configuration after the entry at `applied`: that of the snapshot, or what
-    /// [`snapshot_metadata`](crate::RawNode::snapshot_metadata) returned there; empty at 0.
+    /// The configuration after the entry at `applied`: the snapshot's, or the one that
+    /// [`snapshot_metadata`](crate::RawNode::snapshot_metadata) returned for that index. It is
+    /// empty at index 0.
     pub conf_state: ConfState,
 }
 
-/// What raft reads of the application's stable storage (etcd `Storage`). Raft never writes: the
-/// application stores what [`Ready`](crate::Ready) hands out. [`MemoryStorage`] will do for a log that fits into memory,
-/// with a file beside it from which it is filled when the node starts.
+/// Read access to the application's stable storage (etcd `Storage`). A node never writes to it; the
+/// application persists the contents of each [`Ready`](crate::Ready). If the log fits in memory,
+/// use [`MemoryStorage`] and fill it from a file when the node starts.
 ///
-/// A log of indexes `first_index()..=last_index()` follows a snapshot; the term of the entry right
-/// before it stays known.
+/// The log covers `first_index()..=last_index()` and follows a snapshot. The term of the entry just
+/// before the first index must remain available.
 pub trait Storage {
-    /// Where the node begins; asked once, by [`RawNode::new`](crate::RawNode::new).
+    /// Returns the state to start from. [`RawNode::new`](crate::RawNode::new) calls this once.
     fn initial_state(&self) -> Result<InitialState, StorageError>;
 
-    /// Entries `lo..hi`, cut so that their encoded sizes sum up to at most `max_size`, but at least
-    /// one. Fails with [`Compacted`](StorageError::Compacted) below the first index and with
-    /// [`Unavailable`](StorageError::Unavailable) past the last. A storage in memory lends them.
+    /// Returns the entries `lo..hi`, limited to `max_size` encoded bytes but including at least one
+    /// entry. Fails with [`Compacted`](StorageError::Compacted) before the first index and with
+    /// [`Unavailable`](StorageError::Unavailable) past the last. An in-memory storage can return
+    /// borrowed entries.
     fn entries(
         &self,
         lo: Index,
@@ -47,18 +50,19 @@ pub trait Storage {
         max_size: u64,
     ) -> Result<Cow<'_, [Entry]>, StorageError>;
 
-    /// Term of the entry at `index`, which may be `first_index() - 1` and up to `last_index()`.
+    /// Returns the term of the entry at `index`, which is in `first_index() - 1..=last_index()`.
     fn term(&self, index: Index) -> Result<Term, StorageError>;
 
-    /// Index of the last entry, of the snapshot when there is no entry.
+    /// Returns the index of the last entry, or the snapshot's index if there are no entries.
     fn last_index(&self) -> Result<Index, StorageError>;
 
-    /// Index after the snapshot: the first that [`entries`](Self::entries) may return.
+    /// Returns the first index that [`entries`](Self::entries) can return.
     fn first_index(&self) -> Result<Index, StorageError>;
 
-    /// A snapshot for a follower that needs entries from before the first index. It has to be as new as the last change
-    /// of the members that was applied: a member that it does not know refuses it, and never gets in. Take one when a
-    /// change is applied, or make it now. [`SnapshotTemporarilyUnavailable`] makes raft ask again later.
+    /// Returns a snapshot for a follower that needs compacted entries. The snapshot must include
+    /// the last applied membership change, because a new member ignores a snapshot that does not
+    /// list it and would never catch up. Either take a snapshot whenever a change is applied, or
+    /// create one here. Return [`SnapshotTemporarilyUnavailable`] to have the node retry later.
     ///
     /// [`SnapshotTemporarilyUnavailable`]: StorageError::SnapshotTemporarilyUnavailable
     fn snapshot(&self) -> Result<Snapshot, StorageError>;

@@ -1,7 +1,8 @@
-//! Enums whose variants stand beside their texts.
+//! A macro for enums whose `Display` text is written next to each variant.
 
-/// Defines an enum and its `Display`: behind each variant comes what `write!` takes, where its fields can be named. For
-/// the crates of this workspace.
+/// Defines an enum and its `Display` implementation. Each variant is followed by `=>` and the
+/// arguments for `write!`, which can refer to the variant's fields by name. The macro is intended
+/// only for the crates of this workspace.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! texts {

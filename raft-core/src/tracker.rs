@@ -1,4 +1,5 @@
-//! What a leader knows about the other nodes, and the configuration that every node knows.
+//! Tracks the active configuration, the votes, and the leader's view of each follower (etcd's
+//! `tracker` package).
 
 use crate::quorum::VoteResult;
 use crate::raftpb::ConfState;
@@ -28,13 +29,13 @@ pub struct ProgressTracker {
     pub(crate) votes: BTreeMap<NodeId, bool>,
     pub(crate) max_inflight: usize,
     pub(crate) max_inflight_bytes: u64,
-    /// By which quorums decide.
+    /// The enabled safety rules, some of which determine what counts as a quorum.
     pub(crate) rules: Rules,
 }
 
 impl ProgressTracker {
-    /// An empty configuration. The limits are those of every [`Inflights`] window: messages, and
-    /// bytes of data (0 = no limit).
+    /// Creates a tracker with an empty configuration. The arguments limit each member's
+    /// [`Inflights`] by message count and by payload bytes, where 0 bytes means no limit.
     pub fn new(max_inflight: usize, max_inflight_bytes: u64) -> Self {
         Self {
             config: TrackerConfig::default(),
@@ -46,30 +47,31 @@ impl ProgressTracker {
         }
     }
 
-    /// The active configuration.
+    /// Returns the active configuration.
     pub fn config(&self) -> &TrackerConfig {
         &self.config
     }
 
-    /// Progress of every member. Meaningful on the leader only; others keep it up to date as far
-    /// as the configuration goes.
+    /// Returns the `Progress` of every member. Only a leader maintains the indexes and states;
+    /// other nodes maintain just the set of members and their learner flags.
     pub fn progress(&self) -> &ProgressMap {
         &self.progress
     }
 
-    /// Replaces configuration and progress by what a
-    /// [`Changer`](crate::confchange::Changer) computed.
+    /// Replaces the configuration and the `Progress` map with the result of a
+    /// [`Changer`](crate::confchange::Changer).
     pub fn set_config(&mut self, config: TrackerConfig, progress: ProgressMap) {
         self.config = config;
         self.progress = progress;
     }
 
-    /// Answers to the current vote request, by voter.
+    /// Returns the responses in the current election, by voter. True means that the vote was
+    /// granted.
     pub fn votes(&self) -> &BTreeMap<NodeId, bool> {
         &self.votes
     }
 
-    /// The active configuration in its stored form.
+    /// Returns the active configuration in the form that snapshots store (etcd `ConfState`).
     pub fn conf_state(&self) -> ConfState {
         ConfState {
             voters: self.config.voters.incoming.iter().collect(),
@@ -80,17 +82,19 @@ impl ProgressTracker {
         }
     }
 
-    /// Whether one voter decides alone.
+    /// Returns whether the configuration has exactly one voter and is not joint (etcd
+    /// `IsSingleton`).
     pub fn is_singleton(&self) -> bool {
         self.config.voters.incoming.len() == 1 && !self.config.voters.is_joint()
     }
 
-    /// Voters of both halves in ascending order.
+    /// Returns the voters of both halves in ascending order (etcd `VoterNodes`).
     pub fn voter_nodes(&self) -> Vec<NodeId> {
         self.config.voters.ids().iter().collect()
     }
 
-    /// Counts granted and refused votes of members, and says how the election stands.
+    /// Counts the granted and rejected votes of the voters, and returns them with the election's
+    /// outcome so far (etcd `TallyVotes`).
     pub fn tally_votes(&self) -> Tally {
         let mut tally = Tally {
             granted: 0,
@@ -115,19 +119,19 @@ impl ProgressTracker {
         self.votes.clear();
     }
 
-    /// Records an answer; only the first one of a node counts.
+    /// Records a vote response. Only a node's first response counts (etcd `RecordVote`).
     pub(crate) fn record_vote(&mut self, id: NodeId, granted: bool) {
         self.votes.entry(id).or_insert(granted);
     }
 }
 
-/// How an election stands.
+/// The votes in an election so far.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tally {
-    /// Members that said yes.
+    /// Number of voters that granted their vote.
     pub granted: usize,
-    /// Members that said no.
+    /// Number of voters that rejected the request.
     pub rejected: usize,
-    /// What that means.
+    /// The outcome that follows from these votes.
     pub result: VoteResult,
 }

@@ -1,17 +1,17 @@
-//! The numbers that everything is made of, and the identity of a log entry.
+//! Basic types and constants: node ids, terms, indexes and entry ids.
 
 use crate::raftpb::Entry;
 
-/// Identity of a node; [`NONE`] is no node. Ids never change and are never reused.
+/// The id of a node. [`NONE`] means no node. Ids never change and are never reused.
 pub type NodeId = u64;
 
 /// A leadership term, counted from 1; 0 before the first election (paper, section 5.1).
 pub type Term = u64;
 
-/// A position in the log, counted from 1; 0 is the place before the first entry.
+/// A position in the log, counted from 1. Index 0 is the position before the first entry.
 pub type Index = u64;
 
-/// No node: an unknown leader, a vote not given, a message that has no sender (etcd `None`).
+/// The id that means no node, such as an unknown leader, no vote or no sender (etcd `None`).
 pub const NONE: NodeId = 0;
 
 /// Target of [`MsgStorageAppend`](crate::MessageType::MsgStorageAppend) (etcd `LocalAppendThread`).
@@ -20,22 +20,24 @@ pub const LOCAL_APPEND_THREAD: NodeId = u64::MAX;
 /// Target of [`MsgStorageApply`](crate::MessageType::MsgStorageApply) (etcd `LocalApplyThread`).
 pub const LOCAL_APPLY_THREAD: NodeId = u64::MAX - 1;
 
-/// A size limit that never bites, in bytes (etcd `noLimit`).
+/// A size limit that is never reached (etcd `noLimit`).
 pub const NO_LIMIT: u64 = u64::MAX;
 
-/// Highest index that a message may speak of; far beyond any log, and sums with it do not overflow.
+/// Highest index allowed in a message. It is far beyond any real log and leaves room for additions
+/// without overflow.
 pub(crate) const MAX_INDEX: Index = Index::MAX >> 1;
 
-/// Highest term that a message may be of; far beyond any cluster, and there are others behind it.
+/// Highest term allowed in a message. It is far beyond any real cluster and leaves room for later
+/// terms.
 pub(crate) const MAX_TERM: Term = Term::MAX >> 1;
 
-/// Whether `id` names a storage thread rather than a node (etcd `IsLocalMsgTarget`).
+/// Returns whether `id` names a storage thread rather than a node (etcd `IsLocalMsgTarget`).
 pub fn is_local_msg_target(id: NodeId) -> bool {
     id == LOCAL_APPEND_THREAD || id == LOCAL_APPLY_THREAD
 }
 
-/// Names one log entry: two logs that agree on it agree on everything before it
-/// (Log Matching, paper section 5.3; etcd `entryID`).
+/// Identifies a log entry (etcd `entryID`). Two logs that contain the same id are identical up to
+/// that entry (Log Matching, paper section 5.3).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct EntryId {
@@ -45,8 +47,9 @@ pub struct EntryId {
     pub index: Index,
 }
 
-/// Whether entries that a leader of `term` sent continue a log after `prev`: indexes are consecutive, and terms never
-/// fall nor pass the leader's (etcd `logSlice.valid`).
+/// Returns whether `entries` from a leader in `term` are a valid continuation after `prev`: their
+/// indexes are consecutive, and their terms neither decrease nor exceed `term` (etcd
+/// `logSlice.valid`).
 pub(crate) fn is_log_slice(term: Term, prev: EntryId, entries: &[Entry]) -> bool {
     let mut prev = prev;
     for id in entries.iter().map(Entry::id) {

@@ -4,21 +4,21 @@ use crate::event::{EventLog, RaftEvent};
 use crate::raftpb::{Entries, Entry, Snapshot};
 use crate::types::{EntryId, Index, Term};
 
-/// The tail of the log that [`Storage`](crate::Storage) does not have for sure (etcd `unstable`).
+/// The tail of the log that is not known to be in [`Storage`](crate::Storage) (etcd `unstable`).
 ///
-/// `offset` may lie below the last index in storage: then the next write to storage truncates it.
+/// `offset` can be at or below the storage's last index. The next write then truncates the storage.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Unstable {
     /// A received snapshot that is not in storage yet.
     pub(crate) snapshot: Option<Box<Snapshot>>,
-    /// `entries[i]` has index `offset + i`.
+    /// The unstable entries. `entries[i]` has index `offset + i`.
     pub(crate) entries: Vec<Entry>,
-    /// Index of the first unstable entry, existing or next.
+    /// Index of the first unstable entry, or of the next one if `entries` is empty.
     pub(crate) offset: Index,
-    /// Whether the snapshot has been handed out for writing.
+    /// Whether the snapshot was given to the application to persist.
     pub(crate) snapshot_in_progress: bool,
-    /// Index after the last entry that has been handed out for writing.
-    /// Invariant: `offset <= offset_in_progress <= offset + entries.len()`.
+    /// Index after the last entry given to the application to persist. Invariant: `offset <=
+    /// offset_in_progress <= offset + entries.len()`.
     pub(crate) offset_in_progress: Index,
 }
 
@@ -33,38 +33,40 @@ impl Unstable {
         }
     }
 
-    /// A received snapshot that is not in storage yet.
+    /// Returns the received snapshot that is not in storage yet, if any.
     pub fn snapshot(&self) -> Option<&Snapshot> {
         self.snapshot.as_deref()
     }
 
-    /// All unstable entries, whether being written or not.
+    /// Returns all unstable entries, including those that are being persisted.
     pub fn entries(&self) -> &[Entry] {
         &self.entries
     }
 
-    /// Index of the first unstable entry, existing or next.
+    /// Returns the index of the first unstable entry, or of the next one if there is none.
     pub fn offset(&self) -> Index {
         self.offset
     }
 
-    /// Index after the last entry that has been handed out for writing (exclusive).
+    /// Returns the index after the last entry given to the application to persist.
     pub fn offset_in_progress(&self) -> Index {
         self.offset_in_progress
     }
 
-    /// Whether the snapshot has been handed out for writing.
+    /// Returns whether the snapshot was given to the application to persist.
     pub fn snapshot_in_progress(&self) -> bool {
         self.snapshot_in_progress
     }
 
+    /// Returns the log's first index if there is an unstable snapshot (etcd `maybeFirstIndex`).
     pub(crate) fn maybe_first_index(&self) -> Option<Index> {
         self.snapshot
             .as_ref()
             .map(|snapshot| snapshot.metadata.index + 1)
     }
 
-    /// Index of the last entry, or of the snapshot; `None` when storage has to be asked.
+    /// Returns the index of the last unstable entry or else of the unstable snapshot, or `None` if
+    /// there is neither (etcd `maybeLastIndex`).
     pub(crate) fn maybe_last_index(&self) -> Option<Index> {
         if !self.entries.is_empty() {
             return Some(self.end() - 1);
@@ -74,11 +76,13 @@ impl Unstable {
             .map(|snapshot| snapshot.metadata.index)
     }
 
-    /// Index after the last entry here.
+    /// Returns the index after the last unstable entry.
     pub(crate) fn end(&self) -> Index {
         self.offset + self.entries.len() as u64
     }
 
+    /// Returns the term at `index` if that is an unstable entry or the unstable snapshot's last
+    /// entry (etcd `maybeTerm`).
     pub(crate) fn maybe_term(&self, index: Index) -> Option<Term> {
         if index < self.offset {
             let snapshot = self.snapshot.as_ref()?;
@@ -92,24 +96,27 @@ impl Unstable {
         self.offset_in_progress < self.end()
     }
 
+    /// Returns the entries that are not being persisted yet (etcd `nextEntries`).
     pub(crate) fn next_entries(&self) -> &[Entry] {
         &self.entries[(self.offset_in_progress - self.offset) as usize..]
     }
 
+    /// Returns the snapshot if it is not being persisted yet (etcd `nextSnapshot`).
     pub(crate) fn next_snapshot(&self) -> Option<&Snapshot> {
         self.snapshot
             .as_deref()
             .filter(|_| !self.snapshot_in_progress)
     }
 
-    /// Everything that is here has been handed out for writing (etcd `acceptInProgress`).
+    /// Marks all entries and the snapshot as being persisted (etcd `acceptInProgress`).
     pub(crate) fn accept_in_progress(&mut self) {
         self.offset_in_progress = self.end();
         self.snapshot_in_progress = self.snapshot.is_some();
     }
 
-    /// Entries up to `id` are in storage (etcd `stableTo`). Stale acknowledgements are normal:
-    /// what was written may have been replaced meanwhile.
+    /// Removes the entries up to `id`, which are now persisted (etcd `stableTo`). A stale
+    /// acknowledgement is logged and ignored. That is normal, because entries can be replaced while
+    /// they are being written.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(crate) fn stable_to(&mut self, id: EntryId, events: &mut EventLog) {
         let Some(term) = self.maybe_term(id.index) else {
@@ -138,7 +145,8 @@ impl Unstable {
         self.entries.drain(..count);
     }
 
-    /// The snapshot at `index` is in storage.
+    /// Removes the snapshot if its index is `index`, because it is now persisted (etcd
+    /// `stableSnapTo`).
     pub(crate) fn stable_snap_to(&mut self, index: Index) {
         if self
             .snapshot
@@ -150,14 +158,14 @@ impl Unstable {
         }
     }
 
-    /// A snapshot replaces everything.
+    /// Replaces all unstable state with a snapshot (etcd `restore`).
     pub(crate) fn restore(&mut self, snapshot: Snapshot) {
         *self = Self::new(snapshot.metadata.index + 1);
         self.snapshot = Some(Box::new(snapshot));
     }
 
-    /// Adds the entries from the `skip`th on, of which there must be one; they replace existing ones
-    /// from its index `from` on (etcd `truncateAndAppend`).
+    /// Truncates the log at index `from` and appends all but the first `skip` of `entries` (etcd
+    /// `truncateAndAppend`). At least one entry must remain, and `from` must be its index.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(crate) fn truncate_and_append(
         &mut self,
@@ -172,7 +180,7 @@ impl Unstable {
         entries.move_to(&mut self.entries, skip);
     }
 
-    /// Adds one entry, which replaces existing ones from its index on.
+    /// Appends one entry, replacing any existing entries from its index on.
     pub(crate) fn push(&mut self, entry: Entry, events: &mut EventLog) {
         if entry.index != self.end() {
             self.cut(entry.index, events);
@@ -180,7 +188,8 @@ impl Unstable {
         self.entries.push(entry);
     }
 
-    /// Takes away everything from `from` on.
+    /// Removes the entries from index `from` on. If `from` is before `offset`, moves `offset` back
+    /// so that the next write truncates the storage.
     fn cut(&mut self, from: Index, events: &mut EventLog) {
         let end = self.end();
         assert!(from <= end, "appending at {from} leaves a gap after {end}");
@@ -202,7 +211,7 @@ impl Unstable {
         }
     }
 
-    /// Entries `lo..hi`, which must be here.
+    /// Returns the entries `lo..hi`. Panics unless all of them are unstable (etcd `slice`).
     pub(crate) fn slice(&self, lo: Index, hi: Index) -> &[Entry] {
         let upper = self.end();
         assert!(
@@ -241,6 +250,7 @@ mod tests {
         }
     }
 
+    /// Appends entries with these terms and indexes, and returns the resulting log lines.
     fn append(unstable: &mut Unstable, ids: &[(Term, Index)]) -> Vec<String> {
         let mut events = EventLog::default();
         let mut entries = ids.iter().copied().map(entry).collect();
@@ -248,6 +258,7 @@ mod tests {
         events.take().iter().map(ToString::to_string).collect()
     }
 
+    /// Returns `offset`, `offset_in_progress` and the term and index of each entry.
     fn shape(unstable: &Unstable) -> (Index, Index, Vec<(Term, Index)>) {
         let ids = unstable
             .entries

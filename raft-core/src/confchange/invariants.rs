@@ -1,10 +1,10 @@
-//! What must hold between a configuration and the progress of its members.
+//! The invariants that relate a configuration to the `Progress` of its members.
 
 use crate::errors::ConfChangeError;
 use crate::tracker::{ProgressMap, TrackerConfig};
 
-/// Checks before and after every change (etcd `checkInvariants`). The empty configuration is fine:
-/// every other one grows from it.
+/// Checks the invariants before and after every change (etcd `checkInvariants`). The empty
+/// configuration is valid, because every other configuration is built from it.
 pub(super) fn check(config: &TrackerConfig, progress: &ProgressMap) -> Result<(), ConfChangeError> {
     let voters = config.voters.ids();
     let members = voters.iter().chain(config.learners.iter().copied());
@@ -43,6 +43,7 @@ pub(super) fn check(config: &TrackerConfig, progress: &ProgressMap) -> Result<()
     )
 }
 
+/// Fails with `problem` for node `id` unless `holds` is true.
 fn expect(holds: bool, id: u64, problem: &'static str) -> Result<(), ConfChangeError> {
     holds
         .then_some(())

@@ -1,4 +1,4 @@
-//! A stored configuration, built again by changes.
+//! Rebuilds a configuration from a stored `ConfState` by replaying membership changes.
 
 use super::{Change, Changer};
 use crate::errors::ConfChangeError;
@@ -6,8 +6,8 @@ use crate::raftpb::{ConfChangeSingle, ConfChangeType, ConfState};
 use crate::tracker::ProgressTracker;
 use crate::types::{Index, NodeId};
 
-/// Builds the configuration of `conf_state` from an empty one that has the limits of `tracker`;
-/// new members are probed from `last_index` on (etcd `confchange.Restore`).
+/// Builds the configuration that `conf_state` describes (etcd `confchange.Restore`). Only the
+/// inflight limits of `tracker` are used. Probing of every member starts at `last_index`.
 pub fn restore(
     tracker: &ProgressTracker,
     last_index: Index,
@@ -49,6 +49,7 @@ pub fn restore(
     Ok((tracker.config, tracker.progress))
 }
 
+/// Returns one operation of `change_type` for each id.
 fn operations(ids: &[NodeId], change_type: ConfChangeType) -> Vec<ConfChangeSingle> {
     ids.iter()
         .map(|&node_id| ConfChangeSingle {

@@ -1,8 +1,10 @@
-//! What is refused, and how configurations print. The outcomes of changes: `tests/confchange.rs`.
+//! Tests for rejected changes and for the text form of configurations. The results of valid changes
+//! are tested in `tests/confchange.rs`.
 
 use super::*;
 use crate::raftpb::{ConfState, conf_changes_from_str};
 
+/// Runs the `Changer` method that `mode` names on the operations in `text`.
 fn changed(tracker: &ProgressTracker, mode: &str, text: &str) -> Result<Change, ConfChangeError> {
     let changer = Changer {
         tracker,
@@ -17,7 +19,7 @@ fn changed(tracker: &ProgressTracker, mode: &str, text: &str) -> Result<Change, 
     }
 }
 
-/// Applies steps such as `simple v1`; returns the configuration or the last error.
+/// Applies steps such as `simple v1`. Returns the last step's configuration or error as text.
 fn run(steps: &[&str]) -> String {
     let mut tracker = ProgressTracker::new(10, 0);
     let mut outcome = String::new();

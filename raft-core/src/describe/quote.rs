@@ -1,8 +1,8 @@
-//! Go's `%q`.
+//! Quotes bytes as Go's `%q` verb does.
 
 use std::fmt::Write as _;
 
-/// Bytes as a Go string literal: printable characters stay, the others become escapes.
+/// Formats bytes as a Go string literal, escaping every character that is not printable.
 pub fn quote(bytes: &[u8]) -> String {
     let mut text = String::with_capacity(bytes.len() + 2);
     text.push('"');
@@ -16,6 +16,7 @@ pub fn quote(bytes: &[u8]) -> String {
     text
 }
 
+/// Appends `c` to `text`, escaped if Go would escape it.
 fn push_char(text: &mut String, c: char) {
     match c {
         '"' => text.push_str("\\\""),
@@ -35,8 +36,9 @@ fn push_char(text: &mut String, c: char) {
     }
 }
 
-/// Go's `unicode.IsPrint`. The standard library shows its table only through `escape_debug`, which
-/// treats combining characters by this table unless they come first.
+/// Returns whether Go's `unicode.IsPrint` accepts `c`. Rust exposes its table of printable
+/// characters only through `escape_debug`, which always escapes a leading combining character. So
+/// `c` is tested in second position.
 fn is_print(c: char) -> bool {
     let pair: String = ['a', c].iter().collect();
     pair.escape_debug().nth(1) == Some(c)

@@ -1,25 +1,25 @@
-//! How much a line matters.
+//! The log level of each event.
 
 use super::RaftEvent;
 use std::fmt;
 
-/// Levels of etcd's log lines.
+/// The severity of one of etcd's log lines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LogLevel {
     /// Details of replication.
     Debug,
-    /// What changes state.
+    /// State changes and other routine events.
     Info,
-    /// What should not happen often.
+    /// Events that should be rare.
     Warn,
-    /// What is refused.
+    /// Invalid requests that the node ignores.
     Error,
-    /// What makes etcd panic.
+    /// Events on which etcd panics.
     Fatal,
 }
 
 impl LogLevel {
-    /// The word in front of a line: `DEBUG`, `INFO`, ..
+    /// Returns the prefix of a log line, such as `DEBUG` or `INFO`.
     pub fn as_str(self) -> &'static str {
         match self {
             Self::Debug => "DEBUG",
@@ -38,7 +38,7 @@ impl fmt::Display for LogLevel {
 }
 
 impl RaftEvent {
-    /// The level at which etcd logs the line.
+    /// Returns the level at which etcd logs this event.
     pub fn level(&self) -> LogLevel {
         use RaftEvent::*;
         match self {
@@ -73,7 +73,7 @@ impl RaftEvent {
         }
     }
 
-    /// The words with which etcd's process ends here; `None` where it goes on.
+    /// Returns the message that etcd panics with on this event, or `None` if etcd keeps running.
     pub fn panic(&self) -> Option<String> {
         match self {
             Self::InvalidConfChange { error, .. } => Some(error.to_string()),

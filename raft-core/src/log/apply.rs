@@ -1,4 +1,4 @@
-//! Handing out committed entries, at the pace of the application.
+//! Selects the committed entries to apply next, and limits how many are being applied at once.
 
 use super::{RaftLog, read};
 use crate::raftpb::{Entry, Snapshot, add_clones};
@@ -6,9 +6,9 @@ use crate::storage::Storage;
 use crate::types::Index;
 
 impl<S: Storage> RaftLog<S> {
-    /// Adds the entries that are committed and not handed out yet, as many as the budget allows.
-    /// None while a snapshot waits. Without `allow_unstable` only entries that storage has
-    /// (etcd `nextCommittedEnts`).
+    /// Appends the next committed entries to `entries`, up to the size limit (etcd
+    /// `nextCommittedEnts`). Appends nothing while there is an unstable snapshot. Unless
+    /// `allow_unstable` is true, only persisted entries qualify.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(crate) fn next_committed_entries(&self, allow_unstable: bool, entries: &mut Vec<Entry>) {
         if !self.has_next_committed_entries(allow_unstable) {
@@ -26,24 +26,26 @@ impl<S: Storage> RaftLog<S> {
         );
         let max_size = self.max_applying_size - self.applying_size;
         match hi <= self.unstable.offset {
-            // The common case: storage has them all.
+            // The common case: all of the entries are persisted.
             true => add_clones(entries, &read(self.storage.entries(lo, hi, max_size))),
             false => read(self.span(lo, hi, max_size)).append_to(entries),
         }
     }
 
-    /// Whether entries would be handed out now (etcd `hasNextCommittedEnts`).
+    /// Returns whether committed entries are ready to be applied (etcd `hasNextCommittedEnts`).
+    /// Unless `allow_unstable` is true, only persisted entries count.
     pub fn has_next_committed_entries(&self, allow_unstable: bool) -> bool {
         !self.applying_paused
             && self.unstable.snapshot.is_none()
             && self.applying < self.max_appliable_index(allow_unstable)
     }
 
-    /// Whether entries are held back until what was handed out is applied.
+    /// Returns whether committed entries are withheld until earlier ones are reported as applied.
     pub(crate) fn is_applying_paused(&self) -> bool {
         self.applying_paused
     }
 
+    /// Returns the highest index that may be applied now (etcd `maxAppliableIndex`).
     fn max_appliable_index(&self, allow_unstable: bool) -> Index {
         match allow_unstable {
             true => self.committed,
@@ -51,8 +53,9 @@ impl<S: Storage> RaftLog<S> {
         }
     }
 
-    /// Entries up to `index`, of `size` encoded bytes, have been handed out. More only come when
-    /// the budget is not used up and nothing was held back (etcd `acceptApplying`).
+    /// Records that the entries up to `index`, with an encoded size of `size`, were given to the
+    /// application (etcd `acceptApplying`). Pauses applying if the size limit is reached or some
+    /// committed entries did not fit.
     pub(crate) fn accept_applying(&mut self, index: Index, size: u64, allow_unstable: bool) {
         assert!(
             index <= self.committed,
@@ -66,7 +69,8 @@ impl<S: Storage> RaftLog<S> {
             || index < self.max_appliable_index(allow_unstable);
     }
 
-    /// Entries up to `index`, of `size` encoded bytes, are applied.
+    /// Records that the entries up to `index`, with an encoded size of `size`, are applied (etcd
+    /// `appliedTo`).
     pub(crate) fn applied_to(&mut self, index: Index, size: u64) {
         assert!(
             self.applied <= index && index <= self.committed,
@@ -80,13 +84,14 @@ impl<S: Storage> RaftLog<S> {
         self.applying_paused = self.applying_size >= self.max_applying_size;
     }
 
+    /// Withholds all committed entries from now on.
     #[cfg(feature = "laboratory")]
     pub(crate) fn stop_applying(&mut self) {
         self.max_applying_size = 0;
         self.applying_paused = true;
     }
 
-    /// A received snapshot that is not being written yet.
+    /// Returns the unstable snapshot, unless it is already being persisted.
     pub(crate) fn next_unstable_snapshot(&self) -> Option<&Snapshot> {
         self.unstable.next_snapshot()
     }

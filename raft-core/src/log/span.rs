@@ -1,4 +1,4 @@
-//! A stretch of the log, read without copying it.
+//! Reads ranges of the log, without copying where possible.
 
 use super::{RaftLog, read};
 use crate::errors::StorageError;
@@ -7,7 +7,7 @@ use crate::storage::Storage;
 use crate::types::Index;
 use std::borrow::Cow;
 
-/// Consecutive entries: some that storage has, then some that it does not have yet.
+/// A range of consecutive entries: persisted ones followed by unstable ones.
 #[derive(Debug)]
 pub(crate) struct Span<'a> {
     stored: Cow<'a, [Entry]>,
@@ -28,7 +28,7 @@ impl Span<'_> {
         self.stored.len() + self.unstable.len()
     }
 
-    /// Bytes of the data of all entries.
+    /// Returns the total payload size of the entries.
     pub(crate) fn payload_size(&self) -> u64 {
         self.iter().map(Entry::payload_size).sum()
     }
@@ -47,7 +47,8 @@ impl Span<'_> {
 }
 
 impl<S: Storage> RaftLog<S> {
-    /// Entries from `index` to the end of at most `max_size` encoded bytes, and the bytes of their data.
+    /// Returns the entries from `index` on, limited to `max_size` encoded bytes, and their total
+    /// payload size (etcd `entries`).
     pub(crate) fn entries(
         &self,
         index: Index,
@@ -55,7 +56,7 @@ impl<S: Storage> RaftLog<S> {
     ) -> Result<(Entries, u64), StorageError> {
         let unstable_end = self.unstable.end();
         if (self.unstable.offset..unstable_end).contains(&index) {
-            // The common case: they have just been proposed.
+            // The common case: the entries were just proposed and are still unstable.
             let entries = limit_size(self.unstable.slice(index, unstable_end), max_size);
             return Ok((entries.into(), payloads_size(entries)));
         }
@@ -67,16 +68,16 @@ impl<S: Storage> RaftLog<S> {
         Ok((span.to_entries(), span.payload_size()))
     }
 
-    /// Entries `lo..hi` of at most `max_size` encoded bytes, but at least one. Fails with
-    /// [`StorageError::Compacted`] before the first index; `hi` must not pass the end
-    /// (etcd `slice`).
+    /// Returns the entries `lo..hi`, limited to `max_size` encoded bytes but including at least one
+    /// entry (etcd `slice`). Fails with [`StorageError::Compacted`] if `lo` is before the first
+    /// index. Panics if `hi` is past the end of the log.
     pub fn slice(&self, lo: Index, hi: Index, max_size: u64) -> Result<Vec<Entry>, StorageError> {
         let mut entries = Vec::new();
         self.span(lo, hi, max_size)?.append_to(&mut entries);
         Ok(entries)
     }
 
-    /// The same without a copy.
+    /// Returns the same entries as [`slice`](Self::slice), but borrows them where possible.
     pub(crate) fn span(
         &self,
         lo: Index,
@@ -115,7 +116,7 @@ impl<S: Storage> RaftLog<S> {
         Ok(Span { stored, unstable })
     }
 
-    /// The unstable entries before `hi` that fit in besides those read from storage.
+    /// Returns the unstable entries before `hi` that fit into `max_size` together with `stored`.
     fn unstable_rest(&self, stored: &[Entry], hi: Index, max_size: u64) -> &[Entry] {
         let size = entries_size(stored);
         if size >= max_size {

@@ -1,9 +1,10 @@
-//! Tables for matching, cutting, slicing and pacing.
+//! Tests for matching, truncating and slicing the log, and for the limit on applying.
 
 use super::*;
 use crate::raftpb::entries_size;
 use crate::storage::MemoryStorage;
 
+/// Returns entries with these terms and consecutive indexes from `first`.
 fn numbered(first: Index, terms: &[Term]) -> Vec<Entry> {
     let entry = |(index, &term)| Entry {
         term,
@@ -17,7 +18,7 @@ fn id(term: Term, index: Index) -> EntryId {
     EntryId { term, index }
 }
 
-/// Offers entries of these terms behind `prev`; returns the last new index if they are taken.
+/// Calls `maybe_append` with entries of these terms after `prev`.
 fn offer(
     log: &mut RaftLog<MemoryStorage>,
     prev: EntryId,
@@ -28,7 +29,7 @@ fn offer(
     log.maybe_append(prev, &mut new, commit, Rules::default(), &mut events)
 }
 
-/// A log whose first `stable` entries are in storage and whose others are not.
+/// Returns a log with these terms whose first `stable` entries are persisted.
 fn log_of(terms: &[Term], stable: usize) -> RaftLog<MemoryStorage> {
     let mut storage = MemoryStorage::new();
     storage.append(&numbered(1, &terms[..stable])).unwrap();
@@ -39,7 +40,8 @@ fn log_of(terms: &[Term], stable: usize) -> RaftLog<MemoryStorage> {
     log
 }
 
-/// A log that follows a snapshot of term 1 at index 3: entries 4 and 5 stable, 6 and 7 not.
+/// Returns a log with a snapshot at index 3 and term 1, persisted entries 4 and 5, and unstable
+/// entries 6 and 7.
 fn log_after_snapshot() -> RaftLog<MemoryStorage> {
     let mut storage = MemoryStorage::new();
     let mut snapshot = Snapshot::default();
@@ -97,7 +99,8 @@ fn a_snapshot_that_is_not_stored_yet_hides_what_storage_has() {
 
 #[test]
 fn appending_cuts_at_the_first_conflict() {
-    // previous entry, new terms, leader's commit -> last new, log afterwards, commit
+    // Columns: previous entry, new terms, leader's commit index, then the expected last new index,
+    // log terms and commit index.
     let cases: [(_, &[Term], _, _, &[Term], _); 8] = [
         (id(3, 3), &[4], 1, Some(4), &[1, 2, 3, 4], 1),
         (id(2, 3), &[4], 1, None, &[1, 2, 3], 0),
@@ -207,7 +210,7 @@ fn handed_out(log: &RaftLog<MemoryStorage>, allow_unstable: bool) -> Vec<Entry> 
     entries
 }
 
-/// Committed up to the end, entries of 4 bytes each.
+/// Returns a fully committed log of four 4-byte entries that applies at most `max` bytes at once.
 fn paced(max: u64) -> RaftLog<MemoryStorage> {
     let mut log = log_of(&[1, 1, 1, 1], 2);
     log.max_applying_size = max;

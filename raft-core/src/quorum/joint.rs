@@ -1,37 +1,38 @@
-//! Two sets of voters that must both agree (thesis, section 4.3).
+//! Joint quorums, which need a majority in each of two sets of voters (thesis, section 4.3).
 
 use super::{AckedIndexer, MajorityConfig, VoteResult};
 use crate::types::{Index, NodeId};
 use std::collections::BTreeMap;
 use std::fmt;
 
-/// Voters of a configuration that may be on its way to another (etcd `JointConfig`).
+/// The voters of a configuration that may be joint (etcd `JointConfig`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct JointConfig {
-    /// Voters from now on (etcd `Voters[0]`).
+    /// The voters of the new configuration (etcd `Voters[0]`).
     pub incoming: MajorityConfig,
-    /// Voters so far; empty unless the configuration is joint (etcd `Voters[1]`).
+    /// The voters of the old configuration; empty unless the configuration is joint (etcd
+    /// `Voters[1]`).
     pub outgoing: MajorityConfig,
 }
 
 impl JointConfig {
-    /// Whether two majorities are needed.
+    /// Returns whether two majorities are needed.
     pub fn is_joint(&self) -> bool {
         !self.outgoing.is_empty()
     }
 
-    /// Whether `id` votes in either half.
+    /// Returns whether `id` votes in either half.
     pub fn contains(&self, id: NodeId) -> bool {
         self.incoming.contains(id) || self.outgoing.contains(id)
     }
 
-    /// The voters of both halves as one set (etcd `IDs`).
+    /// Returns the voters of both halves as one set (etcd `IDs`).
     pub fn ids(&self) -> MajorityConfig {
         self.incoming.iter().chain(self.outgoing.iter()).collect()
     }
 
-    /// Highest index that both majorities acknowledged.
+    /// Returns the highest index that a majority of each half acknowledged (etcd `CommittedIndex`).
     pub fn committed_index(&self, acked: &impl AckedIndexer) -> Index {
         let incoming = self.incoming.committed_index(acked);
         match self.is_joint() {
@@ -40,7 +41,8 @@ impl JointConfig {
         }
     }
 
-    /// State of a vote: lost as soon as one half is, won when both are.
+    /// Returns the outcome of a vote, which is lost if either half lost it and won if both halves
+    /// won it (etcd `VoteResult`).
     pub fn vote_result(&self, votes: &BTreeMap<NodeId, bool>) -> VoteResult {
         use VoteResult::{VoteLost, VotePending, VoteWon};
         match (
@@ -53,7 +55,7 @@ impl JointConfig {
         }
     }
 
-    /// The table of [`MajorityConfig::describe`] over the voters of both halves.
+    /// Formats the table of [`MajorityConfig::describe`] for the voters of both halves.
     pub fn describe(&self, acked: &impl AckedIndexer) -> String {
         self.ids().describe(acked)
     }

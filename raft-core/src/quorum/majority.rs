@@ -1,38 +1,38 @@
-//! One set of voters.
+//! Majority quorums over a single set of voters.
 
 use super::{AckedIndexer, VoteResult};
 use crate::types::{Index, NodeId};
 use std::collections::BTreeMap;
 use std::fmt::{self, Write as _};
 
-/// Largest configuration that is computed without allocating.
+/// The largest number of voters for which the commit index is computed without allocating.
 const ON_STACK: usize = 9;
 
-/// A set of voters of which more than half decide (etcd `MajorityConfig`).
+/// A set of voters in which any majority is a quorum (etcd `MajorityConfig`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct MajorityConfig {
-    /// Ascending, each once.
+    /// The voters in ascending order, without duplicates.
     ids: Vec<NodeId>,
 }
 
 impl MajorityConfig {
-    /// Number of voters.
+    /// Returns the number of voters.
     pub fn len(&self) -> usize {
         self.ids.len()
     }
 
-    /// Whether there is no voter.
+    /// Returns whether there are no voters.
     pub fn is_empty(&self) -> bool {
         self.ids.is_empty()
     }
 
-    /// Whether `id` votes.
+    /// Returns whether `id` is a voter.
     pub fn contains(&self, id: NodeId) -> bool {
         self.ids.contains(&id)
     }
 
-    /// Voters in ascending order.
+    /// Iterates over the voters in ascending order.
     pub fn iter(&self) -> impl ExactSizeIterator<Item = NodeId> + '_ {
         self.ids.iter().copied()
     }
@@ -47,18 +47,19 @@ impl MajorityConfig {
         self.ids.retain(|other| *other != id);
     }
 
-    /// Highest index that a majority acknowledged; the maximum when there is no voter, so that
-    /// the empty half of a joint configuration does not count.
+    /// Returns the highest index that a majority acknowledged (etcd `CommittedIndex`). Without
+    /// voters it returns `Index::MAX`, so that the empty half of a joint configuration has no
+    /// effect.
     pub fn committed_index(&self, acked: &impl AckedIndexer) -> Index {
         majority_index(self.iter().map(|id| acked.acked_index(id).unwrap_or(0)))
     }
 
-    /// State of a vote; won when there is no voter.
+    /// Returns the outcome of a vote (etcd `VoteResult`). Without voters, the vote is won.
     pub fn vote_result(&self, votes: &BTreeMap<NodeId, bool>) -> VoteResult {
         self.vote_result_by(votes, self.len() / 2 + 1)
     }
 
-    /// The same with another number of voters that decide.
+    /// Returns the outcome of a vote that needs `quorum` votes instead of a majority.
     pub(crate) fn vote_result_by(
         &self,
         votes: &BTreeMap<NodeId, bool>,
@@ -81,7 +82,7 @@ impl MajorityConfig {
         }
     }
 
-    /// Highest index that `quorum` voters, at least one, acknowledged.
+    /// Returns the highest index that `quorum` voters acknowledged. `quorum` must be at least 1.
     pub(crate) fn committed_index_by(&self, acked: &impl AckedIndexer, quorum: usize) -> Index {
         let mut indexes: Vec<_> = self
             .iter()
@@ -92,8 +93,8 @@ impl MajorityConfig {
         at.map_or(Index::MAX, |at| indexes[at])
     }
 
-    /// A table with one bar per voter: the longer, the more voters acknowledged less
-    /// (etcd `Describe`).
+    /// Formats the acknowledged indexes as a table with one bar per voter (etcd `Describe`). A
+    /// bar's length is the number of voters with a lower index.
     pub fn describe(&self, acked: &impl AckedIndexer) -> String {
         if self.is_empty() {
             return "<empty majority quorum>".into();
@@ -117,20 +118,22 @@ impl MajorityConfig {
     }
 }
 
-/// Highest index that a majority of `acked` reaches; the maximum of none.
+/// Returns the highest index that a majority of `acked` reaches, or `Index::MAX` if `acked` is
+/// empty.
 pub(crate) fn majority_index(mut acked: impl ExactSizeIterator<Item = Index>) -> Index {
     let n = acked.len();
     if n == 0 {
         return Index::MAX;
     }
     if n == 3 {
-        // The most common cluster: the one in the middle.
+        // Three voters is the most common case, and the result is their median.
         let [a, b, c] = std::array::from_fn(|_| acked.next().unwrap_or(0));
         return a.min(b).max(a.max(b).min(c));
     }
     majority_of_many(acked, n)
 }
 
+/// Computes [`majority_index`] for `n` voters by sorting their indexes.
 #[inline(never)]
 fn majority_of_many(acked: impl Iterator<Item = Index>, n: usize) -> Index {
     if n > ON_STACK {
@@ -145,8 +148,8 @@ fn majority_of_many(acked: impl Iterator<Item = Index>, n: usize) -> Index {
     indexes[n - (n / 2 + 1)]
 }
 
-/// Puts `index` in its place among the first `count` of the indexes, which are in order. Few as voters
-/// are, nothing is faster (etcd sorts them so too).
+/// Inserts `index` into the sorted prefix `indexes[..count]`. Insertion sort is the fastest method
+/// for so few voters.
 fn insert_sorted(indexes: &mut [Index; ON_STACK], count: usize, index: Index) {
     let mut at = count;
     while at > 0 && indexes[at - 1] > index {

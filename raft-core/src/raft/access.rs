@@ -1,4 +1,4 @@
-//! Looking at a node from outside, and the knobs that may be turned while it runs.
+//! Public getters for a node's state, and setters for the options that can change at runtime.
 
 use super::Raft;
 use crate::config::{ProbeStrategy, ReadOnlyOption};
@@ -12,143 +12,149 @@ use crate::tracker::ProgressTracker;
 use crate::types::{Index, NodeId, Term};
 
 impl<S: Storage> Raft<S> {
-    /// The node.
+    /// Returns the node's id.
     pub fn id(&self) -> NodeId {
         self.id
     }
 
-    /// Latest term seen.
+    /// Returns the latest term that the node has seen.
     pub fn term(&self) -> Term {
         self.term
     }
 
-    /// Candidate voted for in this term, or [`NONE`](crate::NONE).
+    /// Returns the candidate that the node voted for in this term, or [`NONE`](crate::NONE).
     pub fn vote(&self) -> NodeId {
         self.vote
     }
 
-    /// The leader as far as known, or [`NONE`](crate::NONE).
+    /// Returns the known leader, or [`NONE`](crate::NONE).
     pub fn lead(&self) -> NodeId {
         self.lead
     }
 
-    /// The node's role.
+    /// Returns the node's role.
     pub fn state(&self) -> StateType {
         self.state
     }
 
-    /// The log with its cursors.
+    /// Returns the node's log.
     pub fn log(&self) -> &RaftLog<S> {
         &self.log
     }
 
-    /// Configuration, progress of the members and votes.
+    /// Returns the tracker, which holds the configuration, each member's `Progress` and the votes.
     pub fn trk(&self) -> &ProgressTracker {
         &self.trk
     }
 
-    /// Whether this node is a learner of the active configuration.
+    /// Returns whether this node is a learner of the active configuration.
     pub fn is_learner(&self) -> bool {
         self.is_learner
     }
 
-    /// Whether this node may become leader: a voter without a snapshot to install.
+    /// Returns whether this node can become leader: it is a voter and has no snapshot waiting to be
+    /// persisted.
     pub fn is_promotable(&self) -> bool {
         self.promotable()
     }
 
-    /// Target of a leadership transfer under way, or [`NONE`](crate::NONE).
+    /// Returns the target of the leadership transfer in progress, or [`NONE`](crate::NONE).
     pub fn lead_transferee(&self) -> NodeId {
         self.lead_transferee
     }
 
-    /// Ticks since a leader was heard of; on a leader, since the last quorum check.
+    /// Returns the ticks since the node last heard from a leader or, on a leader, since the last
+    /// CheckQuorum.
     pub fn election_elapsed(&self) -> u64 {
         self.election_elapsed
     }
 
-    /// Ticks since a leader's last heartbeat.
+    /// Returns the ticks since a leader's last heartbeat.
     pub fn heartbeat_elapsed(&self) -> u64 {
         self.heartbeat_elapsed
     }
 
-    /// Ticks without a leader after which this node campaigns.
+    /// Returns the number of ticks without a leader after which this node starts an election.
     pub fn randomized_election_timeout(&self) -> u64 {
         self.randomized_election_timeout
     }
 
-    /// Replaces the drawn timeout until the next draw, which every change of term or role makes
-    /// except that to pre-candidate.
+    /// Overrides the randomized election timeout until it is drawn again. That happens on every
+    /// change of term or role, except when the node becomes a pre-candidate.
     pub fn set_randomized_election_timeout(&mut self, ticks: u64) {
         self.randomized_election_timeout = ticks;
     }
 
-    /// The configured election timeout in ticks.
+    /// Returns the configured election timeout in ticks.
     pub fn election_timeout(&self) -> u64 {
         self.election_timeout
     }
 
-    /// The configured heartbeat interval in ticks.
+    /// Returns the configured heartbeat interval in ticks.
     pub fn heartbeat_timeout(&self) -> u64 {
         self.heartbeat_timeout
     }
 
-    /// Highest index at which an unapplied configuration change may be.
+    /// Returns the highest index at which an unapplied membership change might be.
     pub fn pending_conf_index(&self) -> Index {
         self.pending_conf_index
     }
 
-    /// Bytes of data in the uncommitted part of a leader's log.
+    /// Returns the payload size of the uncommitted entries in a leader's log.
     pub fn uncommitted_size(&self) -> u64 {
         self.uncommitted_size
     }
 
-    /// Messages to other nodes for the next Ready, in order, except votes and acknowledgements.
+    /// Returns the messages queued for the next `Ready`, in order, except for vote responses and
+    /// `MsgAppResp`.
     pub fn outgoing(&self) -> &[Message] {
         &self.msgs
     }
 
-    /// Number of messages that wait for the next Ready, those of votes and acknowledgements included.
+    /// Returns the number of messages queued for the next `Ready`, including vote responses and
+    /// `MsgAppResp`.
     pub fn pending_messages(&self) -> usize {
         self.msgs.len() + self.msgs_after_append.len()
     }
 
-    /// The safety rules in force. Only with the feature `laboratory`.
+    /// Returns the enabled safety rules. Requires the `laboratory` feature.
     #[cfg(feature = "laboratory")]
     pub fn rules(&self) -> Rules {
         self.rules
     }
 
-    /// Switches safety rules from now on. Only with the feature `laboratory`.
+    /// Sets the enabled safety rules. Requires the `laboratory` feature.
     #[cfg(feature = "laboratory")]
     pub fn set_rules(&mut self, rules: Rules) {
         self.rules = rules;
         self.trk.rules = rules;
     }
 
-    /// Hands out nothing to apply from now on, as an etcd whose two limits of size are 0. Only with the feature `laboratory`.
+    /// Stops returning committed entries to apply, as etcd does when `MaxSizePerMsg` and
+    /// `MaxCommittedSizePerReady` are both 0. Requires the `laboratory` feature.
     #[cfg(feature = "laboratory")]
     pub fn stop_applying(&mut self) {
         self.log.stop_applying();
     }
 
-    /// How mismatching logs are probed.
+    /// Returns the strategy for probing mismatching logs.
     pub fn probe_strategy(&self) -> ProbeStrategy {
         self.probe_strategy
     }
 
-    /// Changes how mismatching logs are probed from now on.
+    /// Sets the strategy for probing mismatching logs.
     pub fn set_probe_strategy(&mut self, strategy: ProbeStrategy) {
         self.probe_strategy = strategy;
     }
 
-    /// Switches pre-votes: from the next campaign on. One that is under way goes on as it began.
+    /// Enables or disables PreVote for future campaigns. A campaign in progress is not affected.
     pub fn set_pre_vote(&mut self, on: bool) {
         self.pre_vote = on;
     }
 
-    /// Switches the check of a leader that a quorum is active, and the lease of followers: from the next message or
-    /// tick on. Switched off, reads are confirmed by a quorum again, for a lease needs the check.
+    /// Enables or disables CheckQuorum and the leader lease, starting with the next message or
+    /// tick. Disabling it also switches reads to [`ReadOnlyOption::Safe`], because lease-based
+    /// reads require CheckQuorum.
     pub fn set_check_quorum(&mut self, on: bool) {
         self.check_quorum = on;
         if !on {
@@ -156,34 +162,38 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// Changes how reads are confirmed: for reads that come from now on. Those that wait for the answer to a heartbeat
-    /// wait on while a lease is in force, until the next change of term drops them, as reads may be.
+    /// Sets how future reads are confirmed. After a switch to lease-based reads, any reads that are
+    /// waiting for heartbeat responses keep waiting until the next term change drops them, which is
+    /// allowed for any read.
     ///
-    /// A lease needs [`set_check_quorum`](Self::set_check_quorum); without it the option stays
-    /// [`Safe`](ReadOnlyOption::Safe).
+    /// Lease-based reads require [`set_check_quorum`](Self::set_check_quorum). Without it, the
+    /// option stays [`Safe`](ReadOnlyOption::Safe).
     pub fn set_read_only_option(&mut self, option: ReadOnlyOption) {
         let lease = option == ReadOnlyOption::LeaseBased && self.check_quorum;
         let option = match lease {
             true => ReadOnlyOption::LeaseBased,
             false => ReadOnlyOption::Safe,
         };
-        // Not a new queue: answers to earlier heartbeats must not count for later reads.
+        // Keep the queue and its numbering, so that responses to earlier heartbeats cannot confirm
+        // later reads.
         self.read_only.option = option;
     }
 
-    /// How reads are confirmed.
+    /// Returns how reads are confirmed.
     pub fn read_only_option(&self) -> ReadOnlyOption {
         self.read_only.option
     }
 
-    /// Changes how many bytes of entries one append may carry: from the next append on. What
-    /// [`max_committed_size_per_ready`](crate::Config::max_committed_size_per_ready) was derived from it stays.
+    /// Sets the maximum encoded size of the entries in future `MsgApp` messages. If
+    /// [`max_committed_size_per_ready`](crate::Config::max_committed_size_per_ready) was derived
+    /// from the old value, it does not change.
     pub fn set_max_size_per_msg(&mut self, bytes: u64) {
         self.max_msg_size = bytes;
     }
 
-    /// Changes how many appends may be under way to one follower, at least 1: a leader's windows are made anew when it
-    /// next becomes leader, those of members that join have the new size at once.
+    /// Sets the maximum number of `MsgApp` messages in flight to one follower, at least 1. The
+    /// limit applies at once to members that are added, and to existing members when this node next
+    /// becomes leader.
     pub fn set_max_inflight_msgs(&mut self, messages: usize) {
         self.trk.max_inflight = messages.max(1);
     }

@@ -9,22 +9,24 @@ use crate::storage::Storage;
 use crate::tracker::Tally;
 use crate::types::{NONE, NodeId};
 
-/// Context of vote requests that a leader asked for: they are granted in spite of its lease.
+/// Context of the vote requests sent during a leadership transfer. Voters consider them even while
+/// the leader lease is valid.
 pub(super) const CAMPAIGN_TRANSFER: &[u8] = b"CampaignTransfer";
 
-/// Why a node campaigns (etcd `CampaignType`).
+/// The kind of a campaign (etcd `CampaignType`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum CampaignType {
-    /// To see whether an election could be won.
+    /// A PreVote round, which tests whether an election could be won.
     PreElection,
-    /// To win.
+    /// A regular election.
     Election,
-    /// Because the leader hands over.
+    /// An election that the leader requested with `MsgTimeoutNow`.
     Transfer,
 }
 
 impl<S: Storage> Raft<S> {
-    /// Campaigns unless something speaks against it (etcd `hup`).
+    /// Starts a campaign, unless the node is already the leader, is not promotable, or has an
+    /// unapplied membership change (etcd `hup`).
     pub(super) fn hup(&mut self, campaign: CampaignType) {
         let (id, term) = (self.id, self.term);
         let refusal = if self.state == crate::StateType::Leader {
@@ -43,14 +45,15 @@ impl<S: Storage> Raft<S> {
         self.campaign(campaign);
     }
 
-    /// Whether this node may become leader.
+    /// Returns whether this node can become leader: it is a voter and has no unstable snapshot
+    /// (etcd `promotable`).
     pub(super) fn promotable(&self) -> bool {
         let progress = self.trk.progress.get(self.id);
         progress.is_some_and(|progress| !progress.is_learner) && !self.log.has_unstable_snapshot()
     }
 
-    /// Becomes a candidate and asks every voter, itself included: its own vote counts once it is
-    /// stored (etcd `campaign`).
+    /// Becomes a candidate or pre-candidate and requests a vote from every voter (etcd `campaign`).
+    /// The node's own vote counts only after it is persisted.
     pub(super) fn campaign(&mut self, campaign: CampaignType) {
         if !self.promotable() {
             self.events
@@ -98,7 +101,7 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// Counts an answer and says how the election stands (etcd `poll`).
+    /// Records a vote response and returns the new tally (etcd `poll`).
     pub(super) fn poll(&mut self, from: NodeId, response: MessageType, granted: bool) -> Tally {
         let (id, term) = (self.id, self.term);
         self.events.push(RaftEvent::ReceivedVote {
@@ -112,8 +115,9 @@ impl<S: Storage> Raft<S> {
         self.trk.tally_votes()
     }
 
-    /// Answers a vote request of this term, or of any for a pre-vote. Learners answer too: a
-    /// candidate may know of a promotion that they have not heard of.
+    /// Grants or rejects a `MsgVote` of the current term, or a `MsgPreVote` of this or a later
+    /// term. Learners vote too, because the candidate might know of a promotion that they have not
+    /// seen yet.
     pub(super) fn step_vote(&mut self, m: &Message) -> Result<(), Malformed> {
         let can_vote = self.vote == m.from
             || (self.vote == NONE && self.lead == NONE)
@@ -130,7 +134,7 @@ impl<S: Storage> Raft<S> {
             return Ok(());
         }
         self.events.push(RaftEvent::CastVote(request));
-        // The answer to a pre-vote is of the term asked for, or the candidate would ignore it.
+        // A granted pre-vote carries the requested term, or the candidate would ignore it.
         self.send(Message {
             msg_type: m.msg_type.vote_response(),
             to: m.from,
@@ -144,6 +148,7 @@ impl<S: Storage> Raft<S> {
         Ok(())
     }
 
+    /// Logs the rejection of a vote request and sends it with this node's term.
     pub(super) fn reject_vote(&mut self, request: VoteRequest) {
         self.events.push(RaftEvent::RejectedVote(request));
         self.send(Message {

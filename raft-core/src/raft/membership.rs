@@ -1,4 +1,4 @@
-//! Changing the configuration (paper, section 6; thesis, chapter 4).
+//! Membership changes (paper, section 6; thesis, chapter 4).
 
 use super::Raft;
 use crate::confchange::{Change, Changer};
@@ -10,8 +10,8 @@ use crate::storage::Storage;
 use crate::types::NONE;
 
 impl<S: Storage> Raft<S> {
-    /// Puts a committed change into effect (etcd `applyConfChange`, which panics where this
-    /// refuses).
+    /// Applies a committed membership change (etcd `applyConfChange`). Returns an error for an
+    /// invalid change, where etcd panics.
     pub(crate) fn apply_conf_change(
         &mut self,
         change: &ConfChangeV2,
@@ -33,8 +33,9 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// Uses a configuration from now on: commits what it makes committed, and makes itself known to
-    /// new members (etcd `switchToConfig`).
+    /// Makes a configuration the active one (etcd `switchToConfig`). A leader then commits any
+    /// entries that the new quorum allows and starts replicating to new members. A leader that is
+    /// no longer a voter steps down if `step_down_on_removal` is set.
     pub(super) fn switch_to_config(&mut self, (config, progress): Change) -> ConfState {
         self.trk.set_config(config, progress);
         let config = Box::new(self.trk.config.clone());
@@ -71,8 +72,8 @@ impl<S: Storage> Raft<S> {
         conf_state
     }
 
-    /// Proposes to leave the joint configuration. Refused during a leadership transfer, and tried
-    /// again whenever something is applied.
+    /// Proposes to leave the joint configuration. The proposal is dropped during a leadership
+    /// transfer, so it is retried whenever more entries are applied.
     pub(super) fn auto_leave(&mut self) {
         let entry = Entry::with_type(EntryType::EntryConfChangeV2, Payload::nil());
         let (msg_type, entries) = (MessageType::MsgProp, entry.into());

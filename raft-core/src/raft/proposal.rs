@@ -1,4 +1,4 @@
-//! Proposals on the leader: what enters the log.
+//! How a leader validates proposals and appends them to its log.
 
 use super::{Raft, Refusal};
 use crate::errors::{DropReason, Error, Malformed};
@@ -8,7 +8,8 @@ use crate::storage::Storage;
 use crate::types::NONE;
 
 impl<S: Storage> Raft<S> {
-    /// Appends the proposed entries and sends them to everybody, or drops all of them.
+    /// Handles `MsgProp` on the leader: appends and broadcasts all of its entries, or drops them
+    /// all.
     pub(super) fn step_proposal(&mut self, m: &mut Message) -> Result<(), Refusal> {
         if m.entries.is_empty() {
             return Err(Malformed::EntryCount(0).into());
@@ -35,7 +36,8 @@ impl<S: Storage> Raft<S> {
         Ok(())
     }
 
-    /// Replaces configuration changes that cannot be applied now by empty entries.
+    /// Replaces each membership change that is not allowed now with a no-op entry, and records the
+    /// index of an allowed one in `pending_conf_index`.
     fn check_conf_changes(&mut self, entries: &mut Entries) -> Result<(), Error> {
         let is_change = |entry: &Entry| entry.entry_type != EntryType::EntryNormal;
         if !entries.iter().any(is_change) {
@@ -67,6 +69,7 @@ impl<S: Storage> Raft<S> {
         Ok(())
     }
 
+    /// Returns why `change` is not allowed now, or `None` if it is allowed.
     fn conf_change_refusal(&self, change: &ConfChangeV2) -> Option<ConfChangeRefusal> {
         let (pending, applied) = (self.pending_conf_index, self.log.applied);
         let is_joint = self.trk.config.voters.is_joint();
@@ -82,8 +85,9 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// Gives entries their place and moves them to the log. The leader acknowledges them to itself, like a
-    /// follower, when they are stored. False when the quota is used up (etcd `appendEntry`).
+    /// Assigns the current term and the next indexes to `entries` and moves them into the log (etcd
+    /// `appendEntry`). Like a follower, the leader acknowledges them once they are persisted.
+    /// Returns false if they would exceed the limit on uncommitted entries.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn append_entries(&mut self, entries: &mut Entries) -> bool {
         let from = self.log.last_index() + 1;
@@ -110,7 +114,9 @@ impl<S: Storage> Raft<S> {
         true
     }
 
-    /// Accounts for new data. One proposal may always be under way, and what has no data passes.
+    /// Adds `size` to the uncommitted size, or returns false if that would exceed the limit (etcd
+    /// `increaseUncommittedSize`). An empty payload is always accepted, and so is a proposal of any
+    /// size while nothing is uncommitted.
     fn increase_uncommitted_size(&mut self, size: u64) -> bool {
         let total = self.uncommitted_size.saturating_add(size);
         if self.uncommitted_size > 0 && size > 0 && total > self.max_uncommitted_size {

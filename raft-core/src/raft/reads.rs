@@ -1,4 +1,4 @@
-//! Linearizable reads (thesis, section 6.4).
+//! Linearizable reads with ReadIndex (thesis, section 6.4).
 
 use super::{Raft, Refusal};
 use crate::config::ReadOnlyOption;
@@ -11,8 +11,9 @@ use crate::storage::Storage;
 use crate::types::{Index, NONE};
 
 impl<S: Storage> Raft<S> {
-    /// Takes a read on the leader: answers it, asks the others, or waits for the first commit of
-    /// the term, before which the commit index may be out of date.
+    /// Handles `MsgReadIndex` on the leader. A single voter responds at once. Otherwise the read
+    /// waits until an entry of the current term is committed, because the commit index might be
+    /// stale before that.
     pub(super) fn step_read_index(&mut self, m: &mut Message) -> Result<(), Refusal> {
         if m.entries.len() != 1 {
             return Err(Malformed::EntryCount(m.entries.len()).into());
@@ -28,7 +29,8 @@ impl<S: Storage> Raft<S> {
         Ok(())
     }
 
-    /// Releases reads that waited for the first commit of the term.
+    /// Starts the reads that were waiting for the first commit of the term (etcd
+    /// `releasePendingReadIndexMessages`).
     pub(super) fn release_pending_reads(&mut self) {
         if self.pending_read_index_messages.is_empty() {
             return;
@@ -41,7 +43,7 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// Counts the answer to a heartbeat for the reads that it confirms.
+    /// Records a `MsgHeartbeatResp` and responds to the reads that a quorum has now confirmed.
     pub(super) fn confirm_reads(&mut self, m: &Message) {
         if self.read_only.option != ReadOnlyOption::Safe || m.context.is_empty() {
             return;
@@ -52,7 +54,7 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// Takes the leader's answer on the node that was asked.
+    /// Handles `MsgReadIndexResp` on the follower that forwarded the read.
     pub(super) fn step_read_index_resp(&mut self, m: &Message) {
         let [entry] = &m.entries[..] else {
             let (id, from, entries) = (self.id, m.from, m.entries.len());
@@ -66,6 +68,8 @@ impl<S: Storage> Raft<S> {
         });
     }
 
+    /// Starts a heartbeat round to confirm a read, or responds at once if reads are lease-based
+    /// (etcd `sendMsgReadIndexResponse`).
     fn start_read(&mut self, m: Message) {
         match self.read_only.option {
             ReadOnlyOption::Safe if self.rules.holds(Rule::ReadQuorumRound) => {
@@ -78,7 +82,8 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// A read of this node surfaces in the next Ready, one of another node travels back.
+    /// Adds a local read to the next `Ready`, or sends `MsgReadIndexResp` for a forwarded read
+    /// (etcd `responseToReadIndexReq`).
     fn respond_to_read(&mut self, request: Message, index: Index) {
         if request.from == NONE || request.from == self.id {
             let contexts = request.entries.iter().map(|entry| entry.data.clone());
@@ -94,6 +99,8 @@ impl<S: Storage> Raft<S> {
         });
     }
 
+    /// Returns whether an entry of the current term is committed (etcd
+    /// `committedEntryInCurrentTerm`).
     fn has_committed_in_term(&self) -> bool {
         self.log.term_or_zero(self.log.committed) == self.term
     }

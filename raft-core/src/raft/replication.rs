@@ -1,12 +1,15 @@
-//! Sending the log and taking it (paper, section 5.3).
+//! Log replication, on the leader and on the follower (paper, section 5.3).
 //!
-//! # How a leader finds the place where two logs part
+//! # How a leader finds where two logs diverge
 //!
-//! An append names the entry that it follows. A follower that has another one there, or none, refuses, and the leader goes back. One
-//! index at a time that takes as many round trips as there are entries to replace. Two facts make it faster: terms never fall
-//! along a log, and logs that have the same entry at one index are the same before it.
+//! A `MsgApp` carries the index and term of the previous entry. A follower that does not have that
+//! entry rejects the message, and the leader retries at a lower index. Going back one index at a
+//! time takes one round trip per entry to replace. Two facts allow a faster search: terms never
+//! decrease along a log, and two logs that have the same entry at one index are identical up to
+//! that index.
 //!
-//! **The follower skips what cannot match.** The leader's append follows index 7 of term 2:
+//! **The follower skips entries that cannot match.** Here the previous entry in the leader's
+//! `MsgApp` has index 7 and term 2:
 //!
 //! ```text
 //! index       1 2 3 4 5 6 7
@@ -14,10 +17,11 @@
 //! follower    1 1 1 4 4 4 4
 //! ```
 //!
-//! Up to index 7 the leader has no term above 2, so the follower's entries of term 4 are all wrong. It refuses and hints at index 3
-//! of term 1, the last that may be right. The next append follows index 3, and is accepted.
+//! Up to index 7 the leader has no term above 2, so none of the follower's entries of term 4 can
+//! match. The follower rejects the message with a hint of index 3 and term 1, its last entry that
+//! could match. The next `MsgApp` follows index 3 and is accepted.
 //!
-//! **So does the leader.** Here its append follows index 9 of term 5:
+//! **The leader skips entries too.** Here the previous entry has index 9 and term 5:
 //!
 //! ```text
 //! index       1 2 3 4 5 6 7 8 9
@@ -25,11 +29,13 @@
 //! follower    1 1 1 1 2 2
 //! ```
 //!
-//! The follower hints at its last entry, index 6 of term 2. Up to there the follower has no term above 2, so the leader's entries
-//! of terms 3 and 5 are not in its log. The leader goes back to index 1 at once, which the logs share.
+//! The follower's hint is its last entry, with index 6 and term 2. Up to there the follower has no
+//! term above 2, so it cannot have the leader's entries of terms 3 and 5. The leader goes straight
+//! back to index 1, which both logs share.
 //!
-//! Both skip with [`RaftLog::find_conflict_by_term`]. Each refusal ends one term at least, so that no more probes are needed than
-//! there are terms to skip. The older ways are kept as [`ProbeStrategy`]: they show what this one saves.
+//! Both sides search with [`RaftLog::find_conflict_by_term`]. Each rejection skips at least one
+//! term, so the number of probes is at most the number of terms to skip. [`ProbeStrategy`] also
+//! offers the older methods, for comparison.
 
 use super::{Raft, Refusal};
 use crate::config::ProbeStrategy;
@@ -42,17 +48,18 @@ use crate::storage::Storage;
 use crate::tracker::ProgressState;
 use crate::types::{EntryId, Index, NodeId, is_log_slice};
 
-/// Entries read for one follower.
+/// Entries read from the log for one follower, which other followers with the same `Next` reuse.
 pub(super) struct Batch {
     /// Index of the first entry.
     from: Index,
     entries: Entries,
-    /// Bytes of their data.
+    /// Total payload size of the entries.
     bytes: u64,
 }
 
 impl Batch {
-    /// The entries from `from` on, read again only when `shared` has others.
+    /// Returns the entries starting at `from`. Reuses `shared` if it starts at the same index, and
+    /// otherwise reads the log and caches the result in `shared`.
     fn read<'a, S: Storage>(
         log: &RaftLog<S>,
         from: Index,
@@ -71,7 +78,7 @@ impl Batch {
     }
 }
 
-/// An append, without sender and term.
+/// Builds a `MsgApp`. [`Raft::send`] fills in the sender and the term.
 #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
 fn append(to: NodeId, prev: EntryId, entries: Entries, commit: Index) -> Message {
     Message {
@@ -86,14 +93,15 @@ fn append(to: NodeId, prev: EntryId, entries: Entries, commit: Index) -> Message
 }
 
 impl<S: Storage> Raft<S> {
-    /// Sends entries, or at least the commit index, unless the follower is paused.
+    /// Sends a follower its next entries, or just the commit index if there are none. Does nothing
+    /// if the follower is paused (etcd `sendAppend`).
     pub(super) fn send_append(&mut self, to: NodeId) {
         self.maybe_send_append(to, true);
     }
 
-    /// Sends what the follower needs next: entries, or a snapshot when they are gone. Without
-    /// `send_if_empty` only when there is something. Says whether anything was sent
-    /// (etcd `maybeSendAppend`).
+    /// Sends a follower its next entries, or a snapshot if they are compacted, and returns whether
+    /// a message was sent (etcd `maybeSendAppend`). A `MsgApp` without entries is sent only if
+    /// `send_if_empty` is true.
     pub(super) fn maybe_send_append(&mut self, to: NodeId, send_if_empty: bool) -> bool {
         match self.trk.progress.find(to) {
             Some(place) => self.send_append_at(place, send_if_empty, &mut None),
@@ -101,8 +109,8 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// The same for the member at `place`. What was read of the log for the last follower is sent
-    /// again when this one needs it too.
+    /// Does the work of [`maybe_send_append`](Self::maybe_send_append) for the member in `slot` of
+    /// the `ProgressMap`. `shared` caches the entries read from the log for the next follower.
     #[inline(never)]
     pub(super) fn send_append_at(
         &mut self,
@@ -113,7 +121,8 @@ impl<S: Storage> Raft<S> {
         self.append_to(place, send_if_empty, shared)
     }
 
-    /// The same, inlined where most appends are sent.
+    /// Implements [`send_append_at`](Self::send_append_at). It is a separate function so that it
+    /// can be inlined into [`bcast_append`](Self::bcast_append), which sends most appends.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn append_to(&mut self, place: usize, send_if_empty: bool, shared: &mut Option<Batch>) -> bool {
         let Some((to, progress)) = self.trk.progress.at_mut(place) else {
@@ -127,8 +136,8 @@ impl<S: Storage> Raft<S> {
             return self.maybe_send_snapshot(to);
         };
         let prev = EntryId { term, index };
-        // While the window is full only empty messages go out. Were all messages in it lost, their
-        // answers would be what gets the follower going again.
+        // While `Inflights` is full, only empty messages are sent. If every message in flight was
+        // lost, the response to an empty one gets replication going again.
         let full = progress.state == ProgressState::Replicate && progress.inflights.full();
         let commit = self.log.committed;
         if full || index >= self.log.last_index() {
@@ -138,7 +147,7 @@ impl<S: Storage> Raft<S> {
             }
             return send_if_empty;
         }
-        // Mostly one was just proposed, which costs no more to read than to share.
+        // Usually a single entry was just proposed, and cloning it is as cheap as sharing a batch.
         if let Some(entry) = self.log.last_unstable(index + 1) {
             progress.sent_append(1, entry.payload_size(), commit);
             self.send(append(to, prev, entry.clone().into(), commit));
@@ -155,15 +164,16 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// Whether there is anything that the member at `place` was not sent. Mostly its Next is right behind the log; where
-    /// it lies farther, the log became shorter, and the member needs a snapshot.
+    /// Returns whether the member in `slot` has not been sent the whole log. Usually its `Next` is
+    /// the index after the last entry. If `Next` is beyond that, the log has become shorter and the
+    /// member needs a snapshot.
     fn has_more_for(&self, place: usize) -> bool {
         let end = self.log.last_index() + 1;
         let progress = self.trk.progress.at(place);
         progress.is_some_and(|(_, progress)| progress.next != end)
     }
 
-    /// Sends appends to every other member, in the order of their ids.
+    /// Sends a `MsgApp` to every peer that is not paused, in id order (etcd `bcastAppend`).
     #[inline(never)]
     pub(super) fn bcast_append(&mut self) {
         let mut shared = None;
@@ -172,13 +182,14 @@ impl<S: Storage> Raft<S> {
         });
     }
 
-    /// Sends heartbeats to every other member, with the context that confirms waiting reads.
+    /// Sends a heartbeat to every peer, with the context that confirms the pending reads (etcd
+    /// `bcastHeartbeat`).
     pub(super) fn bcast_heartbeat(&mut self) {
         let context = self.read_only.heartbeat_context();
         self.for_each_peer(|raft, place| raft.send_heartbeat(place, context.clone()));
     }
 
-    /// Visits the places of all other members, in the order of their ids.
+    /// Calls `visit` with the `ProgressMap` slot of every other member, in id order.
     pub(super) fn for_each_peer(&mut self, mut visit: impl FnMut(&mut Self, usize)) {
         let mut place = 0;
         while let Some((id, _)) = self.trk.progress.at(place) {
@@ -189,8 +200,8 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// Tells the follower that the leader is here. The commit index never passes what is known to
-    /// match: the follower may have other entries behind it.
+    /// Sends a heartbeat to the member in `slot` (etcd `sendHeartbeat`). Its commit index is capped
+    /// at the follower's `Match`, because later entries in the follower's log might conflict.
     fn send_heartbeat(&mut self, place: usize, context: Payload) {
         let Some((to, progress)) = self.trk.progress.at_mut(place) else {
             return;
@@ -210,11 +221,13 @@ impl<S: Storage> Raft<S> {
         });
     }
 
-    /// Commits what a quorum has, if the last of it is of this term.
+    /// Advances the commit index to the highest index that a quorum has persisted, if that entry is
+    /// from the current term. Returns whether it advanced (etcd `maybeCommit`).
     ///
-    /// An entry of an earlier term is not safe on a quorum: a node without it can still win an election, if its own last entry is
-    /// of a later term, and replace it. With an entry of this term behind it that is over, because no node without that one gets
-    /// a quorum of votes any more (paper, section 5.4.2 and Figure 8).
+    /// An entry from an earlier term is not safe even on a quorum: a node that lacks it, but whose
+    /// last entry has a later term, can still win an election and overwrite it. Once a later entry
+    /// from the current term is on a quorum, no node without that entry can win (paper, section
+    /// 5.4.2 and Figure 8).
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn maybe_commit(&mut self) -> bool {
         let index = self.trk.committed();
@@ -225,8 +238,8 @@ impl<S: Storage> Raft<S> {
         self.log.maybe_commit(EntryId { term, index })
     }
 
-    /// Takes the leader's entries or says where the logs may still match
-    /// (etcd `handleAppendEntries`).
+    /// Handles `MsgApp` on a follower: appends and acknowledges the entries, or rejects them with a
+    /// hint at where the logs might match (etcd `handleAppendEntries`).
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn handle_append_entries(&mut self, m: &mut Message) -> Result<(), Refusal> {
         let prev = EntryId {
@@ -264,6 +277,7 @@ impl<S: Storage> Raft<S> {
         Ok(())
     }
 
+    /// Sends a rejection for a `MsgApp` whose previous entry `prev` is not in the log.
     fn reject_append(&mut self, from: NodeId, prev: EntryId) {
         let hint = self.rejection_hint(prev);
         self.events.push(RaftEvent::RejectedAppend {
@@ -284,7 +298,8 @@ impl<S: Storage> Raft<S> {
         });
     }
 
-    /// Where a follower whose log does not match at `prev` guesses that it may (see the top of this file).
+    /// Returns the hint for rejecting a `MsgApp` with previous entry `prev`: the follower's guess
+    /// at the last matching entry. The module documentation has examples.
     fn rejection_hint(&self, prev: EntryId) -> EntryId {
         match self.probe_strategy {
             ProbeStrategy::Decrement => EntryId::default(),
@@ -299,8 +314,9 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// The entry that the next append follows, after one that followed `rejected` was refused. The hint is the follower's guess; an
-    /// etcd before 3.5 sends it without a term, and then there is nothing to skip by.
+    /// Returns the previous index for the next probe, after the follower rejected previous index
+    /// `rejected` with `hint`. etcd before 3.5 sends a hint without a term, in which case the
+    /// leader cannot skip any terms.
     fn next_probe(&self, rejected: Index, hint: EntryId) -> Index {
         match self.probe_strategy {
             ProbeStrategy::Decrement => rejected.saturating_sub(1),
@@ -311,7 +327,8 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// A follower refused an append: go back, unless that is old news, such as the refusal of an append that was sent twice.
+    /// Handles a rejecting `MsgAppResp`: lowers the follower's `Next` and probes again. A stale
+    /// rejection, such as one for a duplicated `MsgApp`, is ignored.
     pub(super) fn handle_append_rejection(&mut self, m: &Message) {
         let hint = EntryId {
             term: m.log_term,
@@ -350,7 +367,8 @@ impl<S: Storage> Raft<S> {
         self.send_append(from);
     }
 
-    /// The member at `place`, maybe this node itself, has everything up to `m.index`.
+    /// Handles an accepting `MsgAppResp`: the member in `slot`, which may be the leader itself, has
+    /// persisted the log up to `m.index`.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn handle_append_acceptance(&mut self, place: usize, m: &Message) {
         let Some((_, progress)) = self.trk.progress.at_mut(place) else {
@@ -363,7 +381,9 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// What its acceptance of an append changes.
+    /// Reacts to an acknowledgement that advanced a member's `Match`, or confirmed it while
+    /// probing. Updates the `Progress` state, tries to commit, sends further entries, and continues
+    /// a leadership transfer to that member.
     #[inline(never)]
     fn go_on_after(&mut self, place: usize, m: &Message) {
         let (id, from) = (self.id, m.from);
@@ -372,7 +392,7 @@ impl<S: Storage> Raft<S> {
         };
         match progress.state {
             ProgressState::Probe => progress.become_replicate(),
-            // Whichever snapshot got it there: the log goes on from here.
+            // The follower can continue from the log, regardless of which snapshot got it there.
             ProgressState::Snapshot if progress.matched + 1 >= self.log.first_index() => {
                 self.events.push(RaftEvent::RecoveredFromSnapshot {
                     id,
@@ -400,7 +420,8 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// Sends again after a heartbeat's answer, if the follower may have missed something.
+    /// Handles `MsgHeartbeatResp`: unpauses the follower, sends it a `MsgApp` if it might be
+    /// missing entries, and counts the response towards pending reads.
     pub(super) fn handle_heartbeat_response(&mut self, m: &Message) {
         let last = self.log.last_index();
         if let Some(progress) = self.trk.progress.get_mut(m.from) {
@@ -413,7 +434,8 @@ impl<S: Storage> Raft<S> {
         self.confirm_reads(m);
     }
 
-    /// Commits what the leader knows to be here, and answers.
+    /// Handles `MsgHeartbeat` on a follower: advances the commit index and responds (etcd
+    /// `handleHeartbeat`).
     pub(super) fn handle_heartbeat(&mut self, m: &mut Message) -> Result<(), Refusal> {
         self.log.commit_to(m.commit)?;
         let msg_type = MessageType::MsgHeartbeatResp;

@@ -1,4 +1,4 @@
-//! Snapshots in place of entries that are gone (paper, section 7).
+//! Sending and restoring snapshots, which replace compacted entries (paper, section 7).
 
 use super::{Raft, Refusal};
 use crate::confchange;
@@ -11,8 +11,8 @@ use crate::tracker::{ProgressState, ProgressTracker};
 use crate::types::NodeId;
 
 impl<S: Storage> Raft<S> {
-    /// Sends the latest snapshot, unless the peer may be down or there is none now
-    /// (etcd `maybeSendSnapshot`).
+    /// Sends the latest snapshot and returns true, unless the peer is not recently active or no
+    /// snapshot is available (etcd `maybeSendSnapshot`).
     pub(super) fn maybe_send_snapshot(&mut self, to: NodeId) -> bool {
         let id = self.id;
         let Some(progress) = self.trk.progress.get_mut(to) else {
@@ -49,8 +49,8 @@ impl<S: Storage> Raft<S> {
         true
     }
 
-    /// The application says how sending a snapshot ended; either way the follower's next answer is
-    /// awaited.
+    /// Handles `MsgSnapStatus`, the application's report on sending a snapshot. After success or
+    /// failure, the follower returns to Probe and stays paused until its next response.
     pub(super) fn handle_snap_status(&mut self, m: &Message) {
         let Some(progress) = self.trk.progress.get_mut(m.from) else {
             return;
@@ -59,7 +59,7 @@ impl<S: Storage> Raft<S> {
             return;
         }
         if m.reject {
-            // Before the change of state, or probing would start behind a snapshot that never
+            // Clear this before `become_probe`, or probing would start after a snapshot that never
             // arrived.
             progress.pending_snapshot = 0;
         }
@@ -74,7 +74,8 @@ impl<S: Storage> Raft<S> {
         });
     }
 
-    /// Takes a snapshot, or says that it is of no use (etcd `handleSnapshot`).
+    /// Handles `MsgSnap` on a follower: restores the snapshot if it is needed, and responds with
+    /// `MsgAppResp` either way (etcd `handleSnapshot`).
     pub(super) fn handle_snapshot(&mut self, m: &mut Message) -> Result<(), Refusal> {
         let snapshot = m.snapshot.take().map(|snapshot| *snapshot);
         let snapshot = snapshot.unwrap_or_default();
@@ -106,8 +107,9 @@ impl<S: Storage> Raft<S> {
         Ok(())
     }
 
-    /// Replaces log and configuration by those of the snapshot. False when it is obsolete, or when
-    /// the log has all of it (etcd `restore`).
+    /// Replaces the log and the configuration with the snapshot's (etcd `restore`). Returns false
+    /// instead if the snapshot is obsolete, does not include this node, or ends with an entry that
+    /// the log already has. In the last case, the commit index advances to that entry.
     fn restore(&mut self, snapshot: Snapshot) -> Result<bool, Malformed> {
         let id = self.id;
         if snapshot.metadata.index <= self.log.committed {

@@ -1,4 +1,5 @@
-//! Taking a message: what is refused or ignored (an old term, a vote while the leader is alive), and which role handles it.
+//! The entry point for messages: validates them, compares terms, checks the leader lease, and
+//! dispatches to the handler for the node's role.
 
 use super::{Raft, Stored, election};
 use crate::errors::{DropReason, Error, Malformed};
@@ -9,8 +10,8 @@ use crate::storage::Storage;
 use crate::types::{EntryId, MAX_INDEX, MAX_TERM, NONE};
 
 impl<S: Storage> Raft<S> {
-    /// Takes one message (etcd `Step`), whose parts are moved out of it where they are kept. A refused
-    /// one changes nothing but the term, if it carries a later one.
+    /// Handles one message (etcd `Step`). Entries and other parts that the node keeps are moved out
+    /// of `m`. A rejected message changes nothing, except that the node still adopts a higher term.
     pub(crate) fn step(&mut self, m: &mut Message) -> Result<(), Error> {
         match self.take(m) {
             Ok(()) => Ok(()),
@@ -18,12 +19,13 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// The same for what nearly everything consists of: appends and their acceptance, in the term that both nodes are
-    /// in, where little of what [`step`](Self::step) checks can be wrong. `None`: it is another message.
+    /// Fast path for `MsgApp` and an accepting `MsgAppResp` of the current term, which make up most
+    /// of the traffic and need few checks. Returns `None` for any other message; the caller then
+    /// uses [`step`](Self::step).
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(crate) fn step_common(&mut self, m: &mut Message) -> Option<Result<(), Error>> {
         use MessageType::{MsgApp, MsgAppResp};
-        // MAX_INDEX is all ones but for the highest bit, so that both indexes are looked at together.
+        // `MAX_INDEX` has every bit set except the highest, so one comparison checks both indexes.
         if m.term != self.term || (m.index | m.reject_hint) > MAX_INDEX || m.snapshot.is_some() {
             return None;
         }
@@ -41,7 +43,8 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// Names the message that is refused, and records it when no correct node sends it.
+    /// Converts a [`StepError`] into a public [`Error`]. For a malformed message, adds its type and
+    /// sender and logs an event.
     fn refuse(&mut self, m: &Message, refusal: Refusal) -> Error {
         let reason = match *refusal.0 {
             Reason::Error(error) => return error,
@@ -57,7 +60,8 @@ impl<S: Storage> Raft<S> {
         error
     }
 
-    /// Refuses votes and acknowledgements of this node for itself that it has not asked its storage for.
+    /// Checks a message that names this node as its sender but was not requested from the append
+    /// thread. Rejects it if it is a vote response or a `MsgAppResp`.
     pub(crate) fn check_not_own(&mut self, m: &Message) -> Result<(), Error> {
         use MessageType::{MsgAppResp, MsgPreVoteResp, MsgVoteResp};
         match m.msg_type {
@@ -68,6 +72,7 @@ impl<S: Storage> Raft<S> {
         }
     }
 
+    /// Validates a message, compares its term, and handles it if it is still relevant.
     fn take(&mut self, m: &mut Message) -> Result<(), Refusal> {
         self.check_origin(m)?;
         match self.check_term(m) {
@@ -76,8 +81,8 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// Refuses what nobody sends: votes asked for in no term, orders from this node to itself,
-    /// indexes that no log reaches.
+    /// Rejects a message that no correct node sends: one with an impossible index or term, a vote
+    /// request without a term, or a peer-only message from this node itself.
     fn check_origin(&self, m: &Message) -> Result<(), Refusal> {
         use MessageType::{MsgPreVote, MsgVote};
         if m.index.max(m.reject_hint) > MAX_INDEX || m.snapshot.is_some() {
@@ -95,12 +100,15 @@ impl<S: Storage> Raft<S> {
         Ok(())
     }
 
-    /// Compares terms. A later one makes this node a follower, an earlier one ends the matter; says
-    /// whether the message still has to be handled.
+    /// Compares the message's term with the node's, and returns whether the message still needs to
+    /// be handled. Term 0 identifies a local message, which is always handled.
     fn check_term(&mut self, m: &Message) -> bool {
         m.term == 0 || m.term == self.term || self.check_other_term(m)
     }
 
+    /// Handles the term of a message from a different term, and returns whether the message still
+    /// needs to be handled. A higher term makes this node a follower, except for a pre-vote or a
+    /// vote request that arrives during the leader lease.
     #[inline(never)]
     fn check_other_term(&mut self, m: &Message) -> bool {
         if m.term < self.term {
@@ -118,7 +126,8 @@ impl<S: Storage> Raft<S> {
             return false;
         }
         match m.msg_type {
-            // Asking changes nothing, and an accepted pre-vote is of the term to come.
+            // A pre-vote request does not change the term, and a granted pre-vote carries the term
+            // that the candidate is about to start.
             MessageType::MsgPreVote => {}
             MessageType::MsgPreVoteResp if !m.reject => {}
             msg_type => {
@@ -137,16 +146,17 @@ impl<S: Storage> Raft<S> {
         true
     }
 
-    /// Whether a leader was heard of so lately that no vote is due.
+    /// Returns whether the node heard from a leader so recently that it ignores vote requests.
     fn is_in_lease(&self) -> bool {
         self.check_quorum && self.lead != NONE && self.election_elapsed < self.election_timeout
     }
 
+    /// Handles a message from an earlier term. Most such messages are ignored.
     fn step_lower_term(&mut self, m: &Message) {
         use MessageType::{MsgApp, MsgAppResp, MsgHeartbeat, MsgPreVote, MsgStorageAppendResp};
         match m.msg_type {
-            // The sender leads an old term, and with these options it may never learn otherwise:
-            // this answer carries the later term.
+            // The sender is a stale leader, and with these options it might never learn that
+            // otherwise. This response carries the higher term.
             MsgHeartbeat | MsgApp if self.check_quorum || self.pre_vote => {
                 self.send(Message {
                     msg_type: MsgAppResp,
@@ -169,6 +179,7 @@ impl<S: Storage> Raft<S> {
         }
     }
 
+    /// Dispatches a message that passed the term check to the handler for the node's role.
     fn step_current(&mut self, m: &mut Message) -> Result<(), Refusal> {
         use MessageType::{MsgHup, MsgPreVote, MsgStorageAppendResp, MsgStorageApplyResp, MsgVote};
         match m.msg_type {
@@ -183,6 +194,8 @@ impl<S: Storage> Raft<S> {
         }
     }
 
+    /// Handles the messages that all roles treat alike: `MsgHup`, storage responses and vote
+    /// requests.
     fn step_in_any_role(&mut self, m: &mut Message) -> Result<(), Refusal> {
         match m.msg_type {
             MessageType::MsgHup => self.hup(match self.pre_vote {
@@ -196,6 +209,7 @@ impl<S: Storage> Raft<S> {
         Ok(())
     }
 
+    /// Combines a vote request with this node's state, for deciding on it and logging it.
     pub(super) fn vote_request(&self, m: &Message) -> VoteRequest {
         VoteRequest {
             id: self.id,
@@ -212,7 +226,7 @@ impl<S: Storage> Raft<S> {
     }
 }
 
-/// Whether no node sends a message of this kind to itself.
+/// Returns whether `m` is a kind of message that a node never sends to itself.
 fn is_for_others(m: &Message) -> bool {
     use MessageType::{MsgApp, MsgAppResp, MsgHeartbeat, MsgHeartbeatResp};
     match m.msg_type {
@@ -222,6 +236,7 @@ fn is_for_others(m: &Message) -> bool {
     }
 }
 
+/// Fails if an index in the message or its snapshot exceeds [`MAX_INDEX`].
 fn check_indexes(m: &Message) -> Result<(), Malformed> {
     let snapshot = m.snapshot.as_ref();
     let snapshot = snapshot.map_or(0, |snapshot| snapshot.metadata.index);
@@ -232,8 +247,8 @@ fn check_indexes(m: &Message) -> Result<(), Malformed> {
     }
 }
 
-/// Why a message is not taken, before its type and sender are added. Boxed, so that the answer to one that is taken
-/// is a word.
+/// Why a message was rejected, before its type and sender are added. It is boxed so that
+/// `Result<(), StepError>` fits in one word.
 #[derive(Debug)]
 pub(super) struct Refusal(Box<Reason>);
 

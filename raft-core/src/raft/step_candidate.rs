@@ -1,4 +1,4 @@
-//! What a candidate does with each message, and a pre-candidate.
+//! Message handling for candidates and pre-candidates.
 
 use super::election::CampaignType;
 use super::{Raft, Refusal};
@@ -11,10 +11,10 @@ use crate::storage::Storage;
 use crate::types::NONE;
 
 impl<S: Storage> Raft<S> {
-    /// Handles a message of this term (etcd `stepCandidate`).
+    /// Handles a message as a candidate or pre-candidate (etcd `stepCandidate`).
     pub(super) fn step_candidate(&mut self, m: &mut Message) -> Result<(), Refusal> {
         let (id, term) = (self.id, self.term);
-        // An answer to the pre-vote may come late, when it does not matter any more.
+        // A candidate can still receive late pre-vote responses, which must not count as votes.
         let my_response = match self.state {
             StateType::PreCandidate => MessageType::MsgPreVoteResp,
             _ => MessageType::MsgVoteResp,
@@ -26,8 +26,8 @@ impl<S: Storage> Raft<S> {
                 return Err(DropReason::NoLeader.into());
             }
             MessageType::MsgApp | MessageType::MsgHeartbeat | MessageType::MsgSnap => {
-                // Somebody else won this term. A message without one, which the interaction harness can make,
-                // takes the node back to term 0, as etcd's does.
+                // Another node won this term. As in etcd, a message without a term, which the
+                // interaction test harness can send, takes the node back to term 0.
                 self.become_follower(m.term, m.from);
                 return self.handle_from_leader(m);
             }
@@ -46,6 +46,8 @@ impl<S: Storage> Raft<S> {
         Ok(())
     }
 
+    /// Records a vote response and acts on the outcome: starts the real election after a won
+    /// PreVote round, becomes leader after a won election, or becomes a follower after a loss.
     fn count_vote(&mut self, m: &Message) {
         let tally = self.poll(m.from, m.msg_type, !m.reject);
         self.events.push(RaftEvent::VoteTally {

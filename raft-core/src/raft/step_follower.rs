@@ -1,4 +1,4 @@
-//! What a follower does with each message.
+//! Message handling for followers.
 
 use super::election::CampaignType;
 use super::{Raft, Refusal};
@@ -10,7 +10,7 @@ use crate::storage::Storage;
 use crate::types::NONE;
 
 impl<S: Storage> Raft<S> {
-    /// Handles a message of this term (etcd `stepFollower`).
+    /// Handles a message as a follower (etcd `stepFollower`).
     pub(super) fn step_follower(&mut self, m: &mut Message) -> Result<(), Refusal> {
         let (id, term) = (self.id, self.term);
         match m.msg_type {
@@ -38,7 +38,7 @@ impl<S: Storage> Raft<S> {
                     term,
                     from: m.from,
                 });
-                // No pre-vote: the leader knows that this node has everything.
+                // Skip PreVote, because the leader knows that this node's log is up to date.
                 self.hup(CampaignType::Transfer);
             }
             MessageType::MsgReadIndexResp => self.step_read_index_resp(m),
@@ -47,7 +47,7 @@ impl<S: Storage> Raft<S> {
         Ok(())
     }
 
-    /// The leader of this term is alive, and has entries or a commit index.
+    /// Handles `MsgApp`: resets the election timer, records the leader and appends the entries.
     #[inline(never)]
     pub(super) fn step_append(&mut self, m: &mut Message) -> Result<(), Refusal> {
         self.election_elapsed = 0;
@@ -55,7 +55,7 @@ impl<S: Storage> Raft<S> {
         self.handle_append_entries(m)
     }
 
-    /// Handles what only the leader of this term sends.
+    /// Dispatches `MsgApp`, `MsgHeartbeat` or `MsgSnap`, which only the current leader sends.
     pub(super) fn handle_from_leader(&mut self, m: &mut Message) -> Result<(), Refusal> {
         match m.msg_type {
             MessageType::MsgApp => self.handle_append_entries(m),
@@ -64,6 +64,8 @@ impl<S: Storage> Raft<S> {
         }
     }
 
+    /// Forwards `MsgProp` to the leader, or drops it if no leader is known or forwarding is
+    /// disabled.
     fn forward_proposal(&mut self, m: &mut Message) -> Result<(), Refusal> {
         let (id, lead, term) = (self.id, self.lead, self.term);
         if m.entries.is_empty() {
@@ -82,8 +84,9 @@ impl<S: Storage> Raft<S> {
         Ok(self.forward_to_leader(m)?)
     }
 
-    /// Forgets who leads, so that votes may be given at once; vote and timer stay. Not with
-    /// lease-based reads, whose lease rests on it.
+    /// Handles `MsgForgetLeader`: clears the known leader so that the node can grant votes at once.
+    /// The vote and the election timer are unchanged. Does nothing with lease-based reads, because
+    /// the lease depends on followers remembering their leader.
     fn forget_leader(&mut self) {
         if self.read_only.option == ReadOnlyOption::LeaseBased {
             return self.events.push(RaftEvent::ForgetLeaderRefused);

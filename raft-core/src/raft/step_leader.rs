@@ -1,4 +1,4 @@
-//! What a leader does with each message. How often it checks whether it still leads: `raft.rs`.
+//! Message handling for leaders. The timer that triggers CheckQuorum is in `raft.rs`.
 
 use super::{Raft, Refusal};
 use crate::event::RaftEvent;
@@ -8,7 +8,7 @@ use crate::tracker::ProgressState;
 use crate::types::{NONE, NodeId};
 
 impl<S: Storage> Raft<S> {
-    /// Handles a message of this term (etcd `stepLeader`).
+    /// Handles a message as the leader (etcd `stepLeader`).
     pub(super) fn step_leader(&mut self, m: &mut Message) -> Result<(), Refusal> {
         match m.msg_type {
             MessageType::MsgBeat => self.bcast_heartbeat(),
@@ -27,7 +27,7 @@ impl<S: Storage> Raft<S> {
         Ok(())
     }
 
-    /// Handles a message about the member at `place`.
+    /// Handles a message from the member in `slot`, or a local report about that member.
     fn step_leader_about(&mut self, place: usize, m: &Message) {
         match m.msg_type {
             MessageType::MsgAppResp if !m.reject => self.handle_append_acceptance(place, m),
@@ -40,7 +40,8 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// Steps down unless a quorum was heard of since the last check.
+    /// Handles `MsgCheckQuorum`: steps down unless a quorum was active since the last check, and
+    /// clears every peer's `recent_active` flag.
     fn check_quorum(&mut self) {
         if !self.trk.quorum_active() {
             self.events.push(RaftEvent::SteppedDown { id: self.id });
@@ -53,7 +54,8 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// What was sent without waiting is probably lost.
+    /// Handles `MsgUnreachable`: moves the follower from Replicate to Probe, because the messages
+    /// in flight are probably lost.
     fn handle_unreachable(&mut self, to: NodeId) {
         let Some(progress) = self.trk.progress.get_mut(to) else {
             return;

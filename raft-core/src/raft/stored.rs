@@ -1,4 +1,4 @@
-//! What the application reports: what it has stored, what it has applied.
+//! Handles the application's reports that entries were persisted or applied.
 
 use super::Raft;
 use crate::errors::Malformed;
@@ -8,14 +8,14 @@ use crate::ready::StateType;
 use crate::storage::Storage;
 use crate::types::{EntryId, Index, Term};
 
-/// That everything handed out for writing is stable: what a `MsgStorageAppendResp` says.
+/// A report that the log is persisted up to some point: the content of a `MsgStorageAppendResp`.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Stored {
-    /// Term in which it was handed out.
+    /// The node's term when it requested the write.
     pub(crate) term: Term,
-    /// The last entry; its index is 0 when there was none.
+    /// The last persisted entry; its index is 0 if the write covers no entries.
     pub(crate) last: EntryId,
-    /// Index of the snapshot, 0 for none.
+    /// Index of the persisted snapshot, or 0 if there is none.
     pub(crate) snapshot: Index,
 }
 
@@ -34,8 +34,9 @@ impl Stored {
 }
 
 impl<S: Storage> Raft<S> {
-    /// Takes a report on writes. Of one from an earlier term the entries do not count: they may be
-    /// overwritten by a write under way. What a snapshot holds is committed, whatever the term.
+    /// Marks the reported entries and snapshot as stable. Entries in a report from an earlier term
+    /// are ignored, because a write in progress might overwrite them. A snapshot counts in any
+    /// term, because it holds only committed state.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(crate) fn stored(&mut self, stored: Stored) {
         if stored.last.index != 0 {
@@ -55,7 +56,7 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// Takes a report of the apply thread.
+    /// Handles `MsgStorageApplyResp` from the apply thread.
     pub(super) fn step_storage_apply_resp(&mut self, m: &Message) -> Result<(), Malformed> {
         let Some(last) = m.entries.last() else {
             return Ok(());
@@ -66,13 +67,15 @@ impl<S: Storage> Raft<S> {
         Ok(())
     }
 
-    /// Entries up to `index` are applied; sizes are those of the entries since the last report.
+    /// Records that the entries up to `index` are applied. `encoded` and `payload` are the sizes of
+    /// the entries applied since the last report.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(crate) fn storage_applied(&mut self, index: Index, encoded: u64, payload: u64) {
         self.applied_to(index, encoded);
         self.reduce_uncommitted_size(payload);
     }
 
+    /// Fails if `applied` is beyond the commit index.
     fn check_applied(&self, applied: Index) -> Result<(), Malformed> {
         let (prev_applied, committed) = (self.log.applied, self.log.committed);
         if applied > committed {
@@ -85,6 +88,8 @@ impl<S: Storage> Raft<S> {
         Ok(())
     }
 
+    /// Advances the applied index. If that completes a joint configuration with `auto_leave`, the
+    /// leader proposes to leave it (etcd `appliedTo`).
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn applied_to(&mut self, index: Index, size: u64) {
         let applied = index.max(self.log.applied);

@@ -1,4 +1,4 @@
-//! Handing leadership over (thesis, section 3.10).
+//! Leadership transfer (thesis, section 3.10).
 
 use super::Raft;
 use crate::event::RaftEvent;
@@ -7,8 +7,9 @@ use crate::storage::Storage;
 use crate::types::{NONE, NodeId};
 
 impl<S: Storage> Raft<S> {
-    /// Starts to hand over to the sender of `m`, which must be a voter with the whole log. It has
-    /// one election timeout to take over; until then proposals are dropped.
+    /// Handles `MsgTransferLeader`: starts a transfer to the voter `to`, first bringing its log up
+    /// to date if necessary. The transfer is aborted after one election timeout, and proposals are
+    /// dropped while it is in progress.
     pub(super) fn step_transfer_leader(&mut self, to: NodeId) {
         let (id, term) = (self.id, self.term);
         let Some(progress) = self.trk.progress.get(to) else {
@@ -47,7 +48,7 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// Completes a transfer when its target has caught up.
+    /// Sends `MsgTimeoutNow` to the transfer target `from` if its log has caught up.
     pub(super) fn continue_transfer(&mut self, from: NodeId) {
         let Some(progress) = self.trk.progress.get(from) else {
             return;

@@ -1,4 +1,5 @@
-//! Configuration changes: one at a time (V1), or several through a joint configuration (V2).
+//! Membership change records: V1 changes one node, and V2 can change several through a joint
+//! configuration.
 
 use super::wire::{DecodeError, Reader, Writer};
 use super::{Entry, EntryType, Payload};
@@ -6,16 +7,17 @@ use crate::errors::ParseConfChangeError;
 use crate::types::NodeId;
 use std::fmt;
 
-/// What happens to one node.
+/// The operation that a membership change performs on one node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum ConfChangeType {
     /// The node becomes a voter.
     #[default]
     ConfChangeAddNode,
-    /// The node leaves the configuration.
+    /// The node is removed from the configuration.
     ConfChangeRemoveNode,
-    /// Nothing, for raft: a message to the application about the node.
+    /// No effect on the configuration. The application uses it to update its own data about the
+    /// node.
     ConfChangeUpdateNode,
     /// The node becomes a learner.
     ConfChangeAddLearnerNode,
@@ -36,16 +38,16 @@ impl fmt::Display for ConfChangeType {
     }
 }
 
-/// How a change passes through a joint configuration (thesis, section 4.3).
+/// Whether and how a change uses a joint configuration (thesis, section 4.3).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum ConfChangeTransition {
-    /// Directly when one node changes, else as the implicit transition.
+    /// Applies a single operation directly, and otherwise uses the implicit joint transition.
     #[default]
     ConfChangeTransitionAuto,
-    /// Through a joint configuration that the leader leaves by itself.
+    /// Enters a joint configuration that the leader leaves automatically.
     ConfChangeTransitionJointImplicit,
-    /// Through a joint configuration that stays until an empty change is proposed.
+    /// Enters a joint configuration that lasts until the application proposes an empty change.
     ConfChangeTransitionJointExplicit,
 }
 
@@ -56,7 +58,7 @@ impl ConfChangeTransition {
         Self::ConfChangeTransitionJointExplicit,
     ];
 
-    /// Its word in etcd's test scripts: `auto`, `implicit` or `explicit`.
+    /// Returns the keyword that etcd's test scripts use: `auto`, `implicit` or `explicit`.
     pub fn name(self) -> &'static str {
         match self {
             Self::ConfChangeTransitionAuto => "auto",
@@ -72,32 +74,32 @@ impl fmt::Display for ConfChangeTransition {
     }
 }
 
-/// One operation of a change.
+/// One operation of a membership change.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ConfChangeSingle {
-    /// What happens.
+    /// The operation to perform.
     pub change_type: ConfChangeType,
-    /// To whom; an operation on node 0 is skipped.
+    /// The affected node. An operation on node 0 is skipped.
     pub node_id: NodeId,
 }
 
-/// A change of one node (etcd's V1).
+/// A membership change of one node (etcd's V1 format).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ConfChange {
-    /// What happens.
+    /// The operation to perform.
     pub change_type: ConfChangeType,
-    /// To whom.
+    /// The affected node.
     pub node_id: NodeId,
     /// Opaque bytes for the application.
     pub context: Payload,
-    /// Identifier for the application. Some etcds write it also when it is 0.
+    /// An identifier for the application's use. Some etcd versions encode it even when it is 0.
     pub id: Option<u64>,
 }
 
 impl ConfChange {
-    /// Protobuf bytes, as the entry stores them.
+    /// Encodes the change as protobuf, the form in which an entry stores it.
     pub fn encode(&self) -> Vec<u8> {
         let mut writer = Writer::default();
         if let Some(id) = self.id {
@@ -111,7 +113,7 @@ impl ConfChange {
         writer.finish()
     }
 
-    /// Reads what [`encode`](Self::encode) wrote; unknown fields are skipped.
+    /// Decodes the output of [`encode`](Self::encode), skipping unknown fields.
     pub fn decode(data: &[u8]) -> Result<Self, DecodeError> {
         let mut change = Self::default();
         let mut reader = Reader::new(data);
@@ -130,7 +132,7 @@ impl ConfChange {
         Ok(change)
     }
 
-    /// The same change as a [`ConfChangeV2`] (etcd `AsV2`).
+    /// Converts the change to an equivalent [`ConfChangeV2`] (etcd `AsV2`).
     pub fn to_v2(&self) -> ConfChangeV2 {
         ConfChangeV2 {
             transition: ConfChangeTransition::default(),
@@ -143,7 +145,7 @@ impl ConfChange {
     }
 }
 
-/// A change of any number of nodes; without changes it leaves a joint configuration.
+/// A membership change of any number of nodes. An empty change leaves a joint configuration.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ConfChangeV2 {
@@ -156,7 +158,7 @@ pub struct ConfChangeV2 {
 }
 
 impl ConfChangeV2 {
-    /// Protobuf bytes, as the entry stores them.
+    /// Encodes the change as protobuf, the form in which an entry stores it.
     pub fn encode(&self) -> Vec<u8> {
         let mut writer = Writer::default();
         writer.varint_field(1, self.transition as u64);
@@ -172,7 +174,7 @@ impl ConfChangeV2 {
         writer.finish()
     }
 
-    /// Reads what [`encode`](Self::encode) wrote; no bytes are the empty change.
+    /// Decodes the output of [`encode`](Self::encode). Empty input gives the empty change.
     pub fn decode(data: &[u8]) -> Result<Self, DecodeError> {
         let mut change = Self::default();
         let mut reader = Reader::new(data);
@@ -190,23 +192,23 @@ impl ConfChangeV2 {
         Ok(change)
     }
 
-    /// Whether the change goes through a joint configuration, and if so whether the leader leaves
-    /// that by itself (etcd `EnterJoint`).
+    /// Returns `Some(auto_leave)` if the change enters a joint configuration, and otherwise `None`
+    /// (etcd `EnterJoint`).
     pub fn enter_joint(&self) -> Option<bool> {
         use ConfChangeTransition::{ConfChangeTransitionAuto, ConfChangeTransitionJointExplicit};
         let joint = self.transition != ConfChangeTransitionAuto || self.changes.len() > 1;
         joint.then_some(self.transition != ConfChangeTransitionJointExplicit)
     }
 
-    /// Whether the change leaves a joint configuration (etcd `LeaveJoint`).
+    /// Returns whether the change leaves a joint configuration (etcd `LeaveJoint`).
     pub fn leave_joint(&self) -> bool {
         self.transition == ConfChangeTransition::ConfChangeTransitionAuto && self.changes.is_empty()
     }
 }
 
 impl Entry {
-    /// The configuration change that the entry holds, in its V2 form; `None` for application data. Fails when somebody
-    /// proposed other bytes as a change, which the leader does not let in.
+    /// Decodes the entry's membership change in V2 form, or returns `None` for application data.
+    /// Fails if the data is not a valid change; a leader does not append such an entry.
     pub fn conf_change(&self) -> Result<Option<ConfChangeV2>, DecodeError> {
         let data = self.data.as_slice();
         match self.entry_type {
@@ -225,9 +227,9 @@ impl From<ConfChange> for ConfChangeV2 {
     }
 }
 
-/// A proposed change, in the form in which its entry will store it (etcd `ConfChangeI`).
+/// A membership change that can be proposed as an entry (etcd `ConfChangeI`).
 pub trait IntoConfChangeEntry {
-    /// Entry type and data.
+    /// Returns the entry's type and encoded data.
     fn into_entry(self) -> (EntryType, Payload);
 }
 
@@ -259,8 +261,8 @@ fn decode_single(data: &[u8]) -> Result<ConfChangeSingle, DecodeError> {
     Ok(single)
 }
 
-/// Reads operations such as `v1 l2 r3 u4`: make a voter, make a learner, remove, update
-/// (etcd `ConfChangesFromString`).
+/// Parses operations such as `v1 l2 r3 u4`, where the letters mean voter, learner, remove and
+/// update (etcd `ConfChangesFromString`).
 pub fn conf_changes_from_str(text: &str) -> Result<Vec<ConfChangeSingle>, ParseConfChangeError> {
     let text = text.trim();
     if text.is_empty() {
@@ -286,7 +288,8 @@ fn parse_single(token: &str) -> Result<ConfChangeSingle, ParseConfChangeError> {
     })
 }
 
-/// Digit by digit, so that a number that is both too large and no number fails as it does in Go.
+/// Parses a node id digit by digit, so that a string that both overflows and contains a non-digit
+/// gives the same error as in Go.
 fn parse_id(digits: &str) -> Result<NodeId, ParseConfChangeError> {
     let mut id: NodeId = 0;
     for byte in digits.bytes() {
@@ -300,7 +303,8 @@ fn parse_id(digits: &str) -> Result<NodeId, ParseConfChangeError> {
     Ok(id)
 }
 
-/// The inverse of [`conf_changes_from_str`] (etcd `ConfChangesToString`).
+/// Formats operations in the notation that [`conf_changes_from_str`] parses (etcd
+/// `ConfChangesToString`).
 pub fn conf_changes_to_string(changes: &[ConfChangeSingle]) -> String {
     let token = |change: &ConfChangeSingle| {
         let letter = match change.change_type {

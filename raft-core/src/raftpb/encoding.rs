@@ -1,7 +1,7 @@
-//! etcd's wire format: what lies in its WAL and its snapshot files, and what its members send.
+//! etcd's protobuf encoding, as used in its WAL, its snapshot files and its messages.
 //!
-//! The bytes are those of etcd 3.4 and 3.5, whose encoder writes every number, also when it is 0. Later ones leave some
-//! of them out; all read each other.
+//! The output matches etcd 3.4 and 3.5, which encode every numeric field even when it is 0. Later
+//! versions omit some of these fields, but all versions can read each other's output.
 
 use super::wire::{DecodeError, Field, Reader, Writer};
 use super::{
@@ -9,11 +9,12 @@ use super::{
 };
 use crate::types::NodeId;
 
-/// What is written as one protobuf message.
+/// A record that is encoded as one protobuf message.
 trait Wire: Default {
+    /// Writes all fields.
     fn write(&self, writer: &mut Writer);
 
-    /// Takes over one field; unknown ones are skipped.
+    /// Merges one field into `self`. Unknown fields are skipped.
     fn read(&mut self, number: u64, field: Field<'_>) -> Result<(), DecodeError>;
 }
 
@@ -29,7 +30,8 @@ fn decode<T: Wire>(data: &[u8]) -> Result<T, DecodeError> {
     Ok(value)
 }
 
-/// Adds fields to a value. A message inside another one may come in parts, which belong together.
+/// Decodes `data` into an existing value. Protobuf allows an embedded message to occur several
+/// times, and the occurrences are merged.
 fn merge(value: &mut impl Wire, data: &[u8]) -> Result<(), DecodeError> {
     let mut reader = Reader::new(data);
     while let Some((number, field)) = reader.next_field()? {
@@ -39,56 +41,58 @@ fn merge(value: &mut impl Wire, data: &[u8]) -> Result<(), DecodeError> {
 }
 
 impl Entry {
-    /// Bytes of etcd's protobuf, as a record of its WAL has them.
+    /// Encodes the entry as protobuf, as in etcd's WAL records.
     pub fn encode(&self) -> Vec<u8> {
         encode(self)
     }
 
-    /// Reads what [`encode`](Self::encode) or etcd wrote. [`type_set`](Self::type_set) does not travel: it is true for
-    /// configuration changes.
+    /// Decodes the output of [`encode`](Self::encode) or of etcd. [`type_set`](Self::type_set) is
+    /// not encoded; it is set to true for membership changes.
     pub fn decode(data: &[u8]) -> Result<Self, DecodeError> {
         decode(data)
     }
 }
 
 impl HardState {
-    /// Bytes of etcd's protobuf, as a record of its WAL has them.
+    /// Encodes the hard state as protobuf, as in etcd's WAL records.
     pub fn encode(&self) -> Vec<u8> {
         encode(self)
     }
 
-    /// Reads what [`encode`](Self::encode) or etcd wrote.
+    /// Decodes the output of [`encode`](Self::encode) or of etcd.
     pub fn decode(data: &[u8]) -> Result<Self, DecodeError> {
         decode(data)
     }
 }
 
 impl Snapshot {
-    /// Bytes of etcd's protobuf, as its snapshot files have them behind a checksum.
+    /// Encodes the snapshot as protobuf. etcd's snapshot files hold these bytes after a checksum.
     pub fn encode(&self) -> Vec<u8> {
         encode(self)
     }
 
-    /// Reads what [`encode`](Self::encode) or etcd wrote.
+    /// Decodes the output of [`encode`](Self::encode) or of etcd.
     pub fn decode(data: &[u8]) -> Result<Self, DecodeError> {
         decode(data)
     }
 }
 
 impl Message {
-    /// Bytes of etcd's protobuf, as its members send them.
+    /// Encodes the message as protobuf, as etcd members send it.
     pub fn encode(&self) -> Vec<u8> {
         encode(self)
     }
 
-    /// Reads what [`encode`](Self::encode) or etcd wrote. The empty snapshot that older etcds put into every message is
-    /// none here. Whether a node could have sent the message is seen by [`step`](crate::RawNode::step).
+    /// Decodes the output of [`encode`](Self::encode) or of etcd. The empty snapshot that older
+    /// etcd versions put in every message becomes `None`. The content is validated later, by
+    /// [`step`](crate::RawNode::step).
     pub fn decode(data: &[u8]) -> Result<Self, DecodeError> {
         decode_message(data, true)
     }
 }
 
-/// Only a message to a storage thread has responses, and they have none: what is nested deeper would cost stack.
+/// Decodes a message. Only messages to a storage thread have responses, and those responses have
+/// none of their own. Deeper nesting is rejected so that input cannot overflow the stack.
 fn decode_message(data: &[u8], has_responses: bool) -> Result<Message, DecodeError> {
     let (mut message, mut reader) = (Message::default(), Reader::new(data));
     let (mut entries, mut responses) = (Vec::new(), Vec::new());
@@ -182,7 +186,7 @@ impl Wire for ConfState {
     }
 }
 
-/// One id, or several that are packed, as other encoders do it.
+/// Appends the ids in a repeated field: a single id, or a packed list as other encoders write it.
 fn read_ids(ids: &mut Vec<NodeId>, field: Field<'_>) -> Result<(), DecodeError> {
     match field {
         Field::Varint(id) => ids.push(id),

@@ -1,14 +1,14 @@
-//! The entries of a message: shared, never copied, and without an allocation when there is only one.
+//! A cheaply cloned list of entries that does not allocate for a single entry.
 
 use super::Entry;
 use std::fmt;
 use std::ops::Deref;
 use std::sync::Arc;
 
-/// Entries that travel together. A clone shares them; reading them is reading a slice.
+/// The entries of a message. Clones share the entries, and the type dereferences to a slice.
 ///
-/// A leader sends the same entries to many followers, and mostly one at a time: a single entry lies in the message
-/// itself, more lie behind a counter.
+/// A leader sends the same entries to many followers, usually one entry at a time. So a single
+/// entry is stored inline, and longer lists are reference-counted.
 #[derive(Clone, Default)]
 pub struct Entries(Repr);
 
@@ -21,7 +21,7 @@ enum Repr {
 }
 
 impl Entries {
-    /// The entries as a slice.
+    /// Returns the entries as a slice.
     pub fn as_slice(&self) -> &[Entry] {
         match &self.0 {
             Repr::None => &[],
@@ -30,12 +30,12 @@ impl Entries {
         }
     }
 
-    /// Whether there is none, and nothing to drop.
+    /// Returns whether the list is empty and owns nothing that needs dropping.
     pub(crate) fn is_none(&self) -> bool {
         matches!(self.0, Repr::None)
     }
 
-    /// Takes the entry out if there is just one.
+    /// Removes and returns the entry if there is exactly one.
     pub(crate) fn take_one(&mut self) -> Option<Entry> {
         if !matches!(self.0, Repr::One(_)) {
             return None;
@@ -46,7 +46,8 @@ impl Entries {
         }
     }
 
-    /// Appends the entries from the `skip`th on to `log`: moved when nobody else holds them, else cloned.
+    /// Appends all but the first `skip` entries to `log` and leaves `self` empty. Entries are moved
+    /// unless they are shared, in which case they are cloned.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(crate) fn move_to(&mut self, log: &mut Vec<Entry>, skip: usize) {
         match std::mem::take(&mut self.0) {
@@ -60,7 +61,7 @@ impl Entries {
         }
     }
 
-    /// The entries to change them, copied first when somebody else holds them.
+    /// Returns the entries for modification, cloning them first if they are shared.
     pub(crate) fn make_mut(&mut self) -> &mut [Entry] {
         match &mut self.0 {
             Repr::None => &mut [],
@@ -70,7 +71,7 @@ impl Entries {
     }
 }
 
-/// Adds clones of `entries`; mostly there is only one.
+/// Appends clones of `entries` to `log`, with a fast path for the common case of one entry.
 #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
 pub(crate) fn add_clones(log: &mut Vec<Entry>, entries: &[Entry]) {
     match entries {

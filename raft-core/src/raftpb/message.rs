@@ -1,10 +1,10 @@
-//! What nodes, and the parts of one node, tell each other.
+//! The messages exchanged between nodes, and between a node and its storage threads.
 
 use super::{Entries, HardState, Payload, Responses, Snapshot};
 use crate::types::{Index, NodeId, Term};
 use std::fmt;
 
-/// What a message asks or answers. The names are etcd's.
+/// The type of a message. The names are etcd's.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum MessageType {
@@ -13,55 +13,56 @@ pub enum MessageType {
     MsgHup,
     /// Local: the leader's heartbeat timer fired.
     MsgBeat,
-    /// Entries to append, for the leader; followers forward it.
+    /// A proposal of entries to append. Followers forward it to the leader.
     MsgProp,
-    /// Leader to follower: entries that follow `(log_term, index)`, and the commit index.
+    /// AppendEntries: the entries that follow `(log_term, index)`, and the leader's commit index.
     MsgApp,
-    /// Answer to [`MsgApp`](Self::MsgApp) and [`MsgSnap`](Self::MsgSnap).
+    /// Response to [`MsgApp`](Self::MsgApp) and [`MsgSnap`](Self::MsgSnap).
     MsgAppResp,
-    /// Candidate asks for a vote; `(log_term, index)` is its last entry.
+    /// RequestVote: `(log_term, index)` is the candidate's last entry.
     MsgVote,
-    /// Answer to [`MsgVote`](Self::MsgVote).
+    /// Response to [`MsgVote`](Self::MsgVote).
     MsgVoteResp,
-    /// Leader to follower: a snapshot in place of entries that are compacted away. Whoever sends it
-    /// [reports](crate::RawNode::report_snapshot) how that ended.
+    /// InstallSnapshot: a snapshot that replaces compacted entries. The application must
+    /// [report](crate::RawNode::report_snapshot) whether it was delivered.
     MsgSnap,
-    /// Leader to follower: still here; carries a commit index that the follower has.
+    /// A heartbeat from the leader. It carries a commit index that the follower's log has reached.
     MsgHeartbeat,
-    /// Answer to [`MsgHeartbeat`](Self::MsgHeartbeat).
+    /// Response to [`MsgHeartbeat`](Self::MsgHeartbeat).
     MsgHeartbeatResp,
     /// Local: a message to the peer in `from` could not be delivered.
     MsgUnreachable,
-    /// Local: how the transfer of a snapshot to the peer in `from` ended (`reject` = failed).
+    /// Local: sending a snapshot to the peer in `from` finished, or failed if `reject` is set.
     MsgSnapStatus,
-    /// Local: the leader checks that a quorum talked to it lately.
+    /// Local: the leader checks that it has heard from a quorum recently.
     MsgCheckQuorum,
-    /// Hand leadership to the node in `from`.
+    /// A request to transfer leadership to the node in `from`.
     MsgTransferLeader,
-    /// Leader to transferee: campaign at once.
+    /// The leader tells the target of a leadership transfer to campaign immediately.
     MsgTimeoutNow,
-    /// A linearizable read; its context is the data of the only entry.
+    /// A linearizable read request. Its context is the data of its only entry.
     MsgReadIndex,
-    /// Answer to a forwarded [`MsgReadIndex`](Self::MsgReadIndex).
+    /// Response to a forwarded [`MsgReadIndex`](Self::MsgReadIndex).
     MsgReadIndexResp,
-    /// Would you vote for me? Changes nothing at the receiver (thesis, section 9.6).
+    /// A PreVote request, which asks whether the receiver would grant a vote. It does not change
+    /// the receiver's state (thesis, section 9.6).
     MsgPreVote,
-    /// Answer to [`MsgPreVote`](Self::MsgPreVote).
+    /// Response to [`MsgPreVote`](Self::MsgPreVote).
     MsgPreVoteResp,
-    /// To the append thread: entries, snapshot and [hard state](Message::hard_state) to store.
+    /// To the append thread: entries, snapshot and [hard state](Message::hard_state) to persist.
     MsgStorageAppend,
-    /// From the append thread: everything up to `(log_term, index)` is stored.
+    /// From the append thread: everything up to `(log_term, index)` is persisted.
     MsgStorageAppendResp,
-    /// To the apply thread: committed entries.
+    /// To the apply thread: committed entries to apply.
     MsgStorageApply,
     /// From the apply thread: the entries are applied.
     MsgStorageApplyResp,
-    /// Local: a follower forgets who leads.
+    /// Local: a follower forgets its leader.
     MsgForgetLeader,
 }
 
 impl MessageType {
-    /// Every type, in etcd's numbering.
+    /// All types, in the order of etcd's numbering.
     pub const ALL: [Self; 24] = [
         Self::MsgHup,
         Self::MsgBeat,
@@ -89,7 +90,7 @@ impl MessageType {
         Self::MsgForgetLeader,
     ];
 
-    /// Whether the message never crosses the network (etcd `IsLocalMsg`).
+    /// Returns whether the message never crosses the network (etcd `IsLocalMsg`).
     pub fn is_local(self) -> bool {
         matches!(
             self,
@@ -105,12 +106,12 @@ impl MessageType {
         )
     }
 
-    /// Whether the message is a heartbeat or the answer to one.
+    /// Returns whether the message is a heartbeat or a heartbeat response.
     pub fn is_heartbeat(self) -> bool {
         matches!(self, Self::MsgHeartbeat | Self::MsgHeartbeatResp)
     }
 
-    /// Whether the message answers another one (etcd `IsResponseMsg`).
+    /// Returns whether the message is a response (etcd `IsResponseMsg`).
     pub fn is_response(self) -> bool {
         matches!(
             self,
@@ -125,7 +126,7 @@ impl MessageType {
         )
     }
 
-    /// The answer to a vote request (etcd `voteRespMsgType`).
+    /// Returns the response type for `MsgVote` or `MsgPreVote` (etcd `voteRespMsgType`).
     pub(crate) fn vote_response(self) -> Self {
         match self {
             Self::MsgVote => Self::MsgVoteResp,
@@ -134,7 +135,7 @@ impl MessageType {
         }
     }
 
-    /// Whether the message belongs to an election.
+    /// Returns whether the message is a vote or pre-vote request, or a response to one.
     pub(crate) fn is_vote_or_response(self) -> bool {
         use MessageType::{MsgPreVote, MsgPreVoteResp, MsgVote, MsgVoteResp};
         matches!(self, MsgVote | MsgVoteResp | MsgPreVote | MsgPreVoteResp)
@@ -147,10 +148,12 @@ impl fmt::Display for MessageType {
     }
 }
 
-/// The vote in a [`MsgStorageAppend`](MessageType::MsgStorageAppend), which is read with [`Message::hard_state`].
+/// The vote in a [`MsgStorageAppend`](MessageType::MsgStorageAppend). Read it with
+/// [`Message::hard_state`].
 ///
-/// It is no plain id because most of these messages have none: they leave the stored hard state alone. Were their zeros
-/// stored, a node would forget its vote, and after a crash it could vote for another candidate in the same term.
+/// The id is opaque because most of these messages carry no hard state, and their vote field is 0.
+/// If an application persisted that 0, the node would forget its vote and, after a crash, could
+/// vote for another candidate in the same term.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct StoredVote(pub(crate) NodeId);
@@ -161,45 +164,50 @@ impl From<NodeId> for StoredVote {
     }
 }
 
-/// One message. Which fields matter depends on [`msg_type`](Self::msg_type); the others stay zero.
+/// A Raft message. [`msg_type`](Self::msg_type) determines which fields are used; the others stay
+/// zero.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Message {
-    /// What the message is.
+    /// The type of the message.
     pub msg_type: MessageType,
     /// Receiver: a node or a storage thread.
     pub to: NodeId,
-    /// Sender; for some local messages the peer that it is about.
+    /// The sender. In some local messages, the peer that the message is about.
     pub from: NodeId,
-    /// Sender's term; 0 marks a local or forwarded message that has none. Vote requests and
-    /// granted pre-votes carry the term campaigned for.
+    /// The sender's term, or 0 in a local or forwarded message. Vote requests and granted pre-votes
+    /// carry the term of the election.
     pub term: Term,
-    /// Term of the entry at `index`: the place that a `MsgApp` follows, a candidate's last entry,
-    /// the hint of a rejection, or what is stable.
+    /// Term of the entry at `index`. That entry is the previous entry in a `MsgApp`, the
+    /// candidate's last entry in a vote request, and the last persisted entry in a
+    /// `MsgStorageAppendResp`. In a rejecting `MsgAppResp`, this is the term at `reject_hint`.
     pub log_term: Term,
-    /// See [`log_term`](Self::log_term); in an accepting `MsgAppResp` the last matching index.
+    /// Index of the entry described under [`log_term`](Self::log_term). In an accepting
+    /// `MsgAppResp`, the last matching index.
     pub index: Index,
-    /// Entries to append, to apply, or the one that wraps a read's context.
+    /// Entries to append or apply. In a read request, one entry that holds the context.
     pub entries: Entries,
-    /// The sender's commit index, as far as the receiver may use it.
+    /// The sender's commit index. In a heartbeat, it is capped at the follower's `Match`.
     pub commit: Index,
-    /// Part of what [`hard_state`](Self::hard_state) returns.
+    /// The vote to persist. Read it with [`hard_state`](Self::hard_state).
     pub vote: StoredVote,
     /// Snapshot to install or that has been installed.
     pub snapshot: Option<Box<Snapshot>>,
-    /// Whether the request is refused.
+    /// Whether the request was rejected.
     pub reject: bool,
-    /// Where a refusing follower guesses that the logs may still match.
+    /// In a rejecting `MsgAppResp`, the follower's guess at the last matching index.
     pub reject_hint: Index,
-    /// Opaque bytes that the answer brings back; marks forced elections and confirms reads.
+    /// Opaque bytes. They identify the vote requests of a leadership transfer, and heartbeat
+    /// responses echo them to confirm reads.
     pub context: Payload,
     /// Messages that a storage thread delivers after its work is durable.
     pub responses: Responses,
 }
 
 impl Message {
-    /// The hard state to store, in a [`MsgStorageAppend`](MessageType::MsgStorageAppend) that changes it; `None` where the
-    /// stored one stays.
+    /// Returns the hard state to persist if this is a
+    /// [`MsgStorageAppend`](MessageType::MsgStorageAppend) that changes it. `None` means that the
+    /// persisted hard state stays as it is.
     pub fn hard_state(&self) -> Option<HardState> {
         let state = HardState {
             term: self.term,
@@ -210,8 +218,8 @@ impl Message {
         (stores && !state.is_empty()).then_some(state)
     }
 
-    /// Drops a message that has been handled: nearly all are empty by then, which takes less to see than to drop each
-    /// part.
+    /// Drops a handled message. Most messages own nothing by then, and checking for that is faster
+    /// than dropping each field.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(crate) fn discard(self) {
         if self.entries.is_none()

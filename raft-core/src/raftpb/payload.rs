@@ -1,23 +1,23 @@
-//! Bytes that are shared, never copied: proposals, contexts, snapshot data.
+//! Shared immutable bytes for proposals, contexts and snapshot data.
 
 use std::fmt;
 use std::sync::Arc;
 
-/// Immutable bytes behind a counter: a clone costs one increment, whatever the size. One word wide, so
-/// that entries and messages, which are moved a lot, stay small.
+/// Immutable, reference-counted bytes. A clone costs one increment, whatever the size. The type is
+/// one word wide, to keep entries and messages cheap to move.
 ///
-/// Nil and empty differ as they do in etcd, where only nil bytes are left out of the encoding.
+/// As in etcd, nil differs from empty: only nil bytes are omitted from the encoding.
 #[derive(Clone, Default)]
 pub struct Payload(Option<Arc<Bytes>>);
 
-/// Most bytes that need no box of their own.
+/// Maximum number of bytes that are stored without a second allocation.
 const FEW: usize = 30;
 
-/// Bytes and where they are.
+/// The storage of a payload's bytes.
 enum Bytes {
-    /// Here: the first `len` of the array.
+    /// The first `len` bytes of the array.
     Few { len: u8, bytes: [u8; FEW] },
-    /// More than [`FEW`].
+    /// More than [`INLINE_CAPACITY`] bytes, in their own allocation.
     Many(Box<[u8]>),
 }
 
@@ -52,22 +52,22 @@ impl From<&[u8]> for Bytes {
 }
 
 impl Payload {
-    /// No bytes at all; the default.
+    /// Returns the nil payload, which is also the default.
     pub const fn nil() -> Self {
         Self(None)
     }
 
-    /// Whether this is [`Payload::nil`]; empty bytes are not.
+    /// Returns whether this is [`Payload::nil`]. An empty payload is not necessarily nil.
     pub fn is_nil(&self) -> bool {
         self.0.is_none()
     }
 
-    /// Whether there is no byte, nil or not.
+    /// Returns whether the payload is nil or has no bytes.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// Number of bytes, 0 for nil.
+    /// Returns the number of bytes, which is 0 for nil.
     pub fn len(&self) -> usize {
         match &self.0 {
             None => 0,
@@ -75,7 +75,7 @@ impl Payload {
         }
     }
 
-    /// The bytes; the empty slice for nil.
+    /// Returns the bytes, or an empty slice for nil.
     pub fn as_slice(&self) -> &[u8] {
         match &self.0 {
             None => &[],

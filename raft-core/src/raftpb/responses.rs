@@ -1,11 +1,11 @@
-//! The answers that a message to a storage thread carries.
+//! The list of responses that a message to a storage thread carries.
 
 use super::Message;
 use std::fmt;
 use std::ops::Deref;
 
-/// Messages that a storage thread delivers once its work is done. One word wide, and nothing where there is none:
-/// hardly any message has some.
+/// Messages that a storage thread delivers once its work is done. Few messages have any, so the
+/// type is one word wide and does not allocate when empty.
 #[derive(Clone, Default, PartialEq, Eq)]
 #[expect(
     clippy::box_collection,
@@ -14,7 +14,7 @@ use std::ops::Deref;
 pub struct Responses(Option<Box<Vec<Message>>>);
 
 impl Responses {
-    /// Whether there is none, and nothing to drop.
+    /// Returns whether the list is empty and owns nothing that needs dropping.
     pub(crate) fn is_none(&self) -> bool {
         self.0.is_none()
     }

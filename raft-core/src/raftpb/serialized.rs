@@ -1,4 +1,4 @@
-//! With the feature `serde`: payloads as a list of bytes or nothing, entries and responses as lists.
+//! `serde` support: a payload is an optional list of bytes, and entries and responses are lists.
 
 use super::{Entries, Entry, Message, Payload, Responses};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};

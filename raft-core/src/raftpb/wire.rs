@@ -1,7 +1,7 @@
-//! The few pieces of protobuf that etcd's records need.
+//! The subset of the protobuf wire format that etcd's records need.
 
 texts! {
-    /// Why bytes are not the encoded record that was expected.
+    /// Why bytes cannot be decoded as the expected record.
     #[derive(Clone, Debug, PartialEq, Eq)]
     #[non_exhaustive]
     pub enum DecodeError {
@@ -15,35 +15,35 @@ texts! {
             /// Offset of the number's first byte.
             at: usize,
         } => "number at byte {at} exceeds 64 bits";
-        /// A field has a kind that protobuf does not define, or not the one expected.
+        /// A field has an unsupported wire type, or a different one than expected.
         WrongWireType {
             /// Number of the field.
             field: u64,
-            /// Kind that was found.
+            /// The wire type that was found.
             wire_type: u8,
         } => "field {field} has unexpected wire type {wire_type}";
-        /// A number does not name a variant.
+        /// A number is not a valid value of its enum.
         UnknownVariant {
             /// The enum that was expected.
             of: &'static str,
             /// The number found.
             value: u64,
         } => "{value} is not a {of}";
-        /// A response of a message has responses itself.
+        /// A message in `responses` has responses of its own.
         NestedTooDeep => "a response has responses";
     }
 }
 
 impl std::error::Error for DecodeError {}
 
-/// Bytes that `value` takes as a varint: one for every 7 bits begun. For 1 to 64 bits that is `(9 * bits + 64) / 64`,
-/// which needs no division.
+/// Returns the length of `value` as a varint: one byte per 7 bits, rounded up. For 1 to 64 bits
+/// that equals `(9 * bits + 64) / 64`, which compiles to a shift instead of a division.
 pub(crate) fn varint_len(value: u64) -> u64 {
     let bits = u64::from(64 - (value | 1).leading_zeros());
     (9 * bits + 64) / 64
 }
 
-/// Value of one field.
+/// The value of one field.
 pub(crate) enum Field<'a> {
     /// Wire type 0.
     Varint(u64),
@@ -52,6 +52,7 @@ pub(crate) enum Field<'a> {
 }
 
 impl<'a> Field<'a> {
+    /// Returns the value as a number. `field` is the field number to name in the error.
     pub(crate) fn varint(self, field: u64) -> Result<u64, DecodeError> {
         match self {
             Self::Varint(value) => Ok(value),
@@ -62,7 +63,7 @@ impl<'a> Field<'a> {
         }
     }
 
-    /// One of all variants of an enum, which are numbered from 0.
+    /// Returns the value as an enum variant. `all` lists the variants in order, numbered from 0.
     pub(crate) fn variant<T: Copy>(
         self,
         field: u64,
@@ -76,6 +77,7 @@ impl<'a> Field<'a> {
             .ok_or(DecodeError::UnknownVariant { of, value })
     }
 
+    /// Returns the value as bytes. `field` is the field number to name in the error.
     pub(crate) fn bytes(self, field: u64) -> Result<&'a [u8], DecodeError> {
         match self {
             Self::Bytes(bytes) => Ok(bytes),
@@ -103,7 +105,8 @@ impl Writer {
         self.0.extend_from_slice(bytes);
     }
 
-    /// A message inside this one, whose length is known when it is written and then goes in front.
+    /// Writes an embedded message. Its length is known only after `write` has run, so the length is
+    /// appended and then rotated to the front.
     pub(crate) fn message_field(&mut self, field: u64, write: impl FnOnce(&mut Self)) {
         self.varint(field << 3 | 2);
         let start = self.0.len();
@@ -127,7 +130,7 @@ impl Writer {
     }
 }
 
-/// Walks over the fields of a message.
+/// Reads the fields of an encoded message in order.
 pub(crate) struct Reader<'a> {
     data: &'a [u8],
     at: usize,
@@ -138,7 +141,8 @@ impl<'a> Reader<'a> {
         Self { data, at: 0 }
     }
 
-    /// The next field that has a meaning here; fixed-width fields are skipped.
+    /// Returns the next field and its number, or `None` at the end. Fixed-width fields are skipped,
+    /// because etcd's records have none.
     pub(crate) fn next_field(&mut self) -> Result<Option<(u64, Field<'a>)>, DecodeError> {
         while self.at < self.data.len() {
             let key = self.varint()?;
@@ -161,6 +165,7 @@ impl<'a> Reader<'a> {
         self.at == self.data.len()
     }
 
+    /// Consumes and returns the next `len` bytes.
     fn take(&mut self, len: u64) -> Result<&'a [u8], DecodeError> {
         let rest = &self.data[self.at..];
         let end = DecodeError::UnexpectedEnd {

@@ -1,4 +1,4 @@
-//! Putting a Ready together, and what its completion means.
+//! Builds each `Ready`, and updates the node when the application has handled it.
 
 use super::RawNode;
 use crate::raft::Stored;
@@ -10,14 +10,15 @@ use crate::storage::Storage;
 use crate::types::{EntryId, Index, LOCAL_APPEND_THREAD, LOCAL_APPLY_THREAD};
 use std::mem;
 
-/// What [`RawNode::advance`] tells the node, in this order (etcd `stepsOnAdvance`).
+/// The reports that [`RawNode::advance`] delivers to the node, in field order (etcd
+/// `stepsOnAdvance`).
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct OnAdvance {
-    /// Own votes and acknowledgements.
+    /// The node's vote responses and `MsgAppResp` messages to itself.
     messages: Vec<Message>,
-    /// That what was handed out is stored.
+    /// The report that the `Ready`'s entries and snapshot are persisted.
     stored: Option<Stored>,
-    /// That the committed entries are applied.
+    /// The report that the `Ready`'s committed entries are applied.
     applied: Option<Applied>,
 }
 
@@ -27,7 +28,7 @@ impl OnAdvance {
     }
 }
 
-/// What has been applied: the sum of a `MsgStorageApplyResp`.
+/// A report that entries are applied: the last index and sizes of a `MsgStorageApplyResp`.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Applied {
     index: Index,
@@ -36,8 +37,9 @@ struct Applied {
 }
 
 impl Applied {
-    /// The sum of the entries. Whatever is handed out is applied before more is, so that of the encoded size only
-    /// counts whether it uses up `budget`: it is 0 where it surely does not.
+    /// Summarizes `entries`, or returns `None` if there are none. With synchronous writes, each
+    /// batch is applied before the next one starts, so the encoded size matters only if it reaches
+    /// `budget`. When it certainly does not, it is recorded as 0 instead of being computed.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn of(entries: &[Entry], budget: u64) -> Option<Self> {
         let index = entries.last()?.index;
@@ -55,13 +57,15 @@ impl Applied {
 }
 
 impl<S: Storage> RawNode<S> {
-    /// Everything that is to be done now. The node considers it under way from here on: it must be
-    /// done, and then [`advance`](Self::advance) called, unless storage is written asynchronously.
+    /// Returns all pending work and treats it as in progress (etcd `RawNode.Ready`). The
+    /// application must do the work and then call [`advance`](Self::advance), unless it uses
+    /// asynchronous storage writes.
     ///
     /// # Panics
     ///
-    /// When the last Ready was not advanced, as after an error in between; and when the storage cannot be read. Either way
-    /// the node has to be dropped: see [when the disk fails](Self#when-the-disk-fails).
+    /// Panics if `advance` was not called for the previous `Ready`, for example after a failed
+    /// write, or if the storage cannot be read. In both cases, drop the node; see [when the disk
+    /// fails](Self#when-the-disk-fails).
     #[must_use = "a Ready that is not handled takes votes and entries with it that nobody else has"]
     pub fn ready(&mut self) -> Box<Ready> {
         assert!(
@@ -87,7 +91,8 @@ impl<S: Storage> RawNode<S> {
         ready
     }
 
-    /// The same where storage threads store and apply.
+    /// Fills an empty `Ready` for asynchronous storage writes, including the messages to the
+    /// storage threads, and marks its work as in progress.
     #[inline(never)]
     fn fill_for_threads(&mut self, ready: &mut Ready) {
         self.collect(ready, false);
@@ -100,13 +105,14 @@ impl<S: Storage> RawNode<S> {
         }
     }
 
-    /// Reports that the last [`Ready`] is done, and gives it back: its memory serves the next one. What was to be stored
-    /// counts as stored from here on, so never after an error.
+    /// Reports that the last [`Ready`] has been handled (etcd `RawNode.Advance`). Its entries and
+    /// snapshot count as persisted from now on, so never call this after a failed write. The node
+    /// reuses the allocations of `ready`.
     ///
     /// # Panics
     ///
-    /// When the storage does not have the entries or the snapshot of that Ready. With asynchronous storage writes, where
-    /// the answers of the storage threads do this.
+    /// Panics if the storage lacks the entries or the snapshot of that `Ready`. Also panics with
+    /// asynchronous storage writes, where the responses of the storage threads replace this call.
     pub fn advance(&mut self, mut ready: Box<Ready>) {
         assert!(
             !self.async_storage_writes,
@@ -123,7 +129,7 @@ impl<S: Storage> RawNode<S> {
         if let Some(stored) = self.on_advance.stored {
             self.on_advance.stored = None;
             self.check_stored(stored);
-            // Committed entries after the snapshot need wait no longer.
+            // Committed entries that were waiting for the snapshot can now be applied.
             if stored.snapshot != 0 {
                 self.stirred = true;
             }
@@ -131,7 +137,7 @@ impl<S: Storage> RawNode<S> {
         }
         if let Some(applied) = self.on_advance.applied {
             self.on_advance.applied = None;
-            // What was held back may follow, and a joint configuration may be left.
+            // Withheld entries can now be applied, or the leader may leave a joint configuration.
             if self.raft.log.is_applying_paused() || self.raft.trk.config.auto_leave {
                 self.stirred = true;
             }
@@ -140,7 +146,8 @@ impl<S: Storage> RawNode<S> {
         }
     }
 
-    /// Finds out now that the application forgot to store something, not when the entries are needed.
+    /// Panics if the application did not persist the reported entries or snapshot. This exposes the
+    /// bug now instead of when the entries are next read.
     fn check_stored(&self, stored: Stored) {
         let log = &self.raft.log;
         let last = match (stored.last.index, log.unstable.snapshot()) {
@@ -157,7 +164,8 @@ impl<S: Storage> RawNode<S> {
         );
     }
 
-    /// Own answers are of no interest when the configuration changed meanwhile.
+    /// Steps the node's own vote responses and `MsgAppResp` messages. Errors are ignored, because
+    /// the configuration may have changed since the messages were created.
     #[inline(never)]
     fn step_own_messages(&mut self) {
         self.stirred = true;
@@ -170,7 +178,8 @@ impl<S: Storage> RawNode<S> {
         self.on_advance.messages.clear();
     }
 
-    /// Fills an empty Ready. What it says of term, vote, commit and role is not said again.
+    /// Fills an empty `Ready` with the pending work. The soft and hard state are included only if
+    /// they changed since the last `Ready`.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn collect(&mut self, ready: &mut Ready, allow_unstable: bool) {
         let raft = &mut self.raft;
@@ -202,6 +211,8 @@ impl<S: Storage> RawNode<S> {
             .next_committed_entries(allow_unstable, &mut ready.committed_entries);
     }
 
+    /// Marks the `Ready`'s committed entries as being applied, and returns the report that
+    /// `advance` will deliver for them.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn accept_applying(&mut self, ready: &Ready) -> Option<Applied> {
         let log = &mut self.raft.log;
@@ -210,14 +221,15 @@ impl<S: Storage> RawNode<S> {
         Some(applied)
     }
 
-    /// Messages to others go out with this Ready, whose contract has it stored by then; those to
-    /// this node wait for `advance`.
+    /// Routes the messages that wait for a write, when writes are synchronous. Those to other nodes
+    /// go into `ready`, because the application persists before it sends. Those to this node wait
+    /// for `advance`, together with the report that the write is done.
     fn split_messages(&mut self, ready: &mut Ready) {
         let id = self.raft.id;
         let waiting = &mut self.raft.msgs_after_append;
         let is_own = |message: &Message| message.to == id;
         if let Some(first) = waiting.first() {
-            // Mostly all go the same way, and move as they lie.
+            // Usually all messages take the same route, so the whole vector can be moved.
             let own = is_own(first);
             let all_alike = waiting[1..].iter().all(|message| is_own(message) == own);
             match own {
@@ -239,7 +251,8 @@ impl<S: Storage> RawNode<S> {
         }
     }
 
-    /// Asks the storage threads to write and to apply. What waits for the write travels with it.
+    /// Adds `MsgStorageAppend` and `MsgStorageApply` to `ready` as needed. Messages that must wait
+    /// for the write become the responses of `MsgStorageAppend`.
     fn add_storage_messages(&mut self, ready: &mut Ready) {
         let id = self.raft.id;
         let mut responses = mem::take(&mut self.raft.msgs_after_append);
@@ -286,11 +299,11 @@ impl<S: Storage> RawNode<S> {
         }
     }
 
-    /// The report that everything up to here is stored.
+    /// Returns the report to deliver once `ready` is persisted, or `None` if nothing is unstable.
     ///
-    /// It names the last entry of the log, even when that was handed out earlier: reports of an
-    /// earlier term are ignored, since what they wrote may be overwritten by a write under way, so
-    /// some later report must vouch for the same entries.
+    /// The report names the last unstable entry even if an earlier `Ready` contained it. Reports
+    /// from an earlier term are ignored, because a write in progress might overwrite their entries,
+    /// so a later report has to cover the same entries again.
     fn stored_by(&self, ready: &Ready) -> Option<Stored> {
         let log = &self.raft.log;
         let last = log.unstable.entries.last();
@@ -305,7 +318,7 @@ impl<S: Storage> RawNode<S> {
         })
     }
 
-    /// The same as a message of the append thread (etcd `newStorageAppendRespMsg`).
+    /// Wraps `report` in a `MsgStorageAppendResp` (etcd `newStorageAppendRespMsg`).
     fn storage_append_resp(&self, ready: &Ready, stored: Stored) -> Message {
         Message {
             msg_type: MessageType::MsgStorageAppendResp,
@@ -320,8 +333,8 @@ impl<S: Storage> RawNode<S> {
     }
 }
 
-/// Whether term, vote or entries changed, which others may learn of only once they are on disk
-/// (paper, Figure 2).
+/// Returns whether the term, the vote or the log changed. These must be synced before other nodes
+/// learn of them (paper, Figure 2; etcd `MustSync`).
 fn must_sync(state: HardState, prev: HardState, entries: usize) -> bool {
     entries != 0 || state.vote != prev.vote || state.term != prev.term
 }

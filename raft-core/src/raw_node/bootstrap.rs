@@ -1,4 +1,4 @@
-//! The first configuration of a new cluster, as entries of its log.
+//! Bootstraps a new cluster by writing its initial configuration as log entries.
 
 use super::RawNode;
 use crate::errors::Error;
@@ -6,20 +6,23 @@ use crate::raftpb::{ConfChange, Entry, EntryType, HardState, Payload};
 use crate::storage::Storage;
 use crate::types::{NONE, NodeId};
 
-/// A founder of a cluster (etcd `Peer`).
+/// An initial member of a cluster (etcd `Peer`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Peer {
-    /// Its identity.
+    /// The member's id.
     pub id: NodeId,
-    /// What the application wants to know of it, such as its address: [`ConfChange::context`] of the entry that adds it.
+    /// Application data about the member, such as its address. It becomes the
+    /// [`ConfChange::context`] of the entry that adds the member.
     pub context: Payload,
 }
 
 impl<S: Storage> RawNode<S> {
-    /// Makes an empty node a founder of a cluster of `peers`, by committed entries at term 1 that
-    /// the application then applies like any others (etcd `Bootstrap`). All founders must be given
-    /// the same peers in the same order, once; nodes that join later are not bootstrapped.
-    /// [`MemoryStorage::for_founders`](crate::MemoryStorage::for_founders) is the simpler way.
+    /// Initializes an empty node as a member of a new cluster of `peers` (etcd `Bootstrap`). This
+    /// appends one committed entry per peer at term 1, which the application applies like any other
+    /// entry. Call it once on each initial member, with the same peers in the same order. Do not
+    /// call it on nodes that join later.
+    /// [`MemoryStorage::for_founders`](crate::MemoryStorage::for_founders) is a simpler
+    /// alternative.
     pub fn bootstrap(&mut self, peers: &[NodeId]) -> Result<(), Error> {
         let context = Payload::nil();
         let peer = |&id| Peer {
@@ -29,7 +32,7 @@ impl<S: Storage> RawNode<S> {
         self.bootstrap_peers(peers.iter().map(peer).collect())
     }
 
-    /// The same with something to know of each founder.
+    /// Bootstraps like [`bootstrap`](Self::bootstrap), with application data for each peer.
     pub fn bootstrap_peers(&mut self, peers: Vec<Peer>) -> Result<(), Error> {
         if peers.is_empty() {
             return Err(Error::NoPeers);

@@ -1,4 +1,4 @@
-//! A storage that forgets when the process ends.
+//! An in-memory implementation of `Storage`.
 
 use super::{InitialState, Storage};
 use crate::errors::StorageError;
@@ -7,42 +7,45 @@ use crate::types::{EntryId, Index, NONE, NodeId, Term};
 use std::borrow::Cow;
 use std::cmp::Ordering;
 
-/// The log in a vector (etcd `MemoryStorage`). It forgets everything when the process ends: a service writes the same to a
-/// disk first. After a restart it fills a new one with [`load_snapshot`](Self::load_snapshot), [`append`](Self::append)
-/// and [`set_hard_state`](Self::set_hard_state), in the order in which it wrote.
+/// A [`Storage`] that keeps the log in a vector (etcd `MemoryStorage`). It loses everything when
+/// the process ends, so a service must write the same data to disk first. After a restart, replay
+/// those writes in order into a new storage with [`load_snapshot`](Self::load_snapshot),
+/// [`append`](Self::append) and [`set_hard_state`](Self::set_hard_state).
 ///
-/// A node starts at the latest snapshot in it, so load the state machine from there. If the state machine has its own
-/// files, compare their index with the snapshot's:
+/// A node starts from the latest snapshot in the storage, so load the state machine from that
+/// snapshot. If the state machine has its own files, compare their index with the snapshot's:
 ///
-/// - They are ahead: [create a snapshot](Self::create_snapshot) at their index before the node starts, or entries are
-///   applied twice. Its data has to be the full state, because followers receive it.
-/// - They are behind: the process crashed between storing a received snapshot and loading it. Load it now, or the
-///   entries in between are missing.
+/// - If the files are ahead, [create a snapshot](Self::create_snapshot) at their index before the
+///   node starts, or entries will be applied twice. The snapshot must hold the full state, because
+///   followers receive it.
+/// - If the files are behind, the process crashed between persisting a received snapshot and
+///   loading it. Load it now, or the entries in between will be missing.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct MemoryStorage {
     hard_state: HardState,
-    /// Latest snapshot; compaction leaves it alone, so it may be older than `before`.
+    /// The latest snapshot. Compaction does not change it, so it may be older than `dummy_entry`.
     snapshot: Snapshot,
-    /// What the first entry follows (etcd keeps it as a dummy entry).
+    /// Term and index of the entry before the first one. etcd keeps it as a dummy in `ents[0]`.
     before: EntryId,
-    /// `entries[i]` has index `before.index + 1 + i`.
+    /// The log. `entries[i]` has index `dummy_entry.index + 1 + i`.
     entries: Vec<Entry>,
 }
 
 impl MemoryStorage {
-    /// The empty log of a node that joins a cluster. It knows nobody and waits, until the leader has applied its addition
-    /// and sends it what there is.
+    /// Creates the empty storage for a node that joins an existing cluster. The node has no
+    /// configuration and waits until the leader adds it and sends it the log.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// The log of a founder of a new cluster, behind an empty state at index 1 of term 1. All founders get the same
-    /// voters, and each of them only when it starts for the first time.
+    /// Creates the storage for an initial member of a new cluster, with an empty snapshot at index
+    /// 1 and term 1. Pass the same voters on all initial members, and only on their first start.
     ///
-    /// Another [`Storage`] begins with the snapshot and the hard state that this one has.
+    /// To bootstrap another [`Storage`] implementation, copy this storage's snapshot and hard
+    /// state.
     ///
-    /// A node that joins later gets [`new`](Self::new): the configuration comes to it with a
-    /// [snapshot](Self::create_snapshot), and none that is older than its addition will do.
+    /// Use [`new`](Self::new) for a node that joins later. That node receives the configuration in
+    /// a [snapshot](Self::create_snapshot), which must have been taken after the node was added.
     pub fn for_founders(voters: impl IntoIterator<Item = NodeId>) -> Self {
         let (index, term) = (1, 1);
         let metadata = SnapshotMetadata {
@@ -65,15 +68,17 @@ impl MemoryStorage {
         }
     }
 
-    /// An empty log that starts at index 1, of a node that knows its configuration from elsewhere. For logs that were founded like
-    /// this, which [`RawNode::reopen`](crate::RawNode::reopen) opens; new clusters begin with [`for_founders`](Self::for_founders).
+    /// Creates an empty log that starts at index 1, with a configuration that no snapshot or entry
+    /// records. This exists for clusters that were created this way; open them with
+    /// [`RawNode::reopen`](crate::RawNode::reopen). For a new cluster, use
+    /// [`for_founders`](Self::for_founders).
     pub fn with_conf_state(conf_state: ConfState) -> Self {
         let mut storage = Self::default();
         storage.snapshot.metadata.conf_state = conf_state;
         storage
     }
 
-    /// What [`set_hard_state`](Self::set_hard_state) saved last.
+    /// Returns the hard state last saved with [`set_hard_state`](Self::set_hard_state).
     pub fn hard_state(&self) -> HardState {
         self.hard_state
     }
@@ -83,13 +88,13 @@ impl MemoryStorage {
         self.hard_state = hard_state;
     }
 
-    /// All stored entries, in order.
+    /// Returns all stored entries, in order.
     pub fn all_entries(&self) -> &[Entry] {
         &self.entries
     }
 
-    /// Adds entries, which replace stored ones from their first index on. Entries that are already
-    /// compacted are skipped (etcd `Append`).
+    /// Appends entries, replacing all stored entries from their first index on (etcd `Append`).
+    /// Entries that are already compacted are skipped. Fails if the entries would leave a gap.
     pub fn append(&mut self, entries: &[Entry]) -> Result<(), StorageError> {
         let Some(append_at) = entries.first().map(|entry| entry.index) else {
             return Ok(());
@@ -110,8 +115,9 @@ impl MemoryStorage {
         Ok(())
     }
 
-    /// The same, moving them: `entries` is empty afterwards and keeps its memory. What goes on where the log ends, and
-    /// nearly everything does, is moved as it lies.
+    /// Appends like [`append`](Self::append), but drains `entries`, which keeps its capacity. In
+    /// the common case that the entries continue the log at its end, they are moved instead of
+    /// cloned.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn append_from(&mut self, entries: &mut Vec<Entry>) -> Result<(), StorageError> {
         let goes_on = |first: &Entry| first.index == self.last() + 1;
@@ -127,9 +133,10 @@ impl MemoryStorage {
         Ok(())
     }
 
-    /// Discards all entries up to and including `index`, which keeps its term. Fails when they are discarded already, do
-    /// not exist, or are not in the latest snapshot: a restarted node would miss them. Keep some entries before the
-    /// snapshot, so that a follower that is only a little behind does not need it.
+    /// Discards all entries up to and including `index`, keeping the term at `index`. Fails if the
+    /// entries are already compacted or do not exist. Also fails if the latest snapshot does not
+    /// include them, because a restarted node would need them. Consider keeping some entries before
+    /// the snapshot, so that a slightly lagging follower can catch up without it.
     pub fn compact(&mut self, index: Index) -> Result<(), StorageError> {
         let snapshot = self.snapshot.metadata.index;
         if index > snapshot && index <= self.last() {
@@ -138,13 +145,15 @@ impl MemoryStorage {
         self.discard(index)
     }
 
-    /// The same without a look at the snapshot (etcd `Compact`), for storages that keep snapshots elsewhere. Only with the
-    /// feature `laboratory`.
+    /// Compacts like [`compact`](Self::compact), but without checking the snapshot (etcd
+    /// `Compact`). This is for storages that keep their snapshots elsewhere. Requires the
+    /// `laboratory` feature.
     #[cfg(feature = "laboratory")]
     pub fn compact_unchecked(&mut self, index: Index) -> Result<(), StorageError> {
         self.discard(index)
     }
 
+    /// Removes the entries up to and including `index`.
     fn discard(&mut self, index: Index) -> Result<(), StorageError> {
         if index <= self.before.index {
             return Err(StorageError::Compacted);
@@ -156,9 +165,10 @@ impl MemoryStorage {
         Ok(())
     }
 
-    /// Replaces the snapshot by one of the application's own state, and returns it (etcd `CreateSnapshot`).
-    /// [`snapshot_metadata`](crate::RawNode::snapshot_metadata) has what belongs to the state. The log stays until it is
-    /// [compacted](Self::compact). Fails when the stored snapshot is as new, or the log has no such entry.
+    /// Stores a snapshot of the application's own state and returns it (etcd `CreateSnapshot`). Get
+    /// `metadata` from [`snapshot_metadata`](crate::RawNode::snapshot_metadata). The log is kept
+    /// until it is [compacted](Self::compact). Fails if the stored snapshot is at least as recent,
+    /// or if the log does not have the snapshot's last entry.
     pub fn create_snapshot(
         &mut self,
         metadata: SnapshotMetadata,
@@ -176,8 +186,9 @@ impl MemoryStorage {
         Ok(&self.snapshot)
     }
 
-    /// Replaces the whole log by a received snapshot (etcd `ApplySnapshot`). Fails when the stored snapshot is as new. For one that
-    /// is read back from the disk use [`load_snapshot`](Self::load_snapshot).
+    /// Replaces the whole log with a received snapshot (etcd `ApplySnapshot`). Fails if the stored
+    /// snapshot is at least as recent. For a snapshot that is read back from disk, use
+    /// [`load_snapshot`](Self::load_snapshot).
     pub fn apply_snapshot(&mut self, snapshot: Snapshot) -> Result<(), StorageError> {
         let stored = self.snapshot.metadata.index;
         if stored != 0 && stored >= snapshot.metadata.index {
@@ -189,8 +200,9 @@ impl MemoryStorage {
         Ok(())
     }
 
-    /// Stores a snapshot that is read back from the disk, of the node's own state or received. Entries after it stay if the log
-    /// has its last entry: the node acknowledged them. Fails when the stored snapshot is as new.
+    /// Stores a snapshot that was read back from disk, whether the node created or received it. If
+    /// the log has the snapshot's last entry, the entries after it are kept, because the node has
+    /// acknowledged them. Fails if the stored snapshot is at least as recent.
     pub fn load_snapshot(&mut self, snapshot: Snapshot) -> Result<(), StorageError> {
         let last = snapshot.id();
         let later = match self.term(last.index) == Ok(last.term) {
@@ -206,7 +218,7 @@ impl MemoryStorage {
         self.before.index + self.entries.len() as u64
     }
 
-    /// The term right before the first entry, or why there is none.
+    /// Returns the term for an index outside `entries`, which is known only for the dummy entry.
     fn term_outside(&self, index: Index) -> Result<Term, StorageError> {
         match index.cmp(&self.before.index) {
             Ordering::Less => Err(StorageError::Compacted),
@@ -215,7 +227,7 @@ impl MemoryStorage {
         }
     }
 
-    /// Why there are no entries `lo..hi`.
+    /// Returns the error that explains why the entries `lo..hi` cannot be read.
     fn missing(&self, lo: Index, hi: Index) -> StorageError {
         let last_index = self.last();
         if lo <= self.before.index {
@@ -231,6 +243,7 @@ impl MemoryStorage {
         }
     }
 
+    /// Fails if `index` is past the end of the log. `what` names the operation in the error.
     fn check_bound(&self, what: &'static str, index: Index) -> Result<(), StorageError> {
         let last_index = self.last();
         if index > last_index {
@@ -245,7 +258,7 @@ impl MemoryStorage {
 }
 
 impl Storage for MemoryStorage {
-    /// A state machine that was loaded from the latest snapshot.
+    /// Assumes that the state machine was loaded from the latest snapshot.
     fn initial_state(&self) -> Result<InitialState, StorageError> {
         let metadata = &self.snapshot.metadata;
         Ok(InitialState {
@@ -274,7 +287,7 @@ impl Storage for MemoryStorage {
     }
 
     fn term(&self, index: Index) -> Result<Term, StorageError> {
-        // What lies before the first entry wraps to a place that no log reaches.
+        // An index before the first entry wraps around to an offset that no log reaches.
         let at = index.wrapping_sub(self.before.index).wrapping_sub(1);
         match usize::try_from(at).ok().and_then(|at| self.entries.get(at)) {
             Some(entry) => Ok(entry.term),
@@ -309,7 +322,7 @@ mod tests {
             .collect()
     }
 
-    /// A log that follows index 3 of term 3.
+    /// Returns a storage with these entries, compacted up to index 3 and term 3.
     fn storage(ids: &[(Term, Index)]) -> MemoryStorage {
         let mut storage = MemoryStorage::new();
         storage.before = EntryId { term: 3, index: 3 };

@@ -1,4 +1,4 @@
-//! Who votes, who learns, and what the next step of a change is.
+//! The membership of a cluster: its voters, its learners and the state of a joint configuration.
 
 use crate::quorum::{JointConfig, MajorityConfig};
 use crate::types::NodeId;
@@ -9,21 +9,21 @@ use std::fmt;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct TrackerConfig {
-    /// Nodes whose answers count.
+    /// The nodes that count towards a quorum.
     pub voters: JointConfig,
-    /// Whether the leader leaves the joint configuration by itself once that is applied.
-    /// Invariant: false unless joint.
+    /// Whether the leader leaves the joint configuration automatically once it is applied.
+    /// Invariant: false unless the configuration is joint.
     pub auto_leave: bool,
-    /// Nodes that get the log and do not vote. Invariant: no voter of either half.
+    /// Nodes that receive the log but do not vote. Invariant: none is a voter in either half.
     pub learners: BTreeSet<NodeId>,
-    /// Voters of the outgoing half that turn into learners when the joint configuration is left:
-    /// until then they still vote. Invariant: empty unless joint.
+    /// Outgoing voters that become learners when the joint configuration is left, and still vote
+    /// until then. Invariant: empty unless the configuration is joint.
     pub learners_next: BTreeSet<NodeId>,
 }
 
 impl TrackerConfig {
-    /// A copy that does not leave by itself: what [`Status`](crate::Status) shows and what a
-    /// change starts from (etcd `Config.Clone` leaves `AutoLeave` out).
+    /// Returns a copy with `auto_leave` cleared, as etcd's `Config.Clone` does.
+    /// [`Status`](crate::Status) shows this copy, and membership changes start from it.
     pub fn clone_without_auto_leave(&self) -> Self {
         Self {
             auto_leave: false,

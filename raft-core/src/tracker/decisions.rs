@@ -1,4 +1,4 @@
-//! What the voters have decided: how far to commit, who is elected, whether the leader is still heard.
+//! The tracker's quorum decisions: the commit index, the outcome of an election, and CheckQuorum.
 
 use super::ProgressTracker;
 use crate::quorum::{MajorityConfig, VoteResult, majority_index};
@@ -7,25 +7,29 @@ use crate::types::{Index, NodeId};
 use std::collections::BTreeMap;
 
 impl ProgressTracker {
-    /// Highest index that a quorum has stored (paper, section 5.3).
+    /// Returns the highest index that a quorum has persisted (paper, section 5.3; etcd
+    /// `Committed`).
     pub fn committed(&self) -> Index {
         let voters = &self.config.voters;
         if !self.rules.all_hold() {
             return self.committed_by_rules();
         }
-        // Every voter has a progress: where there are as many, they are the same, and nothing need be looked up.
+        // Every voter has a `Progress`. If the counts are equal, the members are exactly the
+        // voters, so no lookups are needed.
         match !voters.is_joint() && voters.incoming.len() == self.progress.len() {
             true => majority_index(self.progress.iter().map(|(_, progress)| progress.matched)),
             false => voters.committed_index(&self.progress),
         }
     }
 
+    /// Computes [`committed`](Self::committed) when some safety rules are disabled.
     fn committed_by_rules(&self) -> Index {
         let index = |half| self.committed_by(half);
         self.deciding().map(index).min().unwrap_or(Index::MAX)
     }
 
-    /// Whether a quorum talked to the leader since the last check.
+    /// Returns whether the leader has heard from a quorum since the last CheckQuorum (etcd
+    /// `QuorumActive`).
     pub fn quorum_active(&self) -> bool {
         let voters = self
             .progress
@@ -37,7 +41,8 @@ impl ProgressTracker {
         self.vote_result(&active) == VoteResult::VoteWon
     }
 
-    /// How a vote stands: lost as soon as one half of the configuration has lost it, won when all have won it.
+    /// Returns the outcome of a vote, which is lost if any half of the configuration lost it and
+    /// won if all halves won it.
     pub(super) fn vote_result(&self, votes: &BTreeMap<NodeId, bool>) -> VoteResult {
         use VoteResult::{VoteLost, VotePending, VoteWon};
         if self.rules.all_hold() {
@@ -53,18 +58,19 @@ impl ProgressTracker {
         })
     }
 
-    /// The sets of voters that must all decide.
+    /// Iterates over the halves of the configuration that must each reach a quorum.
     fn deciding(&self) -> impl Iterator<Item = &MajorityConfig> {
         let voters = &self.config.voters;
         let outgoing = voters.is_joint() && self.rules.holds(Rule::JointQuorum);
         std::iter::once(&voters.incoming).chain(outgoing.then_some(&voters.outgoing))
     }
 
+    /// Returns the highest index that a quorum of `half` has persisted.
     fn committed_by(&self, half: &MajorityConfig) -> Index {
         half.committed_index_by(&self.progress, self.quorum(half))
     }
 
-    /// How many of a set of voters decide.
+    /// Returns the number of voters that form a quorum of `half`.
     fn quorum(&self, half: &MajorityConfig) -> usize {
         match self.rules.holds(Rule::QuorumSize) {
             true => half.len() / 2 + 1,

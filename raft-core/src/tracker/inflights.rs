@@ -1,34 +1,34 @@
-//! The sliding window of append messages that no answer has come to yet.
+//! The sliding window of unacknowledged `MsgApp` messages, used for flow control.
 
 use std::collections::VecDeque;
 
-/// One append message under way.
+/// One `MsgApp` in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Inflight {
     /// Index of the last entry in the message.
     pub index: u64,
-    /// Bytes of data of all its entries.
+    /// Total payload size of the message's entries.
     pub bytes: u64,
 }
 
-/// Messages under way to one follower, oldest first (etcd `Inflights`).
+/// The `MsgApp` messages in flight to one follower (etcd `Inflights`).
 #[derive(Clone, Debug, Default, PartialEq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Inflights {
-    /// Invariant: indexes never fall.
+    /// The messages, oldest first. Invariant: their indexes never decrease.
     window: VecDeque<Inflight>,
     /// Sum of `bytes` over the window.
     bytes: u64,
-    /// Most messages at once.
+    /// Maximum number of messages.
     size: usize,
-    /// Bytes from which on the window is full; 0 = no limit.
+    /// The payload size at which the window is full; 0 means no limit.
     max_bytes: u64,
 }
 
 impl Inflights {
-    /// An empty window for `size` messages of together `max_bytes` bytes (0 = no limit). The byte
-    /// limit is soft: the message that crosses it is still sent.
+    /// Creates an empty window for up to `size` messages and `max_bytes` payload bytes, where 0
+    /// bytes means no limit. The byte limit is soft: the message that crosses it is still sent.
     pub fn new(size: usize, max_bytes: u64) -> Self {
         Self {
             size,
@@ -49,7 +49,7 @@ impl Inflights {
         self.bytes = self.bytes.saturating_add(bytes);
     }
 
-    /// Removes the messages whose entries all have indexes up to `index` (etcd `FreeLE`).
+    /// Removes the messages whose last entry is at or before `index` (etcd `FreeLE`).
     pub fn free_le(&mut self, index: u64) {
         while let Some(first) = self.window.front().filter(|first| first.index <= index) {
             self.bytes = self.bytes.saturating_sub(first.bytes);
@@ -57,32 +57,32 @@ impl Inflights {
         }
     }
 
-    /// Whether another message would exceed a limit.
+    /// Returns whether the window has reached its message limit or its byte limit.
     pub fn full(&self) -> bool {
         self.window.len() >= self.size || (self.max_bytes != 0 && self.bytes >= self.max_bytes)
     }
 
-    /// Messages under way.
+    /// Returns the number of messages in flight.
     pub fn count(&self) -> usize {
         self.window.len()
     }
 
-    /// Most messages at once.
+    /// Returns the maximum number of messages in flight.
     pub fn size(&self) -> usize {
         self.size
     }
 
-    /// Bytes of data under way.
+    /// Returns the total payload size in flight.
     pub fn bytes(&self) -> u64 {
         self.bytes
     }
 
-    /// Bytes from which on the window is full; 0 = no limit.
+    /// Returns the payload size at which the window is full; 0 means no limit.
     pub fn max_bytes(&self) -> u64 {
         self.max_bytes
     }
 
-    /// Messages under way, oldest first.
+    /// Iterates over the messages in flight, oldest first.
     pub fn iter(&self) -> impl ExactSizeIterator<Item = Inflight> + '_ {
         self.window.iter().copied()
     }
@@ -97,6 +97,7 @@ impl Inflights {
 mod tests {
     use super::*;
 
+    /// Returns a window that holds `messages`, given as `(index, bytes)`.
     fn filled(size: usize, max_bytes: u64, messages: &[(u64, u64)]) -> Inflights {
         let mut inflights = Inflights::new(size, max_bytes);
         messages

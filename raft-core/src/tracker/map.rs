@@ -1,34 +1,36 @@
-//! Progress by member.
+//! A map from node id to `Progress`.
 
 use super::Progress;
 use crate::quorum::AckedIndexer;
 use crate::types::{Index, NodeId};
 use std::fmt;
 
-/// Progress of every member, by id in ascending order. Printed one per line, ids decimal (etcd `ProgressMap`).
+/// The `Progress` of every member, in id order (etcd `ProgressMap`). It displays one member per
+/// line, with decimal ids.
 ///
-/// A sorted vector: configurations are small, and the leader looks something up with every message.
+/// The map is a sorted vector, because configurations are small and the leader does a lookup for
+/// every message. A member's position in the vector is called its *slot*.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ProgressMap(Vec<(NodeId, Progress)>);
 
 impl ProgressMap {
-    /// Number of members.
+    /// Returns the number of members.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether there is no member.
+    /// Returns whether there are no members.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Whether `id` is a member.
+    /// Returns whether `id` is a member.
     pub fn contains(&self, id: NodeId) -> bool {
         self.find(id).is_some()
     }
 
-    /// Progress of a member.
+    /// Returns the `Progress` of member `id`.
     pub fn get(&self, id: NodeId) -> Option<&Progress> {
         let mut members = self.0.iter();
         members
@@ -36,23 +38,23 @@ impl ProgressMap {
             .map(|(_, progress)| progress)
     }
 
-    /// Members and their progress in ascending order of ids.
+    /// Iterates over the members and their `Progress`, in id order.
     pub fn iter(&self) -> impl ExactSizeIterator<Item = (NodeId, &Progress)> + Clone + '_ {
         self.0.iter().map(|(id, progress)| (*id, progress))
     }
 
-    /// Member and progress at a place in the order of ids.
+    /// Returns the id and `Progress` of the member in `slot`.
     pub(crate) fn at(&self, place: usize) -> Option<(NodeId, &Progress)> {
         self.0.get(place).map(|(id, progress)| (*id, progress))
     }
 
-    /// The same to change it.
+    /// Returns the id and mutable `Progress` of the member in `slot`.
     pub(crate) fn at_mut(&mut self, place: usize) -> Option<(NodeId, &mut Progress)> {
         self.0.get_mut(place).map(|(id, progress)| (*id, progress))
     }
 
-    /// A member's place in the order of ids: it stays the same while a message is handled. Among few members a search
-    /// from the first is the fastest.
+    /// Returns the slot of member `id`, which stays valid while one message is handled. A linear
+    /// search is fastest for so few members.
     pub(crate) fn find(&self, id: NodeId) -> Option<usize> {
         self.0.iter().position(|(member, _)| *member == id)
     }
@@ -82,7 +84,7 @@ impl ProgressMap {
         }
     }
 
-    /// Where a member is, or would be.
+    /// Returns `Ok` with the slot of member `id`, or `Err` with the slot to insert it at.
     fn place(&self, id: NodeId) -> Result<usize, usize> {
         self.0.binary_search_by_key(&id, |(member, _)| *member)
     }

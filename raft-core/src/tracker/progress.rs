@@ -1,39 +1,40 @@
-//! One follower in the view of the leader: a small state machine of its own.
+//! The leader's view of one follower, and its transitions between Probe, Replicate and Snapshot.
 
 use super::inflights::Inflights;
 use super::state::ProgressState;
 use crate::types::Index;
 use std::fmt;
 
-/// What the leader knows of a follower and what it sends next (etcd `Progress`).
+/// The leader's view of a follower's log, and the state of replication to it (etcd `Progress`).
 #[derive(Clone, Debug, Default, PartialEq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Progress {
-    /// Highest index known to be the same in both logs (etcd `Match`; `match` is a keyword).
-    /// Invariant: `matched < next`.
+    /// Highest index at which the follower's log is known to match the leader's (etcd `Match`;
+    /// `match` is a Rust keyword). Invariant: `matched < next`.
     pub matched: Index,
-    /// Index of the next entry to send; entries between `matched` and `next` are under way.
+    /// Index of the next entry to send. Entries between `matched` and `next` are in flight.
     pub next: Index,
-    /// Highest commit index that was sent. Heartbeats may lower it. Together with `next` it tells
-    /// whether another message could move the follower's commit index.
+    /// Highest commit index sent to the follower; a heartbeat may lower it. Together with `next`,
+    /// it determines whether another message could advance the follower's commit index.
     pub sent_commit: Index,
-    /// How the follower is treated.
+    /// The replication state.
     pub state: ProgressState,
-    /// In [`ProgressState::Snapshot`] the index of the snapshot under way, else 0.
+    /// Index of the snapshot in flight in [`ProgressState::Snapshot`], otherwise 0.
     pub pending_snapshot: Index,
-    /// Whether the follower answered since the last quorum check; always true for the leader.
+    /// Whether the follower responded since the last CheckQuorum; always true for the leader
+    /// itself.
     pub recent_active: bool,
-    /// Whether appends wait for an answer: in Probe after one that carried entries, in Replicate
-    /// while the window is full. A heartbeat's answer clears it.
+    /// Whether sending `MsgApp` is paused: in Probe after a message with entries, and in Replicate
+    /// while `inflights` is full. A heartbeat response clears the flag.
     pub msg_app_flow_paused: bool,
-    /// Appends under way in Replicate.
+    /// The `MsgApp` messages in flight; used only in Replicate.
     pub inflights: Inflights,
-    /// Whether the follower has no vote.
+    /// Whether the follower is a learner.
     pub is_learner: bool,
 }
 
 impl Progress {
-    /// Enters `state` with nothing under way.
+    /// Enters `state` unpaused and with nothing in flight (etcd `ResetState`).
     pub(crate) fn reset_state(&mut self, state: ProgressState) {
         self.msg_app_flow_paused = false;
         self.pending_snapshot = 0;
@@ -41,8 +42,8 @@ impl Progress {
         self.inflights.reset();
     }
 
-    /// Looks for the matching place again, after a delivered snapshot from there
-    /// (etcd `BecomeProbe`).
+    /// Enters Probe, to search for the last matching entry (etcd `BecomeProbe`). Probing starts
+    /// after `matched`, or after the pending snapshot if that is later.
     pub fn become_probe(&mut self) {
         let after_snapshot = match self.state {
             ProgressState::Snapshot => self.pending_snapshot + 1,
@@ -53,13 +54,15 @@ impl Progress {
         self.sent_commit = self.sent_commit.min(self.next - 1);
     }
 
-    /// Sends from the matching place on without waiting (etcd `BecomeReplicate`).
+    /// Enters Replicate, to send the entries after `matched` without waiting for responses (etcd
+    /// `BecomeReplicate`).
     pub fn become_replicate(&mut self) {
         self.reset_state(ProgressState::Replicate);
         self.next = self.matched + 1;
     }
 
-    /// Waits for the snapshot at `index` (etcd `BecomeSnapshot`).
+    /// Enters Snapshot, pausing replication until the snapshot at `index` is delivered (etcd
+    /// `BecomeSnapshot`).
     pub fn become_snapshot(&mut self, index: Index) {
         self.reset_state(ProgressState::Snapshot);
         self.pending_snapshot = index;
@@ -67,8 +70,8 @@ impl Progress {
         self.sent_commit = index;
     }
 
-    /// An append with `entries` entries of together `bytes` bytes is on its way
-    /// (etcd `SentEntries`).
+    /// Records that a `MsgApp` with `entries` entries and `bytes` payload bytes was sent (etcd
+    /// `SentEntries`). Panics in the Snapshot state.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn sent_entries(&mut self, entries: u64, bytes: u64) {
         match self.state {
@@ -84,25 +87,26 @@ impl Progress {
         }
     }
 
-    /// The same for an append that carries a commit index.
+    /// Records both the entries and the commit index of a `MsgApp` that was sent.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(crate) fn sent_append(&mut self, entries: u64, bytes: u64, commit: Index) {
         self.sent_entries(entries, bytes);
         self.sent_commit(commit);
     }
 
-    /// Whether sending `commit` could move the follower's commit index.
+    /// Returns whether sending `commit` could advance the follower's commit index (etcd
+    /// `CanBumpCommit`).
     pub fn can_bump_commit(&self, commit: Index) -> bool {
         commit > self.sent_commit && self.sent_commit < self.next - 1
     }
 
-    /// A message with `commit` is on its way.
+    /// Records that a message with commit index `commit` was sent (etcd `SentCommit`).
     pub fn sent_commit(&mut self, commit: Index) {
         self.sent_commit = commit;
     }
 
-    /// The follower has everything up to `index`. False when that is old news
-    /// (etcd `MaybeUpdate`).
+    /// Records that the follower acknowledged the log up to `index`. Returns false if the
+    /// acknowledgement is stale (etcd `MaybeUpdate`).
     pub fn maybe_update(&mut self, index: Index) -> bool {
         if index <= self.matched {
             return false;
@@ -113,8 +117,9 @@ impl Progress {
         true
     }
 
-    /// The follower refused an append that followed `rejected`; `match_hint` is where to try next.
-    /// False when the refusal is stale (etcd `MaybeDecrTo`).
+    /// Lowers `next` after the follower rejected a `MsgApp` with previous index `rejected`. In
+    /// Probe, `match_hint` is the previous index to try next. Returns false if the rejection is
+    /// stale (etcd `MaybeDecrTo`).
     pub fn maybe_decr_to(&mut self, rejected: Index, match_hint: Index) -> bool {
         if self.state == ProgressState::Replicate {
             if rejected <= self.matched {
@@ -133,7 +138,7 @@ impl Progress {
         true
     }
 
-    /// Whether no append is sent now (etcd `IsPaused`).
+    /// Returns whether sending `MsgApp` to the follower is paused (etcd `IsPaused`).
     pub fn is_paused(&self) -> bool {
         match self.state {
             ProgressState::Probe | ProgressState::Replicate => self.msg_app_flow_paused,
@@ -141,7 +146,7 @@ impl Progress {
         }
     }
 
-    /// The part that is printed.
+    /// Returns the fields that log lines show.
     pub fn summary(&self) -> ProgressSummary {
         ProgressSummary {
             state: self.state,
@@ -163,26 +168,26 @@ impl fmt::Display for Progress {
     }
 }
 
-/// A [`Progress`] at one moment, without its window: what log lines show.
+/// A copy of the [`Progress`] fields that log lines show.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ProgressSummary {
-    /// How the follower is treated.
+    /// The replication state.
     pub state: ProgressState,
-    /// Highest index known to be the same in both logs.
+    /// Highest index at which the follower's log is known to match the leader's.
     pub matched: Index,
     /// Index of the next entry to send.
     pub next: Index,
-    /// Whether the follower has no vote.
+    /// Whether the follower is a learner.
     pub is_learner: bool,
-    /// Whether no append is sent now.
+    /// Whether sending `MsgApp` is paused.
     pub paused: bool,
-    /// Index of the snapshot under way, 0 for none.
+    /// Index of the snapshot in flight, or 0 if there is none.
     pub pending_snapshot: Index,
-    /// Whether the follower answered since the last quorum check.
+    /// Whether the follower responded since the last CheckQuorum.
     pub recent_active: bool,
-    /// Messages under way.
+    /// Number of `MsgApp` messages in flight.
     pub inflight: usize,
-    /// Whether no further message fits.
+    /// Whether `Inflights` is full.
     pub inflight_full: bool,
 }
 

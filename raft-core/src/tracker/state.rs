@@ -1,4 +1,4 @@
-//! How a leader treats a follower.
+//! The replication states that a leader keeps for each follower.
 
 use std::fmt;
 
@@ -6,12 +6,12 @@ use std::fmt;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum ProgressState {
-    /// The leader looks for the place where the logs match: one append per round trip.
+    /// The leader searches for the last matching entry, with one `MsgApp` per round trip.
     #[default]
     Probe,
-    /// The logs match up to a known place: appends are sent without waiting for answers.
+    /// The last matching entry is known, so the leader sends entries without waiting for responses.
     Replicate,
-    /// The follower needs a snapshot: no appends.
+    /// The follower needs a snapshot, so the leader sends it no entries.
     Snapshot,
 }
 
