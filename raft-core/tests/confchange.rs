@@ -1,5 +1,5 @@
-//! Changes of the configuration against a second implementation that says the outcome outright: of several operations on
-//! one node only the last one counts.
+//! Checks membership changes against a model that computes the result directly: of several
+//! operations on one node, only the last one counts.
 
 use proptest::prelude::*;
 use raft_core::confchange::{Changer, restore};
@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 type Ids = BTreeSet<NodeId>;
 
-/// A configuration as sets.
+/// A configuration, represented as plain sets.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Model {
     incoming: Ids,
@@ -26,7 +26,7 @@ enum Command {
 }
 
 impl Command {
-    /// Whether it removes the node, be it only to add it again.
+    /// Returns whether the command removes node `id`, even if it then adds it again.
     fn removes(&self, id: NodeId) -> bool {
         let (Self::Simple(changes) | Self::EnterJoint(_, changes)) = self else {
             return false;
@@ -64,7 +64,7 @@ impl Model {
         }
     }
 
-    /// The configuration after a command; `None` when it is refused.
+    /// Returns the configuration after `command`, or `None` if the command is invalid.
     fn after(&self, command: &Command) -> Option<Self> {
         let mut next = Self {
             auto_leave: false,
@@ -103,7 +103,7 @@ impl Model {
         }
     }
 
-    /// Every member, and whether it learns.
+    /// Returns every member, mapped to whether it is a learner.
     fn members(&self) -> BTreeMap<NodeId, bool> {
         let voters = self.incoming.union(&self.outgoing).map(|id| (*id, false));
         voters
@@ -165,7 +165,7 @@ proptest! {
             let members: BTreeMap<_, _> = tracker.progress().iter().map(|(id, p)| (id, p.is_learner)).collect();
             prop_assert_eq!(members, next.members());
             for (id, progress) in tracker.progress().iter() {
-                // Who stays keeps what is known of it; who is new is probed from the last index on.
+                // An existing member keeps its `Progress`. A new one is probed from the last index.
                 let begins = known.get(id).map_or(round, |before| before.next);
                 let came_back = command.removes(id) && progress.next == round;
                 prop_assert!(progress.next == begins || came_back, "node {}: {}", id, progress);

@@ -1,4 +1,4 @@
-//! The example that newcomers run does what it says.
+//! Tests for the `counter` example and its log file.
 
 #[path = "../examples/counter/main.rs"]
 #[allow(dead_code, reason = "its main is for those who run it")]
@@ -18,7 +18,7 @@ fn the_counter_keeps_every_addition_whoever_writes_the_log() {
     }
 }
 
-/// A log with two records, and its path.
+/// Writes a log file with two records, and returns its path and contents.
 fn written(name: &str) -> (PathBuf, Vec<u8>) {
     let path = env::temp_dir().join(format!("raft-disk-{}-{name}", process::id()));
     let mut disk = Disk::create(&path, MemoryStorage::for_founders([1, 2, 3])).unwrap();
@@ -41,7 +41,7 @@ fn written(name: &str) -> (PathBuf, Vec<u8>) {
     (path, bytes)
 }
 
-/// The hard state that is read back after the file was changed.
+/// Overwrites the log file with `bytes`, opens it, and returns the hard state that it recovers.
 fn reopened(path: &PathBuf, bytes: &[u8]) -> Result<HardState> {
     fs::write(path, bytes)?;
     let state = Disk::open(path).map(|disk| disk.stored().hard_state());

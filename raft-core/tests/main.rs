@@ -1,4 +1,4 @@
-//! Everything that is tested from outside, in one program, so that it is linked once.
+//! All integration tests, in one binary so that they are linked only once.
 
 #[path = "support/cluster.rs"]
 mod cluster;

@@ -1,5 +1,5 @@
-//! One test per claim of the Raft paper (extended version), in its order. Sections 5.1 and 5.2 are
-//! here: terms and elections; section 6 is in `traps_membership.rs`.
+//! One test per claim of the Raft paper (extended version), in the paper's order. This file covers
+//! terms and elections (sections 5.1 and 5.2). Section 6 is in `membership.rs`.
 
 mod replication;
 mod services;
@@ -12,7 +12,7 @@ use raft_core::{
 };
 use std::collections::BTreeSet;
 
-/// Section 5.1: terms are the clock; whoever meets a later one adopts it and follows.
+/// Section 5.1: a node that sees a later term adopts it and becomes a follower.
 #[test]
 fn any_role_follows_on_a_message_of_a_later_term() {
     for role in [Follower, Candidate, Leader] {
@@ -29,7 +29,7 @@ fn any_role_follows_on_a_message_of_a_later_term() {
     }
 }
 
-/// Section 5.1: requests of an earlier term are turned down.
+/// Section 5.1: a request from an earlier term has no effect.
 #[test]
 fn a_message_of_an_earlier_term_changes_nothing() {
     let mut cluster = Cluster::with_logs(&[&[1, 2], &[1, 2], &[1, 2]], |_| ());
@@ -39,7 +39,7 @@ fn a_message_of_an_earlier_term_changes_nothing() {
     assert!(sent(cluster.node_mut(1)).is_empty());
 }
 
-/// Section 5.2: a leader keeps its authority by heartbeats at an interval.
+/// Section 5.2: a leader maintains its authority with periodic heartbeats.
 #[test]
 fn a_leader_sends_heartbeats_at_its_interval() {
     let mut cluster = Cluster::with(3, |config| config.heartbeat_tick = 3);
@@ -60,8 +60,8 @@ fn a_leader_sends_heartbeats_at_its_interval() {
     );
 }
 
-/// Section 5.2: every node starts as a follower. An election begins with a new term, the own vote, and requests to all
-/// others at once.
+/// Section 5.2: every node starts as a follower. To start an election, it increments its term,
+/// votes for itself and requests votes from all other nodes in parallel.
 #[test]
 fn a_follower_without_a_leader_campaigns() {
     let mut cluster = Cluster::new(3);
@@ -79,7 +79,7 @@ fn a_follower_without_a_leader_campaigns() {
     assert_eq!(requests, [(MsgVote, 2, 1), (MsgVote, 3, 1)]);
 }
 
-/// Section 5.2: a majority of the votes of one term wins.
+/// Section 5.2: a candidate wins with the votes of a majority in one term.
 #[test]
 fn a_majority_of_votes_wins_and_a_majority_of_refusals_loses() {
     let cases: [(u64, &[bool], StateType); 8] = [
@@ -109,7 +109,7 @@ fn a_majority_of_votes_wins_and_a_majority_of_refusals_loses() {
     }
 }
 
-/// Section 5.2: one vote per term and node, for whoever asks first.
+/// Section 5.2: each node votes for at most one candidate per term, first come, first served.
 #[test]
 fn a_node_votes_once_per_term_and_again_for_the_same_candidate() {
     let mut cluster = Cluster::new(3);
@@ -123,7 +123,7 @@ fn a_node_votes_once_per_term_and_again_for_the_same_candidate() {
     assert_eq!(ask(3, 2), (3, true));
 }
 
-/// Section 5.2: a candidate that hears of a leader of its term, or a later one, follows it.
+/// Section 5.2: a candidate that hears from a leader of its own or a later term becomes a follower.
 #[test]
 fn a_candidate_follows_the_leader_of_its_term() {
     let mut cluster = Cluster::new(3);
@@ -149,7 +149,7 @@ fn timeouts_are_drawn_from_the_interval_and_differ_between_nodes() {
     assert_eq!(drawn, (10..20).collect());
 }
 
-/// Section 5.2: which makes split votes rare and short.
+/// Section 5.2: randomized timeouts make split votes rare and short.
 #[test]
 fn ticking_alone_elects_a_leader() {
     for seed in 0..20 {

@@ -1,11 +1,11 @@
-//! Majorities against a second implementation that is obviously right.
+//! Checks the quorum calculations against naive implementations.
 
 use proptest::prelude::*;
 use raft_core::quorum::{JointConfig, MajorityConfig, VoteResult};
 use raft_core::{Index, NodeId};
 use std::collections::BTreeMap;
 
-/// The highest index for which more than half of the voters can be counted, one by one.
+/// Returns the highest index that more than half of the voters reached, by counting them.
 fn naive_committed(voters: &MajorityConfig, acked: &BTreeMap<NodeId, Index>) -> Index {
     if voters.is_empty() {
         return Index::MAX;
@@ -19,7 +19,8 @@ fn naive_committed(voters: &MajorityConfig, acked: &BTreeMap<NodeId, Index>) -> 
     acked.values().copied().filter(committed).max().unwrap_or(0)
 }
 
-/// Lost when even all missing votes would not do, won when they are not needed.
+/// Returns the outcome of a vote by counting twice: with all missing votes rejected, and with all
+/// of them granted.
 fn naive_vote(voters: &MajorityConfig, votes: &BTreeMap<NodeId, bool>) -> VoteResult {
     let counts = |missing| {
         let yes = voters

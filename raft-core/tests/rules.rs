@@ -1,9 +1,10 @@
-//! Each safety rule, with it and without it: what it forbids happens when it is switched off.
+//! Runs a scenario for each safety rule, to show that the unsafe behaviour occurs only when the
+//! rule is disabled.
 
 use crate::cluster::*;
 use raft_core::{Config, MessageType::*, Rule, Rules, StateType::*};
 
-/// What came of the same story with all rules, and without one.
+/// Returns the results of `scenario` with all rules enabled and with `rule` disabled.
 fn with_and_without<T>(rule: Rule, story: impl Fn(Rules) -> T) -> (T, T) {
     (story(Rules::default()), story(Rules::without(rule)))
 }

@@ -1,4 +1,4 @@
-//! With the feature `serde`: what is read back is what was written.
+//! Round-trip tests for the `serde` feature.
 #![cfg(feature = "serde")]
 
 use raft_core::{

@@ -1,4 +1,4 @@
-//! How nodes begin: founders, those that join, and those that come back.
+//! Tests for starting a node: as an initial member, as a new member, and after a restart.
 
 use crate::cluster::*;
 use raft_core::{
@@ -7,7 +7,7 @@ use raft_core::{
 };
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-/// A node as a service starts it, on a storage that was read from a disk.
+/// Starts node 1 on `storage` with the default options, as a service would.
 fn start(storage: MemoryStorage) -> Result<RawNode<MemoryStorage>, ConfigError> {
     let config = Config {
         id: 1,
@@ -16,7 +16,7 @@ fn start(storage: MemoryStorage) -> Result<RawNode<MemoryStorage>, ConfigError> 
     RawNode::new(config, storage)
 }
 
-/// Three founders, of which node 1 leads, and node 4, whose addition is applied.
+/// Returns a cluster of three initial members, led by node 1, that has just added node 4.
 fn with_newcomer() -> Cluster {
     let founders = (1..=3).map(|id| (id, MemoryStorage::for_founders([1, 2, 3])));
     let newcomer = (4, MemoryStorage::new());
@@ -141,7 +141,8 @@ fn what_is_applied_is_committed_though_the_disk_lost_the_commit_index() {
     assert_eq!(start(storage).unwrap().raft().log().committed(), 3);
 }
 
-/// Taken for an absence, the failed read would let the delayed append of entry 2 cut off entry 3, which the leader counts on.
+/// If the follower mistook the failed read for a missing entry, the delayed append of entry 2 would
+/// truncate entry 3, which the leader counts as replicated.
 #[test]
 fn a_disk_that_cannot_be_read_ends_the_node_and_loses_nothing() {
     let mut cluster = Cluster::new(3);

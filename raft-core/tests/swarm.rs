@@ -1,4 +1,5 @@
-//! Random clusters under random faults keep the paper's promises; random messages break nothing.
+//! Randomized tests: clusters keep the paper's safety properties under random faults, and arbitrary
+//! messages never cause a panic.
 
 use crate::cluster::*;
 use proptest::prelude::*;
@@ -9,12 +10,14 @@ use raft_core::{
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-/// What must hold at every moment, with what it takes to check that.
+/// Checks the safety properties after every step, and keeps the history needed for that.
 #[derive(Default)]
 struct Promises {
+    /// The leader of each term.
     leaders: BTreeMap<Term, NodeId>,
-    /// What was applied at each index, by whoever came first.
+    /// The first entry that any node applied at each index.
     applied: BTreeMap<u64, Entry>,
+    /// Each node's commit index at the last check.
     commits: BTreeMap<NodeId, u64>,
 }
 
@@ -52,7 +55,7 @@ impl Promises {
     }
 }
 
-/// What a follower acknowledged to the leader of its term is still in its log.
+/// Asserts that every follower still has the entries that it acknowledged to its current leader.
 fn check_acknowledged(cluster: &Cluster) {
     let leaders = cluster.nodes.values().map(|node| node.raft());
     for leader in leaders.filter(|raft| raft.state() == StateType::Leader) {
@@ -86,8 +89,9 @@ fn check_log_matching(cluster: &Cluster) {
     }
 }
 
-/// Drives a cluster by dice: ticks, proposals, membership changes, restarts, and messages that are
-/// lost, doubled and reordered. One in `odds` reads of a disk fails; 0 = none. That ends the node, and it starts anew.
+/// Drives a cluster with random ticks, proposals, membership changes and restarts, and with lost,
+/// duplicated and reordered messages. One in `fail_one_in` storage reads fails, or none if it is 0.
+/// A failed read makes the node panic, and it is then restarted.
 fn run_swarm(seed: u64, odds: u64) {
     let mut dice = Prng::new(seed, 0);
     let strategy = ProbeStrategy::ALL[dice.below(3) as usize];
@@ -126,7 +130,7 @@ fn run_swarm(seed: u64, odds: u64) {
     );
 }
 
-/// Does one thing; `false` if the node is to be restarted.
+/// Performs one random action. Returns false if the action is to restart the chosen node.
 fn act(cluster: &mut Cluster, dice: &mut Prng, step: u64) -> bool {
     let size = cluster.nodes.len() as u64;
     let (id, other) = (1 + dice.below(size), 1 + dice.below(size));
@@ -136,7 +140,7 @@ fn act(cluster: &mut Cluster, dice: &mut Prng, step: u64) -> bool {
         30..60 if cluster.node(id).has_ready() => cluster.handle_ready(id),
         60..63 => drop(cluster.node_mut(id).propose(format!("{step}"))),
         63 => {
-            // Node 1 stays, so that every change can be applied.
+            // Node 1 is never demoted, so that every change can be applied.
             let text = ["l2", "v2", "l3 v2", "v3 l2", "v3"][dice.below(5) as usize];
             let _ = cluster.node_mut(id).propose_conf_change(v2(text));
         }
@@ -148,6 +152,7 @@ fn act(cluster: &mut Cluster, dice: &mut Prng, step: u64) -> bool {
     true
 }
 
+/// Takes one queued message, usually the oldest, and delivers, duplicates or drops it.
 fn deliver_some(cluster: &mut Cluster, dice: &mut Prng) {
     let waiting = cluster.queue.len() as u64;
     if waiting == 0 {
@@ -198,6 +203,7 @@ fn the_same_calls_have_the_same_outcome() {
     assert_eq!(run(3), (lines, nodes));
 }
 
+/// Generates a number that is usually below 6, and otherwise the id of a storage thread.
 fn small() -> impl Strategy<Value = u64> {
     prop_oneof![8 => 0u64..6, 1 => Just(u64::MAX), 1 => Just(u64::MAX - 1)]
 }
@@ -277,7 +283,8 @@ pub fn arbitrary_message() -> impl Strategy<Value = Message> {
     )
 }
 
-/// Steps messages and does what the node then wants, as far as its storage allows.
+/// Steps each message and handles the resulting `Ready`, ignoring snapshots that the storage
+/// rejects.
 fn step_all(mut node: RawNode<MemoryStorage>, messages: Vec<Message>, is_async: bool) {
     for (round, message) in messages.into_iter().enumerate() {
         let _ = node.step(message);

@@ -1,4 +1,5 @@
-//! Elections, leases, transfers and reads where ports of etcd's raft tend to differ from it.
+//! Edge cases of elections, leases, leadership transfers and reads, where ports of etcd's raft tend
+//! to differ from it.
 
 use crate::cluster::*;
 use raft_core::{
@@ -59,7 +60,8 @@ fn a_node_that_knows_a_leader_gives_its_vote_to_nobody() {
     assert!(!cluster.ask(request)[0].reject);
 }
 
-/// Section 6: nodes that hear of a leader disregard votes asked of them, so that removed ones do no harm.
+/// Section 6: a node that hears from a leader ignores vote requests, so that removed nodes cannot
+/// disrupt the cluster.
 #[test]
 fn within_the_lease_no_vote_changes_the_term_unless_the_leader_asked_for_it() {
     let mut cluster = Cluster::with(3, check_quorum);
@@ -129,7 +131,7 @@ fn a_pre_vote_of_an_earlier_term_is_refused_aloud() {
     assert_eq!((answer.term, answer.reject), (5, true));
 }
 
-/// A snapshot of index 5 and term 1 for node 1.
+/// Returns a `MsgSnap` to node 1 with a snapshot at index 5 and term 1.
 fn snapshot(message_term: Term) -> Message {
     let mut snapshot = Snapshot::default();
     snapshot.metadata.conf_state = ConfState::from_voters([1, 2, 3]);
@@ -154,7 +156,7 @@ fn a_follower_with_a_snapshot_to_install_does_not_campaign() {
 
 #[test]
 fn a_snapshot_of_a_later_term_than_its_message_is_taken() {
-    // Bootstrapped snapshots are of term 1 while their nodes are of term 0.
+    // A bootstrap snapshot has term 1 while its node is still in term 0.
     let mut cluster = Cluster::new(3);
     cluster.step(snapshot(0));
     assert_eq!(cluster.committed(1), 5);
@@ -341,7 +343,7 @@ fn network_messages_are_filtered() {
     assert_eq!(stranger.to_string(), "raft: cannot step as peer not found");
 }
 
-/// A thread that stored zeros here would make the node forget its vote.
+/// An append thread that persisted an all-zero hard state would make the node forget its vote.
 #[test]
 fn an_append_thread_is_given_a_hard_state_only_when_it_changes() {
     let mut cluster = Cluster::with(3, |config| config.async_storage_writes = true);

@@ -1,9 +1,9 @@
-//! Configuration changes where ports of etcd's raft tend to differ from it.
+//! Edge cases of membership changes, where ports of etcd's raft tend to differ from it.
 
 use crate::cluster::*;
 use raft_core::{ConfChange, EntryType, MemoryStorage, MessageType::*, RawNode, StateType::*};
 
-/// One change in the first format.
+/// Parses one operation in etcd's notation as a V1 change.
 fn v1(change: &str) -> ConfChange {
     let single = v2(change).changes[0];
     ConfChange {
@@ -17,7 +17,8 @@ fn config_of(cluster: &Cluster, id: u64) -> String {
     cluster.node(id).raft().trk().config().to_string()
 }
 
-/// Nodes 1 to `voters` vote, the others up to `all` know the configuration and are no members.
+/// Returns a cluster of voters 1 to `voters`, led by node 1. The remaining nodes up to `all` know
+/// the configuration but are not members.
 fn with_spares(voters: u64, all: u64) -> Cluster {
     let storages = (1..=all).map(|id| (id, stored(voters, &[], 0)));
     let mut cluster = Cluster::from_storages(storages, |_| ());
@@ -49,7 +50,7 @@ fn an_added_node_catches_up_and_votes() {
     assert_eq!(cluster.applied_data(3), ["before", "after"]);
 }
 
-/// Section 6: from the old configuration over the joint one to the new, while the cluster goes on.
+/// Section 6: the cluster moves from the old configuration through the joint one to the new one.
 #[test]
 fn several_changes_pass_through_a_joint_configuration_that_is_left_by_itself() {
     let mut cluster = with_spares(1, 3);
@@ -64,7 +65,8 @@ fn several_changes_pass_through_a_joint_configuration_that_is_left_by_itself() {
     assert!(said.contains(&leaving), "{said}");
 }
 
-/// Section 6: in joint consensus, elections and commits need a majority of the old and one of the new members.
+/// Section 6: in joint consensus, elections and commits need a majority of the old voters and a
+/// majority of the new voters.
 #[test]
 fn a_joint_configuration_needs_both_majorities_to_commit_and_to_elect() {
     let mut cluster = with_spares(3, 6);
@@ -151,7 +153,7 @@ fn a_committed_change_that_is_not_applied_stops_a_campaign() {
     assert_eq!(node.raft().state(), Follower);
 }
 
-/// Section 6: a leader may manage a cluster that it is no member of, until it steps down.
+/// Section 6: a leader may manage a cluster that it is not a member of, until it steps down.
 #[test]
 fn a_removed_leader_steps_down_only_if_configured_and_takes_no_proposals_otherwise() {
     for (steps_down, state) in [(true, Follower), (false, Leader)] {
@@ -163,7 +165,7 @@ fn a_removed_leader_steps_down_only_if_configured_and_takes_no_proposals_otherwi
     }
 }
 
-/// Section 6: new members may first catch up without a vote.
+/// Section 6: a new member can catch up as a non-voter first.
 #[test]
 fn a_learner_gets_the_log_but_neither_counts_nor_campaigns_nor_takes_over() {
     let mut cluster = with_spares(1, 2);
@@ -236,8 +238,9 @@ fn a_bootstrapped_node_finds_its_peers_in_its_log() {
     assert_eq!(error.to_string(), "can't bootstrap a nonempty Storage");
 }
 
-/// Whose disk is slow: entry 3 is on nodes 2 and 3 before it is on the leader. Its removal makes that a majority, which the next
-/// acknowledgement shows, though of an earlier entry.
+/// The leader's disk is slow, so nodes 2 and 3 persist entry 3 before it does. Removing the leader
+/// makes those two a majority. The next acknowledgement then commits entry 3, even though it is for
+/// an earlier entry.
 #[test]
 fn a_removed_leader_commits_by_any_acknowledgement() {
     let mut cluster = Cluster::led(4);

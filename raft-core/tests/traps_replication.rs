@@ -1,4 +1,4 @@
-//! Replication where ports of etcd's raft tend to differ from it.
+//! Edge cases of replication, where ports of etcd's raft tend to differ from it.
 
 use crate::cluster::*;
 use raft_core::{
@@ -6,12 +6,13 @@ use raft_core::{
     MessageType::*, NO_LIMIT, ProbeStrategy, ProgressState, RawNode, Storage,
 };
 
-/// Node 1 of three.
+/// Returns node 1 of a new three-node cluster.
 fn follower(configure: impl Fn(&mut Config)) -> Node {
     Cluster::with(3, configure).nodes.remove(&1).unwrap()
 }
 
-/// A leader of three whose own entries are stored and who has heard of nobody.
+/// Returns a newly elected leader of three nodes that has persisted its no-op entry but has
+/// received no acknowledgements.
 fn leader(configure: impl Fn(&mut Config)) -> Node {
     let mut node = follower(configure);
     node.campaign().unwrap();
@@ -22,6 +23,7 @@ fn leader(configure: impl Fn(&mut Config)) -> Node {
     node
 }
 
+/// Returns a `MsgAppResp` to node 1 that rejects previous index `index` with `hint`.
 fn rejected(from: u64, index: u64, hint: raft_core::EntryId) -> Message {
     Message {
         reject: true,
@@ -39,7 +41,7 @@ fn propose(node: &mut Node, count: usize) {
     (0..count).for_each(|_| node.propose("x").unwrap());
 }
 
-/// The number of entries in each message that node 2 is sent now.
+/// Handles the pending `Ready` and returns the number of entries in each message to node 2.
 fn entries_to_2(node: &mut Node) -> Vec<usize> {
     let to_2 = sent(node).into_iter().filter(|m| m.to == 2);
     to_2.map(|m| m.entries.len()).collect()
@@ -68,7 +70,7 @@ fn a_refusal_names_the_best_guess_and_not_just_the_last_entry() {
         (ProbeStrategy::Decrement, [1, 1, 3, 3, 3], id(0, 0)),
         (ProbeStrategy::LastIndex, [1, 1, 3, 3, 3], id(0, 5)),
         (ProbeStrategy::TermHint, [1, 1, 3, 3, 3], id(1, 2)),
-        // It never lies behind the refused place.
+        // The hint is never after the rejected index.
         (ProbeStrategy::TermHint, [1, 1, 1, 1, 1], id(1, 4)),
     ] {
         let configure = |config: &mut Config| config.probe_strategy = strategy;
@@ -189,7 +191,7 @@ fn a_caught_up_follower_in_probe_returns_to_replicate() {
 
 #[test]
 fn messages_are_cut_at_their_size_and_carry_one_entry_at_least() {
-    // An entry of term 1 and a small index takes 4 bytes, and 2 more and its length with data.
+    // An entry with a small term and index takes 4 bytes. Data adds 2 bytes plus its length.
     for (limit, counts) in [(0, vec![1, 1, 1]), (14, vec![2, 1]), (NO_LIMIT, vec![3])] {
         let mut node = leader(|config| config.max_size_per_msg = limit);
         propose(&mut node, 2);
@@ -294,6 +296,7 @@ fn no_snapshot_is_sent_to_a_peer_that_may_be_down() {
     assert!(progress.is_paused(), "the next heartbeat is awaited");
 }
 
+/// Takes the node's `Ready` and returns its message to the append thread.
 fn storage_append(node: &mut Node) -> Message {
     let messages = node.ready().messages;
     let to_append = |m: &Message| m.to == LOCAL_APPEND_THREAD;
@@ -404,7 +407,7 @@ fn one_entry_each_is_applied_to_the_end() {
     }
 }
 
-/// What nobody else can know: that something is on this node's disk.
+/// Only a node's own storage threads can know what is on its disk.
 #[test]
 fn only_the_own_storage_threads_vouch_for_the_disk() {
     for async_storage_writes in [false, true] {

@@ -1,4 +1,5 @@
-//! etcd's wire format: what a real etcd wrote is read and written again, and no bytes break the reader.
+//! Tests for the wire format: records from a real etcd round-trip byte for byte, and no input makes
+//! a decoder panic.
 
 use crate::swarm::arbitrary_message;
 use proptest::prelude::*;
@@ -8,10 +9,11 @@ use raft_core::{
     Payload, Snapshot,
 };
 
-/// What an etcd 3.4.23 wrote to its WAL, its first snapshot, and its messages to another member; `record.py` beside it
-/// made it.
+/// The WAL, the first snapshot and the messages to a peer of a real etcd 3.4.23, recorded with
+/// `etcd/record.py`.
 const RECORDING: &str = include_str!("etcd/3.4.23.txt");
 
+/// Returns the bytes of all recorded items of one kind.
 fn recorded(kind: &str) -> Vec<Vec<u8>> {
     let lines = RECORDING.lines().filter_map(|line| line.split_once(' '));
     let lines = lines.filter(|(found, _)| *found == kind);
@@ -24,7 +26,7 @@ fn recorded(kind: &str) -> Vec<Vec<u8>> {
         .collect()
 }
 
-/// Reads all records of a kind and checks that each is written as etcd wrote it.
+/// Decodes all recorded items of one kind, and asserts that each encodes back to etcd's bytes.
 fn read<T>(
     kind: &str,
     decode: impl Fn(&[u8]) -> Result<T, DecodeError>,
@@ -136,7 +138,8 @@ fn responses_are_not_nested() {
     assert_eq!(twice, Err(DecodeError::NestedTooDeep));
 }
 
-/// What is left of a message on its way: the types of entries are always written, an empty snapshot is none.
+/// Normalizes a message as encoding and decoding do: `type_set` is derived from the entry type, and
+/// an empty snapshot becomes `None`.
 fn as_received(mut message: Message) -> Message {
     let explicit = |entry: &Entry| Entry {
         type_set: entry.entry_type != EntryType::EntryNormal,
@@ -148,7 +151,7 @@ fn as_received(mut message: Message) -> Message {
     message
 }
 
-/// Whatever the bytes are, every reader gives a value or an error.
+/// Runs every decoder on `data`. They may fail but must not panic.
 fn read_all(data: &[u8]) {
     let _ = Message::decode(data);
     let _ = Entry::decode(data);

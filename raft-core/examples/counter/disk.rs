@@ -1,6 +1,8 @@
-//! A log in a file. Its records are messages of the kind that raft sends to an append thread: entries, hard state and
-//! snapshot, or some of them. The length of a record and the record each have a checksum behind them, which tells what a
-//! crash cut short from what was damaged later.
+//! A Raft log in a file.
+//!
+//! Each record is a `MsgStorageAppend` that holds entries, a hard state, a snapshot, or several of
+//! these. A record is stored as its length and its bytes, each followed by a checksum. That
+//! distinguishes a write torn by a crash from later corruption.
 
 use super::Result;
 use raft_core::{MemoryStorage, Message, MessageType, Storage};
@@ -10,17 +12,18 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 
-/// The file of a node, and what it says.
+/// A node's log file, with a copy of its contents in memory.
 pub struct Disk {
     path: PathBuf,
     file: File,
     stored: MemoryStorage,
+    /// Set this to simulate a full disk: appends then write half a record and fail.
     pub is_full: Arc<AtomicBool>,
 }
 
 impl Disk {
-    /// The disk of a node that starts for the first time. Never for one that was there before: it would have forgotten
-    /// for whom it voted.
+    /// Creates the log file for a node's first start. Never use this for a node that ran before,
+    /// because it would forget its vote.
     pub fn create(path: &Path, stored: MemoryStorage) -> Result<Self> {
         match path.exists() {
             true => Err(format!("{} exists", path.display()).into()),
@@ -28,7 +31,7 @@ impl Disk {
         }
     }
 
-    /// The disk of a node that comes back.
+    /// Opens the log file of a restarting node and replays its records.
     pub fn open(path: &Path) -> Result<Self> {
         let (bytes, mut stored) = (fs::read(path)?, MemoryStorage::new());
         let mut rest = &bytes[..];
@@ -38,12 +41,12 @@ impl Disk {
         Self::begin(path, stored)
     }
 
-    /// What the file says, for raft to read.
+    /// Returns the contents of the file.
     pub fn stored(&self) -> &MemoryStorage {
         &self.stored
     }
 
-    /// Writes a record and returns when it would survive a crash.
+    /// Writes a record and syncs it. A record with a snapshot rewrites the whole file.
     pub fn save(&mut self, record: &Message) -> Result<()> {
         let changes = record.hard_state().is_some() || !record.entries.is_empty();
         if !changes && record.snapshot.is_none() {
@@ -63,6 +66,7 @@ impl Disk {
         Ok(self.file.sync_data()?)
     }
 
+    /// Writes `stored` to a fresh file at `path` and keeps the file open for appending.
     fn begin(path: &Path, stored: MemoryStorage) -> Result<Self> {
         Ok(Self {
             path: path.to_owned(),
@@ -73,7 +77,7 @@ impl Disk {
     }
 }
 
-/// Does what a record says, on the disk's side and on raft's.
+/// Applies a record's snapshot, entries and hard state to `storage`.
 pub fn store(storage: &mut MemoryStorage, record: &Message) -> Result<()> {
     if let Some(snapshot) = record.snapshot.as_deref() {
         storage.load_snapshot(snapshot.clone())?;
@@ -85,7 +89,8 @@ pub fn store(storage: &mut MemoryStorage, record: &Message) -> Result<()> {
     Ok(())
 }
 
-/// Replaces the file by one with a single record of everything. A crash leaves the old file or the new one.
+/// Atomically replaces the file with a single record that holds all of `stored`. A crash leaves
+/// either the old file or the new one.
 fn write_anew(path: &Path, stored: &MemoryStorage) -> Result<File> {
     let (state, snapshot) = (stored.hard_state(), stored.snapshot()?);
     let everything = Message {
@@ -107,6 +112,7 @@ fn write_anew(path: &Path, stored: &MemoryStorage) -> Result<File> {
     Ok(file)
 }
 
+/// Encodes a record for the file: length, checksum, bytes, checksum.
 fn framed(record: &Message) -> Vec<u8> {
     let bytes = record.encode();
     let length = (bytes.len() as u64).to_le_bytes();
@@ -114,7 +120,7 @@ fn framed(record: &Message) -> Vec<u8> {
     [&length[..], &sums[0], &bytes, &sums[1]].concat()
 }
 
-/// Takes the next record off `rest`; `None` at the end.
+/// Consumes the next record from `rest`. Returns `None` at the end of the log.
 fn next_record<'a>(rest: &mut &'a [u8]) -> Result<Option<&'a [u8]>> {
     match checked(rest, size_of::<u64>())? {
         Some(length) => checked(rest, u64::from_le_bytes(length.try_into()?).try_into()?),
@@ -122,8 +128,9 @@ fn next_record<'a>(rest: &mut &'a [u8]) -> Result<Option<&'a [u8]>> {
     }
 }
 
-/// Takes bytes and their checksum off `rest`. `None` if a crash cut them short: the file ends there, or goes on with
-/// zeros because it had grown before its data was written. That record was never synced, so nobody relies on it.
+/// Consumes `length` bytes and their checksum from `rest`. Returns `None` for a torn write: the
+/// file ends early, or continues with zeros because it grew before its data was written. Such a
+/// record was never synced, so no node relies on it.
 fn checked<'a>(rest: &mut &'a [u8], length: usize) -> Result<Option<&'a [u8]>> {
     let Some((bytes, behind)) = rest.split_at_checked(length) else {
         return Ok(None);
@@ -139,7 +146,7 @@ fn checked<'a>(rest: &mut &'a [u8], length: usize) -> Result<Option<&'a [u8]>> {
     }
 }
 
-/// FNV-1a.
+/// Returns the 64-bit FNV-1a hash of `bytes`.
 fn checksum(bytes: &[u8]) -> u64 {
     let mix = |sum: u64, byte: &u8| (sum ^ u64::from(*byte)).wrapping_mul(0x100_0000_01b3);
     bytes.iter().fold(0xcbf2_9ce4_8422_2325, mix)

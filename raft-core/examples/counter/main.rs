@@ -1,8 +1,9 @@
-//! A counter that lives on several nodes, each with a log in a file of its own: `cargo run -p raft-core --example counter`.
+//! A counter replicated across several nodes, each with its own log file. Run it with
+//! `cargo run -p raft-core --example counter`.
 //!
-//! The nodes share a process and a queue, so that one can watch them; what they send is in bytes as on a wire. This file
-//! tells what happens to them. `server` has the order of steps that raft asks for, `disk` the log, `writer` the variant in
-//! which a thread writes it.
+//! The nodes share one process and one message queue so that you can watch them, but their messages
+//! are encoded as they would be on a network. This file drives the scenario. `server` has the
+//! `Ready` loop, `disk` has the log file, and `writer` has the variant with an append thread.
 
 pub mod disk;
 mod server;
@@ -30,7 +31,7 @@ fn main() -> Result<()> {
     Ok(())
 }
 
-/// A cluster from its first start on. Returns where the counter ends.
+/// Runs a new cluster through crashes and membership changes, and returns the final counter value.
 pub fn story(async_writes: bool) -> Result<u64> {
     let name = format!("raft-counter-{}-{async_writes}", process::id());
     let mut cluster = Cluster {
@@ -79,13 +80,14 @@ pub fn story(async_writes: bool) -> Result<u64> {
     Ok(value)
 }
 
+/// The running servers and the network between them.
 struct Cluster {
     folder: PathBuf,
     async_writes: bool,
     servers: BTreeMap<NodeId, Server>,
-    /// Encoded messages on their way.
+    /// Encoded messages in flight.
     network: VecDeque<Vec<u8>>,
-    /// Number of the last request of any client.
+    /// The number of the latest request, across all clients.
     requests: u64,
 }
 
@@ -99,7 +101,7 @@ impl Cluster {
         self.start(id, Disk::create(&self.path(id), storage)?)
     }
 
-    /// Starts a node that was there before.
+    /// Restarts a node from its log file.
     fn open(&mut self, id: NodeId) -> Result<()> {
         self.start(id, Disk::open(&self.path(id))?)
     }
@@ -110,7 +112,8 @@ impl Cluster {
         Ok(())
     }
 
-    /// Lets time pass until something holds.
+    /// Ticks the cluster until `holds` returns true. `what` describes the condition in the timeout
+    /// error.
     fn until(&mut self, what: &str, holds: impl Fn(&mut Self) -> Result<bool>) -> Result<()> {
         for _ in 0..1_000 {
             if holds(self)? {
@@ -121,19 +124,21 @@ impl Cluster {
         Err(format!("it never came to pass that {what}").into())
     }
 
+    /// Ticks the cluster until the counter on node `id` equals `value`.
     fn until_counted(&mut self, id: NodeId, value: u64) -> Result<()> {
         self.until("a node has everything", |cluster| {
             Ok(cluster.servers[&id].counter.value == value)
         })
     }
 
-    /// A tick on every node, and everything that comes of it. A service ticks ten times in a second or so.
+    /// Ticks every node once and processes all resulting work. A real service ticks about ten times
+    /// per second.
     fn tick(&mut self) -> Result<()> {
         for server in self.servers.values_mut() {
             server.raft.tick();
         }
         while self.servers.values().any(|server| server.raft.has_ready()) {
-            // All disks write while the messages travel that need not wait for them.
+            // Messages that need not wait for a write are delivered while the disks are writing.
             self.let_all(Server::work);
             self.deliver_all()?;
             self.let_all(Server::wait_for_disk);
@@ -142,8 +147,8 @@ impl Cluster {
         Ok(())
     }
 
-    /// Lets every member work, and sends what it has to say. One that fails is dropped: only its disk knows what it may come
-    /// back with.
+    /// Calls `work` on every server and queues the messages that it returns. A server that fails is
+    /// dropped, because it can restart safely only from its disk.
     fn let_all(&mut self, work: fn(&mut Server) -> Result<Vec<Message>>) {
         let network = &mut self.network;
         self.servers.retain(|id, server| match work(server) {
@@ -165,13 +170,14 @@ impl Cluster {
         Ok(())
     }
 
-    /// Delivers a message and tells its sender what raft has to know: who is down, and what became of a snapshot.
+    /// Delivers a message. Reports to the sender if the receiver is down, and whether a snapshot
+    /// arrived.
     fn deliver(&mut self, message: Message) {
         let (from, to, msg_type) = (message.from, message.to, message.msg_type);
         let arrived = match self.servers.get_mut(&to) {
             None => false,
             Some(server) => {
-                // What raft refuses has arrived all the same.
+                // The message counts as delivered even if the node rejects it.
                 let _ = server.raft.step(message);
                 true
             }
@@ -191,7 +197,7 @@ impl Cluster {
         }
     }
 
-    /// Any node takes requests.
+    /// Returns some running server. Any node accepts requests.
     fn any(&mut self) -> Result<&mut Server> {
         Ok(self.servers.values_mut().next().ok_or("all are down")?)
     }
@@ -202,8 +208,8 @@ impl Cluster {
         servers.find_map(|(&id, server)| leads(server).then_some(id))
     }
 
-    /// Adds to the counter for a client. Asks again until the request is done: it may get lost, and its number lets it
-    /// count once.
+    /// Adds `amount` to the counter on behalf of `client`. Retries until the request is applied,
+    /// because it can be lost. The request number ensures that it counts only once.
     fn add(&mut self, client: u64, amount: u64) -> Result<()> {
         self.requests += 1;
         let request = self.requests;
@@ -211,14 +217,14 @@ impl Cluster {
             let server = cluster.any()?;
             let is_done = server.counter.last_requests.get(&client) >= Some(&request);
             if !is_done {
-                // Refused while nobody leads, for one.
+                // This can fail, for example while there is no leader.
                 let _ = server.propose(client, request, amount);
             }
             Ok(is_done)
         })
     }
 
-    /// Reads the counter, with everything that was added before. Asks again, too: nobody says when a read gets lost.
+    /// Performs a linearizable read of the counter. Retries, because a read can be lost silently.
     fn read(&mut self) -> Result<u64> {
         for _ in 0..100 {
             self.any()?.read();
@@ -232,7 +238,8 @@ impl Cluster {
         Err("a read was never answered".into())
     }
 
-    /// Changes the members. Asks again until the change is in force: a leader lets only one at a time into its log.
+    /// Adds or removes a voter. Retries until the change is applied, because a leader accepts only
+    /// one change at a time.
     fn change(&mut self, change_type: ConfChangeType, node_id: NodeId) -> Result<()> {
         let change = ConfChange {
             change_type,

@@ -1,4 +1,4 @@
-//! A member of the cluster: raft, the counter that it replicates, and the order in which things have to happen.
+//! One member of the cluster: its Raft node, the replicated counter, and the `Ready` loop.
 
 use super::Result;
 use super::disk::{Disk, store};
@@ -13,11 +13,12 @@ use std::mem;
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
-/// Entries after which a snapshot takes their place.
+/// Number of applied entries between snapshots.
 const SNAPSHOT_EVERY: u64 = 20;
 
-/// What is replicated. A client that got no answer sends its request again. The number of the request lets it count once,
-/// provided that the client waits for one request before it sends the next.
+/// The replicated state machine. A client that gets no response retries its request. Request
+/// numbers ensure that each request counts once, provided that a client waits for one request
+/// before it sends the next.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Counter {
     pub value: u64,
@@ -26,6 +27,7 @@ pub struct Counter {
 }
 
 impl Counter {
+    /// Adds `amount`, unless this request from `client` was already applied.
     fn add(&mut self, client: u64, request: u64, amount: u64) {
         let last = self.last_requests.entry(client).or_default();
         if request > *last {
@@ -34,12 +36,14 @@ impl Counter {
         }
     }
 
+    /// Serializes the counter for a snapshot: the value, then each client and its last request.
     fn to_text(&self) -> String {
         let requests = self.last_requests.iter();
         let requests = requests.map(|(client, request)| format!(" {client} {request}"));
         self.value.to_string() + &requests.collect::<String>()
     }
 
+    /// Parses the output of `to_text`. Empty data gives a counter at 0.
     fn from_data(data: &[u8]) -> Self {
         let numbers = numbers(data);
         let (value, requests) = numbers.split_first().unwrap_or((&0, &[]));
@@ -51,8 +55,9 @@ impl Counter {
     }
 }
 
-/// The numbers in an entry or a snapshot. None in the empty entry of a new leader, nor in what is no text: applying it must
-/// not fail, or it would fail again after every restart.
+/// Parses the space-separated numbers in an entry or a snapshot. A no-op entry or invalid data
+/// gives no numbers instead of an error, because a failure to apply would repeat after every
+/// restart.
 fn numbers(data: &[u8]) -> Vec<u64> {
     let text = std::str::from_utf8(data).unwrap_or_default();
     text.split(' ')
@@ -60,23 +65,24 @@ fn numbers(data: &[u8]) -> Vec<u64> {
         .collect()
 }
 
-/// A running member. After any error it has to be dropped: its disk knows what it may come back with.
+/// A running member. After any error, drop it and restart it from its disk.
 pub struct Server {
     pub raft: RawNode<raft_core::MemoryStorage>,
     pub counter: Counter,
-    /// Last index that the counter has.
+    /// Index of the last entry applied to the counter.
     applied: Index,
-    /// Confirmed reads, for when the counter has their index.
+    /// Confirmed reads, which can be served once their index is applied.
     pub(super) reads: Vec<ReadState>,
     /// Context of the last read.
     last_read: u64,
     pub(super) writer: Writer,
-    /// Makes the disk fail, to see what becomes of it.
+    /// Set this to simulate a full disk.
     pub disk_is_full: Arc<AtomicBool>,
 }
 
 impl Server {
-    /// Starts with what the disk has. Entries behind the snapshot are handed out again, so nothing else is to be loaded.
+    /// Starts a server from its disk. Only the snapshot has to be loaded, because the node delivers
+    /// the committed entries after it again.
     pub fn start(id: NodeId, disk: Disk, async_writes: bool) -> Result<Self> {
         let storage = disk.stored().clone();
         let config = Config {
@@ -93,7 +99,8 @@ impl Server {
             counter: Counter::default(),
             applied: 0,
             reads: Vec::new(),
-            // So that no answer to a read of an earlier life fits one of this life.
+            // Start at a random number, so that a response to a read from before a restart cannot
+            // match a new read.
             last_read: RandomState::new().hash_one(id),
             disk_is_full: disk.is_full.clone(),
             writer: Writer::new(disk, async_writes),
@@ -102,19 +109,21 @@ impl Server {
         Ok(server)
     }
 
-    /// Asks for `amount` to be added. Success is a promise to try: see [`Counter::last_requests`] for whether it was done.
+    /// Proposes to add `amount`. The proposal can still be lost after `Ok`, so check
+    /// [`Counter::last_requests`] to see whether it was applied.
     pub fn propose(&mut self, client: u64, request: u64, amount: u64) -> Result<()> {
         Ok(self.raft.propose(format!("{client} {request} {amount}"))?)
     }
 
-    /// Begins to read the value. One read is under way at a time: this one takes the place of the last.
+    /// Starts a linearizable read. Only one read is tracked, so this replaces the previous one.
     pub fn read(&mut self) {
         self.reads.clear();
         self.last_read = self.last_read.wrapping_add(1);
         self.raft.read_index(self.last_read.to_le_bytes());
     }
 
-    /// The value for the last read, once it may be answered.
+    /// Returns the value for the latest read, or `None` until it is confirmed and its index is
+    /// applied.
     pub fn answer(&self) -> Option<u64> {
         let context = self.last_read.to_le_bytes();
         let mut reads = self.reads.iter();
@@ -122,7 +131,7 @@ impl Server {
         (read.index <= self.applied).then_some(self.counter.value)
     }
 
-    /// Does what raft wants done. Returns the messages to send.
+    /// Handles every pending `Ready` and returns the messages to send.
     pub fn work(&mut self) -> Result<Vec<Message>> {
         let mut messages = Vec::new();
         while self.raft.has_ready() {
@@ -136,7 +145,8 @@ impl Server {
         Ok(messages)
     }
 
-    /// Store first, advance last. The messages may leave at any time after the store.
+    /// Handles a `Ready` with synchronous writes: persists first and advances last. Returns the
+    /// messages, which may be sent at any time after the write.
     fn handle(&mut self, mut ready: Box<Ready>) -> Result<Vec<Message>> {
         let state = ready.hard_state.unwrap_or_default();
         let record = Message {
@@ -157,7 +167,7 @@ impl Server {
         Ok(messages)
     }
 
-    /// The disk has a record: raft may read it, and the counter becomes that of a received snapshot.
+    /// Makes a persisted record visible to the Raft node, and loads its snapshot if it has one.
     pub(super) fn saved(&mut self, record: &Message) -> Result<()> {
         store(self.raft.storage_mut(), record)?;
         if let Some(snapshot) = &record.snapshot {
@@ -166,15 +176,17 @@ impl Server {
         Ok(())
     }
 
+    /// Replaces the counter with the state in `snapshot`.
     fn load(&mut self, snapshot: &Snapshot) {
         self.applied = snapshot.metadata.index;
         self.counter = Counter::from_data(snapshot.data.as_slice());
     }
 
+    /// Applies committed entries to the counter, and membership changes to the Raft node.
     pub(super) fn apply(&mut self, entries: &[Entry]) -> Result<()> {
         for entry in entries {
             if let Some(change) = entry.conf_change()? {
-                // One that does not fit is refused by every member alike.
+                // Every member rejects an invalid change alike, so the error can be ignored.
                 let _ = self.raft.try_apply_conf_change(change);
             } else if let [client, request, amount] = numbers(entry.data.as_slice())[..] {
                 self.counter.add(client, request, amount);
@@ -184,8 +196,8 @@ impl Server {
         Ok(())
     }
 
-    /// Puts a snapshot in the place of the log when it is long, and when the members changed: whoever joins needs one that
-    /// knows of it.
+    /// Takes a snapshot and compacts the log if enough entries were applied or the membership
+    /// changed. A new member needs a snapshot that includes it.
     fn take_snapshot(&mut self) -> Result<()> {
         let Ok(metadata) = self.raft.snapshot_metadata(self.applied) else {
             return Ok(()); // A received snapshot is on its way to the disk.

@@ -1,4 +1,5 @@
-//! Who writes to the disk: the server itself, or a thread beside it, so that messages need not wait for the disk.
+//! Writes records to the disk, either directly or on an append thread so that messages need not
+//! wait for the disk.
 
 use super::Result;
 use super::disk::Disk;
@@ -8,22 +9,24 @@ use std::mem;
 use std::sync::mpsc::{Receiver, Sender, channel};
 use std::thread::{self, JoinHandle};
 
+/// How a server writes to its disk.
 pub enum Writer {
     /// The server waits until a record is saved.
     Direct(Disk),
-    /// A thread saves one record after the other, and gives back those that somebody waits for.
+    /// A thread saves the records in order, and sends back those that have responses to deliver.
     Thread {
-        /// `None` when the server ends.
+        /// Sends records to the thread. It is `None` once the server is shutting down.
         records: Option<Sender<Message>>,
+        /// Receives the saved records that have responses.
         saved: Receiver<Message>,
-        /// How many it has not given back.
+        /// Number of records with responses that the thread has not sent back yet.
         waiting: usize,
         thread: Option<JoinHandle<()>>,
     },
 }
 
 impl Drop for Writer {
-    /// Waits for the thread: nobody else may open the file while it writes.
+    /// Joins the thread, so that the file cannot be reopened while it is still being written.
     fn drop(&mut self) {
         if let Self::Thread {
             records, thread, ..
@@ -44,7 +47,8 @@ impl Writer {
         let (done, saved) = channel();
         let thread = thread::spawn(move || {
             for record in to_save {
-                // After an error nothing is answered any more: the next answer would vouch for this record, too.
+                // Stop after an error, because the next response would also acknowledge this
+                // record.
                 if let Err(error) = disk.save(&record) {
                     return eprintln!("the disk failed: {error}");
                 }
@@ -61,6 +65,7 @@ impl Writer {
         }
     }
 
+    /// Saves a record, or queues it for the thread.
     pub fn save(&mut self, record: &Message) -> Result<()> {
         match self {
             Self::Direct(disk) => disk.save(record),
@@ -74,7 +79,7 @@ impl Writer {
         }
     }
 
-    /// The next record that is saved, of those that somebody waits for.
+    /// Waits for the next saved record that has responses. Returns `None` if none is outstanding.
     fn next_saved(&mut self) -> Result<Option<Message>> {
         match self {
             Self::Thread { saved, waiting, .. } if *waiting > 0 => {
@@ -87,7 +92,8 @@ impl Writer {
 }
 
 impl Server {
-    /// With asynchronous writes a Ready is handled by passing on its messages, and there is no `advance`.
+    /// Handles a `Ready` with asynchronous writes by dispatching its messages; `advance` is not
+    /// called. Returns the messages for other nodes.
     pub(super) fn hand_out(&mut self, mut ready: Ready) -> Result<Vec<Message>> {
         self.reads.append(&mut ready.read_states);
         let mut others = Vec::new();
@@ -104,7 +110,8 @@ impl Server {
         Ok(others)
     }
 
-    /// Waits for what the thread has in hand. Returns the messages that had to wait with it.
+    /// Waits for the append thread's outstanding writes, and returns the messages that were waiting
+    /// for them.
     pub fn wait_for_disk(&mut self) -> Result<Vec<Message>> {
         let mut others = Vec::new();
         while let Some(record) = self.writer.next_saved()? {
@@ -114,12 +121,12 @@ impl Server {
         Ok(others)
     }
 
-    /// Delivers responses: those for this member's own raft at once.
+    /// Steps the responses addressed to this node, and returns those for other nodes.
     fn respond(&mut self, responses: Responses) -> Vec<Message> {
         let mut others = Vec::new();
         for response in responses {
             match response.to == self.raft.raft().id() {
-                // Refused when this member was removed meanwhile.
+                // This fails if the member was removed meanwhile, which is harmless.
                 true => drop(self.raft.step(response)),
                 false => others.push(response),
             }

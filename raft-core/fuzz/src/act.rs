@@ -1,4 +1,4 @@
-//! What an application does with a node.
+//! The node under test, and the calls that an application can make on it.
 
 use crate::message::message;
 use arbitrary::{Arbitrary, Result, Unstructured};
@@ -7,7 +7,7 @@ use raft_core::{
     ReadOnlyOption, SnapshotStatus, Storage, conf_changes_from_str,
 };
 
-/// How a node is made.
+/// The options that the node under test starts with.
 #[derive(Arbitrary, Debug)]
 pub(crate) struct Setup {
     is_async: bool,
@@ -16,6 +16,7 @@ pub(crate) struct Setup {
     lease: bool,
     probe: u8,
     one_entry_per_message: bool,
+    /// Whether the size and inflight limits are as small as possible.
     tight: bool,
     step_down_on_removal: bool,
     no_validation: bool,
@@ -28,10 +29,11 @@ pub(crate) struct Setup {
 pub(crate) struct Node {
     raw: RawNode<MemoryStorage>,
     is_async: bool,
+    /// The commit index at the last check.
     committed: u64,
 }
 
-/// One thing that is done to it.
+/// One call on the node.
 #[derive(Debug)]
 pub(crate) enum Act {
     Step(Box<Message>),
@@ -74,6 +76,7 @@ impl<'a> Arbitrary<'a> for Act {
 }
 
 impl Setup {
+    /// Starts node 1 with these options.
     pub(crate) fn node(&self) -> Node {
         let conf_state = ConfState {
             learners: if self.learners { vec![4] } else { Vec::new() },
@@ -117,6 +120,7 @@ impl Setup {
 }
 
 impl Act {
+    /// Makes the call, then formats the resulting events to check that this does not panic.
     pub(crate) fn perform(self, node: &mut Node) {
         let raw = &mut node.raw;
         match self {
@@ -160,7 +164,8 @@ impl Act {
 }
 
 impl Node {
-    /// Handles a Ready as far as the storage allows; storage messages come back at once.
+    /// Handles a `Ready`, ignoring a snapshot that the storage rejects. Storage responses are
+    /// delivered at once.
     fn ready(&mut self) {
         let raw = &mut self.raw;
         if !raw.has_ready() {
@@ -193,7 +198,7 @@ impl Node {
         }
     }
 
-    /// Takes a snapshot of what is applied, and compacts up to it.
+    /// Takes a snapshot at the applied index and compacts the log up to it.
     fn compact(&mut self) {
         let applied = self.raw.raft().log().applied();
         let Ok(metadata) = self.raw.snapshot_metadata(applied) else {
@@ -205,8 +210,8 @@ impl Node {
         }
     }
 
-    /// What must hold whatever was stepped. Not `Match < Next`: who acknowledges what the leader does not have is
-    /// believed, as in etcd.
+    /// Asserts the invariants that hold after any input. `Match < Next` is not one of them: as in
+    /// etcd, a leader trusts an acknowledgement of entries that it does not have.
     pub(crate) fn check(&mut self) {
         let raft = self.raw.raft();
         let log = raft.log();

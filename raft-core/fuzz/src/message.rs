@@ -1,11 +1,12 @@
-//! Messages of any content, with numbers that are small mostly, so that they concern something.
+//! Generates arbitrary messages. Most numbers are small, so that they refer to existing nodes,
+//! terms and indexes.
 
 use arbitrary::{Arbitrary, Result, Unstructured};
 use raft_core::{
     ConfState, Entry, EntryType, Message, MessageType, Payload, Snapshot, SnapshotMetadata,
 };
 
-/// A number near what is interesting, or any.
+/// Generates a number that is usually below 10, but sometimes arbitrary or `u64::MAX`.
 pub(crate) fn number(u: &mut Unstructured<'_>) -> Result<u64> {
     Ok(match u.int_in_range(0..=19)? {
         0 => u64::arbitrary(u)?,
@@ -39,7 +40,7 @@ fn entry(u: &mut Unstructured<'_>) -> Result<Entry> {
     })
 }
 
-/// Entries that follow each other, or any.
+/// Generates up to four entries, which are usually consecutive from index `after + 1`.
 fn entries(u: &mut Unstructured<'_>, after: u64) -> Result<Vec<Entry>> {
     let count = u.int_in_range(0..=4)?;
     let mut entries = (0..count).map(|_| entry(u)).collect::<Result<Vec<_>>>()?;
@@ -81,6 +82,7 @@ fn snapshot(u: &mut Unstructured<'_>) -> Result<Snapshot> {
     })
 }
 
+/// Generates a message of any type, addressed to node 1.
 pub(crate) fn message(u: &mut Unstructured<'_>) -> Result<Message> {
     let index = number(u)?;
     Ok(Message {

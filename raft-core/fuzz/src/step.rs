@@ -1,5 +1,5 @@
-//! Steps arbitrary messages, and does everything else that an application can do in between. Whatever comes: no
-//! panic, and the numbers of the node stay in order.
+//! Fuzz target that steps arbitrary messages, interleaved with every other call that an application
+//! can make. The node must never panic, and its indexes must stay consistent.
 #![no_main]
 
 mod act;
@@ -9,7 +9,7 @@ use act::{Act, Setup};
 use arbitrary::Arbitrary;
 use libfuzzer_sys::fuzz_target;
 
-/// A node and what happens to it.
+/// One fuzz input: a node's options and the calls to make on it.
 #[derive(Arbitrary, Debug)]
 struct Story {
     setup: Setup,

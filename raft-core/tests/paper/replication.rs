@@ -1,9 +1,9 @@
-//! Sections 5.3 and 5.4: replicating the log, and what may be committed.
+//! Sections 5.3 and 5.4 of the paper: log replication and the commit rules.
 
 use crate::cluster::*;
 use raft_core::{EntryId, Message, MessageType::*, NONE, ProbeStrategy, Term};
 
-/// Section 5.3: a command becomes an entry of the leader's log and is sent to all others at once.
+/// Section 5.3: the leader appends a command to its log and sends it to all followers in parallel.
 #[test]
 fn a_proposal_is_appended_and_sent_to_everybody() {
     let mut cluster = Cluster::led(3);
@@ -31,7 +31,7 @@ fn an_entry_is_committed_once_a_majority_has_it() {
     }
 }
 
-/// Section 5.3: what is known to be committed is applied, in the order of the log.
+/// Section 5.3: committed entries are applied in log order.
 #[test]
 fn everybody_applies_committed_entries_in_log_order() {
     let mut cluster = Cluster::led(3);
@@ -40,7 +40,7 @@ fn everybody_applies_committed_entries_in_log_order() {
     assert!((1..=3).all(|id| cluster.applied_data(id) == commands));
 }
 
-/// Section 5.3: the consistency check: entries that do not connect are refused.
+/// Section 5.3: the consistency check rejects entries if the previous entry does not match.
 #[test]
 fn a_follower_refuses_entries_that_do_not_connect() {
     for (prev, accepted) in [
@@ -57,7 +57,8 @@ fn a_follower_refuses_entries_that_do_not_connect() {
     }
 }
 
-/// Section 5.3: Log Matching: what agrees at one place agrees before it; what conflicts goes.
+/// Section 5.3: a follower keeps the entries that match the leader's and overwrites those that
+/// conflict.
 #[test]
 fn conflicting_entries_are_overwritten_and_matching_ones_stay() {
     type Case<'a> = (&'a [Term], u64, &'a [Term], &'a [Term]);
@@ -76,7 +77,7 @@ fn conflicting_entries_are_overwritten_and_matching_ones_stay() {
     }
 }
 
-/// Figure 7 with the terms of the paper.
+/// The logs of Figure 7, with the leader's first.
 const FIGURE_7: [&[Term]; 7] = [
     &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
     &[1, 1, 1, 4, 4, 5, 5, 6, 6],
@@ -87,14 +88,14 @@ const FIGURE_7: [&[Term]; 7] = [
     &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
 ];
 
-/// Section 5.3: the leader makes every log like its own, and with hints needs one refusal per term that
-/// conflicts instead of one per entry.
+/// Section 5.3: the leader brings every log into agreement with its own. With hints, that takes one
+/// rejection per conflicting term instead of one per entry.
 #[test]
 fn every_follower_of_figure_7_ends_with_the_leaders_log() {
     let mut rejections = Vec::new();
     for strategy in ProbeStrategy::ALL {
         let mut cluster = Cluster::with_logs(&FIGURE_7, |config| config.probe_strategy = strategy);
-        // Node 5 is of term 7 and would refuse a vote of a term before 8.
+        // Node 5 is in term 7 and would reject a vote request for any term before 8.
         cluster.step(message(MsgHeartbeat, 5, 1, 7));
         cluster.elect(1);
         for follower in 2..=7 {
@@ -111,7 +112,7 @@ fn every_follower_of_figure_7_ends_with_the_leaders_log() {
     assert_eq!(rejections, [19, 12, 4]);
 }
 
-/// Section 5.4.1: whoever has the better log does not vote for a worse one.
+/// Section 5.4.1: a node denies its vote if its own log is more up to date than the candidate's.
 #[test]
 fn a_vote_needs_a_log_that_is_at_least_as_up_to_date() {
     let cases: [(&[Term], EntryId, bool); 7] = [
@@ -144,7 +145,7 @@ fn a_vote_needs_a_log_that_is_at_least_as_up_to_date() {
 #[test]
 fn an_entry_of_an_earlier_term_is_committed_only_with_one_of_the_leaders_own() {
     let logs: [&[Term]; 5] = [&[1, 2], &[1, 2], &[1], &[1], &[1, 3]];
-    // One entry per message: otherwise the leader's own entry would come along at once.
+    // Send one entry per message, or the leader's no-op entry would arrive with the older one.
     let mut cluster = Cluster::with_logs(&logs, |config| config.max_size_per_msg = 0);
     cluster.step(message(MsgHeartbeat, 5, 1, 3));
     cluster.isolated.extend([4, 5]);

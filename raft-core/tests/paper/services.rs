@@ -1,9 +1,9 @@
-//! Persistence, snapshots, clients, and what is left of it all after crashes.
+//! The paper's claims about persistence, snapshots, client reads and crash recovery.
 
 use crate::cluster::*;
 use raft_core::{MessageType::*, StateType::*};
 
-/// Section 5.5: a request that comes twice does what it did once.
+/// Section 5.5: a duplicated request has no further effect.
 #[test]
 fn a_repeated_append_does_no_harm() {
     let mut cluster = Cluster::new(3);
@@ -14,7 +14,7 @@ fn a_repeated_append_does_no_harm() {
     assert_eq!(cluster.log_terms(1), [1, 1]);
 }
 
-/// Figure 2: term, vote and log are stable before anybody gets an answer.
+/// Figure 2: the term, vote and log are persisted before a node responds.
 #[test]
 fn term_vote_and_entries_must_be_stored_before_the_answer_goes_out() {
     let mut cluster = Cluster::new(3);
@@ -39,7 +39,7 @@ fn term_vote_and_entries_must_be_stored_before_the_answer_goes_out() {
     assert!(!node.ready().must_sync, "an answer alone needs no write");
 }
 
-/// Section 7: a follower that needs discarded entries gets a snapshot.
+/// Section 7: a follower that needs compacted entries receives a snapshot.
 #[test]
 fn a_follower_whose_entries_are_gone_gets_a_snapshot() {
     let mut cluster = Cluster::led(3);
@@ -50,8 +50,8 @@ fn a_follower_whose_entries_are_gone_gets_a_snapshot() {
     storage.create_snapshot(metadata, "ab").unwrap();
     storage.compact(3).unwrap();
     cluster.isolated.clear();
-    // The first answer after the pause proves that the follower lives, the second heartbeat's
-    // makes the leader try again.
+    // The first heartbeat response shows that the follower is active. The second makes the leader
+    // retry.
     for _ in 0..2 {
         cluster.tick(1, 1);
         cluster.run();
@@ -62,7 +62,8 @@ fn a_follower_whose_entries_are_gone_gets_a_snapshot() {
     assert_eq!(cluster.applied_data(3), ["c"]);
 }
 
-/// Section 8: a new leader begins its term with an empty entry, to learn what is committed.
+/// Section 8: a new leader starts its term with a no-op entry, to learn which entries are
+/// committed.
 #[test]
 fn a_new_leader_commits_an_empty_entry() {
     let mut cluster = Cluster::with_logs(&[&[1, 1], &[1, 1], &[1]], |_| ());
@@ -72,7 +73,7 @@ fn a_new_leader_commits_an_empty_entry() {
     assert!(cluster.applied[&1][2].data.is_empty());
 }
 
-/// Section 8: before a leader answers a read it makes sure that it still leads.
+/// Section 8: a leader confirms its leadership before it serves a read.
 #[test]
 fn a_read_waits_for_a_majority_and_never_comes_back_from_a_deposed_leader() {
     let mut cluster = Cluster::led(3);
@@ -89,7 +90,7 @@ fn a_read_waits_for_a_majority_and_never_comes_back_from_a_deposed_leader() {
     assert_eq!(read.index, cluster.committed(2));
 }
 
-/// Section 5.4.3: a leader that is cut off can neither commit nor keep what it alone has.
+/// Section 5.4.3: a partitioned leader cannot commit, and its uncommitted entries are overwritten.
 #[test]
 fn a_partitioned_leader_cannot_commit() {
     let mut cluster = Cluster::led(5);
@@ -107,7 +108,7 @@ fn a_partitioned_leader_cannot_commit() {
     }
 }
 
-/// Section 5.4.3: what is committed survives the crash of any minority.
+/// Section 5.4.3: committed entries survive a restart of every node.
 #[test]
 fn a_restarted_cluster_has_what_was_committed() {
     let mut cluster = Cluster::led(3);

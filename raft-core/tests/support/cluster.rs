@@ -1,4 +1,5 @@
-//! A cluster in one queue: everything that is sent arrives, in order, unless a test says otherwise.
+//! A test cluster with a single message queue. Every message is delivered, in order, unless a test
+//! intervenes.
 
 use crate::disk::Disk;
 use raft_core::{
@@ -14,19 +15,20 @@ pub type Node = RawNode<Disk>;
 pub struct Cluster {
     pub nodes: BTreeMap<NodeId, Node>,
     pub queue: VecDeque<Message>,
-    /// Everything that was applied, by node.
+    /// The entries that each node has applied.
     pub applied: BTreeMap<NodeId, Vec<Entry>>,
-    /// Nodes that no message reaches or leaves.
+    /// Nodes that can neither send nor receive messages.
     pub isolated: BTreeSet<NodeId>,
-    /// Everything that was delivered.
+    /// All messages delivered so far.
     pub delivered: Vec<Message>,
     /// Confirmed reads, each with its node.
     pub reads: Vec<(NodeId, ReadState)>,
-    /// The node that did something last.
+    /// The node that acted last, which is the one to restart after a panic.
     pub at_work: NodeId,
 }
 
-/// A node's settings. All nodes know the founders from elsewhere, so that logs begin at index 1 as in the paper.
+/// Returns the default test config for node `id`. The initial configuration is outside the log, so
+/// that logs start at index 1 as in the paper.
 pub fn config(id: NodeId) -> Config {
     Config {
         id,
@@ -38,18 +40,19 @@ pub fn config(id: NodeId) -> Config {
 }
 
 impl Cluster {
+    /// Creates a cluster of `size` voters with empty logs and no leader.
     pub fn new(size: u64) -> Self {
         Self::with(size, |_| ())
     }
 
-    /// Node 1 leads, and its first entry is applied everywhere.
+    /// Creates a cluster in which node 1 is the leader and every node has applied its no-op entry.
     pub fn led(size: u64) -> Self {
         let mut cluster = Self::new(size);
         cluster.elect(1);
         cluster
     }
 
-    /// Nodes 1 to `size`, all voters, with a configuration of their own.
+    /// Creates a cluster of voters 1 to `size`, each with a config adjusted by `configure`.
     pub fn with(size: u64, configure: impl Fn(&mut Config)) -> Self {
         Self::with_logs(&vec![&[][..]; size as usize], configure)
     }
@@ -73,7 +76,7 @@ impl Cluster {
         self.applied.insert(id, Vec::new());
     }
 
-    /// Nodes that start with logs of these terms, nothing of it committed.
+    /// Creates one voter per log, from the terms of its entries. Nothing is committed.
     pub fn with_logs(logs: &[&[Term]], configure: impl Fn(&mut Config)) -> Self {
         let storage = |terms: &&[Term]| stored(logs.len() as u64, &entries(terms), 0);
         Self::from_storages((1..).zip(logs.iter().map(storage)), configure)
@@ -88,13 +91,13 @@ impl Cluster {
         self.nodes.get_mut(&id).expect("the node exists")
     }
 
-    /// Makes reads of all disks fail at random ([`Disk::odds`]).
+    /// Makes one in `fail_one_in` storage reads fail at random on every node; 0 disables failures.
     pub fn set_odds(&mut self, odds: u64) {
         let disks = self.nodes.values_mut().map(RawNode::storage_mut);
         disks.for_each(|disk| disk.odds = odds);
     }
 
-    /// Does what one node wants done.
+    /// Handles one `Ready` of a node: persists it, queues its messages, applies and advances.
     pub fn handle_ready(&mut self, id: NodeId) {
         self.at_work = id;
         let node = self.nodes.get_mut(&id).expect("the node exists");
@@ -109,7 +112,7 @@ impl Cluster {
         node.advance(ready);
     }
 
-    /// Lets every node do what it wants, once; says whether anybody wanted anything.
+    /// Handles one `Ready` on every node that has one, and returns whether any node did.
     fn handle_all(&mut self) -> bool {
         let mut busy = Vec::from_iter(self.nodes.keys().copied());
         busy.retain(|&id| self.node(id).has_ready());
@@ -117,6 +120,7 @@ impl Cluster {
         !busy.is_empty()
     }
 
+    /// Steps a message on its receiver, ignoring errors, unless either end is isolated.
     pub fn deliver(&mut self, message: Message) {
         if self.isolated.contains(&message.from) || self.isolated.contains(&message.to) {
             return;
@@ -128,7 +132,7 @@ impl Cluster {
         }
     }
 
-    /// Lets all nodes work and delivers one message; says whether there was anything to do.
+    /// Handles pending `Ready`s and delivers one message. Returns whether there was anything to do.
     pub fn round(&mut self) -> bool {
         let worked = self.handle_all();
         let Some(message) = self.queue.pop_front() else {
@@ -138,19 +142,20 @@ impl Cluster {
         true
     }
 
-    /// Goes on until nothing is left to do.
+    /// Runs rounds until the cluster is idle.
     pub fn run(&mut self) {
         let rests = (0..10_000).any(|_| !self.round());
         assert!(rests, "the cluster does not come to rest");
     }
 
-    /// Makes a node leader.
+    /// Makes node `id` campaign, runs until the cluster is idle, and asserts that the node won.
     pub fn elect(&mut self, id: NodeId) {
         self.node_mut(id).campaign().expect("a campaign can start");
         self.run();
         assert_eq!(self.state(id), StateType::Leader, "node {id} lost");
     }
 
+    /// Proposes `data` on node `id` and runs until the cluster is idle.
     pub fn propose(&mut self, id: NodeId, data: &str) {
         self.node_mut(id)
             .propose(data)
@@ -158,20 +163,20 @@ impl Cluster {
         self.run();
     }
 
-    /// Proposes a configuration change, which is then applied.
+    /// Proposes a membership change on node `id` and runs until the cluster is idle.
     pub fn change(&mut self, id: NodeId, change: impl IntoConfChangeEntry) {
         let node = self.node_mut(id);
         node.propose_conf_change(change).expect("it is taken");
         self.run();
     }
 
-    /// Hands a message to its receiver at once.
+    /// Steps a message on its receiver, bypassing the queue, and asserts that this succeeds.
     pub fn step(&mut self, message: Message) {
         let node = self.node_mut(message.to);
         node.step(message).expect("the message is taken");
     }
 
-    /// The same; returns what the receiver then sends.
+    /// Steps a message on its receiver and returns the messages that the receiver then sends.
     pub fn ask(&mut self, message: Message) -> Vec<Message> {
         let to = message.to;
         self.step(message);
@@ -182,7 +187,7 @@ impl Cluster {
         (0..times).for_each(|_| self.node_mut(id).tick());
     }
 
-    /// Loses everything but storage.
+    /// Restarts a node with the default test config. It keeps only its storage.
     pub fn restart(&mut self, id: NodeId) {
         self.start(config(id), self.node(id).storage().clone());
     }
@@ -199,13 +204,14 @@ impl Cluster {
         self.node(id).raft().log().committed()
     }
 
-    /// Terms of a whole log, stable or not.
+    /// Returns the terms of all entries in a node's log, persisted or not.
     pub fn log_terms(&self, id: NodeId) -> Vec<Term> {
         let log = self.node(id).raft().log();
         let term = |index| log.term(index).expect("the entry exists");
         (log.first_index()..=log.last_index()).map(term).collect()
     }
 
+    /// Returns the data that a node has applied, without no-op entries and membership changes.
     pub fn applied_data(&self, id: NodeId) -> Vec<String> {
         let is_data =
             |entry: &&Entry| entry.entry_type == EntryType::EntryNormal && !entry.data.is_empty();
@@ -221,13 +227,14 @@ impl Cluster {
     }
 }
 
+/// Applies `entry` to the node if it is a membership change.
 pub fn apply_conf_change(node: &mut Node, entry: &Entry) {
     if let Some(change) = entry.conf_change().expect("the change was encoded") {
         node.apply_conf_change(change);
     }
 }
 
-/// Entries of these terms, from index 1 on.
+/// Returns entries with these terms, starting at index 1.
 pub fn entries(terms: &[Term]) -> Vec<Entry> {
     let entry = |(index, &term): (Index, &Term)| Entry {
         term,
@@ -237,7 +244,7 @@ pub fn entries(terms: &[Term]) -> Vec<Entry> {
     (1..).zip(terms).map(entry).collect()
 }
 
-/// A message between two nodes.
+/// Returns a message with only its type, sender, receiver and term set.
 pub fn message(msg_type: MessageType, from: NodeId, to: NodeId, term: Term) -> Message {
     Message {
         msg_type,
@@ -248,7 +255,7 @@ pub fn message(msg_type: MessageType, from: NodeId, to: NodeId, term: Term) -> M
     }
 }
 
-/// An append of entries of these terms that follow `prev`.
+/// Returns a `MsgApp` with entries of these terms after `prev`.
 pub fn append(from: NodeId, to: NodeId, term: Term, prev: EntryId, terms: &[Term]) -> Message {
     let mut new = entries(terms);
     new.iter_mut().for_each(|entry| entry.index += prev.index);
@@ -260,7 +267,7 @@ pub fn append(from: NodeId, to: NodeId, term: Term, prev: EntryId, terms: &[Term
     }
 }
 
-/// Tells node 1, the leader of term 1, that a log matches up to `index`.
+/// Returns a `MsgAppResp` to node 1 in term 1 that acknowledges the log up to `index`.
 pub fn acked(from: NodeId, index: Index) -> Message {
     Message {
         index,
@@ -272,7 +279,7 @@ pub fn with_commit(commit: Index, message: Message) -> Message {
     Message { commit, ..message }
 }
 
-/// A change in etcd's notation: `v4 l5 r1`.
+/// Parses a membership change in etcd's notation, such as `v4 l5 r1`.
 pub fn v2(changes: &str) -> ConfChangeV2 {
     ConfChangeV2 {
         changes: conf_changes_from_str(changes).unwrap(),
@@ -280,7 +287,7 @@ pub fn v2(changes: &str) -> ConfChangeV2 {
     }
 }
 
-/// The same through a joint configuration that is not left by itself.
+/// Parses a membership change like [`v2`], but with an explicit joint transition.
 pub fn explicit(changes: &str) -> ConfChangeV2 {
     ConfChangeV2 {
         transition: raft_core::ConfChangeTransition::ConfChangeTransitionJointExplicit,
@@ -292,7 +299,7 @@ pub fn id(term: Term, index: Index) -> EntryId {
     EntryId { term, index }
 }
 
-/// Messages that a node would send now, with everything done that comes before.
+/// Persists and advances a node's pending `Ready`, if any, and returns its messages.
 pub fn sent(node: &mut Node) -> Vec<Message> {
     if !node.has_ready() {
         return Vec::new();
@@ -303,7 +310,7 @@ pub fn sent(node: &mut Node) -> Vec<Message> {
     messages
 }
 
-/// Takes a Ready and stores what it says.
+/// Takes a node's `Ready`, persists it and returns it without advancing.
 pub fn stored_ready(node: &mut Node) -> Box<Ready> {
     let mut ready = node.ready();
     let storage = node.storage_mut();
@@ -317,7 +324,8 @@ pub fn stored_ready(node: &mut Node) -> Box<Ready> {
     ready
 }
 
-/// The storage of one of the voters 1 to `size`, in the term of its last entry.
+/// Returns a storage with this log and commit index, for a cluster of voters 1 to `size`. Its term
+/// is that of the last entry.
 pub fn stored(size: u64, log: &[Entry], commit: Index) -> MemoryStorage {
     let mut storage = MemoryStorage::with_conf_state(ConfState::from_voters(1..=size));
     storage.append(log).expect("there is no gap");
@@ -326,12 +334,13 @@ pub fn stored(size: u64, log: &[Entry], commit: Index) -> MemoryStorage {
     storage
 }
 
-/// What a node has logged since the last call, each line behind its level.
+/// Returns the lines that a node has logged since the last call, each prefixed with its level.
 pub fn lines(node: &mut Node) -> Vec<String> {
     let events = node.take_events().into_iter();
     events.map(|e| format!("{} {e}", e.level())).collect()
 }
 
+/// Returns `node`'s view of member `id`.
 pub fn progress(node: &Node, id: NodeId) -> &Progress {
     node.raft().trk().progress().get(id).expect("a member")
 }

@@ -1,4 +1,5 @@
-//! A storage whose reads can be made to fail at random. Where its log begins and ends, it has in memory.
+//! A storage whose reads can fail at random. `first_index` and `last_index` never fail, because a
+//! real storage keeps them in memory.
 
 use raft_core::{
     Entry, Index, InitialState, MemoryStorage, Prng, Snapshot, Storage, StorageError, Term,
@@ -11,12 +12,13 @@ use std::ops::{Deref, DerefMut};
 #[derive(Clone, Debug, PartialEq)]
 pub struct Disk {
     memory: MemoryStorage,
-    /// One in so many reads fails; 0 = none.
+    /// On average, one in this many reads fails; 0 disables failures.
     pub odds: u64,
     dice: RefCell<Prng>,
 }
 
 impl Disk {
+    /// Runs `read` on the underlying storage, unless this read is chosen to fail.
     fn read<'a, T>(
         &'a self,
         read: impl FnOnce(&'a MemoryStorage) -> Result<T, StorageError>,
