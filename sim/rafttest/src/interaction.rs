@@ -1,9 +1,10 @@
-//! etcd's interaction tests as a laboratory: a script in the grammar of [`datadriven`] is run in micro-steps (one
-//! Ready, one message, one storage message or one simple command each), and the output of each command equals that of
-//! etcd's harness, byte for byte.
+//! Runs etcd's interaction tests in the simulator. A script in the [`datadriven`] grammar runs in
+//! small steps: one `Ready`, one message, one storage message or one simple command each. The
+//! output of each command matches etcd's harness byte for byte.
 //!
-//! The nodes here have no staged hosts: as in etcd's `rafttest`, a Ready is stored, applied, sent and acknowledged at
-//! once, or, with async storage writes, handed to an append and an apply thread that commands drive.
+//! Unlike simulated nodes, these nodes do not handle a `Ready` in stages. As in etcd's `rafttest`,
+//! it is persisted, applied, sent and advanced in one step. With asynchronous storage writes, it
+//! goes to an append thread and an apply thread that script commands drive.
 mod add_nodes;
 mod arguments;
 mod command;
@@ -34,7 +35,8 @@ use play::Running;
 use raft_core::ProbeStrategy;
 use std::sync::Arc;
 
-/// Virtual time of a micro-step, ms. Scripts have no time; the page needs some to show them in.
+/// Virtual duration of one step, in milliseconds. Scripts have no notion of time, but the timeline
+/// needs one to display them.
 pub const STEP_MS: u64 = 20;
 
 /// A running script.
@@ -43,7 +45,7 @@ pub struct Interaction {
     script: Arc<Script>,
     /// Index of the current command, or of the next one.
     position: usize,
-    /// The current command, between two of its steps.
+    /// The state of the current command, if it has started but not finished.
     running: Option<Running>,
     /// Why the script cannot continue.
     failure: Option<ScriptError>,
@@ -51,6 +53,7 @@ pub struct Interaction {
 }
 
 impl Interaction {
+    /// Creates an interaction that is positioned before the first command of `script`.
     pub fn new(script: Script) -> Self {
         Self {
             script: Arc::new(script),
@@ -67,25 +70,28 @@ impl Interaction {
         self
     }
 
+    /// Returns the script that is being run.
     pub fn script(&self) -> &Script {
         &self.script
     }
 
-    /// The current command, or the next one; `None` at the end.
+    /// Returns the command that is running or will run next, or `None` at the end of the script.
     pub fn current(&self) -> Option<&Directive> {
         (self.position < self.script.len()).then(|| self.script.command(self.position).0)
     }
 
-    /// Why the script stopped before its end.
+    /// Returns the error that stopped the script early, if any.
     pub fn failure(&self) -> Option<&ScriptError> {
         self.failure.as_ref()
     }
 
+    /// Returns whether the script has ended or failed.
     pub fn is_finished(&self) -> bool {
         self.failure.is_some() || self.position == self.script.len()
     }
 
-    /// `Lab::apply`.
+    /// Applies an input and returns the resulting events. [`Input::Next`] runs one step. An input
+    /// that [`check`](Self::check) rejects has no effect.
     pub fn apply(&mut self, input: &Input) -> Vec<Event> {
         if self.check(input).is_err() {
             return Vec::new();
@@ -97,7 +103,8 @@ impl Interaction {
         std::mem::take(&mut self.env.events)
     }
 
-    /// `Lab::check`: a script accepts [`Input::Next`] and [`Setting::Probe`].
+    /// Checks whether an input is allowed. A script accepts only [`Setting::Probe`] and, until it
+    /// has finished, [`Input::Next`].
     pub fn check(&self, input: &Input) -> Result<(), Refusal> {
         match input {
             Input::Set(Setting::Probe(_)) => Ok(()),
@@ -107,22 +114,22 @@ impl Interaction {
         }
     }
 
-    /// `Lab::now_ms`.
+    /// Returns the current virtual time in milliseconds.
     pub fn now_ms(&self) -> u64 {
         self.env.now_ms
     }
 
-    /// `Lab::peek`.
+    /// Returns the virtual time of the next step, or `None` if the script has finished.
     pub fn peek(&self) -> Option<u64> {
         (!self.is_finished()).then_some(self.env.now_ms + STEP_MS)
     }
 
-    /// `Lab::probe`.
+    /// Returns the probe strategy of all nodes.
     pub fn probe(&self) -> ProbeStrategy {
         self.env.probe
     }
 
-    /// `Lab::violations`: scripts are judged by their recorded output instead.
+    /// Returns no violations, because a script is checked against its recorded output instead.
     pub fn violations(&self) -> &[Violation] {
         &[]
     }
@@ -138,6 +145,7 @@ impl Interaction {
             .push(Event::Lab(LabEvent::ProbeSet { strategy }));
     }
 
+    /// Runs one step: starts the next command or resumes the current one.
     fn step(&mut self) {
         self.env.now_ms += STEP_MS;
         let script = self.script.clone();
@@ -171,7 +179,8 @@ impl Interaction {
         }
     }
 
-    /// Ends a command and compares its output.
+    /// Ends the current command, compares its output with the recorded one, and moves to the next
+    /// command. `error` is appended to the output.
     fn finish(&mut self, error: Option<&str>) {
         let script = self.script.clone();
         let (directive, _) = script.command(self.position);

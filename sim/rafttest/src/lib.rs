@@ -1,7 +1,8 @@
-//! The two drivers that run etcd's own test scripts, byte for byte: [`interaction`] for `rafttest`, [`suites`] for the
-//! small suites of quorums and configurations.
+//! Two drivers that run etcd's own test scripts and reproduce their output byte for byte:
+//! [`interaction`] for `rafttest`, and [`suites`] for the small quorum and confchange suites.
 //!
-//! Out of scope: staged hosts and virtual time. etcd's harness has neither, and its quirks are reproduced, not fixed.
+//! These drivers do not simulate the stages or the timing of a host, because etcd's harness does
+//! not. The harness's quirks are reproduced, not fixed.
 #![forbid(unsafe_code)]
 
 pub mod interaction;

@@ -1,5 +1,5 @@
-//! etcd's two small data-driven suites: decisions of quorums, and changes of configurations. Their commands are
-//! computations without a cluster; each prints a text.
+//! etcd's two small data-driven suites, for quorum decisions and membership changes. Their commands
+//! are computations that need no cluster, and each prints a result.
 //!
 //! Source: `quorum/datadriven_test.go` and `confchange/datadriven_test.go`.
 mod confchange;
@@ -14,12 +14,12 @@ use std::sync::Arc;
 pub enum Suite {
     /// Commit indexes and votes.
     Quorum,
-    /// Changes of a configuration.
+    /// Membership changes.
     ConfChange,
 }
 
-/// Runs a script to its first difference; `None` when all outputs are as recorded. An error when it cannot be read;
-/// then nothing runs.
+/// Runs a script and returns its first difference from the recorded output, or `None` if there is
+/// none. Fails if any command is invalid, without comparing any output.
 pub fn judge(
     suite: Suite,
     directives: &[Directive],
@@ -40,7 +40,7 @@ pub fn judge(
     Ok(directives.iter().zip(answers).find_map(differs))
 }
 
-/// The output of every command, each line with its line feed.
+/// Runs a script and returns the output of every command. Each output ends in a newline.
 pub fn outputs(suite: Suite, directives: &[Directive]) -> Result<Vec<String>, ScriptError> {
     let answers = answers(suite, directives)?;
     Ok(answers.iter().map(Answer::recorded).collect())

@@ -1,16 +1,19 @@
-//! Test scripts: ours, and etcd's own where they are next to the project.
+//! Loads the test scripts: this project's own, and etcd's if they are available next to the
+//! project.
 use std::path::{Path, PathBuf};
 
-/// A script's file and text.
+/// A script's path and text.
 pub type File = (PathBuf, String);
 
-/// Our scripts in a folder below `tests/testdata`; `""` is that folder itself.
+/// Returns this project's scripts in a subdirectory of `sim/tests/testdata`; `""` means that
+/// directory itself.
 pub fn ours(folder: &str) -> Vec<File> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/testdata");
     scripts_in(&root.join(folder))
 }
 
-/// etcd's own scripts of one suite, which are not part of this project; prints a note when they are missing.
+/// Returns etcd's own scripts for one suite. They are not part of this project, so this prints a
+/// note and returns `None` if they are missing.
 pub fn etcds(suite: &str) -> Option<Vec<File>> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/conformance");
     let folder = root.join(suite);
@@ -21,6 +24,7 @@ pub fn etcds(suite: &str) -> Option<Vec<File>> {
     Some(scripts_in(&folder))
 }
 
+/// Reads the `.txt` files in a directory, sorted by path.
 fn scripts_in(folder: &Path) -> Vec<File> {
     let entries = std::fs::read_dir(folder).expect("the folder can be read");
     let mut paths: Vec<_> = entries

@@ -1,4 +1,5 @@
-//! Interaction scripts, ours and etcd's, reproduce their recorded output, run at once or step by step.
+//! Tests that this project's and etcd's interaction scripts reproduce their recorded output,
+//! whether they run in one go or step by step.
 use crate::corpus::{self, File};
 use cluster::event::{Event, LabEvent, LogEvent, NetworkEvent, NodeEvent};
 use cluster::input::{Input, NodeInput};
@@ -8,7 +9,7 @@ use raft_core::ProbeStrategy;
 use rafttest::interaction::{Interaction, Script, judge, outputs};
 use std::path::Path;
 
-/// A script without recorded outputs, at its beginning.
+/// Returns a new interaction for a script that has no recorded output.
 fn unrecorded(text: &str) -> Interaction {
     Interaction::new(Script::parse(text, Form::Loose).expect("the script can be read"))
 }
@@ -77,7 +78,8 @@ fn check_views(interaction: &Interaction) {
     for (at, node) in nodes.iter().enumerate() {
         assert_eq!(node.id, at as u64 + 1);
         assert!(node.log.applied <= node.log.committed);
-        // Where storage ends before the start of the unstable part, the log lacks some committed entries.
+        // If the storage ends before the unstable part starts, the log lacks some committed
+        // entries.
         let odd = node.log.unstable_offset > node.log.last + 1;
         assert!(odd || node.log.committed <= node.log.last);
         let cells = interaction.cells(node.id, node.log.first..=node.log.last);
@@ -120,7 +122,7 @@ fn other_inputs_do_not_disturb_a_script() {
     assert_eq!(interaction, before);
 }
 
-/// Rejections that n1 processes, per follower n2 to n7, in etcd's version of Figure 7.
+/// Counts the rejections that n1 handles from each of n2 to n7, in etcd's version of Figure 7.
 fn rejections(script: Script, probe: ProbeStrategy) -> [u64; 6] {
     let mut interaction = Interaction::new(script).with_probe(probe);
     let mut count = [0; 6];
@@ -155,7 +157,8 @@ fn each_strategy_causes_the_expected_rejections() {
 
 #[test]
 fn a_command_that_does_not_end_is_stopped() {
-    // Snapshots sent by hand make n1 and n2 take each other for the leader; they forward a proposal back and forth.
+    // Manually sent snapshots make n1 and n2 consider each other the leader, so they forward a
+    // proposal back and forth.
     let text = "log-level none\n\nadd-nodes 2 voters=(1,2) index=2\n\nsend-snapshot 1 2\nsend-snapshot 2 1\n\n\
                 stabilize\n\npropose 1 x\n\nstabilize\n";
     let difference = judge(&mut unrecorded(text)).expect_err("it does not end");
@@ -166,7 +169,8 @@ fn a_command_that_does_not_end_is_stopped() {
     );
 }
 
-/// etcd's raft panics when entries are compacted before they are applied; a script that does so fails with its line.
+/// etcd's raft panics if entries are compacted before they are applied. Here, the script fails with
+/// a line number instead.
 #[test]
 fn compacting_unapplied_entries_only_fails_the_script() {
     let text = "add-nodes 1 voters=(1) index=2\n----\n\ncampaign 1\n----\n\nprocess-ready 1\n----\n\n\

@@ -1,3 +1,4 @@
-//! etcd's scripts, and ours in the same grammar, reproduce their recorded output.
+//! Tests that etcd's scripts, and this project's scripts in the same grammar, reproduce their
+//! recorded output.
 mod corpus;
 mod interaction;

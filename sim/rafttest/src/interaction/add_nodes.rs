@@ -1,6 +1,7 @@
-//! `add-nodes` and `restart`.
+//! The `add-nodes` and `restart` commands.
 //!
-//! Source: `rafttest/interaction_env_handler_add_nodes.go`; `restart` is an extension.
+//! Source: `rafttest/interaction_env_handler_add_nodes.go`. `restart` is an extension that etcd
+//! does not have.
 use super::command::AddNodes;
 use super::env::{Env, Halt, Node};
 use super::storage::HistoryStorage;
@@ -9,12 +10,14 @@ use cluster::observe::Observer;
 use raft_core::{Config, Index, NO_LIMIT, NodeId, Storage};
 use std::collections::VecDeque;
 
+/// Maximum number of nodes in a script.
 pub(crate) const MAX_NODES: u64 = 200;
 
-/// Maximum index that a node may start from: far beyond any script, and no log that grows from it overflows.
+/// Maximum index that a node may start from. It is far beyond any real script and leaves room for
+/// the log to grow without overflow.
 pub(crate) const MAX_START_INDEX: Index = 1 << 62;
 
-/// Adds nodes with the next ids.
+/// Runs `add-nodes`, giving the new nodes the next free ids.
 pub(crate) fn add_nodes(env: &mut Env, options: &AddNodes) -> Result<(), Halt> {
     for _ in 0..options.count {
         let id = env.nodes.len() as u64 + 1;
@@ -40,7 +43,8 @@ pub(crate) fn add_nodes(env: &mut Env, options: &AddNodes) -> Result<(), Halt> {
     Ok(())
 }
 
-/// The settings of `raftConfigStub` with the options of the command.
+/// Builds a node's config from etcd's `raftConfigStub`, the `ext-config` overrides and the
+/// command's options.
 fn config(env: &Env, id: NodeId, options: &AddNodes) -> Config {
     let limits = &env.limits;
     Config {
@@ -58,6 +62,7 @@ fn config(env: &Env, id: NodeId, options: &AddNodes) -> Config {
     }
 }
 
+/// Starts a node on `storage`, with empty work queues.
 fn start(env: &Env, config: Config, storage: HistoryStorage) -> Result<Node, Halt> {
     let mut raw = raft_core::RawNode::new(config.clone(), storage)
         .map_err(|error| env.failed(format!("node {} cannot start: {error}", config.id)))?;
@@ -76,7 +81,8 @@ fn start(env: &Env, config: Config, storage: HistoryStorage) -> Result<Node, Hal
     })
 }
 
-/// Crashes a node and starts it again from its stable state. Messages to it, and the work of its threads, are lost.
+/// Runs `restart`: crashes a node and starts it again from its persisted state. Messages in flight
+/// to it and the pending work of its threads are lost.
 pub(crate) fn restart(env: &mut Env, at: usize) -> Result<(), Halt> {
     let node = at as u64 + 1;
     drop_messages_to(env, node);
@@ -122,8 +128,8 @@ fn drop_messages_to(env: &mut Env, node: NodeId) {
     }
 }
 
-/// The storage as a restarted node sees it: the state machine is not behind a received snapshot, and the commit index
-/// is not behind the state machine.
+/// Prepares a storage for a restart. Loads a received snapshot that is ahead of the state machine,
+/// and raises the commit index to the state machine's index.
 fn recovered(mut storage: HistoryStorage) -> Result<HistoryStorage, raft_core::StorageError> {
     let received = storage.memory.snapshot()?;
     if received.metadata.index > storage.latest.metadata.index {

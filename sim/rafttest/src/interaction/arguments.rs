@@ -1,10 +1,11 @@
-//! The commands of the driver with the arguments that each reads. etcd's harness ignores all others.
+//! The arguments that each command reads, used to report those that etcd's harness would silently
+//! ignore.
 use datadriven::{Directive, ScriptError, args, similar, suggest};
 
-/// A command, how many arguments without a value it reads, and the names of those with one.
+/// The arguments that one command reads.
 struct Signature(&'static str, usize, &'static [&'static str]);
 
-/// Any number of nodes.
+/// The number of positional arguments of a command that takes any number of nodes.
 const NODES: usize = usize::MAX;
 
 const SIGNATURES: [Signature; 27] = [
@@ -37,6 +38,7 @@ const SIGNATURES: [Signature; 27] = [
     Signature("subtest", NODES, &[]),
 ];
 
+/// The named arguments of `add-nodes`.
 const ADD_NODES: &[&str] = &[
     "voters",
     "learners",
@@ -51,19 +53,22 @@ const ADD_NODES: &[&str] = &[
     "read-only",
 ];
 
-/// The names of all commands, and those of etcd's other suites: a script with a typo may be one of theirs.
+/// Returns the names of all commands, including those of etcd's quorum and confchange suites,
+/// because a misspelled command might belong to either.
 pub fn names() -> Vec<&'static str> {
     let others = ["committed", "vote", "simple", "enter-joint", "leave-joint"];
     let names = SIGNATURES.iter().map(|signature| signature.0);
     names.chain(others).collect()
 }
 
+/// Returns whether `name` is a command of the interaction tests.
 pub fn is_command(name: &str) -> bool {
     SIGNATURES.iter().any(|signature| signature.0 == name)
 }
 
-/// The error for the first argument that etcd's harness would ignore. The data of `propose` and `read-index` may have any
-/// form, and `ext-config` is no command of etcd's.
+/// Returns an error for the first argument that etcd's harness would ignore. `propose` and
+/// `read-index` are exempt because their data can have any form, and `ext-config` because it is not
+/// an etcd command.
 pub(super) fn ignored(directive: &Directive) -> Option<ScriptError> {
     let command = directive.command.as_str();
     if matches!(command, "propose" | "read-index" | "ext-config") {

@@ -1,30 +1,33 @@
-//! The typed commands of etcd's interaction tests. Where etcd's harness answers with a text, the command is
-//! [`Command::Answer`]; where it would stop the test, reading returns an error with its position.
+//! The parsed commands of etcd's interaction tests. A mistake for which etcd's harness prints an
+//! error becomes [`Command::PrintError`]. A mistake that would abort etcd's test is a parse error
+//! with its position.
 use super::output::Threshold;
 use super::work::Work;
 use super::{arguments, read};
 use datadriven::{Answer, Directive, ScriptError, missing_separator};
 use raft_core::{ConfChange, ConfChangeV2, Config, Index, NodeId, Snapshot, SnapshotStatus};
 
-/// A command with its arguments. Ids are as written: whether a node exists is checked when the command runs.
+/// A command with its arguments. Whether a node id exists is checked only when the command runs.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Command {
-    /// Prints this text and does nothing else.
+    /// Prints this error text and does nothing else.
     Answer(String),
     Breakpoint,
     AddNodes(AddNodes),
     OnNode(NodeId, NodeCommand),
-    /// Each of these nodes does the same work.
+    /// Performs one step of this work on each of these nodes.
     Process(Work, Vec<NodeId>),
-    /// The nodes whose messages are delivered or dropped.
+    /// Delivers or drops the messages to each of these nodes.
     DeliverMsgs(Vec<(NodeId, Work)>),
+    /// Runs these nodes, or all if none are given, until they are idle. The optional log level
+    /// applies only during the command.
     Stabilize(Vec<NodeId>, Option<Threshold>),
     RaftState,
     LogLevel(Threshold),
     ExtConfig(Limits),
 }
 
-/// What a node is told.
+/// A command that acts on a single node.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum NodeCommand {
     Campaign,
@@ -37,14 +40,14 @@ pub(crate) enum NodeCommand {
     TransferLeadership(NodeId),
     ForgetLeader,
     ReportUnreachable(NodeId),
-    /// To a node.
+    /// Sends the node's snapshot to this peer.
     SendSnapshot(NodeId),
     Compact(Index),
     RaftLog,
     Status,
-    /// With the context of the read.
+    /// Starts a read with this context.
     ReadIndex(String),
-    /// How a snapshot to a node ended.
+    /// Reports the outcome of sending a snapshot to this peer.
     ReportSnapshot(NodeId, SnapshotStatus),
     Restart,
 }
@@ -53,15 +56,16 @@ pub(crate) enum NodeCommand {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct AddNodes {
     pub(crate) count: u64,
-    /// Whether voters, learners or an index are given, so that there is a snapshot to start from.
+    /// Whether voters, learners or an index are given, so that the nodes start from a snapshot.
     pub(crate) bootstraps: bool,
     /// The snapshot that new nodes start from; empty for blank nodes.
     pub(crate) snapshot: Snapshot,
-    /// Without the id, and what `ext-config` sets.
+    /// The config of the new nodes, apart from the id and the `ext-config` overrides.
     pub(crate) config: Config,
 }
 
-/// Fields of raft's `Config` that etcd's harness cannot set; `None` leaves a field unchanged.
+/// The `Config` fields that `ext-config` sets and etcd's harness cannot. `None` leaves a field
+/// unchanged.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Limits {
     pub(crate) max_size_per_msg: Option<u64>,
@@ -71,6 +75,8 @@ pub(crate) struct Limits {
 }
 
 impl Command {
+    /// Parses a directive. If it has no recorded output, any [mistake](Self::mistake) is an error
+    /// too.
     pub(crate) fn read(directive: &Directive) -> Result<Self, ScriptError> {
         let command = read::command(directive)?;
         let takes_input = matches!(directive.command.as_str(), "propose-conf-change");
@@ -86,8 +92,9 @@ impl Command {
         }
     }
 
-    /// The mistake in a command that etcd's harness answers, or an argument that it ignores. An error unless an output is
-    /// recorded: etcd's own scripts run as they do there.
+    /// Returns an error if etcd's harness would print an error for this command or ignore one of
+    /// its arguments. Commands with a recorded output tolerate this, so that etcd's own scripts run
+    /// as they do in etcd.
     pub(crate) fn mistake(&self, directive: &Directive) -> Option<ScriptError> {
         let answered = || match self {
             Self::Answer(text) => Answer::to_mistake(directive, text, &arguments::names()).fault,

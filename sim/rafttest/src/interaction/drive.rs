@@ -9,6 +9,7 @@ use raft_core::describe::describe_message;
 use raft_core::{Error, Message, MessageType, NodeId, Storage};
 use std::sync::Arc;
 
+/// Runs a command on the node at `idx`.
 pub(super) fn run(env: &mut Env, at: usize, command: &NodeCommand) -> Result<(), Halt> {
     match command {
         NodeCommand::Campaign => return answer(env.act(at, |node| node.raw.campaign())),
@@ -38,7 +39,7 @@ pub(super) fn run(env: &mut Env, at: usize, command: &NodeCommand) -> Result<(),
         NodeCommand::Compact(index) => return inspect::compact(env, at, *index),
         NodeCommand::RaftLog => return inspect::raft_log(env, at),
         NodeCommand::Status => inspect::status(env, at),
-        // These three are extensions.
+        // These three commands are extensions that etcd does not have.
         NodeCommand::ReadIndex(context) => env.act(at, |node| node.raw.read_index(&**context)),
         NodeCommand::ReportSnapshot(peer, status) => {
             env.act(at, |node| node.raw.report_snapshot(*peer, *status));
@@ -48,7 +49,7 @@ pub(super) fn run(env: &mut Env, at: usize, command: &NodeCommand) -> Result<(),
     Ok(())
 }
 
-/// `propose`: the message names the node as its sender.
+/// Runs `propose` and records whether the proposal was dropped.
 fn propose(env: &mut Env, at: usize, data: &str) -> Result<(), Halt> {
     let node = at as u64 + 1;
     let text: Arc<str> = data.into();
@@ -64,7 +65,8 @@ fn propose(env: &mut Env, at: usize, data: &str) -> Result<(), Halt> {
     answer(result)
 }
 
-/// `tick-election` and `tick-heartbeat`: ticks as often as the setting of the node requires.
+/// Runs `tick-election` or `tick-heartbeat`. `ticks` reads the number of ticks from the node's
+/// config.
 fn tick(env: &mut Env, at: usize, ticks: impl FnOnce(&Node) -> u64) {
     let count = ticks(&env.nodes[at]);
     env.events.push(Event::Node(NodeEvent::Ticked {
@@ -73,7 +75,8 @@ fn tick(env: &mut Env, at: usize, ticks: impl FnOnce(&Node) -> u64) {
     env.act(at, |node| (0..count).for_each(|_| node.raw.tick()));
 }
 
-/// `send-snapshot`: sends the state machine's state, without updating the leader's Progress.
+/// Runs `send-snapshot`: sends the state machine's current state without updating the leader's
+/// `Progress`.
 fn send_snapshot(env: &mut Env, at: usize, to: NodeId) -> Result<(), Halt> {
     let raw = &env.nodes[at].raw;
     let snapshot = raw.storage().snapshot().map_err(Halt::answer)?;
@@ -90,7 +93,7 @@ fn send_snapshot(env: &mut Env, at: usize, to: NodeId) -> Result<(), Halt> {
     Ok(())
 }
 
-/// `ext-config`: an extension.
+/// Runs the `ext-config` extension: merges `new` into the overrides for nodes that are added later.
 pub(super) fn ext_config(env: &mut Env, new: &Limits) {
     let limits = &mut env.limits;
     limits.max_size_per_msg = new.max_size_per_msg.or(limits.max_size_per_msg);
@@ -101,6 +104,7 @@ pub(super) fn ext_config(env: &mut Env, new: &Limits) {
         .or(limits.disable_proposal_forwarding);
 }
 
+/// Turns a Raft error into one that the command prints.
 fn answer(result: Result<(), Error>) -> Result<(), Halt> {
     result.map_err(Halt::answer)
 }

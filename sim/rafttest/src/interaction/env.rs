@@ -1,4 +1,5 @@
-//! The environment of etcd's `rafttest`: nodes with their storages, one queue for all messages, one output.
+//! The environment of etcd's `rafttest`: the nodes with their storages, one queue for all messages,
+//! and the command output.
 //!
 //! Source: `rafttest/interaction_env.go`.
 use super::command::Limits;
@@ -16,12 +17,12 @@ use raft_core::{
 };
 use std::collections::VecDeque;
 
-/// Why a command stops.
+/// Why a command failed.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Halt {
     /// The command prints this error, and the script continues.
     Answer(String),
-    /// etcd's test would stop here.
+    /// The script stops, because etcd's test would abort here.
     Error(ScriptError),
 }
 
@@ -32,12 +33,13 @@ impl From<ScriptError> for Halt {
 }
 
 impl Halt {
-    /// An error of raft's, which etcd's harness prints.
+    /// Creates an error that the command prints, as etcd's harness does with errors from raft.
     pub(crate) fn answer(error: impl ToString) -> Self {
         Self::Answer(error.to_string())
     }
 }
 
+/// A node in a script, with the work queues of its storage threads.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Node {
     pub(crate) raw: RawNode<HistoryStorage>,
@@ -47,14 +49,17 @@ pub(crate) struct Node {
     pub(crate) append_work: VecDeque<Message>,
     /// `MsgStorageApply`s that the apply thread has not handled yet.
     pub(crate) apply_work: VecDeque<Message>,
+    /// Derives the simulator's events and views from the node's state.
     pub(crate) observer: Observer,
-    /// Whether the writes of the last Ready failed: it is never advanced, and raft gives no other.
+    /// Whether persisting or applying the last `Ready` failed. It is then never advanced, so the
+    /// node cannot produce another.
     pub(crate) ready_failed: bool,
 }
 
 impl Node {
-    /// The panic message of etcd's raft, if it would panic instead of returning a Ready: the last one is still open, or
-    /// storage lost entries that are due to be applied (`compact` went too far).
+    /// Returns the message that etcd's raft would panic with instead of returning a `Ready`. That
+    /// happens if the last `Ready` was not advanced, or if `compact` removed entries that are not
+    /// applied yet.
     pub(crate) fn ready_panic(&self) -> Option<String> {
         if self.ready_failed {
             return Some("two accepted Ready structs without call to Advance".to_owned());
@@ -78,7 +83,7 @@ pub(crate) struct Flight {
 }
 
 impl Flight {
-    /// Whether the message stays on one machine; such messages are never dropped.
+    /// Returns whether the message stays on one machine. Such messages are never dropped.
     pub(crate) fn is_local(&self) -> bool {
         let Message { from, to, .. } = self.message;
         from == to || is_local_msg_target(from) || is_local_msg_target(to)
@@ -89,6 +94,7 @@ impl Flight {
     }
 }
 
+/// The state of a running script (etcd `InteractionEnv`).
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Env {
     /// Node `i` has the id `i + 1`.
@@ -96,7 +102,7 @@ pub(crate) struct Env {
     /// Messages in flight between all nodes, in order of sending.
     pub(crate) queue: Vec<Flight>,
     pub(crate) out: Output,
-    /// Set by `ext-config` for new nodes.
+    /// The overrides that `ext-config` has set for new nodes.
     pub(crate) limits: Limits,
     pub(crate) probe: ProbeStrategy,
     pub(crate) now_ms: u64,
@@ -104,14 +110,15 @@ pub(crate) struct Env {
     pub(crate) events: Vec<Event>,
     /// Line of the current command, for errors.
     pub(crate) line: usize,
-    /// The panic message of etcd's process, which all nodes of a script share.
+    /// The first panic message in the current step. In etcd, all nodes of a script share one
+    /// process, so a panic on any node ends the script.
     pub(crate) panic: Option<String>,
     /// Number of messages sent so far.
     sent: u64,
 }
 
 impl Env {
-    /// The index of a node in `nodes`.
+    /// Returns the index of node `id` in `nodes`, or a fatal error if there is no such node.
     pub(crate) fn index(&self, id: NodeId) -> Result<usize, Halt> {
         let nodes = self.nodes.len();
         match usize::try_from(id) {
@@ -123,17 +130,18 @@ impl Env {
         }
     }
 
-    /// An error that ends the script.
+    /// Returns an error at the current line that ends the script.
     pub(crate) fn failed(&self, reason: impl ToString) -> Halt {
         Halt::Error(ScriptError::new(self.line, reason.to_string()))
     }
 
-    /// The error for a panic of etcd's process, which ends the script.
+    /// Returns the fatal error for a situation in which etcd would panic with `text`.
     pub(crate) fn panics(&self, text: impl ToString) -> Halt {
         self.failed(format!("etcd panics: {}", text.to_string()))
     }
 
-    /// How etcd's harness treats an error of the storage: it prints it, or panics.
+    /// Converts a storage error as etcd's harness treats it: some cause a panic, and the rest are
+    /// printed.
     pub(crate) fn storage_failed(&self, error: StorageError) -> Halt {
         match error {
             StorageError::OutOfBound { .. } | StorageError::MissingEntries { .. } => {
@@ -143,17 +151,21 @@ impl Env {
         }
     }
 
-    /// Runs an action on a node, prints what its raft logs, and records the events.
+    /// Runs `action` on the node at `idx`, prints the node's log lines, and records the resulting
+    /// events.
     pub(crate) fn act<R>(&mut self, at: usize, action: impl FnOnce(&mut Node) -> R) -> R {
         self.observe(at, None, action)
     }
 
+    /// Records that the node at `idx` finished a stage of handling a `Ready`.
     pub(crate) fn stage_done(&mut self, at: usize, stage: HostStage, work: StageWork) {
         let node = at as u64 + 1;
         self.events
             .push(Event::Node(NodeEvent::StageDone { node, stage, work }));
     }
 
+    /// Implements [`with_node`](Self::with_node). `heartbeat_from` is the sender if `action` steps
+    /// a heartbeat response.
     fn observe<R>(
         &mut self,
         at: usize,
@@ -194,7 +206,7 @@ impl Env {
         self.queue.push(flight);
     }
 
-    /// Takes a message out of the queue and prints it; then delivers or drops it.
+    /// Removes the message at `position` from the queue, prints it and steps it on its receiver.
     pub(crate) fn deliver(&mut self, position: usize, dropped: bool) -> Result<(), Halt> {
         let flight = self.queue.remove(position);
         let text = describe_message(&flight.message);

@@ -5,7 +5,7 @@ use super::env::{Env, Halt};
 use raft_core::describe::describe_entries;
 use raft_core::{Index, NO_LIMIT, Storage};
 
-/// `raft-log`: the stable entries.
+/// Runs `raft-log`: prints the node's persisted entries.
 pub(super) fn raft_log(env: &mut Env, at: usize) -> Result<(), Halt> {
     let memory = &env.nodes[at].raw.storage().memory;
     let first = memory.first_index().map_err(Halt::answer)?;
@@ -23,7 +23,7 @@ pub(super) fn raft_log(env: &mut Env, at: usize) -> Result<(), Halt> {
     Ok(())
 }
 
-/// `raft-state`: the role, term and leader of every node, as it sees them.
+/// Runs `raft-state`: prints each node's role, term and known leader.
 pub(super) fn raft_state(env: &mut Env) {
     for node in &env.nodes {
         let raft = node.raw.raft();
@@ -35,13 +35,13 @@ pub(super) fn raft_state(env: &mut Env) {
     }
 }
 
-/// `status`: a leader's Progress of its peers.
+/// Runs `status`: prints a leader's `Progress` for each member.
 pub(super) fn status(env: &mut Env, at: usize) {
     let progress = env.nodes[at].raw.status().progress;
     env.out.print(&progress.to_string());
 }
 
-/// `compact`: removes the stable entries up to and including an index.
+/// Runs `compact`: removes the persisted entries up to and including `index`, then prints the log.
 pub(super) fn compact(env: &mut Env, at: usize, index: Index) -> Result<(), Halt> {
     let compacted = env.nodes[at]
         .raw

@@ -1,4 +1,4 @@
-//! The output of a command: raft's log lines and the harness's own texts in one buffer.
+//! Collects a command's output: Raft log lines and the harness's own text, in one buffer.
 //!
 //! Source: `rafttest/interaction_env_logger.go`.
 use raft_core::{LogLevel, RaftEvent};
@@ -13,7 +13,7 @@ pub(crate) enum Threshold {
     Warn,
     Error,
     Fatal,
-    /// Only errors of commands.
+    /// Only the errors of commands are printed.
     None,
 }
 
@@ -27,7 +27,7 @@ impl Threshold {
         ("NONE", Self::None),
     ];
 
-    /// Parses a name in any case; the error is etcd's answer.
+    /// Parses a level name, ignoring case. The error is the text that etcd prints.
     pub(crate) fn parse(name: &str) -> Result<Self, String> {
         let found = Self::NAMES
             .iter()
@@ -42,15 +42,15 @@ impl Threshold {
 /// The output of the current command.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Output {
-    /// Kept between commands.
+    /// The current log level, which persists between commands.
     pub(crate) threshold: Threshold,
     text: String,
-    /// The text of the open indented section.
+    /// The text of the open indented section, if there is one.
     section: Option<String>,
 }
 
 impl Output {
-    /// Prints a text of the harness.
+    /// Prints the harness's own text, unless the log level is `None`.
     pub(crate) fn print(&mut self, text: &str) {
         if self.threshold != Threshold::None {
             self.section
@@ -60,13 +60,13 @@ impl Output {
         }
     }
 
-    /// Prints a text of the harness and ends its line.
+    /// Prints the harness's own text followed by a newline.
     pub(crate) fn print_line(&mut self, text: &str) {
         self.print(text);
         self.print("\n");
     }
 
-    /// Prints a line of raft's log if its level is high enough.
+    /// Prints a Raft log line if its level reaches the threshold.
     pub(crate) fn log(&mut self, event: &RaftEvent) {
         let (level, name) = match event.level() {
             LogLevel::Debug => (Threshold::Debug, "DEBUG"),
@@ -94,8 +94,8 @@ impl Output {
         }
     }
 
-    /// Ends a command and returns its output, followed by the text of its error; `ok` when there is neither. With the
-    /// threshold `None`, the error stands alone.
+    /// Ends a command and returns its output followed by `error`, or `ok` if both are empty. At log
+    /// level `None`, an error replaces the output.
     pub(crate) fn take(&mut self, error: Option<&str>) -> String {
         self.close_section();
         let mut text = std::mem::take(&mut self.text);

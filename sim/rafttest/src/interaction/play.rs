@@ -1,4 +1,4 @@
-//! Runs a command from its first step to its last, so that a script can be played one Ready and one message at a time.
+//! Runs a command in steps, so that a script can be played one `Ready` or one message at a time.
 //!
 //! Source of `stabilize`: `rafttest/interaction_env_handler_stabilize.go`.
 use super::command::Command;
@@ -8,14 +8,15 @@ use super::work::Work;
 use super::{add_nodes, drive, inspect};
 use raft_core::NodeId;
 
-/// A command between two of its steps.
+/// The state of a command between two of its steps.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Running {
-    /// Who does what in one pass, in order. `stabilize` makes passes until one finds nothing to do.
+    /// The jobs of one pass, in order: a node and the work that it does. `stabilize` repeats passes
+    /// until one finds nothing to do.
     jobs: Vec<(NodeId, Work)>,
-    /// The current job.
+    /// Index of the current job in `jobs`.
     at: usize,
-    /// Whether the current job had a step.
+    /// Whether the current job has run at least one step.
     begun: bool,
     /// Whether anything was done in this pass.
     busy: bool,
@@ -27,11 +28,12 @@ pub(crate) struct Running {
     taken: usize,
 }
 
-/// Maximum number of steps of a command. Some clusters never become idle (two followers that take each other for the
-/// leader forward a proposal back and forth), and a script that stabilizes one would not end.
+/// Maximum number of steps in one command. Some clusters never become idle, so `stabilize` would
+/// not end. For example, two followers that each consider the other the leader forward a proposal
+/// back and forth.
 const STEP_LIMIT: usize = 100_000;
 
-/// Starts a command and runs its first step. `None` when the command is done.
+/// Starts a command and runs its first step. Returns `None` if that completes the command.
 pub(crate) fn begin(env: &mut Env, command: &Command) -> Result<Option<Running>, Halt> {
     let mut running = Running::default();
     match command {
@@ -68,6 +70,7 @@ pub(crate) fn begin(env: &mut Env, command: &Command) -> Result<Option<Running>,
 }
 
 impl Running {
+    /// Adds a job with `work` for each of `nodes`. Fails if a node does not exist.
     fn add_jobs(&mut self, env: &Env, work: Work, nodes: &[NodeId]) -> Result<(), Halt> {
         for &id in nodes {
             env.index(id)?;
@@ -76,7 +79,7 @@ impl Running {
         Ok(())
     }
 
-    /// Runs the next step of the command. `None` when it is done.
+    /// Runs the next step of the command. Returns `None` if that completes the command.
     pub(crate) fn resume(mut self, env: &mut Env, command: &Command) -> Result<Option<Self>, Halt> {
         let result = self.step(env);
         if result.is_ok() && self.find_job(env, command) {
@@ -86,6 +89,7 @@ impl Running {
         result.map(|()| None)
     }
 
+    /// Runs one step of the current job.
     fn step(&mut self, env: &mut Env) -> Result<(), Halt> {
         self.taken += 1;
         if self.taken > STEP_LIMIT {
@@ -105,12 +109,12 @@ impl Running {
         result
     }
 
-    /// Moves on to the job of the next step, if there is one.
+    /// Advances to the next job that has a step to run, and returns whether there is one.
     fn find_job(&mut self, env: &Env, command: &Command) -> bool {
         while let Some(&(id, work)) = self.jobs.get(self.at) {
             let has_step = match (command, work) {
                 (Command::Process(..), _) => !self.begun,
-                // One Ready per node and pass, but all messages and all work of its threads.
+                // In each pass a node handles one `Ready`, but all of its messages and thread work.
                 (_, Work::Ready) if self.begun => false,
                 _ => work.waits(env, id),
             };

@@ -1,5 +1,5 @@
-//! Handles a Ready: it is stored, applied, sent and acknowledged at once, or handed to the threads with async storage
-//! writes.
+//! Handles a `Ready`: persists, applies, sends and advances it in one step or, with asynchronous
+//! storage writes, passes it to the storage threads.
 //!
 //! Source: `rafttest/interaction_env_handler_process_ready.go`.
 use super::env::{Env, Halt};
@@ -9,7 +9,7 @@ use cluster::view::HostStage;
 use raft_core::describe::describe_ready;
 use raft_core::{Message, MessageType, Ready, is_local_msg_target};
 
-/// Takes a Ready and handles it in etcd's order. An error leaves it unacknowledged.
+/// Takes a node's `Ready` and handles it in etcd's order. After an error, it is not advanced.
 pub(crate) fn process_ready(env: &mut Env, at: usize) -> Result<(), Halt> {
     if let Some(why) = env.nodes[at].ready_panic() {
         return Err(env.panics(why));
@@ -46,6 +46,7 @@ pub(crate) fn process_ready(env: &mut Env, at: usize) -> Result<(), Halt> {
     Ok(())
 }
 
+/// Returns whether `ready` contains nothing except heartbeats and heartbeat responses.
 fn is_heartbeats_only(ready: &Ready) -> bool {
     let is_heartbeat = |message: &Message| message.msg_type.is_heartbeat();
     ready.hard_state.is_none()
@@ -57,8 +58,8 @@ fn is_heartbeats_only(ready: &Ready) -> bool {
         && ready.messages.iter().all(is_heartbeat)
 }
 
-/// Messages to the storage threads become their work, all others are queued. A member that has the id of a storage
-/// thread stops etcd's test.
+/// Passes storage messages to the node's threads and queues all others. Any other message addressed
+/// to a storage thread is a fatal error, as in etcd. That happens if a member has a thread's id.
 fn send_all(env: &mut Env, at: usize, messages: Vec<Message>) -> Result<(), Halt> {
     for message in messages {
         let node = &mut env.nodes[at];

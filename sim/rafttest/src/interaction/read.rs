@@ -1,4 +1,4 @@
-//! Reads directives as commands, with the argument rules of etcd's handlers.
+//! Parses directives into commands, following the argument rules of etcd's handlers.
 //!
 //! Source: the `handle…` functions of `rafttest/interaction_env_handler_*.go`.
 use super::add_nodes::{MAX_NODES, MAX_START_INDEX};
@@ -15,6 +15,7 @@ use raft_core::{
     SnapshotStatus,
 };
 
+/// Parses a directive. A mistake that etcd's harness only prints becomes [`Command::PrintError`].
 pub(super) fn command(directive: &Directive) -> Result<Command, ScriptError> {
     match read(directive, Args::of(directive)) {
         Ok(command) => Ok(command),
@@ -23,6 +24,7 @@ pub(super) fn command(directive: &Directive) -> Result<Command, ScriptError> {
     }
 }
 
+/// Dispatches on the command name to parse its arguments.
 fn read(directive: &Directive, args: Args<'_>) -> Result<Command, Halt> {
     let on_node = |command| Ok::<_, Halt>(Command::OnNode(args.node(0)?, command));
     let process = |work| Ok::<_, Halt>(Command::Process(work, args.nodes()?));
@@ -74,7 +76,7 @@ fn add_nodes(args: Args<'_>) -> Result<AddNodes, Halt> {
         count: args.number(0, "a number of nodes")?,
         ..AddNodes::default()
     };
-    // As in `raftConfigStub`.
+    // This is the default in etcd's `raftConfigStub`.
     nodes.config.max_inflight_msgs = i32::MAX as usize;
     if nodes.count > MAX_NODES {
         let expected = format!("at most {MAX_NODES} nodes");
@@ -94,7 +96,7 @@ fn add_nodes(args: Args<'_>) -> Result<AddNodes, Halt> {
     Ok(nodes)
 }
 
-/// Reads an option; unknown ones are ignored, as in etcd.
+/// Applies one value of an `add-nodes` option. As in etcd, unknown options are ignored.
 fn add_nodes_option(
     nodes: &mut AddNodes,
     args: Args<'_>,
@@ -148,7 +150,8 @@ fn read_only(value: &str) -> Result<ReadOnlyOption, Halt> {
     }
 }
 
-/// A node and a text, which is the second argument as written; etcd's tests only use texts without `=`.
+/// Parses a command whose arguments are a node and a text. The text is the second argument exactly
+/// as written; etcd's tests only use texts without `=`. `what` describes it in errors.
 fn with_text(args: Args<'_>, what: &str, new: fn(String) -> NodeCommand) -> Result<Command, Halt> {
     let node = args.node(0)?;
     let text = arg_text(args.at(1, what)?);
@@ -156,6 +159,7 @@ fn with_text(args: Args<'_>, what: &str, new: fn(String) -> NodeCommand) -> Resu
     Ok(Command::OnNode(node, new(text)))
 }
 
+/// Parses `propose-conf-change`, whose operations are in the directive's `input`.
 fn conf_change(args: Args<'_>, input: &str) -> Result<Command, Halt> {
     let node = args.node(0)?;
     let (mut v1, mut transition) = (false, ConfChangeTransition::default());
@@ -190,6 +194,7 @@ fn conf_change(args: Args<'_>, input: &str) -> Result<Command, Halt> {
     Ok(Command::OnNode(node, command))
 }
 
+/// Parses a boolean as Go's `strconv.ParseBool` does, with the same error text.
 fn go_bool(value: &str) -> Result<bool, Halt> {
     parse_bool(value).ok_or_else(|| {
         let quoted = quote(value.as_bytes());
@@ -208,6 +213,7 @@ fn go_transition(value: &str) -> Result<ConfChangeTransition, Halt> {
     }
 }
 
+/// Parses `deliver-msgs`: positional ids receive their messages, and those in `drop=` lose them.
 fn deliver(args: Args<'_>) -> Result<Command, Halt> {
     let (mut recipients, mut kind) = (Vec::new(), None);
     for (position, arg) in args.all().iter().enumerate() {
@@ -293,6 +299,7 @@ fn compact(args: Args<'_>) -> Result<Command, Halt> {
     Ok(Command::OnNode(node, NodeCommand::Compact(index)))
 }
 
+/// Parses the options of `ext-config`.
 fn limits(args: Args<'_>) -> Result<Limits, Halt> {
     let mut limits = Limits::default();
     for arg in args.all() {

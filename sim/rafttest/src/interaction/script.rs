@@ -1,4 +1,4 @@
-//! A script that was read as a whole: nothing runs unless everything can be read.
+//! A fully parsed interaction script. No command runs unless all of them parse.
 use super::command::Command;
 use datadriven::{Directive, Form, ScriptError};
 
@@ -9,11 +9,12 @@ pub struct Script {
 }
 
 impl Script {
-    /// Reads a text in etcd's grammar.
+    /// Parses a script in etcd's `datadriven` grammar.
     pub fn parse(source: &str, form: Form) -> Result<Self, ScriptError> {
         Self::from_directives(datadriven::parse(source, form)?)
     }
 
+    /// Parses each directive as a command, failing at the first invalid one.
     pub fn from_directives(directives: Vec<Directive>) -> Result<Self, ScriptError> {
         let commands = directives.into_iter().map(|directive| {
             let command = Command::read(&directive)?;
@@ -24,19 +25,23 @@ impl Script {
         })
     }
 
+    /// Returns the number of commands.
     pub fn len(&self) -> usize {
         self.commands.len()
     }
 
+    /// Returns whether the script has no commands.
     pub fn is_empty(&self) -> bool {
         self.commands.is_empty()
     }
 
+    /// Iterates over the directives of the commands, in order.
     pub fn directives(&self) -> impl Iterator<Item = &Directive> {
         self.commands.iter().map(|(directive, _)| directive)
     }
 
-    /// The mistake in the command at a line, if etcd's harness answers or ignores it.
+    /// Returns an error if etcd's harness would print an error for the command at `line` or ignore
+    /// one of its arguments.
     pub fn mistake(&self, line: usize) -> Option<ScriptError> {
         let mut commands = self.commands.iter();
         let (directive, command) = commands.find(|(directive, _)| directive.line == line)?;

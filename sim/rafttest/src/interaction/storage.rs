@@ -1,4 +1,5 @@
-//! The storage of a node in a script: etcd's `MemoryStorage`, with the state machine's snapshot in place of its own.
+//! The storage of a node in a script: a `MemoryStorage` whose snapshot is replaced by the state
+//! machine's current state.
 //!
 //! Source: `snapOverrideStorage` in `rafttest/interaction_env_handler_add_nodes.go`.
 use cluster::view::Durability;
@@ -8,19 +9,19 @@ use raft_core::{
 };
 use std::borrow::Cow;
 
-/// Stable entries and HardState, and the state machine.
+/// A node's persisted entries and hard state, together with its state machine.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct HistoryStorage {
-    /// The stable state.
+    /// The persisted entries, hard state and received snapshot.
     pub(crate) memory: MemoryStorage,
-    /// The state machine after the last entry that it applied: etcd keeps every such state in `History` and uses the
-    /// last. A received snapshot is not stored here, so that a node that was restored from one keeps its own, older
-    /// state.
+    /// The state machine after the last applied entry. etcd keeps every such state in `History` and
+    /// uses the last one. A received snapshot does not update it, so a node that was restored from
+    /// one keeps its own older state.
     pub(crate) latest: Snapshot,
 }
 
 impl HistoryStorage {
-    /// A storage that starts from a snapshot; an empty one gives an empty log.
+    /// Creates a storage that starts from `snapshot`. An empty snapshot gives an empty log.
     pub(crate) fn starting_from(snapshot: Snapshot) -> Result<Self, StorageError> {
         let mut memory = MemoryStorage::default();
         if snapshot != Snapshot::default() {
@@ -32,6 +33,7 @@ impl HistoryStorage {
         })
     }
 
+    /// Returns whether `entry` is persisted or still unstable.
     pub(crate) fn durability(&self, entry: &Entry) -> Durability {
         match self.memory.term(entry.index) {
             Ok(term) if term == entry.term => Durability::Stored,

@@ -1,6 +1,8 @@
-//! Storage writes and applied entries: done by a Ready at once, or by the append and apply threads message by message.
+//! Persists and applies entries, either directly for a `Ready` or one message at a time for the
+//! append and apply threads.
 //!
-//! Source: `rafttest/interaction_env_handler_process_append_thread.go` and `…_process_apply_thread.go`.
+//! Source:
+//! `rafttest/interaction_env_handler_process_append_thread.go` and `…_process_apply_thread.go`.
 use super::env::{Env, Halt};
 use cluster::event::{Event, LogEvent, StageWork};
 use cluster::view::{EntryText, HostStage};
@@ -32,6 +34,7 @@ pub(crate) fn process_apply(env: &mut Env, at: usize) -> Result<(), Halt> {
     Ok(())
 }
 
+/// Removes and returns the responses of a storage message, and prints the rest of the message.
 fn begin(env: &mut Env, message: &mut Message) -> Responses {
     let responses = std::mem::take(&mut message.responses);
     env.out.print_line("Processing:");
@@ -39,6 +42,7 @@ fn begin(env: &mut Env, message: &mut Message) -> Responses {
     responses
 }
 
+/// Prints and queues the responses of a processed storage message.
 fn respond(env: &mut Env, responses: Responses) {
     env.out.print_line("Responses:");
     for message in responses {
@@ -47,7 +51,7 @@ fn respond(env: &mut Env, responses: Responses) {
     }
 }
 
-/// Stores HardState, and the snapshot or else the entries.
+/// Persists the hard state, and either the snapshot or the entries.
 pub(crate) fn append_to_storage(
     env: &mut Env,
     at: usize,
@@ -109,6 +113,7 @@ pub(crate) fn apply_entries(env: &mut Env, at: usize, entries: &[Entry]) -> Resu
     Ok(())
 }
 
+/// Applies one entry to the state machine. For a membership change, the data is its context.
 fn apply_entry(env: &mut Env, at: usize, entry: &Entry) -> Result<(), Halt> {
     let (mut update, mut conf_state) = (entry.data.clone(), None);
     if let Some(change) = entry.conf_change().map_err(Halt::answer)? {
@@ -122,7 +127,7 @@ fn apply_entry(env: &mut Env, at: usize, entry: &Entry) -> Result<(), Halt> {
     Ok(())
 }
 
-/// First and last index, both inclusive.
+/// Returns the first and last index of `entries`, or `None` if there are none.
 pub(super) fn entry_range(entries: &[Entry]) -> Option<(Index, Index)> {
     Some((entries.first()?.index, entries.last()?.index))
 }

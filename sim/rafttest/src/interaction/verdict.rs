@@ -1,12 +1,13 @@
-//! Judges a script: runs everything, and returns the first command whose output is not the recorded one.
+//! Runs a whole script, to compare its output with the recorded one or to collect it.
 use super::Interaction;
 use cluster::event::{Event, LabEvent};
 use cluster::input::Input;
 use datadriven::{Difference, ScriptError};
 use std::sync::Arc;
 
-/// Runs a script to its end, or to its first difference. A panic of raft's passes through; [`Interaction::current`] is
-/// then the command that caused it.
+/// Runs a script to its end, or fails at the first command whose output differs from the recorded
+/// one. A panic in `raft-core` propagates, and [`Interaction::current`] is then the command that
+/// caused it.
 pub fn judge(interaction: &mut Interaction) -> Result<(), Box<Difference>> {
     while !interaction.is_finished() {
         let command = interaction
@@ -35,7 +36,8 @@ pub fn judge(interaction: &mut Interaction) -> Result<(), Box<Difference>> {
     Ok(())
 }
 
-/// The output of every command, each line with its line feed; the script must not have started.
+/// Runs a script that has not started yet and returns the output of every command. Each output ends
+/// in a newline.
 pub fn outputs(interaction: &mut Interaction) -> Result<Vec<String>, ScriptError> {
     let mut outputs = Vec::new();
     while !interaction.is_finished() {

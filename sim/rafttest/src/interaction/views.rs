@@ -1,4 +1,4 @@
-//! Views of a running script.
+//! Read-only views of a running script, in the simulator's view types.
 use super::Interaction;
 use super::env::Node;
 use cluster::input::MessageId;
@@ -8,12 +8,12 @@ use raft_core::{ConfState, Index, Message, NodeId, Storage, is_local_msg_target}
 use std::ops::RangeInclusive;
 
 impl Interaction {
-    /// `Lab::nodes`.
+    /// Returns a view of every node, in id order.
     pub fn nodes(&self) -> Vec<NodeView> {
         self.env.nodes.iter().map(node_view).collect()
     }
 
-    /// `Lab::cells`.
+    /// Returns the log entries of `node` in `range`, or nothing if the node does not exist.
     pub fn cells(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<CellView> {
         match self.env.index(node) {
             Ok(at) => {
@@ -24,13 +24,13 @@ impl Interaction {
         }
     }
 
-    /// `Lab::conf_state`.
+    /// Returns the active configuration of `node`, or `None` if the node does not exist.
     pub fn conf_state(&self, node: NodeId) -> Option<ConfState> {
         let at = self.env.index(node).ok()?;
         Some(self.env.nodes[at].raw.raft().trk().conf_state())
     }
 
-    /// `Lab::messages`: those between different nodes.
+    /// Returns the messages in flight between different nodes, in the order they were sent.
     pub fn messages(&self) -> Vec<MessageView> {
         self.env
             .queue
@@ -47,8 +47,8 @@ fn node_view(node: &Node) -> NodeView {
     view
 }
 
-/// Shows the storage as a disk that stores everything at once. A Ready is handled in one step, so only the threads of
-/// asynchronous storage writes can have pending work.
+/// Presents a node's storage as a disk that syncs every write immediately. A `Ready` is handled in
+/// one step, so only the threads for asynchronous storage writes can have pending work.
 fn host_view(node: &Node) -> HostView {
     let memory = &node.raw.storage().memory;
     let last = memory.last_index().unwrap_or(0);
@@ -77,7 +77,7 @@ fn host_view(node: &Node) -> HostView {
     }
 }
 
-/// A message to another node that is sent when the append thread is done.
+/// Returns a view of a response that waits for the append thread, or `None` if it is local.
 fn waiting(message: &Message) -> Option<MessageView> {
     let stays = message.to == message.from || is_local_msg_target(message.from);
     (!stays).then(|| observe::message_view(MessageId(0), message, 0, 0))

@@ -1,21 +1,27 @@
-//! What a node does in one step of a script: a Ready, a message, or a message of one of its threads.
+//! The work that a node can do in one step: handle a `Ready`, a message or a storage thread's
+//! message.
 use super::env::{Env, Halt};
 use super::{process_ready, storage_threads};
 use raft_core::{MessageType, NodeId};
 
+/// One kind of step that a node can take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Work {
+    /// Handles a `Ready`.
     Ready,
+    /// Processes one message of the append thread.
     Append,
+    /// Processes one message of the apply thread.
     Apply,
-    /// The first message to the node arrives: of this type, or of any.
+    /// Delivers the oldest message to the node, optionally only of the given type.
     Deliver(Option<MessageType>),
-    /// That message is lost instead. Local messages are never dropped.
+    /// Drops the oldest message to the node, optionally only of the given type. Local messages are
+    /// never dropped.
     Drop(Option<MessageType>),
 }
 
 impl Work {
-    /// The line before the indented output of a node.
+    /// Returns the line that precedes the indented output of this work on node `id`.
     pub(super) fn header(self, id: NodeId) -> String {
         match self {
             Self::Ready => format!("> {id} handling Ready"),
@@ -25,7 +31,8 @@ impl Work {
         }
     }
 
-    /// Whether such work waits for a node. Only messages can be for one that does not exist.
+    /// Returns whether node `id` has work of this kind. The node must exist, except for `Deliver`
+    /// and `Drop`.
     pub(super) fn waits(self, env: &Env, id: NodeId) -> bool {
         let node = || &env.nodes[id as usize - 1];
         match self {
@@ -36,6 +43,7 @@ impl Work {
         }
     }
 
+    /// Does one step of this work on node `id`.
     pub(super) fn perform(self, env: &mut Env, id: NodeId) -> Result<(), Halt> {
         match self {
             Self::Ready => process_ready::process_ready(env, env.index(id)?),
@@ -48,7 +56,7 @@ impl Work {
         }
     }
 
-    /// The position of the message in the queue.
+    /// Returns the queue position of the oldest message that this work applies to.
     fn message(self, env: &Env, to: NodeId, kind: Option<MessageType>) -> Option<usize> {
         env.queue.iter().position(|flight| {
             flight.message.to == to

@@ -1,5 +1,5 @@
-//! The suite of configuration changes: `simple`, `enter-joint` and `leave-joint`, each applied to the result of the
-//! last one that succeeded.
+//! The confchange suite: `simple`, `enter-joint` and `leave-joint`. Each command applies to the
+//! result of the last successful one.
 //!
 //! Source: `confchange/datadriven_test.go`.
 use datadriven::args::Args;
@@ -7,12 +7,13 @@ use datadriven::{Answer, Directive, ScriptError, UNKNOWN_COMMAND};
 use raft_core::confchange::Changer;
 use raft_core::{Index, ProgressTracker, conf_changes_from_str};
 
-/// Messages in flight per member, as in etcd's test.
+/// Maximum number of messages in flight per member, as in etcd's test.
 const MAX_INFLIGHT: usize = 10;
 
 /// The commands of the suite.
 const NAMES: [&str; 3] = ["simple", "enter-joint", "leave-joint"];
 
+/// Runs all commands in order, starting from an empty configuration.
 pub(super) fn answers(directives: &[Directive]) -> Result<Vec<Answer>, ScriptError> {
     let mut tracker = ProgressTracker::new(MAX_INFLIGHT, 0);
     // The leader's log grows by an entry with every command, even a failed one.
@@ -21,8 +22,8 @@ pub(super) fn answers(directives: &[Directive]) -> Result<Vec<Answer>, ScriptErr
     answers.collect()
 }
 
-/// Runs a command. The changes come first: etcd reports a mistake in them whatever the command is. Arguments of
-/// `simple` and `leave-joint` are ignored, as in etcd.
+/// Runs one command. The operations are parsed first, because etcd reports a mistake in them
+/// whatever the command is. As in etcd, arguments of `simple` and `leave-joint` are ignored.
 fn run(
     directive: &Directive,
     tracker: &mut ProgressTracker,
@@ -54,7 +55,7 @@ fn run(
     }))
 }
 
-/// `autoleave=`, which is required as soon as there are arguments; others are ignored.
+/// Parses `autoleave=`, which is required if there are any arguments. Other arguments are ignored.
 fn auto_leave(args: Args<'_>) -> Result<bool, ScriptError> {
     let expected = "autoleave=true or autoleave=false";
     let Some(first) = args.all().first() else {

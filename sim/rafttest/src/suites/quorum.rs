@@ -1,4 +1,5 @@
-//! The suite of quorums: `committed` computes the commit index of a configuration, `vote` the state of a vote.
+//! The quorum suite: `committed` computes the commit index of a configuration, and `vote` computes
+//! the outcome of a vote.
 //!
 //! Source: `quorum/datadriven_test.go`.
 mod checks;
@@ -10,10 +11,10 @@ use raft_core::quorum::{JointConfig, MajorityConfig};
 use raft_core::{Index, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The index up to which each voter is known to have stored the log.
+/// The highest index that each voter has acknowledged.
 type Acked = BTreeMap<NodeId, Index>;
 
-/// The known votes.
+/// The votes received so far; true means granted.
 type Votes = BTreeMap<NodeId, bool>;
 
 /// The commands of the suite.
@@ -46,7 +47,8 @@ fn answer(directive: &Directive) -> Result<Answer, ScriptError> {
     ))
 }
 
-/// etcd's answer when there is not one value for each voter. A vote is printed as 2 (yes), 1 (no) or 0 (unknown).
+/// Returns etcd's error text if the number of values differs from the number of voters. A vote is
+/// printed as 2 (yes), 1 (no) or 0 (unknown).
 fn mismatch(command: &str, query: &read::Query, config: &JointConfig) -> Option<String> {
     let vote = |vote: &Option<bool>| index_text(vote.map_or(0, |yes| 1 + Index::from(yes)));
     let index = |index: &Option<Index>| index_text(index.unwrap_or(0));
@@ -61,7 +63,7 @@ fn mismatch(command: &str, query: &read::Query, config: &JointConfig) -> Option<
     })
 }
 
-/// Assigns the values to the voters; a repeated id counts once.
+/// Pairs the values with the voters in order of first appearance, leaving out unknown values.
 fn by_voter<T>(ids: &[NodeId], values: Vec<Option<T>>) -> BTreeMap<NodeId, T> {
     let mut seen = BTreeSet::new();
     let voters = ids.iter().filter(|id| seen.insert(**id));
@@ -69,21 +71,25 @@ fn by_voter<T>(ids: &[NodeId], values: Vec<Option<T>>) -> BTreeMap<NodeId, T> {
     cluster::gather(known.filter_map(|(id, value)| Some((*id, value?))))
 }
 
+/// Formats the output of `committed` for a simple configuration: the table, any failed cross-checks
+/// and the index.
 fn committed_by_majority(rules: &Rules, config: &MajorityConfig, acked: &Acked) -> String {
     let index = (rules.majority)(config, acked);
     config.describe(acked) + &checks::majority(rules, config, acked, index) + &index_text(index)
 }
 
+/// Formats the output of `committed` for a joint configuration.
 fn committed_jointly(rules: &Rules, config: &JointConfig, acked: &Acked) -> String {
     let index = checks::with_symmetry(config, &|config| index_text((rules.joint)(config, acked)));
     config.describe(acked) + &index
 }
 
+/// Formats the output of `vote` for a joint configuration.
 fn vote_jointly(rules: &Rules, config: &JointConfig, votes: &Votes) -> String {
     checks::with_symmetry(config, &|config| (rules.vote)(config, votes).to_string())
 }
 
-/// An index as etcd prints it: an empty configuration commits everything, which is the maximum.
+/// Formats an index as etcd does. `Index::MAX`, the result for an empty configuration, is `∞`.
 fn index_text(index: Index) -> String {
     match index {
         Index::MAX => "∞".to_string(),

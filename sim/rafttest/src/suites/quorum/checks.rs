@@ -1,10 +1,10 @@
-//! Cross-checks: other ways to compute a result must agree with it. Each check prints only differences.
+//! Cross-checks that compute a result in other ways. They print only the results that disagree.
 use super::{Acked, Votes, index_text};
 use raft_core::Index;
 use raft_core::quorum::{JointConfig, MajorityConfig, VoteResult};
 use std::fmt::Write;
 
-/// The computations of raft's that are checked. Tests replace them by wrong ones.
+/// The quorum functions under test. Tests of the cross-checks substitute incorrect ones.
 pub(super) struct Rules {
     pub(super) majority: fn(&MajorityConfig, &Acked) -> Index,
     pub(super) joint: fn(&JointConfig, &Acked) -> Index,
@@ -12,6 +12,7 @@ pub(super) struct Rules {
 }
 
 impl Rules {
+    /// The implementation in `raft-core`.
     pub(super) const RAFT: Self = Self {
         majority: |config, acked| config.committed_index(acked),
         joint: |config, acked| config.committed_index(acked),
@@ -19,8 +20,9 @@ impl Rules {
     };
 }
 
-/// Checks the commit index of one majority: by counting, as a joint configuration with an empty half and with itself,
-/// and with lowered indexes below it.
+/// Cross-checks the commit index of a simple configuration: by counting, as a joint configuration
+/// with an empty half, as a joint configuration with itself, and with lower indexes for the voters
+/// below it.
 pub(super) fn majority(
     rules: &Rules,
     config: &MajorityConfig,
@@ -43,7 +45,7 @@ pub(super) fn majority(
     text + &overlays(rules, config, acked, index)
 }
 
-/// Lowering an index below the commit index must not change the result.
+/// Checks that lowering an index that is below the commit index does not change the result.
 fn overlays(rules: &Rules, config: &MajorityConfig, acked: &Acked, index: Index) -> String {
     let mut text = String::new();
     let below = |&(_, value): &(_, Index)| 0 < value && value < index;
@@ -61,7 +63,8 @@ fn overlays(rules: &Rules, config: &MajorityConfig, acked: &Acked, index: Index)
     text
 }
 
-/// The highest known index that more than half of the voters reach.
+/// Computes the commit index independently, as the highest index that more than half of the voters
+/// reach.
 fn by_counting(config: &MajorityConfig, acked: &Acked) -> Index {
     if config.is_empty() {
         return Index::MAX;
@@ -71,7 +74,8 @@ fn by_counting(config: &MajorityConfig, acked: &Acked) -> Index {
     known.get(config.len() / 2).map_or(0, |index| **index)
 }
 
-/// A result, behind the one with the halves swapped if that differs.
+/// Returns the result that `text` formats for `config`. If swapping the halves gives a different
+/// result, that one is printed first.
 pub(super) fn with_symmetry(config: &JointConfig, text: &dyn Fn(&JointConfig) -> String) -> String {
     let swapped = JointConfig {
         incoming: config.outgoing.clone(),

@@ -1,12 +1,14 @@
-//! Reads directives as queries.
+//! Parses the arguments of the quorum suite's commands.
 use datadriven::args::Args;
 use datadriven::{Arg, Directive, ScriptError, missing_separator};
 use raft_core::{Index, NodeId};
 
-/// Maximum number of voters in a command: the table of a commit index has a bar for each, as wide as there are voters.
+/// Maximum number of voters in a command. The table that `committed` prints grows with the square
+/// of this number.
 const MAX_VOTERS: usize = 1000;
 
-/// The arguments of a command, as written. Values belong to the voters in order of their first appearance; `None` = unknown.
+/// The arguments of a command, as written. Indexes and votes belong to the voters in order of first
+/// appearance, and `None` means unknown.
 #[derive(Default)]
 pub(super) struct Query {
     /// Voters of `cfg`.
@@ -19,7 +21,7 @@ pub(super) struct Query {
     pub(super) votes: Vec<Option<bool>>,
 }
 
-/// Reads a command. Mistakes that would stop etcd's test are errors.
+/// Parses a command's arguments. A mistake that would abort etcd's test is an error.
 pub(super) fn query(directive: &Directive) -> Result<Query, ScriptError> {
     if let Some(missing) = missing_separator(directive, 0) {
         return Err(missing);
@@ -40,7 +42,7 @@ pub(super) fn query(directive: &Directive) -> Result<Query, ScriptError> {
 }
 
 impl Query {
-    /// Reads one value of an argument; an argument without values is ignored.
+    /// Adds one value of an argument to the query.
     fn take(&mut self, args: Args<'_>, arg: &Arg, value: &str) -> Result<(), ScriptError> {
         match arg.key.as_str() {
             "cfg" => self
@@ -63,7 +65,7 @@ impl Query {
     }
 }
 
-/// An index, or `_` for an unknown one, which differs from 0; 0 itself cannot be written.
+/// Parses an index, or `_` for an unknown one. 0 is not allowed.
 fn index(args: Args<'_>, arg: &Arg, value: &str) -> Result<Option<Index>, ScriptError> {
     let expected = "an index above 0, or `_`";
     if value == "_" {
@@ -75,6 +77,7 @@ fn index(args: Args<'_>, arg: &Arg, value: &str) -> Result<Option<Index>, Script
     }
 }
 
+/// Parses a vote: `y`, `n`, or `_` for an unknown one.
 fn vote(args: Args<'_>, arg: &Arg, value: &str) -> Result<Option<bool>, ScriptError> {
     match value {
         "y" => Ok(Some(true)),

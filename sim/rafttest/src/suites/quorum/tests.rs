@@ -1,3 +1,5 @@
+//! Tests for the quorum suite's argument handling and cross-checks.
+
 use super::*;
 use datadriven::{Form, parse};
 
@@ -7,6 +9,7 @@ fn printed(source: &str) -> Result<Vec<String>, String> {
     Ok(answers.iter().map(Answer::recorded).collect())
 }
 
+/// Runs a script of one command and returns its output.
 fn one(command: &str) -> Result<String, String> {
     printed(&format!("{command}\n----\n")).map(|texts| texts.concat())
 }
@@ -82,7 +85,7 @@ fn nothing_runs_unless_everything_can_be_read() {
     assert!(error.starts_with("line 5"), "{error}");
 }
 
-/// A configuration of three voters, and the indexes that they have acknowledged.
+/// Returns a configuration of three voters and the indexes that they have acknowledged.
 fn three(acked: [Index; 3]) -> (MajorityConfig, Acked) {
     ([1, 2, 3].into_iter().collect(), (1..).zip(acked).collect())
 }
