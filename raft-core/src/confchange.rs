@@ -184,10 +184,11 @@ impl Draft {
                 ..progress
             },
         );
-        match is_learner {
-            true => self.config.learners.insert(id),
-            false => self.config.learners_next.insert(id),
-        };
+        if is_learner {
+            self.config.learners.insert(id);
+        } else {
+            self.config.learners_next.insert(id);
+        }
     }
 
     /// Removes the node from the incoming voters and the learners. An outgoing voter keeps its

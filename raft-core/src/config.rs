@@ -198,9 +198,10 @@ impl Config {
         if self.founders_outside_log {
             return Ok(());
         }
-        match initial.applied == 0 && initial.conf_state != ConfState::default() {
-            true => Err(ConfigError::FoundersOutsideLog),
-            false => Ok(()),
+        if initial.applied == 0 && initial.conf_state != ConfState::default() {
+            Err(ConfigError::FoundersOutsideLog)
+        } else {
+            Ok(())
         }
     }
 

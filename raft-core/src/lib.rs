@@ -194,10 +194,11 @@
 //!             }
 //!         }
 //!         for response in message.responses {
-//!             match response.to == node.raft().id() {
+//!             if response.to == node.raft().id() {
 //!                 // This fails if the node was removed meanwhile, which is harmless.
-//!                 true => drop(node.step(response)),
-//!                 false => to_send.push(response),
+//!                 let _ = node.step(response);
+//!             } else {
+//!                 to_send.push(response);
 //!             }
 //!         }
 //!     }

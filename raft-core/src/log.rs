@@ -184,9 +184,10 @@ impl<S: Storage> RaftLog<S> {
         } else {
             self.append_what_differs(prev.index, entries, rules, events)?;
         }
-        let limit = match rules.holds(Rule::AppendCommitLimit) {
-            true => last_new,
-            false => self.last_index(),
+        let limit = if rules.holds(Rule::AppendCommitLimit) {
+            last_new
+        } else {
+            self.last_index()
         };
         // `limit` is within the log, because the entries up to it were just appended or matched.
         let commit = committed.min(limit);
@@ -206,9 +207,10 @@ impl<S: Storage> RaftLog<S> {
         events: &mut EventLog,
     ) -> Result<(), Malformed> {
         let found = self.find_conflict(entries, events);
-        let found = match rules.holds(Rule::TruncateOnlyOnConflict) {
-            true => found,
-            false => found.or_else(|| self.take_for_conflict(entries, events)),
+        let found = if rules.holds(Rule::TruncateOnlyOnConflict) {
+            found
+        } else {
+            found.or_else(|| self.take_for_conflict(entries, events))
         };
         let Some(index) = found else {
             return Ok(());

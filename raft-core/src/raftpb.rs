@@ -97,9 +97,10 @@ impl Entry {
     /// Returns the encoded size, given the already computed payload size.
     fn encoded_size_with(&self, payload: u64) -> u64 {
         let header = if self.type_set { 2 } else { 0 };
-        let data = match self.data.is_nil() {
-            true => 0,
-            false => 1 + wire::varint_len(payload) + payload,
+        let data = if self.data.is_nil() {
+            0
+        } else {
+            1 + wire::varint_len(payload) + payload
         };
         header + 1 + wire::varint_len(self.term) + 1 + wire::varint_len(self.index) + data
     }
@@ -141,9 +142,10 @@ pub(crate) fn at_most(entries: &[Entry], payload: u64) -> u64 {
 /// Returns the longest prefix of at most `max_size` encoded bytes, but always includes the first
 /// entry (etcd `limitSize`).
 pub fn limit_size(entries: &[Entry], max_size: u64) -> &[Entry] {
-    match max_size == u64::MAX || entries.len() <= 1 {
-        true => entries,
-        false => limit_many(entries, max_size),
+    if max_size == u64::MAX || entries.len() <= 1 {
+        entries
+    } else {
+        limit_many(entries, max_size)
     }
 }
 

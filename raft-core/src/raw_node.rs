@@ -220,9 +220,10 @@ impl<S: Storage> RawNode<S> {
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn step(&mut self, mut message: Message) -> Result<(), Error> {
         let raft = self.stir();
-        let common = match message.to == raft.id && message.from != raft.id {
-            true => raft.step_common(&mut message),
-            false => None,
+        let common = if message.to == raft.id && message.from != raft.id {
+            raft.step_common(&mut message)
+        } else {
+            None
         };
         let Some(stepped) = common else {
             return self.step_any(message);

@@ -119,9 +119,10 @@ impl Rules {
 
     /// Enables or disables a rule.
     pub fn set(&mut self, rule: Rule, on: bool) {
-        match on {
-            true => self.off &= !(1 << rule as u16),
-            false => self.off |= 1 << rule as u16,
+        if on {
+            self.off &= !(1 << rule as u16);
+        } else {
+            self.off |= 1 << rule as u16;
         }
     }
 
@@ -143,9 +144,10 @@ impl Rules {
 
 impl fmt::Debug for Rules {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.all_hold() {
-            true => f.write_str("all rules"),
-            false => f.debug_list().entries(self.off()).finish(),
+        if self.all_hold() {
+            f.write_str("all rules")
+        } else {
+            f.debug_list().entries(self.off()).finish()
         }
     }
 }

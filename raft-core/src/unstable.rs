@@ -132,9 +132,10 @@ impl Unstable {
             });
         }
         let stable = (id.index + 1 - self.offset) as usize;
-        match stable == self.entries.len() {
-            true => self.entries.clear(),
-            false => self.drop_first(stable),
+        if stable == self.entries.len() {
+            self.entries.clear();
+        } else {
+            self.drop_first(stable);
         }
         self.offset = id.index + 1;
         self.offset_in_progress = self.offset_in_progress.max(self.offset);

@@ -250,7 +250,7 @@ fn arbitrary_snapshot() -> impl Strategy<Value = Snapshot> {
     )
 }
 
-pub fn arbitrary_message() -> impl Strategy<Value = Message> {
+pub(crate) fn arbitrary_message() -> impl Strategy<Value = Message> {
     let numbers = (small(), small(), small(), small(), small(), small());
     let entries = prop::collection::vec(arbitrary_entry(), 0..3);
     let snapshot = prop::option::weighted(0.3, arbitrary_snapshot());

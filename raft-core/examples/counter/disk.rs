@@ -13,7 +13,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 
 /// A node's log file, with a copy of its contents in memory.
-pub struct Disk {
+pub(crate) struct Disk {
     path: PathBuf,
     file: File,
     stored: MemoryStorage,
@@ -24,15 +24,16 @@ pub struct Disk {
 impl Disk {
     /// Creates the log file for a node's first start. Never use this for a node that ran before,
     /// because it would forget its vote.
-    pub fn create(path: &Path, stored: MemoryStorage) -> Result<Self> {
-        match path.exists() {
-            true => Err(format!("{} exists", path.display()).into()),
-            false => Self::begin(path, stored),
+    pub(crate) fn create(path: &Path, stored: MemoryStorage) -> Result<Self> {
+        if path.exists() {
+            Err(format!("{} exists", path.display()).into())
+        } else {
+            Self::begin(path, stored)
         }
     }
 
     /// Opens the log file of a restarting node and replays its records.
-    pub fn open(path: &Path) -> Result<Self> {
+    pub(crate) fn open(path: &Path) -> Result<Self> {
         let (bytes, mut stored) = (fs::read(path)?, MemoryStorage::new());
         let mut rest = &bytes[..];
         while let Some(record) = next_record(&mut rest)? {
@@ -42,12 +43,12 @@ impl Disk {
     }
 
     /// Returns the contents of the file.
-    pub fn stored(&self) -> &MemoryStorage {
+    pub(crate) fn stored(&self) -> &MemoryStorage {
         &self.stored
     }
 
     /// Writes a record and syncs it. A record with a snapshot rewrites the whole file.
-    pub fn save(&mut self, record: &Message) -> Result<()> {
+    pub(crate) fn save(&mut self, record: &Message) -> Result<()> {
         let changes = record.hard_state().is_some() || !record.entries.is_empty();
         if !changes && record.snapshot.is_none() {
             return Ok(());
@@ -78,7 +79,7 @@ impl Disk {
 }
 
 /// Applies a record's snapshot, entries and hard state to `storage`.
-pub fn store(storage: &mut MemoryStorage, record: &Message) -> Result<()> {
+pub(crate) fn store(storage: &mut MemoryStorage, record: &Message) -> Result<()> {
     if let Some(snapshot) = record.snapshot.as_deref() {
         storage.load_snapshot(snapshot.clone())?;
     }

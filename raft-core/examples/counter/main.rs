@@ -5,7 +5,7 @@
 //! are encoded as they would be on a network. This file drives the scenario. `server` has the
 //! `Ready` loop, `disk` has the log file, and `writer` has the variant with an append thread.
 
-pub mod disk;
+pub(crate) mod disk;
 mod server;
 mod writer;
 
@@ -32,7 +32,7 @@ fn main() -> Result<()> {
 }
 
 /// Runs a new cluster through crashes and membership changes, and returns the final counter value.
-pub fn story(async_writes: bool) -> Result<u64> {
+pub(crate) fn story(async_writes: bool) -> Result<u64> {
     let name = format!("raft-counter-{}-{async_writes}", process::id());
     let mut cluster = Cluster {
         folder: env::temp_dir().join(name),
@@ -189,9 +189,10 @@ impl Cluster {
             sender.raft.report_unreachable(to);
         }
         if msg_type == MessageType::MsgSnap {
-            let status = match arrived {
-                true => SnapshotStatus::Finish,
-                false => SnapshotStatus::Failure,
+            let status = if arrived {
+                SnapshotStatus::Finish
+            } else {
+                SnapshotStatus::Failure
             };
             sender.raft.report_snapshot(to, status);
         }

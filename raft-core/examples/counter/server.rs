@@ -20,7 +20,7 @@ const SNAPSHOT_EVERY: u64 = 20;
 /// numbers ensure that each request counts once, provided that a client waits for one request
 /// before it sends the next.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Counter {
+pub(crate) struct Counter {
     pub value: u64,
     /// The number of each client's last request.
     pub last_requests: BTreeMap<u64, u64>,
@@ -66,16 +66,16 @@ fn numbers(data: &[u8]) -> Vec<u64> {
 }
 
 /// A running member. After any error, drop it and restart it from its disk.
-pub struct Server {
+pub(crate) struct Server {
     pub raft: RawNode<raft_core::MemoryStorage>,
     pub counter: Counter,
     /// Index of the last entry applied to the counter.
     applied: Index,
     /// Confirmed reads, which can be served once their index is applied.
-    pub(super) reads: Vec<ReadState>,
+    pub(crate) reads: Vec<ReadState>,
     /// Context of the last read.
     last_read: u64,
-    pub(super) writer: Writer,
+    pub(crate) writer: Writer,
     /// Set this to simulate a full disk.
     pub disk_is_full: Arc<AtomicBool>,
 }
@@ -83,7 +83,7 @@ pub struct Server {
 impl Server {
     /// Starts a server from its disk. Only the snapshot has to be loaded, because the node delivers
     /// the committed entries after it again.
-    pub fn start(id: NodeId, disk: Disk, async_writes: bool) -> Result<Self> {
+    pub(crate) fn start(id: NodeId, disk: Disk, async_writes: bool) -> Result<Self> {
         let storage = disk.stored().clone();
         let config = Config {
             id,
@@ -111,12 +111,12 @@ impl Server {
 
     /// Proposes to add `amount`. The proposal can still be lost after `Ok`, so check
     /// [`Counter::last_requests`] to see whether it was applied.
-    pub fn propose(&mut self, client: u64, request: u64, amount: u64) -> Result<()> {
+    pub(crate) fn propose(&mut self, client: u64, request: u64, amount: u64) -> Result<()> {
         Ok(self.raft.propose(format!("{client} {request} {amount}"))?)
     }
 
     /// Starts a linearizable read. Only one read is tracked, so this replaces the previous one.
-    pub fn read(&mut self) {
+    pub(crate) fn read(&mut self) {
         self.reads.clear();
         self.last_read = self.last_read.wrapping_add(1);
         self.raft.read_index(self.last_read.to_le_bytes());
@@ -124,7 +124,7 @@ impl Server {
 
     /// Returns the value for the latest read, or `None` until it is confirmed and its index is
     /// applied.
-    pub fn answer(&self) -> Option<u64> {
+    pub(crate) fn answer(&self) -> Option<u64> {
         let context = self.last_read.to_le_bytes();
         let mut reads = self.reads.iter();
         let read = reads.find(|read| read.request_ctx.as_slice() == context)?;
@@ -132,7 +132,7 @@ impl Server {
     }
 
     /// Handles every pending `Ready` and returns the messages to send.
-    pub fn work(&mut self) -> Result<Vec<Message>> {
+    pub(crate) fn work(&mut self) -> Result<Vec<Message>> {
         let mut messages = Vec::new();
         while self.raft.has_ready() {
             let ready = self.raft.ready();
@@ -168,7 +168,7 @@ impl Server {
     }
 
     /// Makes a persisted record visible to the Raft node, and loads its snapshot if it has one.
-    pub(super) fn saved(&mut self, record: &Message) -> Result<()> {
+    pub(crate) fn saved(&mut self, record: &Message) -> Result<()> {
         store(self.raft.storage_mut(), record)?;
         if let Some(snapshot) = &record.snapshot {
             self.load(snapshot);
@@ -183,7 +183,7 @@ impl Server {
     }
 
     /// Applies committed entries to the counter, and membership changes to the Raft node.
-    pub(super) fn apply(&mut self, entries: &[Entry]) -> Result<()> {
+    pub(crate) fn apply(&mut self, entries: &[Entry]) -> Result<()> {
         for entry in entries {
             if let Some(change) = entry.conf_change()? {
                 // Every member rejects an invalid change alike, so the error can be ignored.

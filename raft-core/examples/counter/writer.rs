@@ -10,7 +10,7 @@ use std::sync::mpsc::{Receiver, Sender, channel};
 use std::thread::{self, JoinHandle};
 
 /// How a server writes to its disk.
-pub enum Writer {
+pub(crate) enum Writer {
     /// The server waits until a record is saved.
     Direct(Disk),
     /// A thread saves the records in order, and sends back those that have responses to deliver.
@@ -39,7 +39,7 @@ impl Drop for Writer {
 }
 
 impl Writer {
-    pub fn new(mut disk: Disk, async_writes: bool) -> Self {
+    pub(crate) fn new(mut disk: Disk, async_writes: bool) -> Self {
         if !async_writes {
             return Self::Direct(disk);
         }
@@ -66,7 +66,7 @@ impl Writer {
     }
 
     /// Saves a record, or queues it for the thread.
-    pub fn save(&mut self, record: &Message) -> Result<()> {
+    pub(crate) fn save(&mut self, record: &Message) -> Result<()> {
         match self {
             Self::Direct(disk) => disk.save(record),
             Self::Thread {
@@ -94,7 +94,7 @@ impl Writer {
 impl Server {
     /// Handles a `Ready` with asynchronous writes by dispatching its messages; `advance` is not
     /// called. Returns the messages for other nodes.
-    pub(super) fn hand_out(&mut self, mut ready: Ready) -> Result<Vec<Message>> {
+    pub(crate) fn hand_out(&mut self, mut ready: Ready) -> Result<Vec<Message>> {
         self.reads.append(&mut ready.read_states);
         let mut others = Vec::new();
         for message in mem::take(&mut ready.messages) {
@@ -112,7 +112,7 @@ impl Server {
 
     /// Waits for the append thread's outstanding writes, and returns the messages that were waiting
     /// for them.
-    pub fn wait_for_disk(&mut self) -> Result<Vec<Message>> {
+    pub(crate) fn wait_for_disk(&mut self) -> Result<Vec<Message>> {
         let mut others = Vec::new();
         while let Some(record) = self.writer.next_saved()? {
             self.saved(&record)?;
@@ -125,10 +125,11 @@ impl Server {
     fn respond(&mut self, responses: Responses) -> Vec<Message> {
         let mut others = Vec::new();
         for response in responses {
-            match response.to == self.raft.raft().id() {
+            if response.to == self.raft.raft().id() {
                 // This fails if the member was removed meanwhile, which is harmless.
-                true => drop(self.raft.step(response)),
-                false => others.push(response),
+                let _ = self.raft.step(response);
+            } else {
+                others.push(response);
             }
         }
         others

@@ -25,10 +25,11 @@ impl<S: Storage> RaftLog<S> {
             self.max_appliable_index(allow_unstable) + 1,
         );
         let max_size = self.max_applying_size - self.applying_size;
-        match hi <= self.unstable.offset {
+        if hi <= self.unstable.offset {
             // The common case: all of the entries are persisted.
-            true => add_clones(entries, &read(self.storage.entries(lo, hi, max_size))),
-            false => read(self.span(lo, hi, max_size)).append_to(entries),
+            add_clones(entries, &read(self.storage.entries(lo, hi, max_size)));
+        } else {
+            read(self.span(lo, hi, max_size)).append_to(entries);
         }
     }
 
@@ -47,9 +48,10 @@ impl<S: Storage> RaftLog<S> {
 
     /// Returns the highest index that may be applied now (etcd `maxAppliableIndex`).
     fn max_appliable_index(&self, allow_unstable: bool) -> Index {
-        match allow_unstable {
-            true => self.committed,
-            false => self.committed.min(self.unstable.offset - 1),
+        if allow_unstable {
+            self.committed
+        } else {
+            self.committed.min(self.unstable.offset - 1)
         }
     }
 

@@ -109,9 +109,10 @@ impl<S: Storage> RaftLog<S> {
             entries => read(entries),
         };
         let all_stored = stored.len() as u64 == cut - lo;
-        let unstable = match hi > offset && all_stored {
-            true => self.unstable_rest(&stored, hi, max_size),
-            false => &[],
+        let unstable = if hi > offset && all_stored {
+            self.unstable_rest(&stored, hi, max_size)
+        } else {
+            &[]
         };
         Ok(Span { stored, unstable })
     }

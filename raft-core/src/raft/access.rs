@@ -170,9 +170,10 @@ impl<S: Storage> Raft<S> {
     /// option stays [`Safe`](ReadOnlyOption::Safe).
     pub fn set_read_only_option(&mut self, option: ReadOnlyOption) {
         let lease = option == ReadOnlyOption::LeaseBased && self.check_quorum;
-        let option = match lease {
-            true => ReadOnlyOption::LeaseBased,
-            false => ReadOnlyOption::Safe,
+        let option = if lease {
+            ReadOnlyOption::LeaseBased
+        } else {
+            ReadOnlyOption::Safe
         };
         // Keep the queue and its numbering, so that responses to earlier heartbeats cannot confirm
         // later reads.

@@ -206,9 +206,10 @@ impl<S: Storage> Raft<S> {
         let Some((to, progress)) = self.trk.progress.at_mut(place) else {
             return;
         };
-        let commit = match self.rules.holds(Rule::HeartbeatCommitLimit) {
-            true => progress.matched.min(self.log.committed),
-            false => self.log.committed,
+        let commit = if self.rules.holds(Rule::HeartbeatCommitLimit) {
+            progress.matched.min(self.log.committed)
+        } else {
+            self.log.committed
         };
         progress.sent_commit(commit);
         let msg_type = MessageType::MsgHeartbeat;
@@ -231,9 +232,10 @@ impl<S: Storage> Raft<S> {
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn maybe_commit(&mut self) -> bool {
         let index = self.trk.committed();
-        let term = match self.rules.holds(Rule::OwnTermCommit) {
-            true => self.term,
-            false => self.log.term_or_zero(index),
+        let term = if self.rules.holds(Rule::OwnTermCommit) {
+            self.term
+        } else {
+            self.log.term_or_zero(index)
         };
         self.log.maybe_commit(EntryId { term, index })
     }

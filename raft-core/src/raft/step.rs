@@ -75,9 +75,10 @@ impl<S: Storage> Raft<S> {
     /// Validates a message, compares its term, and handles it if it is still relevant.
     fn take(&mut self, m: &mut Message) -> Result<(), Refusal> {
         self.check_origin(m)?;
-        match self.check_term(m) {
-            true => self.step_current(m),
-            false => Ok(()),
+        if self.check_term(m) {
+            self.step_current(m)
+        } else {
+            Ok(())
         }
     }
 
@@ -198,9 +199,10 @@ impl<S: Storage> Raft<S> {
     /// requests.
     fn step_in_any_role(&mut self, m: &mut Message) -> Result<(), Refusal> {
         match m.msg_type {
-            MessageType::MsgHup => self.hup(match self.pre_vote {
-                true => election::CampaignType::PreElection,
-                false => election::CampaignType::Election,
+            MessageType::MsgHup => self.hup(if self.pre_vote {
+                election::CampaignType::PreElection
+            } else {
+                election::CampaignType::Election
             }),
             MessageType::MsgStorageAppendResp => self.stored(Stored::of(m)),
             MessageType::MsgStorageApplyResp => self.step_storage_apply_resp(m)?,
@@ -241,9 +243,10 @@ fn check_indexes(m: &Message) -> Result<(), Malformed> {
     let snapshot = m.snapshot.as_ref();
     let snapshot = snapshot.map_or(0, |snapshot| snapshot.metadata.index);
     let index = m.index.max(m.reject_hint).max(snapshot);
-    match index > MAX_INDEX {
-        true => Err(Malformed::IndexTooLarge(index)),
-        false => Ok(()),
+    if index > MAX_INDEX {
+        Err(Malformed::IndexTooLarge(index))
+    } else {
+        Ok(())
     }
 }
 

@@ -40,14 +40,15 @@ impl<S: Storage> Raft<S> {
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(crate) fn stored(&mut self, stored: Stored) {
         if stored.last.index != 0 {
-            match stored.term != 0 && stored.term < self.term {
-                true => self.events.push(RaftEvent::LowerTermAppendIgnored {
+            if stored.term != 0 && stored.term < self.term {
+                self.events.push(RaftEvent::LowerTermAppendIgnored {
                     id: self.id,
                     term: self.term,
                     msg_type: MessageType::MsgStorageAppendResp,
                     msg_term: stored.term,
-                }),
-                false => self.log.unstable.stable_to(stored.last, &mut self.events),
+                });
+            } else {
+                self.log.unstable.stable_to(stored.last, &mut self.events);
             }
         }
         if stored.snapshot != 0 && self.check_applied(stored.snapshot).is_ok() {

@@ -44,9 +44,10 @@ impl Applied {
     fn of(entries: &[Entry], budget: u64) -> Option<Self> {
         let index = entries.last()?.index;
         let payload_size = payloads_size(entries);
-        let encoded_size = match at_most(entries, payload_size) < budget {
-            true => 0,
-            false => entries_size(entries),
+        let encoded_size = if at_most(entries, payload_size) < budget {
+            0
+        } else {
+            entries_size(entries)
         };
         Some(Self {
             index,
@@ -76,16 +77,15 @@ impl<S: Storage> RawNode<S> {
             .spare
             .take()
             .unwrap_or_else(|| Box::new(Ready::empty()));
-        match self.async_storage_writes {
-            false => {
-                self.collect(&mut ready, true);
-                self.split_messages(&mut ready);
-                self.raft.log.unstable.accept_in_progress();
-                if let Some(applied) = self.accept_applying(&ready) {
-                    self.on_advance.applied = Some(applied);
-                }
+        if self.async_storage_writes {
+            self.fill_for_threads(&mut ready);
+        } else {
+            self.collect(&mut ready, true);
+            self.split_messages(&mut ready);
+            self.raft.log.unstable.accept_in_progress();
+            if let Some(applied) = self.accept_applying(&ready) {
+                self.on_advance.applied = Some(applied);
             }
-            true => self.fill_for_threads(&mut ready),
         }
         self.stirred = false;
         ready
@@ -232,18 +232,20 @@ impl<S: Storage> RawNode<S> {
             // Usually all messages take the same route, so the whole vector can be moved.
             let own = is_own(first);
             let all_alike = waiting[1..].iter().all(|message| is_own(message) == own);
-            match own {
-                _ if !all_alike => {
-                    for message in waiting.drain(..) {
-                        match is_own(&message) {
-                            true => self.on_advance.messages.push(message),
-                            false => ready.messages.push(message),
-                        }
+            if !all_alike {
+                for message in waiting.drain(..) {
+                    if is_own(&message) {
+                        self.on_advance.messages.push(message);
+                    } else {
+                        ready.messages.push(message);
                     }
                 }
-                true => mem::swap(&mut self.on_advance.messages, waiting),
-                false if ready.messages.is_empty() => mem::swap(&mut ready.messages, waiting),
-                false => ready.messages.append(waiting),
+            } else if own {
+                mem::swap(&mut self.on_advance.messages, waiting);
+            } else if ready.messages.is_empty() {
+                mem::swap(&mut ready.messages, waiting);
+            } else {
+                ready.messages.append(waiting);
             }
         }
         if let Some(stored) = self.stored_by(ready) {

@@ -205,9 +205,10 @@ impl MemoryStorage {
     /// acknowledged them. Fails if the stored snapshot is at least as recent.
     pub fn load_snapshot(&mut self, snapshot: Snapshot) -> Result<(), StorageError> {
         let last = snapshot.id();
-        let later = match self.term(last.index) == Ok(last.term) {
-            true => self.entries[(last.index - self.before.index) as usize..].to_vec(),
-            false => Vec::new(),
+        let later = if self.term(last.index) == Ok(last.term) {
+            self.entries[(last.index - self.before.index) as usize..].to_vec()
+        } else {
+            Vec::new()
         };
         self.apply_snapshot(snapshot)?;
         self.entries = later;

@@ -16,9 +16,10 @@ impl ProgressTracker {
         }
         // Every voter has a `Progress`. If the counts are equal, the members are exactly the
         // voters, so no lookups are needed.
-        match !voters.is_joint() && voters.incoming.len() == self.progress.len() {
-            true => majority_index(self.progress.iter().map(|(_, progress)| progress.matched)),
-            false => voters.committed_index(&self.progress),
+        if !voters.is_joint() && voters.incoming.len() == self.progress.len() {
+            majority_index(self.progress.iter().map(|(_, progress)| progress.matched))
+        } else {
+            voters.committed_index(&self.progress)
         }
     }
 
@@ -72,9 +73,10 @@ impl ProgressTracker {
 
     /// Returns the number of voters that form a quorum of `half`.
     fn quorum(&self, half: &MajorityConfig) -> usize {
-        match self.rules.holds(Rule::QuorumSize) {
-            true => half.len() / 2 + 1,
-            false => (half.len() / 2).max(1),
+        if self.rules.holds(Rule::QuorumSize) {
+            half.len() / 2 + 1
+        } else {
+            (half.len() / 2).max(1)
         }
     }
 }

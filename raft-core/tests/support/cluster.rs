@@ -9,10 +9,10 @@ use raft_core::{
 };
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-pub type Node = RawNode<Disk>;
+pub(crate) type Node = RawNode<Disk>;
 
 #[derive(Clone, Default)]
-pub struct Cluster {
+pub(crate) struct Cluster {
     pub nodes: BTreeMap<NodeId, Node>,
     pub queue: VecDeque<Message>,
     /// The entries that each node has applied.
@@ -29,7 +29,7 @@ pub struct Cluster {
 
 /// Returns the default test config for node `id`. The initial configuration is outside the log, so
 /// that logs start at index 1 as in the paper.
-pub fn config(id: NodeId) -> Config {
+pub(crate) fn config(id: NodeId) -> Config {
     Config {
         id,
         founders_outside_log: true,
@@ -41,23 +41,23 @@ pub fn config(id: NodeId) -> Config {
 
 impl Cluster {
     /// Creates a cluster of `size` voters with empty logs and no leader.
-    pub fn new(size: u64) -> Self {
+    pub(crate) fn new(size: u64) -> Self {
         Self::with(size, |_| ())
     }
 
     /// Creates a cluster in which node 1 is the leader and every node has applied its no-op entry.
-    pub fn led(size: u64) -> Self {
+    pub(crate) fn led(size: u64) -> Self {
         let mut cluster = Self::new(size);
         cluster.elect(1);
         cluster
     }
 
     /// Creates a cluster of voters 1 to `size`, each with a config adjusted by `configure`.
-    pub fn with(size: u64, configure: impl Fn(&mut Config)) -> Self {
+    pub(crate) fn with(size: u64, configure: impl Fn(&mut Config)) -> Self {
         Self::with_logs(&vec![&[][..]; size as usize], configure)
     }
 
-    pub fn from_storages(
+    pub(crate) fn from_storages(
         storages: impl IntoIterator<Item = (NodeId, MemoryStorage)>,
         configure: impl Fn(&mut Config),
     ) -> Self {
@@ -77,28 +77,28 @@ impl Cluster {
     }
 
     /// Creates one voter per log, from the terms of its entries. Nothing is committed.
-    pub fn with_logs(logs: &[&[Term]], configure: impl Fn(&mut Config)) -> Self {
+    pub(crate) fn with_logs(logs: &[&[Term]], configure: impl Fn(&mut Config)) -> Self {
         let storage = |terms: &&[Term]| stored(logs.len() as u64, &entries(terms), 0);
         Self::from_storages((1..).zip(logs.iter().map(storage)), configure)
     }
 
-    pub fn node(&self, id: NodeId) -> &Node {
+    pub(crate) fn node(&self, id: NodeId) -> &Node {
         &self.nodes[&id]
     }
 
-    pub fn node_mut(&mut self, id: NodeId) -> &mut Node {
+    pub(crate) fn node_mut(&mut self, id: NodeId) -> &mut Node {
         self.at_work = id;
         self.nodes.get_mut(&id).expect("the node exists")
     }
 
     /// Makes one in `fail_one_in` storage reads fail at random on every node; 0 disables failures.
-    pub fn set_odds(&mut self, odds: u64) {
+    pub(crate) fn set_odds(&mut self, odds: u64) {
         let disks = self.nodes.values_mut().map(RawNode::storage_mut);
         disks.for_each(|disk| disk.odds = odds);
     }
 
     /// Handles one `Ready` of a node: persists it, queues its messages, applies and advances.
-    pub fn handle_ready(&mut self, id: NodeId) {
+    pub(crate) fn handle_ready(&mut self, id: NodeId) {
         self.at_work = id;
         let node = self.nodes.get_mut(&id).expect("the node exists");
         let mut ready = stored_ready(node);
@@ -121,7 +121,7 @@ impl Cluster {
     }
 
     /// Steps a message on its receiver, ignoring errors, unless either end is isolated.
-    pub fn deliver(&mut self, message: Message) {
+    pub(crate) fn deliver(&mut self, message: Message) {
         if self.isolated.contains(&message.from) || self.isolated.contains(&message.to) {
             return;
         }
@@ -133,7 +133,7 @@ impl Cluster {
     }
 
     /// Handles pending `Ready`s and delivers one message. Returns whether there was anything to do.
-    pub fn round(&mut self) -> bool {
+    pub(crate) fn round(&mut self) -> bool {
         let worked = self.handle_all();
         let Some(message) = self.queue.pop_front() else {
             return worked;
@@ -143,20 +143,20 @@ impl Cluster {
     }
 
     /// Runs rounds until the cluster is idle.
-    pub fn run(&mut self) {
+    pub(crate) fn run(&mut self) {
         let rests = (0..10_000).any(|_| !self.round());
         assert!(rests, "the cluster does not come to rest");
     }
 
     /// Makes node `id` campaign, runs until the cluster is idle, and asserts that the node won.
-    pub fn elect(&mut self, id: NodeId) {
+    pub(crate) fn elect(&mut self, id: NodeId) {
         self.node_mut(id).campaign().expect("a campaign can start");
         self.run();
         assert_eq!(self.state(id), StateType::Leader, "node {id} lost");
     }
 
     /// Proposes `data` on node `id` and runs until the cluster is idle.
-    pub fn propose(&mut self, id: NodeId, data: &str) {
+    pub(crate) fn propose(&mut self, id: NodeId, data: &str) {
         self.node_mut(id)
             .propose(data)
             .expect("the proposal is taken");
@@ -164,62 +164,62 @@ impl Cluster {
     }
 
     /// Proposes a membership change on node `id` and runs until the cluster is idle.
-    pub fn change(&mut self, id: NodeId, change: impl IntoConfChangeEntry) {
+    pub(crate) fn change(&mut self, id: NodeId, change: impl IntoConfChangeEntry) {
         let node = self.node_mut(id);
         node.propose_conf_change(change).expect("it is taken");
         self.run();
     }
 
     /// Steps a message on its receiver, bypassing the queue, and asserts that this succeeds.
-    pub fn step(&mut self, message: Message) {
+    pub(crate) fn step(&mut self, message: Message) {
         let node = self.node_mut(message.to);
         node.step(message).expect("the message is taken");
     }
 
     /// Steps a message on its receiver and returns the messages that the receiver then sends.
-    pub fn ask(&mut self, message: Message) -> Vec<Message> {
+    pub(crate) fn ask(&mut self, message: Message) -> Vec<Message> {
         let to = message.to;
         self.step(message);
         sent(self.node_mut(to))
     }
 
-    pub fn tick(&mut self, id: NodeId, times: u64) {
+    pub(crate) fn tick(&mut self, id: NodeId, times: u64) {
         (0..times).for_each(|_| self.node_mut(id).tick());
     }
 
     /// Restarts a node with the default test config. It keeps only its storage.
-    pub fn restart(&mut self, id: NodeId) {
+    pub(crate) fn restart(&mut self, id: NodeId) {
         self.start(config(id), self.node(id).storage().clone());
     }
 
-    pub fn state(&self, id: NodeId) -> StateType {
+    pub(crate) fn state(&self, id: NodeId) -> StateType {
         self.node(id).raft().state()
     }
 
-    pub fn term(&self, id: NodeId) -> Term {
+    pub(crate) fn term(&self, id: NodeId) -> Term {
         self.node(id).raft().term()
     }
 
-    pub fn committed(&self, id: NodeId) -> Index {
+    pub(crate) fn committed(&self, id: NodeId) -> Index {
         self.node(id).raft().log().committed()
     }
 
     /// Returns the terms of all entries in a node's log, persisted or not.
-    pub fn log_terms(&self, id: NodeId) -> Vec<Term> {
+    pub(crate) fn log_terms(&self, id: NodeId) -> Vec<Term> {
         let log = self.node(id).raft().log();
         let term = |index| log.term(index).expect("the entry exists");
         (log.first_index()..=log.last_index()).map(term).collect()
     }
 
     /// Returns the data that a node has applied, without no-op entries and membership changes.
-    pub fn applied_data(&self, id: NodeId) -> Vec<String> {
+    pub(crate) fn applied_data(&self, id: NodeId) -> Vec<String> {
         let is_data =
             |entry: &&Entry| entry.entry_type == EntryType::EntryNormal && !entry.data.is_empty();
         let text = |entry: &Entry| String::from_utf8_lossy(entry.data.as_slice()).into_owned();
         self.applied[&id].iter().filter(is_data).map(text).collect()
     }
 
-    pub fn count_delivered(&self, matches: impl Fn(&Message) -> bool) -> usize {
+    pub(crate) fn count_delivered(&self, matches: impl Fn(&Message) -> bool) -> usize {
         self.delivered
             .iter()
             .filter(|message| matches(message))
@@ -228,14 +228,14 @@ impl Cluster {
 }
 
 /// Applies `entry` to the node if it is a membership change.
-pub fn apply_conf_change(node: &mut Node, entry: &Entry) {
+pub(crate) fn apply_conf_change(node: &mut Node, entry: &Entry) {
     if let Some(change) = entry.conf_change().expect("the change was encoded") {
         node.apply_conf_change(change);
     }
 }
 
 /// Returns entries with these terms, starting at index 1.
-pub fn entries(terms: &[Term]) -> Vec<Entry> {
+pub(crate) fn entries(terms: &[Term]) -> Vec<Entry> {
     let entry = |(index, &term): (Index, &Term)| Entry {
         term,
         index,
@@ -245,7 +245,7 @@ pub fn entries(terms: &[Term]) -> Vec<Entry> {
 }
 
 /// Returns a message with only its type, sender, receiver and term set.
-pub fn message(msg_type: MessageType, from: NodeId, to: NodeId, term: Term) -> Message {
+pub(crate) fn message(msg_type: MessageType, from: NodeId, to: NodeId, term: Term) -> Message {
     Message {
         msg_type,
         from,
@@ -256,7 +256,13 @@ pub fn message(msg_type: MessageType, from: NodeId, to: NodeId, term: Term) -> M
 }
 
 /// Returns a `MsgApp` with entries of these terms after `prev`.
-pub fn append(from: NodeId, to: NodeId, term: Term, prev: EntryId, terms: &[Term]) -> Message {
+pub(crate) fn append(
+    from: NodeId,
+    to: NodeId,
+    term: Term,
+    prev: EntryId,
+    terms: &[Term],
+) -> Message {
     let mut new = entries(terms);
     new.iter_mut().for_each(|entry| entry.index += prev.index);
     Message {
@@ -268,19 +274,19 @@ pub fn append(from: NodeId, to: NodeId, term: Term, prev: EntryId, terms: &[Term
 }
 
 /// Returns a `MsgAppResp` to node 1 in term 1 that acknowledges the log up to `index`.
-pub fn acked(from: NodeId, index: Index) -> Message {
+pub(crate) fn acked(from: NodeId, index: Index) -> Message {
     Message {
         index,
         ..message(MessageType::MsgAppResp, from, 1, 1)
     }
 }
 
-pub fn with_commit(commit: Index, message: Message) -> Message {
+pub(crate) fn with_commit(commit: Index, message: Message) -> Message {
     Message { commit, ..message }
 }
 
 /// Parses a membership change in etcd's notation, such as `v4 l5 r1`.
-pub fn v2(changes: &str) -> ConfChangeV2 {
+pub(crate) fn v2(changes: &str) -> ConfChangeV2 {
     ConfChangeV2 {
         changes: conf_changes_from_str(changes).unwrap(),
         ..ConfChangeV2::default()
@@ -288,19 +294,19 @@ pub fn v2(changes: &str) -> ConfChangeV2 {
 }
 
 /// Parses a membership change like [`v2`], but with an explicit joint transition.
-pub fn explicit(changes: &str) -> ConfChangeV2 {
+pub(crate) fn explicit(changes: &str) -> ConfChangeV2 {
     ConfChangeV2 {
         transition: raft_core::ConfChangeTransition::ConfChangeTransitionJointExplicit,
         ..v2(changes)
     }
 }
 
-pub fn id(term: Term, index: Index) -> EntryId {
+pub(crate) fn id(term: Term, index: Index) -> EntryId {
     EntryId { term, index }
 }
 
 /// Persists and advances a node's pending `Ready`, if any, and returns its messages.
-pub fn sent(node: &mut Node) -> Vec<Message> {
+pub(crate) fn sent(node: &mut Node) -> Vec<Message> {
     if !node.has_ready() {
         return Vec::new();
     }
@@ -311,7 +317,7 @@ pub fn sent(node: &mut Node) -> Vec<Message> {
 }
 
 /// Takes a node's `Ready`, persists it and returns it without advancing.
-pub fn stored_ready(node: &mut Node) -> Box<Ready> {
+pub(crate) fn stored_ready(node: &mut Node) -> Box<Ready> {
     let mut ready = node.ready();
     let storage = node.storage_mut();
     if let Some(hard_state) = ready.hard_state {
@@ -326,7 +332,7 @@ pub fn stored_ready(node: &mut Node) -> Box<Ready> {
 
 /// Returns a storage with this log and commit index, for a cluster of voters 1 to `size`. Its term
 /// is that of the last entry.
-pub fn stored(size: u64, log: &[Entry], commit: Index) -> MemoryStorage {
+pub(crate) fn stored(size: u64, log: &[Entry], commit: Index) -> MemoryStorage {
     let mut storage = MemoryStorage::with_conf_state(ConfState::from_voters(1..=size));
     storage.append(log).expect("there is no gap");
     let (term, vote) = (log.last().map_or(0, |entry| entry.term), 0);
@@ -335,12 +341,12 @@ pub fn stored(size: u64, log: &[Entry], commit: Index) -> MemoryStorage {
 }
 
 /// Returns the lines that a node has logged since the last call, each prefixed with its level.
-pub fn lines(node: &mut Node) -> Vec<String> {
+pub(crate) fn lines(node: &mut Node) -> Vec<String> {
     let events = node.take_events().into_iter();
     events.map(|e| format!("{} {e}", e.level())).collect()
 }
 
 /// Returns `node`'s view of member `id`.
-pub fn progress(node: &Node, id: NodeId) -> &Progress {
+pub(crate) fn progress(node: &Node, id: NodeId) -> &Progress {
     node.raft().trk().progress().get(id).expect("a member")
 }

@@ -10,7 +10,7 @@ use std::io;
 use std::ops::{Deref, DerefMut};
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Disk {
+pub(crate) struct Disk {
     memory: MemoryStorage,
     /// On average, one in this many reads fails; 0 disables failures.
     pub odds: u64,
@@ -23,9 +23,10 @@ impl Disk {
         &'a self,
         read: impl FnOnce(&'a MemoryStorage) -> Result<T, StorageError>,
     ) -> Result<T, StorageError> {
-        match self.odds != 0 && self.dice.borrow_mut().below(self.odds) == 0 {
-            true => Err(io::Error::from(io::ErrorKind::InvalidData).into()),
-            false => read(&self.memory),
+        if self.odds != 0 && self.dice.borrow_mut().below(self.odds) == 0 {
+            Err(io::Error::from(io::ErrorKind::InvalidData).into())
+        } else {
+            read(&self.memory)
         }
     }
 }

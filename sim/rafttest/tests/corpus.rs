@@ -3,18 +3,18 @@
 use std::path::{Path, PathBuf};
 
 /// A script's path and text.
-pub type File = (PathBuf, String);
+pub(crate) type File = (PathBuf, String);
 
 /// Returns this project's scripts in a subdirectory of `sim/tests/testdata`; `""` means that
 /// directory itself.
-pub fn ours(folder: &str) -> Vec<File> {
+pub(crate) fn ours(folder: &str) -> Vec<File> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/testdata");
     scripts_in(&root.join(folder))
 }
 
 /// Returns etcd's own scripts for one suite. They are not part of this project, so this prints a
 /// note and returns `None` if they are missing.
-pub fn etcds(suite: &str) -> Option<Vec<File>> {
+pub(crate) fn etcds(suite: &str) -> Option<Vec<File>> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/conformance");
     let folder = root.join(suite);
     if !folder.is_dir() {

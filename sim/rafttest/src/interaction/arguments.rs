@@ -78,9 +78,10 @@ pub(super) fn ignored(directive: &Directive) -> Option<ScriptError> {
     let mut place = 0;
     let is_ignored = |arg: &&datadriven::Arg| {
         place += usize::from(arg.vals.is_empty());
-        match arg.vals.is_empty() {
-            true => place > *plain,
-            false => !named.contains(&arg.key.as_str()),
+        if arg.vals.is_empty() {
+            place > *plain
+        } else {
+            !named.contains(&arg.key.as_str())
         }
     };
     let arg = directive.args.iter().find(is_ignored)?;

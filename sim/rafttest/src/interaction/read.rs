@@ -234,9 +234,12 @@ fn deliver(args: Args<'_>) -> Result<Command, Halt> {
             }
         }
     }
-    let jobs = recipients.into_iter().map(|(id, dropped)| match dropped {
-        true => (id, Work::Drop(kind)),
-        false => (id, Work::Deliver(kind)),
+    let jobs = recipients.into_iter().map(|(id, dropped)| {
+        if dropped {
+            (id, Work::Drop(kind))
+        } else {
+            (id, Work::Deliver(kind))
+        }
     });
     Ok(Command::DeliverMsgs(jobs.collect()))
 }

@@ -82,8 +82,9 @@ pub(super) fn with_symmetry(config: &JointConfig, text: &dyn Fn(&JointConfig) ->
         outgoing: config.incoming.clone(),
     };
     let (result, other) = (text(config), text(&swapped));
-    match other == result {
-        true => result,
-        false => format!("{other} <-- via symmetry\n{result}"),
+    if other == result {
+        result
+    } else {
+        format!("{other} <-- via symmetry\n{result}")
     }
 }
