@@ -217,8 +217,13 @@ impl Draft {
 
 /// Formats operations as `ConfChangeAddNode(1) ConfChangeRemoveNode(2)` (etcd `Describe`).
 pub fn describe(changes: &[ConfChangeSingle]) -> String {
-    let one = |change: &ConfChangeSingle| format!("{}({})", change.change_type, change.node_id);
-    changes.iter().map(one).collect::<Vec<_>>().join(" ")
+    let describe_one =
+        |change: &ConfChangeSingle| format!("{}({})", change.change_type, change.node_id);
+    changes
+        .iter()
+        .map(describe_one)
+        .collect::<Vec<_>>()
+        .join(" ")
 }
 
 #[cfg(test)]

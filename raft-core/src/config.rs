@@ -186,14 +186,14 @@ impl Config {
                 ConfigError::LeaseWithoutCheckQuorum,
             ),
         ];
-        let wrong = checks.into_iter().find(|(wrong, _)| *wrong);
-        wrong.map_or(Ok(()), |(_, error)| Err(error))
+        let failed = checks.into_iter().find(|(failed, _)| *failed);
+        failed.map_or(Ok(()), |(_, error)| Err(error))
     }
 
     /// Rejects an initial configuration that is not recorded in any snapshot or entry. A node that
     /// joined later would replay the log without it, count itself as the only voter, and commit
     /// independently of the others.
-    pub(crate) fn check_founders(&self, initial: &InitialState) -> Result<(), ConfigError> {
+    pub(crate) fn check_initial_config(&self, initial: &InitialState) -> Result<(), ConfigError> {
         #[cfg(feature = "laboratory")]
         if self.founders_outside_log {
             return Ok(());
@@ -236,7 +236,7 @@ mod tests {
     use super::*;
 
     /// Applies `change` to a valid config and returns the resulting validation error.
-    fn problem(change: impl FnOnce(&mut Config)) -> Option<String> {
+    fn validation_error(change: impl FnOnce(&mut Config)) -> Option<String> {
         let mut config = Config {
             id: 1,
             ..Config::default()
@@ -246,41 +246,41 @@ mod tests {
     }
 
     #[test]
-    fn each_wrong_value_is_named() {
-        assert_eq!(problem(|_| ()), None);
-        let says = |text: &str| Some(text.to_owned());
+    fn each_invalid_option_has_its_own_error() {
+        assert_eq!(validation_error(|_| ()), None);
+        let error_text = |text: &str| Some(text.to_owned());
         assert_eq!(
-            problem(|config| config.id = 0),
-            says("cannot use none as id")
+            validation_error(|config| config.id = 0),
+            error_text("cannot use none as id")
         );
         assert_eq!(
-            problem(|config| config.id = crate::LOCAL_APPEND_THREAD),
-            says("cannot use local target as id")
+            validation_error(|config| config.id = crate::LOCAL_APPEND_THREAD),
+            error_text("cannot use local target as id")
         );
         assert_eq!(
-            problem(|config| config.heartbeat_tick = 0),
-            says("heartbeat tick must be greater than 0")
+            validation_error(|config| config.heartbeat_tick = 0),
+            error_text("heartbeat tick must be greater than 0")
         );
         assert_eq!(
-            problem(|config| config.election_tick = 1),
-            says("election tick must be greater than heartbeat tick")
+            validation_error(|config| config.election_tick = 1),
+            error_text("election tick must be greater than heartbeat tick")
         );
         assert_eq!(
-            problem(|config| config.max_inflight_msgs = 0),
-            says("max inflight messages must be greater than 0")
+            validation_error(|config| config.max_inflight_msgs = 0),
+            error_text("max inflight messages must be greater than 0")
         );
         assert_eq!(
-            problem(|config| config.max_inflight_bytes = 1),
-            says("max inflight bytes must be >= max message size")
+            validation_error(|config| config.max_inflight_bytes = 1),
+            error_text("max inflight bytes must be >= max message size")
         );
         assert_eq!(
-            problem(|config| config.read_only_option = ReadOnlyOption::LeaseBased),
-            says("CheckQuorum must be enabled when ReadOnlyOption is ReadOnlyLeaseBased")
+            validation_error(|config| config.read_only_option = ReadOnlyOption::LeaseBased),
+            error_text("CheckQuorum must be enabled when ReadOnlyOption is ReadOnlyLeaseBased")
         );
     }
 
     #[test]
-    fn strategies_are_named_in_scripts() {
+    fn probe_strategy_names_round_trip() {
         for strategy in ProbeStrategy::ALL {
             assert_eq!(strategy.to_string().parse(), Ok(strategy));
         }

@@ -32,10 +32,10 @@ pub fn describe_soft_state(state: &SoftState) -> String {
 pub fn describe_conf_state(state: &ConfState) -> String {
     format!(
         "Voters:{} VotersOutgoing:{} Learners:{} LearnersNext:{} AutoLeave:{}",
-        list(&state.voters),
-        list(&state.voters_outgoing),
-        list(&state.learners),
-        list(&state.learners_next),
+        format_slice(&state.voters),
+        format_slice(&state.voters_outgoing),
+        format_slice(&state.learners),
+        format_slice(&state.learners_next),
         state.auto_leave
     )
 }
@@ -208,13 +208,25 @@ pub fn describe_ready(ready: &Ready) -> String {
 
 /// Formats read states as `[{5 [97 98]} {6 []}]`: the index and the context bytes, in decimal.
 pub fn describe_read_states(states: &[ReadState]) -> String {
-    let one =
-        |state: &ReadState| format!("{{{} {}}}", state.index, list(state.request_ctx.as_slice()));
-    format!("[{}]", states.iter().map(one).collect::<Vec<_>>().join(" "))
+    let describe_one = |state: &ReadState| {
+        format!(
+            "{{{} {}}}",
+            state.index,
+            format_slice(state.request_ctx.as_slice())
+        )
+    };
+    format!(
+        "[{}]",
+        states
+            .iter()
+            .map(describe_one)
+            .collect::<Vec<_>>()
+            .join(" ")
+    )
 }
 
 /// Formats items as Go's `%v` formats a slice: `[1 2 3]`.
-fn list<T: ToString>(items: &[T]) -> String {
+fn format_slice<T: ToString>(items: &[T]) -> String {
     let items: Vec<_> = items.iter().map(ToString::to_string).collect();
     format!("[{}]", items.join(" "))
 }

@@ -84,7 +84,7 @@ texts! {
             last: EntryId,
         } =>
             "newRaft {id:x} [peers: [{}], term: {term}, commit: {commit}, applied: {applied}, lastindex: \
-             {}, lastterm: {}]", hexadecimal(peers), last.index, last.term;
+             {}, lastterm: {}]", join_hex(peers), last.index, last.term;
         /// The node became a follower, with or without a known leader.
         BecameFollower { id: NodeId, term: Term } => "{id:x} became follower at term {term}";
         /// The node became a candidate in a new term.
@@ -132,11 +132,11 @@ texts! {
         /// A vote request was ignored because the node heard from a leader recently.
         LeaseNotExpired { request: VoteRequest, remaining: u64 } =>
             "{}: lease is not expired (remaining ticks: {remaining})",
-            request.answered("ignored", "from");
+            request.format_decision("ignored", "from");
         /// The node granted its vote.
-        CastVote(request: VoteRequest) => "{}", request.answered("cast", "for");
+        CastVote(request: VoteRequest) => "{}", request.format_decision("cast", "for");
         /// The node rejected a vote request.
-        RejectedVote(request: VoteRequest) => "{}", request.answered("rejected", "from");
+        RejectedVote(request: VoteRequest) => "{}", request.format_decision("rejected", "from");
         /// The node did not campaign because it is already the leader.
         IgnoredHup { id: NodeId } => "{id:x} ignoring MsgHup because already leader";
         /// The node did not campaign because it is not promotable.
@@ -371,7 +371,7 @@ pub struct VoteRequest {
 
 impl VoteRequest {
     /// Formats etcd's log line for the decision, such as `.. cast MsgVote for ..`.
-    fn answered(&self, verb: &str, preposition: &str) -> String {
+    fn format_decision(&self, verb: &str, preposition: &str) -> String {
         let (id, vote, from) = (self.id, self.vote, self.from);
         let (last, candidate_last) = (self.last, self.candidate_last);
         format!(
@@ -388,7 +388,7 @@ impl VoteRequest {
 }
 
 /// Formats ids in hexadecimal, separated by commas.
-fn hexadecimal(ids: &[NodeId]) -> String {
+fn join_hex(ids: &[NodeId]) -> String {
     let ids: Vec<_> = ids.iter().map(|id| format!("{id:x}")).collect();
     ids.join(",")
 }

@@ -16,4 +16,4 @@ macro_rules! source {
 source!(server, "server.rs");
 source!(disk, "disk.rs");
 source!(writer, "writer.rs");
-source!(story, "main.rs");
+source!(main, "main.rs");

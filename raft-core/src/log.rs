@@ -35,14 +35,14 @@ impl<S: Storage> RaftLog<S> {
     /// Creates a log on top of `storage`. Compacted entries count as committed and applied (etcd
     /// `newLogWithSize`).
     pub(crate) fn new(storage: S, max_applying_size: u64) -> Result<Self, StorageError> {
-        let before = storage.first_index()? - 1;
+        let compacted = storage.first_index()? - 1;
         let last = storage.last_index()?;
         Ok(Self {
             storage,
             unstable: Unstable::new(last + 1),
-            committed: before,
-            applying: before,
-            applied: before,
+            committed: compacted,
+            applying: compacted,
+            applied: compacted,
             max_applying_size,
             applying_size: 0,
             applying_paused: false,
@@ -78,7 +78,7 @@ impl<S: Storage> RaftLog<S> {
     pub fn first_index(&self) -> Index {
         self.unstable
             .maybe_first_index()
-            .unwrap_or_else(|| read(self.storage.first_index()))
+            .unwrap_or_else(|| expect_read(self.storage.first_index()))
     }
 
     /// Returns the index of the last entry, the snapshot's index if there are no entries, or 0 for
@@ -88,7 +88,7 @@ impl<S: Storage> RaftLog<S> {
     pub fn last_index(&self) -> Index {
         match self.unstable.maybe_last_index() {
             Some(index) => index,
-            None => read(self.storage.last_index()),
+            None => expect_read(self.storage.last_index()),
         }
     }
 
@@ -105,7 +105,7 @@ impl<S: Storage> RaftLog<S> {
         let index = self.last_index();
         let term = self.known_term(index);
         EntryId {
-            term: term.unwrap_or_else(|| read(self.storage.term(index))),
+            term: term.unwrap_or_else(|| expect_read(self.storage.term(index))),
             index,
         }
     }
@@ -131,13 +131,13 @@ impl<S: Storage> RaftLog<S> {
     pub(crate) fn known_term(&self, index: Index) -> Option<Term> {
         let unstable = &self.unstable;
         if index >= unstable.offset && !unstable.entries.is_empty() {
-            let at = (index - unstable.offset) as usize;
-            return unstable.entries.get(at).map(|entry| entry.term);
+            let position = (index - unstable.offset) as usize;
+            return unstable.entries.get(position).map(|entry| entry.term);
         }
         match &unstable.snapshot {
             // No entry follows the snapshot, and it supersedes the entries in storage.
             Some(snapshot) => (snapshot.metadata.index == index).then_some(snapshot.metadata.term),
-            None => known(self.storage.term(index)),
+            None => none_if_missing(self.storage.term(index)),
         }
     }
 
@@ -170,9 +170,9 @@ impl<S: Storage> RaftLog<S> {
         rules: Rules,
         events: &mut EventLog,
     ) -> Result<Option<Index>, Malformed> {
-        let connects = self.match_term(prev)
+        let has_prev = self.match_term(prev)
             || (!rules.holds(Rule::LogMatchingCheck) && prev.index <= self.last_index());
-        if !connects {
+        if !has_prev {
             return Ok(None);
         }
         let last_new = prev.index + entries.len() as u64;
@@ -182,7 +182,7 @@ impl<S: Storage> RaftLog<S> {
             // The common case: the entries continue the log at its end.
             self.append(entries, 0, events);
         } else {
-            self.append_what_differs(prev.index, entries, rules, events)?;
+            self.append_from_conflict(prev.index, entries, rules, events)?;
         }
         let limit = if rules.holds(Rule::AppendCommitLimit) {
             last_new
@@ -199,7 +199,7 @@ impl<S: Storage> RaftLog<S> {
     /// Appends the entries that follow index `prev`, starting at the first one that this log lacks.
     /// Fails if that would overwrite a committed entry.
     #[inline(never)]
-    fn append_what_differs(
+    fn append_from_conflict(
         &mut self,
         prev: Index,
         entries: &mut Entries,
@@ -210,7 +210,7 @@ impl<S: Storage> RaftLog<S> {
         let found = if rules.holds(Rule::TruncateOnlyOnConflict) {
             found
         } else {
-            found.or_else(|| self.take_for_conflict(entries, events))
+            found.or_else(|| self.force_conflict(entries, events))
         };
         let Some(index) = found else {
             return Ok(());
@@ -227,7 +227,7 @@ impl<S: Storage> RaftLog<S> {
 
     /// Reports the last of `entries` as a conflict although it matches, unless it is committed, and
     /// returns its index. Used only when [`Rule::TruncateOnlyOnConflict`] is disabled.
-    fn take_for_conflict(&self, entries: &[Entry], events: &mut EventLog) -> Option<Index> {
+    fn force_conflict(&self, entries: &[Entry], events: &mut EventLog) -> Option<Index> {
         let last = entries.last().filter(|last| last.index > self.committed)?;
         events.push(RaftEvent::FoundConflict {
             index: last.index,
@@ -250,7 +250,7 @@ impl<S: Storage> RaftLog<S> {
 
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn append_one(&mut self, entry: Entry, events: &mut EventLog) {
-        self.check_uncommitted(entry.index);
+        self.assert_uncommitted(entry.index);
         self.unstable.push(entry, events);
     }
 
@@ -259,13 +259,13 @@ impl<S: Storage> RaftLog<S> {
         let Some(from) = entries.get(skip).map(|entry| entry.index) else {
             return;
         };
-        self.check_uncommitted(from);
+        self.assert_uncommitted(from);
         self.unstable
             .truncate_and_append(from, entries, skip, events);
     }
 
     /// Panics if the entry at `from` is committed.
-    fn check_uncommitted(&self, from: Index) {
+    fn assert_uncommitted(&self, from: Index) {
         assert!(
             from > self.committed,
             "after({}) is out of range [committed({})]",
@@ -358,7 +358,7 @@ impl<S: Storage> RaftLog<S> {
         while lo < hi {
             let page = match self.span(lo, hi, self.max_applying_size) {
                 Err(StorageError::Compacted) => return true,
-                page => read(page),
+                page => expect_read(page),
             };
             if page
                 .iter()
@@ -388,16 +388,16 @@ impl<S: Storage> RaftLog<S> {
 /// Converts a storage result to `None` if the data is compacted or unavailable, but panics on an
 /// I/O error. A follower that mistook a failed read for a missing entry would truncate entries that
 /// it has acknowledged.
-pub(crate) fn known<T>(result: Result<T, StorageError>) -> Option<T> {
+pub(crate) fn none_if_missing<T>(result: Result<T, StorageError>) -> Option<T> {
     match result {
-        Err(StorageError::Io(_)) => Some(read(result)),
+        Err(StorageError::Io(_)) => Some(expect_read(result)),
         _ => result.ok(),
     }
 }
 
 /// Unwraps a storage read whose range the log has already checked. Panics on an I/O error or if the
 /// storage is inconsistent.
-fn read<T>(result: Result<T, StorageError>) -> T {
+fn expect_read<T>(result: Result<T, StorageError>) -> T {
     result.unwrap_or_else(|error| match error {
         StorageError::Io(_) => panic!("storage cannot be read: {error}"),
         _ => panic!("storage contradicts itself: {error}"),

@@ -45,7 +45,7 @@ mod tests {
     }
 
     #[test]
-    fn every_number_below_the_bound_comes_up() {
+    fn every_number_below_the_bound_is_drawn() {
         let mut seen = draws(1, 1);
         seen.sort_unstable();
         seen.dedup();

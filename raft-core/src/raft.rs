@@ -26,11 +26,11 @@ mod step;
 mod step_candidate;
 mod step_follower;
 mod step_leader;
-mod stored;
+mod storage_reports;
 mod transfer;
 
-use step::Refusal;
-pub(crate) use stored::Stored;
+use step::StepError;
+pub(crate) use storage_reports::AppendReport;
 
 /// The Raft state machine of one node (etcd `raft`). [`RawNode`](crate::RawNode) drives it.
 #[derive(Clone, Debug, PartialEq)]
@@ -209,9 +209,9 @@ impl<S: Storage> Raft<S> {
             MsgAppResp | MsgVoteResp | MsgPreVoteResp => &mut self.msgs_after_append,
             _ => &mut self.msgs,
         };
-        let waits = matches!(msg_type, MsgAppResp | MsgVoteResp | MsgPreVoteResp);
+        let waits_for_append = matches!(msg_type, MsgAppResp | MsgVoteResp | MsgPreVoteResp);
         assert!(
-            waits || to != self.id,
+            waits_for_append || to != self.id,
             "message should not be self-addressed: {msg_type}"
         );
         assert!(
@@ -359,7 +359,7 @@ impl<S: Storage> Raft<S> {
         self.election_elapsed += 1;
         if self.promotable() && self.election_elapsed >= self.randomized_election_timeout {
             self.election_elapsed = 0;
-            self.fire(MessageType::MsgHup);
+            self.fire_timer(MessageType::MsgHup);
         }
     }
 
@@ -371,7 +371,7 @@ impl<S: Storage> Raft<S> {
         if self.election_elapsed >= self.election_timeout {
             self.election_elapsed = 0;
             if self.check_quorum {
-                self.fire(MessageType::MsgCheckQuorum);
+                self.fire_timer(MessageType::MsgCheckQuorum);
             }
             if self.state == StateType::Leader {
                 self.abort_leader_transfer();
@@ -379,14 +379,14 @@ impl<S: Storage> Raft<S> {
         }
         if self.state == StateType::Leader && self.heartbeat_elapsed >= self.heartbeat_timeout {
             self.heartbeat_elapsed = 0;
-            self.fire(MessageType::MsgBeat);
+            self.fire_timer(MessageType::MsgBeat);
         }
     }
 
     /// Steps the message of an expired timer, which cannot fail.
-    fn fire(&mut self, msg_type: MessageType) {
+    fn fire_timer(&mut self, msg_type: MessageType) {
         let stepped = self.step_timer(msg_type);
-        debug_assert_eq!(stepped, Ok(()), "{msg_type} is never refused");
+        debug_assert_eq!(stepped, Ok(()), "{msg_type} is never rejected");
     }
 
     /// Steps a timer's local message: `MsgHup`, `MsgBeat` or `MsgCheckQuorum`.

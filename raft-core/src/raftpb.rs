@@ -18,7 +18,7 @@ pub use confchange::{
     IntoConfChangeEntry, conf_changes_from_str, conf_changes_to_string,
 };
 pub use entries::Entries;
-pub(crate) use entries::add_clones;
+pub(crate) use entries::extend_cloned;
 pub use message::{Message, MessageType, StoredVote};
 pub use payload::Payload;
 pub use responses::Responses;
@@ -132,11 +132,11 @@ pub(crate) fn both_sizes(entries: &[Entry]) -> (u64, u64) {
 
 /// Returns an upper bound for [`entries_size`], given the total `payload` size. The bound is
 /// cheaper than the exact sum and usually suffices to show that a limit is not exceeded.
-pub(crate) fn at_most(entries: &[Entry], payload: u64) -> u64 {
+pub(crate) fn entries_size_upper_bound(entries: &[Entry], payload: u64) -> u64 {
     /// Two bytes for the type, plus a tag and a maximal varint each for the term, the index and the
     /// data length.
-    const MOST_BESIDES_DATA: u64 = 2 + 3 * (1 + 10);
-    payload.saturating_add(MOST_BESIDES_DATA * entries.len() as u64)
+    const MAX_ENTRY_OVERHEAD: u64 = 2 + 3 * (1 + 10);
+    payload.saturating_add(MAX_ENTRY_OVERHEAD * entries.len() as u64)
 }
 
 /// Returns the longest prefix of at most `max_size` encoded bytes, but always includes the first
@@ -145,13 +145,13 @@ pub fn limit_size(entries: &[Entry], max_size: u64) -> &[Entry] {
     if max_size == u64::MAX || entries.len() <= 1 {
         entries
     } else {
-        limit_many(entries, max_size)
+        limit_size_of_many(entries, max_size)
     }
 }
 
 /// Implements [`limit_size`] for two or more entries and a finite limit.
-fn limit_many(entries: &[Entry], max_size: u64) -> &[Entry] {
-    if at_most(entries, payloads_size(entries)) <= max_size {
+fn limit_size_of_many(entries: &[Entry], max_size: u64) -> &[Entry] {
+    if entries_size_upper_bound(entries, payloads_size(entries)) <= max_size {
         return entries;
     }
     let mut size = 0u64;

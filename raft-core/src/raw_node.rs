@@ -17,7 +17,7 @@ use crate::types::{Index, NONE, NodeId, is_local_msg_target};
 mod accept;
 mod bootstrap;
 
-use accept::OnAdvance;
+use accept::StepsOnAdvance;
 pub use bootstrap::Peer;
 
 /// The outcome of sending a snapshot.
@@ -54,15 +54,15 @@ pub struct RawNode<S> {
     async_storage_writes: bool,
     prev_soft_state: SoftState,
     prev_hard_state: HardState,
-    on_advance: OnAdvance,
+    steps_on_advance: StepsOnAdvance,
     /// Responses that the storage threads have yet to deliver. Only these are accepted as reports
     /// about this node's disk, whatever sender a message names.
-    awaited: Vec<Message>,
+    awaited_responses: Vec<Message>,
     /// The last `Ready`, cleared so that the next one can reuse its allocations.
-    spare: Option<Box<Ready>>,
+    recycled_ready: Option<Box<Ready>>,
     /// False if nothing changed since the last `Ready`, so that `has_ready` is cheap on an idle
     /// node.
-    stirred: bool,
+    maybe_has_ready: bool,
 }
 
 impl<S: Storage> RawNode<S> {
@@ -70,7 +70,7 @@ impl<S: Storage> RawNode<S> {
     /// application must load its state machine first; see [`InitialState`](crate::InitialState).
     pub fn new(config: Config, storage: S) -> Result<Self, ConfigError> {
         let initial = storage.initial_state()?;
-        config.check_founders(&initial)?;
+        config.check_initial_config(&initial)?;
         Self::start(&config, storage, initial)
     }
 
@@ -90,10 +90,10 @@ impl<S: Storage> RawNode<S> {
             async_storage_writes: config.async_storage_writes,
             prev_soft_state: raft.soft_state(),
             prev_hard_state: raft.hard_state(),
-            on_advance: OnAdvance::default(),
-            awaited: Vec::new(),
-            spare: None,
-            stirred: true,
+            steps_on_advance: StepsOnAdvance::default(),
+            awaited_responses: Vec::new(),
+            recycled_ready: None,
+            maybe_has_ready: true,
             raft,
         })
     }
@@ -101,13 +101,13 @@ impl<S: Storage> RawNode<S> {
     /// Advances the node's clock by one tick. Ten ticks per second is typical, and all nodes must
     /// tick at about the same rate.
     pub fn tick(&mut self) {
-        self.stir().tick();
+        self.raft_for_update().tick();
     }
 
     /// Starts an election. Does nothing, and still returns `Ok`, if the node is already the leader
     /// or cannot campaign, for example because it is not a member.
     pub fn campaign(&mut self) -> Result<(), Error> {
-        self.stir().step(&mut Message {
+        self.raft_for_update().step(&mut Message {
             msg_type: MessageType::MsgHup,
             ..Message::default()
         })
@@ -121,7 +121,7 @@ impl<S: Storage> RawNode<S> {
         if !matches!(msg_type, MsgHup | MsgBeat | MsgCheckQuorum) {
             return Err(Error::StepLocalMsg);
         }
-        self.stir().step_timer(msg_type)
+        self.raft_for_update().step_timer(msg_type)
     }
 
     /// Proposes data to append to the log. `Ok` only means that the proposal was submitted; it can
@@ -135,7 +135,7 @@ impl<S: Storage> RawNode<S> {
             entries,
             ..Message::default()
         };
-        let stepped = self.stir().step(&mut message);
+        let stepped = self.raft_for_update().step(&mut message);
         message.discard();
         stepped
     }
@@ -148,7 +148,7 @@ impl<S: Storage> RawNode<S> {
         let (entry_type, data) = change.into_entry();
         let entries = Entry::with_type(entry_type, data).into();
         let msg_type = MessageType::MsgProp;
-        self.stir().step(&mut Message {
+        self.raft_for_update().step(&mut Message {
             msg_type,
             entries,
             ..Message::default()
@@ -182,7 +182,7 @@ impl<S: Storage> RawNode<S> {
         &mut self,
         change: impl Into<ConfChangeV2>,
     ) -> Result<ConfState, ConfChangeError> {
-        self.stir().apply_conf_change(&change.into())
+        self.raft_for_update().apply_conf_change(&change.into())
     }
 
     /// Returns the active configuration. It can be ahead of the state machine, because the
@@ -219,14 +219,14 @@ impl<S: Storage> RawNode<S> {
     /// not members. An error is not fatal: log it and continue.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn step(&mut self, mut message: Message) -> Result<(), Error> {
-        let raft = self.stir();
-        let common = if message.to == raft.id && message.from != raft.id {
-            raft.step_common(&mut message)
+        let raft = self.raft_for_update();
+        let fast_result = if message.to == raft.id && message.from != raft.id {
+            raft.step_fast_path(&mut message)
         } else {
             None
         };
-        let Some(stepped) = common else {
-            return self.step_any(message);
+        let Some(stepped) = fast_result else {
+            return self.step_slow_path(message);
         };
         message.discard();
         stepped
@@ -234,28 +234,31 @@ impl<S: Storage> RawNode<S> {
 
     /// Handles a message that the fast path declined, with all checks.
     #[inline(never)]
-    fn step_any(&mut self, mut message: Message) -> Result<(), Error> {
-        self.check_ends(&message)?;
+    fn step_slow_path(&mut self, mut message: Message) -> Result<(), Error> {
+        self.check_endpoints(&message)?;
         self.raft.step(&mut message)
     }
 
     /// Checks that a message is addressed to this node and that its sender may send it. An awaited
     /// storage response passes once and is then no longer awaited.
-    fn check_ends(&mut self, message: &Message) -> Result<(), Error> {
+    fn check_endpoints(&mut self, message: &Message) -> Result<(), Error> {
         let id = self.raft.id;
         if message.to != id && message.to != NONE {
             return Err(Error::WrongReceiver { to: message.to });
         }
         let from_thread = is_local_msg_target(message.from);
-        let awaited = self.awaited.iter().position(|answer| answer == message);
+        let awaited = self
+            .awaited_responses
+            .iter()
+            .position(|response| response == message);
         match awaited {
-            Some(place) => drop(self.awaited.remove(place)),
+            Some(position) => drop(self.awaited_responses.remove(position)),
             None if from_thread || message.msg_type.is_local() => return Err(Error::StepLocalMsg),
-            None if message.from == id => self.raft.check_not_own(message)?,
+            None if message.from == id => self.raft.check_self_addressed(message)?,
             None => {}
         }
-        let known = || self.raft.trk.progress.contains(message.from);
-        if message.msg_type.is_response() && !from_thread && !known() {
+        let is_member = || self.raft.trk.progress.contains(message.from);
+        if message.msg_type.is_response() && !from_thread && !is_member() {
             return Err(Error::StepPeerNotFound);
         }
         Ok(())
@@ -263,12 +266,15 @@ impl<S: Storage> RawNode<S> {
 
     /// Returns whether [`ready`](Self::ready) would return any work (etcd `HasReady`).
     pub fn has_ready(&self) -> bool {
-        debug_assert!(self.stirred || !self.has_news(), "news without a cause");
-        self.stirred && self.has_news()
+        debug_assert!(
+            self.maybe_has_ready || !self.has_pending_work(),
+            "there is work, but maybe_has_ready is false"
+        );
+        self.maybe_has_ready && self.has_pending_work()
     }
 
     /// Compares the node's state with the last `Ready` and returns whether there is new work.
-    fn has_news(&self) -> bool {
+    fn has_pending_work(&self) -> bool {
         let raft = &self.raft;
         let hard_state = raft.hard_state();
         !raft.msgs.is_empty()
@@ -277,24 +283,30 @@ impl<S: Storage> RawNode<S> {
             || (hard_state != self.prev_hard_state && !hard_state.is_empty())
             || raft.log.next_unstable_snapshot().is_some()
             || raft.log.unstable.has_next_entries()
-            || raft.log.has_next_committed_entries(self.applies_unstable())
+            || raft
+                .log
+                .has_next_committed_entries(self.apply_unstable_entries())
             || !raft.read_states.is_empty()
     }
 
     /// Returns the node's state, its configuration and, on a leader, each member's `Progress`.
     pub fn status(&self) -> Status {
-        Status::of(&self.raft)
+        Status::from_raft(&self.raft)
     }
 
     /// Returns the node's state without the configuration and `Progress`, which need allocation.
     pub fn basic_status(&self) -> BasicStatus {
-        BasicStatus::of(&self.raft)
+        BasicStatus::from_raft(&self.raft)
     }
 
     /// Reports that a message to `id` could not be sent. The leader then probes that follower, with
     /// one `MsgApp` at a time, until it responds.
     pub fn report_unreachable(&mut self, id: NodeId) {
-        self.step_about(MessageType::MsgUnreachable, id, false);
+        self.step_peer_message(Message {
+            msg_type: MessageType::MsgUnreachable,
+            from: id,
+            ..Message::default()
+        });
     }
 
     /// Reports the outcome of sending a snapshot to `id`. Call this for every
@@ -302,22 +314,27 @@ impl<S: Storage> RawNode<S> {
     /// `id` until then. If the outcome is unknown, report [`Failure`](SnapshotStatus::Failure)
     /// after a timeout.
     pub fn report_snapshot(&mut self, id: NodeId, status: SnapshotStatus) {
-        self.step_about(
-            MessageType::MsgSnapStatus,
-            id,
-            status == SnapshotStatus::Failure,
-        );
+        self.step_peer_message(Message {
+            msg_type: MessageType::MsgSnapStatus,
+            from: id,
+            reject: status == SnapshotStatus::Failure,
+            ..Message::default()
+        });
     }
 
     /// Requests a leadership transfer to `transferee`. The transfer can fail silently, so watch for
     /// a change of leader.
     pub fn transfer_leader(&mut self, transferee: NodeId) {
-        self.step_about(MessageType::MsgTransferLeader, transferee, false);
+        self.step_peer_message(Message {
+            msg_type: MessageType::MsgTransferLeader,
+            from: transferee,
+            ..Message::default()
+        });
     }
 
     /// Makes a follower forget its leader, so that it can vote for another candidate at once.
     pub fn forget_leader(&mut self) -> Result<(), Error> {
-        self.stir().step(&mut Message {
+        self.raft_for_update().step(&mut Message {
             msg_type: MessageType::MsgForgetLeader,
             ..Message::default()
         })
@@ -337,7 +354,7 @@ impl<S: Storage> RawNode<S> {
     pub fn read_index(&mut self, context: impl Into<Payload>) {
         let (msg_type, entries) = (MessageType::MsgReadIndex, Entry::normal(context).into());
         // The read is queued, served or dropped. The only error is `Malformed::LeaderIsSelf`.
-        let _ = self.stir().step(&mut Message {
+        let _ = self.raft_for_update().step(&mut Message {
             msg_type,
             entries,
             ..Message::default()
@@ -351,7 +368,7 @@ impl<S: Storage> RawNode<S> {
 
     /// Returns the Raft state machine, for changing options at runtime.
     pub fn raft_mut(&mut self) -> &mut Raft<S> {
-        self.stir()
+        self.raft_for_update()
     }
 
     /// Returns the storage.
@@ -378,26 +395,21 @@ impl<S: Storage> RawNode<S> {
     }
 
     /// Steps a local message about the peer in its `from` field, ignoring any error.
-    fn step_about(&mut self, msg_type: MessageType, from: NodeId, reject: bool) {
-        let _ = self.stir().step(&mut Message {
-            msg_type,
-            from,
-            reject,
-            ..Message::default()
-        });
+    fn step_peer_message(&mut self, mut message: Message) {
+        let _ = self.raft_for_update().step(&mut message);
     }
 
     /// Returns the Raft state machine for a call that might produce work for the next `Ready`, and
     /// sets `maybe_has_ready`.
-    fn stir(&mut self) -> &mut Raft<S> {
-        self.stirred = true;
+    fn raft_for_update(&mut self) -> &mut Raft<S> {
+        self.maybe_has_ready = true;
         &mut self.raft
     }
 
     /// Returns whether committed entries may be applied while still unstable (etcd
     /// `applyUnstableEntries`). This is safe with synchronous writes, where the application
     /// persists a `Ready`'s entries before it applies any.
-    fn applies_unstable(&self) -> bool {
+    fn apply_unstable_entries(&self) -> bool {
         !self.async_storage_writes
     }
 }

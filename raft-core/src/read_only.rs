@@ -103,7 +103,7 @@ mod tests {
     }
 
     #[test]
-    fn one_answer_confirms_all_earlier_reads_once_a_quorum_agrees() {
+    fn responses_from_a_quorum_confirm_all_earlier_reads() {
         let mut reads = read_only(2);
         let context = reads.heartbeat_context();
         reads.recv_ack(1, context.as_slice());
@@ -119,7 +119,7 @@ mod tests {
     }
 
     #[test]
-    fn an_older_answer_does_not_take_back_a_newer_one() {
+    fn an_older_response_does_not_undo_a_newer_one() {
         let mut reads = read_only(2);
         for from in [1, 2] {
             reads.recv_ack(from, &2u64.to_le_bytes());
@@ -130,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn answers_that_nobody_asked_for_confirm_nothing_more() {
+    fn unsolicited_responses_do_not_confirm_future_reads() {
         let mut reads = read_only(1);
         for from in [1, 2] {
             reads.recv_ack(from, &u64::MAX.to_le_bytes());

@@ -157,7 +157,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn rules_are_switched_one_by_one() {
+    fn rules_are_disabled_independently() {
         let mut rules = Rules::default();
         assert!(rules.all_hold());
         for rule in Rule::ALL {
@@ -171,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn names_are_read_back() {
+    fn rule_names_round_trip() {
         for rule in Rule::ALL {
             assert_eq!(rule.name().parse(), Ok(rule));
         }

@@ -38,7 +38,7 @@ pub struct Status {
 }
 
 impl BasicStatus {
-    pub(crate) fn of<S: Storage>(raft: &Raft<S>) -> Self {
+    pub(crate) fn from_raft<S: Storage>(raft: &Raft<S>) -> Self {
         Self {
             id: raft.id,
             hard_state: raft.hard_state(),
@@ -50,14 +50,14 @@ impl BasicStatus {
 }
 
 impl Status {
-    pub(crate) fn of<S: Storage>(raft: &Raft<S>) -> Self {
+    pub(crate) fn from_raft<S: Storage>(raft: &Raft<S>) -> Self {
         let progress = match raft.state {
             StateType::Leader => raft.trk.progress.clone(),
             _ => ProgressMap::default(),
         };
         let config = raft.trk.config.clone_without_auto_leave();
         Self {
-            basic: BasicStatus::of(raft),
+            basic: BasicStatus::from_raft(raft),
             config,
             progress,
         }

@@ -6,17 +6,17 @@
 #[doc(hidden)]
 #[macro_export]
 macro_rules! texts {
-    ($(#[$about:meta])* $vis:vis enum $name:ident {
-        $($(#[$variant_about:meta])* $variant:ident
-            $({ $($(#[$field_about:meta])* $field:ident: $of:ty),* $(,)? })?
-            $(($($value:ident: $value_of:ty),*))?
+    ($(#[$attr:meta])* $vis:vis enum $name:ident {
+        $($(#[$variant_attr:meta])* $variant:ident
+            $({ $($(#[$field_attr:meta])* $field:ident: $field_type:ty),* $(,)? })?
+            $(($($value:ident: $value_type:ty),*))?
             => $text:literal $(, $arg:expr)*;)*
     }) => {
-        $(#[$about])*
+        $(#[$attr])*
         $vis enum $name {
-            $($(#[$variant_about])* $variant
-                $({ $($(#[$field_about])* $field: $of),* })?
-                $(($($value_of),*))?),*
+            $($(#[$variant_attr])* $variant
+                $({ $($(#[$field_attr])* $field: $field_type),* })?
+                $(($($value_type),*))?),*
         }
 
         impl std::fmt::Display for $name {

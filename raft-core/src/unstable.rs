@@ -88,8 +88,8 @@ impl Unstable {
             let snapshot = self.snapshot.as_ref()?;
             return (snapshot.metadata.index == index).then_some(snapshot.metadata.term);
         }
-        let at = usize::try_from(index - self.offset).ok()?;
-        self.entries.get(at).map(|entry| entry.term)
+        let position = usize::try_from(index - self.offset).ok()?;
+        self.entries.get(position).map(|entry| entry.term)
     }
 
     pub(crate) fn has_next_entries(&self) -> bool {
@@ -176,7 +176,7 @@ impl Unstable {
         events: &mut EventLog,
     ) {
         if from != self.end() {
-            self.cut(from, events);
+            self.truncate_from(from, events);
         }
         entries.move_to(&mut self.entries, skip);
     }
@@ -184,14 +184,14 @@ impl Unstable {
     /// Appends one entry, replacing any existing entries from its index on.
     pub(crate) fn push(&mut self, entry: Entry, events: &mut EventLog) {
         if entry.index != self.end() {
-            self.cut(entry.index, events);
+            self.truncate_from(entry.index, events);
         }
         self.entries.push(entry);
     }
 
     /// Removes the entries from index `from` on. If `from` is before `offset`, moves `offset` back
     /// so that the next write truncates the storage.
-    fn cut(&mut self, from: Index, events: &mut EventLog) {
+    fn truncate_from(&mut self, from: Index, events: &mut EventLog) {
         let end = self.end();
         assert!(from <= end, "appending at {from} leaves a gap after {end}");
         if from <= self.offset {
@@ -260,7 +260,7 @@ mod tests {
     }
 
     /// Returns `offset`, `offset_in_progress` and the term and index of each entry.
-    fn shape(unstable: &Unstable) -> (Index, Index, Vec<(Term, Index)>) {
+    fn offsets_and_ids(unstable: &Unstable) -> (Index, Index, Vec<(Term, Index)>) {
         let ids = unstable
             .entries
             .iter()
@@ -282,7 +282,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_in_progress_is_not_handed_out_again() {
+    fn writes_in_progress_are_not_returned_again() {
         let mut unstable = unstable(5, 5, &[(1, 5), (1, 6)]);
         unstable.snapshot = Some(Box::new(snapshot(1, 4)));
         assert_eq!(unstable.next_entries().len(), 2);
@@ -294,10 +294,13 @@ mod tests {
     }
 
     #[test]
-    fn appending_after_the_end_keeps_what_is_there() {
+    fn appending_at_the_end_keeps_existing_entries() {
         let mut unstable = unstable(5, 6, &[(1, 5)]);
         assert_eq!(append(&mut unstable, &[(1, 6), (1, 7)]), [""; 0]);
-        assert_eq!(shape(&unstable), (5, 6, vec![(1, 5), (1, 6), (1, 7)]));
+        assert_eq!(
+            offsets_and_ids(&unstable),
+            (5, 6, vec![(1, 5), (1, 6), (1, 7)])
+        );
     }
 
     #[test]
@@ -306,26 +309,26 @@ mod tests {
             let mut unstable = unstable(5, 6, &[(1, 5)]);
             let line = format!("replace the unstable entries from index {offset}");
             assert_eq!(append(&mut unstable, ids), [line]);
-            assert_eq!(shape(&unstable), (offset, offset, ids.to_vec()));
+            assert_eq!(offsets_and_ids(&unstable), (offset, offset, ids.to_vec()));
         }
     }
 
     #[test]
-    fn appending_before_an_empty_tail_replaces_and_says_so() {
+    fn appending_before_an_empty_tail_logs_a_replacement() {
         let mut unstable = unstable(5, 5, &[]);
         assert_eq!(
             append(&mut unstable, &[(2, 3)]),
             ["replace the unstable entries from index 3"]
         );
-        assert_eq!(shape(&unstable), (3, 3, vec![(2, 3)]));
+        assert_eq!(offsets_and_ids(&unstable), (3, 3, vec![(2, 3)]));
     }
 
     #[test]
-    fn appending_inside_keeps_the_part_before_and_forgets_later_writes() {
+    fn appending_in_the_middle_truncates_entries_and_writes_in_progress() {
         let mut unstable = unstable(5, 8, &[(1, 5), (1, 6), (1, 7)]);
         let lines = append(&mut unstable, &[(2, 6)]);
         assert_eq!(lines, ["truncate the unstable entries before index 6"]);
-        assert_eq!(shape(&unstable), (5, 6, vec![(1, 5), (2, 6)]));
+        assert_eq!(offsets_and_ids(&unstable), (5, 6, vec![(1, 5), (2, 6)]));
     }
 
     #[test]
@@ -354,17 +357,17 @@ mod tests {
     }
 
     #[test]
-    fn stabilising_does_not_move_the_writes_in_progress_back() {
+    fn stable_to_does_not_lower_offset_in_progress() {
         let mut unstable = unstable(5, 8, &[(1, 5), (1, 6), (1, 7)]);
         unstable.stable_to(EntryId { term: 1, index: 5 }, &mut EventLog::default());
-        assert_eq!(shape(&unstable), (6, 8, vec![(1, 6), (1, 7)]));
+        assert_eq!(offsets_and_ids(&unstable), (6, 8, vec![(1, 6), (1, 7)]));
     }
 
     #[test]
     fn a_snapshot_replaces_entries_until_it_is_stable() {
         let mut unstable = unstable(5, 6, &[(1, 5)]);
         unstable.restore(snapshot(2, 9));
-        assert_eq!(shape(&unstable), (10, 10, vec![]));
+        assert_eq!(offsets_and_ids(&unstable), (10, 10, vec![]));
         unstable.accept_in_progress();
         unstable.stable_snap_to(8);
         assert!(unstable.snapshot.is_some());

@@ -9,42 +9,46 @@ pub(super) fn check(config: &TrackerConfig, progress: &ProgressMap) -> Result<()
     let voters = config.voters.ids();
     let members = voters.iter().chain(config.learners.iter().copied());
     for id in members.chain(config.learners_next.iter().copied()) {
-        expect(progress.contains(id), id, "is a member without progress")?;
+        ensure(progress.contains(id), id, "is a member without progress")?;
     }
     for &id in &config.learners_next {
-        let voted = config.voters.outgoing.contains(id);
-        expect(voted, id, "is in LearnersNext, but not Voters[1]")?;
-        let learns = progress.get(id).is_some_and(|progress| progress.is_learner);
-        expect(
-            !learns,
+        let is_outgoing = config.voters.outgoing.contains(id);
+        ensure(is_outgoing, id, "is in LearnersNext, but not Voters[1]")?;
+        let is_learner = progress.get(id).is_some_and(|progress| progress.is_learner);
+        ensure(
+            !is_learner,
             id,
             "is in LearnersNext, but is already marked as learner",
         )?;
     }
     for &id in &config.learners {
-        expect(
+        ensure(
             !config.voters.outgoing.contains(id),
             id,
             "is in Learners and Voters[1]",
         )?;
-        expect(
+        ensure(
             !config.voters.incoming.contains(id),
             id,
             "is in Learners and Voters[0]",
         )?;
-        let learns = progress.get(id).is_some_and(|progress| progress.is_learner);
-        expect(learns, id, "is in Learners, but is not marked as learner")?;
+        let is_learner = progress.get(id).is_some_and(|progress| progress.is_learner);
+        ensure(
+            is_learner,
+            id,
+            "is in Learners, but is not marked as learner",
+        )?;
     }
-    let leaves = config.auto_leave && !config.voters.is_joint();
-    expect(
-        !leaves,
+    let invalid_auto_leave = config.auto_leave && !config.voters.is_joint();
+    ensure(
+        !invalid_auto_leave,
         0,
         "(no node): AutoLeave must be false when not joint",
     )
 }
 
 /// Fails with `problem` for node `id` unless `holds` is true.
-fn expect(holds: bool, id: u64, problem: &'static str) -> Result<(), ConfChangeError> {
+fn ensure(holds: bool, id: u64, problem: &'static str) -> Result<(), ConfChangeError> {
     holds
         .then_some(())
         .ok_or(ConfChangeError::Invariant { id, problem })

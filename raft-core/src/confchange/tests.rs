@@ -5,7 +5,11 @@ use super::*;
 use crate::raftpb::{ConfState, conf_changes_from_str};
 
 /// Runs the `Changer` method that `mode` names on the operations in `text`.
-fn changed(tracker: &ProgressTracker, mode: &str, text: &str) -> Result<Change, ConfChangeError> {
+fn run_change(
+    tracker: &ProgressTracker,
+    mode: &str,
+    text: &str,
+) -> Result<Change, ConfChangeError> {
     let changer = Changer {
         tracker,
         last_index: 10,
@@ -25,7 +29,7 @@ fn run(steps: &[&str]) -> String {
     let mut outcome = String::new();
     for step in steps {
         let (mode, text) = step.split_once(' ').unwrap_or((step, ""));
-        outcome = match changed(&tracker, mode, text) {
+        outcome = match run_change(&tracker, mode, text) {
             Ok((config, progress)) => {
                 tracker.set_config(config, progress);
                 format!("{}\n{}", tracker.config, tracker.progress)
@@ -37,7 +41,7 @@ fn run(steps: &[&str]) -> String {
 }
 
 #[test]
-fn unsafe_changes_are_refused() {
+fn unsafe_changes_are_rejected() {
     let cases = [
         (&["simple l1"][..], "removed all voters"),
         (&["simple v1", "simple r1"], "removed all voters"),
@@ -68,7 +72,7 @@ fn ids_print_in_hexadecimal_and_progress_in_decimal() {
 }
 
 #[test]
-fn a_stored_configuration_that_contradicts_itself_is_refused() {
+fn an_inconsistent_conf_state_is_rejected() {
     let tracker = ProgressTracker::new(10, 0);
     let both = ConfState {
         learners: vec![1],

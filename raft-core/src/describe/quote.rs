@@ -49,7 +49,7 @@ mod tests {
     use super::quote;
 
     #[test]
-    fn it_quotes_as_go_does() {
+    fn quoting_matches_go() {
         let cases: [(&[u8], &str); 8] = [
             (b"", r#""""#),
             (b"plain 1", r#""plain 1""#),

@@ -1,7 +1,7 @@
 //! Selects the committed entries to apply next, and limits how many are being applied at once.
 
-use super::{RaftLog, read};
-use crate::raftpb::{Entry, Snapshot, add_clones};
+use super::{RaftLog, expect_read};
+use crate::raftpb::{Entry, Snapshot, extend_cloned};
 use crate::storage::Storage;
 use crate::types::Index;
 
@@ -27,9 +27,12 @@ impl<S: Storage> RaftLog<S> {
         let max_size = self.max_applying_size - self.applying_size;
         if hi <= self.unstable.offset {
             // The common case: all of the entries are persisted.
-            add_clones(entries, &read(self.storage.entries(lo, hi, max_size)));
+            extend_cloned(
+                entries,
+                &expect_read(self.storage.entries(lo, hi, max_size)),
+            );
         } else {
-            read(self.span(lo, hi, max_size)).append_to(entries);
+            expect_read(self.span(lo, hi, max_size)).append_to(entries);
         }
     }
 

@@ -1,6 +1,6 @@
 //! Reads ranges of the log, without copying where possible.
 
-use super::{RaftLog, read};
+use super::{RaftLog, expect_read};
 use crate::errors::StorageError;
 use crate::raftpb::{Entries, Entry, entries_size, limit_size, payloads_size};
 use crate::storage::Storage;
@@ -106,11 +106,11 @@ impl<S: Storage> RaftLog<S> {
         let cut = hi.min(offset);
         let stored = match self.storage.entries(lo, cut, max_size) {
             Err(StorageError::Compacted) => return Err(StorageError::Compacted),
-            entries => read(entries),
+            entries => expect_read(entries),
         };
         let all_stored = stored.len() as u64 == cut - lo;
         let unstable = if hi > offset && all_stored {
-            self.unstable_rest(&stored, hi, max_size)
+            self.unstable_suffix(&stored, hi, max_size)
         } else {
             &[]
         };
@@ -118,7 +118,7 @@ impl<S: Storage> RaftLog<S> {
     }
 
     /// Returns the unstable entries before `hi` that fit into `max_size` together with `stored`.
-    fn unstable_rest(&self, stored: &[Entry], hi: Index, max_size: u64) -> &[Entry] {
+    fn unstable_suffix(&self, stored: &[Entry], hi: Index, max_size: u64) -> &[Entry] {
         let size = entries_size(stored);
         if size >= max_size {
             return &[];

@@ -5,7 +5,7 @@ use crate::raftpb::entries_size;
 use crate::storage::MemoryStorage;
 
 /// Returns entries with these terms and consecutive indexes from `first`.
-fn numbered(first: Index, terms: &[Term]) -> Vec<Entry> {
+fn entries_from(first: Index, terms: &[Term]) -> Vec<Entry> {
     let entry = |(index, &term)| Entry {
         term,
         index,
@@ -19,23 +19,26 @@ fn id(term: Term, index: Index) -> EntryId {
 }
 
 /// Calls `maybe_append` with entries of these terms after `prev`.
-fn offer(
+fn maybe_append(
     log: &mut RaftLog<MemoryStorage>,
     prev: EntryId,
     terms: &[Term],
     commit: Index,
 ) -> Result<Option<Index>, Malformed> {
-    let (mut new, mut events) = (numbered(prev.index + 1, terms).into(), EventLog::default());
+    let (mut new, mut events) = (
+        entries_from(prev.index + 1, terms).into(),
+        EventLog::default(),
+    );
     log.maybe_append(prev, &mut new, commit, Rules::default(), &mut events)
 }
 
 /// Returns a log with these terms whose first `stable` entries are persisted.
-fn log_of(terms: &[Term], stable: usize) -> RaftLog<MemoryStorage> {
+fn log_with_terms(terms: &[Term], stable: usize) -> RaftLog<MemoryStorage> {
     let mut storage = MemoryStorage::new();
-    storage.append(&numbered(1, &terms[..stable])).unwrap();
+    storage.append(&entries_from(1, &terms[..stable])).unwrap();
     let mut log = RaftLog::new(storage, u64::MAX).unwrap();
     let first = stable as u64 + 1;
-    let rest = numbered(first, &terms[stable..]);
+    let rest = entries_from(first, &terms[stable..]);
     log.append(&mut rest.into(), 0, &mut EventLog::default());
     log
 }
@@ -47,10 +50,10 @@ fn log_after_snapshot() -> RaftLog<MemoryStorage> {
     let mut snapshot = Snapshot::default();
     (snapshot.metadata.index, snapshot.metadata.term) = (3, 1);
     storage.apply_snapshot(snapshot).unwrap();
-    storage.append(&numbered(4, &[1, 1])).unwrap();
+    storage.append(&entries_from(4, &[1, 1])).unwrap();
     let mut log = RaftLog::new(storage, u64::MAX).unwrap();
     log.append(
-        &mut numbered(6, &[1, 1]).into(),
+        &mut entries_from(6, &[1, 1]).into(),
         0,
         &mut EventLog::default(),
     );
@@ -76,7 +79,7 @@ fn terms_are_known_from_before_the_first_entry_to_the_last() {
 }
 
 #[test]
-fn a_snapshot_that_is_not_stored_yet_hides_what_storage_has() {
+fn an_unstable_snapshot_supersedes_the_storage() {
     let mut log = log_after_snapshot();
     let mut snapshot = Snapshot::default();
     (snapshot.metadata.index, snapshot.metadata.term) = (9, 2);
@@ -98,7 +101,7 @@ fn a_snapshot_that_is_not_stored_yet_hides_what_storage_has() {
 }
 
 #[test]
-fn appending_cuts_at_the_first_conflict() {
+fn appending_truncates_at_the_first_conflict() {
     // Columns: previous entry, new terms, leader's commit index, then the expected last new index,
     // log terms and commit index.
     let cases: [(_, &[Term], _, _, &[Term], _); 8] = [
@@ -113,8 +116,8 @@ fn appending_cuts_at_the_first_conflict() {
     ];
     for (prev, new, commit, last, expected, committed) in cases {
         for stable in 0..=3 {
-            let mut log = log_of(&[1, 2, 3], stable);
-            let appended = offer(&mut log, prev, new, commit).unwrap();
+            let mut log = log_with_terms(&[1, 2, 3], stable);
+            let appended = maybe_append(&mut log, prev, new, commit).unwrap();
             let outcome = (appended, &terms(&log)[..], log.committed);
             assert_eq!(outcome, (last, expected, committed), "{prev:?} {new:?}");
         }
@@ -122,22 +125,22 @@ fn appending_cuts_at_the_first_conflict() {
 }
 
 #[test]
-fn a_conflict_with_committed_entries_is_refused() {
-    let mut log = log_of(&[1, 1, 1], 3);
+fn a_conflict_with_committed_entries_is_rejected() {
+    let mut log = log_with_terms(&[1, 1, 1], 3);
     log.commit_to(2).unwrap();
     let conflict = Malformed::ConflictsWithCommitted {
         index: 2,
         committed: 2,
     };
-    assert_eq!(offer(&mut log, id(1, 1), &[2], 3), Err(conflict));
+    assert_eq!(maybe_append(&mut log, id(1, 1), &[2], 3), Err(conflict));
     assert_eq!(terms(&log), [1, 1, 1]);
 }
 
 #[test]
 fn only_a_conflict_with_an_existing_entry_is_reported() {
     for (new, reported) in [(&[1, 1][..], 0), (&[1, 2], 1), (&[1, 1, 1, 1], 0)] {
-        let mut log = log_of(&[1, 1, 1], 3);
-        let (prev, mut slice) = (EntryId::default(), numbered(1, new).into());
+        let mut log = log_with_terms(&[1, 1, 1], 3);
+        let (prev, mut slice) = (EntryId::default(), entries_from(1, new).into());
         let mut events = EventLog::default();
         log.maybe_append(prev, &mut slice, 0, Rules::default(), &mut events)
             .unwrap();
@@ -150,7 +153,7 @@ fn only_a_conflict_with_an_existing_entry_is_reported() {
 }
 
 #[test]
-fn the_guess_goes_back_to_a_term_that_may_match_and_stops_where_terms_are_unknown() {
+fn find_conflict_by_term_skips_higher_terms_and_stops_at_unknown_terms() {
     let cases = [
         (&[1, 3, 3, 5, 5][..], 5, 4, (3, 3)),
         (&[1, 3, 3, 5, 5], 5, 5, (5, 5)),
@@ -163,7 +166,7 @@ fn the_guess_goes_back_to_a_term_that_may_match_and_stops_where_terms_are_unknow
         (&[1, 3, 3, 3, 5, 5, 5, 5, 5], 6, 2, (1, 1)),
     ];
     for (log, index, term, (expected_term, expected_index)) in cases {
-        let guess = log_of(log, log.len() / 2).find_conflict_by_term(index, term);
+        let guess = log_with_terms(log, log.len() / 2).find_conflict_by_term(index, term);
         let expected = id(expected_term, expected_index);
         assert_eq!(guess, expected, "{log:?} at {index} for {term}");
     }
@@ -173,11 +176,17 @@ fn the_guess_goes_back_to_a_term_that_may_match_and_stops_where_terms_are_unknow
 
 #[test]
 fn committing_needs_an_entry_of_the_given_term() {
-    let mut log = log_of(&[1, 1, 2], 1);
-    assert!(!log.maybe_commit(id(2, 2)), "it is of an earlier term");
+    let mut log = log_with_terms(&[1, 1, 2], 1);
+    assert!(
+        !log.maybe_commit(id(2, 2)),
+        "the entry is from an earlier term"
+    );
     assert!(!log.maybe_commit(id(2, 4)), "there is no such entry");
     assert!(log.maybe_commit(id(2, 3)));
-    assert!(!log.maybe_commit(id(2, 3)), "it is committed already");
+    assert!(
+        !log.maybe_commit(id(2, 3)),
+        "the entry is already committed"
+    );
 }
 
 #[test]
@@ -195,7 +204,7 @@ fn slices_join_storage_and_the_unstable_tail() {
 }
 
 #[test]
-fn slices_keep_to_their_size_across_the_border() {
+fn the_slice_size_limit_spans_storage_and_unstable() {
     let log = log_after_snapshot();
     let count = |lo, max| log.slice(lo, 8, max).unwrap().len();
     // Every entry takes 4 bytes.
@@ -204,24 +213,24 @@ fn slices_keep_to_their_size_across_the_border() {
     assert_eq!((count(6, 0), count(6, 7), count(6, 8)), (1, 1, 2));
 }
 
-fn handed_out(log: &RaftLog<MemoryStorage>, allow_unstable: bool) -> Vec<Entry> {
+fn next_committed(log: &RaftLog<MemoryStorage>, allow_unstable: bool) -> Vec<Entry> {
     let mut entries = Vec::new();
     log.next_committed_entries(allow_unstable, &mut entries);
     entries
 }
 
 /// Returns a fully committed log of four 4-byte entries that applies at most `max` bytes at once.
-fn paced(max: u64) -> RaftLog<MemoryStorage> {
-    let mut log = log_of(&[1, 1, 1, 1], 2);
+fn log_with_apply_limit(max: u64) -> RaftLog<MemoryStorage> {
+    let mut log = log_with_terms(&[1, 1, 1, 1], 2);
     log.max_applying_size = max;
     log.commit_to(4).unwrap();
     log
 }
 
 #[test]
-fn committed_entries_are_handed_out_once() {
-    let mut log = paced(u64::MAX);
-    assert_eq!(handed_out(&log, true).len(), 4);
+fn committed_entries_are_returned_only_once() {
+    let mut log = log_with_apply_limit(u64::MAX);
+    assert_eq!(next_committed(&log, true).len(), 4);
     log.accept_applying(4, 16, true);
     assert!(!log.has_next_committed_entries(true));
     assert_eq!((log.applying(), log.applied()), (4, 0));
@@ -230,38 +239,38 @@ fn committed_entries_are_handed_out_once() {
 }
 
 #[test]
-fn unstable_entries_are_held_back_on_demand() {
-    let mut log = paced(u64::MAX);
-    assert_eq!(handed_out(&log, false).len(), 2);
+fn unstable_entries_are_applied_only_if_allowed() {
+    let mut log = log_with_apply_limit(u64::MAX);
+    assert_eq!(next_committed(&log, false).len(), 2);
     log.accept_applying(2, 8, false);
     assert!(!log.has_next_committed_entries(false));
     assert!(log.has_next_committed_entries(true));
 }
 
 #[test]
-fn application_pauses_when_the_budget_is_used_or_something_was_held_back() {
+fn applying_pauses_at_the_size_limit_or_when_entries_did_not_fit() {
     for (max, first) in [(8, 2), (9, 2), (4, 1)] {
-        let mut log = paced(max);
-        let handed = handed_out(&log, true);
-        assert_eq!(handed.len(), first);
-        log.accept_applying(first as u64, entries_size(&handed), true);
+        let mut log = log_with_apply_limit(max);
+        let entries = next_committed(&log, true);
+        assert_eq!(entries.len(), first);
+        log.accept_applying(first as u64, entries_size(&entries), true);
         assert!(!log.has_next_committed_entries(true), "{max} bytes");
-        log.applied_to(first as u64, entries_size(&handed));
+        log.applied_to(first as u64, entries_size(&entries));
         assert!(log.has_next_committed_entries(true), "{max} bytes");
     }
 }
 
 #[test]
-fn a_partial_report_of_application_frees_its_part_of_the_budget() {
-    let mut log = paced(8);
+fn applying_part_of_a_batch_frees_part_of_the_size_limit() {
+    let mut log = log_with_apply_limit(8);
     log.accept_applying(2, 8, true);
     log.applied_to(1, 4);
-    assert_eq!(handed_out(&log, true).len(), 1);
+    assert_eq!(next_committed(&log, true).len(), 1);
 }
 
 #[test]
 fn an_unapplied_configuration_change_is_found_page_by_page() {
-    let mut log = paced(1);
+    let mut log = log_with_apply_limit(1);
     assert!(!log.has_unapplied_conf_changes());
     log.unstable.entries[1].entry_type = EntryType::EntryConfChange;
     assert!(log.has_unapplied_conf_changes());

@@ -35,10 +35,10 @@ impl JointConfig {
     /// Returns the highest index that a majority of each half acknowledged (etcd `CommittedIndex`).
     pub fn committed_index(&self, acked: &impl AckedIndexer) -> Index {
         let incoming = self.incoming.committed_index(acked);
-        if !self.is_joint() {
-            incoming
-        } else {
+        if self.is_joint() {
             incoming.min(self.outgoing.committed_index(acked))
+        } else {
+            incoming
         }
     }
 

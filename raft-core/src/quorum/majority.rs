@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::fmt::{self, Write as _};
 
 /// The largest number of voters for which the commit index is computed without allocating.
-const ON_STACK: usize = 9;
+const MAX_STACK_VOTERS: usize = 9;
 
 /// A set of voters in which any majority is a quorum (etcd `MajorityConfig`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -38,8 +38,8 @@ impl MajorityConfig {
     }
 
     pub(crate) fn insert(&mut self, id: NodeId) {
-        if let Err(place) = self.ids.binary_search(&id) {
-            self.ids.insert(place, id);
+        if let Err(position) = self.ids.binary_search(&id) {
+            self.ids.insert(position, id);
         }
     }
 
@@ -56,26 +56,26 @@ impl MajorityConfig {
 
     /// Returns the outcome of a vote (etcd `VoteResult`). Without voters, the vote is won.
     pub fn vote_result(&self, votes: &BTreeMap<NodeId, bool>) -> VoteResult {
-        self.vote_result_by(votes, self.len() / 2 + 1)
+        self.vote_result_with_quorum(votes, self.len() / 2 + 1)
     }
 
     /// Returns the outcome of a vote that needs `quorum` votes instead of a majority.
-    pub(crate) fn vote_result_by(
+    pub(crate) fn vote_result_with_quorum(
         &self,
         votes: &BTreeMap<NodeId, bool>,
         quorum: usize,
     ) -> VoteResult {
-        let (mut yes, mut missing) = (0, 0);
+        let (mut granted, mut missing) = (0, 0);
         for id in self.iter() {
             match votes.get(&id) {
-                Some(true) => yes += 1,
+                Some(true) => granted += 1,
                 Some(false) => {}
                 None => missing += 1,
             }
         }
-        if self.is_empty() || yes >= quorum {
+        if self.is_empty() || granted >= quorum {
             VoteResult::VoteWon
-        } else if yes + missing >= quorum {
+        } else if granted + missing >= quorum {
             VoteResult::VotePending
         } else {
             VoteResult::VoteLost
@@ -83,14 +83,18 @@ impl MajorityConfig {
     }
 
     /// Returns the highest index that `quorum` voters acknowledged. `quorum` must be at least 1.
-    pub(crate) fn committed_index_by(&self, acked: &impl AckedIndexer, quorum: usize) -> Index {
+    pub(crate) fn committed_index_with_quorum(
+        &self,
+        acked: &impl AckedIndexer,
+        quorum: usize,
+    ) -> Index {
         let mut indexes: Vec<_> = self
             .iter()
             .map(|id| acked.acked_index(id).unwrap_or(0))
             .collect();
         indexes.sort_unstable();
-        let at = indexes.len().checked_sub(quorum);
-        at.map_or(Index::MAX, |at| indexes[at])
+        let position = indexes.len().checked_sub(quorum);
+        position.map_or(Index::MAX, |position| indexes[position])
     }
 
     /// Formats the acknowledged indexes as a table with one bar per voter (etcd `Describe`). A
@@ -130,18 +134,18 @@ pub(crate) fn majority_index(mut acked: impl ExactSizeIterator<Item = Index>) ->
         let [a, b, c] = std::array::from_fn(|_| acked.next().unwrap_or(0));
         return a.min(b).max(a.max(b).min(c));
     }
-    majority_of_many(acked, n)
+    majority_index_by_sorting(acked, n)
 }
 
 /// Computes [`majority_index`] for `n` voters by sorting their indexes.
 #[inline(never)]
-fn majority_of_many(acked: impl Iterator<Item = Index>, n: usize) -> Index {
-    if n > ON_STACK {
+fn majority_index_by_sorting(acked: impl Iterator<Item = Index>, n: usize) -> Index {
+    if n > MAX_STACK_VOTERS {
         let mut indexes: Vec<_> = acked.collect();
         indexes.sort_unstable();
         return indexes[n - (n / 2 + 1)];
     }
-    let mut indexes = [0; ON_STACK];
+    let mut indexes = [0; MAX_STACK_VOTERS];
     for (count, index) in acked.enumerate() {
         insert_sorted(&mut indexes, count, index);
     }
@@ -150,13 +154,13 @@ fn majority_of_many(acked: impl Iterator<Item = Index>, n: usize) -> Index {
 
 /// Inserts `index` into the sorted prefix `indexes[..count]`. Insertion sort is the fastest method
 /// for so few voters.
-fn insert_sorted(indexes: &mut [Index; ON_STACK], count: usize, index: Index) {
-    let mut at = count;
-    while at > 0 && indexes[at - 1] > index {
-        indexes[at] = indexes[at - 1];
-        at -= 1;
+fn insert_sorted(indexes: &mut [Index; MAX_STACK_VOTERS], count: usize, index: Index) {
+    let mut position = count;
+    while position > 0 && indexes[position - 1] > index {
+        indexes[position] = indexes[position - 1];
+        position -= 1;
     }
-    indexes[at] = index;
+    indexes[position] = index;
 }
 
 impl FromIterator<NodeId> for MajorityConfig {

@@ -29,7 +29,7 @@ impl<S: Storage> Raft<S> {
     /// unapplied membership change (etcd `hup`).
     pub(super) fn hup(&mut self, campaign: CampaignType) {
         let (id, term) = (self.id, self.term);
-        let refusal = if self.state == crate::StateType::Leader {
+        let obstacle = if self.state == crate::StateType::Leader {
             Some(RaftEvent::IgnoredHup { id })
         } else if !self.promotable() {
             Some(RaftEvent::Unpromotable { id })
@@ -38,8 +38,8 @@ impl<S: Storage> Raft<S> {
         } else {
             None
         };
-        if let Some(refusal) = refusal {
-            return self.events.push(refusal);
+        if let Some(obstacle) = obstacle {
+            return self.events.push(obstacle);
         }
         self.events.push(RaftEvent::StartingElection { id, term });
         self.campaign(campaign);

@@ -62,8 +62,8 @@ impl<S: Storage> Raft<S> {
         if self.maybe_commit() {
             self.bcast_append();
         } else {
-            self.for_each_peer(|raft, place| {
-                raft.send_append_at(place, false, &mut None);
+            self.for_each_peer(|raft, slot| {
+                raft.send_append_at(slot, false, &mut None);
             });
         }
         if !self.trk.config.voters.contains(self.lead_transferee) {

@@ -1,6 +1,6 @@
 //! How a leader validates proposals and appends them to its log.
 
-use super::{Raft, Refusal};
+use super::{Raft, StepError};
 use crate::errors::{DropReason, Error, Malformed};
 use crate::event::{ConfChangeRefusal, IgnoredConfChange, RaftEvent};
 use crate::raftpb::{ConfChangeV2, Entries, Entry, EntryType, Message, MessageType, Payload};
@@ -10,7 +10,7 @@ use crate::types::NONE;
 impl<S: Storage> Raft<S> {
     /// Handles `MsgProp` on the leader: appends and broadcasts all of its entries, or drops them
     /// all.
-    pub(super) fn step_proposal(&mut self, m: &mut Message) -> Result<(), Refusal> {
+    pub(super) fn step_proposal(&mut self, m: &mut Message) -> Result<(), StepError> {
         if m.entries.is_empty() {
             return Err(Malformed::EntryCount(0).into());
         }
@@ -51,7 +51,7 @@ impl<S: Storage> Raft<S> {
             .enumerate()
         {
             let Some(change) = change else { continue };
-            match self.conf_change_refusal(&change) {
+            match self.conf_change_rejection_reason(&change) {
                 Some(reason) if !self.disable_conf_change_validation => {
                     self.events
                         .push(RaftEvent::IgnoringConfChange(Box::new(IgnoredConfChange {
@@ -70,15 +70,15 @@ impl<S: Storage> Raft<S> {
     }
 
     /// Returns why `change` is not allowed now, or `None` if it is allowed.
-    fn conf_change_refusal(&self, change: &ConfChangeV2) -> Option<ConfChangeRefusal> {
+    fn conf_change_rejection_reason(&self, change: &ConfChangeV2) -> Option<ConfChangeRefusal> {
         let (pending, applied) = (self.pending_conf_index, self.log.applied);
         let is_joint = self.trk.config.voters.is_joint();
-        let leaves = change.changes.is_empty();
+        let leaves_joint = change.changes.is_empty();
         if pending > applied {
             Some(ConfChangeRefusal::PossiblyUnapplied { pending, applied })
-        } else if is_joint && !leaves {
+        } else if is_joint && !leaves_joint {
             Some(ConfChangeRefusal::MustLeaveJointFirst)
-        } else if !is_joint && leaves {
+        } else if !is_joint && leaves_joint {
             Some(ConfChangeRefusal::NotInJoint)
         } else {
             None

@@ -1,6 +1,6 @@
 //! Linearizable reads with ReadIndex (thesis, section 6.4).
 
-use super::{Raft, Refusal};
+use super::{Raft, StepError};
 use crate::config::ReadOnlyOption;
 use crate::errors::Malformed;
 use crate::event::RaftEvent;
@@ -14,7 +14,7 @@ impl<S: Storage> Raft<S> {
     /// Handles `MsgReadIndex` on the leader. A single voter responds at once. Otherwise the read
     /// waits until an entry of the current term is committed, because the commit index might be
     /// stale before that.
-    pub(super) fn step_read_index(&mut self, m: &mut Message) -> Result<(), Refusal> {
+    pub(super) fn step_read_index(&mut self, m: &mut Message) -> Result<(), StepError> {
         if m.entries.len() != 1 {
             return Err(Malformed::EntryCount(m.entries.len()).into());
         }

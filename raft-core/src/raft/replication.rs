@@ -37,7 +37,7 @@
 //! term, so the number of probes is at most the number of terms to skip. [`ProbeStrategy`] also
 //! offers the older methods, for comparison.
 
-use super::{Raft, Refusal};
+use super::{Raft, StepError};
 use crate::config::ProbeStrategy;
 use crate::errors::{Malformed, StorageError};
 use crate::event::RaftEvent;
@@ -74,13 +74,13 @@ impl Batch {
                 bytes,
             });
         }
-        Ok(shared.as_ref().expect("it was just read"))
+        Ok(shared.as_ref().expect("the batch was just read"))
     }
 }
 
 /// Builds a `MsgApp`. [`Raft::send`] fills in the sender and the term.
 #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-fn append(to: NodeId, prev: EntryId, entries: Entries, commit: Index) -> Message {
+fn append_message(to: NodeId, prev: EntryId, entries: Entries, commit: Index) -> Message {
     Message {
         msg_type: MessageType::MsgApp,
         to,
@@ -103,8 +103,8 @@ impl<S: Storage> Raft<S> {
     /// a message was sent (etcd `maybeSendAppend`). A `MsgApp` without entries is sent only if
     /// `send_if_empty` is true.
     pub(super) fn maybe_send_append(&mut self, to: NodeId, send_if_empty: bool) -> bool {
-        match self.trk.progress.find(to) {
-            Some(place) => self.send_append_at(place, send_if_empty, &mut None),
+        match self.trk.progress.slot(to) {
+            Some(slot) => self.send_append_at(slot, send_if_empty, &mut None),
             None => false,
         }
     }
@@ -114,18 +114,23 @@ impl<S: Storage> Raft<S> {
     #[inline(never)]
     pub(super) fn send_append_at(
         &mut self,
-        place: usize,
+        slot: usize,
         send_if_empty: bool,
         shared: &mut Option<Batch>,
     ) -> bool {
-        self.append_to(place, send_if_empty, shared)
+        self.send_append_inline(slot, send_if_empty, shared)
     }
 
     /// Implements [`send_append_at`](Self::send_append_at). It is a separate function so that it
     /// can be inlined into [`bcast_append`](Self::bcast_append), which sends most appends.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    fn append_to(&mut self, place: usize, send_if_empty: bool, shared: &mut Option<Batch>) -> bool {
-        let Some((to, progress)) = self.trk.progress.at_mut(place) else {
+    fn send_append_inline(
+        &mut self,
+        slot: usize,
+        send_if_empty: bool,
+        shared: &mut Option<Batch>,
+    ) -> bool {
+        let Some((to, progress)) = self.trk.progress.get_slot_mut(slot) else {
             return false;
         };
         if progress.is_paused() {
@@ -143,21 +148,21 @@ impl<S: Storage> Raft<S> {
         if full || index >= self.log.last_index() {
             if send_if_empty {
                 progress.sent_append(0, 0, commit);
-                self.send(append(to, prev, Entries::default(), commit));
+                self.send(append_message(to, prev, Entries::default(), commit));
             }
             return send_if_empty;
         }
         // Usually a single entry was just proposed, and cloning it is as cheap as sharing a batch.
         if let Some(entry) = self.log.last_unstable(index + 1) {
             progress.sent_append(1, entry.payload_size(), commit);
-            self.send(append(to, prev, entry.clone().into(), commit));
+            self.send(append_message(to, prev, entry.clone().into(), commit));
             return true;
         }
         match Batch::read(&self.log, index + 1, self.max_msg_size, shared) {
             Ok(batch) => {
                 let entries = batch.entries.clone();
                 progress.sent_append(entries.len() as u64, batch.bytes, commit);
-                self.send(append(to, prev, entries, commit));
+                self.send(append_message(to, prev, entries, commit));
                 true
             }
             Err(_) => send_if_empty && self.maybe_send_snapshot(to),
@@ -167,9 +172,9 @@ impl<S: Storage> Raft<S> {
     /// Returns whether the member in `slot` has not been sent the whole log. Usually its `Next` is
     /// the index after the last entry. If `Next` is beyond that, the log has become shorter and the
     /// member needs a snapshot.
-    fn has_more_for(&self, place: usize) -> bool {
+    fn has_unsent_entries(&self, slot: usize) -> bool {
         let end = self.log.last_index() + 1;
-        let progress = self.trk.progress.at(place);
+        let progress = self.trk.progress.get_slot(slot);
         progress.is_some_and(|(_, progress)| progress.next != end)
     }
 
@@ -177,8 +182,8 @@ impl<S: Storage> Raft<S> {
     #[inline(never)]
     pub(super) fn bcast_append(&mut self) {
         let mut shared = None;
-        self.for_each_peer(|raft, place| {
-            raft.append_to(place, true, &mut shared);
+        self.for_each_peer(|raft, slot| {
+            raft.send_append_inline(slot, true, &mut shared);
         });
     }
 
@@ -186,24 +191,24 @@ impl<S: Storage> Raft<S> {
     /// `bcastHeartbeat`).
     pub(super) fn bcast_heartbeat(&mut self) {
         let context = self.read_only.heartbeat_context();
-        self.for_each_peer(|raft, place| raft.send_heartbeat(place, context.clone()));
+        self.for_each_peer(|raft, slot| raft.send_heartbeat(slot, context.clone()));
     }
 
     /// Calls `visit` with the `ProgressMap` slot of every other member, in id order.
     pub(super) fn for_each_peer(&mut self, mut visit: impl FnMut(&mut Self, usize)) {
-        let mut place = 0;
-        while let Some((id, _)) = self.trk.progress.at(place) {
+        let mut slot = 0;
+        while let Some((id, _)) = self.trk.progress.get_slot(slot) {
             if id != self.id {
-                visit(self, place);
+                visit(self, slot);
             }
-            place += 1;
+            slot += 1;
         }
     }
 
     /// Sends a heartbeat to the member in `slot` (etcd `sendHeartbeat`). Its commit index is capped
     /// at the follower's `Match`, because later entries in the follower's log might conflict.
-    fn send_heartbeat(&mut self, place: usize, context: Payload) {
-        let Some((to, progress)) = self.trk.progress.at_mut(place) else {
+    fn send_heartbeat(&mut self, slot: usize, context: Payload) {
+        let Some((to, progress)) = self.trk.progress.get_slot_mut(slot) else {
             return;
         };
         let commit = if self.rules.holds(Rule::HeartbeatCommitLimit) {
@@ -243,7 +248,7 @@ impl<S: Storage> Raft<S> {
     /// Handles `MsgApp` on a follower: appends and acknowledges the entries, or rejects them with a
     /// hint at where the logs might match (etcd `handleAppendEntries`).
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub(super) fn handle_append_entries(&mut self, m: &mut Message) -> Result<(), Refusal> {
+    pub(super) fn handle_append_entries(&mut self, m: &mut Message) -> Result<(), StepError> {
         let prev = EntryId {
             term: m.log_term,
             index: m.index,
@@ -319,7 +324,7 @@ impl<S: Storage> Raft<S> {
     /// Returns the previous index for the next probe, after the follower rejected previous index
     /// `rejected` with `hint`. etcd before 3.5 sends a hint without a term, in which case the
     /// leader cannot skip any terms.
-    fn next_probe(&self, rejected: Index, hint: EntryId) -> Index {
+    fn next_probe_index(&self, rejected: Index, hint: EntryId) -> Index {
         match self.probe_strategy {
             ProbeStrategy::Decrement => rejected.saturating_sub(1),
             ProbeStrategy::TermHint if hint.term > 0 => {
@@ -337,7 +342,7 @@ impl<S: Storage> Raft<S> {
             index: m.reject_hint,
         };
         let (id, from, index) = (self.id, m.from, m.index);
-        let search = self.next_probe(index, hint);
+        let search = self.next_probe_index(index, hint);
         let Some(progress) = self.trk.progress.get_mut(from) else {
             return;
         };
@@ -372,14 +377,14 @@ impl<S: Storage> Raft<S> {
     /// Handles an accepting `MsgAppResp`: the member in `slot`, which may be the leader itself, has
     /// persisted the log up to `m.index`.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub(super) fn handle_append_acceptance(&mut self, place: usize, m: &Message) {
-        let Some((_, progress)) = self.trk.progress.at_mut(place) else {
+    pub(super) fn handle_append_acceptance(&mut self, slot: usize, m: &Message) {
+        let Some((_, progress)) = self.trk.progress.get_slot_mut(slot) else {
             return;
         };
         progress.recent_active = true;
         let matches_again = progress.matched == m.index && progress.state == ProgressState::Probe;
         if progress.maybe_update(m.index) || matches_again {
-            self.go_on_after(place, m);
+            self.on_match_advanced(slot, m);
         }
     }
 
@@ -387,9 +392,9 @@ impl<S: Storage> Raft<S> {
     /// probing. Updates the `Progress` state, tries to commit, sends further entries, and continues
     /// a leadership transfer to that member.
     #[inline(never)]
-    fn go_on_after(&mut self, place: usize, m: &Message) {
+    fn on_match_advanced(&mut self, slot: usize, m: &Message) {
         let (id, from) = (self.id, m.from);
-        let Some((_, progress)) = self.trk.progress.at_mut(place) else {
+        let Some((_, progress)) = self.trk.progress.get_slot_mut(slot) else {
             return;
         };
         match progress.state {
@@ -412,10 +417,10 @@ impl<S: Storage> Raft<S> {
             self.release_pending_reads();
             self.bcast_append();
         } else if can_bump_commit {
-            self.send_append_at(place, true, &mut None);
+            self.send_append_at(slot, true, &mut None);
         }
         if from != id {
-            while self.has_more_for(place) && self.send_append_at(place, false, &mut None) {}
+            while self.has_unsent_entries(slot) && self.send_append_at(slot, false, &mut None) {}
         }
         if from == self.lead_transferee {
             self.continue_transfer(from);
@@ -438,7 +443,7 @@ impl<S: Storage> Raft<S> {
 
     /// Handles `MsgHeartbeat` on a follower: advances the commit index and responds (etcd
     /// `handleHeartbeat`).
-    pub(super) fn handle_heartbeat(&mut self, m: &mut Message) -> Result<(), Refusal> {
+    pub(super) fn handle_heartbeat(&mut self, m: &mut Message) -> Result<(), StepError> {
         self.log.commit_to(m.commit)?;
         let msg_type = MessageType::MsgHeartbeatResp;
         self.send(Message {

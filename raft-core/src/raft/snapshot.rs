@@ -1,10 +1,10 @@
 //! Sending and restoring snapshots, which replace compacted entries (paper, section 7).
 
-use super::{Raft, Refusal};
+use super::{Raft, StepError};
 use crate::confchange;
 use crate::errors::Malformed;
 use crate::event::RaftEvent;
-use crate::log::known;
+use crate::log::none_if_missing;
 use crate::raftpb::{Message, MessageType, Snapshot};
 use crate::storage::Storage;
 use crate::tracker::{ProgressState, ProgressTracker};
@@ -22,7 +22,7 @@ impl<S: Storage> Raft<S> {
             self.events.push(RaftEvent::SnapshotToInactive { to });
             return false;
         }
-        let snapshot = known(self.log.snapshot()).filter(|snapshot| !snapshot.is_empty());
+        let snapshot = none_if_missing(self.log.snapshot()).filter(|snapshot| !snapshot.is_empty());
         let Some(snapshot) = snapshot else {
             self.events.push(RaftEvent::SnapshotUnavailable { id, to });
             return false;
@@ -76,7 +76,7 @@ impl<S: Storage> Raft<S> {
 
     /// Handles `MsgSnap` on a follower: restores the snapshot if it is needed, and responds with
     /// `MsgAppResp` either way (etcd `handleSnapshot`).
-    pub(super) fn handle_snapshot(&mut self, m: &mut Message) -> Result<(), Refusal> {
+    pub(super) fn handle_snapshot(&mut self, m: &mut Message) -> Result<(), StepError> {
         let snapshot = m.snapshot.take().map(|snapshot| *snapshot);
         let snapshot = snapshot.unwrap_or_default();
         let (id, received) = (self.id, snapshot.id());

@@ -1,7 +1,7 @@
 //! The entry point for messages: validates them, compares terms, checks the leader lease, and
 //! dispatches to the handler for the node's role.
 
-use super::{Raft, Stored, election};
+use super::{AppendReport, Raft, election};
 use crate::errors::{DropReason, Error, Malformed};
 use crate::event::{RaftEvent, VoteRequest};
 use crate::raftpb::{Message, MessageType};
@@ -13,9 +13,9 @@ impl<S: Storage> Raft<S> {
     /// Handles one message (etcd `Step`). Entries and other parts that the node keeps are moved out
     /// of `m`. A rejected message changes nothing, except that the node still adopts a higher term.
     pub(crate) fn step(&mut self, m: &mut Message) -> Result<(), Error> {
-        match self.take(m) {
+        match self.try_step(m) {
             Ok(()) => Ok(()),
-            Err(refusal) => Err(self.refuse(m, refusal)),
+            Err(error) => Err(self.report_error(m, error)),
         }
     }
 
@@ -23,7 +23,7 @@ impl<S: Storage> Raft<S> {
     /// of the traffic and need few checks. Returns `None` for any other message; the caller then
     /// uses [`step`](Self::step).
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub(crate) fn step_common(&mut self, m: &mut Message) -> Option<Result<(), Error>> {
+    pub(crate) fn step_fast_path(&mut self, m: &mut Message) -> Option<Result<(), Error>> {
         use MessageType::{MsgApp, MsgAppResp};
         // `MAX_INDEX` has every bit set except the highest, so one comparison checks both indexes.
         if m.term != self.term || (m.index | m.reject_hint) > MAX_INDEX || m.snapshot.is_some() {
@@ -32,11 +32,11 @@ impl<S: Storage> Raft<S> {
         match (m.msg_type, self.state) {
             (MsgApp, StateType::Follower) if m.from != self.id => {
                 let stepped = self.step_append(m);
-                Some(stepped.map_err(|refusal| self.refuse(m, refusal)))
+                Some(stepped.map_err(|error| self.report_error(m, error)))
             }
             (MsgAppResp, StateType::Leader) if !m.reject => {
-                let place = self.trk.progress.find(m.from)?;
-                self.handle_append_acceptance(place, m);
+                let slot = self.trk.progress.slot(m.from)?;
+                self.handle_append_acceptance(slot, m);
                 Some(Ok(()))
             }
             _ => None,
@@ -45,10 +45,10 @@ impl<S: Storage> Raft<S> {
 
     /// Converts a [`StepError`] into a public [`Error`]. For a malformed message, adds its type and
     /// sender and logs an event.
-    fn refuse(&mut self, m: &Message, refusal: Refusal) -> Error {
-        let reason = match *refusal.0 {
-            Reason::Error(error) => return error,
-            Reason::Malformed(reason) => reason,
+    fn report_error(&mut self, m: &Message, error: StepError) -> Error {
+        let reason = match *error.0 {
+            StepErrorKind::Error(error) => return error,
+            StepErrorKind::Malformed(reason) => reason,
         };
         let error = Error::MalformedMessage {
             msg_type: m.msg_type,
@@ -62,21 +62,21 @@ impl<S: Storage> Raft<S> {
 
     /// Checks a message that names this node as its sender but was not requested from the append
     /// thread. Rejects it if it is a vote response or a `MsgAppResp`.
-    pub(crate) fn check_not_own(&mut self, m: &Message) -> Result<(), Error> {
+    pub(crate) fn check_self_addressed(&mut self, m: &Message) -> Result<(), Error> {
         use MessageType::{MsgAppResp, MsgPreVoteResp, MsgVoteResp};
         match m.msg_type {
             MsgAppResp | MsgVoteResp | MsgPreVoteResp => {
-                Err(self.refuse(m, Malformed::FromSelf.into()))
+                Err(self.report_error(m, Malformed::FromSelf.into()))
             }
             _ => Ok(()),
         }
     }
 
     /// Validates a message, compares its term, and handles it if it is still relevant.
-    fn take(&mut self, m: &mut Message) -> Result<(), Refusal> {
-        self.check_origin(m)?;
+    fn try_step(&mut self, m: &mut Message) -> Result<(), StepError> {
+        self.check_well_formed(m)?;
         if self.check_term(m) {
-            self.step_current(m)
+            self.step_current_term(m)
         } else {
             Ok(())
         }
@@ -84,7 +84,7 @@ impl<S: Storage> Raft<S> {
 
     /// Rejects a message that no correct node sends: one with an impossible index or term, a vote
     /// request without a term, or a peer-only message from this node itself.
-    fn check_origin(&self, m: &Message) -> Result<(), Refusal> {
+    fn check_well_formed(&self, m: &Message) -> Result<(), StepError> {
         use MessageType::{MsgPreVote, MsgVote};
         if m.index.max(m.reject_hint) > MAX_INDEX || m.snapshot.is_some() {
             check_indexes(m)?;
@@ -95,7 +95,7 @@ impl<S: Storage> Raft<S> {
         if m.term == 0 && matches!(m.msg_type, MsgVote | MsgPreVote) {
             return Err(Malformed::NoTerm.into());
         }
-        if m.from == self.id && is_for_others(m) {
+        if m.from == self.id && is_peer_only(m) {
             return Err(Malformed::FromSelf.into());
         }
         Ok(())
@@ -140,8 +140,8 @@ impl<S: Storage> Raft<S> {
                     msg_term: m.term,
                 });
                 use MessageType::{MsgApp, MsgHeartbeat, MsgSnap};
-                let leads = matches!(msg_type, MsgApp | MsgHeartbeat | MsgSnap);
-                self.become_follower(m.term, if leads { m.from } else { NONE });
+                let from_leader = matches!(msg_type, MsgApp | MsgHeartbeat | MsgSnap);
+                self.become_follower(m.term, if from_leader { m.from } else { NONE });
             }
         }
         true
@@ -169,7 +169,7 @@ impl<S: Storage> Raft<S> {
                 let request = self.vote_request(m);
                 self.reject_vote(request);
             }
-            MsgStorageAppendResp => self.stored(Stored::of(m)),
+            MsgStorageAppendResp => self.stored(AppendReport::from_message(m)),
             msg_type => self.events.push(RaftEvent::LowerTermIgnored {
                 id: self.id,
                 term: self.term,
@@ -181,7 +181,7 @@ impl<S: Storage> Raft<S> {
     }
 
     /// Dispatches a message that passed the term check to the handler for the node's role.
-    fn step_current(&mut self, m: &mut Message) -> Result<(), Refusal> {
+    fn step_current_term(&mut self, m: &mut Message) -> Result<(), StepError> {
         use MessageType::{MsgHup, MsgPreVote, MsgStorageAppendResp, MsgStorageApplyResp, MsgVote};
         match m.msg_type {
             MsgHup | MsgStorageAppendResp | MsgStorageApplyResp | MsgVote | MsgPreVote => {
@@ -197,14 +197,14 @@ impl<S: Storage> Raft<S> {
 
     /// Handles the messages that all roles treat alike: `MsgHup`, storage responses and vote
     /// requests.
-    fn step_in_any_role(&mut self, m: &mut Message) -> Result<(), Refusal> {
+    fn step_in_any_role(&mut self, m: &mut Message) -> Result<(), StepError> {
         match m.msg_type {
             MessageType::MsgHup => self.hup(if self.pre_vote {
                 election::CampaignType::PreElection
             } else {
                 election::CampaignType::Election
             }),
-            MessageType::MsgStorageAppendResp => self.stored(Stored::of(m)),
+            MessageType::MsgStorageAppendResp => self.stored(AppendReport::from_message(m)),
             MessageType::MsgStorageApplyResp => self.step_storage_apply_resp(m)?,
             _ => self.step_vote(m)?,
         }
@@ -229,7 +229,7 @@ impl<S: Storage> Raft<S> {
 }
 
 /// Returns whether `m` is a kind of message that a node never sends to itself.
-fn is_for_others(m: &Message) -> bool {
+fn is_peer_only(m: &Message) -> bool {
     use MessageType::{MsgApp, MsgAppResp, MsgHeartbeat, MsgHeartbeatResp};
     match m.msg_type {
         MsgApp | MsgHeartbeat | MsgHeartbeatResp => true,
@@ -253,28 +253,28 @@ fn check_indexes(m: &Message) -> Result<(), Malformed> {
 /// Why a message was rejected, before its type and sender are added. It is boxed so that
 /// `Result<(), StepError>` fits in one word.
 #[derive(Debug)]
-pub(super) struct Refusal(Box<Reason>);
+pub(super) struct StepError(Box<StepErrorKind>);
 
 #[derive(Debug)]
-enum Reason {
+enum StepErrorKind {
     Error(Error),
     Malformed(Malformed),
 }
 
-impl From<Error> for Refusal {
+impl From<Error> for StepError {
     fn from(error: Error) -> Self {
-        Self(Box::new(Reason::Error(error)))
+        Self(Box::new(StepErrorKind::Error(error)))
     }
 }
 
-impl From<DropReason> for Refusal {
+impl From<DropReason> for StepError {
     fn from(reason: DropReason) -> Self {
         Error::ProposalDropped(reason).into()
     }
 }
 
-impl From<Malformed> for Refusal {
+impl From<Malformed> for StepError {
     fn from(reason: Malformed) -> Self {
-        Self(Box::new(Reason::Malformed(reason)))
+        Self(Box::new(StepErrorKind::Malformed(reason)))
     }
 }

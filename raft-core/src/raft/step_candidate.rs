@@ -1,7 +1,7 @@
 //! Message handling for candidates and pre-candidates.
 
 use super::election::CampaignType;
-use super::{Raft, Refusal};
+use super::{Raft, StepError};
 use crate::errors::DropReason;
 use crate::event::RaftEvent;
 use crate::quorum::VoteResult;
@@ -12,7 +12,7 @@ use crate::types::NONE;
 
 impl<S: Storage> Raft<S> {
     /// Handles a message as a candidate or pre-candidate (etcd `stepCandidate`).
-    pub(super) fn step_candidate(&mut self, m: &mut Message) -> Result<(), Refusal> {
+    pub(super) fn step_candidate(&mut self, m: &mut Message) -> Result<(), StepError> {
         let (id, term) = (self.id, self.term);
         // A candidate can still receive late pre-vote responses, which must not count as votes.
         let my_response = match self.state {

@@ -1,7 +1,7 @@
 //! Message handling for followers.
 
 use super::election::CampaignType;
-use super::{Raft, Refusal};
+use super::{Raft, StepError};
 use crate::config::ReadOnlyOption;
 use crate::errors::{DropReason, Malformed};
 use crate::event::RaftEvent;
@@ -11,7 +11,7 @@ use crate::types::NONE;
 
 impl<S: Storage> Raft<S> {
     /// Handles a message as a follower (etcd `stepFollower`).
-    pub(super) fn step_follower(&mut self, m: &mut Message) -> Result<(), Refusal> {
+    pub(super) fn step_follower(&mut self, m: &mut Message) -> Result<(), StepError> {
         let (id, term) = (self.id, self.term);
         match m.msg_type {
             MessageType::MsgProp => return self.forward_proposal(m),
@@ -49,14 +49,14 @@ impl<S: Storage> Raft<S> {
 
     /// Handles `MsgApp`: resets the election timer, records the leader and appends the entries.
     #[inline(never)]
-    pub(super) fn step_append(&mut self, m: &mut Message) -> Result<(), Refusal> {
+    pub(super) fn step_append(&mut self, m: &mut Message) -> Result<(), StepError> {
         self.election_elapsed = 0;
         self.lead = m.from;
         self.handle_append_entries(m)
     }
 
     /// Dispatches `MsgApp`, `MsgHeartbeat` or `MsgSnap`, which only the current leader sends.
-    pub(super) fn handle_from_leader(&mut self, m: &mut Message) -> Result<(), Refusal> {
+    pub(super) fn handle_from_leader(&mut self, m: &mut Message) -> Result<(), StepError> {
         match m.msg_type {
             MessageType::MsgApp => self.handle_append_entries(m),
             MessageType::MsgHeartbeat => self.handle_heartbeat(m),
@@ -66,7 +66,7 @@ impl<S: Storage> Raft<S> {
 
     /// Forwards `MsgProp` to the leader, or drops it if no leader is known or forwarding is
     /// disabled.
-    fn forward_proposal(&mut self, m: &mut Message) -> Result<(), Refusal> {
+    fn forward_proposal(&mut self, m: &mut Message) -> Result<(), StepError> {
         let (id, lead, term) = (self.id, self.lead, self.term);
         if m.entries.is_empty() {
             return Err(Malformed::EntryCount(0).into());

@@ -1,6 +1,6 @@
 //! Message handling for leaders. The timer that triggers CheckQuorum is in `raft.rs`.
 
-use super::{Raft, Refusal};
+use super::{Raft, StepError};
 use crate::event::RaftEvent;
 use crate::raftpb::{Message, MessageType};
 use crate::storage::Storage;
@@ -9,15 +9,15 @@ use crate::types::{NONE, NodeId};
 
 impl<S: Storage> Raft<S> {
     /// Handles a message as the leader (etcd `stepLeader`).
-    pub(super) fn step_leader(&mut self, m: &mut Message) -> Result<(), Refusal> {
+    pub(super) fn step_leader(&mut self, m: &mut Message) -> Result<(), StepError> {
         match m.msg_type {
             MessageType::MsgBeat => self.bcast_heartbeat(),
             MessageType::MsgCheckQuorum => self.check_quorum(),
             MessageType::MsgProp => return self.step_proposal(m),
             MessageType::MsgReadIndex => return self.step_read_index(m),
             MessageType::MsgForgetLeader => {}
-            _ => match self.trk.progress.find(m.from) {
-                Some(place) => self.step_leader_about(place, m),
+            _ => match self.trk.progress.slot(m.from) {
+                Some(slot) => self.step_leader_from_peer(slot, m),
                 None => self.events.push(RaftEvent::NoProgress {
                     id: self.id,
                     from: m.from,
@@ -28,9 +28,9 @@ impl<S: Storage> Raft<S> {
     }
 
     /// Handles a message from the member in `slot`, or a local report about that member.
-    fn step_leader_about(&mut self, place: usize, m: &Message) {
+    fn step_leader_from_peer(&mut self, slot: usize, m: &Message) {
         match m.msg_type {
-            MessageType::MsgAppResp if !m.reject => self.handle_append_acceptance(place, m),
+            MessageType::MsgAppResp if !m.reject => self.handle_append_acceptance(slot, m),
             MessageType::MsgAppResp => self.handle_append_rejection(m),
             MessageType::MsgHeartbeatResp => self.handle_heartbeat_response(m),
             MessageType::MsgSnapStatus => self.handle_snap_status(m),

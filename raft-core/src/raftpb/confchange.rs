@@ -332,7 +332,7 @@ mod tests {
     }
 
     #[test]
-    fn encoded_sizes_are_etcds() {
+    fn encoded_sizes_match_etcd() {
         let v1 = ConfChange {
             node_id: 3,
             ..ConfChange::default()
@@ -381,7 +381,7 @@ mod tests {
     }
 
     #[test]
-    fn bad_tokens_are_named_in_etcds_words() {
+    fn invalid_tokens_give_the_same_errors_as_etcd() {
         let error = |text| conf_changes_from_str(text).unwrap_err().to_string();
         assert_eq!(error("v"), "unknown token v");
         assert_eq!(error("x1"), "unknown input: x1");

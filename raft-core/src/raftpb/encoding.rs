@@ -10,7 +10,7 @@ use super::{
 use crate::types::NodeId;
 
 /// A record that is encoded as one protobuf message.
-trait Wire: Default {
+trait ProtoMessage: Default {
     /// Writes all fields.
     fn write(&self, writer: &mut Writer);
 
@@ -18,13 +18,13 @@ trait Wire: Default {
     fn read(&mut self, number: u64, field: Field<'_>) -> Result<(), DecodeError>;
 }
 
-fn encode(value: &impl Wire) -> Vec<u8> {
+fn encode(value: &impl ProtoMessage) -> Vec<u8> {
     let mut writer = Writer::default();
     value.write(&mut writer);
     writer.finish()
 }
 
-fn decode<T: Wire>(data: &[u8]) -> Result<T, DecodeError> {
+fn decode<T: ProtoMessage>(data: &[u8]) -> Result<T, DecodeError> {
     let mut value = T::default();
     merge(&mut value, data)?;
     Ok(value)
@@ -32,7 +32,7 @@ fn decode<T: Wire>(data: &[u8]) -> Result<T, DecodeError> {
 
 /// Decodes `data` into an existing value. Protobuf allows an embedded message to occur several
 /// times, and the occurrences are merged.
-fn merge(value: &mut impl Wire, data: &[u8]) -> Result<(), DecodeError> {
+fn merge(value: &mut impl ProtoMessage, data: &[u8]) -> Result<(), DecodeError> {
     let mut reader = Reader::new(data);
     while let Some((number, field)) = reader.next_field()? {
         value.read(number, field)?;
@@ -109,7 +109,7 @@ fn decode_message(data: &[u8], has_responses: bool) -> Result<Message, DecodeErr
     Ok(message)
 }
 
-impl Wire for Entry {
+impl ProtoMessage for Entry {
     fn write(&self, writer: &mut Writer) {
         writer.varint_field(1, self.entry_type as u64);
         writer.varint_field(2, self.term);
@@ -139,7 +139,7 @@ impl Wire for Entry {
     }
 }
 
-impl Wire for HardState {
+impl ProtoMessage for HardState {
     fn write(&self, writer: &mut Writer) {
         writer.varint_field(1, self.term);
         writer.varint_field(2, self.vote);
@@ -157,7 +157,7 @@ impl Wire for HardState {
     }
 }
 
-impl Wire for ConfState {
+impl ProtoMessage for ConfState {
     fn write(&self, writer: &mut Writer) {
         let lists = [
             &self.voters,
@@ -200,7 +200,7 @@ fn read_ids(ids: &mut Vec<NodeId>, field: Field<'_>) -> Result<(), DecodeError> 
     Ok(())
 }
 
-impl Wire for SnapshotMetadata {
+impl ProtoMessage for SnapshotMetadata {
     fn write(&self, writer: &mut Writer) {
         writer.message_field(1, |writer| self.conf_state.write(writer));
         writer.varint_field(2, self.index);
@@ -218,7 +218,7 @@ impl Wire for SnapshotMetadata {
     }
 }
 
-impl Wire for Snapshot {
+impl ProtoMessage for Snapshot {
     fn write(&self, writer: &mut Writer) {
         if !self.data.is_nil() {
             writer.bytes_field(1, self.data.as_slice());
@@ -236,7 +236,7 @@ impl Wire for Snapshot {
     }
 }
 
-impl Wire for Message {
+impl ProtoMessage for Message {
     fn write(&self, writer: &mut Writer) {
         writer.varint_field(1, self.msg_type as u64);
         let numbers = [self.to, self.from, self.term, self.log_term, self.index];

@@ -73,7 +73,7 @@ impl Entries {
 
 /// Appends clones of `entries` to `log`, with a fast path for the common case of one entry.
 #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-pub(crate) fn add_clones(log: &mut Vec<Entry>, entries: &[Entry]) {
+pub(crate) fn extend_cloned(log: &mut Vec<Entry>, entries: &[Entry]) {
     match entries {
         [entry] => log.push(entry.clone()),
         entries => log.extend_from_slice(entries),
@@ -150,7 +150,7 @@ impl<'a> IntoIterator for &'a Entries {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::raftpb::{EntryType, at_most, entries_size, payloads_size};
+    use crate::raftpb::{EntryType, entries_size, entries_size_upper_bound, payloads_size};
 
     fn entries(count: u64) -> Vec<Entry> {
         let entry = |index| Entry {
@@ -161,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn they_hold_what_they_were_made_of() {
+    fn every_conversion_preserves_the_entries() {
         for count in 0..4 {
             let list = entries(count);
             assert_eq!(*Entries::from(list.clone()), list);
@@ -171,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_moved_out_of_a_clone_stays_in_the_other() {
+    fn moving_out_of_a_clone_leaves_the_original_intact() {
         for (count, skip) in [(0, 0), (1, 0), (1, 1), (3, 0), (3, 2), (3, 3)] {
             let mut first = Entries::from(entries(count));
             let mut second = first.clone();
@@ -185,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn changing_a_clone_leaves_the_other_alone() {
+    fn modifying_a_clone_leaves_the_original_intact() {
         let original = Entries::from(entries(3));
         let mut copy = original.clone();
         copy.make_mut()[0].term = 9;
@@ -193,19 +193,19 @@ mod tests {
     }
 
     #[test]
-    fn the_quick_bound_is_never_below_the_sum_of_the_sizes() {
+    fn the_upper_bound_is_never_below_the_exact_size() {
         let huge = Entry {
             term: u64::MAX,
             index: u64::MAX,
             ..Entry::with_type(EntryType::EntryConfChangeV2, vec![0; 300])
         };
         for list in [entries(0), entries(3), vec![huge.clone()], vec![huge; 5]] {
-            assert!(at_most(&list, payloads_size(&list)) >= entries_size(&list));
+            assert!(entries_size_upper_bound(&list, payloads_size(&list)) >= entries_size(&list));
         }
     }
 
     #[test]
-    fn one_entry_is_taken_and_many_stay() {
+    fn take_one_takes_only_a_single_entry() {
         for count in 0..3 {
             let mut list = Entries::from(entries(count));
             let one = list.take_one();

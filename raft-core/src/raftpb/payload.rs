@@ -11,41 +11,44 @@ use std::sync::Arc;
 pub struct Payload(Option<Arc<Bytes>>);
 
 /// Maximum number of bytes that are stored without a second allocation.
-const FEW: usize = 30;
+const INLINE_CAPACITY: usize = 30;
 
 /// The storage of a payload's bytes.
 enum Bytes {
     /// The first `len` bytes of the array.
-    Few { len: u8, bytes: [u8; FEW] },
+    Inline {
+        len: u8,
+        bytes: [u8; INLINE_CAPACITY],
+    },
     /// More than [`INLINE_CAPACITY`] bytes, in their own allocation.
-    Many(Box<[u8]>),
+    Heap(Box<[u8]>),
 }
 
 impl Bytes {
     fn as_slice(&self) -> &[u8] {
         match self {
-            Self::Few { len, bytes } => &bytes[..usize::from(*len)],
-            Self::Many(bytes) => bytes,
+            Self::Inline { len, bytes } => &bytes[..usize::from(*len)],
+            Self::Heap(bytes) => bytes,
         }
     }
 
     fn len(&self) -> usize {
         match self {
-            Self::Few { len, .. } => usize::from(*len),
-            Self::Many(bytes) => bytes.len(),
+            Self::Inline { len, .. } => usize::from(*len),
+            Self::Heap(bytes) => bytes.len(),
         }
     }
 }
 
 impl From<&[u8]> for Bytes {
     fn from(source: &[u8]) -> Self {
-        let mut bytes = [0; FEW];
+        let mut bytes = [0; INLINE_CAPACITY];
         match bytes.get_mut(..source.len()) {
-            None => Self::Many(source.into()),
-            Some(place) => {
-                place.copy_from_slice(source);
+            None => Self::Heap(source.into()),
+            Some(prefix) => {
+                prefix.copy_from_slice(source);
                 let len = source.len() as u8;
-                Self::Few { len, bytes }
+                Self::Inline { len, bytes }
             }
         }
     }
@@ -86,11 +89,11 @@ impl Payload {
 
 impl PartialEq for Payload {
     fn eq(&self, other: &Self) -> bool {
-        let same_place = match (&self.0, &other.0) {
+        let same_allocation = match (&self.0, &other.0) {
             (Some(a), Some(b)) => Arc::ptr_eq(a, b),
             _ => false,
         };
-        same_place || (self.is_nil() == other.is_nil() && self.as_slice() == other.as_slice())
+        same_allocation || (self.is_nil() == other.is_nil() && self.as_slice() == other.as_slice())
     }
 }
 
@@ -114,8 +117,8 @@ impl fmt::Debug for Payload {
 impl From<Vec<u8>> for Payload {
     fn from(bytes: Vec<u8>) -> Self {
         Self(Some(Arc::new(match bytes.len() {
-            0..=FEW => bytes.as_slice().into(),
-            _ => Bytes::Many(bytes.into()),
+            0..=INLINE_CAPACITY => bytes.as_slice().into(),
+            _ => Bytes::Heap(bytes.into()),
         })))
     }
 }
@@ -173,8 +176,14 @@ mod tests {
     }
 
     #[test]
-    fn few_bytes_and_many_are_kept_alike() {
-        for len in [0, 1, FEW, FEW + 1, 5 * FEW] {
+    fn inline_and_heap_payloads_behave_alike() {
+        for len in [
+            0,
+            1,
+            INLINE_CAPACITY,
+            INLINE_CAPACITY + 1,
+            5 * INLINE_CAPACITY,
+        ] {
             let bytes: Vec<u8> = (0..len as u8).collect();
             let (moved, copied) = (Payload::from(bytes.clone()), Payload::from(&bytes[..]));
             assert_eq!((moved.as_slice(), moved.len()), (&bytes[..], len));

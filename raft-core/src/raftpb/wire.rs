@@ -67,14 +67,15 @@ impl<'a> Field<'a> {
     pub(crate) fn variant<T: Copy>(
         self,
         field: u64,
-        of: &'static str,
+        enum_name: &'static str,
         all: &[T],
     ) -> Result<T, DecodeError> {
         let value = self.varint(field)?;
         let known = usize::try_from(value).ok().and_then(|at| all.get(at));
-        known
-            .copied()
-            .ok_or(DecodeError::UnknownVariant { of, value })
+        known.copied().ok_or(DecodeError::UnknownVariant {
+            of: enum_name,
+            value,
+        })
     }
 
     /// Returns the value as bytes. `field` is the field number to name in the error.
@@ -133,18 +134,18 @@ impl Writer {
 /// Reads the fields of an encoded message in order.
 pub(crate) struct Reader<'a> {
     data: &'a [u8],
-    at: usize,
+    position: usize,
 }
 
 impl<'a> Reader<'a> {
     pub(crate) fn new(data: &'a [u8]) -> Self {
-        Self { data, at: 0 }
+        Self { data, position: 0 }
     }
 
     /// Returns the next field and its number, or `None` at the end. Fixed-width fields are skipped,
     /// because etcd's records have none.
     pub(crate) fn next_field(&mut self) -> Result<Option<(u64, Field<'a>)>, DecodeError> {
-        while self.at < self.data.len() {
+        while self.position < self.data.len() {
             let key = self.varint()?;
             let field = key >> 3;
             match (key & 7) as u8 {
@@ -162,30 +163,30 @@ impl<'a> Reader<'a> {
     }
 
     pub(crate) fn is_at_end(&self) -> bool {
-        self.at == self.data.len()
+        self.position == self.data.len()
     }
 
     /// Consumes and returns the next `len` bytes.
     fn take(&mut self, len: u64) -> Result<&'a [u8], DecodeError> {
-        let rest = &self.data[self.at..];
+        let rest = &self.data[self.position..];
         let end = DecodeError::UnexpectedEnd {
             at: self.data.len(),
         };
         let len = usize::try_from(len).map_err(|_| end.clone())?;
         let bytes = rest.get(..len).ok_or(end)?;
-        self.at += len;
+        self.position += len;
         Ok(bytes)
     }
 
     pub(crate) fn varint(&mut self) -> Result<u64, DecodeError> {
-        let start = self.at;
+        let start = self.position;
         let mut value = 0u64;
         for shift in (0..70).step_by(7) {
             let byte = *self
                 .data
-                .get(self.at)
-                .ok_or(DecodeError::UnexpectedEnd { at: self.at })?;
-            self.at += 1;
+                .get(self.position)
+                .ok_or(DecodeError::UnexpectedEnd { at: self.position })?;
+            self.position += 1;
             if shift == 63 && byte > 1 {
                 break;
             }
@@ -222,13 +223,13 @@ mod tests {
     }
 
     #[test]
-    fn a_number_of_more_than_64_bits_is_refused() {
+    fn a_varint_of_more_than_64_bits_is_rejected() {
         let error = Reader::new(&[0xff; 11]).varint().unwrap_err();
         assert_eq!(error, DecodeError::VarintTooLong { at: 0 });
     }
 
     #[test]
-    fn a_field_longer_than_the_data_is_refused() {
+    fn a_field_longer_than_the_data_is_rejected() {
         let error = Reader::new(&[0x0a, 5, 1]).next_field().err();
         assert_eq!(error, Some(DecodeError::UnexpectedEnd { at: 3 }));
     }

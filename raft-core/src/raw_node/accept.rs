@@ -1,9 +1,10 @@
 //! Builds each `Ready`, and updates the node when the application has handled it.
 
 use super::RawNode;
-use crate::raft::Stored;
+use crate::raft::AppendReport;
 use crate::raftpb::{
-    Entry, HardState, Message, MessageType, add_clones, at_most, entries_size, payloads_size,
+    Entry, HardState, Message, MessageType, entries_size, entries_size_upper_bound, extend_cloned,
+    payloads_size,
 };
 use crate::ready::Ready;
 use crate::storage::Storage;
@@ -13,16 +14,16 @@ use std::mem;
 /// The reports that [`RawNode::advance`] delivers to the node, in field order (etcd
 /// `stepsOnAdvance`).
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(super) struct OnAdvance {
+pub(super) struct StepsOnAdvance {
     /// The node's vote responses and `MsgAppResp` messages to itself.
     messages: Vec<Message>,
     /// The report that the `Ready`'s entries and snapshot are persisted.
-    stored: Option<Stored>,
+    stored: Option<AppendReport>,
     /// The report that the `Ready`'s committed entries are applied.
-    applied: Option<Applied>,
+    applied: Option<ApplyReport>,
 }
 
-impl OnAdvance {
+impl StepsOnAdvance {
     fn is_empty(&self) -> bool {
         self.messages.is_empty() && self.stored.is_none() && self.applied.is_none()
     }
@@ -30,21 +31,21 @@ impl OnAdvance {
 
 /// A report that entries are applied: the last index and sizes of a `MsgStorageApplyResp`.
 #[derive(Clone, Copy, Debug, PartialEq)]
-struct Applied {
+struct ApplyReport {
     index: Index,
     encoded_size: u64,
     payload_size: u64,
 }
 
-impl Applied {
+impl ApplyReport {
     /// Summarizes `entries`, or returns `None` if there are none. With synchronous writes, each
     /// batch is applied before the next one starts, so the encoded size matters only if it reaches
     /// `budget`. When it certainly does not, it is recorded as 0 instead of being computed.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    fn of(entries: &[Entry], budget: u64) -> Option<Self> {
+    fn from_entries(entries: &[Entry], budget: u64) -> Option<Self> {
         let index = entries.last()?.index;
         let payload_size = payloads_size(entries);
-        let encoded_size = if at_most(entries, payload_size) < budget {
+        let encoded_size = if entries_size_upper_bound(entries, payload_size) < budget {
             0
         } else {
             entries_size(entries)
@@ -70,24 +71,24 @@ impl<S: Storage> RawNode<S> {
     #[must_use = "a Ready that is not handled takes votes and entries with it that nobody else has"]
     pub fn ready(&mut self) -> Box<Ready> {
         assert!(
-            self.on_advance.is_empty(),
+            self.steps_on_advance.is_empty(),
             "two accepted Ready structs without call to Advance"
         );
         let mut ready = self
-            .spare
+            .recycled_ready
             .take()
             .unwrap_or_else(|| Box::new(Ready::empty()));
         if self.async_storage_writes {
             self.fill_for_threads(&mut ready);
         } else {
-            self.collect(&mut ready, true);
-            self.split_messages(&mut ready);
+            self.fill_ready(&mut ready, true);
+            self.route_msgs_after_append(&mut ready);
             self.raft.log.unstable.accept_in_progress();
             if let Some(applied) = self.accept_applying(&ready) {
-                self.on_advance.applied = Some(applied);
+                self.steps_on_advance.applied = Some(applied);
             }
         }
-        self.stirred = false;
+        self.maybe_has_ready = false;
         ready
     }
 
@@ -95,7 +96,7 @@ impl<S: Storage> RawNode<S> {
     /// storage threads, and marks its work as in progress.
     #[inline(never)]
     fn fill_for_threads(&mut self, ready: &mut Ready) {
-        self.collect(ready, false);
+        self.fill_ready(ready, false);
         self.add_storage_messages(ready);
         let log = &mut self.raft.log;
         log.unstable.accept_in_progress();
@@ -119,41 +120,41 @@ impl<S: Storage> RawNode<S> {
             "Advance must not be called when using AsyncStorageWrites"
         );
         ready.clear();
-        match self.spare {
-            None => self.spare = Some(ready),
+        match self.recycled_ready {
+            None => self.recycled_ready = Some(ready),
             Some(_) => drop(ready),
         }
-        if !self.on_advance.messages.is_empty() {
+        if !self.steps_on_advance.messages.is_empty() {
             self.step_own_messages();
         }
-        if let Some(stored) = self.on_advance.stored {
-            self.on_advance.stored = None;
-            self.check_stored(stored);
+        if let Some(report) = self.steps_on_advance.stored {
+            self.steps_on_advance.stored = None;
+            self.assert_persisted(report);
             // Committed entries that were waiting for the snapshot can now be applied.
-            if stored.snapshot != 0 {
-                self.stirred = true;
+            if report.snapshot != 0 {
+                self.maybe_has_ready = true;
             }
-            self.raft.stored(stored);
+            self.raft.stored(report);
         }
-        if let Some(applied) = self.on_advance.applied {
-            self.on_advance.applied = None;
+        if let Some(applied) = self.steps_on_advance.applied {
+            self.steps_on_advance.applied = None;
             // Withheld entries can now be applied, or the leader may leave a joint configuration.
             if self.raft.log.is_applying_paused() || self.raft.trk.config.auto_leave {
-                self.stirred = true;
+                self.maybe_has_ready = true;
             }
             self.raft
-                .storage_applied(applied.index, applied.encoded_size, applied.payload_size);
+                .record_applied(applied.index, applied.encoded_size, applied.payload_size);
         }
     }
 
     /// Panics if the application did not persist the reported entries or snapshot. This exposes the
     /// bug now instead of when the entries are next read.
-    fn check_stored(&self, stored: Stored) {
+    fn assert_persisted(&self, report: AppendReport) {
         let log = &self.raft.log;
-        let last = match (stored.last.index, log.unstable.snapshot()) {
-            (0, Some(snapshot)) if snapshot.metadata.index == stored.snapshot => snapshot.id(),
+        let last = match (report.last.index, log.unstable.snapshot()) {
+            (0, Some(snapshot)) if snapshot.metadata.index == report.snapshot => snapshot.id(),
             (0, _) => return,
-            _ => stored.last,
+            _ => report.last,
         };
         let found = log.storage.term(last.index);
         assert!(
@@ -168,20 +169,20 @@ impl<S: Storage> RawNode<S> {
     /// the configuration may have changed since the messages were created.
     #[inline(never)]
     fn step_own_messages(&mut self) {
-        self.stirred = true;
-        for message in &mut self.on_advance.messages {
-            let _ = match self.raft.step_common(message) {
+        self.maybe_has_ready = true;
+        for message in &mut self.steps_on_advance.messages {
+            let _ = match self.raft.step_fast_path(message) {
                 Some(stepped) => stepped,
                 None => self.raft.step(message),
             };
         }
-        self.on_advance.messages.clear();
+        self.steps_on_advance.messages.clear();
     }
 
     /// Fills an empty `Ready` with the pending work. The soft and hard state are included only if
     /// they changed since the last `Ready`.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    fn collect(&mut self, ready: &mut Ready, allow_unstable: bool) {
+    fn fill_ready(&mut self, ready: &mut Ready, allow_unstable: bool) {
         let raft = &mut self.raft;
         let (soft_state, hard_state) = (raft.soft_state(), raft.hard_state());
         let prev = self.prev_hard_state;
@@ -201,7 +202,7 @@ impl<S: Storage> RawNode<S> {
         }
         let unstable = &raft.log.unstable;
         if unstable.has_next_entries() {
-            add_clones(&mut ready.entries, unstable.next_entries());
+            extend_cloned(&mut ready.entries, unstable.next_entries());
         }
         ready.must_sync = must_sync(hard_state, prev, ready.entries.len());
         if let Some(snapshot) = unstable.next_snapshot() {
@@ -214,9 +215,9 @@ impl<S: Storage> RawNode<S> {
     /// Marks the `Ready`'s committed entries as being applied, and returns the report that
     /// `advance` will deliver for them.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    fn accept_applying(&mut self, ready: &Ready) -> Option<Applied> {
+    fn accept_applying(&mut self, ready: &Ready) -> Option<ApplyReport> {
         let log = &mut self.raft.log;
-        let applied = Applied::of(&ready.committed_entries, log.max_applying_size)?;
+        let applied = ApplyReport::from_entries(&ready.committed_entries, log.max_applying_size)?;
         log.accept_applying(applied.index, applied.encoded_size, true);
         Some(applied)
     }
@@ -224,32 +225,32 @@ impl<S: Storage> RawNode<S> {
     /// Routes the messages that wait for a write, when writes are synchronous. Those to other nodes
     /// go into `ready`, because the application persists before it sends. Those to this node wait
     /// for `advance`, together with the report that the write is done.
-    fn split_messages(&mut self, ready: &mut Ready) {
+    fn route_msgs_after_append(&mut self, ready: &mut Ready) {
         let id = self.raft.id;
         let waiting = &mut self.raft.msgs_after_append;
         let is_own = |message: &Message| message.to == id;
         if let Some(first) = waiting.first() {
             // Usually all messages take the same route, so the whole vector can be moved.
             let own = is_own(first);
-            let all_alike = waiting[1..].iter().all(|message| is_own(message) == own);
-            if !all_alike {
+            let same_route = waiting[1..].iter().all(|message| is_own(message) == own);
+            if !same_route {
                 for message in waiting.drain(..) {
                     if is_own(&message) {
-                        self.on_advance.messages.push(message);
+                        self.steps_on_advance.messages.push(message);
                     } else {
                         ready.messages.push(message);
                     }
                 }
             } else if own {
-                mem::swap(&mut self.on_advance.messages, waiting);
+                mem::swap(&mut self.steps_on_advance.messages, waiting);
             } else if ready.messages.is_empty() {
                 mem::swap(&mut ready.messages, waiting);
             } else {
                 ready.messages.append(waiting);
             }
         }
-        if let Some(stored) = self.stored_by(ready) {
-            self.on_advance.stored = Some(stored);
+        if let Some(report) = self.append_report(ready) {
+            self.steps_on_advance.stored = Some(report);
         }
     }
 
@@ -262,11 +263,11 @@ impl<S: Storage> RawNode<S> {
             ready.entries.is_empty() && ready.hard_state.is_none() && ready.snapshot.is_none();
         if !nothing_to_store || !responses.is_empty() {
             responses.extend(
-                self.stored_by(ready)
-                    .map(|stored| self.storage_append_resp(ready, stored)),
+                self.append_report(ready)
+                    .map(|report| self.storage_append_resp(ready, report)),
             );
             let own = responses.iter().filter(|response| response.to == id);
-            self.awaited.extend(own.cloned());
+            self.awaited_responses.extend(own.cloned());
             let hard_state = ready.hard_state.unwrap_or_default();
             ready.messages.push(Message {
                 msg_type: MessageType::MsgStorageAppend,
@@ -289,7 +290,7 @@ impl<S: Storage> RawNode<S> {
                 entries: ready.committed_entries[..].into(),
                 ..Message::default()
             };
-            self.awaited.push(response.clone());
+            self.awaited_responses.push(response.clone());
             ready.messages.push(Message {
                 msg_type: MessageType::MsgStorageApply,
                 to: LOCAL_APPLY_THREAD,
@@ -306,14 +307,14 @@ impl<S: Storage> RawNode<S> {
     /// The report names the last unstable entry even if an earlier `Ready` contained it. Reports
     /// from an earlier term are ignored, because a write in progress might overwrite their entries,
     /// so a later report has to cover the same entries again.
-    fn stored_by(&self, ready: &Ready) -> Option<Stored> {
+    fn append_report(&self, ready: &Ready) -> Option<AppendReport> {
         let log = &self.raft.log;
         let last = log.unstable.entries.last();
         let snapshot = ready.snapshot.as_ref();
         if last.is_none() && snapshot.is_none() {
             return None;
         }
-        Some(Stored {
+        Some(AppendReport {
             term: self.raft.term,
             last: last.map_or_else(EntryId::default, Entry::id),
             snapshot: snapshot.map_or(0, |snapshot| snapshot.metadata.index),
@@ -321,14 +322,14 @@ impl<S: Storage> RawNode<S> {
     }
 
     /// Wraps `report` in a `MsgStorageAppendResp` (etcd `newStorageAppendRespMsg`).
-    fn storage_append_resp(&self, ready: &Ready, stored: Stored) -> Message {
+    fn storage_append_resp(&self, ready: &Ready, report: AppendReport) -> Message {
         Message {
             msg_type: MessageType::MsgStorageAppendResp,
             to: self.raft.id,
             from: LOCAL_APPEND_THREAD,
-            term: stored.term,
-            log_term: stored.last.term,
-            index: stored.last.index,
+            term: report.term,
+            log_term: report.last.term,
+            index: report.last.index,
             snapshot: ready.snapshot.clone(),
             ..Message::default()
         }

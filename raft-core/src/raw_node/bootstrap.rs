@@ -47,7 +47,7 @@ impl<S: Storage> RawNode<S> {
         };
         let changes: Vec<_> = peers.into_iter().map(change).collect();
         self.prev_hard_state = HardState::default();
-        self.stir().become_follower(1, NONE);
+        self.raft_for_update().become_follower(1, NONE);
         let entries = (1..).zip(&changes).map(|(index, change)| Entry {
             term: 1,
             index,

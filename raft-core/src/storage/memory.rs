@@ -26,7 +26,7 @@ pub struct MemoryStorage {
     /// The latest snapshot. Compaction does not change it, so it may be older than `dummy_entry`.
     snapshot: Snapshot,
     /// Term and index of the entry before the first one. etcd keeps it as a dummy in `ents[0]`.
-    before: EntryId,
+    dummy_entry: EntryId,
     /// The log. `entries[i]` has index `dummy_entry.index + 1 + i`.
     entries: Vec<Entry>,
 }
@@ -59,7 +59,7 @@ impl MemoryStorage {
                 vote: NONE,
                 commit: index,
             },
-            before: EntryId { term, index },
+            dummy_entry: EntryId { term, index },
             snapshot: Snapshot {
                 metadata,
                 ..Snapshot::default()
@@ -99,14 +99,14 @@ impl MemoryStorage {
         let Some(append_at) = entries.first().map(|entry| entry.index) else {
             return Ok(());
         };
-        let skip = (self.before.index + 1).saturating_sub(append_at) as usize;
+        let skip = (self.dummy_entry.index + 1).saturating_sub(append_at) as usize;
         let Some(entries) = entries.get(skip..).filter(|rest| !rest.is_empty()) else {
             return Ok(());
         };
-        let keep = (entries[0].index - self.before.index - 1) as usize;
+        let keep = (entries[0].index - self.dummy_entry.index - 1) as usize;
         if keep > self.entries.len() {
             return Err(StorageError::MissingEntries {
-                last_index: self.last(),
+                last_index: self.last_entry_index(),
                 append_at,
             });
         }
@@ -120,8 +120,8 @@ impl MemoryStorage {
     /// cloned.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn append_from(&mut self, entries: &mut Vec<Entry>) -> Result<(), StorageError> {
-        let goes_on = |first: &Entry| first.index == self.last() + 1;
-        if entries.first().is_some_and(goes_on) {
+        let continues_log = |first: &Entry| first.index == self.last_entry_index() + 1;
+        if entries.first().is_some_and(continues_log) {
             match entries.len() {
                 1 => self.entries.push(entries.swap_remove(0)),
                 _ => self.entries.append(entries),
@@ -139,7 +139,7 @@ impl MemoryStorage {
     /// the snapshot, so that a slightly lagging follower can catch up without it.
     pub fn compact(&mut self, index: Index) -> Result<(), StorageError> {
         let snapshot = self.snapshot.metadata.index;
-        if index > snapshot && index <= self.last() {
+        if index > snapshot && index <= self.last_entry_index() {
             return Err(StorageError::NotInSnapshot { index, snapshot });
         }
         self.discard(index)
@@ -155,12 +155,12 @@ impl MemoryStorage {
 
     /// Removes the entries up to and including `index`.
     fn discard(&mut self, index: Index) -> Result<(), StorageError> {
-        if index <= self.before.index {
+        if index <= self.dummy_entry.index {
             return Err(StorageError::Compacted);
         }
         self.check_bound("compact", index)?;
-        let count = (index - self.before.index) as usize;
-        self.before = self.entries[count - 1].id();
+        let count = (index - self.dummy_entry.index) as usize;
+        self.dummy_entry = self.entries[count - 1].id();
         self.entries.drain(..count);
         Ok(())
     }
@@ -194,7 +194,7 @@ impl MemoryStorage {
         if stored != 0 && stored >= snapshot.metadata.index {
             return Err(StorageError::SnapOutOfDate);
         }
-        self.before = snapshot.id();
+        self.dummy_entry = snapshot.id();
         self.entries.clear();
         self.snapshot = snapshot;
         Ok(())
@@ -206,7 +206,7 @@ impl MemoryStorage {
     pub fn load_snapshot(&mut self, snapshot: Snapshot) -> Result<(), StorageError> {
         let last = snapshot.id();
         let later = if self.term(last.index) == Ok(last.term) {
-            self.entries[(last.index - self.before.index) as usize..].to_vec()
+            self.entries[(last.index - self.dummy_entry.index) as usize..].to_vec()
         } else {
             Vec::new()
         };
@@ -215,23 +215,23 @@ impl MemoryStorage {
         Ok(())
     }
 
-    fn last(&self) -> Index {
-        self.before.index + self.entries.len() as u64
+    fn last_entry_index(&self) -> Index {
+        self.dummy_entry.index + self.entries.len() as u64
     }
 
     /// Returns the term for an index outside `entries`, which is known only for the dummy entry.
-    fn term_outside(&self, index: Index) -> Result<Term, StorageError> {
-        match index.cmp(&self.before.index) {
+    fn term_outside_entries(&self, index: Index) -> Result<Term, StorageError> {
+        match index.cmp(&self.dummy_entry.index) {
             Ordering::Less => Err(StorageError::Compacted),
-            Ordering::Equal => Ok(self.before.term),
+            Ordering::Equal => Ok(self.dummy_entry.term),
             Ordering::Greater => Err(StorageError::Unavailable),
         }
     }
 
     /// Returns the error that explains why the entries `lo..hi` cannot be read.
-    fn missing(&self, lo: Index, hi: Index) -> StorageError {
-        let last_index = self.last();
-        if lo <= self.before.index {
+    fn range_error(&self, lo: Index, hi: Index) -> StorageError {
+        let last_index = self.last_entry_index();
+        if lo <= self.dummy_entry.index {
             StorageError::Compacted
         } else if hi > last_index + 1 {
             StorageError::OutOfBound {
@@ -246,7 +246,7 @@ impl MemoryStorage {
 
     /// Fails if `index` is past the end of the log. `what` names the operation in the error.
     fn check_bound(&self, what: &'static str, index: Index) -> Result<(), StorageError> {
-        let last_index = self.last();
+        let last_index = self.last_entry_index();
         if index > last_index {
             return Err(StorageError::OutOfBound {
                 what,
@@ -275,33 +275,36 @@ impl Storage for MemoryStorage {
         hi: Index,
         max_size: u64,
     ) -> Result<Cow<'_, [Entry]>, StorageError> {
-        let first = self.before.index + 1;
+        let first = self.dummy_entry.index + 1;
         match (lo.checked_sub(first), hi.checked_sub(first)) {
             (Some(from), Some(to)) => match self.entries.get(from as usize..to as usize) {
                 Some(entries) if !self.entries.is_empty() => {
                     Ok(limit_size(entries, max_size).into())
                 }
-                _ => Err(self.missing(lo, hi)),
+                _ => Err(self.range_error(lo, hi)),
             },
-            _ => Err(self.missing(lo, hi)),
+            _ => Err(self.range_error(lo, hi)),
         }
     }
 
     fn term(&self, index: Index) -> Result<Term, StorageError> {
         // An index before the first entry wraps around to an offset that no log reaches.
-        let at = index.wrapping_sub(self.before.index).wrapping_sub(1);
-        match usize::try_from(at).ok().and_then(|at| self.entries.get(at)) {
+        let position = index.wrapping_sub(self.dummy_entry.index).wrapping_sub(1);
+        match usize::try_from(position)
+            .ok()
+            .and_then(|position| self.entries.get(position))
+        {
             Some(entry) => Ok(entry.term),
-            None => self.term_outside(index),
+            None => self.term_outside_entries(index),
         }
     }
 
     fn last_index(&self) -> Result<Index, StorageError> {
-        Ok(self.last())
+        Ok(self.last_entry_index())
     }
 
     fn first_index(&self) -> Result<Index, StorageError> {
-        Ok(self.before.index + 1)
+        Ok(self.dummy_entry.index + 1)
     }
 
     fn snapshot(&self) -> Result<Snapshot, StorageError> {
@@ -326,7 +329,7 @@ mod tests {
     /// Returns a storage with these entries, compacted up to index 3 and term 3.
     fn storage(ids: &[(Term, Index)]) -> MemoryStorage {
         let mut storage = MemoryStorage::new();
-        storage.before = EntryId { term: 3, index: 3 };
+        storage.dummy_entry = EntryId { term: 3, index: 3 };
         storage.entries = entries(ids);
         storage
     }
@@ -395,7 +398,7 @@ mod tests {
     }
 
     #[test]
-    fn a_gap_is_refused() {
+    fn appending_with_a_gap_is_rejected() {
         let error = storage(&[(4, 4)]).append(&entries(&[(5, 6)])).unwrap_err();
         assert_eq!(
             error,
@@ -442,7 +445,7 @@ mod tests {
     }
 
     #[test]
-    fn a_snapshot_that_is_read_back_keeps_the_entries_after_it() {
+    fn loading_a_snapshot_keeps_the_entries_after_it() {
         let mut storage = storage(&[(4, 4), (5, 5), (5, 6)]);
         let snapshot = |term, index| Snapshot {
             data: "state".into(),
@@ -451,11 +454,11 @@ mod tests {
         storage.load_snapshot(snapshot(5, 5)).unwrap();
         assert_eq!(ids(&storage), [(5, 6)]);
         storage.load_snapshot(snapshot(6, 6)).unwrap();
-        assert_eq!(ids(&storage), [], "another log");
+        assert_eq!(ids(&storage), [], "the snapshot conflicts with the log");
     }
 
     #[test]
-    fn an_older_snapshot_is_refused() {
+    fn an_older_snapshot_is_rejected() {
         let mut storage = storage(&[(4, 4), (5, 5)]);
         storage.create_snapshot(metadata(4, 4), "state").unwrap();
         assert_eq!(

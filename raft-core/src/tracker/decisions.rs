@@ -12,7 +12,7 @@ impl ProgressTracker {
     pub fn committed(&self) -> Index {
         let voters = &self.config.voters;
         if !self.rules.all_hold() {
-            return self.committed_by_rules();
+            return self.committed_with_rules_disabled();
         }
         // Every voter has a `Progress`. If the counts are equal, the members are exactly the
         // voters, so no lookups are needed.
@@ -24,9 +24,12 @@ impl ProgressTracker {
     }
 
     /// Computes [`committed`](Self::committed) when some safety rules are disabled.
-    fn committed_by_rules(&self) -> Index {
-        let index = |half| self.committed_by(half);
-        self.deciding().map(index).min().unwrap_or(Index::MAX)
+    fn committed_with_rules_disabled(&self) -> Index {
+        let index = |half| self.committed_in_half(half);
+        self.deciding_halves()
+            .map(index)
+            .min()
+            .unwrap_or(Index::MAX)
     }
 
     /// Returns whether the leader has heard from a quorum since the last CheckQuorum (etcd
@@ -50,8 +53,8 @@ impl ProgressTracker {
             return self.config.voters.vote_result(votes);
         }
         let results = self
-            .deciding()
-            .map(|half| half.vote_result_by(votes, self.quorum(half)));
+            .deciding_halves()
+            .map(|half| half.vote_result_with_quorum(votes, self.quorum_size(half)));
         results.fold(VoteWon, |so_far, result| match (so_far, result) {
             (VoteLost, _) | (_, VoteLost) => VoteLost,
             (VoteWon, VoteWon) => VoteWon,
@@ -60,19 +63,19 @@ impl ProgressTracker {
     }
 
     /// Iterates over the halves of the configuration that must each reach a quorum.
-    fn deciding(&self) -> impl Iterator<Item = &MajorityConfig> {
+    fn deciding_halves(&self) -> impl Iterator<Item = &MajorityConfig> {
         let voters = &self.config.voters;
         let outgoing = voters.is_joint() && self.rules.holds(Rule::JointQuorum);
         std::iter::once(&voters.incoming).chain(outgoing.then_some(&voters.outgoing))
     }
 
     /// Returns the highest index that a quorum of `half` has persisted.
-    fn committed_by(&self, half: &MajorityConfig) -> Index {
-        half.committed_index_by(&self.progress, self.quorum(half))
+    fn committed_in_half(&self, half: &MajorityConfig) -> Index {
+        half.committed_index_with_quorum(&self.progress, self.quorum_size(half))
     }
 
     /// Returns the number of voters that form a quorum of `half`.
-    fn quorum(&self, half: &MajorityConfig) -> usize {
+    fn quorum_size(&self, half: &MajorityConfig) -> usize {
         if self.rules.holds(Rule::QuorumSize) {
             half.len() / 2 + 1
         } else {

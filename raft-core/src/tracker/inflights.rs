@@ -114,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn the_byte_limit_is_soft_and_zero_is_none() {
+    fn the_byte_limit_is_soft_and_zero_means_unlimited() {
         assert!(!filled(9, 100, &[(1, 99)]).full());
         assert!(filled(9, 100, &[(1, 99), (2, 400)]).full());
         assert!(!filled(9, 0, &[(1, u64::MAX), (2, 1)]).full());
@@ -122,7 +122,7 @@ mod tests {
 
     #[test]
     #[should_panic(expected = "full window of 1 messages")]
-    fn adding_to_a_full_window_is_a_bug() {
+    fn adding_to_a_full_window_panics() {
         filled(1, 0, &[(1, 1), (2, 1)]);
     }
 

@@ -27,7 +27,7 @@ impl ProgressMap {
 
     /// Returns whether `id` is a member.
     pub fn contains(&self, id: NodeId) -> bool {
-        self.find(id).is_some()
+        self.slot(id).is_some()
     }
 
     /// Returns the `Progress` of member `id`.
@@ -44,18 +44,18 @@ impl ProgressMap {
     }
 
     /// Returns the id and `Progress` of the member in `slot`.
-    pub(crate) fn at(&self, place: usize) -> Option<(NodeId, &Progress)> {
-        self.0.get(place).map(|(id, progress)| (*id, progress))
+    pub(crate) fn get_slot(&self, slot: usize) -> Option<(NodeId, &Progress)> {
+        self.0.get(slot).map(|(id, progress)| (*id, progress))
     }
 
     /// Returns the id and mutable `Progress` of the member in `slot`.
-    pub(crate) fn at_mut(&mut self, place: usize) -> Option<(NodeId, &mut Progress)> {
-        self.0.get_mut(place).map(|(id, progress)| (*id, progress))
+    pub(crate) fn get_slot_mut(&mut self, slot: usize) -> Option<(NodeId, &mut Progress)> {
+        self.0.get_mut(slot).map(|(id, progress)| (*id, progress))
     }
 
     /// Returns the slot of member `id`, which stays valid while one message is handled. A linear
     /// search is fastest for so few members.
-    pub(crate) fn find(&self, id: NodeId) -> Option<usize> {
+    pub(crate) fn slot(&self, id: NodeId) -> Option<usize> {
         self.0.iter().position(|(member, _)| *member == id)
     }
 
@@ -72,20 +72,20 @@ impl ProgressMap {
 
     /// Adds a member or replaces its progress.
     pub(crate) fn insert(&mut self, id: NodeId, progress: Progress) {
-        match self.place(id) {
-            Ok(at) => self.0[at].1 = progress,
-            Err(at) => self.0.insert(at, (id, progress)),
+        match self.search_slot(id) {
+            Ok(slot) => self.0[slot].1 = progress,
+            Err(slot) => self.0.insert(slot, (id, progress)),
         }
     }
 
     pub(crate) fn remove(&mut self, id: NodeId) {
-        if let Ok(at) = self.place(id) {
-            self.0.remove(at);
+        if let Ok(slot) = self.search_slot(id) {
+            self.0.remove(slot);
         }
     }
 
     /// Returns `Ok` with the slot of member `id`, or `Err` with the slot to insert it at.
-    fn place(&self, id: NodeId) -> Result<usize, usize> {
+    fn search_slot(&self, id: NodeId) -> Result<usize, usize> {
         self.0.binary_search_by_key(&id, |(member, _)| *member)
     }
 }
@@ -108,7 +108,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn members_come_in_the_order_of_their_ids_and_once() {
+    fn members_are_unique_and_sorted_by_id() {
         let mut map = ProgressMap::default();
         for id in [3, 1, 2, 1] {
             map.insert(id, Progress::default());
@@ -119,6 +119,6 @@ mod tests {
         map.remove(9);
         assert_eq!((ids(&map), map.len()), (vec![1, 3], 2));
         assert!(map.contains(3) && !map.contains(2));
-        assert_eq!(map.at(1).map(|(id, _)| id), Some(3));
+        assert_eq!(map.get_slot(1).map(|(id, _)| id), Some(3));
     }
 }

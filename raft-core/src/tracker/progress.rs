@@ -234,7 +234,7 @@ mod tests {
     }
 
     #[test]
-    fn it_prints_what_etcd_prints() {
+    fn display_matches_etcd() {
         let mut all = progress(ProgressState::Snapshot, 1, 2);
         all.inflights.add(5, 1);
         all.pending_snapshot = 123;
@@ -280,7 +280,7 @@ mod tests {
     }
 
     #[test]
-    fn probing_after_a_snapshot_starts_behind_it_and_not_before_the_match() {
+    fn probing_resumes_after_the_snapshot_or_the_match_index() {
         for (matched, pending, next) in [(1, 10, 11), (20, 10, 21), (1, 0, 2)] {
             let mut progress = progress(ProgressState::Snapshot, matched, matched + 1);
             progress.pending_snapshot = pending;
@@ -290,7 +290,7 @@ mod tests {
     }
 
     #[test]
-    fn becoming_snapshot_moves_next_behind_it() {
+    fn become_snapshot_moves_next_past_the_snapshot() {
         let mut progress = progress(ProgressState::Probe, 1, 5);
         progress.become_snapshot(10);
         assert_eq!(
@@ -342,7 +342,7 @@ mod tests {
     }
 
     #[test]
-    fn a_commit_index_is_worth_sending_only_if_it_can_move_the_followers() {
+    fn can_bump_commit_only_if_the_followers_commit_index_can_advance() {
         let mut progress = progress(ProgressState::Replicate, 5, 8);
         progress.sent_commit(5);
         assert!(progress.can_bump_commit(6));

@@ -10,7 +10,7 @@ use crate::types::{EntryId, Index, Term};
 
 /// A report that the log is persisted up to some point: the content of a `MsgStorageAppendResp`.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Stored {
+pub(crate) struct AppendReport {
     /// The node's term when it requested the write.
     pub(crate) term: Term,
     /// The last persisted entry; its index is 0 if the write covers no entries.
@@ -19,8 +19,8 @@ pub(crate) struct Stored {
     pub(crate) snapshot: Index,
 }
 
-impl Stored {
-    pub(super) fn of(m: &Message) -> Self {
+impl AppendReport {
+    pub(super) fn from_message(m: &Message) -> Self {
         let snapshot = m.snapshot.as_ref();
         Self {
             term: m.term,
@@ -38,22 +38,22 @@ impl<S: Storage> Raft<S> {
     /// are ignored, because a write in progress might overwrite them. A snapshot counts in any
     /// term, because it holds only committed state.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub(crate) fn stored(&mut self, stored: Stored) {
-        if stored.last.index != 0 {
-            if stored.term != 0 && stored.term < self.term {
+    pub(crate) fn stored(&mut self, report: AppendReport) {
+        if report.last.index != 0 {
+            if report.term != 0 && report.term < self.term {
                 self.events.push(RaftEvent::LowerTermAppendIgnored {
                     id: self.id,
                     term: self.term,
                     msg_type: MessageType::MsgStorageAppendResp,
-                    msg_term: stored.term,
+                    msg_term: report.term,
                 });
             } else {
-                self.log.unstable.stable_to(stored.last, &mut self.events);
+                self.log.unstable.stable_to(report.last, &mut self.events);
             }
         }
-        if stored.snapshot != 0 && self.check_applied(stored.snapshot).is_ok() {
-            self.log.unstable.stable_snap_to(stored.snapshot);
-            self.applied_to(stored.snapshot, 0);
+        if report.snapshot != 0 && self.check_applied(report.snapshot).is_ok() {
+            self.log.unstable.stable_snap_to(report.snapshot);
+            self.applied_to(report.snapshot, 0);
         }
     }
 
@@ -64,14 +64,14 @@ impl<S: Storage> Raft<S> {
         };
         self.check_applied(last.index)?;
         let (encoded, payload) = both_sizes(&m.entries);
-        self.storage_applied(last.index, encoded, payload);
+        self.record_applied(last.index, encoded, payload);
         Ok(())
     }
 
     /// Records that the entries up to `index` are applied. `encoded` and `payload` are the sizes of
     /// the entries applied since the last report.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub(crate) fn storage_applied(&mut self, index: Index, encoded: u64, payload: u64) {
+    pub(crate) fn record_applied(&mut self, index: Index, encoded: u64, payload: u64) {
         self.applied_to(index, encoded);
         self.reduce_uncommitted_size(payload);
     }
