@@ -414,11 +414,15 @@ pub(crate) struct EventLog {
     limit: usize,
 }
 
+/// The number of events that are kept if the application has not asked for all of them. It is small
+/// because the application might never take them.
+const DEFAULT_EVENT_LIMIT: usize = 100;
+
 impl Default for EventLog {
     fn default() -> Self {
         Self {
             events: Vec::new(),
-            limit: 100,
+            limit: DEFAULT_EVENT_LIMIT,
         }
     }
 }

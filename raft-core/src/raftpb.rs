@@ -122,11 +122,23 @@ pub fn payloads_size(entries: &[Entry]) -> u64 {
     entries.iter().map(Entry::payload_size).sum()
 }
 
+/// The total sizes of some entries, in bytes.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct EntrySizes {
+    /// The sum of [`Entry::encoded_size`].
+    pub(crate) encoded: u64,
+    /// The sum of [`Entry::payload_size`].
+    pub(crate) payload: u64,
+}
+
 /// Computes [`entries_size`] and [`payloads_size`] in one pass.
-pub(crate) fn both_sizes(entries: &[Entry]) -> (u64, u64) {
-    entries.iter().fold((0, 0), |(encoded, payload), entry| {
-        let size = entry.payload_size();
-        (encoded + entry.encoded_size_with(size), payload + size)
+pub(crate) fn entry_sizes(entries: &[Entry]) -> EntrySizes {
+    entries.iter().fold(EntrySizes::default(), |total, entry| {
+        let payload = entry.payload_size();
+        EntrySizes {
+            encoded: total.encoded + entry.encoded_size_with(payload),
+            payload: total.payload + payload,
+        }
     })
 }
 

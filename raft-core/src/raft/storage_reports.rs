@@ -3,7 +3,7 @@
 use super::Raft;
 use crate::errors::Malformed;
 use crate::event::RaftEvent;
-use crate::raftpb::{Message, MessageType, both_sizes};
+use crate::raftpb::{Message, MessageType, entry_sizes};
 use crate::ready::StateType;
 use crate::storage::Storage;
 use crate::types::{EntryId, Index, Term};
@@ -63,8 +63,8 @@ impl<S: Storage> Raft<S> {
             return Ok(());
         };
         self.check_applied(last.index)?;
-        let (encoded, payload) = both_sizes(&m.entries);
-        self.record_applied(last.index, encoded, payload);
+        let sizes = entry_sizes(&m.entries);
+        self.record_applied(last.index, sizes.encoded, sizes.payload);
         Ok(())
     }
 

@@ -87,19 +87,29 @@ impl Message {
     /// etcd versions put in every message becomes `None`. The content is validated later, by
     /// [`step`](crate::RawNode::step).
     pub fn decode(data: &[u8]) -> Result<Self, DecodeError> {
-        decode_message(data, true)
+        decode_message(data, Nesting::TopLevel)
     }
+}
+
+/// Where a message occurs in the encoded data.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Nesting {
+    TopLevel,
+    /// In the `responses` of another message.
+    Response,
 }
 
 /// Decodes a message. Only messages to a storage thread have responses, and those responses have
 /// none of their own. Deeper nesting is rejected so that input cannot overflow the stack.
-fn decode_message(data: &[u8], has_responses: bool) -> Result<Message, DecodeError> {
+fn decode_message(data: &[u8], nesting: Nesting) -> Result<Message, DecodeError> {
     let (mut message, mut reader) = (Message::default(), Reader::new(data));
     let (mut entries, mut responses) = (Vec::new(), Vec::new());
     while let Some((number, field)) = reader.next_field()? {
         match number {
             7 => entries.push(decode(field.bytes(number)?)?),
-            14 if has_responses => responses.push(decode_message(field.bytes(number)?, false)?),
+            14 if nesting == Nesting::TopLevel => {
+                responses.push(decode_message(field.bytes(number)?, Nesting::Response)?)
+            }
             14 => return Err(DecodeError::NestedTooDeep),
             _ => message.read(number, field)?,
         }

@@ -36,6 +36,14 @@ texts! {
 
 impl std::error::Error for DecodeError {}
 
+// Protobuf's wire types. A field's key holds the wire type in its low bits, below the field number.
+const WIRE_VARINT: u8 = 0;
+const WIRE_FIXED64: u8 = 1;
+const WIRE_BYTES: u8 = 2;
+const WIRE_FIXED32: u8 = 5;
+const WIRE_TYPE_BITS: u32 = 3;
+const WIRE_TYPE_MASK: u64 = (1 << WIRE_TYPE_BITS) - 1;
+
 /// Returns the length of `value` as a varint: one byte per 7 bits, rounded up. For 1 to 64 bits
 /// that equals `(9 * bits + 64) / 64`, which compiles to a shift instead of a division.
 pub(crate) fn varint_len(value: u64) -> u64 {
@@ -45,9 +53,9 @@ pub(crate) fn varint_len(value: u64) -> u64 {
 
 /// The value of one field.
 pub(crate) enum Field<'a> {
-    /// Wire type 0.
+    /// A number, boolean or enum.
     Varint(u64),
-    /// Wire type 2.
+    /// Bytes, an embedded message or a packed list.
     Bytes(&'a [u8]),
 }
 
@@ -58,7 +66,7 @@ impl<'a> Field<'a> {
             Self::Varint(value) => Ok(value),
             Self::Bytes(_) => Err(DecodeError::WrongWireType {
                 field,
-                wire_type: 2,
+                wire_type: WIRE_BYTES,
             }),
         }
     }
@@ -84,7 +92,7 @@ impl<'a> Field<'a> {
             Self::Bytes(bytes) => Ok(bytes),
             Self::Varint(_) => Err(DecodeError::WrongWireType {
                 field,
-                wire_type: 0,
+                wire_type: WIRE_VARINT,
             }),
         }
     }
@@ -96,12 +104,12 @@ pub(crate) struct Writer(Vec<u8>);
 
 impl Writer {
     pub(crate) fn varint_field(&mut self, field: u64, value: u64) {
-        self.varint(field << 3);
+        self.varint(field << WIRE_TYPE_BITS | u64::from(WIRE_VARINT));
         self.varint(value);
     }
 
     pub(crate) fn bytes_field(&mut self, field: u64, bytes: &[u8]) {
-        self.varint(field << 3 | 2);
+        self.varint(field << WIRE_TYPE_BITS | u64::from(WIRE_BYTES));
         self.varint(bytes.len() as u64);
         self.0.extend_from_slice(bytes);
     }
@@ -109,7 +117,7 @@ impl Writer {
     /// Writes an embedded message. Its length is known only after `write` has run, so the length is
     /// appended and then rotated to the front.
     pub(crate) fn message_field(&mut self, field: u64, write: impl FnOnce(&mut Self)) {
-        self.varint(field << 3 | 2);
+        self.varint(field << WIRE_TYPE_BITS | u64::from(WIRE_BYTES));
         let start = self.0.len();
         write(self);
         let end = self.0.len();
@@ -147,15 +155,15 @@ impl<'a> Reader<'a> {
     pub(crate) fn next_field(&mut self) -> Result<Option<(u64, Field<'a>)>, DecodeError> {
         while self.position < self.data.len() {
             let key = self.varint()?;
-            let field = key >> 3;
-            match (key & 7) as u8 {
-                0 => return Ok(Some((field, Field::Varint(self.varint()?)))),
-                1 => drop(self.take(8)?),
-                2 => {
+            let field = key >> WIRE_TYPE_BITS;
+            match (key & WIRE_TYPE_MASK) as u8 {
+                WIRE_VARINT => return Ok(Some((field, Field::Varint(self.varint()?)))),
+                WIRE_FIXED64 => drop(self.take(8)?),
+                WIRE_BYTES => {
                     let len = self.varint()?;
                     return Ok(Some((field, Field::Bytes(self.take(len)?))));
                 }
-                5 => drop(self.take(4)?),
+                WIRE_FIXED32 => drop(self.take(4)?),
                 wire_type => return Err(DecodeError::WrongWireType { field, wire_type }),
             }
         }
