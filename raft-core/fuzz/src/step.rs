@@ -2,24 +2,24 @@
 //! can make. The node must never panic, and its indexes must stay consistent.
 #![no_main]
 
-mod act;
+mod action;
 mod message;
 
-use act::{Act, Setup};
+use action::{Action, Setup};
 use arbitrary::Arbitrary;
 use libfuzzer_sys::fuzz_target;
 
 /// One fuzz input: a node's options and the calls to make on it.
 #[derive(Arbitrary, Debug)]
-struct Story {
+struct Scenario {
     setup: Setup,
-    acts: Vec<Act>,
+    actions: Vec<Action>,
 }
 
-fuzz_target!(|story: Story| {
-    let mut node = story.setup.node();
-    for act in story.acts {
-        act.perform(&mut node);
-        node.check();
+fuzz_target!(|scenario: Scenario| {
+    let mut node = scenario.setup.start_node();
+    for action in scenario.actions {
+        action.perform(&mut node);
+        node.check_invariants();
     }
 });

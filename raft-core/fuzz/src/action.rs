@@ -1,6 +1,6 @@
 //! The node under test, and the calls that an application can make on it.
 
-use crate::message::message;
+use crate::message::arbitrary_message;
 use arbitrary::{Arbitrary, Result, Unstructured};
 use raft_core::{
     ConfChange, ConfChangeV2, ConfState, Config, MemoryStorage, Message, ProbeStrategy, RawNode,
@@ -17,11 +17,11 @@ pub(crate) struct Setup {
     probe: u8,
     one_entry_per_message: bool,
     /// Whether the size and inflight limits are as small as possible.
-    tight: bool,
+    tight_limits: bool,
     step_down_on_removal: bool,
     no_validation: bool,
     learners: bool,
-    alone: bool,
+    single_voter: bool,
     seed: u64,
 }
 
@@ -35,41 +35,60 @@ pub(crate) struct Node {
 
 /// One call on the node.
 #[derive(Debug)]
-pub(crate) enum Act {
+pub(crate) enum Action {
     Step(Box<Message>),
     Tick,
     Campaign,
+    /// Proposes this many bytes.
     Propose(u8),
-    ProposeConfChange(String, bool),
+    ProposeConfChange {
+        /// The operations, in etcd's notation.
+        changes: String,
+        /// Whether a single operation is proposed in the V1 format.
+        v1: bool,
+    },
     Ready,
+    /// Starts a read with this one-byte context.
     ReadIndex(u8),
-    Transfer(u64),
-    Forget,
-    Unreachable(u64),
-    SnapshotDone(u64, bool),
+    TransferLeader(u64),
+    ForgetLeader,
+    ReportUnreachable(u64),
+    ReportSnapshot {
+        peer: u64,
+        finished: bool,
+    },
     Compact,
 }
 
-impl<'a> Arbitrary<'a> for Act {
+impl<'a> Arbitrary<'a> for Action {
     fn arbitrary(u: &mut Unstructured<'a>) -> Result<Self> {
         let peer = |u: &mut Unstructured<'a>| u.int_in_range(0..=5u64);
         Ok(match u.int_in_range(0..=19)? {
-            0..=6 => Self::Step(Box::new(message(u)?)),
+            0..=6 => Self::Step(Box::new(arbitrary_message(u)?)),
             7 | 8 => Self::Tick,
             9 => Self::Campaign,
             10 => Self::Propose(u8::arbitrary(u)?),
             11 => {
                 let text = *u.choose(&["v2", "l3", "r1", "r2 v4", "v4 l5 r2", "u1", "", "l1"])?;
-                Self::ProposeConfChange(text.to_owned(), bool::arbitrary(u)?)
+                Self::ProposeConfChange {
+                    changes: text.to_owned(),
+                    v1: bool::arbitrary(u)?,
+                }
             }
             12..=14 => Self::Ready,
             15 => Self::ReadIndex(u8::arbitrary(u)?),
-            16 => Self::Transfer(peer(u)?),
-            17 => match bool::arbitrary(u)? {
-                true => Self::Forget,
-                false => Self::Unreachable(peer(u)?),
+            16 => Self::TransferLeader(peer(u)?),
+            17 => {
+                if bool::arbitrary(u)? {
+                    Self::ForgetLeader
+                } else {
+                    Self::ReportUnreachable(peer(u)?)
+                }
+            }
+            18 => Self::ReportSnapshot {
+                peer: peer(u)?,
+                finished: bool::arbitrary(u)?,
             },
-            18 => Self::SnapshotDone(peer(u)?, bool::arbitrary(u)?),
             _ => Self::Compact,
         })
     }
@@ -77,10 +96,10 @@ impl<'a> Arbitrary<'a> for Act {
 
 impl Setup {
     /// Starts node 1 with these options.
-    pub(crate) fn node(&self) -> Node {
+    pub(crate) fn start_node(&self) -> Node {
         let conf_state = ConfState {
             learners: if self.learners { vec![4] } else { Vec::new() },
-            ..ConfState::from_voters(if self.alone { 1..=1 } else { 1..=3 })
+            ..ConfState::from_voters(if self.single_voter { 1..=1 } else { 1..=3 })
         };
         let config = Config {
             id: 1,
@@ -89,9 +108,10 @@ impl Setup {
             async_storage_writes: self.is_async,
             check_quorum: self.check_quorum || self.lease,
             pre_vote: self.pre_vote,
-            read_only_option: match self.lease {
-                true => ReadOnlyOption::LeaseBased,
-                false => ReadOnlyOption::Safe,
+            read_only_option: if self.lease {
+                ReadOnlyOption::LeaseBased
+            } else {
+                ReadOnlyOption::Safe
             },
             probe_strategy: ProbeStrategy::ALL[usize::from(self.probe) % 3],
             max_size_per_msg: if self.one_entry_per_message {
@@ -99,9 +119,9 @@ impl Setup {
             } else {
                 1 << 20
             },
-            max_committed_size_per_ready: if self.tight { 1 } else { 1 << 20 },
-            max_inflight_msgs: if self.tight { 1 } else { 16 },
-            max_uncommitted_entries_size: if self.tight { 3 } else { 0 },
+            max_committed_size_per_ready: if self.tight_limits { 1 } else { 1 << 20 },
+            max_inflight_msgs: if self.tight_limits { 1 } else { 16 },
+            max_uncommitted_entries_size: if self.tight_limits { 3 } else { 0 },
             step_down_on_removal: self.step_down_on_removal,
             disable_conf_change_validation: self.no_validation,
             election_seed: self.seed,
@@ -119,7 +139,7 @@ impl Setup {
     }
 }
 
-impl Act {
+impl Action {
     /// Makes the call, then formats the resulting events to check that this does not panic.
     pub(crate) fn perform(self, node: &mut Node) {
         let raw = &mut node.raw;
@@ -128,8 +148,8 @@ impl Act {
             Self::Tick => raw.tick(),
             Self::Campaign => drop(raw.campaign()),
             Self::Propose(len) => drop(raw.propose(vec![b'x'; len.into()])),
-            Self::ProposeConfChange(text, v1) => {
-                let changes = conf_changes_from_str(&text).expect("the texts above are changes");
+            Self::ProposeConfChange { changes, v1 } => {
+                let changes = conf_changes_from_str(&changes).expect("the operations are valid");
                 let _ = match (v1, &changes[..]) {
                     (true, [change]) => raw.propose_conf_change(ConfChange {
                         change_type: change.change_type,
@@ -142,12 +162,12 @@ impl Act {
                     }),
                 };
             }
-            Self::Ready => node.ready(),
+            Self::Ready => node.handle_ready(),
             Self::ReadIndex(context) => raw.read_index(vec![context]),
-            Self::Transfer(to) => raw.transfer_leader(to),
-            Self::Forget => drop(raw.forget_leader()),
-            Self::Unreachable(peer) => raw.report_unreachable(peer),
-            Self::SnapshotDone(peer, finished) => raw.report_snapshot(
+            Self::TransferLeader(to) => raw.transfer_leader(to),
+            Self::ForgetLeader => drop(raw.forget_leader()),
+            Self::ReportUnreachable(peer) => raw.report_unreachable(peer),
+            Self::ReportSnapshot { peer, finished } => raw.report_snapshot(
                 peer,
                 if finished {
                     SnapshotStatus::Finish
@@ -166,7 +186,7 @@ impl Act {
 impl Node {
     /// Handles a `Ready`, ignoring a snapshot that the storage rejects. Storage responses are
     /// delivered at once.
-    fn ready(&mut self) {
+    fn handle_ready(&mut self) {
         let raw = &mut self.raw;
         if !raw.has_ready() {
             return;
@@ -212,7 +232,7 @@ impl Node {
 
     /// Asserts the invariants that hold after any input. `Match < Next` is not one of them: as in
     /// etcd, a leader trusts an acknowledgement of entries that it does not have.
-    pub(crate) fn check(&mut self) {
+    pub(crate) fn check_invariants(&mut self) {
         let raft = self.raw.raft();
         let log = raft.log();
         assert!(log.applied() <= log.committed() && log.committed() <= log.last_index());
