@@ -21,14 +21,17 @@ struct Model {
 #[derive(Clone, Debug)]
 enum Command {
     Simple(Vec<ConfChangeSingle>),
-    EnterJoint(bool, Vec<ConfChangeSingle>),
+    EnterJoint {
+        auto_leave: bool,
+        changes: Vec<ConfChangeSingle>,
+    },
     LeaveJoint,
 }
 
 impl Command {
     /// Returns whether the command removes node `id`, even if it then adds it again.
     fn removes(&self, id: NodeId) -> bool {
-        let (Self::Simple(changes) | Self::EnterJoint(_, changes)) = self else {
+        let (Self::Simple(changes) | Self::EnterJoint { changes, .. }) = self else {
             return false;
         };
         let removes = |change: &ConfChangeSingle| {
@@ -65,7 +68,7 @@ impl Model {
     }
 
     /// Returns the configuration after `command`, or `None` if the command is invalid.
-    fn after(&self, command: &Command) -> Option<Self> {
+    fn after_command(&self, command: &Command) -> Option<Self> {
         let mut next = Self {
             auto_leave: false,
             ..self.clone()
@@ -77,7 +80,10 @@ impl Model {
                 let moved = self.incoming.symmetric_difference(&next.incoming).count();
                 (!is_joint && moved <= 1 && !next.incoming.is_empty()).then_some(next)
             }
-            Command::EnterJoint(auto_leave, changes) => {
+            Command::EnterJoint {
+                auto_leave,
+                changes,
+            } => {
                 next.outgoing = self.incoming.clone();
                 next.apply(changes);
                 next.auto_leave = *auto_leave;
@@ -112,6 +118,7 @@ impl Model {
     }
 }
 
+/// Generates one operation on a node from 0 to 5.
 fn change() -> impl Strategy<Value = ConfChangeSingle> {
     let kinds = [
         ConfChangeType::ConfChangeAddNode,
@@ -128,10 +135,11 @@ fn change() -> impl Strategy<Value = ConfChangeSingle> {
 }
 
 fn command() -> impl Strategy<Value = Command> {
-    let changes = |most| prop::collection::vec(change(), 0..=most);
+    let changes = |max_len| prop::collection::vec(change(), 0..=max_len);
     prop_oneof![
         4 => changes(2).prop_map(Command::Simple),
-        3 => (any::<bool>(), changes(5)).prop_map(|(auto, changes)| Command::EnterJoint(auto, changes)),
+        3 => (any::<bool>(), changes(5))
+            .prop_map(|(auto_leave, changes)| Command::EnterJoint { auto_leave, changes }),
         2 => Just(Command::LeaveJoint),
     ]
 }
@@ -144,7 +152,7 @@ proptest! {
     })]
 
     #[test]
-    fn every_sequence_of_changes_has_the_outcome_that_is_said_outright(
+    fn every_sequence_of_changes_matches_the_model(
         commands in prop::collection::vec(command(), 1..25)
     ) {
         let mut model = Model::default();
@@ -153,10 +161,10 @@ proptest! {
             let changer = Changer { tracker: &tracker, last_index: round };
             let changed = match command {
                 Command::Simple(changes) => changer.simple(changes),
-                Command::EnterJoint(auto_leave, changes) => changer.enter_joint(*auto_leave, changes),
+                Command::EnterJoint { auto_leave, changes } => changer.enter_joint(*auto_leave, changes),
                 Command::LeaveJoint => changer.leave_joint(),
             };
-            let expected = model.after(command);
+            let expected = model.after_command(command);
             prop_assert_eq!(changed.is_ok(), expected.is_some(), "{:?}: {:?}", command, changed.err());
             let (Ok((config, progress)), Some(next)) = (changed, expected) else { continue };
             let known = tracker.progress().clone();
@@ -166,25 +174,25 @@ proptest! {
             prop_assert_eq!(members, next.members());
             for (id, progress) in tracker.progress().iter() {
                 // An existing member keeps its `Progress`. A new one is probed from the last index.
-                let begins = known.get(id).map_or(round, |before| before.next);
-                let came_back = command.removes(id) && progress.next == round;
-                prop_assert!(progress.next == begins || came_back, "node {}: {}", id, progress);
+                let expected_next = known.get(id).map_or(round, |before| before.next);
+                let re_added = command.removes(id) && progress.next == round;
+                prop_assert!(progress.next == expected_next || re_added, "node {}: {}", id, progress);
             }
             model = next;
         }
     }
 
     #[test]
-    fn what_is_stored_of_any_configuration_restores_it(
+    fn every_configuration_can_be_restored_from_its_conf_state(
         commands in prop::collection::vec(command(), 1..25)
     ) {
         let mut model = Model::default();
         for command in &commands {
-            model = model.after(command).unwrap_or(model);
+            model = model.after_command(command).unwrap_or(model);
         }
         prop_assume!(!model.incoming.is_empty());
         let mut tracker = ProgressTracker::new(10, 0);
-        let (config, progress) = restore(&tracker, 7, &model.conf_state()).expect("it was reached by changes");
+        let (config, progress) = restore(&tracker, 7, &model.conf_state()).expect("valid changes produced this configuration");
         tracker.set_config(config, progress);
         prop_assert_eq!(tracker.conf_state(), model.conf_state());
         prop_assert!(tracker.progress().iter().all(|(_, progress)| progress.next == 7));

@@ -1,7 +1,7 @@
 //! Tests for the `counter` example and its log file.
 
 #[path = "../examples/counter/main.rs"]
-#[allow(dead_code, reason = "its main is for those who run it")]
+#[allow(dead_code, reason = "the example's `main` is not called here")]
 mod counter;
 
 use counter::disk::Disk;
@@ -12,14 +12,14 @@ use std::{env, fs, process};
 type Result<T> = std::result::Result<T, Box<dyn std::error::Error + Send + Sync>>;
 
 #[test]
-fn the_counter_keeps_every_addition_whoever_writes_the_log() {
+fn the_counter_keeps_every_addition_with_sync_and_async_writes() {
     for async_writes in [false, true] {
-        assert_eq!(counter::story(async_writes).unwrap(), 42);
+        assert_eq!(counter::run_scenario(async_writes).unwrap(), 42);
     }
 }
 
 /// Writes a log file with two records, and returns its path and contents.
-fn written(name: &str) -> (PathBuf, Vec<u8>) {
+fn write_log(name: &str) -> (PathBuf, Vec<u8>) {
     let path = env::temp_dir().join(format!("raft-disk-{}-{name}", process::id()));
     let mut disk = Disk::create(&path, MemoryStorage::for_founders([1, 2, 3])).unwrap();
     let entry = Entry {
@@ -42,7 +42,7 @@ fn written(name: &str) -> (PathBuf, Vec<u8>) {
 }
 
 /// Overwrites the log file with `bytes`, opens it, and returns the hard state that it recovers.
-fn reopened(path: &PathBuf, bytes: &[u8]) -> Result<HardState> {
+fn reopen_with(path: &PathBuf, bytes: &[u8]) -> Result<HardState> {
     fs::write(path, bytes)?;
     let state = Disk::open(path).map(|disk| disk.stored().hard_state());
     fs::remove_file(path)?;
@@ -50,20 +50,20 @@ fn reopened(path: &PathBuf, bytes: &[u8]) -> Result<HardState> {
 }
 
 #[test]
-fn a_log_with_one_wrong_bit_is_not_opened() {
-    let (path, bytes) = written("bit");
+fn a_log_with_a_flipped_bit_fails_to_open() {
+    let (path, bytes) = write_log("bit");
     for at in 0..bytes.len() {
         let mut damaged = bytes.clone();
         damaged[at] ^= 1;
-        assert!(reopened(&path, &damaged).is_err(), "byte {at}");
+        assert!(reopen_with(&path, &damaged).is_err(), "byte {at}");
     }
 }
 
 #[test]
-fn what_a_crash_cut_short_is_left_out() {
-    let (path, bytes) = written("tail");
+fn a_torn_write_is_discarded() {
+    let (path, bytes) = write_log("tail");
     let first = 16 + 8 + usize::from(bytes[0]);
-    let terms = |bytes: &[u8]| reopened(&path, bytes).map(|state| state.term).unwrap();
+    let terms = |bytes: &[u8]| reopen_with(&path, bytes).map(|state| state.term).unwrap();
     for end in first..bytes.len() {
         assert_eq!(terms(&bytes[..end]), 1, "cut at {end}");
     }

@@ -3,17 +3,17 @@
 #[path = "support/cluster.rs"]
 mod cluster;
 mod confchange;
-#[path = "support/disk.rs"]
-mod disk;
+mod election;
 mod example;
+#[path = "support/flaky_storage.rs"]
+mod flaky_storage;
+mod membership;
 mod paper;
 mod quorum;
 mod released;
+mod replication;
 mod rules;
 mod serialized;
-mod starting;
+mod startup;
 mod swarm;
-mod traps_election;
-mod traps_membership;
-mod traps_replication;
 mod wire;

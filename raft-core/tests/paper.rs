@@ -1,8 +1,8 @@
 //! One test per claim of the Raft paper (extended version), in the paper's order. This file covers
 //! terms and elections (sections 5.1 and 5.2). Section 6 is in `membership.rs`.
 
+mod persistence_and_clients;
 mod replication;
-mod services;
 
 use crate::cluster::*;
 use raft_core::{
@@ -14,7 +14,7 @@ use std::collections::BTreeSet;
 
 /// Section 5.1: a node that sees a later term adopts it and becomes a follower.
 #[test]
-fn any_role_follows_on_a_message_of_a_later_term() {
+fn every_role_becomes_a_follower_on_a_later_term() {
     for role in [Follower, Candidate, Leader] {
         let mut cluster = Cluster::new(3);
         match role {
@@ -36,17 +36,17 @@ fn a_message_of_an_earlier_term_changes_nothing() {
     let before = cluster.node(1).raft().log().clone();
     cluster.step(append(2, 1, 1, id(1, 1), &[1]));
     assert_eq!(cluster.node(1).raft().log(), &before);
-    assert!(sent(cluster.node_mut(1)).is_empty());
+    assert!(take_messages(cluster.node_mut(1)).is_empty());
 }
 
 /// Section 5.2: a leader maintains its authority with periodic heartbeats.
 #[test]
 fn a_leader_sends_heartbeats_at_its_interval() {
-    let mut cluster = Cluster::with(3, |config| config.heartbeat_tick = 3);
+    let mut cluster = Cluster::with_config(3, |config| config.heartbeat_tick = 3);
     cluster.elect(1);
     let heartbeats = |cluster: &mut Cluster| {
         cluster.tick(1, 1);
-        let messages = sent(cluster.node_mut(1));
+        let messages = take_messages(cluster.node_mut(1));
         messages
             .iter()
             .map(|m| (m.msg_type, m.to))
@@ -71,7 +71,7 @@ fn a_follower_without_a_leader_campaigns() {
     cluster.tick(1, 1);
     let raft = cluster.node(1).raft();
     assert_eq!((raft.state(), raft.term(), raft.vote()), (Candidate, 1, 1));
-    let requests = sent(cluster.node_mut(1));
+    let requests = take_messages(cluster.node_mut(1));
     let requests: Vec<_> = requests
         .iter()
         .map(|m| (m.msg_type, m.to, m.term))
@@ -81,7 +81,7 @@ fn a_follower_without_a_leader_campaigns() {
 
 /// Section 5.2: a candidate wins with the votes of a majority in one term.
 #[test]
-fn a_majority_of_votes_wins_and_a_majority_of_refusals_loses() {
+fn a_majority_of_votes_wins_and_a_majority_of_rejections_loses() {
     let cases: [(u64, &[bool], StateType); 8] = [
         (1, &[], Leader),
         (3, &[true], Leader),
@@ -92,19 +92,19 @@ fn a_majority_of_votes_wins_and_a_majority_of_refusals_loses() {
         (5, &[true, false, false, false], Follower),
         (4, &[true], Candidate),
     ];
-    for (size, answers, expected) in cases {
+    for (size, responses, expected) in cases {
         let mut cluster = Cluster::new(size);
         cluster.node_mut(1).campaign().unwrap();
-        sent(cluster.node_mut(1));
-        for (from, granted) in (2..).zip(answers) {
-            let mut answer = message(MsgVoteResp, from, 1, 1);
-            answer.reject = !granted;
-            cluster.step(answer);
+        take_messages(cluster.node_mut(1));
+        for (from, granted) in (2..).zip(responses) {
+            let mut response = message(MsgVoteResp, from, 1, 1);
+            response.reject = !granted;
+            cluster.step(response);
         }
         assert_eq!(
             cluster.state(1),
             expected,
-            "{size} nodes, answers {answers:?}"
+            "{size} nodes, responses {responses:?}"
         );
     }
 }
@@ -113,14 +113,14 @@ fn a_majority_of_votes_wins_and_a_majority_of_refusals_loses() {
 #[test]
 fn a_node_votes_once_per_term_and_again_for_the_same_candidate() {
     let mut cluster = Cluster::new(3);
-    let mut ask = |from: u64, term: Term| {
-        let answers = cluster.ask(message(MsgVote, from, 1, term));
-        (answers[0].to, !answers[0].reject)
+    let mut request_vote = |from: u64, term: Term| {
+        let responses = cluster.step_and_take_messages(message(MsgVote, from, 1, term));
+        (responses[0].to, !responses[0].reject)
     };
-    assert_eq!(ask(2, 1), (2, true));
-    assert_eq!(ask(3, 1), (3, false));
-    assert_eq!(ask(2, 1), (2, true));
-    assert_eq!(ask(3, 2), (3, true));
+    assert_eq!(request_vote(2, 1), (2, true));
+    assert_eq!(request_vote(3, 1), (3, false));
+    assert_eq!(request_vote(2, 1), (2, true));
+    assert_eq!(request_vote(3, 2), (3, true));
 }
 
 /// Section 5.2: a candidate that hears from a leader of its own or a later term becomes a follower.
@@ -138,7 +138,7 @@ fn a_candidate_follows_the_leader_of_its_term() {
 fn timeouts_are_drawn_from_the_interval_and_differ_between_nodes() {
     let mut drawn = BTreeSet::new();
     for seed in 0..40 {
-        let cluster = Cluster::with(3, |config| config.election_seed = seed);
+        let cluster = Cluster::with_config(3, |config| config.election_seed = seed);
         let timeouts = [1, 2, 3].map(|id| cluster.node(id).raft().randomized_election_timeout());
         assert!(
             timeouts.iter().all(|timeout| (10..20).contains(timeout)),
@@ -153,7 +153,7 @@ fn timeouts_are_drawn_from_the_interval_and_differ_between_nodes() {
 #[test]
 fn ticking_alone_elects_a_leader() {
     for seed in 0..20 {
-        let mut cluster = Cluster::with(5, |config| config.election_seed = seed);
+        let mut cluster = Cluster::with_config(5, |config| config.election_seed = seed);
         for _ in 0..200 {
             (1..=5).for_each(|id| cluster.tick(id, 1));
             cluster.run();

@@ -42,7 +42,7 @@ fn voters() -> impl Strategy<Value = MajorityConfig> {
 
 proptest! {
     #[test]
-    fn the_committed_index_is_the_naive_one(
+    fn the_committed_index_matches_the_naive_implementation(
         incoming in voters(),
         outgoing in voters(),
         acked in prop::collection::btree_map(1u64..16, 0u64..9, 0..16),
@@ -55,7 +55,7 @@ proptest! {
     }
 
     #[test]
-    fn the_result_of_a_vote_is_the_naive_one(
+    fn the_vote_result_matches_the_naive_implementation(
         incoming in voters(),
         outgoing in voters(),
         votes in prop::collection::btree_map(1u64..16, any::<bool>(), 0..16),
@@ -74,20 +74,20 @@ proptest! {
     }
 
     #[test]
-    fn an_overlapping_acknowledgement_never_commits_less(
+    fn a_higher_acknowledgement_never_lowers_the_committed_index(
         incoming in voters(),
         acked in prop::collection::btree_map(1u64..16, 0u64..9, 1..16),
-        who in 1u64..16,
+        voter in 1u64..16,
     ) {
         let before = incoming.committed_index(&acked);
         let mut more = acked;
-        *more.entry(who).or_default() += 1;
+        *more.entry(voter).or_default() += 1;
         prop_assert!(incoming.committed_index(&more) >= before);
     }
 }
 
 #[test]
-fn the_table_shows_who_is_behind() {
+fn describe_shows_which_voters_are_behind() {
     let voters: MajorityConfig = [1, 2, 3, 10].into_iter().collect();
     let acked = BTreeMap::from([(1, 101), (2, 104), (3, 101)]);
     let table = concat!(

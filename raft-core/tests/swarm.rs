@@ -12,7 +12,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 /// Checks the safety properties after every step, and keeps the history needed for that.
 #[derive(Default)]
-struct Promises {
+struct SafetyChecker {
     /// The leader of each term.
     leaders: BTreeMap<Term, NodeId>,
     /// The first entry that any node applied at each index.
@@ -21,7 +21,9 @@ struct Promises {
     commits: BTreeMap<NodeId, u64>,
 }
 
-impl Promises {
+impl SafetyChecker {
+    /// Asserts Election Safety, State Machine Safety, Log Matching and the order of each node's
+    /// indexes.
     fn check(&mut self, cluster: &Cluster) {
         for (&id, node) in &cluster.nodes {
             let raft = node.raft();
@@ -92,81 +94,83 @@ fn check_log_matching(cluster: &Cluster) {
 /// Drives a cluster with random ticks, proposals, membership changes and restarts, and with lost,
 /// duplicated and reordered messages. One in `fail_one_in` storage reads fails, or none if it is 0.
 /// A failed read makes the node panic, and it is then restarted.
-fn run_swarm(seed: u64, odds: u64) {
-    let mut dice = Prng::new(seed, 0);
-    let strategy = ProbeStrategy::ALL[dice.below(3) as usize];
-    let (pre_vote, check_quorum) = (dice.below(2) == 0, dice.below(2) == 0);
+fn run_swarm(seed: u64, fail_one_in: u64) {
+    let mut rng = Prng::new(seed, 0);
+    let strategy = ProbeStrategy::ALL[rng.below(3) as usize];
+    let (pre_vote, check_quorum) = (rng.below(2) == 0, rng.below(2) == 0);
     let (limit, window) = (
-        [0, 20, u64::MAX][dice.below(3) as usize],
-        1 + dice.below(3) as usize,
+        [0, 20, u64::MAX][rng.below(3) as usize],
+        1 + rng.below(3) as usize,
     );
-    let mut cluster = Cluster::with(3 + 2 * dice.below(2), |config| {
+    let mut cluster = Cluster::with_config(3 + 2 * rng.below(2), |config| {
         config.election_seed = seed;
         config.probe_strategy = strategy;
         (config.pre_vote, config.check_quorum) = (pre_vote, check_quorum);
         (config.max_size_per_msg, config.max_inflight_msgs) = (limit, window);
         config.max_committed_size_per_ready = limit.max(1);
     });
-    let mut promises = Promises::default();
+    let mut checker = SafetyChecker::default();
     for step in 0..1_500 {
-        cluster.set_odds(odds);
-        let lives = catch_unwind(AssertUnwindSafe(|| act(&mut cluster, &mut dice, step)));
-        cluster.set_odds(0);
-        if let Err(panic) = &lives {
+        cluster.set_read_failures(fail_one_in);
+        let outcome = catch_unwind(AssertUnwindSafe(|| {
+            random_action(&mut cluster, &mut rng, step)
+        }));
+        cluster.set_read_failures(0);
+        if let Err(panic) = &outcome {
             let text = panic.downcast_ref::<String>().map_or("", String::as_str);
             let by_disk = text.contains("the disk failed") || text.contains("Err(Io(");
             assert!(by_disk, "seed {seed}: {text}");
         }
-        if !lives.unwrap_or(false) {
-            let id = cluster.at_work;
+        if !outcome.unwrap_or(false) {
+            let id = cluster.last_active;
             cluster.restart(id);
-            promises.commits.remove(&id);
+            checker.commits.remove(&id);
         }
-        promises.check(&cluster);
+        checker.check(&cluster);
     }
     assert!(
-        !promises.leaders.is_empty(),
-        "nobody was ever elected with seed {seed}"
+        !checker.leaders.is_empty(),
+        "no leader was elected with seed {seed}"
     );
 }
 
 /// Performs one random action. Returns false if the action is to restart the chosen node.
-fn act(cluster: &mut Cluster, dice: &mut Prng, step: u64) -> bool {
+fn random_action(cluster: &mut Cluster, rng: &mut Prng, step: u64) -> bool {
     let size = cluster.nodes.len() as u64;
-    let (id, other) = (1 + dice.below(size), 1 + dice.below(size));
-    cluster.at_work = id;
-    match dice.below(100) {
+    let (id, other) = (1 + rng.below(size), 1 + rng.below(size));
+    cluster.last_active = id;
+    match rng.below(100) {
         0..30 => cluster.node_mut(id).tick(),
         30..60 if cluster.node(id).has_ready() => cluster.handle_ready(id),
         60..63 => drop(cluster.node_mut(id).propose(format!("{step}"))),
         63 => {
             // Node 1 is never demoted, so that every change can be applied.
-            let text = ["l2", "v2", "l3 v2", "v3 l2", "v3"][dice.below(5) as usize];
+            let text = ["l2", "v2", "l3 v2", "v3 l2", "v3"][rng.below(5) as usize];
             let _ = cluster.node_mut(id).propose_conf_change(v2(text));
         }
         64 => cluster.node_mut(id).transfer_leader(other),
         65 => cluster.node_mut(id).report_unreachable(other),
         66 => return false,
-        _ => deliver_some(cluster, dice),
+        _ => deliver_random(cluster, rng),
     }
     true
 }
 
 /// Takes one queued message, usually the oldest, and delivers, duplicates or drops it.
-fn deliver_some(cluster: &mut Cluster, dice: &mut Prng) {
+fn deliver_random(cluster: &mut Cluster, rng: &mut Prng) {
     let waiting = cluster.queue.len() as u64;
     if waiting == 0 {
         return;
     }
-    let at = if dice.below(4) == 0 {
-        dice.below(waiting)
+    let at = if rng.below(4) == 0 {
+        rng.below(waiting)
     } else {
         0
     };
     let Some(message) = cluster.queue.remove(at as usize) else {
         return;
     };
-    match dice.below(20) {
+    match rng.below(20) {
         0 => {}
         1 => {
             cluster.queue.push_back(message.clone());
@@ -177,25 +181,29 @@ fn deliver_some(cluster: &mut Cluster, dice: &mut Prng) {
 }
 
 #[test]
-fn random_faults_break_no_promise() {
+fn random_faults_violate_no_safety_property() {
     (0..150).for_each(|seed| run_swarm(seed, 0));
 }
 
 #[test]
-fn disks_that_cannot_be_read_break_no_promise() {
+fn failed_storage_reads_violate_no_safety_property() {
     (0..100).for_each(|seed| run_swarm(seed, 14));
 }
 
 #[test]
 fn the_same_calls_have_the_same_outcome() {
     let run = |seed| {
-        let mut cluster = Cluster::with(5, |config| config.election_seed = seed);
+        let mut cluster = Cluster::with_config(5, |config| config.election_seed = seed);
         for round in 0..100 {
             (1..=5).for_each(|id| cluster.tick(id, 1));
             let _ = cluster.node_mut(1 + round % 5).propose(format!("{round}"));
             cluster.run();
         }
-        let lines: Vec<_> = cluster.nodes.values_mut().flat_map(lines).collect();
+        let lines: Vec<_> = cluster
+            .nodes
+            .values_mut()
+            .flat_map(take_log_lines)
+            .collect();
         (lines, cluster.nodes)
     };
     let (lines, nodes) = run(3);
@@ -204,7 +212,7 @@ fn the_same_calls_have_the_same_outcome() {
 }
 
 /// Generates a number that is usually below 6, and otherwise the id of a storage thread.
-fn small() -> impl Strategy<Value = u64> {
+fn small_number() -> impl Strategy<Value = u64> {
     prop_oneof![8 => 0u64..6, 1 => Just(u64::MAX), 1 => Just(u64::MAX - 1)]
 }
 
@@ -217,8 +225,8 @@ fn arbitrary_entry() -> impl Strategy<Value = Entry> {
     (
         entry_type,
         any::<bool>(),
-        small(),
-        small(),
+        small_number(),
+        small_number(),
         prop::collection::vec(any::<u8>(), 0..4),
     )
         .prop_map(|(entry_type, type_set, term, index, data)| Entry {
@@ -232,30 +240,48 @@ fn arbitrary_entry() -> impl Strategy<Value = Entry> {
 
 fn arbitrary_snapshot() -> impl Strategy<Value = Snapshot> {
     let ids = || prop::collection::vec(0u64..5, 0..4);
-    (ids(), ids(), ids(), ids(), any::<bool>(), small(), small()).prop_map(
-        |(voters, learners, voters_outgoing, learners_next, auto_leave, index, term)| Snapshot {
-            data: Payload::nil(),
-            metadata: SnapshotMetadata {
-                conf_state: ConfState {
-                    voters,
-                    learners,
-                    voters_outgoing,
-                    learners_next,
-                    auto_leave,
-                },
-                index,
-                term,
-            },
-        },
+    (
+        ids(),
+        ids(),
+        ids(),
+        ids(),
+        any::<bool>(),
+        small_number(),
+        small_number(),
     )
+        .prop_map(
+            |(voters, learners, voters_outgoing, learners_next, auto_leave, index, term)| {
+                Snapshot {
+                    data: Payload::nil(),
+                    metadata: SnapshotMetadata {
+                        conf_state: ConfState {
+                            voters,
+                            learners,
+                            voters_outgoing,
+                            learners_next,
+                            auto_leave,
+                        },
+                        index,
+                        term,
+                    },
+                }
+            },
+        )
 }
 
 pub(crate) fn arbitrary_message() -> impl Strategy<Value = Message> {
-    let numbers = (small(), small(), small(), small(), small(), small());
+    let numbers = (
+        small_number(),
+        small_number(),
+        small_number(),
+        small_number(),
+        small_number(),
+        small_number(),
+    );
     let entries = prop::collection::vec(arbitrary_entry(), 0..3);
     let snapshot = prop::option::weighted(0.3, arbitrary_snapshot());
     let kind = (0..MessageType::ALL.len(), any::<bool>(), any::<bool>());
-    (kind, numbers, entries, snapshot, small()).prop_map(
+    (kind, numbers, entries, snapshot, small_number()).prop_map(
         |((kind, reject, transfer), numbers, entries, snapshot, reject_hint)| {
             let (from, term, log_term, index, commit, vote) = numbers;
             let context = if transfer {
@@ -330,6 +356,6 @@ proptest! {
             max_inflight_msgs: 2,
             ..config(1)
         };
-        step_all(RawNode::new(config, stored(3, &[], 0)).unwrap(), messages, is_async);
+        step_all(RawNode::new(config, storage_with_log(3, &[], 0)).unwrap(), messages, is_async);
     }
 }

@@ -18,8 +18,8 @@ fn recorded(kind: &str) -> Vec<Vec<u8>> {
     let lines = RECORDING.lines().filter_map(|line| line.split_once(' '));
     let lines = lines.filter(|(found, _)| *found == kind);
     let byte = |digits: &[u8]| {
-        let digits = std::str::from_utf8(digits).expect("they are ASCII");
-        u8::from_str_radix(digits, 16).expect("they are hexadecimal")
+        let digits = std::str::from_utf8(digits).expect("the digits are ASCII");
+        u8::from_str_radix(digits, 16).expect("the digits are hexadecimal")
     };
     lines
         .map(|(_, text)| text.as_bytes().chunks(2).map(byte).collect())
@@ -27,7 +27,7 @@ fn recorded(kind: &str) -> Vec<Vec<u8>> {
 }
 
 /// Decodes all recorded items of one kind, and asserts that each encodes back to etcd's bytes.
-fn read<T>(
+fn round_trip<T>(
     kind: &str,
     decode: impl Fn(&[u8]) -> Result<T, DecodeError>,
     encode: impl Fn(&T) -> Vec<u8>,
@@ -41,23 +41,23 @@ fn read<T>(
 }
 
 #[test]
-fn the_wal_of_an_etcd_is_read_and_written_byte_for_byte() {
-    let entries = read("entry", Entry::decode, Entry::encode);
+fn etcd_wal_records_round_trip() {
+    let entries = round_trip("entry", Entry::decode, Entry::encode);
     let indexes: Vec<_> = entries.iter().map(|entry| entry.index).collect();
     assert_eq!(indexes, Vec::from_iter(1..=15));
-    let states = read("state", HardState::decode, HardState::encode);
-    let last = states.last().expect("there are some");
+    let states = round_trip("state", HardState::decode, HardState::encode);
+    let last = states.last().expect("the recording has hard states");
     assert_eq!((last.term, last.commit), (2, 15));
 }
 
 #[test]
-fn the_configuration_changes_of_an_etcd_are_read_and_written_byte_for_byte() {
-    let entries = read("entry", Entry::decode, Entry::encode);
+fn etcd_conf_changes_round_trip() {
+    let entries = round_trip("entry", Entry::decode, Entry::encode);
     let mut kinds = Vec::new();
     for entry in entries {
         if entry.entry_type == EntryType::EntryConfChange {
             let data = entry.data.as_slice();
-            let change = ConfChange::decode(data).expect("etcd wrote it");
+            let change = ConfChange::decode(data).expect("etcd's change decodes");
             assert_eq!(change.encode(), data);
             kinds.push(change.change_type);
         }
@@ -72,18 +72,18 @@ fn the_configuration_changes_of_an_etcd_are_read_and_written_byte_for_byte() {
 }
 
 #[test]
-fn the_snapshot_of_an_etcd_is_read_and_written_byte_for_byte() {
-    let snapshots = read("snapshot", Snapshot::decode, Snapshot::encode);
+fn an_etcd_snapshot_round_trips() {
+    let snapshots = round_trip("snapshot", Snapshot::decode, Snapshot::encode);
     let [snapshot] = &snapshots[..] else {
-        panic!("one is recorded")
+        panic!("expected exactly one recorded snapshot")
     };
     assert_eq!(snapshot.metadata.conf_state.voters.len(), 2);
     assert!(snapshot.data.as_slice().starts_with(b"{\"Root\""));
 }
 
 #[test]
-fn the_messages_of_an_etcd_are_read_and_written_byte_for_byte() {
-    let messages = read("message", Message::decode, Message::encode);
+fn etcd_messages_round_trip() {
+    let messages = round_trip("message", Message::decode, Message::encode);
     for kind in [
         MessageType::MsgVote,
         MessageType::MsgApp,
@@ -122,12 +122,13 @@ fn every_number_is_written_and_nil_bytes_are_not() {
 fn packed_ids_are_read_too() {
     let conf_state = [10, 3, 1, 2, 3];
     let metadata = [&[10, 5][..], &conf_state].concat();
-    let snapshot = Snapshot::decode(&[&[18, 7][..], &metadata].concat()).expect("it is valid");
+    let snapshot =
+        Snapshot::decode(&[&[18, 7][..], &metadata].concat()).expect("the snapshot is valid");
     assert_eq!(snapshot.metadata.conf_state.voters, [1, 2, 3]);
 }
 
 #[test]
-fn responses_are_not_nested() {
+fn nested_responses_are_rejected() {
     let nest = |inner: &Message| Message {
         responses: vec![inner.clone()].into(),
         ..Message::default()
@@ -152,7 +153,7 @@ fn as_received(mut message: Message) -> Message {
 }
 
 /// Runs every decoder on `data`. They may fail but must not panic.
-fn read_all(data: &[u8]) {
+fn decode_all(data: &[u8]) {
     let _ = Message::decode(data);
     let _ = Entry::decode(data);
     let _ = HardState::decode(data);
@@ -169,33 +170,33 @@ proptest! {
     })]
 
     #[test]
-    fn a_message_arrives_as_it_was_sent(message in arbitrary_message()) {
+    fn arbitrary_messages_round_trip(message in arbitrary_message()) {
         prop_assert_eq!(Message::decode(&message.encode()), Ok(as_received(message)));
     }
 
     #[test]
-    fn no_bytes_break_the_reader(data in prop::collection::vec(any::<u8>(), 0..60)) {
-        read_all(&data);
+    fn decoding_arbitrary_bytes_never_panics(data in prop::collection::vec(any::<u8>(), 0..60)) {
+        decode_all(&data);
     }
 
     #[test]
-    fn no_damage_breaks_the_reader(
+    fn decoding_a_corrupted_message_never_panics(
         message in arbitrary_message(),
         damage in prop::collection::vec((any::<prop::sample::Index>(), any::<u8>()), 1..4),
         cut in any::<prop::sample::Index>(),
     ) {
         let mut data = message.encode();
-        for (place, byte) in damage {
-            let place = place.index(data.len());
-            data[place] = byte;
+        for (position, byte) in damage {
+            let position = position.index(data.len());
+            data[position] = byte;
         }
-        read_all(&data);
-        read_all(&data[..cut.index(data.len())]);
+        decode_all(&data);
+        decode_all(&data[..cut.index(data.len())]);
     }
 }
 
 #[test]
-fn a_snapshot_in_two_parts_is_one() {
+fn a_repeated_snapshot_field_is_merged() {
     let mut snapshot = Snapshot {
         data: "state".into(),
         ..Snapshot::default()

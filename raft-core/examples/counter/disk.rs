@@ -28,7 +28,7 @@ impl Disk {
         if path.exists() {
             Err(format!("{} exists", path.display()).into())
         } else {
-            Self::begin(path, stored)
+            Self::from_storage(path, stored)
         }
     }
 
@@ -37,9 +37,9 @@ impl Disk {
         let (bytes, mut stored) = (fs::read(path)?, MemoryStorage::new());
         let mut rest = &bytes[..];
         while let Some(record) = next_record(&mut rest)? {
-            store(&mut stored, &Message::decode(record)?)?;
+            apply_record(&mut stored, &Message::decode(record)?)?;
         }
-        Self::begin(path, stored)
+        Self::from_storage(path, stored)
     }
 
     /// Returns the contents of the file.
@@ -53,12 +53,12 @@ impl Disk {
         if !changes && record.snapshot.is_none() {
             return Ok(());
         }
-        store(&mut self.stored, record)?;
+        apply_record(&mut self.stored, record)?;
         if record.snapshot.is_some() {
-            self.file = write_anew(&self.path, &self.stored)?;
+            self.file = rewrite_file(&self.path, &self.stored)?;
             return Ok(());
         }
-        let bytes = framed(record);
+        let bytes = encode_record(record);
         if self.is_full.load(Relaxed) {
             self.file.write_all(&bytes[..bytes.len() / 2])?;
             return Err(io::Error::from(io::ErrorKind::StorageFull).into());
@@ -68,10 +68,10 @@ impl Disk {
     }
 
     /// Writes `stored` to a fresh file at `path` and keeps the file open for appending.
-    fn begin(path: &Path, stored: MemoryStorage) -> Result<Self> {
+    fn from_storage(path: &Path, stored: MemoryStorage) -> Result<Self> {
         Ok(Self {
             path: path.to_owned(),
-            file: write_anew(path, &stored)?,
+            file: rewrite_file(path, &stored)?,
             stored,
             is_full: Arc::default(),
         })
@@ -79,7 +79,7 @@ impl Disk {
 }
 
 /// Applies a record's snapshot, entries and hard state to `storage`.
-pub(crate) fn store(storage: &mut MemoryStorage, record: &Message) -> Result<()> {
+pub(crate) fn apply_record(storage: &mut MemoryStorage, record: &Message) -> Result<()> {
     if let Some(snapshot) = record.snapshot.as_deref() {
         storage.load_snapshot(snapshot.clone())?;
     }
@@ -92,7 +92,7 @@ pub(crate) fn store(storage: &mut MemoryStorage, record: &Message) -> Result<()>
 
 /// Atomically replaces the file with a single record that holds all of `stored`. A crash leaves
 /// either the old file or the new one.
-fn write_anew(path: &Path, stored: &MemoryStorage) -> Result<File> {
+fn rewrite_file(path: &Path, stored: &MemoryStorage) -> Result<File> {
     let (state, snapshot) = (stored.hard_state(), stored.snapshot()?);
     let everything = Message {
         msg_type: MessageType::MsgStorageAppend,
@@ -105,7 +105,7 @@ fn write_anew(path: &Path, stored: &MemoryStorage) -> Result<File> {
     };
     let new = path.with_extension("new");
     let mut file = File::create(&new)?;
-    file.write_all(&framed(&everything))?;
+    file.write_all(&encode_record(&everything))?;
     file.sync_all()?;
     fs::rename(&new, path)?;
     #[cfg(unix)]
@@ -114,7 +114,7 @@ fn write_anew(path: &Path, stored: &MemoryStorage) -> Result<File> {
 }
 
 /// Encodes a record for the file: length, checksum, bytes, checksum.
-fn framed(record: &Message) -> Vec<u8> {
+fn encode_record(record: &Message) -> Vec<u8> {
     let bytes = record.encode();
     let length = (bytes.len() as u64).to_le_bytes();
     let sums = [checksum(&length), checksum(&bytes)].map(u64::to_le_bytes);
@@ -123,8 +123,8 @@ fn framed(record: &Message) -> Vec<u8> {
 
 /// Consumes the next record from `rest`. Returns `None` at the end of the log.
 fn next_record<'a>(rest: &mut &'a [u8]) -> Result<Option<&'a [u8]>> {
-    match checked(rest, size_of::<u64>())? {
-        Some(length) => checked(rest, u64::from_le_bytes(length.try_into()?).try_into()?),
+    match take_checksummed(rest, size_of::<u64>())? {
+        Some(length) => take_checksummed(rest, u64::from_le_bytes(length.try_into()?).try_into()?),
         None => Ok(None),
     }
 }
@@ -132,17 +132,17 @@ fn next_record<'a>(rest: &mut &'a [u8]) -> Result<Option<&'a [u8]>> {
 /// Consumes `length` bytes and their checksum from `rest`. Returns `None` for a torn write: the
 /// file ends early, or continues with zeros because it grew before its data was written. Such a
 /// record was never synced, so no node relies on it.
-fn checked<'a>(rest: &mut &'a [u8], length: usize) -> Result<Option<&'a [u8]>> {
-    let Some((bytes, behind)) = rest.split_at_checked(length) else {
+fn take_checksummed<'a>(rest: &mut &'a [u8], length: usize) -> Result<Option<&'a [u8]>> {
+    let Some((bytes, tail)) = rest.split_at_checked(length) else {
         return Ok(None);
     };
-    let Some((sum, behind)) = behind.split_first_chunk() else {
+    let Some((sum, tail)) = tail.split_first_chunk() else {
         return Ok(None);
     };
-    *rest = behind;
+    *rest = tail;
     match u64::from_le_bytes(*sum) {
         sum if sum == checksum(bytes) => Ok(Some(bytes)),
-        0 if behind.iter().all(|byte| *byte == 0) => Ok(None),
+        0 if tail.iter().all(|byte| *byte == 0) => Ok(None),
         _ => Err("the log is damaged: this node must not come back".into()),
     }
 }

@@ -25,23 +25,23 @@ type Result<T> = std::result::Result<T, Box<dyn std::error::Error + Send + Sync>
 fn main() -> Result<()> {
     for async_writes in [false, true] {
         println!("With asynchronous writes: {async_writes}");
-        let counted = story(async_writes)?;
-        println!("In the end the counter is at {counted}\n");
+        let value = run_scenario(async_writes)?;
+        println!("In the end the counter is at {value}\n");
     }
     Ok(())
 }
 
 /// Runs a new cluster through crashes and membership changes, and returns the final counter value.
-pub(crate) fn story(async_writes: bool) -> Result<u64> {
+pub(crate) fn run_scenario(async_writes: bool) -> Result<u64> {
     let name = format!("raft-counter-{}-{async_writes}", process::id());
     let mut cluster = Cluster {
-        folder: env::temp_dir().join(name),
+        directory: env::temp_dir().join(name),
         async_writes,
         servers: BTreeMap::new(),
         network: VecDeque::new(),
         requests: 0,
     };
-    fs::create_dir(&cluster.folder)?;
+    fs::create_dir(&cluster.directory)?;
     println!("Nodes 1, 2 and 3 found a cluster, and count to 30");
     for id in [1, 2, 3] {
         cluster.create(id, MemoryStorage::for_founders([1, 2, 3]))?;
@@ -55,34 +55,34 @@ pub(crate) fn story(async_writes: bool) -> Result<u64> {
     cluster.add(1, 10)?;
     println!("Node 4 joins: it begins with nothing and gets a snapshot");
     cluster.create(4, MemoryStorage::new())?;
-    cluster.change(ConfChangeType::ConfChangeAddNode, 4)?;
-    cluster.until_counted(4, 40)?;
+    cluster.change_membership(ConfChangeType::ConfChangeAddNode, 4)?;
+    cluster.wait_for_value(4, 40)?;
     println!("Node {leader} comes back with what its disk has, and gets a snapshot, too");
     cluster.open(leader)?;
-    cluster.until_counted(leader, 40)?;
+    cluster.wait_for_value(leader, 40)?;
     println!("The disk of node 4 is full: it stops, and comes back when there is room");
     cluster.servers[&4].disk_is_full.store(true, Relaxed);
     cluster.add(1, 1)?;
-    cluster.until("a full disk ends its node", |cluster| {
+    cluster.tick_until("a full disk ends its node", |cluster| {
         Ok(!cluster.servers.contains_key(&4))
     })?;
     cluster.open(4)?;
-    cluster.until_counted(4, 41)?;
+    cluster.wait_for_value(4, 41)?;
     println!("Node 1 leaves for ever: its id is not used again");
-    cluster.change(ConfChangeType::ConfChangeRemoveNode, 1)?;
+    cluster.change_membership(ConfChangeType::ConfChangeRemoveNode, 1)?;
     cluster.servers.remove(&1);
     cluster.add(2, 1)?;
     println!("The power fails, and all start again");
     cluster.servers.clear();
     [2, 3, 4].into_iter().try_for_each(|id| cluster.open(id))?;
     let value = cluster.read()?;
-    fs::remove_dir_all(&cluster.folder)?;
+    fs::remove_dir_all(&cluster.directory)?;
     Ok(value)
 }
 
 /// The running servers and the network between them.
 struct Cluster {
-    folder: PathBuf,
+    directory: PathBuf,
     async_writes: bool,
     servers: BTreeMap<NodeId, Server>,
     /// Encoded messages in flight.
@@ -93,7 +93,7 @@ struct Cluster {
 
 impl Cluster {
     fn path(&self, id: NodeId) -> PathBuf {
-        self.folder.join(format!("{id}.log"))
+        self.directory.join(format!("{id}.log"))
     }
 
     /// Starts a node for the first time.
@@ -114,7 +114,7 @@ impl Cluster {
 
     /// Ticks the cluster until `holds` returns true. `what` describes the condition in the timeout
     /// error.
-    fn until(&mut self, what: &str, holds: impl Fn(&mut Self) -> Result<bool>) -> Result<()> {
+    fn tick_until(&mut self, what: &str, holds: impl Fn(&mut Self) -> Result<bool>) -> Result<()> {
         for _ in 0..1_000 {
             if holds(self)? {
                 return Ok(());
@@ -125,8 +125,8 @@ impl Cluster {
     }
 
     /// Ticks the cluster until the counter on node `id` equals `value`.
-    fn until_counted(&mut self, id: NodeId, value: u64) -> Result<()> {
-        self.until("a node has everything", |cluster| {
+    fn wait_for_value(&mut self, id: NodeId, value: u64) -> Result<()> {
+        self.tick_until("a node has everything", |cluster| {
             Ok(cluster.servers[&id].counter.value == value)
         })
     }
@@ -139,9 +139,9 @@ impl Cluster {
         }
         while self.servers.values().any(|server| server.raft.has_ready()) {
             // Messages that need not wait for a write are delivered while the disks are writing.
-            self.let_all(Server::work);
+            self.run_on_all(Server::handle_pending_work);
             self.deliver_all()?;
-            self.let_all(Server::wait_for_disk);
+            self.run_on_all(Server::wait_for_disk);
             self.deliver_all()?;
         }
         Ok(())
@@ -149,7 +149,7 @@ impl Cluster {
 
     /// Calls `work` on every server and queues the messages that it returns. A server that fails is
     /// dropped, because it can restart safely only from its disk.
-    fn let_all(&mut self, work: fn(&mut Server) -> Result<Vec<Message>>) {
+    fn run_on_all(&mut self, work: fn(&mut Server) -> Result<Vec<Message>>) {
         let network = &mut self.network;
         self.servers.retain(|id, server| match work(server) {
             Ok(messages) => {
@@ -199,14 +199,14 @@ impl Cluster {
     }
 
     /// Returns some running server. Any node accepts requests.
-    fn any(&mut self) -> Result<&mut Server> {
+    fn any_server(&mut self) -> Result<&mut Server> {
         Ok(self.servers.values_mut().next().ok_or("all are down")?)
     }
 
     fn leader(&self) -> Option<NodeId> {
-        let leads = |server: &Server| server.raft.raft().state() == StateType::Leader;
+        let is_leader = |server: &Server| server.raft.raft().state() == StateType::Leader;
         let mut servers = self.servers.iter();
-        servers.find_map(|(&id, server)| leads(server).then_some(id))
+        servers.find_map(|(&id, server)| is_leader(server).then_some(id))
     }
 
     /// Adds `amount` to the counter on behalf of `client`. Retries until the request is applied,
@@ -214,8 +214,8 @@ impl Cluster {
     fn add(&mut self, client: u64, amount: u64) -> Result<()> {
         self.requests += 1;
         let request = self.requests;
-        self.until("a request is done", |cluster| {
-            let server = cluster.any()?;
+        self.tick_until("a request is done", |cluster| {
+            let server = cluster.any_server()?;
             let is_done = server.counter.last_requests.get(&client) >= Some(&request);
             if !is_done {
                 // This can fail, for example while there is no leader.
@@ -228,10 +228,10 @@ impl Cluster {
     /// Performs a linearizable read of the counter. Retries, because a read can be lost silently.
     fn read(&mut self) -> Result<u64> {
         for _ in 0..100 {
-            self.any()?.read();
+            self.any_server()?.start_read();
             for _ in 0..10 {
                 self.tick()?;
-                if let Some(value) = self.any()?.answer() {
+                if let Some(value) = self.any_server()?.read_result() {
                     return Ok(value);
                 }
             }
@@ -241,14 +241,14 @@ impl Cluster {
 
     /// Adds or removes a voter. Retries until the change is applied, because a leader accepts only
     /// one change at a time.
-    fn change(&mut self, change_type: ConfChangeType, node_id: NodeId) -> Result<()> {
+    fn change_membership(&mut self, change_type: ConfChangeType, node_id: NodeId) -> Result<()> {
         let change = ConfChange {
             change_type,
             node_id,
             ..ConfChange::default()
         };
         let joins = change_type == ConfChangeType::ConfChangeAddNode;
-        self.until("the members changed", |cluster| {
+        self.tick_until("the members changed", |cluster| {
             let leader = cluster.leader();
             let Some(server) = leader.and_then(|id| cluster.servers.get_mut(&id)) else {
                 return Ok(false);

@@ -1,7 +1,7 @@
 //! One member of the cluster: its Raft node, the replicated counter, and the `Ready` loop.
 
 use super::Result;
-use super::disk::{Disk, store};
+use super::disk::{Disk, apply_record};
 use super::writer::Writer;
 use raft_core::{
     Config, Entry, Index, Message, MessageType, NodeId, RawNode, ReadState, Ready, Snapshot,
@@ -45,7 +45,7 @@ impl Counter {
 
     /// Parses the output of `to_text`. Empty data gives a counter at 0.
     fn from_data(data: &[u8]) -> Self {
-        let numbers = numbers(data);
+        let numbers = parse_numbers(data);
         let (value, requests) = numbers.split_first().unwrap_or((&0, &[]));
         let requests = requests.chunks_exact(2);
         Self {
@@ -58,7 +58,7 @@ impl Counter {
 /// Parses the space-separated numbers in an entry or a snapshot. A no-op entry or invalid data
 /// gives no numbers instead of an error, because a failure to apply would repeat after every
 /// restart.
-fn numbers(data: &[u8]) -> Vec<u64> {
+fn parse_numbers(data: &[u8]) -> Vec<u64> {
     let text = std::str::from_utf8(data).unwrap_or_default();
     text.split(' ')
         .map_while(|word| word.parse().ok())
@@ -116,7 +116,7 @@ impl Server {
     }
 
     /// Starts a linearizable read. Only one read is tracked, so this replaces the previous one.
-    pub(crate) fn read(&mut self) {
+    pub(crate) fn start_read(&mut self) {
         self.reads.clear();
         self.last_read = self.last_read.wrapping_add(1);
         self.raft.read_index(self.last_read.to_le_bytes());
@@ -124,7 +124,7 @@ impl Server {
 
     /// Returns the value for the latest read, or `None` until it is confirmed and its index is
     /// applied.
-    pub(crate) fn answer(&self) -> Option<u64> {
+    pub(crate) fn read_result(&self) -> Option<u64> {
         let context = self.last_read.to_le_bytes();
         let mut reads = self.reads.iter();
         let read = reads.find(|read| read.request_ctx.as_slice() == context)?;
@@ -132,13 +132,13 @@ impl Server {
     }
 
     /// Handles every pending `Ready` and returns the messages to send.
-    pub(crate) fn work(&mut self) -> Result<Vec<Message>> {
+    pub(crate) fn handle_pending_work(&mut self) -> Result<Vec<Message>> {
         let mut messages = Vec::new();
         while self.raft.has_ready() {
             let ready = self.raft.ready();
             messages.extend(match self.writer {
-                Writer::Direct(_) => self.handle(ready)?,
-                Writer::Thread { .. } => self.hand_out(*ready)?,
+                Writer::Direct(_) => self.handle_ready(ready)?,
+                Writer::Thread { .. } => self.handle_async_ready(*ready)?,
             });
             self.take_snapshot()?;
         }
@@ -147,7 +147,7 @@ impl Server {
 
     /// Handles a `Ready` with synchronous writes: persists first and advances last. Returns the
     /// messages, which may be sent at any time after the write.
-    fn handle(&mut self, mut ready: Box<Ready>) -> Result<Vec<Message>> {
+    fn handle_ready(&mut self, mut ready: Box<Ready>) -> Result<Vec<Message>> {
         let state = ready.hard_state.unwrap_or_default();
         let record = Message {
             msg_type: MessageType::MsgStorageAppend,
@@ -159,7 +159,7 @@ impl Server {
             ..Message::default()
         };
         self.writer.save(&record)?;
-        self.saved(&record)?;
+        self.on_saved(&record)?;
         self.reads.append(&mut ready.read_states);
         self.apply(&ready.committed_entries)?;
         let messages = mem::take(&mut ready.messages);
@@ -168,8 +168,8 @@ impl Server {
     }
 
     /// Makes a persisted record visible to the Raft node, and loads its snapshot if it has one.
-    pub(crate) fn saved(&mut self, record: &Message) -> Result<()> {
-        store(self.raft.storage_mut(), record)?;
+    pub(crate) fn on_saved(&mut self, record: &Message) -> Result<()> {
+        apply_record(self.raft.storage_mut(), record)?;
         if let Some(snapshot) = &record.snapshot {
             self.load(snapshot);
         }
@@ -188,7 +188,7 @@ impl Server {
             if let Some(change) = entry.conf_change()? {
                 // Every member rejects an invalid change alike, so the error can be ignored.
                 let _ = self.raft.try_apply_conf_change(change);
-            } else if let [client, request, amount] = numbers(entry.data.as_slice())[..] {
+            } else if let [client, request, amount] = parse_numbers(entry.data.as_slice())[..] {
                 self.counter.add(client, request, amount);
             }
             self.applied = entry.index;

@@ -39,6 +39,7 @@ impl Drop for Writer {
 }
 
 impl Writer {
+    /// Takes over `disk`, and spawns the append thread if `async_writes` is true.
     pub(crate) fn new(mut disk: Disk, async_writes: bool) -> Self {
         if !async_writes {
             return Self::Direct(disk);
@@ -94,7 +95,7 @@ impl Writer {
 impl Server {
     /// Handles a `Ready` with asynchronous writes by dispatching its messages; `advance` is not
     /// called. Returns the messages for other nodes.
-    pub(crate) fn hand_out(&mut self, mut ready: Ready) -> Result<Vec<Message>> {
+    pub(crate) fn handle_async_ready(&mut self, mut ready: Ready) -> Result<Vec<Message>> {
         self.reads.append(&mut ready.read_states);
         let mut others = Vec::new();
         for message in mem::take(&mut ready.messages) {
@@ -115,7 +116,7 @@ impl Server {
     pub(crate) fn wait_for_disk(&mut self) -> Result<Vec<Message>> {
         let mut others = Vec::new();
         while let Some(record) = self.writer.next_saved()? {
-            self.saved(&record)?;
+            self.on_saved(&record)?;
             others.extend(self.respond(record.responses));
         }
         Ok(others)

@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
 """Records what a real etcd writes: `record.py > 3.4.23.txt`, with Debian's etcd-server installed.
 
-One member of a cluster of two is etcd; this script is the other one. It grants every vote, takes every append, and
-keeps the messages that it gets. Each line that is printed is a kind and bytes in hexadecimal: the entries and states of
-the WAL, the first snapshot, and the messages, all as raftpb encodes them."""
+One member of a cluster of two is etcd; this script acts as the other. It grants every vote,
+accepts every append and records the messages that it receives. Each output line has a record kind
+and raftpb bytes in hexadecimal: the WAL entries and hard states, the first snapshot, and the messages."""
 import base64, glob, http.client, http.server, json, signal, subprocess, tempfile, threading, time
 
 CLIENT, ETCD, HERE = 23790, 23800, 23801
@@ -11,7 +11,7 @@ url = lambda port: f"http://127.0.0.1:{port}"
 
 
 def fields(data):
-    """The fields of a protobuf message: numbers and bytes, the last one of each."""
+    """Returns the varint and bytes fields of a protobuf message, keeping the last value of each."""
     at, found = 0, {}
 
     def varint():

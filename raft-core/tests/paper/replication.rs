@@ -5,11 +5,11 @@ use raft_core::{EntryId, Message, MessageType::*, NONE, ProbeStrategy, Term};
 
 /// Section 5.3: the leader appends a command to its log and sends it to all followers in parallel.
 #[test]
-fn a_proposal_is_appended_and_sent_to_everybody() {
-    let mut cluster = Cluster::led(3);
+fn a_proposal_is_appended_and_sent_to_all_followers() {
+    let mut cluster = Cluster::with_leader(3);
     cluster.node_mut(1).propose("x").unwrap();
     assert_eq!(cluster.log_terms(1), [1, 1]);
-    let appends = sent(cluster.node_mut(1));
+    let appends = take_messages(cluster.node_mut(1));
     assert_eq!(appends.iter().map(|m| m.to).collect::<Vec<_>>(), [2, 3]);
     for append in appends {
         assert_eq!((append.log_term, append.index, append.commit), (1, 1, 1));
@@ -21,11 +21,11 @@ fn a_proposal_is_appended_and_sent_to_everybody() {
 #[test]
 fn an_entry_is_committed_once_a_majority_has_it() {
     for (size, acks, committed) in [(1, 0, 2), (3, 0, 1), (3, 1, 2), (5, 1, 1), (5, 2, 2)] {
-        let mut cluster = Cluster::led(size);
+        let mut cluster = Cluster::with_leader(size);
         cluster.node_mut(1).propose("x").unwrap();
-        sent(cluster.node_mut(1));
+        take_messages(cluster.node_mut(1));
         for from in 2..2 + acks {
-            cluster.step(acked(from, 2));
+            cluster.step(ack(from, 2));
         }
         assert_eq!(cluster.committed(1), committed, "{acks} of {size}");
     }
@@ -33,8 +33,8 @@ fn an_entry_is_committed_once_a_majority_has_it() {
 
 /// Section 5.3: committed entries are applied in log order.
 #[test]
-fn everybody_applies_committed_entries_in_log_order() {
-    let mut cluster = Cluster::led(3);
+fn all_nodes_apply_committed_entries_in_log_order() {
+    let mut cluster = Cluster::with_leader(3);
     let commands = ["a", "b", "c"];
     commands.iter().for_each(|data| cluster.propose(1, data));
     assert!((1..=3).all(|id| cluster.applied_data(id) == commands));
@@ -42,7 +42,7 @@ fn everybody_applies_committed_entries_in_log_order() {
 
 /// Section 5.3: the consistency check rejects entries if the previous entry does not match.
 #[test]
-fn a_follower_refuses_entries_that_do_not_connect() {
+fn a_follower_rejects_an_append_whose_previous_entry_does_not_match() {
     for (prev, accepted) in [
         (id(1, 1), true),
         (id(2, 2), true),
@@ -51,9 +51,11 @@ fn a_follower_refuses_entries_that_do_not_connect() {
         (id(2, 3), false),
     ] {
         let mut cluster = Cluster::with_logs(&[&[1, 2], &[], &[]], |_| ());
-        let answer = cluster.ask(append(2, 1, 2, prev, &[])).remove(0);
-        assert_eq!(!answer.reject, accepted, "after {prev:?}");
-        assert_eq!(answer.index, prev.index);
+        let response = cluster
+            .step_and_take_messages(append(2, 1, 2, prev, &[]))
+            .remove(0);
+        assert_eq!(!response.reject, accepted, "after {prev:?}");
+        assert_eq!(response.index, prev.index);
     }
 }
 
@@ -128,9 +130,9 @@ fn a_vote_needs_a_log_that_is_at_least_as_up_to_date() {
         let mut cluster = Cluster::with_logs(&[log, &[], &[]], |_| ());
         let mut request = message(MsgVote, 2, 1, 5);
         (request.log_term, request.index) = (last.term, last.index);
-        let answer = cluster.ask(request).remove(0);
+        let response = cluster.step_and_take_messages(request).remove(0);
         assert_eq!(
-            (answer.term, !answer.reject),
+            (response.term, !response.reject),
             (5, granted),
             "{log:?} asked by {last:?}"
         );
@@ -159,7 +161,7 @@ fn an_entry_of_an_earlier_term_is_committed_only_with_one_of_the_leaders_own() {
     }
     assert!(
         committed_with.contains(&(3, 0)),
-        "the dangerous moment never came"
+        "the entry of term 2 was never on a majority while uncommitted"
     );
     assert_eq!(committed_with.last(), Some(&(3, 3)));
 }

@@ -1,7 +1,7 @@
 //! A test cluster with a single message queue. Every message is delivered, in order, unless a test
 //! intervenes.
 
-use crate::disk::Disk;
+use crate::flaky_storage::FlakyStorage;
 use raft_core::{
     ConfChangeV2, ConfState, Config, Entry, EntryId, EntryType, HardState, Index,
     IntoConfChangeEntry, MemoryStorage, Message, MessageType, NodeId, Progress, RawNode, ReadState,
@@ -9,7 +9,7 @@ use raft_core::{
 };
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-pub(crate) type Node = RawNode<Disk>;
+pub(crate) type Node = RawNode<FlakyStorage>;
 
 #[derive(Clone, Default)]
 pub(crate) struct Cluster {
@@ -24,7 +24,7 @@ pub(crate) struct Cluster {
     /// Confirmed reads, each with its node.
     pub reads: Vec<(NodeId, ReadState)>,
     /// The node that acted last, which is the one to restart after a panic.
-    pub at_work: NodeId,
+    pub last_active: NodeId,
 }
 
 /// Returns the default test config for node `id`. The initial configuration is outside the log, so
@@ -42,18 +42,18 @@ pub(crate) fn config(id: NodeId) -> Config {
 impl Cluster {
     /// Creates a cluster of `size` voters with empty logs and no leader.
     pub(crate) fn new(size: u64) -> Self {
-        Self::with(size, |_| ())
+        Self::with_config(size, |_| ())
     }
 
     /// Creates a cluster in which node 1 is the leader and every node has applied its no-op entry.
-    pub(crate) fn led(size: u64) -> Self {
+    pub(crate) fn with_leader(size: u64) -> Self {
         let mut cluster = Self::new(size);
         cluster.elect(1);
         cluster
     }
 
     /// Creates a cluster of voters 1 to `size`, each with a config adjusted by `configure`.
-    pub(crate) fn with(size: u64, configure: impl Fn(&mut Config)) -> Self {
+    pub(crate) fn with_config(size: u64, configure: impl Fn(&mut Config)) -> Self {
         Self::with_logs(&vec![&[][..]; size as usize], configure)
     }
 
@@ -70,15 +70,16 @@ impl Cluster {
         cluster
     }
 
-    fn start(&mut self, config: Config, disk: Disk) {
+    fn start(&mut self, config: Config, storage: FlakyStorage) {
         let id = config.id;
-        self.nodes.insert(id, RawNode::new(config, disk).unwrap());
+        self.nodes
+            .insert(id, RawNode::new(config, storage).unwrap());
         self.applied.insert(id, Vec::new());
     }
 
     /// Creates one voter per log, from the terms of its entries. Nothing is committed.
     pub(crate) fn with_logs(logs: &[&[Term]], configure: impl Fn(&mut Config)) -> Self {
-        let storage = |terms: &&[Term]| stored(logs.len() as u64, &entries(terms), 0);
+        let storage = |terms: &&[Term]| storage_with_log(logs.len() as u64, &entries(terms), 0);
         Self::from_storages((1..).zip(logs.iter().map(storage)), configure)
     }
 
@@ -87,21 +88,21 @@ impl Cluster {
     }
 
     pub(crate) fn node_mut(&mut self, id: NodeId) -> &mut Node {
-        self.at_work = id;
+        self.last_active = id;
         self.nodes.get_mut(&id).expect("the node exists")
     }
 
     /// Makes one in `fail_one_in` storage reads fail at random on every node; 0 disables failures.
-    pub(crate) fn set_odds(&mut self, odds: u64) {
-        let disks = self.nodes.values_mut().map(RawNode::storage_mut);
-        disks.for_each(|disk| disk.odds = odds);
+    pub(crate) fn set_read_failures(&mut self, fail_one_in: u64) {
+        let storages = self.nodes.values_mut().map(RawNode::storage_mut);
+        storages.for_each(|storage| storage.fail_one_in = fail_one_in);
     }
 
     /// Handles one `Ready` of a node: persists it, queues its messages, applies and advances.
     pub(crate) fn handle_ready(&mut self, id: NodeId) {
-        self.at_work = id;
+        self.last_active = id;
         let node = self.nodes.get_mut(&id).expect("the node exists");
-        let mut ready = stored_ready(node);
+        let mut ready = persist_ready(node);
         self.reads
             .extend(ready.read_states.drain(..).map(|read| (id, read)));
         self.queue.extend(ready.messages.drain(..));
@@ -113,7 +114,7 @@ impl Cluster {
     }
 
     /// Handles one `Ready` on every node that has one, and returns whether any node did.
-    fn handle_all(&mut self) -> bool {
+    fn handle_all_ready(&mut self) -> bool {
         let mut busy = Vec::from_iter(self.nodes.keys().copied());
         busy.retain(|&id| self.node(id).has_ready());
         busy.iter().for_each(|&id| self.handle_ready(id));
@@ -126,7 +127,7 @@ impl Cluster {
             return;
         }
         self.delivered.push(message.clone());
-        self.at_work = message.to;
+        self.last_active = message.to;
         if let Some(node) = self.nodes.get_mut(&message.to) {
             let _ = node.step(message);
         }
@@ -134,7 +135,7 @@ impl Cluster {
 
     /// Handles pending `Ready`s and delivers one message. Returns whether there was anything to do.
     pub(crate) fn round(&mut self) -> bool {
-        let worked = self.handle_all();
+        let worked = self.handle_all_ready();
         let Some(message) = self.queue.pop_front() else {
             return worked;
         };
@@ -144,8 +145,8 @@ impl Cluster {
 
     /// Runs rounds until the cluster is idle.
     pub(crate) fn run(&mut self) {
-        let rests = (0..10_000).any(|_| !self.round());
-        assert!(rests, "the cluster does not come to rest");
+        let becomes_idle = (0..10_000).any(|_| !self.round());
+        assert!(becomes_idle, "the cluster does not become idle");
     }
 
     /// Makes node `id` campaign, runs until the cluster is idle, and asserts that the node won.
@@ -159,28 +160,29 @@ impl Cluster {
     pub(crate) fn propose(&mut self, id: NodeId, data: &str) {
         self.node_mut(id)
             .propose(data)
-            .expect("the proposal is taken");
+            .expect("the proposal is accepted");
         self.run();
     }
 
     /// Proposes a membership change on node `id` and runs until the cluster is idle.
-    pub(crate) fn change(&mut self, id: NodeId, change: impl IntoConfChangeEntry) {
+    pub(crate) fn propose_conf_change(&mut self, id: NodeId, change: impl IntoConfChangeEntry) {
         let node = self.node_mut(id);
-        node.propose_conf_change(change).expect("it is taken");
+        node.propose_conf_change(change)
+            .expect("the change is accepted");
         self.run();
     }
 
     /// Steps a message on its receiver, bypassing the queue, and asserts that this succeeds.
     pub(crate) fn step(&mut self, message: Message) {
         let node = self.node_mut(message.to);
-        node.step(message).expect("the message is taken");
+        node.step(message).expect("the message is accepted");
     }
 
     /// Steps a message on its receiver and returns the messages that the receiver then sends.
-    pub(crate) fn ask(&mut self, message: Message) -> Vec<Message> {
+    pub(crate) fn step_and_take_messages(&mut self, message: Message) -> Vec<Message> {
         let to = message.to;
         self.step(message);
-        sent(self.node_mut(to))
+        take_messages(self.node_mut(to))
     }
 
     pub(crate) fn tick(&mut self, id: NodeId, times: u64) {
@@ -274,7 +276,7 @@ pub(crate) fn append(
 }
 
 /// Returns a `MsgAppResp` to node 1 in term 1 that acknowledges the log up to `index`.
-pub(crate) fn acked(from: NodeId, index: Index) -> Message {
+pub(crate) fn ack(from: NodeId, index: Index) -> Message {
     Message {
         index,
         ..message(MessageType::MsgAppResp, from, 1, 1)
@@ -294,7 +296,7 @@ pub(crate) fn v2(changes: &str) -> ConfChangeV2 {
 }
 
 /// Parses a membership change like [`v2`], but with an explicit joint transition.
-pub(crate) fn explicit(changes: &str) -> ConfChangeV2 {
+pub(crate) fn explicit_joint(changes: &str) -> ConfChangeV2 {
     ConfChangeV2 {
         transition: raft_core::ConfChangeTransition::ConfChangeTransitionJointExplicit,
         ..v2(changes)
@@ -306,25 +308,27 @@ pub(crate) fn id(term: Term, index: Index) -> EntryId {
 }
 
 /// Persists and advances a node's pending `Ready`, if any, and returns its messages.
-pub(crate) fn sent(node: &mut Node) -> Vec<Message> {
+pub(crate) fn take_messages(node: &mut Node) -> Vec<Message> {
     if !node.has_ready() {
         return Vec::new();
     }
-    let mut ready = stored_ready(node);
+    let mut ready = persist_ready(node);
     let messages = std::mem::take(&mut ready.messages);
     node.advance(ready);
     messages
 }
 
 /// Takes a node's `Ready`, persists it and returns it without advancing.
-pub(crate) fn stored_ready(node: &mut Node) -> Box<Ready> {
+pub(crate) fn persist_ready(node: &mut Node) -> Box<Ready> {
     let mut ready = node.ready();
     let storage = node.storage_mut();
     if let Some(hard_state) = ready.hard_state {
         storage.set_hard_state(hard_state);
     }
     if let Some(snapshot) = ready.snapshot.take() {
-        storage.apply_snapshot(*snapshot).expect("it is newer");
+        storage
+            .apply_snapshot(*snapshot)
+            .expect("the snapshot is newer than the stored one");
     }
     storage.append(&ready.entries).expect("there is no gap");
     ready
@@ -332,7 +336,7 @@ pub(crate) fn stored_ready(node: &mut Node) -> Box<Ready> {
 
 /// Returns a storage with this log and commit index, for a cluster of voters 1 to `size`. Its term
 /// is that of the last entry.
-pub(crate) fn stored(size: u64, log: &[Entry], commit: Index) -> MemoryStorage {
+pub(crate) fn storage_with_log(size: u64, log: &[Entry], commit: Index) -> MemoryStorage {
     let mut storage = MemoryStorage::with_conf_state(ConfState::from_voters(1..=size));
     storage.append(log).expect("there is no gap");
     let (term, vote) = (log.last().map_or(0, |entry| entry.term), 0);
@@ -341,12 +345,16 @@ pub(crate) fn stored(size: u64, log: &[Entry], commit: Index) -> MemoryStorage {
 }
 
 /// Returns the lines that a node has logged since the last call, each prefixed with its level.
-pub(crate) fn lines(node: &mut Node) -> Vec<String> {
+pub(crate) fn take_log_lines(node: &mut Node) -> Vec<String> {
     let events = node.take_events().into_iter();
     events.map(|e| format!("{} {e}", e.level())).collect()
 }
 
 /// Returns `node`'s view of member `id`.
 pub(crate) fn progress(node: &Node, id: NodeId) -> &Progress {
-    node.raft().trk().progress().get(id).expect("a member")
+    node.raft()
+        .trk()
+        .progress()
+        .get(id)
+        .expect("the node is a member")
 }

@@ -8,15 +8,15 @@ use raft_core::{MessageType::*, StateType::*};
 fn a_repeated_append_does_no_harm() {
     let mut cluster = Cluster::new(3);
     let request = append(2, 1, 1, id(0, 0), &[1, 1]);
-    let first = cluster.ask(request.clone());
+    let first = cluster.step_and_take_messages(request.clone());
     cluster.step(request);
-    assert_eq!(sent(cluster.node_mut(1)), first);
+    assert_eq!(take_messages(cluster.node_mut(1)), first);
     assert_eq!(cluster.log_terms(1), [1, 1]);
 }
 
 /// Figure 2: the term, vote and log are persisted before a node responds.
 #[test]
-fn term_vote_and_entries_must_be_stored_before_the_answer_goes_out() {
+fn term_vote_and_entries_must_be_persisted_before_the_response_is_sent() {
     let mut cluster = Cluster::new(3);
     let node = cluster.node_mut(1);
     node.step(message(MsgVote, 2, 1, 1)).unwrap();
@@ -36,13 +36,13 @@ fn term_vote_and_entries_must_be_stored_before_the_answer_goes_out() {
     node.storage_mut().append(&ready.entries).unwrap();
     node.advance(ready);
     node.step(append(2, 1, 1, id(1, 1), &[])).unwrap();
-    assert!(!node.ready().must_sync, "an answer alone needs no write");
+    assert!(!node.ready().must_sync, "a response alone needs no write");
 }
 
 /// Section 7: a follower that needs compacted entries receives a snapshot.
 #[test]
-fn a_follower_whose_entries_are_gone_gets_a_snapshot() {
-    let mut cluster = Cluster::led(3);
+fn a_follower_that_needs_compacted_entries_gets_a_snapshot() {
+    let mut cluster = Cluster::with_leader(3);
     cluster.isolated.insert(3);
     ["a", "b"].iter().for_each(|data| cluster.propose(1, data));
     let metadata = cluster.node(1).snapshot_metadata(3).unwrap();
@@ -65,7 +65,7 @@ fn a_follower_whose_entries_are_gone_gets_a_snapshot() {
 /// Section 8: a new leader starts its term with a no-op entry, to learn which entries are
 /// committed.
 #[test]
-fn a_new_leader_commits_an_empty_entry() {
+fn a_new_leader_commits_a_no_op_entry() {
     let mut cluster = Cluster::with_logs(&[&[1, 1], &[1, 1], &[1]], |_| ());
     cluster.elect(1);
     assert_eq!(cluster.log_terms(1), [1, 1, 2]);
@@ -75,8 +75,8 @@ fn a_new_leader_commits_an_empty_entry() {
 
 /// Section 8: a leader confirms its leadership before it serves a read.
 #[test]
-fn a_read_waits_for_a_majority_and_never_comes_back_from_a_deposed_leader() {
-    let mut cluster = Cluster::led(3);
+fn a_read_waits_for_a_majority_so_a_deposed_leader_never_serves_it() {
+    let mut cluster = Cluster::with_leader(3);
     cluster.isolated.insert(1);
     cluster.node_mut(1).read_index("old");
     cluster.run();
@@ -93,7 +93,7 @@ fn a_read_waits_for_a_majority_and_never_comes_back_from_a_deposed_leader() {
 /// Section 5.4.3: a partitioned leader cannot commit, and its uncommitted entries are overwritten.
 #[test]
 fn a_partitioned_leader_cannot_commit() {
-    let mut cluster = Cluster::led(5);
+    let mut cluster = Cluster::with_leader(5);
     cluster.isolated.extend([1, 2]);
     cluster.propose(1, "lost");
     assert_eq!(cluster.committed(1), 1);
@@ -110,8 +110,8 @@ fn a_partitioned_leader_cannot_commit() {
 
 /// Section 5.4.3: committed entries survive a restart of every node.
 #[test]
-fn a_restarted_cluster_has_what_was_committed() {
-    let mut cluster = Cluster::led(3);
+fn committed_entries_survive_a_cluster_restart() {
+    let mut cluster = Cluster::with_leader(3);
     ["a", "b"].iter().for_each(|data| cluster.propose(1, data));
     (1..=3).for_each(|node| cluster.restart(node));
     assert!((1..=3).all(|node| cluster.state(node) == Follower));

@@ -10,20 +10,20 @@ use std::io;
 use std::ops::{Deref, DerefMut};
 
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Disk {
+pub(crate) struct FlakyStorage {
     memory: MemoryStorage,
     /// On average, one in this many reads fails; 0 disables failures.
-    pub odds: u64,
-    dice: RefCell<Prng>,
+    pub fail_one_in: u64,
+    rng: RefCell<Prng>,
 }
 
-impl Disk {
+impl FlakyStorage {
     /// Runs `read` on the underlying storage, unless this read is chosen to fail.
     fn read<'a, T>(
         &'a self,
         read: impl FnOnce(&'a MemoryStorage) -> Result<T, StorageError>,
     ) -> Result<T, StorageError> {
-        if self.odds != 0 && self.dice.borrow_mut().below(self.odds) == 0 {
+        if self.fail_one_in != 0 && self.rng.borrow_mut().below(self.fail_one_in) == 0 {
             Err(io::Error::from(io::ErrorKind::InvalidData).into())
         } else {
             read(&self.memory)
@@ -31,17 +31,17 @@ impl Disk {
     }
 }
 
-impl From<MemoryStorage> for Disk {
+impl From<MemoryStorage> for FlakyStorage {
     fn from(memory: MemoryStorage) -> Self {
         Self {
             memory,
-            odds: 0,
-            dice: RefCell::new(Prng::new(1, 1)),
+            fail_one_in: 0,
+            rng: RefCell::new(Prng::new(1, 1)),
         }
     }
 }
 
-impl Deref for Disk {
+impl Deref for FlakyStorage {
     type Target = MemoryStorage;
 
     fn deref(&self) -> &MemoryStorage {
@@ -49,13 +49,13 @@ impl Deref for Disk {
     }
 }
 
-impl DerefMut for Disk {
+impl DerefMut for FlakyStorage {
     fn deref_mut(&mut self) -> &mut MemoryStorage {
         &mut self.memory
     }
 }
 
-impl Storage for Disk {
+impl Storage for FlakyStorage {
     fn initial_state(&self) -> Result<InitialState, StorageError> {
         self.read(Storage::initial_state)
     }

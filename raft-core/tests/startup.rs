@@ -17,20 +17,20 @@ fn start(storage: MemoryStorage) -> Result<RawNode<MemoryStorage>, ConfigError> 
 }
 
 /// Returns a cluster of three initial members, led by node 1, that has just added node 4.
-fn with_newcomer() -> Cluster {
+fn cluster_with_new_node() -> Cluster {
     let founders = (1..=3).map(|id| (id, MemoryStorage::for_founders([1, 2, 3])));
-    let newcomer = (4, MemoryStorage::new());
-    let mut cluster = Cluster::from_storages(founders.chain([newcomer]), |config| {
+    let new_node = (4, MemoryStorage::new());
+    let mut cluster = Cluster::from_storages(founders.chain([new_node]), |config| {
         config.founders_outside_log = false;
     });
     cluster.elect(1);
-    cluster.change(1, v2("v4"));
+    cluster.propose_conf_change(1, v2("v4"));
     cluster
 }
 
 #[test]
 fn a_node_that_joins_never_commits_on_its_own() {
-    let mut cluster = with_newcomer();
+    let mut cluster = cluster_with_new_node();
     cluster.isolated.insert(4);
     cluster.tick(4, 100);
     cluster.run();
@@ -42,8 +42,8 @@ fn a_node_that_joins_never_commits_on_its_own() {
 }
 
 #[test]
-fn a_node_joins_with_a_snapshot_that_is_as_new_as_its_addition() {
-    let mut cluster = with_newcomer();
+fn a_new_node_catches_up_from_a_snapshot_that_includes_it() {
+    let mut cluster = cluster_with_new_node();
     let node = cluster.node_mut(1);
     let applied = node.raft().log().applied();
     let metadata = node.snapshot_metadata(applied).unwrap();
@@ -60,7 +60,7 @@ fn a_node_joins_with_a_snapshot_that_is_as_new_as_its_addition() {
 }
 
 #[test]
-fn a_snapshot_has_the_members_of_its_index_though_a_received_one_has_others() {
+fn snapshot_metadata_is_unavailable_while_a_received_snapshot_is_installed() {
     let mut node = start(MemoryStorage::for_founders([1, 2, 3])).unwrap();
     let founders = node.snapshot_metadata(1).unwrap();
     assert_eq!(founders.conf_state, ConfState::from_voters([1, 2, 3]));
@@ -86,12 +86,16 @@ fn a_snapshot_has_the_members_of_its_index_though_a_received_one_has_others() {
     assert_eq!(node.snapshot_metadata(50), later);
     node.advance(ready);
     assert_eq!(node.snapshot_metadata(50), Ok(metadata));
-    assert_eq!(node.snapshot_metadata(1), later, "the state is older");
+    assert_eq!(
+        node.snapshot_metadata(1),
+        later,
+        "the state machine is older than the snapshot"
+    );
 }
 
 #[test]
 #[should_panic(expected = "advance before storing")]
-fn entries_that_were_not_stored_are_missed_at_once() {
+fn advance_panics_if_entries_were_not_persisted() {
     let mut node = start(MemoryStorage::for_founders([1])).unwrap();
     node.campaign().unwrap();
     while node.has_ready() {
@@ -101,13 +105,13 @@ fn entries_that_were_not_stored_are_missed_at_once() {
 }
 
 #[test]
-fn a_configuration_that_others_cannot_learn_is_refused() {
+fn an_initial_configuration_outside_the_log_is_rejected() {
     let storage = MemoryStorage::with_conf_state(ConfState::from_voters([1, 2, 3]));
     assert_eq!(start(storage), Err(ConfigError::FoundersOutsideLog));
 }
 
 #[test]
-fn a_log_that_does_not_fit_the_state_machine_is_refused() {
+fn an_applied_or_commit_index_outside_the_log_is_rejected() {
     let mut compacted = MemoryStorage::new();
     compacted.append(&entries(&[1, 1, 1])).unwrap();
     compacted.compact_unchecked(2).unwrap();
@@ -128,7 +132,7 @@ fn a_log_that_does_not_fit_the_state_machine_is_refused() {
 }
 
 #[test]
-fn what_is_applied_is_committed_though_the_disk_lost_the_commit_index() {
+fn applied_entries_are_committed_even_if_the_commit_index_was_lost() {
     let mut storage = MemoryStorage::for_founders([1]);
     storage.append(&entries(&[1, 1, 1])[1..]).unwrap();
     let metadata = SnapshotMetadata {
@@ -144,10 +148,10 @@ fn what_is_applied_is_committed_though_the_disk_lost_the_commit_index() {
 /// If the follower mistook the failed read for a missing entry, the delayed append of entry 2 would
 /// truncate entry 3, which the leader counts as replicated.
 #[test]
-fn a_disk_that_cannot_be_read_ends_the_node_and_loses_nothing() {
+fn a_failed_read_panics_without_losing_entries() {
     let mut cluster = Cluster::new(3);
-    cluster.ask(append(1, 2, 1, id(0, 0), &[1, 1, 1]));
-    cluster.set_odds(1);
+    cluster.step_and_take_messages(append(1, 2, 1, id(0, 0), &[1, 1, 1]));
+    cluster.set_read_failures(1);
     let delayed = append(1, 2, 1, id(0, 0), &[1, 1]);
     let node = cluster.node_mut(2);
     let panic = catch_unwind(AssertUnwindSafe(|| node.step(delayed))).unwrap_err();
@@ -156,13 +160,13 @@ fn a_disk_that_cannot_be_read_ends_the_node_and_loses_nothing() {
         message.starts_with("storage cannot be read: the disk failed"),
         "{message}"
     );
-    cluster.set_odds(0);
+    cluster.set_read_failures(0);
     cluster.restart(2);
     assert_eq!(cluster.log_terms(2), [1, 1, 1]);
 }
 
 #[test]
-fn founders_can_have_an_address() {
+fn bootstrap_peers_carry_their_context() {
     let mut node = start(MemoryStorage::new()).unwrap();
     let peer = |id| Peer {
         id,

@@ -17,56 +17,58 @@ fn check_quorum(config: &mut Config) {
 
 #[test]
 fn a_pre_vote_changes_neither_term_nor_vote_nor_timers() {
-    let mut cluster = Cluster::with(3, pre_vote);
+    let mut cluster = Cluster::with_config(3, pre_vote);
     cluster.node_mut(1).campaign().unwrap();
     assert_eq!((cluster.state(1), cluster.term(1)), (PreCandidate, 0));
-    let requests = sent(cluster.node_mut(1));
+    let requests = take_messages(cluster.node_mut(1));
     assert!(
         requests
             .iter()
             .all(|m| m.msg_type == MsgPreVote && m.term == 1)
     );
     cluster.tick(2, 1);
-    let answer = cluster.ask(requests[0].clone()).remove(0);
-    assert_eq!((answer.term, answer.reject), (1, false));
+    let response = cluster
+        .step_and_take_messages(requests[0].clone())
+        .remove(0);
+    assert_eq!((response.term, response.reject), (1, false));
     let voter = cluster.node(2).raft();
     assert_eq!(
         (voter.term(), voter.vote(), voter.election_elapsed()),
         (0, NONE, 1)
     );
-    cluster.step(answer);
+    cluster.step(response);
     assert_eq!((cluster.state(1), cluster.term(1)), (Candidate, 1));
 }
 
 #[test]
-fn a_lost_election_makes_a_follower_of_the_same_term() {
+fn a_candidate_that_loses_becomes_a_follower() {
     for configure in [pre_vote as fn(&mut Config), |_| ()] {
         let mut cluster = Cluster::with_logs(&[&[1], &[1, 1], &[1, 1]], configure);
         cluster.node_mut(1).campaign().unwrap();
         cluster.run();
         assert_eq!(cluster.state(1), Follower);
-        let said = lines(cluster.node_mut(1)).join("\n");
-        assert!(said.contains("and 2 vote rejections"), "{said}");
+        let logged = take_log_lines(cluster.node_mut(1)).join("\n");
+        assert!(logged.contains("and 2 vote rejections"), "{logged}");
     }
 }
 
 #[test]
-fn a_node_that_knows_a_leader_gives_its_vote_to_nobody() {
+fn a_node_that_knows_a_leader_rejects_votes_in_that_term() {
     let mut cluster = Cluster::new(3);
-    cluster.ask(append(2, 1, 3, id(0, 0), &[]));
+    cluster.step_and_take_messages(append(2, 1, 3, id(0, 0), &[]));
     let request = message(MsgVote, 3, 1, 3);
-    assert!(cluster.ask(request.clone())[0].reject);
+    assert!(cluster.step_and_take_messages(request.clone())[0].reject);
     cluster.node_mut(1).forget_leader().unwrap();
-    assert!(!cluster.ask(request)[0].reject);
+    assert!(!cluster.step_and_take_messages(request)[0].reject);
 }
 
 /// Section 6: a node that hears from a leader ignores vote requests, so that removed nodes cannot
 /// disrupt the cluster.
 #[test]
-fn within_the_lease_no_vote_changes_the_term_unless_the_leader_asked_for_it() {
-    let mut cluster = Cluster::with(3, check_quorum);
+fn within_the_lease_vote_requests_are_ignored_except_for_a_transfer() {
+    let mut cluster = Cluster::with_config(3, check_quorum);
     cluster.elect(1);
-    lines(cluster.node_mut(2));
+    take_log_lines(cluster.node_mut(2));
     let request = Message {
         log_term: 9,
         index: 9,
@@ -75,7 +77,7 @@ fn within_the_lease_no_vote_changes_the_term_unless_the_leader_asked_for_it() {
     cluster.step(request.clone());
     assert_eq!(cluster.term(2), 1);
     assert_eq!(
-        lines(cluster.node_mut(2)),
+        take_log_lines(cluster.node_mut(2)),
         [
             "INFO 2 [logterm: 1, index: 1, vote: 1] ignored MsgVote from 3 [logterm: 9, index: 9] \
              at term 1: lease is not expired (remaining ticks: 10)"
@@ -100,35 +102,45 @@ fn within_the_lease_no_vote_changes_the_term_unless_the_leader_asked_for_it() {
 
 #[test]
 fn a_leader_without_a_quorum_steps_down_after_an_election_timeout() {
-    let mut cluster = Cluster::with(3, check_quorum);
+    let mut cluster = Cluster::with_config(3, check_quorum);
     cluster.elect(1);
     cluster.isolated.insert(1);
     cluster.tick(1, 10);
-    assert_eq!(cluster.state(1), Leader, "it had heard of them before");
+    assert_eq!(
+        cluster.state(1),
+        Leader,
+        "the followers were active in this interval"
+    );
     cluster.tick(1, 10);
     assert_eq!((cluster.state(1), cluster.term(1)), (Follower, 1));
 }
 
 #[test]
-fn a_leader_of_an_old_term_is_told_so_with_check_quorum_or_pre_vote() {
-    for (configure, answers) in [
+fn a_stale_leader_gets_a_response_with_check_quorum_or_pre_vote() {
+    for (configure, expected_count) in [
         (check_quorum as fn(&mut Config), 1),
         (pre_vote, 1),
         (|_: &mut Config| (), 0),
     ] {
         let mut cluster = Cluster::with_logs(&[&[5], &[], &[]], configure);
-        let told = cluster.ask(message(MsgHeartbeat, 2, 1, 4));
-        assert_eq!(told.len(), answers);
-        assert!(told.iter().all(|m| m.msg_type == MsgAppResp && m.term == 5));
+        let responses = cluster.step_and_take_messages(message(MsgHeartbeat, 2, 1, 4));
+        assert_eq!(responses.len(), expected_count);
+        assert!(
+            responses
+                .iter()
+                .all(|m| m.msg_type == MsgAppResp && m.term == 5)
+        );
     }
 }
 
 #[test]
-fn a_pre_vote_of_an_earlier_term_is_refused_aloud() {
+fn a_pre_vote_from_an_earlier_term_gets_an_explicit_rejection() {
     let mut cluster = Cluster::with_logs(&[&[5], &[], &[]], |_| ());
-    let answer = cluster.ask(message(MsgPreVote, 2, 1, 3)).remove(0);
-    assert_eq!(answer.msg_type, MsgPreVoteResp);
-    assert_eq!((answer.term, answer.reject), (5, true));
+    let response = cluster
+        .step_and_take_messages(message(MsgPreVote, 2, 1, 3))
+        .remove(0);
+    assert_eq!(response.msg_type, MsgPreVoteResp);
+    assert_eq!((response.term, response.reject), (5, true));
 }
 
 /// Returns a `MsgSnap` to node 1 with a snapshot at index 5 and term 1.
@@ -155,7 +167,7 @@ fn a_follower_with_a_snapshot_to_install_does_not_campaign() {
 }
 
 #[test]
-fn a_snapshot_of_a_later_term_than_its_message_is_taken() {
+fn a_snapshot_with_a_later_term_than_its_message_is_accepted() {
     // A bootstrap snapshot has term 1 while its node is still in term 0.
     let mut cluster = Cluster::new(3);
     cluster.step(snapshot(0));
@@ -163,8 +175,8 @@ fn a_snapshot_of_a_later_term_than_its_message_is_taken() {
 }
 
 #[test]
-fn a_transfer_hands_over_and_drops_proposals_meanwhile() {
-    let mut cluster = Cluster::with(3, |config| {
+fn a_transfer_moves_leadership_and_drops_proposals_meanwhile() {
+    let mut cluster = Cluster::with_config(3, |config| {
         check_quorum(config);
         pre_vote(config);
     });
@@ -182,8 +194,8 @@ fn a_transfer_hands_over_and_drops_proposals_meanwhile() {
 }
 
 #[test]
-fn a_transfer_waits_for_a_target_that_lags_and_gives_up_after_an_election_timeout() {
-    let mut cluster = Cluster::led(3);
+fn a_transfer_waits_for_a_lagging_target_and_aborts_after_an_election_timeout() {
+    let mut cluster = Cluster::with_leader(3);
     cluster.isolated.insert(3);
     cluster.propose(1, "x");
     cluster.node_mut(1).transfer_leader(3);
@@ -200,17 +212,17 @@ fn a_transfer_waits_for_a_target_that_lags_and_gives_up_after_an_election_timeou
 }
 
 #[test]
-fn requests_for_a_transfer_that_cannot_be_are_explained() {
-    let mut cluster = Cluster::led(3);
+fn ignored_and_aborted_transfers_are_logged() {
+    let mut cluster = Cluster::with_leader(3);
     cluster.isolated.insert(3);
     cluster.propose(1, "x");
-    lines(cluster.node_mut(1));
+    take_log_lines(cluster.node_mut(1));
     [1, 3, 3, 2]
         .iter()
         .for_each(|&target| cluster.node_mut(1).transfer_leader(target));
-    let said = lines(cluster.node_mut(1));
+    let logged = take_log_lines(cluster.node_mut(1));
     assert_eq!(
-        said,
+        logged,
         [
             "DEBUG 1 is already leader. Ignored transferring leadership to self",
             "INFO 1 [term 1] starts to transfer leadership to 3",
@@ -225,11 +237,11 @@ fn requests_for_a_transfer_that_cannot_be_are_explained() {
 
 #[test]
 fn followers_forward_proposals_and_transfers_and_reads() {
-    let mut cluster = Cluster::led(3);
+    let mut cluster = Cluster::with_leader(3);
     cluster.propose(2, "through 2");
     assert_eq!(cluster.applied_data(3), ["through 2"]);
     cluster.node_mut(2).read_index("read");
-    let read = sent(cluster.node_mut(2)).remove(0);
+    let read = take_messages(cluster.node_mut(2)).remove(0);
     assert_eq!(
         (read.msg_type, read.to, read.from, read.term),
         (MsgReadIndex, 1, 2, 0)
@@ -241,13 +253,13 @@ fn followers_forward_proposals_and_transfers_and_reads() {
 
 #[test]
 fn without_forwarding_or_a_leader_proposals_are_dropped() {
-    let mut cluster = Cluster::with(3, |config| config.disable_proposal_forwarding = true);
+    let mut cluster = Cluster::with_config(3, |config| config.disable_proposal_forwarding = true);
     assert!(cluster.node_mut(2).propose("x").is_err());
     cluster.elect(1);
-    lines(cluster.node_mut(2));
+    take_log_lines(cluster.node_mut(2));
     assert!(cluster.node_mut(2).propose("x").is_err());
     assert_eq!(
-        lines(cluster.node_mut(2)),
+        take_log_lines(cluster.node_mut(2)),
         ["INFO 2 not forwarding to leader 1 at term 1; dropping proposal"]
     );
 }
@@ -256,23 +268,28 @@ fn without_forwarding_or_a_leader_proposals_are_dropped() {
 fn a_read_before_the_first_commit_of_the_term_is_held() {
     let mut cluster = Cluster::with_logs(&[&[1, 1], &[1, 1], &[]], |_| ());
     cluster.node_mut(1).campaign().unwrap();
-    sent(cluster.node_mut(1));
+    take_messages(cluster.node_mut(1));
     cluster.step(message(MsgVoteResp, 2, 1, 2));
     cluster.node_mut(1).read_index("r");
-    let is_beat = |m: &Message| m.msg_type == MsgHeartbeat;
-    assert!(!sent(cluster.node_mut(1)).iter().any(is_beat));
+    let is_heartbeat = |m: &Message| m.msg_type == MsgHeartbeat;
+    assert!(!take_messages(cluster.node_mut(1)).iter().any(is_heartbeat));
     let ack = Message {
         term: 2,
-        ..acked(2, 3)
+        ..ack(2, 3)
     };
-    let beat = cluster.ask(ack).into_iter().find(is_beat);
-    let context = beat.expect("the read asks around now").context;
+    let heartbeat = cluster
+        .step_and_take_messages(ack)
+        .into_iter()
+        .find(is_heartbeat);
+    let context = heartbeat
+        .expect("the read now triggers a heartbeat")
+        .context;
     assert_eq!(context.as_slice(), 1u64.to_le_bytes());
-    let answer = Message {
+    let response = Message {
         context,
         ..message(MsgHeartbeatResp, 2, 1, 2)
     };
-    cluster.step(answer);
+    cluster.step(response);
     let reads = cluster.node_mut(1).ready().read_states;
     assert_eq!(
         (reads[0].index, reads[0].request_ctx.as_slice()),
@@ -281,8 +298,8 @@ fn a_read_before_the_first_commit_of_the_term_is_held() {
 }
 
 #[test]
-fn a_lease_answers_reads_at_once() {
-    let mut cluster = Cluster::with(3, |config| {
+fn lease_based_reads_are_served_at_once() {
+    let mut cluster = Cluster::with_config(3, |config| {
         config.check_quorum = true;
         config.read_only_option = ReadOnlyOption::LeaseBased;
     });
@@ -292,9 +309,9 @@ fn a_lease_answers_reads_at_once() {
 }
 
 #[test]
-fn messages_that_nobody_sends_are_refused_and_change_nothing() {
+fn malformed_messages_are_rejected_and_change_nothing() {
     let mut cluster = Cluster::with_logs(&[&[1, 1], &[], &[]], |_| ());
-    cluster.ask(with_commit(1, append(2, 1, 1, id(1, 2), &[])));
+    cluster.step_and_take_messages(with_commit(1, append(2, 1, 1, id(1, 2), &[])));
     let mut gap = append(2, 1, 1, id(1, 1), &[1, 1]);
     gap.entries = gap.entries[1..].into();
     let cases = [
@@ -334,19 +351,22 @@ fn messages_that_nobody_sends_are_refused_and_change_nothing() {
 }
 
 #[test]
-fn network_messages_are_filtered() {
+fn local_messages_and_responses_from_unknown_peers_are_rejected() {
     let mut cluster = Cluster::new(3);
     let node = cluster.node_mut(1);
     let mut error = |kind, from| node.step(message(kind, from, 1, 0)).unwrap_err();
-    let (local, stranger) = (error(MsgHup, 2), error(MsgAppResp, 9));
+    let (local, unknown_peer) = (error(MsgHup, 2), error(MsgAppResp, 9));
     assert_eq!(local.to_string(), "raft: cannot step raft local message");
-    assert_eq!(stranger.to_string(), "raft: cannot step as peer not found");
+    assert_eq!(
+        unknown_peer.to_string(),
+        "raft: cannot step as peer not found"
+    );
 }
 
 /// An append thread that persisted an all-zero hard state would make the node forget its vote.
 #[test]
 fn an_append_thread_is_given_a_hard_state_only_when_it_changes() {
-    let mut cluster = Cluster::with(3, |config| config.async_storage_writes = true);
+    let mut cluster = Cluster::with_config(3, |config| config.async_storage_writes = true);
     let node = cluster.node_mut(1);
     let to_store = |node: &mut Node| node.ready().messages[0].hard_state();
     node.step(message(MsgVote, 2, 1, 5)).unwrap();
@@ -357,11 +377,11 @@ fn an_append_thread_is_given_a_hard_state_only_when_it_changes() {
 }
 
 #[test]
-fn what_is_for_another_node_or_of_an_absurd_term_is_refused() {
+fn a_message_for_another_node_or_with_an_impossible_term_is_rejected() {
     let mut cluster = Cluster::new(3);
     let node = cluster.node_mut(1);
-    let astray = node.step(message(MsgHeartbeat, 2, 3, 5));
-    assert_eq!(astray, Err(Error::WrongReceiver { to: 3 }));
+    let misaddressed = node.step(message(MsgHeartbeat, 2, 3, 5));
+    assert_eq!(misaddressed, Err(Error::WrongReceiver { to: 3 }));
     let last_term = node.step(message(MsgHeartbeat, 2, 1, u64::MAX));
     assert!(matches!(last_term, Err(Error::MalformedMessage { .. })));
     assert_eq!(node.raft().term(), 0);

@@ -8,7 +8,7 @@ use raft_core::{
 
 /// Returns node 1 of a new three-node cluster.
 fn follower(configure: impl Fn(&mut Config)) -> Node {
-    Cluster::with(3, configure).nodes.remove(&1).unwrap()
+    Cluster::with_config(3, configure).nodes.remove(&1).unwrap()
 }
 
 /// Returns a newly elected leader of three nodes that has persisted its no-op entry but has
@@ -16,24 +16,24 @@ fn follower(configure: impl Fn(&mut Config)) -> Node {
 fn leader(configure: impl Fn(&mut Config)) -> Node {
     let mut node = follower(configure);
     node.campaign().unwrap();
-    sent(&mut node);
+    take_messages(&mut node);
     node.step(message(MsgVoteResp, 2, 1, 1)).unwrap();
-    sent(&mut node);
+    take_messages(&mut node);
     assert_eq!(node.raft().lead(), 1);
     node
 }
 
 /// Returns a `MsgAppResp` to node 1 that rejects previous index `index` with `hint`.
-fn rejected(from: u64, index: u64, hint: raft_core::EntryId) -> Message {
+fn rejection(from: u64, index: u64, hint: raft_core::EntryId) -> Message {
     Message {
         reject: true,
         reject_hint: hint.index,
         log_term: hint.term,
-        ..acked(from, index)
+        ..ack(from, index)
     }
 }
 
-fn heartbeat_answer(from: u64) -> Message {
+fn heartbeat_response(from: u64) -> Message {
     message(MsgHeartbeatResp, from, 1, 1)
 }
 
@@ -43,12 +43,12 @@ fn propose(node: &mut Node, count: usize) {
 
 /// Handles the pending `Ready` and returns the number of entries in each message to node 2.
 fn entries_to_2(node: &mut Node) -> Vec<usize> {
-    let to_2 = sent(node).into_iter().filter(|m| m.to == 2);
+    let to_2 = take_messages(node).into_iter().filter(|m| m.to == 2);
     to_2.map(|m| m.entries.len()).collect()
 }
 
 #[test]
-fn a_lone_node_commits_only_what_it_has_stored() {
+fn a_single_node_commits_only_persisted_entries() {
     let mut node = Cluster::new(1).nodes.remove(&1).unwrap();
     node.campaign().unwrap();
     let ready = node.ready();
@@ -65,7 +65,7 @@ fn a_lone_node_commits_only_what_it_has_stored() {
 }
 
 #[test]
-fn a_refusal_names_the_best_guess_and_not_just_the_last_entry() {
+fn the_rejection_hint_depends_on_the_probe_strategy() {
     for (strategy, log, hint) in [
         (ProbeStrategy::Decrement, [1, 1, 3, 3, 3], id(0, 0)),
         (ProbeStrategy::LastIndex, [1, 1, 3, 3, 3], id(0, 5)),
@@ -75,39 +75,43 @@ fn a_refusal_names_the_best_guess_and_not_just_the_last_entry() {
     ] {
         let configure = |config: &mut Config| config.probe_strategy = strategy;
         let mut cluster = Cluster::with_logs(&[&log, &[], &[]], configure);
-        let answer = cluster.ask(append(2, 1, 4, id(2, 4), &[])).remove(0);
-        assert_eq!((answer.reject, answer.index), (true, 4));
-        assert_eq!(id(answer.log_term, answer.reject_hint), hint);
+        let response = cluster
+            .step_and_take_messages(append(2, 1, 4, id(2, 4), &[]))
+            .remove(0);
+        assert_eq!((response.reject, response.index), (true, 4));
+        assert_eq!(id(response.log_term, response.reject_hint), hint);
     }
 }
 
 #[test]
-fn an_append_before_the_commit_index_is_answered_with_the_commit_index() {
+fn an_append_before_the_commit_index_acknowledges_the_commit_index() {
     let mut cluster = Cluster::new(3);
-    cluster.ask(with_commit(2, append(2, 1, 1, id(0, 0), &[1, 1, 1])));
-    let answer = cluster.ask(append(2, 1, 1, id(9, 1), &[])).remove(0);
-    assert_eq!((answer.reject, answer.index), (false, 2));
+    cluster.step_and_take_messages(with_commit(2, append(2, 1, 1, id(0, 0), &[1, 1, 1])));
+    let response = cluster
+        .step_and_take_messages(append(2, 1, 1, id(9, 1), &[]))
+        .remove(0);
+    assert_eq!((response.reject, response.index), (false, 2));
 }
 
 #[test]
-fn a_stale_refusal_of_a_probe_is_ignored() {
+fn a_stale_rejection_of_a_probe_is_ignored() {
     let mut node = leader(|_| ());
     assert_eq!(progress(&node, 2).next, 1);
     propose(&mut node, 3);
-    node.step(acked(2, 4)).unwrap();
+    node.step(ack(2, 4)).unwrap();
     node.report_unreachable(2);
     let before = progress(&node, 2).clone();
-    node.step(rejected(2, 2, id(1, 1))).unwrap();
+    node.step(rejection(2, 2, id(1, 1))).unwrap();
     assert_eq!(progress(&node, 2), &before);
 }
 
 #[test]
-fn a_refusal_while_replicating_goes_back_to_the_match() {
+fn a_rejection_while_replicating_probes_from_the_match_index() {
     let mut node = leader(|_| ());
-    node.step(acked(2, 1)).unwrap();
+    node.step(ack(2, 1)).unwrap();
     propose(&mut node, 4);
     assert_eq!(progress(&node, 2).next, 6);
-    node.step(rejected(2, 5, id(1, 3))).unwrap();
+    node.step(rejection(2, 5, id(1, 3))).unwrap();
     let progress = progress(&node, 2);
     assert_eq!(
         (progress.state, progress.matched, progress.next),
@@ -118,20 +122,20 @@ fn a_refusal_while_replicating_goes_back_to_the_match() {
 #[test]
 fn a_full_window_lets_one_empty_append_through_per_heartbeat() {
     let mut node = leader(|config| config.max_inflight_msgs = 2);
-    node.step(acked(2, 1)).unwrap();
-    sent(&mut node);
+    node.step(ack(2, 1)).unwrap();
+    take_messages(&mut node);
     propose(&mut node, 3);
     assert_eq!(entries_to_2(&mut node), [1, 1]);
     assert!(progress(&node, 2).is_paused());
-    node.step(heartbeat_answer(2)).unwrap();
+    node.step(heartbeat_response(2)).unwrap();
     assert_eq!(entries_to_2(&mut node), [0]);
     assert_eq!(
         progress(&node, 2).inflights.count(),
         2,
-        "the answer frees no slot"
+        "a heartbeat response frees no slot"
     );
     assert!(progress(&node, 2).is_paused());
-    node.step(acked(2, 2)).unwrap();
+    node.step(ack(2, 2)).unwrap();
     assert_eq!(entries_to_2(&mut node), [1]);
 }
 
@@ -142,7 +146,7 @@ fn the_byte_limit_of_the_window_pauses_too() {
         config.max_inflight_bytes = 10;
     };
     let mut node = leader(limits);
-    node.step(acked(2, 1)).unwrap();
+    node.step(ack(2, 1)).unwrap();
     for _ in 0..3 {
         node.propose(vec![b'x'; 6]).unwrap();
     }
@@ -154,22 +158,22 @@ fn the_byte_limit_of_the_window_pauses_too() {
 }
 
 #[test]
-fn an_ack_is_answered_only_if_the_commit_index_is_news() {
+fn an_ack_triggers_an_append_only_if_the_commit_index_is_new() {
     let mut node = leader(|_| ());
-    node.step(acked(2, 1)).unwrap();
-    node.step(acked(3, 1)).unwrap();
-    sent(&mut node);
+    node.step(ack(2, 1)).unwrap();
+    node.step(ack(3, 1)).unwrap();
+    take_messages(&mut node);
     propose(&mut node, 1);
-    sent(&mut node);
-    node.step(acked(2, 2)).unwrap();
+    take_messages(&mut node);
+    node.step(ack(2, 2)).unwrap();
     assert_eq!(
-        sent(&mut node).len(),
+        take_messages(&mut node).len(),
         2,
-        "the commit index moved: everybody hears of it"
+        "the commit index advanced, so both followers are sent it"
     );
-    node.step(acked(3, 2)).unwrap();
+    node.step(ack(3, 2)).unwrap();
     assert_eq!(
-        sent(&mut node),
+        take_messages(&mut node),
         [],
         "node 3 has been sent the commit index already"
     );
@@ -178,41 +182,41 @@ fn an_ack_is_answered_only_if_the_commit_index_is_news() {
 #[test]
 fn a_caught_up_follower_in_probe_returns_to_replicate() {
     let mut node = leader(|_| ());
-    node.step(acked(2, 1)).unwrap();
-    sent(&mut node);
+    node.step(ack(2, 1)).unwrap();
+    take_messages(&mut node);
     node.report_unreachable(2);
     assert_eq!(progress(&node, 2).state, ProgressState::Probe);
-    node.step(heartbeat_answer(2)).unwrap();
-    let probe = sent(&mut node);
+    node.step(heartbeat_response(2)).unwrap();
+    let probe = take_messages(&mut node);
     assert_eq!((probe[0].msg_type, probe[0].entries.len()), (MsgApp, 0));
-    node.step(acked(2, 1)).unwrap();
+    node.step(ack(2, 1)).unwrap();
     assert_eq!(progress(&node, 2).state, ProgressState::Replicate);
 }
 
 #[test]
-fn messages_are_cut_at_their_size_and_carry_one_entry_at_least() {
+fn appends_respect_the_size_limit_but_carry_at_least_one_entry() {
     // An entry with a small term and index takes 4 bytes. Data adds 2 bytes plus its length.
     for (limit, counts) in [(0, vec![1, 1, 1]), (14, vec![2, 1]), (NO_LIMIT, vec![3])] {
         let mut node = leader(|config| config.max_size_per_msg = limit);
         propose(&mut node, 2);
-        sent(&mut node);
-        node.step(acked(2, 0)).unwrap();
+        take_messages(&mut node);
+        node.step(ack(2, 0)).unwrap();
         assert_eq!(entries_to_2(&mut node), counts, "limit {limit}");
     }
 }
 
 #[test]
 fn sizes_are_those_of_the_protobuf_encoding() {
-    let placed = |entry: Entry| Entry {
+    let with_position = |entry: Entry| Entry {
         term: 1,
         index: 1,
         ..entry
     };
-    assert_eq!(placed(Entry::default()).encoded_size(), 4);
-    assert_eq!(placed(Entry::normal("")).encoded_size(), 6);
-    assert_eq!(placed(Entry::normal("abc")).encoded_size(), 9);
+    assert_eq!(with_position(Entry::default()).encoded_size(), 4);
+    assert_eq!(with_position(Entry::normal("")).encoded_size(), 6);
+    assert_eq!(with_position(Entry::normal("abc")).encoded_size(), 9);
     assert_eq!(
-        placed(Entry::with_type(EntryType::EntryNormal, "abc")).encoded_size(),
+        with_position(Entry::with_type(EntryType::EntryNormal, "abc")).encoded_size(),
         11
     );
     let large = Entry {
@@ -228,8 +232,8 @@ fn sizes_are_those_of_the_protobuf_encoding() {
 }
 
 #[test]
-fn application_is_paced_by_what_is_outstanding_and_by_what_was_held_back() {
-    let storage = stored(2, &entries(&[1, 1, 1]), 3);
+fn committed_entries_that_did_not_fit_wait_for_the_apply_response() {
+    let storage = storage_with_log(2, &entries(&[1, 1, 1]), 3);
     let config = Config {
         async_storage_writes: true,
         max_committed_size_per_ready: 11,
@@ -246,10 +250,10 @@ fn application_is_paced_by_what_is_outstanding_and_by_what_was_held_back() {
         !node.has_ready(),
         "the third waits although less than the limit is outstanding"
     );
-    let [answer] = &work.messages[0].responses[..] else {
-        panic!("one answer")
+    let [response] = &work.messages[0].responses[..] else {
+        panic!("expected exactly one response")
     };
-    node.step(answer.clone()).unwrap();
+    node.step(response.clone()).unwrap();
     assert_eq!(node.ready().committed_entries[0].index, 3);
 }
 
@@ -261,10 +265,11 @@ fn the_uncommitted_quota_lets_one_proposal_through_whatever_its_size() {
         node.propose("y").unwrap_err().to_string(),
         "raft proposal dropped"
     );
-    node.propose("").expect("what has no data is never refused");
-    sent(&mut node);
-    node.step(acked(2, 3)).unwrap();
-    sent(&mut node);
+    node.propose("")
+        .expect("an empty proposal is never dropped");
+    take_messages(&mut node);
+    node.step(ack(2, 3)).unwrap();
+    take_messages(&mut node);
     assert_eq!(node.raft().uncommitted_size(), 0);
     node.propose("y").unwrap();
 }
@@ -273,21 +278,21 @@ fn the_uncommitted_quota_lets_one_proposal_through_whatever_its_size() {
 fn no_snapshot_is_sent_to_a_peer_that_may_be_down() {
     let mut node = leader(|_| ());
     propose(&mut node, 2);
-    sent(&mut node);
-    node.step(acked(2, 3)).unwrap();
-    sent(&mut node);
+    take_messages(&mut node);
+    node.step(ack(2, 3)).unwrap();
+    take_messages(&mut node);
     let metadata = node.snapshot_metadata(3).unwrap();
     node.storage_mut().create_snapshot(metadata, "").unwrap();
     node.storage_mut().compact(3).unwrap();
     node.propose("x").unwrap();
     let snapshots = |node: &mut Node| {
-        sent(node)
+        take_messages(node)
             .iter()
             .filter(|m| m.msg_type == MsgSnap && m.to == 3)
             .count()
     };
-    assert_eq!(snapshots(&mut node), 0, "node 3 never answered");
-    node.step(heartbeat_answer(3)).unwrap();
+    assert_eq!(snapshots(&mut node), 0, "node 3 never responded");
+    node.step(heartbeat_response(3)).unwrap();
     assert_eq!(snapshots(&mut node), 1);
     assert_eq!(progress(&node, 3).pending_snapshot, 3);
     node.report_snapshot(3, raft_core::SnapshotStatus::Failure);
@@ -303,11 +308,11 @@ fn storage_append(node: &mut Node) -> Message {
     messages
         .into_iter()
         .find(to_append)
-        .expect("something is to be stored")
+        .expect("the Ready has a message for the append thread")
 }
 
 #[test]
-fn acceptance_and_refusal_both_wait_for_the_write() {
+fn acknowledgements_and_rejections_both_wait_for_the_write() {
     let mut node = follower(|config| config.async_storage_writes = true);
     node.step(append(2, 1, 1, id(0, 0), &[1])).unwrap();
     node.step(append(2, 1, 1, id(1, 7), &[])).unwrap();
@@ -331,8 +336,8 @@ fn asynchronous_application_never_runs_ahead_of_storage() {
     assert!(ready.committed_entries.is_empty());
     let work = &ready.messages[0];
     node.storage_mut().append(&work.entries).unwrap();
-    for answer in work.responses.iter().filter(|m| m.to == 1) {
-        node.step(answer.clone()).unwrap();
+    for response in work.responses.iter().filter(|m| m.to == 1) {
+        node.step(response.clone()).unwrap();
     }
     let ready = node.ready();
     assert_eq!(ready.committed_entries.len(), 2);
@@ -357,7 +362,7 @@ fn a_report_of_an_earlier_term_does_not_make_entries_stable() {
     node.step(report(&second)).unwrap();
     assert!(
         node.raft().log().unstable().entries().is_empty(),
-        "yet it vouches for the first"
+        "the second response also acknowledges the first write"
     );
     assert_eq!(node.storage().last_index(), Ok(1));
 }
@@ -377,7 +382,7 @@ fn entries_being_written_are_not_written_again_unless_they_are_replaced() {
 }
 
 #[test]
-fn a_dropped_proposal_says_whether_to_wait_or_to_ask_another_node() {
+fn a_dropped_proposal_reports_its_reason() {
     let reason = |node: &mut Node| match node.propose("y") {
         Err(Error::ProposalDropped(reason)) => reason,
         other => panic!("{other:?}"),
@@ -388,7 +393,7 @@ fn a_dropped_proposal_says_whether_to_wait_or_to_ask_another_node() {
     assert_eq!(reason(&mut node), DropReason::QuotaUsedUp);
     node.transfer_leader(2);
     assert_eq!(reason(&mut node), DropReason::Transfer { to: 2 });
-    let mut cluster = Cluster::with(3, |config| config.disable_proposal_forwarding = true);
+    let mut cluster = Cluster::with_config(3, |config| config.disable_proposal_forwarding = true);
     cluster.elect(1);
     let lead = 1;
     assert_eq!(
@@ -398,8 +403,8 @@ fn a_dropped_proposal_says_whether_to_wait_or_to_ask_another_node() {
 }
 
 #[test]
-fn one_entry_each_is_applied_to_the_end() {
-    let mut cluster = Cluster::with(3, |config| config.max_size_per_msg = 0);
+fn all_entries_are_applied_with_a_size_limit_of_zero() {
+    let mut cluster = Cluster::with_config(3, |config| config.max_size_per_msg = 0);
     cluster.elect(1);
     (0..5).for_each(|_| cluster.propose(1, "x"));
     for id in 1..=3 {
@@ -409,7 +414,7 @@ fn one_entry_each_is_applied_to_the_end() {
 
 /// Only a node's own storage threads can know what is on its disk.
 #[test]
-fn only_the_own_storage_threads_vouch_for_the_disk() {
+fn forged_storage_responses_are_rejected() {
     for async_storage_writes in [false, true] {
         let mut node = follower(|config| config.async_storage_writes = async_storage_writes);
         node.step(append(2, 1, 1, id(0, 0), &[1, 1])).unwrap();
@@ -419,20 +424,20 @@ fn only_the_own_storage_threads_vouch_for_the_disk() {
             index,
             ..message(msg_type, from, 1, 1)
         };
-        for lie in [
+        for forgery in [
             forged(LOCAL_APPEND_THREAD, MsgStorageAppendResp, 1),
             forged(LOCAL_APPLY_THREAD, MsgHup, 0),
             forged(1, MsgAppResp, 9),
             forged(1, MsgVoteResp, 0),
         ] {
-            assert!(node.step(lie.clone()).is_err(), "{lie:?}");
+            assert!(node.step(forgery.clone()).is_err(), "{forgery:?}");
         }
         assert_eq!(node.raft().log().unstable().entries().len(), 2);
         if async_storage_writes {
             let task = &ready.messages[0];
             node.storage_mut().append(&task.entries).unwrap();
-            let answers = task.responses.iter().filter(|m| m.to == 1);
-            answers.for_each(|answer| node.step(answer.clone()).unwrap());
+            let responses = task.responses.iter().filter(|m| m.to == 1);
+            responses.for_each(|response| node.step(response.clone()).unwrap());
             assert_eq!(node.raft().log().unstable().entries().len(), 0);
         }
     }

@@ -13,14 +13,14 @@ fn v1(change: &str) -> ConfChange {
     }
 }
 
-fn config_of(cluster: &Cluster, id: u64) -> String {
+fn config_text(cluster: &Cluster, id: u64) -> String {
     cluster.node(id).raft().trk().config().to_string()
 }
 
 /// Returns a cluster of voters 1 to `voters`, led by node 1. The remaining nodes up to `all` know
 /// the configuration but are not members.
 fn with_spares(voters: u64, all: u64) -> Cluster {
-    let storages = (1..=all).map(|id| (id, stored(voters, &[], 0)));
+    let storages = (1..=all).map(|id| (id, storage_with_log(voters, &[], 0)));
     let mut cluster = Cluster::from_storages(storages, |_| ());
     cluster.elect(1);
     cluster
@@ -30,7 +30,7 @@ fn with_spares(voters: u64, all: u64) -> Cluster {
 fn a_new_member_is_probed_from_the_last_entry_and_counts_as_active() {
     let mut cluster = with_spares(1, 1);
     cluster.propose(1, "x");
-    cluster.change(1, v1("v2"));
+    cluster.propose_conf_change(1, v1("v2"));
     let progress = progress(cluster.node(1), 2);
     assert_eq!(
         (progress.matched, progress.next, progress.recent_active),
@@ -42,9 +42,9 @@ fn a_new_member_is_probed_from_the_last_entry_and_counts_as_active() {
 fn an_added_node_catches_up_and_votes() {
     let mut cluster = with_spares(2, 3);
     cluster.propose(1, "before");
-    cluster.change(1, v1("v3"));
+    cluster.propose_conf_change(1, v1("v3"));
     assert_eq!(cluster.applied_data(3), ["before"]);
-    assert_eq!(config_of(&cluster, 3), "voters=(1 2 3)");
+    assert_eq!(config_text(&cluster, 3), "voters=(1 2 3)");
     cluster.isolated.insert(2);
     cluster.propose(1, "after");
     assert_eq!(cluster.applied_data(3), ["before", "after"]);
@@ -52,17 +52,17 @@ fn an_added_node_catches_up_and_votes() {
 
 /// Section 6: the cluster moves from the old configuration through the joint one to the new one.
 #[test]
-fn several_changes_pass_through_a_joint_configuration_that_is_left_by_itself() {
+fn several_changes_use_a_joint_configuration_that_is_left_automatically() {
     let mut cluster = with_spares(1, 3);
     cluster.node_mut(1).take_events();
-    cluster.change(1, v2("v2 v3"));
-    assert!((1..=3).all(|id| config_of(&cluster, id) == "voters=(1 2 3)"));
-    let said = lines(cluster.node_mut(1)).join("\n");
+    cluster.propose_conf_change(1, v2("v2 v3"));
+    assert!((1..=3).all(|id| config_text(&cluster, id) == "voters=(1 2 3)"));
+    let logged = take_log_lines(cluster.node_mut(1)).join("\n");
     let joint = "voters=(1 2 3)&&(1) autoleave";
     let entering = format!("1 switched to configuration {joint}");
-    assert!(said.contains(&entering), "{said}");
+    assert!(logged.contains(&entering), "{logged}");
     let leaving = format!("initiating automatic transition out of joint configuration {joint}");
-    assert!(said.contains(&leaving), "{said}");
+    assert!(logged.contains(&leaving), "{logged}");
 }
 
 /// Section 6: in joint consensus, elections and commits need a majority of the old voters and a
@@ -70,8 +70,8 @@ fn several_changes_pass_through_a_joint_configuration_that_is_left_by_itself() {
 #[test]
 fn a_joint_configuration_needs_both_majorities_to_commit_and_to_elect() {
     let mut cluster = with_spares(3, 6);
-    cluster.change(1, explicit("r2 r3 v4 v5 v6"));
-    assert_eq!(config_of(&cluster, 1), "voters=(1 4 5 6)&&(1 2 3)");
+    cluster.propose_conf_change(1, explicit_joint("r2 r3 v4 v5 v6"));
+    assert_eq!(config_text(&cluster, 1), "voters=(1 4 5 6)&&(1 2 3)");
     for cut in [[2, 3], [5, 6]] {
         let mut cut_off = cluster.clone();
         cut_off.isolated.extend(cut);
@@ -88,7 +88,7 @@ fn a_joint_configuration_needs_both_majorities_to_commit_and_to_elect() {
 }
 
 #[test]
-fn a_second_change_while_one_is_pending_becomes_an_empty_entry() {
+fn a_second_change_while_one_is_pending_becomes_a_no_op_entry() {
     let mut cluster = with_spares(3, 3);
     let node = cluster.node_mut(1);
     node.propose_conf_change(v1("v4")).unwrap();
@@ -107,35 +107,35 @@ fn a_second_change_while_one_is_pending_becomes_an_empty_entry() {
 }
 
 #[test]
-fn automatic_leaving_is_tried_again_after_a_transfer() {
+fn auto_leave_is_retried_after_a_transfer() {
     let mut cluster = with_spares(2, 3);
     cluster.isolated.insert(2);
     cluster
         .node_mut(1)
         .propose_conf_change(v2("v3 l2"))
         .unwrap();
-    sent(cluster.node_mut(1));
-    cluster.step(acked(2, 2));
+    take_messages(cluster.node_mut(1));
+    cluster.step(ack(2, 2));
     cluster.node_mut(1).transfer_leader(2);
     cluster.node_mut(1).take_events();
     cluster.handle_ready(1);
-    let said = |cluster: &mut Cluster| {
-        let mut lines = lines(cluster.node_mut(1));
+    let logged = |cluster: &mut Cluster| {
+        let mut lines = take_log_lines(cluster.node_mut(1));
         lines.retain(|line| line.contains("initiating"));
         lines
     };
     let leaving = "initiating automatic transition out of joint configuration \
                    voters=(1 3)&&(1 2) learners_next=(2) autoleave";
-    let refused = format!("DEBUG not {leaving}: raft proposal dropped");
-    assert_eq!(said(&mut cluster), [refused]);
+    let dropped = format!("DEBUG not {leaving}: raft proposal dropped");
+    assert_eq!(logged(&mut cluster), [dropped]);
     cluster.tick(1, 10);
     assert_eq!(cluster.node(1).raft().lead_transferee(), 0);
     cluster.node_mut(1).propose("something to apply").unwrap();
-    sent(cluster.node_mut(1));
-    cluster.step(acked(2, 3));
-    cluster.step(acked(3, 3));
+    take_messages(cluster.node_mut(1));
+    cluster.step(ack(2, 3));
+    cluster.step(ack(3, 3));
     cluster.handle_ready(1);
-    assert_eq!(said(&mut cluster), [format!("INFO {leaving}")]);
+    assert_eq!(logged(&mut cluster), [format!("INFO {leaving}")]);
 }
 
 #[test]
@@ -143,7 +143,7 @@ fn a_committed_change_that_is_not_applied_stops_a_campaign() {
     let change = v1("v4").encode();
     let mut entry = raft_core::Entry::with_type(EntryType::EntryConfChange, change);
     (entry.term, entry.index) = (1, 1);
-    let mut node = RawNode::new(config(1), stored(3, &[entry], 1)).unwrap();
+    let mut node = RawNode::new(config(1), storage_with_log(3, &[entry], 1)).unwrap();
     node.take_events();
     node.campaign().unwrap();
     assert_eq!(
@@ -155,11 +155,12 @@ fn a_committed_change_that_is_not_applied_stops_a_campaign() {
 
 /// Section 6: a leader may manage a cluster that it is not a member of, until it steps down.
 #[test]
-fn a_removed_leader_steps_down_only_if_configured_and_takes_no_proposals_otherwise() {
+fn a_removed_leader_drops_proposals_and_steps_down_only_if_configured() {
     for (steps_down, state) in [(true, Follower), (false, Leader)] {
-        let mut cluster = Cluster::with(3, |config| config.step_down_on_removal = steps_down);
+        let mut cluster =
+            Cluster::with_config(3, |config| config.step_down_on_removal = steps_down);
         cluster.elect(1);
-        cluster.change(1, v1("r1"));
+        cluster.propose_conf_change(1, v1("r1"));
         assert_eq!(cluster.state(1), state);
         assert!(cluster.node_mut(1).propose("x").is_err());
     }
@@ -167,9 +168,9 @@ fn a_removed_leader_steps_down_only_if_configured_and_takes_no_proposals_otherwi
 
 /// Section 6: a new member can catch up as a non-voter first.
 #[test]
-fn a_learner_gets_the_log_but_neither_counts_nor_campaigns_nor_takes_over() {
+fn a_learner_gets_the_log_but_is_not_in_the_quorum_and_cannot_become_leader() {
     let mut cluster = with_spares(1, 2);
-    cluster.change(1, v1("l2"));
+    cluster.propose_conf_change(1, v1("l2"));
     cluster.propose(1, "x");
     assert_eq!(cluster.applied_data(2), ["x"]);
     assert!(cluster.node(2).raft().is_learner());
@@ -183,8 +184,8 @@ fn a_learner_gets_the_log_but_neither_counts_nor_campaigns_nor_takes_over() {
 }
 
 #[test]
-fn a_node_that_is_demoted_during_its_pre_vote_goes_on_and_says_so() {
-    let mut cluster = Cluster::with(3, |config| config.pre_vote = true);
+fn a_node_demoted_during_its_pre_vote_logs_a_warning_and_campaigns() {
+    let mut cluster = Cluster::with_config(3, |config| config.pre_vote = true);
     let node = cluster.node_mut(1);
     node.campaign().unwrap();
     node.apply_conf_change(v2("l1"));
@@ -200,7 +201,7 @@ fn a_node_that_is_demoted_during_its_pre_vote_goes_on_and_says_so() {
 
 #[test]
 fn removing_the_target_ends_a_transfer() {
-    let mut cluster = Cluster::led(3);
+    let mut cluster = Cluster::with_leader(3);
     cluster.node_mut(1).propose_conf_change(v1("r3")).unwrap();
     cluster.isolated.insert(3);
     cluster.node_mut(1).transfer_leader(3);
@@ -217,7 +218,7 @@ fn a_change_that_cannot_be_applied_is_an_error_and_keeps_the_configuration() {
         .try_apply_conf_change(v1("r1"))
         .unwrap_err();
     assert_eq!(error.to_string(), "removed all voters");
-    assert_eq!(config_of(&cluster, 1), "voters=(1)");
+    assert_eq!(config_text(&cluster, 1), "voters=(1)");
 }
 
 #[test]
@@ -232,7 +233,7 @@ fn a_bootstrapped_node_finds_its_peers_in_its_log() {
     cluster.propose(1, "x");
     for id in 1..=3 {
         assert_eq!(cluster.applied_data(id), ["x"]);
-        assert_eq!(config_of(&cluster, id), "voters=(1 2 3)");
+        assert_eq!(config_text(&cluster, id), "voters=(1 2 3)");
     }
     let error = cluster.node_mut(1).bootstrap(&[1]).unwrap_err();
     assert_eq!(error.to_string(), "can't bootstrap a nonempty Storage");
@@ -242,21 +243,21 @@ fn a_bootstrapped_node_finds_its_peers_in_its_log() {
 /// makes those two a majority. The next acknowledgement then commits entry 3, even though it is for
 /// an earlier entry.
 #[test]
-fn a_removed_leader_commits_by_any_acknowledgement() {
-    let mut cluster = Cluster::led(4);
+fn a_removed_leader_recomputes_the_commit_index_on_the_next_acknowledgement() {
+    let mut cluster = Cluster::with_leader(4);
     cluster.isolated.insert(4);
     let node = cluster.node_mut(1);
     node.propose_conf_change(v2("r1")).unwrap();
-    sent(node);
-    node.step(acked(2, 2)).unwrap();
-    node.step(acked(3, 2)).unwrap();
+    take_messages(node);
+    node.step(ack(2, 2)).unwrap();
+    node.step(ack(3, 2)).unwrap();
     node.propose("x").unwrap();
-    let ready = stored_ready(node);
-    node.step(acked(2, 3)).unwrap();
-    node.step(acked(3, 3)).unwrap();
+    let ready = persist_ready(node);
+    node.step(ack(2, 3)).unwrap();
+    node.step(ack(3, 3)).unwrap();
     assert_eq!(node.raft().log().committed(), 2);
     apply_conf_change(node, &ready.committed_entries[0]);
     assert_eq!(node.raft().log().committed(), 2);
-    node.step(acked(4, 2)).unwrap();
+    node.step(ack(4, 2)).unwrap();
     assert_eq!(node.raft().log().committed(), 3);
 }
