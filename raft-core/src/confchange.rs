@@ -209,6 +209,7 @@ impl Draft {
         invariants::check(&self.config, &self.progress)
     }
 
+    /// Checks the invariants and returns the finished configuration (etcd `checkAndReturn`).
     fn check_and_return(self) -> Result<Change, ConfChangeError> {
         self.check()?;
         Ok((self.config, self.progress))

@@ -1,5 +1,5 @@
-// Ported from etcd-io/raft: translated to Rust and changed. See NOTICE.
-// Copyright 2015-2026 The etcd Authors. Licensed under the Apache License, Version 2.0; see LICENSE.
+// Ported from etcd-io/raft: translated to Rust and changed. See NOTICE. Copyright 2015-2026 The
+// etcd Authors. Licensed under the Apache License, Version 2.0; see LICENSE.
 
 //! A faithful port of [etcd-io/raft], etcd's Raft library, that performs no I/O.
 //!
@@ -166,7 +166,8 @@
 //! responses after processing it. The application can also do a thread's work inline:
 //!
 //! ```
-//! use raft_core::{Entry, LOCAL_APPEND_THREAD, LOCAL_APPLY_THREAD, MemoryStorage, Message, RawNode};
+//! use raft_core::{Entry, MemoryStorage, Message, RawNode};
+//! use raft_core::{LOCAL_APPEND_THREAD, LOCAL_APPLY_THREAD};
 //!
 //! fn handle_ready(
 //!     node: &mut RawNode<MemoryStorage>,

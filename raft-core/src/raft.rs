@@ -386,7 +386,7 @@ impl<S: Storage> Raft<S> {
     /// Steps the message of an expired timer, which cannot fail.
     fn fire_timer(&mut self, msg_type: MessageType) {
         let stepped = self.step_timer(msg_type);
-        debug_assert_eq!(stepped, Ok(()), "{msg_type} is never rejected");
+        debug_assert_eq!(stepped, Ok(()), "{msg_type} is never refused");
     }
 
     /// Steps a timer's local message: `MsgHup`, `MsgBeat` or `MsgCheckQuorum`.

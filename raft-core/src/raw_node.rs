@@ -1,4 +1,4 @@
-//! The application's interface to a node: calls and messages go in, and a [`Ready`](crate::Ready)
+//! The application's interface to a node: calls and messages go in, and a [`Ready`]
 //! comes out.
 
 use crate::config::Config;
@@ -67,7 +67,7 @@ pub struct RawNode<S> {
 
 impl<S: Storage> RawNode<S> {
     /// Starts a node from the state in `storage` (etcd `NewRawNode`). After a restart, the
-    /// application must load its state machine first; see [`InitialState`](crate::InitialState).
+    /// application must load its state machine first; see [`InitialState`].
     pub fn new(config: Config, storage: S) -> Result<Self, ConfigError> {
         let initial = storage.initial_state()?;
         config.check_initial_config(&initial)?;
@@ -84,6 +84,7 @@ impl<S: Storage> RawNode<S> {
         Self::start(&config, storage, initial)
     }
 
+    /// Creates the node from `initial`, without checking where its configuration is recorded.
     fn start(config: &Config, storage: S, initial: InitialState) -> Result<Self, ConfigError> {
         let raft = Raft::new(config, storage, initial)?;
         Ok(Self {
@@ -376,7 +377,7 @@ impl<S: Storage> RawNode<S> {
         &self.raft.log.storage
     }
 
-    /// Returns the storage, for persisting the contents of a [`Ready`](crate::Ready).
+    /// Returns the storage, for persisting the contents of a [`Ready`].
     pub fn storage_mut(&mut self) -> &mut S {
         &mut self.raft.log.storage
     }

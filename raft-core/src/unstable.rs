@@ -108,7 +108,7 @@ impl Unstable {
             .filter(|_| !self.snapshot_in_progress)
     }
 
-    /// Marks all entries and the snapshot as being persisted (etcd `acceptInProgress`).
+    /// Records all entries and the snapshot as being persisted (etcd `acceptInProgress`).
     pub(crate) fn accept_in_progress(&mut self) {
         self.offset_in_progress = self.end();
         self.snapshot_in_progress = self.snapshot.is_some();

@@ -33,6 +33,7 @@ impl Span<'_> {
         self.iter().map(Entry::payload_size).sum()
     }
 
+    /// Appends clones of the span's entries to `entries`.
     pub(crate) fn append_to(&self, entries: &mut Vec<Entry>) {
         entries.extend_from_slice(&self.stored);
         entries.extend_from_slice(self.unstable);

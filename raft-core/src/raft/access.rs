@@ -187,7 +187,7 @@ impl<S: Storage> Raft<S> {
 
     /// Sets the maximum encoded size of the entries in future `MsgApp` messages. If
     /// [`max_committed_size_per_ready`](crate::Config::max_committed_size_per_ready) was derived
-    /// from the old value, it does not change.
+    /// from the previous size, it does not change.
     pub fn set_max_size_per_msg(&mut self, bytes: u64) {
         self.max_msg_size = bytes;
     }

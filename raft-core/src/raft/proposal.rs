@@ -126,6 +126,8 @@ impl<S: Storage> Raft<S> {
         true
     }
 
+    /// Subtracts the payload size of applied entries from the uncommitted size (etcd
+    /// `reduceUncommittedSize`).
     pub(super) fn reduce_uncommitted_size(&mut self, size: u64) {
         self.uncommitted_size = self.uncommitted_size.saturating_sub(size);
     }

@@ -388,7 +388,7 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// Reacts to an acknowledgement that advanced a member's `Match`, or confirmed it while
+    /// Reacts to an acknowledgement that advanced a member's `Match`, or repeated it while
     /// probing. Updates the `Progress` state, tries to commit, sends further entries, and continues
     /// a leadership transfer to that member.
     #[inline(never)]

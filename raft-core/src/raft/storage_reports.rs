@@ -34,9 +34,9 @@ impl AppendReport {
 }
 
 impl<S: Storage> Raft<S> {
-    /// Marks the reported entries and snapshot as stable. Entries in a report from an earlier term
-    /// are ignored, because a write in progress might overwrite them. A snapshot counts in any
-    /// term, because it holds only committed state.
+    /// Removes the persisted entries and snapshot from `unstable`. Entries in a report from an
+    /// earlier term are ignored, because a write in progress might overwrite them. A snapshot
+    /// counts in any term, because it holds only committed state.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(crate) fn stored(&mut self, report: AppendReport) {
         if report.last.index != 0 {

@@ -62,10 +62,12 @@ impl<S: Storage> Raft<S> {
         }
     }
 
+    /// Ends any leadership transfer in progress (etcd `abortLeaderTransfer`).
     pub(super) fn abort_leader_transfer(&mut self) {
         self.lead_transferee = NONE;
     }
 
+    /// Tells the transfer target to start an election immediately (etcd `sendTimeoutNow`).
     fn send_timeout_now(&mut self, to: NodeId) {
         self.send(Message {
             msg_type: MessageType::MsgTimeoutNow,

@@ -130,6 +130,7 @@ impl Writer {
         self.0
     }
 
+    /// Writes `value` as a varint, without a field key.
     fn varint(&mut self, mut value: u64) {
         while value >= 0x80 {
             self.0.push(value as u8 | 0x80);
@@ -186,6 +187,7 @@ impl<'a> Reader<'a> {
         Ok(bytes)
     }
 
+    /// Reads a varint, without a field key.
     pub(crate) fn varint(&mut self) -> Result<u64, DecodeError> {
         let start = self.position;
         let mut value = 0u64;

@@ -68,7 +68,7 @@ impl<S: Storage> RawNode<S> {
     /// Panics if `advance` was not called for the previous `Ready`, for example after a failed
     /// write, or if the storage cannot be read. In both cases, drop the node; see [when the disk
     /// fails](Self#when-the-disk-fails).
-    #[must_use = "a Ready that is not handled takes votes and entries with it that nobody else has"]
+    #[must_use = "dropping a Ready loses votes and entries that the node will not return again"]
     pub fn ready(&mut self) -> Box<Ready> {
         assert!(
             self.steps_on_advance.is_empty(),
@@ -93,7 +93,7 @@ impl<S: Storage> RawNode<S> {
     }
 
     /// Fills an empty `Ready` for asynchronous storage writes, including the messages to the
-    /// storage threads, and marks its work as in progress.
+    /// storage threads, and records its work as in progress.
     #[inline(never)]
     fn fill_for_threads(&mut self, ready: &mut Ready) {
         self.fill_ready(ready, false);
@@ -212,7 +212,7 @@ impl<S: Storage> RawNode<S> {
             .next_committed_entries(allow_unstable, &mut ready.committed_entries);
     }
 
-    /// Marks the `Ready`'s committed entries as being applied, and returns the report that
+    /// Records the `Ready`'s committed entries as being applied, and returns the report that
     /// `advance` will deliver for them.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn accept_applying(&mut self, ready: &Ready) -> Option<ApplyReport> {
