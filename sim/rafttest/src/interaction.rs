@@ -8,31 +8,33 @@
 mod add_nodes;
 mod arguments;
 mod command;
-mod drive;
 mod env;
 mod inspect;
+mod node_commands;
 mod output;
-mod play;
+mod parse;
 mod process_ready;
-mod read;
+mod runner;
 mod script;
 mod storage;
 mod storage_threads;
-mod verdict;
+mod verify;
 mod views;
 mod work;
 
-pub use arguments::{is_command, names};
+#[allow(deprecated)]
+pub use crate::compat::interaction::{judge, names};
+pub use arguments::{command_names, is_command};
 pub use script::Script;
 pub use storage::HistoryStorage;
-pub use verdict::{judge, outputs};
+pub use verify::{outputs, verify};
 
 use cluster::event::{Event, LabEvent, Violation};
 use cluster::input::{Input, Refusal, Setting};
 use datadriven::{Directive, ScriptError};
-use env::{Env, Halt};
-use play::Running;
+use env::{CommandError, Env};
 use raft_core::ProbeStrategy;
+use runner::RunningCommand;
 use std::sync::Arc;
 
 /// Virtual duration of one step, in milliseconds. Scripts have no notion of time, but the timeline
@@ -46,7 +48,7 @@ pub struct Interaction {
     /// Index of the current command, or of the next one.
     position: usize,
     /// The state of the current command, if it has started but not finished.
-    running: Option<Running>,
+    running: Option<RunningCommand>,
     /// Why the script cannot continue.
     failure: Option<ScriptError>,
     env: Env,
@@ -160,18 +162,18 @@ impl Interaction {
                     text,
                     caption,
                 }));
-                play::begin(&mut self.env, command)
+                runner::start_command(&mut self.env, command)
             }
         };
         let result = match self.env.panic.take() {
-            Some(text) => Err(self.env.panics(text)),
+            Some(text) => Err(self.env.panic_error(text)),
             None => result,
         };
         match result {
             Ok(Some(running)) => self.running = Some(running),
             Ok(None) => self.finish(None),
-            Err(Halt::Answer(text)) => self.finish(Some(&text)),
-            Err(Halt::Error(error)) => {
+            Err(CommandError::Printed(text)) => self.finish(Some(&text)),
+            Err(CommandError::Fatal(error)) => {
                 let reason = error.reason();
                 self.failure = Some(error);
                 self.finish(Some(&reason));

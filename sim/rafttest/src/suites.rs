@@ -5,6 +5,9 @@
 mod confchange;
 mod quorum;
 
+#[allow(deprecated)]
+pub use crate::compat::suites::judge;
+
 use datadriven::Directive;
 use datadriven::{Answer, Difference, ScriptError};
 use std::sync::Arc;
@@ -20,35 +23,36 @@ pub enum Suite {
 
 /// Runs a script and returns its first difference from the recorded output, or `None` if there is
 /// none. Fails if any command is invalid, without comparing any output.
-pub fn judge(
+pub fn verify(
     suite: Suite,
     directives: &[Directive],
 ) -> Result<Option<Box<Difference>>, ScriptError> {
-    let answers = answers(suite, directives)?;
-    let differs = |(directive, answer): (&Directive, Answer)| {
-        let (expected, actual) = (directive.expected.clone()?, answer.recorded());
+    let outputs = run_all(suite, directives)?;
+    let differs = |(directive, output): (&Directive, Answer)| {
+        let (expected, actual) = (directive.expected.clone()?, output.recorded());
         (*expected != actual).then(|| {
             Box::new(Difference {
                 line: directive.line,
                 command: directive.text.clone(),
                 expected,
                 actual: Arc::from(actual),
-                error: answer.fault,
+                error: output.fault,
             })
         })
     };
-    Ok(directives.iter().zip(answers).find_map(differs))
+    Ok(directives.iter().zip(outputs).find_map(differs))
 }
 
 /// Runs a script and returns the output of every command. Each output ends in a newline.
 pub fn outputs(suite: Suite, directives: &[Directive]) -> Result<Vec<String>, ScriptError> {
-    let answers = answers(suite, directives)?;
-    Ok(answers.iter().map(Answer::recorded).collect())
+    let outputs = run_all(suite, directives)?;
+    Ok(outputs.iter().map(Answer::recorded).collect())
 }
 
-fn answers(suite: Suite, directives: &[Directive]) -> Result<Vec<Answer>, ScriptError> {
+/// Runs every command of a script in `suite` and returns their results.
+fn run_all(suite: Suite, directives: &[Directive]) -> Result<Vec<Answer>, ScriptError> {
     match suite {
-        Suite::Quorum => quorum::answers(directives),
-        Suite::ConfChange => confchange::answers(directives),
+        Suite::Quorum => quorum::run_all(directives),
+        Suite::ConfChange => confchange::run_all(directives),
     }
 }

@@ -3,32 +3,32 @@
 use std::path::{Path, PathBuf};
 
 /// A script's path and text.
-pub(crate) type File = (PathBuf, String);
+pub(crate) type ScriptFile = (PathBuf, String);
 
 /// Returns this project's scripts in a subdirectory of `sim/tests/testdata`; `""` means that
 /// directory itself.
-pub(crate) fn ours(folder: &str) -> Vec<File> {
+pub(crate) fn own_scripts(directory: &str) -> Vec<ScriptFile> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/testdata");
-    scripts_in(&root.join(folder))
+    scripts_in(&root.join(directory))
 }
 
 /// Returns etcd's own scripts for one suite. They are not part of this project, so this prints a
 /// note and returns `None` if they are missing.
-pub(crate) fn etcds(suite: &str) -> Option<Vec<File>> {
+pub(crate) fn etcd_scripts(suite: &str) -> Option<Vec<ScriptFile>> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/conformance");
-    let folder = root.join(suite);
-    if !folder.is_dir() {
+    let directory = root.join(suite);
+    if !directory.is_dir() {
         println!("skipped: etcd's {suite} scripts are not beside this project");
         return None;
     }
-    Some(scripts_in(&folder))
+    Some(scripts_in(&directory))
 }
 
 /// Reads the `.txt` files in a directory, sorted by path.
-fn scripts_in(folder: &Path) -> Vec<File> {
-    let entries = std::fs::read_dir(folder).expect("the folder can be read");
+fn scripts_in(directory: &Path) -> Vec<ScriptFile> {
+    let entries = std::fs::read_dir(directory).expect("the directory can be read");
     let mut paths: Vec<_> = entries
-        .map(|entry| entry.expect("it has entries").path())
+        .map(|entry| entry.expect("the directory entry can be read").path())
         .collect();
     paths.retain(|path| path.extension().is_some_and(|extension| extension == "txt"));
     paths.sort();

@@ -1,31 +1,31 @@
 //! Tests that this project's and etcd's interaction scripts reproduce their recorded output,
 //! whether they run in one go or step by step.
-use crate::corpus::{self, File};
+use crate::corpus::{self, ScriptFile};
 use cluster::event::{Event, LabEvent, LogEvent, NetworkEvent, NodeEvent};
 use cluster::input::{Input, NodeInput};
 use cluster::view::HostStage;
 use datadriven::Form;
 use raft_core::ProbeStrategy;
-use rafttest::interaction::{Interaction, Script, judge, outputs};
+use rafttest::interaction::{Interaction, Script, outputs, verify};
 use std::path::Path;
 
 /// Returns a new interaction for a script that has no recorded output.
-fn unrecorded(text: &str) -> Interaction {
+fn unrecorded_interaction(text: &str) -> Interaction {
     Interaction::new(Script::parse(text, Form::Loose).expect("the script can be read"))
 }
 
-fn etcds() -> Option<Vec<File>> {
-    corpus::etcds("interaction")
+fn etcd_scripts() -> Option<Vec<ScriptFile>> {
+    corpus::etcd_scripts("interaction")
 }
 
 fn script(path: &Path, text: &str) -> Script {
     Script::parse(text, Form::Strict).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
-fn assert_passes(scripts: &[File]) {
+fn assert_passes(scripts: &[ScriptFile]) {
     let mut failed = Vec::new();
     for (path, text) in scripts {
-        if let Err(difference) = judge(&mut Interaction::new(script(path, text))) {
+        if let Err(difference) = verify(&mut Interaction::new(script(path, text))) {
             let (line, command) = (difference.line, &difference.command);
             let (expected, actual) = (&difference.expected, &difference.actual);
             failed.push(format!(
@@ -39,21 +39,21 @@ fn assert_passes(scripts: &[File]) {
 
 #[test]
 fn our_scripts_reproduce_their_recorded_output() {
-    let scripts = corpus::ours("");
+    let scripts = corpus::own_scripts("");
     assert!(scripts.len() >= 5, "{} scripts", scripts.len());
     assert_passes(&scripts);
 }
 
 #[test]
-fn etcds_scripts_reproduce_their_recorded_output() {
-    if let Some(scripts) = etcds() {
+fn etcd_scripts_reproduce_their_recorded_output() {
+    if let Some(scripts) = etcd_scripts() {
         assert_passes(&scripts);
     }
 }
 
 #[test]
-fn a_script_viewed_and_resumed_from_copies_prints_the_same() {
-    for (path, text) in [corpus::ours(""), etcds().unwrap_or_default()].concat() {
+fn a_cloned_interaction_resumes_with_the_same_output() {
+    for (path, text) in [corpus::own_scripts(""), etcd_scripts().unwrap_or_default()].concat() {
         let mut copy = Interaction::new(script(&path, &text));
         let mut as_recorded = 0;
         while let Some(line) = copy.current().map(|directive| directive.line) {
@@ -80,8 +80,8 @@ fn check_views(interaction: &Interaction) {
         assert!(node.log.applied <= node.log.committed);
         // If the storage ends before the unstable part starts, the log lacks some committed
         // entries.
-        let odd = node.log.unstable_offset > node.log.last + 1;
-        assert!(odd || node.log.committed <= node.log.last);
+        let storage_ends_early = node.log.unstable_offset > node.log.last + 1;
+        assert!(storage_ends_early || node.log.committed <= node.log.last);
         let cells = interaction.cells(node.id, node.log.first..=node.log.last);
         let indexes = cells.iter().map(|cell| cell.index);
         assert!(indexes.eq(node.log.first..=node.log.last));
@@ -92,7 +92,7 @@ fn check_views(interaction: &Interaction) {
 #[test]
 fn one_step_handles_one_ready_or_one_message() {
     let text = "log-level none\n\nadd-nodes 3 voters=(1,2,3) index=2\n\ncampaign 1\n\nstabilize\n";
-    let mut interaction = unrecorded(text);
+    let mut interaction = unrecorded_interaction(text);
     let (mut readies, mut deliveries) = (0, 0);
     while interaction.check(&Input::Next).is_ok() {
         let events = interaction.apply(&Input::Next);
@@ -115,7 +115,7 @@ fn one_step_handles_one_ready_or_one_message() {
 #[test]
 fn other_inputs_do_not_disturb_a_script() {
     let text = "add-nodes 1 voters=(1) index=2\n\ncampaign 1\n";
-    let mut interaction = unrecorded(text);
+    let mut interaction = unrecorded_interaction(text);
     interaction.apply(&Input::Next);
     let before = interaction.clone();
     assert_eq!(interaction.apply(&Input::Node(1, NodeInput::Crash)), []);
@@ -123,7 +123,7 @@ fn other_inputs_do_not_disturb_a_script() {
 }
 
 /// Counts the rejections that n1 handles from each of n2 to n7, in etcd's version of Figure 7.
-fn rejections(script: Script, probe: ProbeStrategy) -> [u64; 6] {
+fn count_rejections(script: Script, probe: ProbeStrategy) -> [u64; 6] {
     let mut interaction = Interaction::new(script).with_probe(probe);
     let mut count = [0; 6];
     while interaction.check(&Input::Next).is_ok() {
@@ -144,27 +144,30 @@ fn rejections(script: Script, probe: ProbeStrategy) -> [u64; 6] {
 
 #[test]
 fn each_strategy_causes_the_expected_rejections() {
-    let Some(scripts) = etcds() else { return };
+    let Some(scripts) = etcd_scripts() else {
+        return;
+    };
     let (path, text) = scripts
         .iter()
         .find(|(path, _)| path.ends_with("probe_and_replicate.txt"))
-        .expect("it is among etcd's scripts");
-    let count = |probe| rejections(script(path, text), probe);
+        .expect("etcd has this script");
+    let count = |probe| count_rejections(script(path, text), probe);
     assert_eq!(count(ProbeStrategy::Decrement), [1, 6, 0, 2, 5, 7]);
     assert_eq!(count(ProbeStrategy::LastIndex), [1, 1, 0, 2, 3, 7]);
     assert_eq!(count(ProbeStrategy::TermHint), [1, 1, 0, 1, 1, 1]);
 }
 
 #[test]
-fn a_command_that_does_not_end_is_stopped() {
+fn an_endless_command_hits_the_step_limit() {
     // Manually sent snapshots make n1 and n2 consider each other the leader, so they forward a
     // proposal back and forth.
     let text = "log-level none\n\nadd-nodes 2 voters=(1,2) index=2\n\nsend-snapshot 1 2\nsend-snapshot 2 1\n\n\
                 stabilize\n\npropose 1 x\n\nstabilize\n";
-    let difference = judge(&mut unrecorded(text)).expect_err("it does not end");
+    let difference =
+        verify(&mut unrecorded_interaction(text)).expect_err("the step limit is reached");
     assert_eq!(&*difference.command, "stabilize");
     assert_eq!(
-        difference.error.expect("it cannot go on").to_string(),
+        difference.error.expect("the error is fatal").to_string(),
         "line 12: the command does not end: 100000 steps are taken"
     );
 }
@@ -175,7 +178,7 @@ fn a_command_that_does_not_end_is_stopped() {
 fn compacting_unapplied_entries_only_fails_the_script() {
     let text = "add-nodes 1 voters=(1) index=2\n----\n\ncampaign 1\n----\n\nprocess-ready 1\n----\n\n\
                 process-ready 1\n----\n\ncompact 1 3\n----\n\nprocess-ready 1\n----\n";
-    let script = Script::parse(text, Form::Strict).expect("it can be read");
+    let script = Script::parse(text, Form::Strict).expect("the script parses");
     let failure = outputs(&mut Interaction::new(script)).expect_err("the script fails");
     let expected = "line 16: etcd panics: unexpected error when getting unapplied entries";
     assert!(failure.to_string().starts_with(expected), "{failure}");

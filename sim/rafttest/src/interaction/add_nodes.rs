@@ -3,7 +3,7 @@
 //! Source: `rafttest/interaction_env_handler_add_nodes.go`. `restart` is an extension that etcd
 //! does not have.
 use super::command::AddNodes;
-use super::env::{Env, Halt, Node};
+use super::env::{CommandError, Env, Node};
 use super::storage::HistoryStorage;
 use cluster::event::{Event, LossReason, MachineEvent, NetworkEvent, Was};
 use cluster::observe::Observer;
@@ -18,43 +18,43 @@ pub(crate) const MAX_NODES: u64 = 200;
 pub(crate) const MAX_START_INDEX: Index = 1 << 62;
 
 /// Runs `add-nodes`, giving the new nodes the next free ids.
-pub(crate) fn add_nodes(env: &mut Env, options: &AddNodes) -> Result<(), Halt> {
+pub(crate) fn add_nodes(env: &mut Env, options: &AddNodes) -> Result<(), CommandError> {
     for _ in 0..options.count {
         let id = env.nodes.len() as u64 + 1;
         if id > MAX_NODES {
-            return Err(env.failed(format!("a script may have {MAX_NODES} nodes at the most")));
+            return Err(env.fatal_error(format!("a script may have {MAX_NODES} nodes at the most")));
         }
         let mut snapshot = options.snapshot.clone();
         if options.bootstraps {
             if snapshot.metadata.index <= 1 {
-                return Err(Halt::answer(
+                return Err(CommandError::printed(
                     "index must be specified as > 1 due to bootstrap",
                 ));
             }
             snapshot.metadata.term = 1;
         }
-        let storage = HistoryStorage::starting_from(snapshot).map_err(Halt::answer)?;
-        let config = config(env, id, options);
+        let storage = HistoryStorage::starting_from(snapshot).map_err(CommandError::printed)?;
+        let config = node_config(env, id, options);
         let node = start(env, config, storage)?;
         env.nodes.push(node);
-        let at = env.nodes.len() - 1;
-        env.act(at, |_| ());
+        let idx = env.nodes.len() - 1;
+        env.with_node(idx, |_| ());
     }
     Ok(())
 }
 
 /// Builds a node's config from etcd's `raftConfigStub`, the `ext-config` overrides and the
 /// command's options.
-fn config(env: &Env, id: NodeId, options: &AddNodes) -> Config {
-    let limits = &env.limits;
+fn node_config(env: &Env, id: NodeId, options: &AddNodes) -> Config {
+    let overrides = &env.overrides;
     Config {
         id,
         election_tick: 3,
         heartbeat_tick: 1,
-        max_size_per_msg: limits.max_size_per_msg.unwrap_or(NO_LIMIT),
-        max_uncommitted_entries_size: limits.max_uncommitted_size.unwrap_or(0),
-        max_inflight_bytes: limits.max_inflight_bytes.unwrap_or(0),
-        disable_proposal_forwarding: limits.disable_proposal_forwarding.unwrap_or(false),
+        max_size_per_msg: overrides.max_size_per_msg.unwrap_or(NO_LIMIT),
+        max_uncommitted_entries_size: overrides.max_uncommitted_size.unwrap_or(0),
+        max_inflight_bytes: overrides.max_inflight_bytes.unwrap_or(0),
+        disable_proposal_forwarding: overrides.disable_proposal_forwarding.unwrap_or(false),
         probe_strategy: env.probe,
         record_events: true,
         election_seed: id,
@@ -63,9 +63,9 @@ fn config(env: &Env, id: NodeId, options: &AddNodes) -> Config {
 }
 
 /// Starts a node on `storage`, with empty work queues.
-fn start(env: &Env, config: Config, storage: HistoryStorage) -> Result<Node, Halt> {
+fn start(env: &Env, config: Config, storage: HistoryStorage) -> Result<Node, CommandError> {
     let mut raw = raft_core::RawNode::new(config.clone(), storage)
-        .map_err(|error| env.failed(format!("node {} cannot start: {error}", config.id)))?;
+        .map_err(|error| env.fatal_error(format!("node {} cannot start: {error}", config.id)))?;
     if config.max_size_per_msg == 0 && config.max_committed_size_per_ready == 0 {
         raw.raft_mut().stop_applying();
     }
@@ -83,11 +83,11 @@ fn start(env: &Env, config: Config, storage: HistoryStorage) -> Result<Node, Hal
 
 /// Runs `restart`: crashes a node and starts it again from its persisted state. Messages in flight
 /// to it and the pending work of its threads are lost.
-pub(crate) fn restart(env: &mut Env, at: usize) -> Result<(), Halt> {
-    let node = at as u64 + 1;
+pub(crate) fn restart(env: &mut Env, idx: usize) -> Result<(), CommandError> {
+    let node = idx as u64 + 1;
     drop_messages_to(env, node);
-    let old = &env.nodes[at];
-    let storage = recovered(old.raw.storage().clone()).map_err(Halt::answer)?;
+    let old = &env.nodes[idx];
+    let storage = recover_storage(old.raw.storage().clone()).map_err(CommandError::printed)?;
     let config = Config {
         election_seed: old.config.election_seed + MAX_NODES,
         probe_strategy: env.probe,
@@ -105,9 +105,9 @@ pub(crate) fn restart(env: &mut Env, at: usize) -> Result<(), Halt> {
         node,
         outbox_lost: old.append_work.len(),
     }));
-    env.nodes[at] = start(env, config, storage)?;
-    env.act(at, |_| ());
-    let raft = env.nodes[at].raw.raft();
+    env.nodes[idx] = start(env, config, storage)?;
+    env.with_node(idx, |_| ());
+    let raft = env.nodes[idx].raw.raft();
     let (commit, last) = (raft.log().committed(), raft.log().last_index());
     env.events.push(Event::Machine(MachineEvent::Restarted {
         node,
@@ -119,10 +119,10 @@ pub(crate) fn restart(env: &mut Env, at: usize) -> Result<(), Halt> {
 }
 
 fn drop_messages_to(env: &mut Env, node: NodeId) {
-    let lost = env.queue.extract_if(.., |flight| flight.message.to == node);
-    for flight in lost.filter(|flight| !flight.is_local()) {
+    let lost = env.queue.extract_if(.., |queued| queued.message.to == node);
+    for queued in lost.filter(|queued| !queued.is_local()) {
         env.events.push(Event::Network(NetworkEvent::Lost {
-            message: flight.view(),
+            message: queued.view(),
             reason: LossReason::Down,
         }));
     }
@@ -130,7 +130,7 @@ fn drop_messages_to(env: &mut Env, node: NodeId) {
 
 /// Prepares a storage for a restart. Loads a received snapshot that is ahead of the state machine,
 /// and raises the commit index to the state machine's index.
-fn recovered(mut storage: HistoryStorage) -> Result<HistoryStorage, raft_core::StorageError> {
+fn recover_storage(mut storage: HistoryStorage) -> Result<HistoryStorage, raft_core::StorageError> {
     let received = storage.memory.snapshot()?;
     if received.metadata.index > storage.latest.metadata.index {
         storage.latest = received;

@@ -3,39 +3,55 @@
 use datadriven::{Directive, ScriptError, args, similar, suggest};
 
 /// The arguments that one command reads.
-struct Signature(&'static str, usize, &'static [&'static str]);
+struct Signature {
+    command: &'static str,
+    /// The number of arguments without a value.
+    positional: usize,
+    /// The names of the arguments that have a value.
+    named: &'static [&'static str],
+}
+
+impl Signature {
+    const fn new(command: &'static str, positional: usize, named: &'static [&'static str]) -> Self {
+        Self {
+            command,
+            positional,
+            named,
+        }
+    }
+}
 
 /// The number of positional arguments of a command that takes any number of nodes.
-const NODES: usize = usize::MAX;
+const ANY_NUMBER: usize = usize::MAX;
 
 const SIGNATURES: [Signature; 27] = [
-    Signature("_breakpoint", NODES, &[]),
-    Signature("add-nodes", 1, ADD_NODES),
-    Signature("campaign", 1, &[]),
-    Signature("compact", 2, &[]),
-    Signature("deliver-msgs", NODES, &["drop", "type"]),
-    Signature("process-ready", NODES, &[]),
-    Signature("process-append-thread", NODES, &[]),
-    Signature("process-apply-thread", NODES, &[]),
-    Signature("log-level", 1, &[]),
-    Signature("raft-log", 1, &[]),
-    Signature("raft-state", 0, &[]),
-    Signature("set-randomized-election-timeout", 1, &["timeout"]),
-    Signature("stabilize", NODES, &["log-level"]),
-    Signature("status", 1, &[]),
-    Signature("tick-election", 1, &[]),
-    Signature("tick-heartbeat", 1, &[]),
-    Signature("transfer-leadership", 0, &["from", "to"]),
-    Signature("forget-leader", 1, &[]),
-    Signature("send-snapshot", 2, &[]),
-    Signature("propose", 2, &[]),
-    Signature("propose-conf-change", 1, &["v1", "transition"]),
-    Signature("report-unreachable", 2, &[]),
-    Signature("ext-config", 0, &[]),
-    Signature("read-index", 2, &[]),
-    Signature("report-snapshot", 3, &[]),
-    Signature("restart", 1, &[]),
-    Signature("subtest", NODES, &[]),
+    Signature::new("_breakpoint", ANY_NUMBER, &[]),
+    Signature::new("add-nodes", 1, ADD_NODES),
+    Signature::new("campaign", 1, &[]),
+    Signature::new("compact", 2, &[]),
+    Signature::new("deliver-msgs", ANY_NUMBER, &["drop", "type"]),
+    Signature::new("process-ready", ANY_NUMBER, &[]),
+    Signature::new("process-append-thread", ANY_NUMBER, &[]),
+    Signature::new("process-apply-thread", ANY_NUMBER, &[]),
+    Signature::new("log-level", 1, &[]),
+    Signature::new("raft-log", 1, &[]),
+    Signature::new("raft-state", 0, &[]),
+    Signature::new("set-randomized-election-timeout", 1, &["timeout"]),
+    Signature::new("stabilize", ANY_NUMBER, &["log-level"]),
+    Signature::new("status", 1, &[]),
+    Signature::new("tick-election", 1, &[]),
+    Signature::new("tick-heartbeat", 1, &[]),
+    Signature::new("transfer-leadership", 0, &["from", "to"]),
+    Signature::new("forget-leader", 1, &[]),
+    Signature::new("send-snapshot", 2, &[]),
+    Signature::new("propose", 2, &[]),
+    Signature::new("propose-conf-change", 1, &["v1", "transition"]),
+    Signature::new("report-unreachable", 2, &[]),
+    Signature::new("ext-config", 0, &[]),
+    Signature::new("read-index", 2, &[]),
+    Signature::new("report-snapshot", 3, &[]),
+    Signature::new("restart", 1, &[]),
+    Signature::new("subtest", ANY_NUMBER, &[]),
 ];
 
 /// The named arguments of `add-nodes`.
@@ -55,31 +71,33 @@ const ADD_NODES: &[&str] = &[
 
 /// Returns the names of all commands, including those of etcd's quorum and confchange suites,
 /// because a misspelled command might belong to either.
-pub fn names() -> Vec<&'static str> {
+pub fn command_names() -> Vec<&'static str> {
     let others = ["committed", "vote", "simple", "enter-joint", "leave-joint"];
-    let names = SIGNATURES.iter().map(|signature| signature.0);
+    let names = SIGNATURES.iter().map(|signature| signature.command);
     names.chain(others).collect()
 }
 
 /// Returns whether `name` is a command of the interaction tests.
 pub fn is_command(name: &str) -> bool {
-    SIGNATURES.iter().any(|signature| signature.0 == name)
+    SIGNATURES.iter().any(|signature| signature.command == name)
 }
 
 /// Returns an error for the first argument that etcd's harness would ignore. `propose` and
 /// `read-index` are exempt because their data can have any form, and `ext-config` because it is not
 /// an etcd command.
-pub(super) fn ignored(directive: &Directive) -> Option<ScriptError> {
+pub(super) fn ignored_argument_error(directive: &Directive) -> Option<ScriptError> {
     let command = directive.command.as_str();
     if matches!(command, "propose" | "read-index" | "ext-config") {
         return None;
     }
-    let Signature(_, plain, named) = SIGNATURES.iter().find(|known| known.0 == command)?;
-    let mut place = 0;
+    let Signature {
+        positional, named, ..
+    } = SIGNATURES.iter().find(|known| known.command == command)?;
+    let mut positional_seen = 0;
     let is_ignored = |arg: &&datadriven::Arg| {
-        place += usize::from(arg.vals.is_empty());
+        positional_seen += usize::from(arg.vals.is_empty());
         if arg.vals.is_empty() {
-            place > *plain
+            positional_seen > *positional
         } else {
             !named.contains(&arg.key.as_str())
         }

@@ -3,7 +3,7 @@
 //! with its position.
 use super::output::Threshold;
 use super::work::Work;
-use super::{arguments, read};
+use super::{arguments, parse};
 use datadriven::{Answer, Directive, ScriptError, missing_separator};
 use raft_core::{ConfChange, ConfChangeV2, Config, Index, NodeId, Snapshot, SnapshotStatus};
 
@@ -11,7 +11,7 @@ use raft_core::{ConfChange, ConfChangeV2, Config, Index, NodeId, Snapshot, Snaps
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Command {
     /// Prints this error text and does nothing else.
-    Answer(String),
+    PrintError(String),
     Breakpoint,
     AddNodes(AddNodes),
     OnNode(NodeId, NodeCommand),
@@ -24,7 +24,7 @@ pub(crate) enum Command {
     Stabilize(Vec<NodeId>, Option<Threshold>),
     RaftState,
     LogLevel(Threshold),
-    ExtConfig(Limits),
+    ExtConfig(ConfigOverrides),
 }
 
 /// A command that acts on a single node.
@@ -67,7 +67,7 @@ pub(crate) struct AddNodes {
 /// The `Config` fields that `ext-config` sets and etcd's harness cannot. `None` leaves a field
 /// unchanged.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Limits {
+pub(crate) struct ConfigOverrides {
     pub(crate) max_size_per_msg: Option<u64>,
     pub(crate) max_uncommitted_size: Option<u64>,
     pub(crate) max_inflight_bytes: Option<u64>,
@@ -77,11 +77,11 @@ pub(crate) struct Limits {
 impl Command {
     /// Parses a directive. If it has no recorded output, any [mistake](Self::mistake) is an error
     /// too.
-    pub(crate) fn read(directive: &Directive) -> Result<Self, ScriptError> {
-        let command = read::command(directive)?;
+    pub(crate) fn parse(directive: &Directive) -> Result<Self, ScriptError> {
+        let command = parse::command(directive)?;
         let takes_input = matches!(directive.command.as_str(), "propose-conf-change");
         if !takes_input
-            && !matches!(command, Self::Answer(_))
+            && !matches!(command, Self::PrintError(_))
             && let Some(missing) = missing_separator(directive, 0)
         {
             return Err(missing);
@@ -96,10 +96,12 @@ impl Command {
     /// its arguments. Commands with a recorded output tolerate this, so that etcd's own scripts run
     /// as they do in etcd.
     pub(crate) fn mistake(&self, directive: &Directive) -> Option<ScriptError> {
-        let answered = || match self {
-            Self::Answer(text) => Answer::to_mistake(directive, text, &arguments::names()).fault,
+        let printed_error = || match self {
+            Self::PrintError(text) => {
+                Answer::to_mistake(directive, text, &arguments::command_names()).fault
+            }
             _ => None,
         };
-        arguments::ignored(directive).or_else(answered)
+        arguments::ignored_argument_error(directive).or_else(printed_error)
     }
 }

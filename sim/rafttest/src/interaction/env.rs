@@ -2,7 +2,7 @@
 //! and the command output.
 //!
 //! Source: `rafttest/interaction_env.go`.
-use super::command::Limits;
+use super::command::ConfigOverrides;
 use super::output::Output;
 use super::storage::HistoryStorage;
 use cluster::event::{Event, LossReason, MachineEvent, NetworkEvent, NodeEvent, StageWork};
@@ -19,23 +19,23 @@ use std::collections::VecDeque;
 
 /// Why a command failed.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Halt {
+pub(crate) enum CommandError {
     /// The command prints this error, and the script continues.
-    Answer(String),
+    Printed(String),
     /// The script stops, because etcd's test would abort here.
-    Error(ScriptError),
+    Fatal(ScriptError),
 }
 
-impl From<ScriptError> for Halt {
+impl From<ScriptError> for CommandError {
     fn from(error: ScriptError) -> Self {
-        Self::Error(error)
+        Self::Fatal(error)
     }
 }
 
-impl Halt {
+impl CommandError {
     /// Creates an error that the command prints, as etcd's harness does with errors from raft.
-    pub(crate) fn answer(error: impl ToString) -> Self {
-        Self::Answer(error.to_string())
+    pub(crate) fn printed(error: impl ToString) -> Self {
+        Self::Printed(error.to_string())
     }
 }
 
@@ -66,8 +66,8 @@ impl Node {
         }
         let log = self.raw.raft().log();
         let (next, first) = (log.applying() + 1, log.first_index());
-        let hands_out = log.has_next_committed_entries(!self.config.async_storage_writes);
-        (hands_out && next < first).then(|| {
+        let has_committed = log.has_next_committed_entries(!self.config.async_storage_writes);
+        (has_committed && next < first).then(|| {
             let error = StorageError::Compacted;
             format!("unexpected error when getting unapplied entries ({error})")
         })
@@ -76,13 +76,13 @@ impl Node {
 
 /// A message in the queue.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Flight {
+pub(crate) struct QueuedMessage {
     pub(crate) id: MessageId,
     pub(crate) sent_ms: u64,
     pub(crate) message: Message,
 }
 
-impl Flight {
+impl QueuedMessage {
     /// Returns whether the message stays on one machine. Such messages are never dropped.
     pub(crate) fn is_local(&self) -> bool {
         let Message { from, to, .. } = self.message;
@@ -100,10 +100,10 @@ pub(crate) struct Env {
     /// Node `i` has the id `i + 1`.
     pub(crate) nodes: Vec<Node>,
     /// Messages in flight between all nodes, in order of sending.
-    pub(crate) queue: Vec<Flight>,
+    pub(crate) queue: Vec<QueuedMessage>,
     pub(crate) out: Output,
     /// The overrides that `ext-config` has set for new nodes.
-    pub(crate) limits: Limits,
+    pub(crate) overrides: ConfigOverrides,
     pub(crate) probe: ProbeStrategy,
     pub(crate) now_ms: u64,
     /// Events of the current step.
@@ -114,52 +114,52 @@ pub(crate) struct Env {
     /// process, so a panic on any node ends the script.
     pub(crate) panic: Option<String>,
     /// Number of messages sent so far.
-    sent: u64,
+    sent_count: u64,
 }
 
 impl Env {
     /// Returns the index of node `id` in `nodes`, or a fatal error if there is no such node.
-    pub(crate) fn index(&self, id: NodeId) -> Result<usize, Halt> {
+    pub(crate) fn node_index(&self, id: NodeId) -> Result<usize, CommandError> {
         let nodes = self.nodes.len();
         match usize::try_from(id) {
             Ok(id) if (1..=nodes).contains(&id) => Ok(id - 1),
             _ if nodes == 0 => {
-                Err(self.failed(format!("there is no node {id}: no node exists yet")))
+                Err(self.fatal_error(format!("there is no node {id}: no node exists yet")))
             }
-            _ => Err(self.failed(format!("there is no node {id}: nodes are 1 to {nodes}"))),
+            _ => Err(self.fatal_error(format!("there is no node {id}: nodes are 1 to {nodes}"))),
         }
     }
 
     /// Returns an error at the current line that ends the script.
-    pub(crate) fn failed(&self, reason: impl ToString) -> Halt {
-        Halt::Error(ScriptError::new(self.line, reason.to_string()))
+    pub(crate) fn fatal_error(&self, reason: impl ToString) -> CommandError {
+        CommandError::Fatal(ScriptError::new(self.line, reason.to_string()))
     }
 
     /// Returns the fatal error for a situation in which etcd would panic with `text`.
-    pub(crate) fn panics(&self, text: impl ToString) -> Halt {
-        self.failed(format!("etcd panics: {}", text.to_string()))
+    pub(crate) fn panic_error(&self, text: impl ToString) -> CommandError {
+        self.fatal_error(format!("etcd panics: {}", text.to_string()))
     }
 
     /// Converts a storage error as etcd's harness treats it: some cause a panic, and the rest are
     /// printed.
-    pub(crate) fn storage_failed(&self, error: StorageError) -> Halt {
+    pub(crate) fn storage_error(&self, error: StorageError) -> CommandError {
         match error {
             StorageError::OutOfBound { .. } | StorageError::MissingEntries { .. } => {
-                self.panics(error)
+                self.panic_error(error)
             }
-            _ => Halt::answer(error),
+            _ => CommandError::printed(error),
         }
     }
 
     /// Runs `action` on the node at `idx`, prints the node's log lines, and records the resulting
     /// events.
-    pub(crate) fn act<R>(&mut self, at: usize, action: impl FnOnce(&mut Node) -> R) -> R {
-        self.observe(at, None, action)
+    pub(crate) fn with_node<R>(&mut self, idx: usize, action: impl FnOnce(&mut Node) -> R) -> R {
+        self.observe(idx, None, action)
     }
 
     /// Records that the node at `idx` finished a stage of handling a `Ready`.
-    pub(crate) fn stage_done(&mut self, at: usize, stage: HostStage, work: StageWork) {
-        let node = at as u64 + 1;
+    pub(crate) fn stage_done(&mut self, idx: usize, stage: HostStage, work: StageWork) {
+        let node = idx as u64 + 1;
         self.events
             .push(Event::Node(NodeEvent::StageDone { node, stage, work }));
     }
@@ -168,16 +168,16 @@ impl Env {
     /// a heartbeat response.
     fn observe<R>(
         &mut self,
-        at: usize,
+        idx: usize,
         heartbeat_from: Option<NodeId>,
         action: impl FnOnce(&mut Node) -> R,
     ) -> R {
-        let node = &mut self.nodes[at];
+        let node = &mut self.nodes[idx];
         let result = action(node);
         let lines = node.raw.take_events();
         lines.iter().for_each(|line| self.out.log(line));
         if let Some(text) = lines.iter().find_map(RaftEvent::panic) {
-            let (node, reason) = (at as u64 + 1, text.as_str().into());
+            let (node, reason) = (idx as u64 + 1, text.as_str().into());
             self.events
                 .push(Event::Machine(MachineEvent::Panicked { node, reason }));
             self.panic.get_or_insert(text);
@@ -192,42 +192,43 @@ impl Env {
 
     /// Queues a message.
     pub(crate) fn send(&mut self, message: Message) {
-        self.sent += 1;
-        let flight = Flight {
-            id: MessageId(self.sent),
+        self.sent_count += 1;
+        let queued = QueuedMessage {
+            id: MessageId(self.sent_count),
             sent_ms: self.now_ms,
             message,
         };
-        if !flight.is_local() {
+        if !queued.is_local() {
             self.events.push(Event::Network(NetworkEvent::Sent {
-                message: flight.view(),
+                message: queued.view(),
             }));
         }
-        self.queue.push(flight);
+        self.queue.push(queued);
+    }
+
+    /// Removes the message at `position` from the queue and prints that it was dropped.
+    pub(crate) fn drop_message(&mut self, position: usize) {
+        let queued = self.queue.remove(position);
+        self.out.print("dropped: ");
+        self.out.print_line(&describe_message(&queued.message));
+        self.events.push(Event::Network(NetworkEvent::Lost {
+            message: queued.view(),
+            reason: LossReason::Dropped,
+        }));
     }
 
     /// Removes the message at `position` from the queue, prints it and steps it on its receiver.
-    pub(crate) fn deliver(&mut self, position: usize, dropped: bool) -> Result<(), Halt> {
-        let flight = self.queue.remove(position);
-        let text = describe_message(&flight.message);
-        if dropped {
-            self.out.print("dropped: ");
-            self.out.print_line(&text);
-            self.events.push(Event::Network(NetworkEvent::Lost {
-                message: flight.view(),
-                reason: LossReason::Dropped,
-            }));
-            return Ok(());
-        }
-        self.out.print_line(&text);
-        let at = self.index(flight.message.to)?;
-        if !flight.is_local() {
+    pub(crate) fn deliver(&mut self, position: usize) -> Result<(), CommandError> {
+        let queued = self.queue.remove(position);
+        self.out.print_line(&describe_message(&queued.message));
+        let idx = self.node_index(queued.message.to)?;
+        if !queued.is_local() {
             self.events.push(Event::Network(NetworkEvent::Delivered {
-                message: flight.view(),
+                message: queued.view(),
             }));
         }
-        let heartbeat_from = heartbeat_answer(&flight.message);
-        if let Err(error) = self.observe(at, heartbeat_from, |node| node.raw.step(flight.message))
+        let heartbeat_from = heartbeat_answer(&queued.message);
+        if let Err(error) = self.observe(idx, heartbeat_from, |node| node.raw.step(queued.message))
             && self.panic.is_none()
         {
             self.out.print_line(&error.to_string());

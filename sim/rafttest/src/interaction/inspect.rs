@@ -1,22 +1,22 @@
 //! Commands that print state, and `compact`, which ends by printing the log.
 //!
 //! Source: `rafttest/interaction_env_handler_{raft_log,raftstate,status,compact}.go`.
-use super::env::{Env, Halt};
+use super::env::{CommandError, Env};
 use raft_core::describe::describe_entries;
 use raft_core::{Index, NO_LIMIT, Storage};
 
 /// Runs `raft-log`: prints the node's persisted entries.
-pub(super) fn raft_log(env: &mut Env, at: usize) -> Result<(), Halt> {
-    let memory = &env.nodes[at].raw.storage().memory;
-    let first = memory.first_index().map_err(Halt::answer)?;
-    let last = memory.last_index().map_err(Halt::answer)?;
+pub(super) fn raft_log(env: &mut Env, idx: usize) -> Result<(), CommandError> {
+    let memory = &env.nodes[idx].raw.storage().memory;
+    let first = memory.first_index().map_err(CommandError::printed)?;
+    let last = memory.last_index().map_err(CommandError::printed)?;
     let text = if last < first {
         format!("log is empty: first index={first}, last index={last}")
     } else {
         describe_entries(
             &memory
                 .entries(first, last + 1, NO_LIMIT)
-                .map_err(Halt::answer)?,
+                .map_err(CommandError::printed)?,
         )
     };
     env.out.print(&text);
@@ -36,18 +36,18 @@ pub(super) fn raft_state(env: &mut Env) {
 }
 
 /// Runs `status`: prints a leader's `Progress` for each member.
-pub(super) fn status(env: &mut Env, at: usize) {
-    let progress = env.nodes[at].raw.status().progress;
+pub(super) fn status(env: &mut Env, idx: usize) {
+    let progress = env.nodes[idx].raw.status().progress;
     env.out.print(&progress.to_string());
 }
 
 /// Runs `compact`: removes the persisted entries up to and including `index`, then prints the log.
-pub(super) fn compact(env: &mut Env, at: usize, index: Index) -> Result<(), Halt> {
-    let compacted = env.nodes[at]
+pub(super) fn compact(env: &mut Env, idx: usize, index: Index) -> Result<(), CommandError> {
+    let compacted = env.nodes[idx]
         .raw
         .storage_mut()
         .memory
         .compact_unchecked(index);
-    compacted.map_err(|error| env.storage_failed(error))?;
-    raft_log(env, at)
+    compacted.map_err(|error| env.storage_error(error))?;
+    raft_log(env, idx)
 }

@@ -77,7 +77,7 @@ impl Output {
         };
         if self.threshold <= level {
             let text = self.section.as_mut().unwrap_or(&mut self.text);
-            writeln!(text, "{name} {event}").expect("a String takes any text");
+            writeln!(text, "{name} {event}").expect("writing to a String cannot fail");
         }
     }
 

@@ -2,7 +2,7 @@
 //! storage writes, passes it to the storage threads.
 //!
 //! Source: `rafttest/interaction_env_handler_process_ready.go`.
-use super::env::{Env, Halt};
+use super::env::{CommandError, Env};
 use super::storage_threads::{append_to_storage, apply_entries, entry_range};
 use cluster::event::StageWork;
 use cluster::view::HostStage;
@@ -10,11 +10,11 @@ use raft_core::describe::describe_ready;
 use raft_core::{Message, MessageType, Ready, is_local_msg_target};
 
 /// Takes a node's `Ready` and handles it in etcd's order. After an error, it is not advanced.
-pub(crate) fn process_ready(env: &mut Env, at: usize) -> Result<(), Halt> {
-    if let Some(why) = env.nodes[at].ready_panic() {
-        return Err(env.panics(why));
+pub(crate) fn process_ready(env: &mut Env, idx: usize) -> Result<(), CommandError> {
+    if let Some(reason) = env.nodes[idx].ready_panic() {
+        return Err(env.panic_error(reason));
     }
-    let mut ready = env.act(at, |node| node.raw.ready());
+    let mut ready = env.with_node(idx, |node| node.raw.ready());
     env.out.print(&describe_ready(&ready));
     let work = StageWork {
         entries: entry_range(&ready.entries),
@@ -23,26 +23,26 @@ pub(crate) fn process_ready(env: &mut Env, at: usize) -> Result<(), Halt> {
         snapshot: ready.snapshot.as_ref().map(|s| s.metadata.index),
         heartbeats_only: is_heartbeats_only(&ready),
     };
-    env.stage_done(at, HostStage::TakeReady, work);
-    if env.nodes[at].config.async_storage_writes {
-        return send_all(env, at, ready.messages);
+    env.stage_done(idx, HostStage::TakeReady, work);
+    if env.nodes[idx].config.async_storage_writes {
+        return send_all(env, idx, ready.messages);
     }
-    env.nodes[at].ready_failed = true;
+    env.nodes[idx].ready_failed = true;
     let snapshot = ready.snapshot.as_deref();
-    append_to_storage(env, at, ready.hard_state, &ready.entries, snapshot)?;
-    apply_entries(env, at, &ready.committed_entries)?;
+    append_to_storage(env, idx, ready.hard_state, &ready.entries, snapshot)?;
+    apply_entries(env, idx, &ready.committed_entries)?;
     let messages = ready.messages.len();
-    send_all(env, at, std::mem::take(&mut ready.messages))?;
+    send_all(env, idx, std::mem::take(&mut ready.messages))?;
     if messages > 0 {
         let work = StageWork {
             messages,
             ..StageWork::default()
         };
-        env.stage_done(at, HostStage::Send, work);
+        env.stage_done(idx, HostStage::Send, work);
     }
-    env.act(at, |node| node.raw.advance(ready));
-    env.nodes[at].ready_failed = false;
-    env.stage_done(at, HostStage::Advance, StageWork::default());
+    env.with_node(idx, |node| node.raw.advance(ready));
+    env.nodes[idx].ready_failed = false;
+    env.stage_done(idx, HostStage::Advance, StageWork::default());
     Ok(())
 }
 
@@ -60,16 +60,16 @@ fn is_heartbeats_only(ready: &Ready) -> bool {
 
 /// Passes storage messages to the node's threads and queues all others. Any other message addressed
 /// to a storage thread is a fatal error, as in etcd. That happens if a member has a thread's id.
-fn send_all(env: &mut Env, at: usize, messages: Vec<Message>) -> Result<(), Halt> {
+fn send_all(env: &mut Env, idx: usize, messages: Vec<Message>) -> Result<(), CommandError> {
     for message in messages {
-        let node = &mut env.nodes[at];
+        let node = &mut env.nodes[idx];
         match message.msg_type {
             _ if !is_local_msg_target(message.to) => env.send(message),
             MessageType::MsgStorageAppend => node.append_work.push_back(message),
             MessageType::MsgStorageApply => node.apply_work.push_back(message),
             kind => {
-                let reason = format!("node {} sends a {kind} to a storage thread", at + 1);
-                return Err(env.failed(reason));
+                let reason = format!("node {} sends a {kind} to a storage thread", idx + 1);
+                return Err(env.fatal_error(reason));
             }
         }
     }

@@ -17,7 +17,7 @@ impl Script {
     /// Parses each directive as a command, failing at the first invalid one.
     pub fn from_directives(directives: Vec<Directive>) -> Result<Self, ScriptError> {
         let commands = directives.into_iter().map(|directive| {
-            let command = Command::read(&directive)?;
+            let command = Command::parse(&directive)?;
             Ok((directive, command))
         });
         Ok(Self {

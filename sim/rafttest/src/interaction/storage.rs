@@ -41,8 +41,8 @@ impl HistoryStorage {
         }
     }
 
-    /// Applies an entry to the state machine, which appends `update` to its data. `conf_state` is the configuration
-    /// after a membership change.
+    /// Applies an entry to the state machine, which appends `update` to its data. `conf_state` is
+    /// the configuration after a membership change.
     pub(crate) fn apply(&mut self, entry: &Entry, update: &[u8], conf_state: Option<ConfState>) {
         if !update.is_empty() {
             self.latest.data = Payload::from([self.latest.data.as_slice(), update].concat());

@@ -3,39 +3,39 @@
 //!
 //! Source:
 //! `rafttest/interaction_env_handler_process_append_thread.go` and `…_process_apply_thread.go`.
-use super::env::{Env, Halt};
+use super::env::{CommandError, Env};
 use cluster::event::{Event, LogEvent, StageWork};
 use cluster::view::{EntryText, HostStage};
 use raft_core::describe::describe_message;
 use raft_core::{Entry, EntryType, HardState, Index, Message, Responses, Snapshot};
 
 /// Handles one message of the append thread.
-pub(crate) fn process_append(env: &mut Env, at: usize) -> Result<(), Halt> {
-    let Some(mut message) = env.nodes[at].append_work.pop_front() else {
+pub(crate) fn process_append(env: &mut Env, idx: usize) -> Result<(), CommandError> {
+    let Some(mut message) = env.nodes[idx].append_work.pop_front() else {
         env.out.print("no append work to perform");
         return Ok(());
     };
-    let responses = begin(env, &mut message);
+    let responses = start_processing(env, &mut message);
     let snapshot = message.snapshot.as_deref();
-    append_to_storage(env, at, message.hard_state(), &message.entries, snapshot)?;
-    respond(env, responses);
+    append_to_storage(env, idx, message.hard_state(), &message.entries, snapshot)?;
+    send_responses(env, responses);
     Ok(())
 }
 
 /// Handles one message of the apply thread.
-pub(crate) fn process_apply(env: &mut Env, at: usize) -> Result<(), Halt> {
-    let Some(mut message) = env.nodes[at].apply_work.pop_front() else {
+pub(crate) fn process_apply(env: &mut Env, idx: usize) -> Result<(), CommandError> {
+    let Some(mut message) = env.nodes[idx].apply_work.pop_front() else {
         env.out.print("no apply work to perform");
         return Ok(());
     };
-    let responses = begin(env, &mut message);
-    apply_entries(env, at, &message.entries)?;
-    respond(env, responses);
+    let responses = start_processing(env, &mut message);
+    apply_entries(env, idx, &message.entries)?;
+    send_responses(env, responses);
     Ok(())
 }
 
 /// Removes and returns the responses of a storage message, and prints the rest of the message.
-fn begin(env: &mut Env, message: &mut Message) -> Responses {
+fn start_processing(env: &mut Env, message: &mut Message) -> Responses {
     let responses = std::mem::take(&mut message.responses);
     env.out.print_line("Processing:");
     env.out.print_line(&describe_message(message));
@@ -43,7 +43,7 @@ fn begin(env: &mut Env, message: &mut Message) -> Responses {
 }
 
 /// Prints and queues the responses of a processed storage message.
-fn respond(env: &mut Env, responses: Responses) {
+fn send_responses(env: &mut Env, responses: Responses) {
     env.out.print_line("Responses:");
     for message in responses {
         env.out.print_line(&describe_message(&message));
@@ -54,28 +54,28 @@ fn respond(env: &mut Env, responses: Responses) {
 /// Persists the hard state, and either the snapshot or the entries.
 pub(crate) fn append_to_storage(
     env: &mut Env,
-    at: usize,
+    idx: usize,
     hard_state: Option<HardState>,
     entries: &[Entry],
     snapshot: Option<&Snapshot>,
-) -> Result<(), Halt> {
+) -> Result<(), CommandError> {
     let hard_state = hard_state.unwrap_or_default();
-    let memory = &mut env.nodes[at].raw.storage_mut().memory;
+    let memory = &mut env.nodes[idx].raw.storage_mut().memory;
     if !hard_state.is_empty() {
         memory.set_hard_state(hard_state);
     }
     match snapshot.filter(|snapshot| !snapshot.is_empty()) {
         Some(_) if !entries.is_empty() => {
-            return Err(Halt::Answer(
+            return Err(CommandError::Printed(
                 "can't apply snapshot and entries at the same time".to_string(),
             ));
         }
         Some(snapshot) => memory
             .apply_snapshot(snapshot.clone())
-            .map_err(Halt::answer)?,
+            .map_err(CommandError::printed)?,
         None => {
             let appended = memory.append(entries);
-            appended.map_err(|error| env.storage_failed(error))?;
+            appended.map_err(|error| env.storage_error(error))?;
         }
     }
     if !hard_state.is_empty() || !entries.is_empty() || snapshot.is_some() {
@@ -84,21 +84,25 @@ pub(crate) fn append_to_storage(
             hard_state: !hard_state.is_empty(),
             ..StageWork::default()
         };
-        env.stage_done(at, HostStage::StorageAppend, work);
+        env.stage_done(idx, HostStage::StorageAppend, work);
     }
     Ok(())
 }
 
 /// Applies committed entries; membership changes take effect here.
-pub(crate) fn apply_entries(env: &mut Env, at: usize, entries: &[Entry]) -> Result<(), Halt> {
+pub(crate) fn apply_entries(
+    env: &mut Env,
+    idx: usize,
+    entries: &[Entry],
+) -> Result<(), CommandError> {
     for entry in entries {
-        apply_entry(env, at, entry)?;
+        apply_entry(env, idx, entry)?;
         let text = match entry.entry_type {
             EntryType::EntryNormal => EntryText::new(entry.data.clone()),
             _ => EntryText::default(),
         };
         env.events.push(Event::Log(LogEvent::Applied {
-            node: at as u64 + 1,
+            node: idx as u64 + 1,
             index: entry.index,
             text,
         }));
@@ -108,21 +112,21 @@ pub(crate) fn apply_entries(env: &mut Env, at: usize, entries: &[Entry]) -> Resu
             entries: Some(range),
             ..StageWork::default()
         };
-        env.stage_done(at, HostStage::Apply, work);
+        env.stage_done(idx, HostStage::Apply, work);
     }
     Ok(())
 }
 
 /// Applies one entry to the state machine. For a membership change, the data is its context.
-fn apply_entry(env: &mut Env, at: usize, entry: &Entry) -> Result<(), Halt> {
+fn apply_entry(env: &mut Env, idx: usize, entry: &Entry) -> Result<(), CommandError> {
     let (mut update, mut conf_state) = (entry.data.clone(), None);
-    if let Some(change) = entry.conf_change().map_err(Halt::answer)? {
+    if let Some(change) = entry.conf_change().map_err(CommandError::printed)? {
         update = change.context.clone();
-        let applied = env.act(at, |node| node.raw.try_apply_conf_change(change));
+        let applied = env.with_node(idx, |node| node.raw.try_apply_conf_change(change));
         // An invalid change would stop etcd's test.
-        conf_state = Some(applied.map_err(|error| env.panics(error))?);
+        conf_state = Some(applied.map_err(|error| env.panic_error(error))?);
     }
-    let storage = env.nodes[at].raw.storage_mut();
+    let storage = env.nodes[idx].raw.storage_mut();
     storage.apply(entry, update.as_slice(), conf_state);
     Ok(())
 }

@@ -15,9 +15,9 @@ impl Interaction {
 
     /// Returns the log entries of `node` in `range`, or nothing if the node does not exist.
     pub fn cells(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<CellView> {
-        match self.env.index(node) {
-            Ok(at) => {
-                let raw = &self.env.nodes[at].raw;
+        match self.env.node_index(node) {
+            Ok(idx) => {
+                let raw = &self.env.nodes[idx].raw;
                 observe::cells(raw, range, |entry| raw.storage().durability(entry))
             }
             Err(_) => Vec::new(),
@@ -26,8 +26,8 @@ impl Interaction {
 
     /// Returns the active configuration of `node`, or `None` if the node does not exist.
     pub fn conf_state(&self, node: NodeId) -> Option<ConfState> {
-        let at = self.env.index(node).ok()?;
-        Some(self.env.nodes[at].raw.raft().trk().conf_state())
+        let idx = self.env.node_index(node).ok()?;
+        Some(self.env.nodes[idx].raw.raft().trk().conf_state())
     }
 
     /// Returns the messages in flight between different nodes, in the order they were sent.
@@ -35,8 +35,8 @@ impl Interaction {
         self.env
             .queue
             .iter()
-            .filter(|flight| !flight.is_local())
-            .map(|flight| flight.view())
+            .filter(|queued| !queued.is_local())
+            .map(|queued| queued.view())
             .collect()
     }
 }
@@ -53,7 +53,7 @@ fn host_view(node: &Node) -> HostView {
     let memory = &node.raw.storage().memory;
     let last = memory.last_index().unwrap_or(0);
     let hard_state = memory.hard_state();
-    let stage = |waits: bool, stage| waits.then_some(stage);
+    let stage = |is_pending: bool, stage| is_pending.then_some(stage);
     let stages: Vec<_> = [
         stage(!node.append_work.is_empty(), HostStage::StorageAppend),
         stage(!node.apply_work.is_empty(), HostStage::Apply),
@@ -68,7 +68,7 @@ fn host_view(node: &Node) -> HostView {
             .append_work
             .iter()
             .flat_map(|work| &work.responses)
-            .filter_map(waiting)
+            .filter_map(pending_response_view)
             .collect(),
         wal_last: last,
         wal_synced: last,
@@ -78,7 +78,7 @@ fn host_view(node: &Node) -> HostView {
 }
 
 /// Returns a view of a response that waits for the append thread, or `None` if it is local.
-fn waiting(message: &Message) -> Option<MessageView> {
-    let stays = message.to == message.from || is_local_msg_target(message.from);
-    (!stays).then(|| observe::message_view(MessageId(0), message, 0, 0))
+fn pending_response_view(message: &Message) -> Option<MessageView> {
+    let is_local = message.to == message.from || is_local_msg_target(message.from);
+    (!is_local).then(|| observe::message_view(MessageId(0), message, 0, 0))
 }

@@ -1,6 +1,6 @@
 //! The work that a node can do in one step: handle a `Ready`, a message or a storage thread's
 //! message.
-use super::env::{Env, Halt};
+use super::env::{CommandError, Env};
 use super::{process_ready, storage_threads};
 use raft_core::{MessageType, NodeId};
 
@@ -33,35 +33,42 @@ impl Work {
 
     /// Returns whether node `id` has work of this kind. The node must exist, except for `Deliver`
     /// and `Drop`.
-    pub(super) fn waits(self, env: &Env, id: NodeId) -> bool {
+    pub(super) fn is_pending(self, env: &Env, id: NodeId) -> bool {
         let node = || &env.nodes[id as usize - 1];
         match self {
             Self::Ready => node().raw.has_ready(),
             Self::Append => !node().append_work.is_empty(),
             Self::Apply => !node().apply_work.is_empty(),
-            Self::Deliver(kind) | Self::Drop(kind) => self.message(env, id, kind).is_some(),
+            Self::Deliver(kind) | Self::Drop(kind) => self.find_message(env, id, kind).is_some(),
         }
     }
 
     /// Does one step of this work on node `id`.
-    pub(super) fn perform(self, env: &mut Env, id: NodeId) -> Result<(), Halt> {
+    pub(super) fn perform(self, env: &mut Env, id: NodeId) -> Result<(), CommandError> {
         match self {
-            Self::Ready => process_ready::process_ready(env, env.index(id)?),
-            Self::Append => storage_threads::process_append(env, env.index(id)?),
-            Self::Apply => storage_threads::process_apply(env, env.index(id)?),
+            Self::Ready => process_ready::process_ready(env, env.node_index(id)?),
+            Self::Append => storage_threads::process_append(env, env.node_index(id)?),
+            Self::Apply => storage_threads::process_apply(env, env.node_index(id)?),
             Self::Deliver(kind) | Self::Drop(kind) => {
-                let position = self.message(env, id, kind).expect("a message waits");
-                env.deliver(position, matches!(self, Self::Drop(_)))
+                let position = self
+                    .find_message(env, id, kind)
+                    .expect("a message is pending");
+                if matches!(self, Self::Drop(_)) {
+                    env.drop_message(position);
+                    Ok(())
+                } else {
+                    env.deliver(position)
+                }
             }
         }
     }
 
     /// Returns the queue position of the oldest message that this work applies to.
-    fn message(self, env: &Env, to: NodeId, kind: Option<MessageType>) -> Option<usize> {
-        env.queue.iter().position(|flight| {
-            flight.message.to == to
-                && !(matches!(self, Self::Drop(_)) && flight.is_local())
-                && kind.is_none_or(|kind| flight.message.msg_type == kind)
+    fn find_message(self, env: &Env, to: NodeId, kind: Option<MessageType>) -> Option<usize> {
+        env.queue.iter().position(|queued| {
+            queued.message.to == to
+                && !(matches!(self, Self::Drop(_)) && queued.is_local())
+                && kind.is_none_or(|kind| queued.message.msg_type == kind)
         })
     }
 }

@@ -11,15 +11,15 @@ use raft_core::{Index, ProgressTracker, conf_changes_from_str};
 const MAX_INFLIGHT: usize = 10;
 
 /// The commands of the suite.
-const NAMES: [&str; 3] = ["simple", "enter-joint", "leave-joint"];
+const COMMAND_NAMES: [&str; 3] = ["simple", "enter-joint", "leave-joint"];
 
 /// Runs all commands in order, starting from an empty configuration.
-pub(super) fn answers(directives: &[Directive]) -> Result<Vec<Answer>, ScriptError> {
+pub(super) fn run_all(directives: &[Directive]) -> Result<Vec<Answer>, ScriptError> {
     let mut tracker = ProgressTracker::new(MAX_INFLIGHT, 0);
     // The leader's log grows by an entry with every command, even a failed one.
     let rounds = directives.iter().zip(0..);
-    let answers = rounds.map(|(directive, last_index)| run(directive, &mut tracker, last_index));
-    answers.collect()
+    let outputs = rounds.map(|(directive, last_index)| run(directive, &mut tracker, last_index));
+    outputs.collect()
 }
 
 /// Runs one command. The operations are parsed first, because etcd reports a mistake in them
@@ -29,7 +29,7 @@ fn run(
     tracker: &mut ProgressTracker,
     last_index: Index,
 ) -> Result<Answer, ScriptError> {
-    let mistake = |text: &str| Ok(Answer::to_mistake(directive, text, &NAMES));
+    let mistake = |text: &str| Ok(Answer::to_mistake(directive, text, &COMMAND_NAMES));
     let changes = match conf_changes_from_str(&directive.input) {
         Ok(changes) => changes,
         Err(error) => return mistake(&error.to_string()),

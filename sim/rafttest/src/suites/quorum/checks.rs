@@ -1,17 +1,17 @@
 //! Cross-checks that compute a result in other ways. They print only the results that disagree.
-use super::{Acked, Votes, index_text};
+use super::{Acked, Votes, format_index};
 use raft_core::Index;
 use raft_core::quorum::{JointConfig, MajorityConfig, VoteResult};
 use std::fmt::Write;
 
 /// The quorum functions under test. Tests of the cross-checks substitute incorrect ones.
-pub(super) struct Rules {
+pub(super) struct QuorumFns {
     pub(super) majority: fn(&MajorityConfig, &Acked) -> Index,
     pub(super) joint: fn(&JointConfig, &Acked) -> Index,
     pub(super) vote: fn(&JointConfig, &Votes) -> VoteResult,
 }
 
-impl Rules {
+impl QuorumFns {
     /// The implementation in `raft-core`.
     pub(super) const RAFT: Self = Self {
         majority: |config, acked| config.committed_index(acked),
@@ -23,30 +23,36 @@ impl Rules {
 /// Cross-checks the commit index of a simple configuration: by counting, as a joint configuration
 /// with an empty half, as a joint configuration with itself, and with lower indexes for the voters
 /// below it.
-pub(super) fn majority(
-    rules: &Rules,
+pub(super) fn check_majority(
+    fns: &QuorumFns,
     config: &MajorityConfig,
     acked: &Acked,
     index: Index,
 ) -> String {
     let joint_with = |outgoing: MajorityConfig| {
         let incoming = config.clone();
-        (rules.joint)(&JointConfig { incoming, outgoing }, acked)
+        (fns.joint)(&JointConfig { incoming, outgoing }, acked)
     };
-    let ways = [
-        ("alternative computation", by_counting(config, acked)),
+    let alternatives = [
+        (
+            "alternative computation",
+            committed_by_counting(config, acked),
+        ),
         ("zero-joint quorum", joint_with(MajorityConfig::default())),
         ("self-joint quorum", joint_with(config.clone())),
     ];
     let mut text = String::new();
-    for (way, other) in ways.into_iter().filter(|(_, other)| *other != index) {
-        let _ = writeln!(text, "{} <-- via {way}", index_text(other));
+    for (method, other) in alternatives
+        .into_iter()
+        .filter(|(_, other)| *other != index)
+    {
+        let _ = writeln!(text, "{} <-- via {method}", format_index(other));
     }
-    text + &overlays(rules, config, acked, index)
+    text + &check_overlays(fns, config, acked, index)
 }
 
 /// Checks that lowering an index that is below the commit index does not change the result.
-fn overlays(rules: &Rules, config: &MajorityConfig, acked: &Acked, index: Index) -> String {
+fn check_overlays(fns: &QuorumFns, config: &MajorityConfig, acked: &Acked, index: Index) -> String {
     let mut text = String::new();
     let below = |&(_, value): &(_, Index)| 0 < value && value < index;
     let known = config.iter().filter_map(|id| Some((id, *acked.get(&id)?)));
@@ -54,9 +60,13 @@ fn overlays(rules: &Rules, config: &MajorityConfig, acked: &Acked, index: Index)
         for (lowered, printed) in [(value - 1, value), (0, 0)] {
             let mut acked = acked.clone();
             acked.insert(id, lowered);
-            let other = (rules.majority)(config, &acked);
+            let other = (fns.majority)(config, &acked);
             if other != index {
-                let _ = write!(text, "{} <-- overlaying {id}->{printed}", index_text(other));
+                let _ = write!(
+                    text,
+                    "{} <-- overlaying {id}->{printed}",
+                    format_index(other)
+                );
             }
         }
     }
@@ -65,7 +75,7 @@ fn overlays(rules: &Rules, config: &MajorityConfig, acked: &Acked, index: Index)
 
 /// Computes the commit index independently, as the highest index that more than half of the voters
 /// reach.
-fn by_counting(config: &MajorityConfig, acked: &Acked) -> Index {
+fn committed_by_counting(config: &MajorityConfig, acked: &Acked) -> Index {
     if config.is_empty() {
         return Index::MAX;
     }

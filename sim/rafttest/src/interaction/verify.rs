@@ -8,7 +8,7 @@ use std::sync::Arc;
 /// Runs a script to its end, or fails at the first command whose output differs from the recorded
 /// one. A panic in `raft-core` propagates, and [`Interaction::current`] is then the command that
 /// caused it.
-pub fn judge(interaction: &mut Interaction) -> Result<(), Box<Difference>> {
+pub fn verify(interaction: &mut Interaction) -> Result<(), Box<Difference>> {
     while !interaction.is_finished() {
         let command = interaction
             .current()

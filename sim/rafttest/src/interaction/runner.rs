@@ -2,30 +2,30 @@
 //!
 //! Source of `stabilize`: `rafttest/interaction_env_handler_stabilize.go`.
 use super::command::Command;
-use super::env::{Env, Halt};
+use super::env::{CommandError, Env};
 use super::output::Threshold;
 use super::work::Work;
-use super::{add_nodes, drive, inspect};
+use super::{add_nodes, inspect, node_commands};
 use raft_core::NodeId;
 
 /// The state of a command between two of its steps.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Running {
+pub(crate) struct RunningCommand {
     /// The jobs of one pass, in order: a node and the work that it does. `stabilize` repeats passes
     /// until one finds nothing to do.
     jobs: Vec<(NodeId, Work)>,
     /// Index of the current job in `jobs`.
-    at: usize,
+    job_index: usize,
     /// Whether the current job has run at least one step.
-    begun: bool,
+    job_started: bool,
     /// Whether anything was done in this pass.
-    busy: bool,
+    made_progress: bool,
     /// Whether the output of each job is indented below a header.
     has_headers: bool,
     /// The log level to restore after the command.
-    restore: Option<Threshold>,
+    saved_threshold: Option<Threshold>,
     /// Number of steps taken so far.
-    taken: usize,
+    steps_taken: usize,
 }
 
 /// Maximum number of steps in one command. Some clusters never become idle, so `stabilize` would
@@ -34,16 +34,19 @@ pub(crate) struct Running {
 const STEP_LIMIT: usize = 100_000;
 
 /// Starts a command and runs its first step. Returns `None` if that completes the command.
-pub(crate) fn begin(env: &mut Env, command: &Command) -> Result<Option<Running>, Halt> {
-    let mut running = Running::default();
+pub(crate) fn start_command(
+    env: &mut Env,
+    command: &Command,
+) -> Result<Option<RunningCommand>, CommandError> {
+    let mut running = RunningCommand::default();
     match command {
-        Command::Answer(text) => return Err(Halt::Answer(text.clone())),
+        Command::PrintError(text) => return Err(CommandError::Printed(text.clone())),
         Command::Breakpoint => {}
         Command::LogLevel(threshold) => env.out.threshold = *threshold,
         Command::AddNodes(options) => add_nodes::add_nodes(env, options)?,
         Command::RaftState => inspect::raft_state(env),
-        Command::ExtConfig(limits) => drive::ext_config(env, limits),
-        Command::OnNode(node, command) => drive::run(env, env.index(*node)?, command)?,
+        Command::ExtConfig(overrides) => node_commands::ext_config(env, overrides),
+        Command::OnNode(node, command) => node_commands::run(env, env.node_index(*node)?, command)?,
         Command::DeliverMsgs(jobs) => running.jobs.clone_from(jobs),
         Command::Process(work, nodes) => {
             running.add_jobs(env, *work, nodes)?;
@@ -56,7 +59,8 @@ pub(crate) fn begin(env: &mut Env, command: &Command) -> Result<Option<Running>,
                 running.add_jobs(env, work, nodes)?;
             }
             running.has_headers = true;
-            running.restore = level.map(|level| std::mem::replace(&mut env.out.threshold, level));
+            running.saved_threshold =
+                level.map(|level| std::mem::replace(&mut env.out.threshold, level));
         }
     }
     if running.find_job(env, command) {
@@ -65,45 +69,49 @@ pub(crate) fn begin(env: &mut Env, command: &Command) -> Result<Option<Running>,
     if matches!(command, Command::DeliverMsgs(_)) {
         env.out.print_line("no messages");
     }
-    env.out.threshold = running.restore.unwrap_or(env.out.threshold);
+    env.out.threshold = running.saved_threshold.unwrap_or(env.out.threshold);
     Ok(None)
 }
 
-impl Running {
+impl RunningCommand {
     /// Adds a job with `work` for each of `nodes`. Fails if a node does not exist.
-    fn add_jobs(&mut self, env: &Env, work: Work, nodes: &[NodeId]) -> Result<(), Halt> {
+    fn add_jobs(&mut self, env: &Env, work: Work, nodes: &[NodeId]) -> Result<(), CommandError> {
         for &id in nodes {
-            env.index(id)?;
+            env.node_index(id)?;
             self.jobs.push((id, work));
         }
         Ok(())
     }
 
     /// Runs the next step of the command. Returns `None` if that completes the command.
-    pub(crate) fn resume(mut self, env: &mut Env, command: &Command) -> Result<Option<Self>, Halt> {
+    pub(crate) fn resume(
+        mut self,
+        env: &mut Env,
+        command: &Command,
+    ) -> Result<Option<Self>, CommandError> {
         let result = self.step(env);
         if result.is_ok() && self.find_job(env, command) {
             return Ok(Some(self));
         }
-        env.out.threshold = self.restore.unwrap_or(env.out.threshold);
+        env.out.threshold = self.saved_threshold.unwrap_or(env.out.threshold);
         result.map(|()| None)
     }
 
     /// Runs one step of the current job.
-    fn step(&mut self, env: &mut Env) -> Result<(), Halt> {
-        self.taken += 1;
-        if self.taken > STEP_LIMIT {
+    fn step(&mut self, env: &mut Env) -> Result<(), CommandError> {
+        self.steps_taken += 1;
+        if self.steps_taken > STEP_LIMIT {
             let reason = format!("the command does not end: {STEP_LIMIT} steps are taken");
-            return Err(env.failed(reason));
+            return Err(env.fatal_error(reason));
         }
-        let (id, work) = self.jobs[self.at];
+        let (id, work) = self.jobs[self.job_index];
         if self.has_headers {
-            if !self.begun {
+            if !self.job_started {
                 env.out.print_line(&work.header(id));
             }
             env.out.open_section();
         }
-        (self.begun, self.busy) = (true, true);
+        (self.job_started, self.made_progress) = (true, true);
         let result = work.perform(env, id);
         env.out.close_section();
         result
@@ -111,20 +119,22 @@ impl Running {
 
     /// Advances to the next job that has a step to run, and returns whether there is one.
     fn find_job(&mut self, env: &Env, command: &Command) -> bool {
-        while let Some(&(id, work)) = self.jobs.get(self.at) {
+        while let Some(&(id, work)) = self.jobs.get(self.job_index) {
             let has_step = match (command, work) {
-                (Command::Process(..), _) => !self.begun,
+                (Command::Process(..), _) => !self.job_started,
                 // In each pass a node handles one `Ready`, but all of its messages and thread work.
-                (_, Work::Ready) if self.begun => false,
-                _ => work.waits(env, id),
+                (_, Work::Ready) if self.job_started => false,
+                _ => work.is_pending(env, id),
             };
             if has_step {
                 return true;
             }
-            (self.at, self.begun) = (self.at + 1, false);
-            if self.at == self.jobs.len() && self.busy && matches!(command, Command::Stabilize(..))
+            (self.job_index, self.job_started) = (self.job_index + 1, false);
+            if self.job_index == self.jobs.len()
+                && self.made_progress
+                && matches!(command, Command::Stabilize(..))
             {
-                (self.at, self.busy) = (0, false);
+                (self.job_index, self.made_progress) = (0, false);
             }
         }
         false

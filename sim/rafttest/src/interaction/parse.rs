@@ -2,8 +2,8 @@
 //!
 //! Source: the `handle…` functions of `rafttest/interaction_env_handler_*.go`.
 use super::add_nodes::{MAX_NODES, MAX_START_INDEX};
-use super::command::{AddNodes, Command, Limits, NodeCommand};
-use super::env::Halt;
+use super::command::{AddNodes, Command, ConfigOverrides, NodeCommand};
+use super::env::CommandError;
 use super::output::Threshold;
 use super::work::Work;
 use datadriven::args::{Args, arg_text, parse_bool};
@@ -17,61 +17,63 @@ use raft_core::{
 
 /// Parses a directive. A mistake that etcd's harness only prints becomes [`Command::PrintError`].
 pub(super) fn command(directive: &Directive) -> Result<Command, ScriptError> {
-    match read(directive, Args::of(directive)) {
+    match dispatch(directive, Args::of(directive)) {
         Ok(command) => Ok(command),
-        Err(Halt::Answer(text)) => Ok(Command::Answer(text)),
-        Err(Halt::Error(error)) => Err(error),
+        Err(CommandError::Printed(text)) => Ok(Command::PrintError(text)),
+        Err(CommandError::Fatal(error)) => Err(error),
     }
 }
 
 /// Dispatches on the command name to parse its arguments.
-fn read(directive: &Directive, args: Args<'_>) -> Result<Command, Halt> {
-    let on_node = |command| Ok::<_, Halt>(Command::OnNode(args.node(0)?, command));
-    let process = |work| Ok::<_, Halt>(Command::Process(work, args.nodes()?));
+fn dispatch(directive: &Directive, args: Args<'_>) -> Result<Command, CommandError> {
+    let on_node = |command| Ok::<_, CommandError>(Command::OnNode(args.node(0)?, command));
+    let process = |work| Ok::<_, CommandError>(Command::Process(work, args.nodes()?));
     match directive.command.as_str() {
         "_breakpoint" => Ok(Command::Breakpoint),
-        "add-nodes" => add_nodes(args).map(Command::AddNodes),
+        "add-nodes" => parse_add_nodes(args).map(Command::AddNodes),
         "campaign" => on_node(NodeCommand::Campaign),
-        "propose" => with_text(
+        "propose" => parse_node_and_text(
             args,
             "the data of one entry, without blanks",
             NodeCommand::Propose,
         ),
-        "propose-conf-change" => conf_change(args, &directive.input),
+        "propose-conf-change" => parse_conf_change(args, &directive.input),
         "process-ready" => process(Work::Ready),
         "process-append-thread" => process(Work::Append),
         "process-apply-thread" => process(Work::Apply),
-        "deliver-msgs" => deliver(args),
-        "stabilize" => stabilize(args),
+        "deliver-msgs" => parse_deliver(args),
+        "stabilize" => parse_stabilize(args),
         "tick-election" => on_node(NodeCommand::TickElection),
         "tick-heartbeat" => on_node(NodeCommand::TickHeartbeat),
-        "set-randomized-election-timeout" => set_timeout(args),
+        "set-randomized-election-timeout" => parse_set_timeout(args),
         "transfer-leadership" => {
             let from = args.value("from", "the id of a node")?;
             let to = args.value("to", "the id of a node")?;
             Ok(Command::OnNode(from, NodeCommand::TransferLeadership(to)))
         }
         "forget-leader" => on_node(NodeCommand::ForgetLeader),
-        "report-unreachable" => report_unreachable(args),
-        "send-snapshot" => send_snapshot(args),
-        "compact" => compact(args),
+        "report-unreachable" => parse_report_unreachable(args),
+        "send-snapshot" => parse_send_snapshot(args),
+        "compact" => parse_compact(args),
         "raft-log" => on_node(NodeCommand::RaftLog),
         "raft-state" => Ok(Command::RaftState),
         "status" => on_node(NodeCommand::Status),
-        "log-level" => threshold(&args.at(0, "a log level")?.key).map(Command::LogLevel),
-        "ext-config" => limits(args).map(Command::ExtConfig),
-        "read-index" => with_text(args, "the context of the read", NodeCommand::ReadIndex),
-        "report-snapshot" => report_snapshot(args),
+        "log-level" => parse_threshold(&args.at(0, "a log level")?.key).map(Command::LogLevel),
+        "ext-config" => parse_overrides(args).map(Command::ExtConfig),
+        "read-index" => {
+            parse_node_and_text(args, "the context of the read", NodeCommand::ReadIndex)
+        }
+        "report-snapshot" => parse_report_snapshot(args),
         "restart" => on_node(NodeCommand::Restart),
-        _ => Err(Halt::Answer(UNKNOWN_COMMAND.to_string())),
+        _ => Err(CommandError::Printed(UNKNOWN_COMMAND.to_string())),
     }
 }
 
-fn threshold(name: &str) -> Result<Threshold, Halt> {
-    Threshold::parse(name).map_err(Halt::Answer)
+fn parse_threshold(name: &str) -> Result<Threshold, CommandError> {
+    Threshold::parse(name).map_err(CommandError::Printed)
 }
 
-fn add_nodes(args: Args<'_>) -> Result<AddNodes, Halt> {
+fn parse_add_nodes(args: Args<'_>) -> Result<AddNodes, CommandError> {
     let mut nodes = AddNodes {
         count: args.number(0, "a number of nodes")?,
         ..AddNodes::default()
@@ -84,7 +86,7 @@ fn add_nodes(args: Args<'_>) -> Result<AddNodes, Halt> {
     }
     for arg in &args.all()[1..] {
         for value in &arg.vals {
-            add_nodes_option(&mut nodes, args, arg, value)?;
+            parse_add_nodes_option(&mut nodes, args, arg, value)?;
         }
         let conf_state = &nodes.snapshot.metadata.conf_state;
         let members = conf_state.voters.len() + conf_state.learners.len();
@@ -97,30 +99,30 @@ fn add_nodes(args: Args<'_>) -> Result<AddNodes, Halt> {
 }
 
 /// Applies one value of an `add-nodes` option. As in etcd, unknown options are ignored.
-fn add_nodes_option(
+fn parse_add_nodes_option(
     nodes: &mut AddNodes,
     args: Args<'_>,
     arg: &Arg,
     value: &str,
-) -> Result<(), Halt> {
+) -> Result<(), CommandError> {
     nodes.bootstraps |= matches!(arg.key.as_str(), "voters" | "learners" | "index");
     let (metadata, config) = (&mut nodes.snapshot.metadata, &mut nodes.config);
     let id = || args.parse(arg, value, "the id of a node");
-    let truth = || args.truth(arg, value);
+    let boolean = || args.truth(arg, value);
     match arg.key.as_str() {
         "voters" => metadata.conf_state.voters.push(id()?),
         "learners" => metadata.conf_state.learners.push(id()?),
-        "index" => metadata.index = start_index(args, arg, value)?,
+        "index" => metadata.index = parse_start_index(args, arg, value)?,
         "inflight" => config.max_inflight_msgs = args.parse(arg, value, "a number of messages")?,
-        "async-storage-writes" => config.async_storage_writes = truth()?,
-        "prevote" => config.pre_vote = truth()?,
-        "checkquorum" => config.check_quorum = truth()?,
-        "step-down-on-removal" => config.step_down_on_removal = truth()?,
-        "disable-conf-change-validation" => config.disable_conf_change_validation = truth()?,
+        "async-storage-writes" => config.async_storage_writes = boolean()?,
+        "prevote" => config.pre_vote = boolean()?,
+        "checkquorum" => config.check_quorum = boolean()?,
+        "step-down-on-removal" => config.step_down_on_removal = boolean()?,
+        "disable-conf-change-validation" => config.disable_conf_change_validation = boolean()?,
         "max-committed-size-per-ready" => {
             config.max_committed_size_per_ready = args.parse(arg, value, "a size in bytes")?;
         }
-        "read-only" => config.read_only_option = read_only(value)?,
+        "read-only" => config.read_only_option = parse_read_only(value)?,
         "content" => {
             let expected = "no `content`, which etcd cannot read";
             return Err(args.wrong(arg, expected).into());
@@ -130,7 +132,7 @@ fn add_nodes_option(
     Ok(())
 }
 
-fn start_index(args: Args<'_>, arg: &Arg, value: &str) -> Result<Index, ScriptError> {
+fn parse_start_index(args: Args<'_>, arg: &Arg, value: &str) -> Result<Index, ScriptError> {
     let index = args.parse(arg, value, "an index")?;
     if index > MAX_START_INDEX {
         let expected = format!("an index of at most {MAX_START_INDEX}");
@@ -139,11 +141,11 @@ fn start_index(args: Args<'_>, arg: &Arg, value: &str) -> Result<Index, ScriptEr
     Ok(index)
 }
 
-fn read_only(value: &str) -> Result<ReadOnlyOption, Halt> {
+fn parse_read_only(value: &str) -> Result<ReadOnlyOption, CommandError> {
     match value {
         "safe" => Ok(ReadOnlyOption::Safe),
         "lease-based" => Ok(ReadOnlyOption::LeaseBased),
-        other => Err(Halt::Answer(format!(
+        other => Err(CommandError::Printed(format!(
             "invalid read-only option {}",
             quote(other.as_bytes())
         ))),
@@ -152,7 +154,11 @@ fn read_only(value: &str) -> Result<ReadOnlyOption, Halt> {
 
 /// Parses a command whose arguments are a node and a text. The text is the second argument exactly
 /// as written; etcd's tests only use texts without `=`. `what` describes it in errors.
-fn with_text(args: Args<'_>, what: &str, new: fn(String) -> NodeCommand) -> Result<Command, Halt> {
+fn parse_node_and_text(
+    args: Args<'_>,
+    what: &str,
+    new: fn(String) -> NodeCommand,
+) -> Result<Command, CommandError> {
     let node = args.node(0)?;
     let text = arg_text(args.at(1, what)?);
     args.at_most(2)?;
@@ -160,19 +166,19 @@ fn with_text(args: Args<'_>, what: &str, new: fn(String) -> NodeCommand) -> Resu
 }
 
 /// Parses `propose-conf-change`, whose operations are in the directive's `input`.
-fn conf_change(args: Args<'_>, input: &str) -> Result<Command, Halt> {
+fn parse_conf_change(args: Args<'_>, input: &str) -> Result<Command, CommandError> {
     let node = args.node(0)?;
     let (mut v1, mut transition) = (false, ConfChangeTransition::default());
     for arg in &args.all()[1..] {
         for value in &arg.vals {
             match arg.key.as_str() {
-                "v1" => v1 = go_bool(value)?,
-                "transition" => transition = go_transition(value)?,
-                key => return Err(Halt::Answer(format!("unknown command {key}"))),
+                "v1" => v1 = parse_go_bool(value)?,
+                "transition" => transition = parse_transition(value)?,
+                key => return Err(CommandError::Printed(format!("unknown command {key}"))),
             }
         }
     }
-    let changes = conf_changes_from_str(input).map_err(Halt::answer)?;
+    let changes = conf_changes_from_str(input).map_err(CommandError::printed)?;
     let command = match changes[..] {
         _ if !v1 => NodeCommand::ProposeConfChangeV2(ConfChangeV2 {
             transition,
@@ -188,37 +194,40 @@ fn conf_change(args: Args<'_>, input: &str) -> Result<Command, Halt> {
         }
         _ => {
             let text = "v1 conf change can only have one operation and no transition";
-            return Err(Halt::answer(text));
+            return Err(CommandError::printed(text));
         }
     };
     Ok(Command::OnNode(node, command))
 }
 
 /// Parses a boolean as Go's `strconv.ParseBool` does, with the same error text.
-fn go_bool(value: &str) -> Result<bool, Halt> {
+fn parse_go_bool(value: &str) -> Result<bool, CommandError> {
     parse_bool(value).ok_or_else(|| {
         let quoted = quote(value.as_bytes());
-        Halt::Answer(format!(
+        CommandError::Printed(format!(
             "strconv.ParseBool: parsing {quoted}: invalid syntax"
         ))
     })
 }
 
-fn go_transition(value: &str) -> Result<ConfChangeTransition, Halt> {
+fn parse_transition(value: &str) -> Result<ConfChangeTransition, CommandError> {
     match value {
         "auto" => Ok(ConfChangeTransition::ConfChangeTransitionAuto),
         "implicit" => Ok(ConfChangeTransition::ConfChangeTransitionJointImplicit),
         "explicit" => Ok(ConfChangeTransition::ConfChangeTransitionJointExplicit),
-        other => Err(Halt::Answer(format!("unknown transition {other}"))),
+        other => Err(CommandError::Printed(format!("unknown transition {other}"))),
     }
 }
 
 /// Parses `deliver-msgs`: positional ids receive their messages, and those in `drop=` lose them.
-fn deliver(args: Args<'_>) -> Result<Command, Halt> {
-    let (mut recipients, mut kind) = (Vec::new(), None);
+fn parse_deliver(args: Args<'_>) -> Result<Command, CommandError> {
+    // `type=` can follow the ids, so each job is built only after all arguments are parsed.
+    type NewWork = fn(Option<MessageType>) -> Work;
+    let mut recipients: Vec<(NodeId, NewWork)> = Vec::new();
+    let mut kind = None;
     for (position, arg) in args.all().iter().enumerate() {
         if arg.vals.is_empty() {
-            recipients.push((args.node(position)?, false));
+            recipients.push((args.node(position)?, Work::Deliver));
         }
         for value in &arg.vals {
             match arg.key.as_str() {
@@ -227,41 +236,37 @@ fn deliver(args: Args<'_>) -> Result<Command, Halt> {
                     if recipients.iter().any(|(other, _)| *other == id) {
                         return Err(args.wrong_value(arg, value, "a node named once").into());
                     }
-                    recipients.push((id, true));
+                    recipients.push((id, Work::Drop));
                 }
-                "type" => kind = Some(message_type(args, arg, value)?),
+                "type" => kind = Some(parse_message_type(args, arg, value)?),
                 _ => {}
             }
         }
     }
-    let jobs = recipients.into_iter().map(|(id, dropped)| {
-        if dropped {
-            (id, Work::Drop(kind))
-        } else {
-            (id, Work::Deliver(kind))
-        }
-    });
+    let jobs = recipients
+        .into_iter()
+        .map(|(id, new_work)| (id, new_work(kind)));
     Ok(Command::DeliverMsgs(jobs.collect()))
 }
 
-fn message_type(args: Args<'_>, arg: &Arg, value: &str) -> Result<MessageType, ScriptError> {
+fn parse_message_type(args: Args<'_>, arg: &Arg, value: &str) -> Result<MessageType, ScriptError> {
     let found = MessageType::ALL
         .into_iter()
         .find(|kind| kind.to_string() == value);
     found.ok_or_else(|| args.wrong_value(arg, value, "the type of a message, such as MsgApp"))
 }
 
-fn stabilize(args: Args<'_>) -> Result<Command, Halt> {
+fn parse_stabilize(args: Args<'_>) -> Result<Command, CommandError> {
     let mut log_level = None;
     for arg in args.all().iter().filter(|arg| arg.key == "log-level") {
         for value in &arg.vals {
-            log_level = Some(threshold(value)?);
+            log_level = Some(parse_threshold(value)?);
         }
     }
     Ok(Command::Stabilize(args.nodes()?, log_level))
 }
 
-fn set_timeout(args: Args<'_>) -> Result<Command, Halt> {
+fn parse_set_timeout(args: Args<'_>) -> Result<Command, CommandError> {
     let node = args.node(0)?;
     let timeout: u64 = args.value("timeout", "a number of ticks")?;
     if timeout == 0 {
@@ -271,16 +276,16 @@ fn set_timeout(args: Args<'_>) -> Result<Command, Halt> {
     Ok(Command::OnNode(node, command))
 }
 
-fn report_unreachable(args: Args<'_>) -> Result<Command, Halt> {
+fn parse_report_unreachable(args: Args<'_>) -> Result<Command, CommandError> {
     match args.nodes()?[..] {
         [node, peer] => Ok(Command::OnNode(node, NodeCommand::ReportUnreachable(peer))),
-        _ => Err(Halt::answer(
+        _ => Err(CommandError::printed(
             "must specify exactly two node indexes: node on which to report, and reported node",
         )),
     }
 }
 
-fn send_snapshot(args: Args<'_>) -> Result<Command, Halt> {
+fn parse_send_snapshot(args: Args<'_>) -> Result<Command, CommandError> {
     match args.nodes()?[..] {
         [from, to] => Ok(Command::OnNode(from, NodeCommand::SendSnapshot(to))),
         _ => Err(args
@@ -289,22 +294,23 @@ fn send_snapshot(args: Args<'_>) -> Result<Command, Halt> {
     }
 }
 
-fn compact(args: Args<'_>) -> Result<Command, Halt> {
+fn parse_compact(args: Args<'_>) -> Result<Command, CommandError> {
     let node = args.node(0)?;
     let key = &args.at(1, "an index")?.key;
     let quoted = || quote(key.as_bytes());
-    let answer =
-        |why: &str| Halt::Answer(format!("strconv.ParseUint: parsing {}: {why}", quoted()));
+    let parse_error = |reason: &str| {
+        CommandError::Printed(format!("strconv.ParseUint: parsing {}: {reason}", quoted()))
+    };
     if key.is_empty() || !key.bytes().all(|byte| byte.is_ascii_digit()) {
-        return Err(answer("invalid syntax"));
+        return Err(parse_error("invalid syntax"));
     }
-    let index = key.parse().map_err(|_| answer("value out of range"))?;
+    let index = key.parse().map_err(|_| parse_error("value out of range"))?;
     Ok(Command::OnNode(node, NodeCommand::Compact(index)))
 }
 
 /// Parses the options of `ext-config`.
-fn limits(args: Args<'_>) -> Result<Limits, Halt> {
-    let mut limits = Limits::default();
+fn parse_overrides(args: Args<'_>) -> Result<ConfigOverrides, CommandError> {
+    let mut overrides = ConfigOverrides::default();
     for arg in args.all() {
         let [value] = &arg.vals[..] else {
             return Err(args
@@ -313,11 +319,11 @@ fn limits(args: Args<'_>) -> Result<Limits, Halt> {
         };
         let size = || args.parse(arg, value, "a size in bytes");
         match arg.key.as_str() {
-            "max-size-per-msg" => limits.max_size_per_msg = Some(size()?),
-            "max-uncommitted-size" => limits.max_uncommitted_size = Some(size()?),
-            "max-inflight-bytes" => limits.max_inflight_bytes = Some(size()?),
+            "max-size-per-msg" => overrides.max_size_per_msg = Some(size()?),
+            "max-uncommitted-size" => overrides.max_uncommitted_size = Some(size()?),
+            "max-inflight-bytes" => overrides.max_inflight_bytes = Some(size()?),
             "disable-proposal-forwarding" => {
-                limits.disable_proposal_forwarding = Some(args.truth(arg, value)?);
+                overrides.disable_proposal_forwarding = Some(args.truth(arg, value)?);
             }
             _ => {
                 let known = "max-size-per-msg, max-uncommitted-size, max-inflight-bytes or \
@@ -326,10 +332,10 @@ fn limits(args: Args<'_>) -> Result<Limits, Halt> {
             }
         }
     }
-    Ok(limits)
+    Ok(overrides)
 }
 
-fn report_snapshot(args: Args<'_>) -> Result<Command, Halt> {
+fn parse_report_snapshot(args: Args<'_>) -> Result<Command, CommandError> {
     let (node, peer) = (args.node(0)?, args.node(1)?);
     let arg = args.at(2, "finish or failure")?;
     let status = match arg.key.as_str() {

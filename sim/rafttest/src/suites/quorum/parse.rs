@@ -15,7 +15,8 @@ pub(super) struct Query {
     pub(super) incoming: Vec<NodeId>,
     /// Voters of `cfgj`.
     pub(super) outgoing: Vec<NodeId>,
-    /// Whether `cfgj` is given, so that the rules of a joint configuration apply even if it is empty.
+    /// Whether `cfgj` is given, so that the rules of a joint configuration apply even if it is
+    /// empty.
     pub(super) joint: bool,
     pub(super) indexes: Vec<Option<Index>>,
     pub(super) votes: Vec<Option<bool>>,
@@ -30,7 +31,7 @@ pub(super) fn query(directive: &Directive) -> Result<Query, ScriptError> {
     let mut parsed = Query::default();
     for arg in args.all() {
         for value in &arg.vals {
-            parsed.take(args, arg, value)?;
+            parsed.add_value(args, arg, value)?;
         }
         let voters = parsed.incoming.len() + parsed.outgoing.len();
         if voters > MAX_VOTERS {
@@ -43,7 +44,7 @@ pub(super) fn query(directive: &Directive) -> Result<Query, ScriptError> {
 
 impl Query {
     /// Adds one value of an argument to the query.
-    fn take(&mut self, args: Args<'_>, arg: &Arg, value: &str) -> Result<(), ScriptError> {
+    fn add_value(&mut self, args: Args<'_>, arg: &Arg, value: &str) -> Result<(), ScriptError> {
         match arg.key.as_str() {
             "cfg" => self
                 .incoming
@@ -57,8 +58,8 @@ impl Query {
                     return Err(args.wrong(arg, "`zero` without other voters"));
                 }
             }
-            "idx" => self.indexes.push(index(args, arg, value)?),
-            "votes" => self.votes.push(vote(args, arg, value)?),
+            "idx" => self.indexes.push(parse_index(args, arg, value)?),
+            "votes" => self.votes.push(parse_vote(args, arg, value)?),
             _ => return Err(args.wrong(arg, "cfg=, cfgj=, idx= or votes=")),
         }
         Ok(())
@@ -66,7 +67,7 @@ impl Query {
 }
 
 /// Parses an index, or `_` for an unknown one. 0 is not allowed.
-fn index(args: Args<'_>, arg: &Arg, value: &str) -> Result<Option<Index>, ScriptError> {
+fn parse_index(args: Args<'_>, arg: &Arg, value: &str) -> Result<Option<Index>, ScriptError> {
     let expected = "an index above 0, or `_`";
     if value == "_" {
         return Ok(None);
@@ -78,7 +79,7 @@ fn index(args: Args<'_>, arg: &Arg, value: &str) -> Result<Option<Index>, Script
 }
 
 /// Parses a vote: `y`, `n`, or `_` for an unknown one.
-fn vote(args: Args<'_>, arg: &Arg, value: &str) -> Result<Option<bool>, ScriptError> {
+fn parse_vote(args: Args<'_>, arg: &Arg, value: &str) -> Result<Option<bool>, ScriptError> {
     match value {
         "y" => Ok(Some(true)),
         "n" => Ok(Some(false)),
