@@ -1,11 +1,14 @@
-//! Client requests: the open ones, the outcome of the others, and the linearizability check of the whole history.
+//! Tracks client requests: the open ones, the outcomes of the finished ones, and the
+//! linearizability check of the whole history.
 //!
-//! A write goes into the log with a tag, so that it is applied once however often it is proposed. It is answered when
-//! the node that it was last sent to has applied it. A `ReadIndex` read is answered when that node has applied the
-//! index that raft returned; a local read is answered at once. A request that times out, is dropped by raft or loses
-//! its node is retried through the next node until no retry is left.
+//! A write enters the log with a tag, so it is applied once even if it is proposed several times.
+//! The client gets its reply when the node that it last contacted has applied the write. A
+//! `ReadIndex` read completes when that node has applied the index that raft returned, and a local
+//! read completes immediately. If a request times out, raft drops it or its node crashes, the
+//! client retries through the next node until it has no retries left.
 //!
-//! An entry that belongs to no request takes effect when the first node learns that it is committed.
+//! An entry that belongs to no request takes effect when the first node learns that it is
+//! committed.
 mod history;
 mod open;
 
@@ -22,29 +25,32 @@ use raft_core::{Entry, Index, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// Client id in the tags of commands: there is one client, with any number of open requests.
+/// The client id in every command tag. The simulator has a single client, which can have any number
+/// of open requests.
 const CLIENT: u64 = 1;
 
+/// The client side of a cluster: all requests, their timers and their history.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Clients {
-    /// How long a client waits for an answer, ms; 0 = forever.
+    /// How long a client waits for a reply, in ms. 0 means forever.
     timeout_ms: u64,
+    /// How many times a client retries a request.
     retries: u32,
     /// Whether the virtual clock runs.
     clock: bool,
     request_count: u64,
-    /// Number of calls and returns so far: gives them an order.
+    /// The number of calls and returns so far, which gives each of them a position in the history.
     moments: u64,
     open: BTreeMap<RequestId, OpenRequest>,
-    /// When requests time out or are retried.
+    /// The virtual time, in ms, at which each open request times out or is retried.
     timers: BTreeSet<(u64, RequestId)>,
-    /// Finished requests, in order of their end.
+    /// Finished requests, in the order in which they finished.
     done: Vector<RequestView>,
-    /// The key-value machine after all committed entries.
+    /// The state machine with all committed entries applied.
     newest: Kv,
-    /// The linearizability search of each key.
+    /// The linearizability search for each key.
     searches: BTreeMap<Arc<str>, Arc<Search>>,
-    /// Answers that were not checked, because the search space was too large.
+    /// The number of replies that were not checked because the search space was too large.
     not_judged: u64,
 }
 
@@ -58,22 +64,24 @@ impl Clients {
         }
     }
 
-    /// What was committed up to an index is unknown.
+    /// Treats the entries up to `index` as committed, with unknown content.
     pub(crate) fn start_after(&mut self, index: Index) {
         self.newest = Kv::after(index);
     }
 
+    /// Returns the timeout in ms and the number of retries.
     pub(crate) fn policy(&self) -> (u64, u32) {
         (self.timeout_ms, self.retries)
     }
 
-    /// Returns whether it changed.
+    /// Sets the timeout and the number of retries. Returns whether either changed.
     pub(crate) fn set_policy(&mut self, timeout_ms: u64, retries: u32) -> bool {
         let changed = self.policy() != (timeout_ms, retries);
         (self.timeout_ms, self.retries) = (timeout_ms, retries);
         changed
     }
 
+    /// Opens a request addressed to `node`, records its call in the history and returns its id.
     pub(crate) fn ask(&mut self, node: NodeId, request: &Request, now_ms: u64) -> RequestId {
         self.request_count += 1;
         let id = RequestId(self.request_count);
@@ -97,6 +105,7 @@ impl Clients {
         id
     }
 
+    /// Returns the tag that identifies the request's command in the log.
     pub(crate) fn tag(id: RequestId) -> Tag {
         Tag {
             client: CLIENT,
@@ -108,11 +117,12 @@ impl Clients {
         self.open.get(&id)
     }
 
+    /// Returns whether no request is open.
     pub(crate) fn is_idle(&self) -> bool {
         self.open.is_empty()
     }
 
-    /// Open requests that were last sent to `node`.
+    /// Returns the open requests that were last sent to `node`.
     pub(crate) fn at_node(&self, node: NodeId) -> Vec<RequestId> {
         let here = self.open.values().filter(|open| open.view.node == node);
         here.map(|open| open.view.id).collect()
@@ -137,7 +147,7 @@ impl Clients {
         due.map(|at_ms| self.timers.insert((at_ms, id)));
     }
 
-    /// Counts another attempt, through `node`.
+    /// Redirects a request to `node` and counts the new attempt.
     pub(crate) fn retry(&mut self, id: RequestId, node: NodeId) {
         if let Some(open) = self.open.get_mut(&id) {
             open.view.node = node;
@@ -145,12 +155,14 @@ impl Clients {
         }
     }
 
+    /// Returns whether the request has a retry left. Nothing is retried while the clock is off.
     pub(crate) fn may_retry(&self, id: RequestId) -> bool {
         let attempts = self.open.get(&id).map_or(0, |open| open.view.attempts);
         self.clock && attempts <= self.retries
     }
 
-    /// Ends a request. Returns the evidence if no linearization explains the outcome.
+    /// Finishes a request and emits its final event. Returns a description of the violation if the
+    /// outcome is not linearizable.
     pub(crate) fn end(
         &mut self,
         id: RequestId,
@@ -172,34 +184,34 @@ impl Clients {
         broken
     }
 
-    /// The next timeout or retry.
+    /// Returns the virtual time and the request of the earliest timeout or retry.
     pub(crate) fn next(&self) -> Option<(u64, RequestId)> {
         self.timers.first().copied()
     }
 
-    /// Starts or stops the clock: without it requests neither time out nor are retried.
+    /// Starts or stops the clock. While it is off, requests neither time out nor are retried.
     pub(crate) fn set_clock(&mut self, on: bool, now_ms: u64) {
         self.clock = on;
         let waiting: Vec<_> = self.open.values().map(|o| (o.view.id, o.wait)).collect();
         for (id, wait) in waiting {
-            // First the plain timeout, which `Wait::Applied` leaves as it is.
+            // Restart the timeout first, because `Wait::Applied` does not set one.
             self.wait(id, Wait::ReadState, now_ms);
             self.wait(id, wait, now_ms);
         }
     }
 
-    /// Applies an entry that was committed for the first time.
+    /// Applies an entry that has just been committed for the first time on any node.
     pub(crate) fn apply_committed(&mut self, entry: &Entry) {
         self.newest.apply(entry);
         self.record_entry(entry);
     }
 
-    /// Highest index known to be committed.
+    /// Returns the highest index known to be committed.
     pub(crate) fn committed(&self) -> Index {
         self.newest.applied()
     }
 
-    /// Open requests, oldest first.
+    /// Returns the open requests, oldest first.
     pub(crate) fn open_views(&self) -> Vec<RequestView> {
         self.open.values().map(|open| open.view.clone()).collect()
     }
@@ -208,7 +220,7 @@ impl Clients {
         self.done.len()
     }
 
-    /// The `last` requests that finished most recently, in order of their end.
+    /// Returns the `last` most recently finished requests, in the order in which they finished.
     pub(crate) fn done_views(&self, last: usize) -> Vec<RequestView> {
         let before = self.done.len().saturating_sub(last);
         self.done.iter().skip(before).cloned().collect()
@@ -218,6 +230,7 @@ impl Clients {
         self.not_judged
     }
 
+    /// Returns the history position for the next call or return, counting from 1.
     fn moment(&mut self) -> u64 {
         self.moments += 1;
         self.moments

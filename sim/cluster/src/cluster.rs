@@ -1,8 +1,9 @@
-//! A cluster of staged hosts under a virtual clock.
+//! The simulated cluster: hosts, a network and clients under a virtual clock.
 //!
-//! Scheduled work runs in order of time. At the same time, stages run first, then arrivals in order of sending, then
-//! ticks, client timers and restarts. [`Cluster::apply`] is the only entry point, and it is total: an input that cannot
-//! be applied changes nothing.
+//! Scheduled work runs in time order. Among work that is due at the same time, host stages run
+//! first, then message arrivals in the order of sending, then ticks, client timers and restarts.
+//! All changes go through [`Cluster::apply`], which takes any input and ignores those that cannot
+//! be applied.
 mod clients;
 mod clock;
 mod config;
@@ -30,41 +31,45 @@ use raft_core::{ConfState, Entry, Index, NodeId, ProbeStrategy, ReadState, State
 use scene::Hosts;
 use std::ops::RangeInclusive;
 
-/// PRNG stream of the network's delays; nodes use their ids.
+/// The PRNG stream of the network. Each host uses the stream with its node id.
 const NETWORK_STREAM: u64 = 1_000;
 
-/// A simulated cluster, as a plain value.
+/// A simulated cluster. It is a plain value, so a clone is a complete checkpoint.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Cluster {
     /// Boxed because it is large.
     config: Box<ClusterConfig>,
     now_ms: u64,
-    /// In order of id, from 1.
+    /// The host of node `n` is at index `n - 1`.
     hosts: Vec<Host>,
     /// Boxed so that the variants of a `Lab` have similar sizes.
     network: Box<Network>,
     clients: Box<Clients>,
     checker: Checker,
     violations: Vec<Violation>,
+    /// Whether any rule has been switched off at some point in this run.
     was_modified: bool,
 }
 
-/// Effects of the input that is being applied.
+/// Collects the effects of the input that is being applied.
 #[derive(Debug, Default)]
 struct Step {
     events: Vec<Event>,
-    /// Nodes whose raft, host, disk or clients it affected, each once, in order.
+    /// The nodes whose raft, host, disk or clients were affected, in order and without duplicates.
     touched: Vec<NodeId>,
-    /// Entries that the key-value machine of the first of them applied.
+    /// The entries that the first touched node applied to its state machine.
     applied: Vec<Entry>,
-    /// Read states from its raft.
+    /// The read states that the first touched node's raft returned.
     reads: Vec<ReadState>,
-    /// Evidence of answers to clients that no linearization explains.
+    /// Descriptions of client replies that are not linearizable.
     broken: Vec<String>,
 }
 
 impl Cluster {
-    /// A cluster whose nodes all run with empty disks.
+    /// Creates a cluster in which every node is running. Disks are empty unless `config.disks`
+    /// provides their contents.
+    ///
+    /// Returns an error if [`ClusterConfig::validate`] rejects the configuration.
     pub fn new(config: ClusterConfig) -> Result<Self, ClusterError> {
         config.validate()?;
         let seed = config.seed;
@@ -90,7 +95,8 @@ impl Cluster {
         Ok(cluster)
     }
 
-    /// Starts nodes from what lies on their disks. What was committed before the latest snapshot is unknown.
+    /// Restarts nodes from the disks in the configuration. The entries up to the newest snapshot on
+    /// any of these disks are unknown, so they are not checked.
     fn load_disks(&mut self) {
         let disks = &self.config.disks;
         let Some(unknown) = disks.iter().map(|disk| disk.snapshot.index).max() else {
@@ -108,19 +114,21 @@ impl Cluster {
         }
     }
 
-    /// The configuration, including later changes.
+    /// Returns the configuration, including cluster-wide settings that changed during the run.
+    /// Changes to link and client settings are not included.
     pub fn config(&self) -> &ClusterConfig {
         &self.config
     }
 
-    /// Client timeout, ms (0 = forever), and number of retries.
+    /// Returns the client timeout in ms (0 means forever) and the number of retries.
     pub fn retry_policy(&self) -> (u64, u32) {
         self.clients.policy()
     }
 
-    /// Applies an input and returns its events; an input that cannot be applied changes nothing.
+    /// Applies an input and returns its events. An input that [`check`](Self::check) rejects
+    /// changes nothing.
     pub fn apply(&mut self, input: &Input) -> Vec<Event> {
-        // `next` itself finds out whether anything is scheduled.
+        // `run_next_due` handles an empty schedule itself, which saves a second search.
         if *input != Input::Next && self.check(input).is_err() {
             return Vec::new();
         }
@@ -137,7 +145,7 @@ impl Cluster {
         self.settle(step)
     }
 
-    /// Whether an input can be applied now.
+    /// Checks whether an input can be applied now, and returns the reason if it cannot.
     pub fn check(&self, input: &Input) -> Result<(), Refusal> {
         match input {
             Input::Next => match self.peek() {
@@ -154,21 +162,23 @@ impl Cluster {
         }
     }
 
-    /// Virtual time, ms.
+    /// Returns the virtual time in ms.
     pub fn now_ms(&self) -> u64 {
         self.now_ms
     }
 
-    /// Virtual time of the next scheduled work, ms; `None` when nothing is scheduled.
+    /// Returns the virtual time of the next scheduled work in ms, or `None` if nothing is
+    /// scheduled.
     pub fn peek(&self) -> Option<u64> {
         self.next_due().map(|(at_ms, _)| at_ms)
     }
 
+    /// Returns the number of nodes, including crashed nodes and those that are not members.
     pub fn node_count(&self) -> u64 {
         self.hosts.len() as u64
     }
 
-    /// Every node, in order of id.
+    /// Returns a view of every node, in order of id.
     pub fn nodes(&self) -> Vec<NodeView> {
         let view = |host: &Host| {
             let mut view = host.view(self.config.clock);
@@ -178,36 +188,40 @@ impl Cluster {
         self.hosts.iter().map(view).collect()
     }
 
-    /// The entries of a node's log within `range`, in order; those that do not exist are left out.
+    /// Returns the entries of a node's log within `range`, in order. Indexes without an entry are
+    /// skipped.
     pub fn cells(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<CellView> {
         self.existing(node)
             .map_or_else(|_| Vec::new(), |host| host.cells(range))
     }
 
-    /// The configuration that a node uses; `None` while its process is down.
+    /// Returns the configuration that a node uses, or `None` if the node is down or does not exist.
     pub fn conf_state(&self, node: NodeId) -> Option<ConfState> {
         let raw = self.existing(node).ok()?.raw()?;
         Some(raw.raft().trk().conf_state())
     }
 
-    /// Messages in flight, in order of sending.
+    /// Returns the messages in flight, in the order of sending.
     pub fn messages(&self) -> Vec<MessageView> {
         self.network.views().collect()
     }
 
+    /// Returns the number of messages in flight, including held ones.
     pub fn message_count(&self) -> usize {
         self.network.len()
     }
 
-    /// The message at a position, in order of sending.
+    /// Returns the id of the message at `position` in [`messages`](Self::messages).
     pub fn message_at(&self, position: usize) -> Option<MessageId> {
         self.network.at(position)
     }
 
+    /// Returns a message, or `None` if it is not in flight.
     pub fn message(&self, id: MessageId) -> Option<MessageView> {
         self.network.view(id)
     }
 
+    /// Returns the oldest message in flight that satisfies the predicate.
     pub fn first_message_where(&self, holds: impl Fn(&MessageView) -> bool) -> Option<MessageId> {
         self.network
             .views()
@@ -215,23 +229,23 @@ impl Cluster {
             .map(|message| message.id)
     }
 
-    /// The role of a node; `None` while its process is down.
+    /// Returns the role of a node, or `None` if the node is down or does not exist.
     pub fn role(&self, node: NodeId) -> Option<StateType> {
         let raw = self.existing(node).ok()?.raw()?;
         Some(raw.raft().state())
     }
 
-    /// The invariant checker, with its record of committed entries and lost disks.
+    /// Returns the invariant checker, which records committed entries and lost disks.
     pub fn checker(&self) -> &Checker {
         &self.checker
     }
 
-    /// The directed links that are cut, in order.
+    /// Returns the cut links as sorted `(from, to)` pairs.
     pub fn cuts(&self) -> Vec<(NodeId, NodeId)> {
         self.network.links.cuts().collect()
     }
 
-    /// Every directed link, in order.
+    /// Returns every directed link, sorted by sender and then by receiver.
     pub fn links(&self) -> Vec<LinkView> {
         let nodes = 1..=self.hosts.len() as NodeId;
         let ends = nodes
@@ -242,51 +256,54 @@ impl Cluster {
             .collect()
     }
 
-    /// Everything that [`NetworkInput::Heal`](crate::input::NetworkInput::Heal) would undo: cuts, held links and messages, and changed link settings.
+    /// Returns everything that [`NetworkInput::Heal`](crate::input::NetworkInput::Heal) would undo:
+    /// cuts, held links, held messages and changed link settings.
     pub fn network_faults(&self) -> Vec<NetworkFault> {
         self.network.faults()
     }
 
-    /// Open client requests, oldest first.
+    /// Returns the open client requests, oldest first.
     pub fn open_requests(&self) -> Vec<RequestView> {
         self.clients.open_views()
     }
 
+    /// Returns the number of client requests that have finished, with any outcome.
     pub fn finished_request_count(&self) -> usize {
         self.clients.done_count()
     }
 
-    /// The requests that finished most recently, at most `last` of them, in order of their end.
+    /// Returns the `last` most recently finished requests, in the order in which they finished.
     pub fn finished_requests(&self, last: usize) -> Vec<RequestView> {
         self.clients.done_views(last)
     }
 
-    /// Number of answers that were not checked for linearizability, because the search space was too large; see
-    /// `crate::linearizability`.
+    /// Returns the number of replies that were not checked for linearizability because the search
+    /// space was too large.
     pub fn unchecked_answers(&self) -> u64 {
         self.clients.not_judged()
     }
 
-    /// The strategy by which leaders look for the last matching entry.
+    /// Returns the strategy that leaders use to find the last matching entry.
     pub fn probe(&self) -> ProbeStrategy {
         self.config.probe
     }
 
-    /// The rules in force; with any of them off, this is a modified raft.
+    /// Returns the rules in force. If any is off, the cluster runs a modified Raft.
     pub fn rules(&self) -> Rules {
         self.config.rules
     }
 
+    /// Returns the seed from which all random draws of the cluster derive.
     pub fn seed(&self) -> u64 {
         self.config.seed
     }
 
-    /// The violated invariants so far, in order.
+    /// Returns the invariant violations found so far, in order.
     pub fn violations(&self) -> &[Violation] {
         &self.violations
     }
 
-    /// Switches the virtual clock; the same as [`Input::SetClock`].
+    /// Starts or stops the virtual clock. This is shorthand for applying [`Input::SetClock`].
     pub fn set_clock(&mut self, on: bool) {
         self.apply(&Input::SetClock { on });
     }
@@ -307,12 +324,13 @@ impl Cluster {
         }
     }
 
-    /// The host of an id that was checked to exist.
+    /// Returns the host of a node. Panics if the node does not exist.
     fn host(&mut self, node: NodeId) -> &mut Host {
         &mut self.hosts[node as usize - 1]
     }
 
-    /// The same, for an action on it: the step has to be settled there.
+    /// Returns the host of a node for modification, and notes the node in `step` so that
+    /// `finish_step` processes it.
     fn touch(&mut self, node: NodeId, step: &mut Step) -> &mut Host {
         if !step.touched.contains(&node) {
             step.touched.push(node);
@@ -320,7 +338,7 @@ impl Cluster {
         self.host(node)
     }
 
-    /// The directed links between a node and all others.
+    /// Returns the links to and from a node.
     fn links_of(&self, node: NodeId) -> impl Iterator<Item = (NodeId, NodeId)> + use<> {
         let others = (1..=self.hosts.len() as u64).filter(move |other| *other != node);
         others.flat_map(move |other| [(node, other), (other, node)])

@@ -1,22 +1,29 @@
-//! What lies on the disk of a node when the cluster is made: the log of a real member, for example.
+//! Initial disk contents, which let a node start from an existing log such as that of a real etcd
+//! member.
 use raft_core::{Entry, HardState, NodeId, SnapshotMetadata};
 use std::sync::Arc;
 
-/// The content of a disk.
+/// The contents of a node's disk when the cluster is created.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Disk {
+    /// The node that owns the disk.
     pub node: NodeId,
+    /// The persisted term, vote and commit index.
     pub state: HardState,
-    /// Where the log begins, and the members there; index 0 if it is whole.
+    /// The position at which the log starts, and the membership at that position. The index is 0 if
+    /// the log was never compacted.
     pub snapshot: SnapshotMetadata,
-    /// The entries behind the snapshot, in order.
+    /// The entries after the snapshot, in order.
     pub entries: Vec<Entry>,
-    /// The command that describes all this.
+    /// The script command that describes this disk.
     pub text: Arc<str>,
 }
 
 impl Disk {
-    /// What is wrong if no raft could have written this: the name of the argument, and what was expected.
+    /// Checks that a Raft node could have written these contents.
+    ///
+    /// The error holds the name of the invalid script argument and a description of the expected
+    /// value.
     pub fn check(&self) -> Result<(), (&'static str, &'static str)> {
         let mut last = (self.snapshot.index, self.snapshot.term);
         for entry in &self.entries {

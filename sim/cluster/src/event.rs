@@ -1,5 +1,10 @@
-//! Facts with their numbers, in the order in which a step made them true. Readable sentences are built from them
-//! elsewhere; `Display` gives a plain line.
+//! Events, which report what happened in a step, in the order in which it happened.
+//!
+//! Events are plain data. `Display` prints one line per event, and the `story` crate builds the
+//! narration from them.
+//!
+//! The table of events in `docs/command-line.md` is generated from the comments on the variants in
+//! the submodules.
 mod client;
 mod lab;
 mod log;
@@ -27,9 +32,9 @@ texts! {
     #[derive(Clone, Debug, PartialEq, Serialize)]
     #[serde(untagged)]
     pub enum Event {
-        /// Something that raft or its host did on a node.
+        /// An action of a node's raft or of its host.
         Node(event: NodeEvent) => "{event}";
-        /// A change of a log, or of what a leader believes of one.
+        /// A change to a log, or to a leader's `Progress` for a follower.
         Log(event: LogEvent) => "{event}";
         /// Something that happened to a process, a disk or a machine.
         Machine(event: MachineEvent) => "{event}";
@@ -37,7 +42,7 @@ texts! {
         Network(event: NetworkEvent) => "{event}";
         /// Something that happened to a request of a client.
         Client(event: ClientEvent) => "{event}";
-        /// Something that the laboratory itself did or found.
+        /// A setting, a script command or an invariant violation.
         Lab(event: LabEvent) => "{event}";
     }
 }

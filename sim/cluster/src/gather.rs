@@ -1,13 +1,16 @@
-//! Collecting and sorting in little code: each type that the standard library sorts brings five kilobytes to every visitor of the page.
+//! Collection helpers that compile to little code. The standard library's sort adds about 5 kB to
+//! the WebAssembly module for each element type.
 
-/// Collects into a sorted map or set. Their own `collect` and `from` sort all items first.
+/// Collects items into a `BTreeMap` or `BTreeSet` by inserting them one at a time. Unlike `collect`
+/// and `from`, this does not pull in the standard library's sort.
 pub fn gather<All: Default + Extend<Item>, Item>(items: impl IntoIterator<Item = Item>) -> All {
     let mut all = All::default();
     all.extend(items);
     all
 }
 
-/// Sorts a list that is short or nearly in order. Equal items keep theirs.
+/// Sorts a slice with a stable insertion sort. Use it only for slices that are short or nearly
+/// sorted.
 pub fn arrange<Item, Key: Ord>(items: &mut [Item], key: impl Fn(&Item) -> Key) {
     for end in 1..items.len() {
         let mut at = end;

@@ -1,9 +1,11 @@
-//! One machine: a disk that survives crashes, and a process (raft, key-value machine, the Ready at hand) that does not.
+//! A host is one simulated machine. It has a disk, which survives crashes, and a process (raft, the
+//! state machine and the current Ready), which does not.
 //!
-//! The process is driven as in etcd's raftexample; see [`stages`] for the order. Ticks and messages may reach raft
-//! between any two stages, as in etcd's node; a new Ready is taken only after the last one was advanced. With
-//! asynchronous storage writes an append thread and an apply thread run in parallel to the host, each with its own
-//! queue, stage and schedule, and the next Ready is taken while they work.
+//! The host drives raft as etcd's raftexample does, in the order described in [`stages`]. Ticks and
+//! messages can reach raft between any two stages, as in etcd's `node`, but the next Ready is taken
+//! only after the previous one was advanced. With asynchronous storage writes, an append thread and
+//! an apply thread run alongside the main loop. Each has its own queue and schedule, and the main
+//! loop takes the next Ready while they work.
 mod applying;
 mod calls;
 mod faults;
@@ -33,52 +35,58 @@ use raft_core::{
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+/// The part of the cluster configuration that one host needs.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct HostConfig {
-    /// raft's configuration; every process draws a new election seed.
+    /// The configuration of raft. Every new process replaces the election seed with a fresh one.
     pub(crate) raft: Config,
-    /// The membership that a process with an empty disk starts with: the one at the start of the log, on every machine.
+    /// The membership at the start of the log, which a process without a snapshot starts with. It
+    /// is the same on every host.
     pub(crate) members: ConfState,
-    /// Length of a tick, ms.
+    /// The length of a tick, in ms.
     pub(crate) tick_ms: u64,
-    /// Duration of an fsync, ms, both ends inclusive.
+    /// The inclusive range of an fsync's duration, in ms.
     pub(crate) fsync_ms: (u64, u64),
-    /// Applied entries between two snapshots; 0 = never.
+    /// The number of applied entries between two snapshots. 0 disables automatic snapshots.
     pub(crate) snapshot_every: u64,
-    /// Entries kept in the log behind a snapshot.
+    /// The number of entries before a snapshot that compaction keeps.
     pub(crate) snapshot_keep: u64,
-    /// Whether a part of the unsynced writes may survive a crash.
+    /// Whether some of the unsynced writes may survive a crash.
     pub(crate) torn_tail: bool,
-    /// The rules in force; those of raft are in `raft` too.
+    /// The rules in force. The `raft` field has a copy of those that raft enforces.
     pub(crate) rules: Rules,
 }
 
+/// One simulated machine, with its disk, its process and its schedule.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Host {
     id: NodeId,
     config: HostConfig,
     wal: Wal,
     snapshots: SnapStore,
-    /// `None` while it is crashed.
+    /// The running process, or `None` while the node is down.
     process: Option<Process>,
-    /// etcd's panic message, once raft has panicked; the process does nothing more. Kept while the node is down.
+    /// The panic message, once raft has panicked. It blocks further calls to raft and is kept until
+    /// the next restart.
     panic: Option<Arc<str>>,
-    /// Virtual time at which the supervisor restarts it, ms; `None` while nothing is scheduled.
+    /// The virtual time at which the supervisor restarts the process, in ms, if scheduled.
     pub(crate) restart_due_ms: Option<u64>,
     paused: bool,
     disk_stalled: bool,
+    /// The stage after which an armed crash happens.
     crash_after: Option<HostStage>,
     /// Messages that arrived while the process was paused, in order.
     inbox: Vec<(Message, MessageView)>,
-    /// Transport reports that wait until the paused process resumes.
+    /// Transport reports that arrived while the process was paused, in order.
     reports: Vec<Report>,
-    /// Draws the election seeds, fsync durations, tick phases and torn tails.
+    /// The source of election seeds, fsync durations, tick phases and torn tails.
     draws: Prng,
-    /// Virtual time of the next tick, ms; `None` while nothing is scheduled.
+    /// The virtual time of the next tick, in ms, if scheduled.
     pub(crate) tick_due_ms: Option<u64>,
-    /// Virtual time at which the next stage of each actor is done, ms; `None` while nothing is scheduled.
+    /// The virtual time at which each actor finishes its next stage, in ms, if scheduled.
     stage_due_ms: [Option<u64>; 3],
-    /// Virtual time of the last tick, or of the tick before the first, ms.
+    /// The virtual time of the last tick, in ms. Before the first tick, it is one tick length
+    /// before that tick.
     last_tick_ms: u64,
 }
 
@@ -88,18 +96,19 @@ struct Process {
     raw: RawNode<HostStorage>,
     observer: Observer,
     kv: Kv,
-    /// The membership after the last entry that `kv` applied; a snapshot of `kv` carries it.
+    /// The membership as of the last entry that `kv` applied. Snapshots of `kv` include it.
     config: ConfState,
     /// Whether separate threads append and apply.
     async_writes: bool,
-    /// The last term in which it campaigned because of a `MsgTimeoutNow`; 0 = none.
+    /// The node's term after the last `MsgTimeoutNow` that it received, or 0 if there was none.
     transfer_term: Term,
-    /// The jobs of each actor, the current one first: the Ready at hand, and the queues of the threads.
+    /// The job queue of each actor, current job first. The main loop has at most one job, the
+    /// current Ready.
     jobs: [VecDeque<Job>; 3],
 }
 
 impl Process {
-    /// Messages to other nodes that wait for the disk, in order.
+    /// Returns the messages to other nodes that are waiting for the disk, in order.
     fn waiting(&self) -> impl Iterator<Item = &Message> {
         let id = self.raw.raft().id();
         let jobs = self.jobs.iter().flatten();
@@ -108,7 +117,8 @@ impl Process {
     }
 }
 
-/// The key-value machine in a snapshot; an empty snapshot is an empty machine.
+/// Decodes the state machine in a snapshot, or returns `None` if the data is malformed. An empty
+/// snapshot gives an empty state machine.
 fn read_machine(snapshot: &Snapshot) -> Option<Kv> {
     match snapshot.is_empty() {
         true => Some(Kv::default()),
@@ -117,7 +127,7 @@ fn read_machine(snapshot: &Snapshot) -> Option<Kv> {
 }
 
 impl Host {
-    /// A running machine with an empty disk.
+    /// Creates a running host with an empty disk.
     pub(crate) fn new(id: NodeId, config: HostConfig, seed: u64) -> Self {
         let mut host = Self {
             id,
@@ -141,7 +151,7 @@ impl Host {
         host
     }
 
-    /// Starts from what lies on a disk, in place of the empty one.
+    /// Replaces the empty disk with the given contents and restarts the process from them.
     pub(crate) fn load(&mut self, disk: &Disk) {
         let metadata = disk.snapshot.clone();
         self.config.members = metadata.conf_state.clone();
@@ -158,7 +168,8 @@ impl Host {
         self.start();
     }
 
-    /// The snapshot that a process starts from: the newest marked one, or an empty one with the initial membership.
+    /// Returns the snapshot that a new process starts from: the newest valid one in the WAL, or
+    /// else an empty one with the initial membership.
     fn newest_snapshot(&self) -> Snapshot {
         let id = self.wal.snapshot();
         if id.index == 0 {
@@ -171,7 +182,7 @@ impl Host {
         Snapshot::clone(file)
     }
 
-    /// Reads the disk and starts a process; returns raft's log lines.
+    /// Starts a process from the contents of the disk, and returns the events that raft logged.
     fn start(&mut self) -> Vec<RaftEvent> {
         let snapshot = self.newest_snapshot();
         let SnapshotMetadata {
@@ -213,6 +224,7 @@ impl Host {
         self.process.is_some()
     }
 
+    /// Returns the raft node, or `None` while the host is down.
     pub(crate) fn raw(&self) -> Option<&RawNode<HostStorage>> {
         self.process.as_ref().map(|process| &process.raw)
     }
@@ -229,7 +241,8 @@ impl Host {
         &self.wal
     }
 
-    /// The earliest scheduled stage, with its time and actor; ties go to the first actor.
+    /// Returns the virtual time and the actor of the earliest scheduled stage. Ties go to the actor
+    /// that comes first in [`Actor::ALL`].
     pub(crate) fn stage_due(&self) -> Option<(u64, Actor)> {
         let due = |actor: Actor| Some((self.stage_due_ms[actor.index()]?, actor));
         if let [main, None, None] = self.stage_due_ms {
@@ -239,7 +252,7 @@ impl Host {
         all.min_by_key(|(at_ms, _)| *at_ms)
     }
 
-    /// The entry of this node at an index: in raft's log, or on the disk while it is down.
+    /// Returns the entry at `index` from raft's log, or from the disk while the node is down.
     pub(crate) fn entry(&self, index: Index) -> Option<&Entry> {
         let Some(raw) = self.raw() else {
             return self.wal.synced().get(index);
@@ -255,30 +268,34 @@ impl Host {
         }
     }
 
-    /// Last index that the key-value machine applied; 0 while the node is down.
+    /// Returns the last index that the state machine applied, or 0 while the node is down.
     pub(crate) fn applied(&self) -> Index {
         self.process
             .as_ref()
             .map_or(0, |process| process.kv.applied())
     }
 
-    /// The key-value machine's reply to a client's request, and the index of its entry.
+    /// Returns the entry index and the reply of a client request, if the state machine has applied
+    /// it.
     pub(crate) fn answer(&self, tag: Tag) -> Option<&(Index, Reply)> {
         self.process.as_ref()?.kv.answer(tag)
     }
 
-    /// The value of a key in the key-value machine; `None` while the node is down.
+    /// Returns the value of a key in the state machine, or `None` if the key is missing or the node
+    /// is down.
     pub(crate) fn value(&self, key: &str) -> Option<Arc<str>> {
         self.process.as_ref()?.kv.text(key)
     }
 
-    /// The node's Progress of each follower while it leads.
+    /// Returns the `Progress` of every member if the node is the leader, and an empty slice
+    /// otherwise.
     pub(crate) fn progress(&self) -> &[crate::view::ProgressView] {
         self.process
             .as_ref()
             .map_or(&[], |process| process.observer.progress())
     }
 
+    /// Recovers the WAL and starts a new process. Panics if the host is already running.
     pub(crate) fn restart(&mut self, events: &mut Vec<Event>) {
         assert!(!self.is_up(), "n{} runs already", self.id);
         (self.panic, self.restart_due_ms) = (None, None);
@@ -300,13 +317,14 @@ impl Host {
         }
     }
 
-    /// Its raft, unless the process is down or has panicked.
+    /// Returns the raft node, unless the process is down or has panicked.
     fn raw_mut(&mut self) -> Option<&mut RawNode<HostStorage>> {
         let process = self.process.as_mut().filter(|_| self.panic.is_none())?;
         Some(&mut process.raw)
     }
 
-    /// Runs an action on raft, if that runs, and observes its effects.
+    /// Runs `action` on the raft node and emits the resulting events. Returns `None` if the process
+    /// is down or has panicked.
     fn act<T>(
         &mut self,
         events: &mut Vec<Event>,
@@ -317,7 +335,8 @@ impl Host {
         Some(result)
     }
 
-    /// Adds the events of raft's last action; see [`Observer::after`].
+    /// Emits the events of the last call to raft, and notes whether raft panicked. See
+    /// [`Observer::observe`].
     fn observe(&mut self, heartbeat_from: Option<NodeId>, events: &mut Vec<Event>) {
         if let Some(Process { raw, observer, .. }) = &mut self.process {
             let durability = |entry: &Entry| self.wal.durability(entry.index, entry.term);
@@ -327,12 +346,13 @@ impl Host {
         }
     }
 
-    /// Schedules the next tick, with a random phase, and the next stages; cancels both when the clock is off.
+    /// Schedules the next stages and a tick with a random phase, or cancels both if the clock is
+    /// off.
     pub(crate) fn set_clock(&mut self, on: bool, now_ms: u64) {
         self.tick_due_ms = None;
         self.stage_due_ms = [None; 3];
         if on && self.is_up() && !self.paused {
-            // In the second half of a tick, so that no node ticks at once.
+            // Wait at least half a tick, so that no node ticks immediately.
             let half_ms = self.config.tick_ms / 2;
             let first_ms = now_ms + 1 + half_ms + self.draws.below(self.config.tick_ms - half_ms);
             self.last_tick_ms = first_ms.saturating_sub(self.config.tick_ms);

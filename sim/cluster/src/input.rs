@@ -1,5 +1,7 @@
-//! Everything that can be done to the laboratory, as one closed list. The virtual clock, scripts, random tests, people
-//! at the page and host pages are all sources of inputs; undo, replay and links are lists of them.
+//! Inputs, the complete list of operations on the simulator.
+//!
+//! The virtual clock, scripts, random tests, users and embedding pages all act by producing inputs.
+//! Undo, replay and shared links work on lists of inputs.
 mod refusal;
 mod request;
 mod setting;
@@ -13,132 +15,182 @@ use raft_core::{ConfChangeV2, NodeId};
 use serde::Serialize;
 use std::sync::Arc;
 
-/// Id of a message in the network; unique within a run, in order of sending, from 1.
+/// The id of a message in the network. Ids are unique within a run and count from 1 in the order of
+/// sending.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct MessageId(
-    /// The number; 0 for a message that was not sent yet.
+    /// The id as a number, or 0 for a message that has not been sent yet.
     pub u64,
 );
 
 impl MessageId {
-    /// Whether it is 0: the message was not sent yet, or the trace contains no id for it.
+    /// Returns whether the id is 0, which means that the message has not been sent yet or that the
+    /// trace has no id for it.
     pub fn is_none(&self) -> bool {
         self.0 == 0
     }
 }
 
-/// Id of a client's request; unique within a run, in order of creation, from 1.
+/// The id of a client request. Ids are unique within a run and count from 1 in the order of
+/// creation.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct RequestId(pub u64);
 
-/// Maximum length of a proposal, in bytes.
+/// The maximum length of a proposal, in bytes.
 pub const PROPOSAL_LIMIT: usize = 1_024;
 
-/// One operation on the laboratory.
+/// One operation on the simulator.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Input {
-    /// Runs the earliest scheduled work (a tick, a stage, a delivery) and moves the virtual clock to it. In an etcd
-    /// script: the next micro-step of the script.
+    /// Advances the virtual clock to the earliest scheduled work, such as a tick, a stage or a
+    /// delivery, and runs it. In an etcd test script, runs the next micro-step.
     Next,
+    /// Acts on one node.
     Node(NodeId, NodeInput),
+    /// Acts on one message in flight.
     Message(MessageId, MessageInput),
+    /// Cuts, holds or restores links.
     Network(NetworkInput),
-    /// A new machine with the next free id and an empty disk starts. Like every machine it has the configuration that
-    /// the log starts with, but it is no member: it waits until a membership change adds it and a leader contacts it.
+    /// Starts a node with the next free id and an empty disk. Like every node, it knows the initial
+    /// membership, but it is not a member itself. It waits until a membership change adds it and a
+    /// leader contacts it.
     AddNode,
+    /// Changes a setting.
     Set(Setting),
-    /// The virtual clock is switched. Without it nothing is scheduled: stages, ticks and deliveries are done by hand.
+    /// Starts or stops the virtual clock. While it is off, nothing is scheduled, and every tick,
+    /// stage and delivery needs its own input.
     SetClock {
+        /// Whether the clock runs from now on.
         on: bool,
     },
 }
 
-/// An operation on a node: on its process, its disk, or its raft.
+/// An operation on a node's process, disk or raft.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NodeInput {
-    /// `Tick()` on a node, by hand.
+    /// Calls `Tick()` once.
     Tick,
-    /// The next stage of a node's host, by hand.
+    /// Runs the next stage of the node's host.
     Stage,
-    /// The next stage of a thread of asynchronous storage writes, by hand.
-    ThreadStage { thread: HostThread },
-    /// A node's election timeout fires now (`MsgHup`).
+    /// Runs the next stage of a storage thread. Requires asynchronous storage writes.
+    ThreadStage {
+        /// The thread whose stage runs.
+        thread: HostThread,
+    },
+    /// Starts an election, as if the election timer had expired (`MsgHup`).
     Campaign,
-    /// A client proposes a key-value command (`x=1`, see [`crate::kv`]) through a node.
+    /// Proposes a key-value command such as `x=1` through the node. See [`crate::kv`].
     Propose {
-        /// The command: 1 to [`PROPOSAL_LIMIT`] bytes.
+        /// The command, from 1 to [`PROPOSAL_LIMIT`] bytes long.
         data: Arc<str>,
     },
-    /// A membership change is proposed through a node.
-    ProposeConfChange { change: ConfChangeV2 },
-    /// A client sends a request to a node.
-    Ask { request: Request },
-    /// The process of a node crashes and loses its memory; the disk keeps only what was fsynced.
+    /// Proposes a membership change through the node.
+    ProposeConfChange {
+        /// The change. It may name nodes that do not exist yet.
+        change: ConfChangeV2,
+    },
+    /// Sends a client request to the node. Unlike a plain proposal, it gets a reply and can be
+    /// retried.
+    Ask {
+        /// The read or write to perform.
+        request: Request,
+    },
+    /// Crashes the process. Its memory is lost, and the disk keeps only what was fsynced.
     Crash,
-    /// A process crashes as soon as its host has finished a stage of the Ready at hand, or of the next one. The same
-    /// stage again cancels that.
+    /// Arms a crash that happens as soon as the host next finishes the given stage. Repeating the
+    /// input with the same stage disarms it.
     CrashAfter {
-        /// The last stage that it finishes.
+        /// The last stage that the host finishes before the crash.
         stage: HostStage,
     },
-    /// A crashed node starts again and replays its WAL.
+    /// Restarts a crashed node, which replays its WAL.
     Restart,
-    /// A process is paused (`SIGSTOP`): no ticks, no stages, and arriving messages wait. Its memory stays.
+    /// Pauses the process, like `SIGSTOP`. It keeps its memory but runs no ticks or stages, and
+    /// arriving messages are queued.
     Pause,
-    /// A paused process resumes.
+    /// Resumes a paused process.
     Resume,
-    /// A crashed node's disk is replaced by an empty one: it comes back with nothing, not even its vote.
+    /// Replaces a crashed node's disk with an empty one, so that it loses its log and its vote.
     LoseDisk,
-    /// A node's disk stalls, or works again. A write in progress waits.
-    StallDisk { on: bool },
-    /// A node is asked to hand over leadership; a follower forwards the request.
-    TransferLeader { to: NodeId },
-    /// A follower forgets who leads (`ForgetLeader`).
+    /// Stalls the node's disk or ends the stall. A write in progress waits.
+    StallDisk {
+        /// Whether the disk is stalled from now on.
+        on: bool,
+    },
+    /// Requests a leadership transfer. A follower forwards the request to its leader.
+    TransferLeader {
+        /// The node that should become leader.
+        to: NodeId,
+    },
+    /// Makes a follower forget its leader (`ForgetLeader`).
     ForgetLeader,
-    /// A node gets a report that a peer is unreachable (`ReportUnreachable`).
-    ReportUnreachable { peer: NodeId },
-    /// A node takes a snapshot of its key-value machine now and compacts its log, whatever the policy is.
+    /// Reports to the node that a peer is unreachable (`ReportUnreachable`).
+    ReportUnreachable {
+        /// The peer that is reported as unreachable.
+        peer: NodeId,
+    },
+    /// Takes a snapshot of the state machine and compacts the log now, even if no snapshot is due.
     TakeSnapshot,
 }
 
 /// An operation on a message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MessageInput {
-    /// A message in flight arrives now, even before others that were sent earlier.
+    /// Delivers the message now, even if earlier messages are still in flight.
     Deliver,
+    /// Drops the message.
     Drop,
-    /// A message in flight is held until it is released, delivered or dropped.
+    /// Holds the message until it is released, delivered or dropped.
     Hold,
-    /// A held message is released, with a new delay.
+    /// Releases a held message, with a new random delay.
     Release,
-    /// A second copy of a message in flight is sent, with its own delay.
+    /// Sends a copy of the message, with its own random delay.
     Duplicate,
+    /// Postpones the arrival of the message. Requires the clock to be running.
     Delay {
+        /// The added delay in ms, at least 1.
         ms: u64,
     },
 }
 
+/// An operation on links. Links are directed, so each pair of nodes has two.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NetworkInput {
-    /// One direction of a link is cut.
-    Cut { from: NodeId, to: NodeId },
-    /// One direction of a link is restored.
-    Uncut { from: NodeId, to: NodeId },
-    /// Every link of a node is cut, in both directions.
-    Isolate { node: NodeId },
-    /// Links between different groups are cut, links within a group are restored. Nodes in no group keep theirs.
+    /// Cuts one direction of a link.
+    Cut {
+        /// The sending end of the link.
+        from: NodeId,
+        /// The receiving end of the link.
+        to: NodeId,
+    },
+    /// Restores one direction of a link.
+    Uncut {
+        /// The sending end of the link.
+        from: NodeId,
+        /// The receiving end of the link.
+        to: NodeId,
+    },
+    /// Cuts every link to and from a node.
+    Isolate {
+        /// The node to isolate.
+        node: NodeId,
+    },
+    /// Cuts the links between groups and restores the links within each group. The links of nodes
+    /// that are in no group do not change.
     Partition {
-        /// Disjoint groups.
+        /// The groups, which must be disjoint and non-empty.
         groups: Vec<Vec<NodeId>>,
     },
-    /// All messages that are sent on a directed link from now on are held, or no longer.
+    /// Starts or stops holding the messages that are sent on a link.
     HoldLink {
+        /// The sending end of the link.
         from: NodeId,
+        /// The receiving end of the link.
         to: NodeId,
-        /// Whether messages are held; `false` releases the held ones.
+        /// Whether new messages are held. `false` also releases the held messages on this link.
         on: bool,
     },
-    /// Every link is again as it was when the cluster was made: cuts, partitions, loss, duplication, reordering and
-    /// delays that were set since are undone, and held messages are released.
+    /// Resets every link to its initial state and releases all held messages. This undoes cuts,
+    /// partitions, and changes to loss, duplication, reordering and delay.
     Heal,
 }

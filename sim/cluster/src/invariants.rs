@@ -1,8 +1,10 @@
-//! Invariants: the five properties of the paper's Figure 3 and what follows from them for the state of a node. They are
-//! checked from outside of the nodes after every input, and only where something changed.
+//! Checks the five safety properties of the Raft paper's Figure 3, and the constraints on a node's
+//! state that follow from them. The checks run outside the nodes after every input, and look only
+//! at what changed.
 //!
-//! The checker compares a node with its previous state, with the other nodes, and with a ledger of all committed
-//! entries. It reads them through [`Scene`], so that tests can present a broken cluster.
+//! The checker compares a node with its previous state, with the other nodes, and with a ledger of
+//! all committed entries. It reads the nodes through [`ClusterState`], so that tests can supply a
+//! broken cluster.
 mod checks;
 mod ledger;
 #[cfg(test)]
@@ -15,87 +17,96 @@ use crate::event::Violation;
 use raft_core::{Entry, Index, NodeId, Payload, StateType, Term};
 use std::collections::BTreeSet;
 
-/// Maximum number of violations that are kept; a broken cluster repeats them.
+/// The maximum number of violations to keep, because a broken cluster keeps producing more.
 const MAX_VIOLATIONS: usize = 100;
 
-/// A cluster as the checker sees it. Nodes have the ids `1..=node_count()`.
+/// Read access to a cluster for the checker. Nodes have the ids `1..=node_count()`.
 pub trait Scene {
+    /// Returns the number of nodes, including crashed ones.
     fn node_count(&self) -> u64;
+    /// Returns the current state of a node.
     fn state(&self, node: NodeId) -> NodeState;
+    /// Returns [`NodeState::term`]. Override it if that is cheaper than building the whole state.
     fn term(&self, node: NodeId) -> Term {
         self.state(node).term
     }
+    /// Returns [`NodeState::first`]. Override it if that is cheaper than building the whole state.
     fn first(&self, node: NodeId) -> Index {
         self.state(node).first
     }
+    /// Returns [`NodeState::last`]. Override it if that is cheaper than building the whole state.
     fn last(&self, node: NodeId) -> Index {
         self.state(node).last
     }
-    /// Term and data of a node's entry at an index: in memory, or on the disk while the node is down. `None` for
-    /// entries that a snapshot replaced.
+    /// Returns the term and the data of a node's entry, read from the disk while the node is down.
+    /// Returns `None` if the entry does not exist or was compacted.
     fn entry(&self, node: NodeId, index: Index) -> Option<(Term, &Payload)>;
-    /// Whether a node's disk has the entry of `term` at an index, fsynced, or a snapshot that covers the index.
+    /// Returns whether the node has durably stored the entry with this index and term, or a
+    /// snapshot that covers the index.
     fn stores(&self, node: NodeId, index: Index, term: Term) -> bool;
-    /// The voters in a node's configuration.
+    /// Returns the voters in a node's configuration.
     fn voters(&self, node: NodeId) -> Voters;
-    /// Visits a leader's Progress of each follower: `visit(follower, match, next)`.
+    /// Calls `visit(follower, match, next)` for each `Progress` that the node tracks as leader.
     fn visit_progress(&self, node: NodeId, visit: &mut dyn FnMut(NodeId, Index, Index));
 }
 
-/// The voters of a configuration: the incoming half, and the outgoing one, which is empty unless the configuration is
-/// joint.
+/// The voters of a configuration as `(incoming, outgoing)`. The outgoing set is empty unless the
+/// configuration is joint.
 pub type Voters = (Vec<NodeId>, Vec<NodeId>);
 
-/// The state of a node, as far as invariants need it.
+/// The part of a node's state that the invariants need.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NodeState {
+    /// Whether the process is running.
     pub up: bool,
-    /// Its role; Follower while it is down.
+    /// The role, which is follower while the node is down.
     pub role: StateType,
-    /// Its term; the one on the disk while it is down.
+    /// The current term, or the persisted term while the node is down.
     pub term: Term,
-    /// First index that its log may hold; earlier entries are in its snapshot.
+    /// The first index that the log can contain. The snapshot covers earlier entries.
     pub first: Index,
-    /// Last index of its log; of its disk while it is down.
+    /// The last index of the log, or the last persisted index while the node is down.
     pub last: Index,
-    /// Term of the entry at `last`; 0 when there is none.
+    /// The term of the entry at `last`, or 0 if there is none.
     pub last_term: Term,
+    /// The commit index, or the persisted commit index while the node is down.
     pub committed: Index,
-    /// Last index that its state machine applied.
+    /// The last index that the state machine applied.
     pub applied: Index,
-    /// Last fsynced index on its disk, and the term there; (0, 0) when there is none.
+    /// The index and term of the last fsynced entry, or `(0, 0)` if there is none.
     pub stored: (Index, Term),
 }
 
-/// Effects of one input on one node.
+/// The effects of one input on one node.
 #[derive(Clone, Debug)]
 pub struct Delta<'a> {
+    /// The affected node.
     pub node: NodeId,
-    /// Entries appended to its log, both ends inclusive.
+    /// The first and last index of the entries that were appended to the log.
     pub appended: Option<(Index, Index)>,
-    /// Entries that its state machine applied, in order.
+    /// The entries that the state machine applied, in order.
     pub applied: &'a [Entry],
-    /// Index and term of a snapshot that replaced its log and state machine.
+    /// The index and term of a snapshot that replaced the log and the state machine.
     pub installed: Option<(Index, Term)>,
-    /// Whether it is a leader whose Progress of a follower changed.
+    /// Whether the node is a leader and its `Progress` for any follower changed.
     pub progress_changed: bool,
-    /// Evidence of answers to clients that no linearization explains.
+    /// Descriptions of client replies that are not linearizable.
     pub unexplained: &'a [String],
 }
 
-/// Checks the invariants, and remembers what that takes.
+/// Checks the invariants, and keeps the history that the checks need.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Checker {
-    /// The last seen state of each node, in order of id.
+    /// The most recently seen state of each node, in order of id.
     seen: Vec<Option<NodeState>>,
     ledger: Ledger,
-    /// Nodes that lost their disk, and with it all their promises: they are not held to these, and what others knew of
-    /// their logs is void. All else is checked as before, and may well break.
+    /// The nodes that lost their disk. They are exempt from the checks that they still have the
+    /// entries they acknowledged. All other checks still apply, and may well fail.
     lost_disks: BTreeSet<NodeId>,
 }
 
 impl Checker {
-    /// A checker that starts from the current state of a scene.
+    /// Creates a checker that starts from the current state of a cluster.
     pub fn new(scene: &dyn Scene) -> Self {
         let seen = (1..=scene.node_count())
             .map(|node| Some(scene.state(node)))
@@ -107,31 +118,34 @@ impl Checker {
         }
     }
 
-    /// Entries up to `index` are unknown: commits are checked from the next one on.
+    /// Treats the entries up to `index` as unknown, so that only later commits are checked.
     pub fn start_after(&mut self, index: Index) {
         self.ledger = Ledger::after(index);
     }
 
+    /// Records that a node lost its disk, and with it the entries that it acknowledged.
     pub fn lost_disk(&mut self, node: NodeId) {
         self.lost_disks.insert(node);
     }
 
+    /// Returns the record of leaders and committed entries.
     pub fn ledger(&self) -> &Ledger {
         &self.ledger
     }
 
-    /// Nodes that lost their disk, in order.
+    /// Returns the nodes that have lost their disk at some point, in order of id.
     pub fn nodes_without_disk(&self) -> impl Iterator<Item = NodeId> + '_ {
         self.lost_disks.iter().copied()
     }
 
-    /// Remembers the state of a node without a check.
+    /// Records the current state of a node without checking it.
     pub fn follow(&mut self, scene: &dyn Scene, node: NodeId) {
         let now = scene.state(node);
         *self.slot(node) = Some(now);
         self.ledger.update(scene, node, &now);
     }
 
+    /// Returns the slot for a node's last seen state, and creates it for a new node.
     fn slot(&mut self, node: NodeId) -> &mut Option<NodeState> {
         let index = node as usize - 1;
         if self.seen.len() <= index {
@@ -140,7 +154,8 @@ impl Checker {
         &mut self.seen[index]
     }
 
-    /// Checks everything that an input could have broken.
+    /// Checks every invariant that an input could have violated on `delta.node`, records the node's
+    /// new state, and returns the violations.
     pub fn check(&mut self, scene: &dyn Scene, delta: &Delta<'_>) -> Vec<Violation> {
         let now = scene.state(delta.node);
         let slot = self.slot(delta.node);
@@ -178,7 +193,8 @@ impl Checker {
     }
 }
 
-/// Adds violations that are not known yet, and returns them.
+/// Adds to `known` the violations that it does not contain yet, up to a fixed limit, and returns
+/// the added ones.
 pub fn keep_new(known: &mut Vec<Violation>, found: Vec<Violation>) -> Vec<Violation> {
     let mut new = Vec::new();
     for violation in found {

@@ -1,10 +1,12 @@
-//! The replicated state machine: a map that applies committed entries in order.
+//! The replicated state machine, a key-value store that applies committed entries in order.
 //!
-//! A command `k=v` sets `k` to `v`; the first `=` separates them, so values may contain more. Any other text, including
-//! one that starts with `=`, is a key that gets the empty value. Keys and values are bytes. Entries without data (the
-//! one that a new leader appends) change nothing.
+//! A plain proposal `k=v` sets `k` to `v`. The first `=` is the separator, so a value may contain
+//! more. Any other text, including text that starts with `=`, is a key and gets the empty value.
+//! Keys and values are bytes. An entry without data, such as a new leader's no-op entry, changes
+//! nothing.
 //!
-//! Client commands ([`Command`]) carry a tag and are applied once however often they are proposed, see `sessions`.
+//! A client [`Command`] carries a [`Tag`], and is applied once even if it is proposed several
+//! times.
 mod bytes;
 mod command;
 mod image;
@@ -19,7 +21,7 @@ use raft_core::{Entry, EntryType, Index, Payload};
 use sessions::Sessions;
 use std::sync::Arc;
 
-/// The key-value machine.
+/// The key-value store, with its client sessions and its applied index.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Kv {
     map: OrdMap<Arc<[u8]>, Value>,
@@ -27,11 +29,11 @@ pub struct Kv {
     applied: Index,
 }
 
-/// A value: the end of the command that set it, which all nodes share.
+/// A value, stored as a suffix of the command that set it so that all nodes share the bytes.
 #[derive(Clone, Debug)]
 struct Value {
     command: Payload,
-    /// Offset of the value in the command.
+    /// The position in `command` at which the value starts.
     from: u32,
 }
 
@@ -48,7 +50,7 @@ impl PartialEq for Value {
 }
 
 impl Kv {
-    /// An empty machine that goes on after an index.
+    /// Creates an empty store whose next entry is `applied + 1`.
     pub fn after(applied: Index) -> Self {
         Self {
             applied,
@@ -56,27 +58,28 @@ impl Kv {
         }
     }
 
-    /// Index of the last applied entry; 0 = none.
+    /// Returns the index of the last applied entry, or 0 if there is none.
     pub fn applied(&self) -> Index {
         self.applied
     }
 
+    /// Returns the value of a key, or `None` if the key does not exist.
     pub fn get(&self, key: &[u8]) -> Option<&[u8]> {
         self.map.get(key).map(Value::bytes)
     }
 
-    /// The value of a key as text.
+    /// Returns the value of a key as text. Invalid UTF-8 becomes replacement characters.
     pub fn text(&self, key: &str) -> Option<Arc<str>> {
         self.get(key.as_bytes()).map(text_of_bytes)
     }
 
-    /// The index at which a client's request was applied, and the reply; `None` when it was not applied, or is
-    /// forgotten.
+    /// Returns the entry index and the reply of a client request. Returns `None` if the request was
+    /// not applied or has left the session [`WINDOW`].
     pub fn answer(&self, tag: Tag) -> Option<&(Index, Reply)> {
         self.sessions.answer(tag)
     }
 
-    /// All keys and values in order of key, as text; invalid UTF-8 becomes replacement characters.
+    /// Returns all keys and values as printable text, sorted by key.
     pub fn pairs(&self) -> Vec<(Arc<str>, Arc<str>)> {
         self.map
             .iter()
@@ -88,7 +91,8 @@ impl Kv {
             .collect()
     }
 
-    /// Applies the next committed entry.
+    /// Applies the next committed entry. Panics unless its index directly follows the last applied
+    /// index.
     pub fn apply(&mut self, entry: &Entry) {
         assert_eq!(
             entry.index,
@@ -150,12 +154,14 @@ impl Kv {
     }
 }
 
-/// Key and value that a plain proposal sets, as text.
+/// Returns the key and the value that a plain proposal sets, as text.
 pub(crate) fn plain(data: &[u8]) -> (Arc<str>, Arc<str>) {
     let (key, value) = split(data);
     (text_of_bytes(key), text_of_bytes(value))
 }
 
+/// Splits a plain proposal at its first `=`. If there is none, or it is the first byte, the whole
+/// proposal is the key.
 fn split(command: &[u8]) -> (&[u8], &[u8]) {
     match command.iter().position(|byte| *byte == b'=') {
         None | Some(0) => (command, &[]),

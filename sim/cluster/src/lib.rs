@@ -1,10 +1,12 @@
-//! Machines that run raft: staged hosts with disks, a network with seeded delays, and clients, under a virtual clock.
+//! A deterministic simulator of a Raft cluster: hosts with disks, a network with seeded delays, and
+//! clients, all under a virtual clock.
 //!
-//! Everything that can happen is an [`Input`](input::Input), everything that happened an [`Event`](event::Event), and the
-//! invariants are checked after every input. The same seed and the same inputs give the same run, bit for bit, natively
-//! and in WebAssembly.
+//! Every operation is an [`Input`](input::Input), every effect is an [`Event`](event::Event), and
+//! the invariants are checked after each input. The same seed and the same inputs give the same
+//! run, bit for bit, both natively and in WebAssembly.
 //!
-//! Out of scope: IO, real time, stepping back in a run (`timeline`) and parsing scripts (`script`).
+//! The crate does no I/O and never reads real time. Stepping back in a run is in `timeline`, and
+//! parsing scripts is in `script`.
 #![forbid(unsafe_code)]
 
 pub mod event;

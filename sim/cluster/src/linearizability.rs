@@ -1,19 +1,21 @@
-//! Checks whether a history of requests is linearizable: whether it can be explained by one copy of the data that
-//! executes the requests one after the other, each at some moment between its call and its answer (Herlihy and Wing;
-//! section 8 of the paper).
+//! Checks whether a history of requests is linearizable. A history is linearizable if a single copy
+//! of the data could have produced it by executing each request at some point between its call and
+//! its reply (Herlihy and Wing; section 8 of the Raft paper).
 //!
-//! [`Search`] checks one key: requests for different keys are independent. It keeps every *way* in which the requests
-//! so far may have happened: the current value, the open writes that have taken effect with their results, and the
-//! values that each open read may return. An answer keeps the ways that explain it, found by letting open writes take
-//! effect just in time (Wing and Gong's search in the order of Lowe, with equal ways merged). If none is left, the
-//! history is not linearizable.
+//! [`Search`] checks one key, because requests for different keys are independent. It keeps every
+//! [`Linearization`] that is consistent with the history so far. When a reply arrives, it lets open
+//! writes take effect just in time and keeps the linearizations that produce this reply (Wing and
+//! Gong's search in Lowe's order, with equal states merged). If none is left, the history is not
+//! linearizable.
 //!
-//! A write without an answer may take effect at any later time, or never. If two ways differ only in which of these
-//! writes they have used up, the one that used fewer can do all that the other can, and the other is dropped.
+//! A write with an unknown outcome may take effect at any later time, or never. If two
+//! linearizations differ only in which of these writes they have applied, the one that applied a
+//! subset can still do everything that the other can, so the other is dropped.
 //!
-//! **Bound.** An answer that leads to more than [`WAYS`] ways is not judged, nor are others for that key until none of
-//! its requests is open; then the search restarts from the current value of the key. That takes about six concurrent
-//! writes to one key.
+//! The search is bounded. If a reply leads to more than [`MAX_LINEARIZATIONS`] candidates, which
+//! takes about six concurrent writes to one key, it is not checked. Neither are later replies for
+//! that key, until the key has no open requests. The search then restarts from the key's current
+//! value.
 #[cfg(test)]
 mod tests;
 mod way;
@@ -25,44 +27,46 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use way::Way;
 
-/// Maximum number of ways that are examined for one answer.
+/// The maximum number of linearizations that are examined for one reply.
 pub const WAYS: usize = 512;
 
-/// The value of a key; `None` when the key does not exist.
+/// The value of a key, or `None` if the key does not exist.
 pub type Value = Option<Arc<str>>;
 
-/// The search for one key.
+/// The state of the linearizability search for one key.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Search {
-    /// Requests that may still take effect, or that wait for an answer.
+    /// The requests that are waiting for a reply or might still take effect, by request id.
     open: BTreeMap<u64, Open>,
-    /// How the requests so far may have happened; empty only after the search was given up.
+    /// The linearizations that fit the history so far. The set is empty only while the search is
+    /// suspended because it exceeded its bound.
     ways: BTreeSet<Way>,
 }
 
+/// A request that is waiting for a reply or might still take effect.
 #[derive(Clone, Debug, PartialEq)]
 struct Open {
     request: Request,
-    /// It ended without an answer: it may take effect at any time, or never.
+    /// Whether the client gave up, so that the write may take effect at any time, or never.
     lost: bool,
 }
 
-/// The result of checking an answer.
+/// The result of checking the outcome of a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// A linearization explains it.
+    /// At least one linearization produces the outcome.
     Explained,
-    /// No linearization explains it.
+    /// No linearization produces the outcome.
     Broken {
-        /// The values that the key may have had between call and answer, in order.
+        /// The values that the key could have had between the call and the reply, sorted.
         possible: Vec<Value>,
     },
-    /// There were too many ways to examine.
+    /// There were too many linearizations to examine.
     NotJudged,
 }
 
 impl Search {
-    /// The search for a key without requests.
+    /// Creates the search for a key that has the given value and no requests.
     pub fn new(value: Value) -> Self {
         Self {
             open: BTreeMap::new(),
@@ -70,7 +74,8 @@ impl Search {
         }
     }
 
-    /// Records a call. `newest` is the current value, from which a search that was given up restarts.
+    /// Records the call of a request. `newest` is the key's committed value, from which a suspended
+    /// search restarts.
     pub fn call(&mut self, id: u64, request: &Request, newest: &Value) {
         if self.ways.is_empty() && self.open.values().all(|open| open.lost) {
             self.ways.insert(Way::new(newest.clone()));
@@ -86,7 +91,7 @@ impl Search {
         }
     }
 
-    /// Records that an entry from outside of any request sets the key now.
+    /// Records that a plain proposal, which belongs to no request, sets the key now.
     pub fn set(&mut self, value: &Value) {
         let Some(mut ways) = self.explore(None, |_| Decision::Keep) else {
             self.ways.clear();
@@ -96,7 +101,7 @@ impl Search {
         self.ways = gather(ways);
     }
 
-    /// Checks an answer.
+    /// Checks the reply to a request. After a violation the search restarts from `newest`.
     pub fn answer(&mut self, id: u64, reply: &Reply, newest: &Value) -> Verdict {
         let explained = self.explore(Some((id, reply)), |way| way.judge(id, reply));
         let values = self.ways.iter().flat_map(|way| way.possible_values(id));
@@ -118,7 +123,8 @@ impl Search {
         Verdict::Explained
     }
 
-    /// Records that a request ended without an answer: it may take effect at any later time, or never.
+    /// Records that a request finished without a reply. A write may then take effect at any later
+    /// time, or never.
     pub fn lose(&mut self, id: u64) {
         let Some(open) = self.open.get_mut(&id) else {
             return;
@@ -132,7 +138,7 @@ impl Search {
         }
     }
 
-    /// Checks the claim that a request has no effect, now or ever.
+    /// Checks that a request that was reported as failed has not taken effect.
     pub fn fail(&mut self, id: u64, newest: &Value) -> Verdict {
         self.open.remove(&id);
         if self.ways.is_empty() {
@@ -150,7 +156,8 @@ impl Search {
         Verdict::Explained
     }
 
-    /// Restarts after a violation, with one way in which no open write has taken effect.
+    /// Restarts the search after a violation, with a single linearization in which no open write
+    /// has taken effect.
     fn restart(&mut self, newest: &Value) {
         let mut way = Way::new(newest.clone());
         for (id, open) in &self.open {
@@ -165,8 +172,8 @@ impl Search {
         self.ways = gather(self.ways.iter().map(change));
     }
 
-    /// Explores the ways that open writes lead to, those with the fewest writes first, and returns the ones that
-    /// `judge` keeps. `None` when there are too many.
+    /// Applies open writes to the current linearizations in every order, breadth first, and returns
+    /// the results that `decide` keeps. Returns `None` if the search exceeds its bound.
     fn explore(
         &self,
         answered: Option<(u64, &Reply)>,
@@ -202,15 +209,15 @@ impl Search {
     }
 }
 
-/// What `explore` does with a way.
+/// The action that `explore` takes for a linearization.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Decision {
-    /// Keep it, but do not explore what follows: the way explains the answer.
+    /// Keep it without applying more writes, because it already produces the reply.
     Enough,
-    /// Keep it, and explore what follows.
+    /// Keep it, and also try applying more writes.
     Keep,
-    /// Drop it, but explore what follows: a later way may explain the answer.
+    /// Discard it, but try applying more writes, which might produce the reply.
     Later,
-    /// Drop it with all that follows.
+    /// Discard it, because applying more writes cannot produce the reply.
     Never,
 }

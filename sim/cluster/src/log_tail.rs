@@ -1,25 +1,26 @@
-//! The part of a log after a snapshot, as held by raft's storage and by the WAL.
+//! The part of a log after a snapshot, used by both raft's storage and the WAL.
 use imbl::Vector;
 use raft_core::{Entry, EntryId, Index, Term};
 
-/// Shortens a vector from its end. [`Vector::truncate`] is faster for long tails, which are rare, and 5 kB larger on the page.
+/// Shortens a vector to `len` items. [`Vector::truncate`] is faster when it removes many items, but
+/// that is rare and it adds 5 kB to the WebAssembly module.
 pub fn truncate<T: Clone>(vector: &mut Vector<T>, len: usize) {
     while vector.len() > len {
         vector.pop_back();
     }
 }
 
-/// Consecutive entries after a position in the log.
+/// Consecutive log entries that follow a given position. Clones share their entries.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LogTail {
-    /// The position before the first entry: the last removed index; (0, 0) when the log starts at 1.
+    /// The index and term of the last compacted entry, or `(0, 0)` if the log starts at 1.
     before: EntryId,
-    /// The entry at index `i` is item `i - before.index - 1`.
+    /// Log index `i` is at position `i - prev_id.index - 1`.
     entries: Vector<Entry>,
 }
 
 impl LogTail {
-    /// An empty log after a snapshot.
+    /// Creates an empty log whose first entry will follow `prev_id`.
     pub fn after(before: EntryId) -> Self {
         Self {
             before,
@@ -27,22 +28,24 @@ impl LogTail {
         }
     }
 
-    /// The position before the first entry.
+    /// Returns the index and term of the position before the first entry.
     pub fn before(&self) -> EntryId {
         self.before
     }
 
-    /// Index of the first entry, if there is one.
+    /// Returns the index of the first entry. If the log is empty, this is the index that its first
+    /// entry will have.
     pub fn first(&self) -> Index {
         self.before.index + 1
     }
 
-    /// Last index; `first() - 1` when empty.
+    /// Returns the last index, which is `first() - 1` if the log is empty.
     pub fn last(&self) -> Index {
         self.before.index + self.entries.len() as Index
     }
 
-    /// Index and term of the last entry, or of the position before an empty log.
+    /// Returns the index and term of the last entry, or [`prev_id`](Self::prev_id) if the log is
+    /// empty.
     pub fn last_id(&self) -> EntryId {
         let index = self.last();
         EntryId {
@@ -51,12 +54,13 @@ impl LogTail {
         }
     }
 
+    /// Returns the entry at `index`, or `None` if it is compacted or past the end.
     pub fn get(&self, index: Index) -> Option<&Entry> {
         let offset = index.checked_sub(self.first())?;
         self.entries.get(usize::try_from(offset).ok()?)
     }
 
-    /// Term of the entry at an index, or at the position before the first one.
+    /// Returns the term at `index`, which is also known for the position before the first entry.
     pub fn term(&self, index: Index) -> Option<Term> {
         if index == self.before.index {
             return Some(self.before.term);
@@ -64,8 +68,8 @@ impl LogTail {
         self.get(index).map(|entry| entry.term)
     }
 
-    /// Appends an entry, which replaces the one at its index and all after it. One that is already compacted is skipped
-    /// (etcd `MemoryStorage.Append`).
+    /// Appends an entry, replacing any entries at or after its index. An entry at a compacted index
+    /// is ignored, as in etcd's `MemoryStorage.Append`. Panics if the entry would leave a gap.
     pub fn put(&mut self, entry: &Entry) {
         let last = self.last();
         assert!(
@@ -80,7 +84,7 @@ impl LogTail {
         self.entries.push_back(entry.clone());
     }
 
-    /// Removes the entries up to and including `index`. Returns whether there were any.
+    /// Discards the entries up to and including `index`. Returns whether there were any.
     pub fn compact(&mut self, index: Index) -> bool {
         let index = index.min(self.last());
         let Some(term) = self.term(index).filter(|_| index > self.before.index) else {
@@ -99,7 +103,7 @@ impl LogTail {
         truncate(&mut self.entries, keep as usize);
     }
 
-    /// The log after a position.
+    /// Returns the part of the log after `id`, which is empty if the log ends before `id`.
     pub fn behind(&self, id: EntryId) -> Self {
         let mut log = self.clone();
         log.compact(id.index);

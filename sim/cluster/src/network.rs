@@ -1,8 +1,9 @@
-//! The network: messages in flight on directed links with seeded delays; cuts, loss, duplication, held messages.
+//! The simulated network, which carries messages over directed links with seeded delays, loss and
+//! duplication.
 //!
-//! A link keeps the order of its messages unless it is set to reorder. Three inputs break the order for a single
-//! message: deliver, delay, and hold followed by release. A link without loss, duplication and reordering draws only
-//! the delay of each message.
+//! A link delivers its messages in order unless it is set to reorder. Three inputs break the order
+//! for a single message: deliver, delay, and hold followed by release. A link without loss or
+//! duplication draws only one random number per message, for its delay.
 mod faults;
 mod links;
 
@@ -21,15 +22,16 @@ use std::sync::Arc;
 /// A message in flight.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Envelope {
-    /// Shared with the events about it.
+    /// The message, shared with the events that mention it.
     message: Arc<Message>,
     sent_ms: u64,
-    /// When it arrives, ms; see [`MessageView::due_ms`].
+    /// The virtual time of arrival, in ms. See [`MessageView::due_ms`].
     due_ms: u64,
     held: bool,
 }
 
 impl Envelope {
+    /// Returns the link that carries the message, as `(from, to)`.
     pub(crate) fn link(&self) -> (NodeId, NodeId) {
         (self.message.from, self.message.to)
     }
@@ -41,26 +43,29 @@ impl Envelope {
         }
     }
 
-    /// The message; copied if an event still shares it.
+    /// Returns the message, cloning it only if an event still shares it.
     pub(crate) fn into_message(self) -> Message {
         Arc::unwrap_or_clone(self.message)
     }
 }
 
+/// The links and the messages in flight.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Network {
     draws: Prng,
     pub(crate) links: Links,
-    /// Whether arrivals are scheduled.
+    /// Whether the virtual clock runs. Arrivals are scheduled only while it does.
     clock: bool,
     flying: BTreeMap<MessageId, Envelope>,
-    /// Scheduled arrivals of all messages that are not held; empty while the clock is off.
+    /// The arrival time of every message that is not held. The set is empty while the clock is off.
     arrivals: BTreeSet<(u64, MessageId)>,
-    /// The latest arrival scheduled on each link, ms: later messages do not overtake it.
+    /// The latest arrival scheduled on each link, in ms. Later messages do not arrive before it
+    /// unless the link reorders.
     link_busy_ms: BTreeMap<(NodeId, NodeId), u64>,
-    /// Number of messages sent so far, including copies.
+    /// The number of messages sent so far, including duplicates, which is also the last id in use.
     sent: u64,
-    /// Transfer time of a snapshot in addition to the delay, ms per started KiB of its data.
+    /// The time that a snapshot transfer adds to the link's delay, in ms per KiB, rounded up to
+    /// whole KiB.
     snapshot_ms_per_kib: u64,
 }
 
@@ -78,7 +83,8 @@ impl Network {
         }
     }
 
-    /// Sends a message. On a cut link it is lost at once, on others it may be lost or duplicated by chance.
+    /// Sends a message. A cut link loses it immediately, and any other link may lose or duplicate
+    /// it at random.
     pub(crate) fn send(&mut self, message: Message, now_ms: u64, events: &mut Vec<Event>) {
         let link = (message.from, message.to);
         let rules = self.links.rules(link);
@@ -105,7 +111,7 @@ impl Network {
         }
     }
 
-    /// Puts a message on its link.
+    /// Gives a message its id, puts it in flight and schedules its arrival.
     fn launch(&mut self, message: Arc<Message>, now_ms: u64) -> MessageView {
         self.sent += 1;
         let id = MessageId(self.sent);
@@ -130,23 +136,24 @@ impl Network {
         view
     }
 
+    /// Removes a message from the network and cancels its arrival.
     pub(crate) fn take(&mut self, id: MessageId) -> Option<Envelope> {
         let envelope = self.flying.remove(&id)?;
         self.arrivals.remove(&(envelope.due_ms, id));
         Some(envelope)
     }
 
-    /// `None` if the message is not in flight.
+    /// Returns whether a message is held, or `None` if it is not in flight.
     pub(crate) fn is_held(&self, id: MessageId) -> Option<bool> {
         Some(self.flying.get(&id)?.held)
     }
 
-    /// The next arrival.
+    /// Returns the virtual time and the id of the earliest scheduled arrival.
     pub(crate) fn next(&self) -> Option<(u64, MessageId)> {
         self.arrivals.first().copied()
     }
 
-    /// Messages in flight, in order of sending.
+    /// Returns the messages in flight, in the order of sending.
     pub(crate) fn views(&self) -> impl Iterator<Item = MessageView> {
         self.flying.iter().map(|(id, envelope)| envelope.view(*id))
     }
@@ -159,12 +166,13 @@ impl Network {
         self.flying.len()
     }
 
-    /// The message at a position, in order of sending.
+    /// Returns the id of the message at `position` in the order of sending.
     pub(crate) fn at(&self, position: usize) -> Option<MessageId> {
         self.flying.keys().nth(position).copied()
     }
 
-    /// Starts or stops the scheduling of arrivals. A start gives the messages in flight new delays, in their order.
+    /// Starts or stops the scheduling of arrivals. Starting draws a new delay for each message that
+    /// is not held, in the order of sending.
     pub(crate) fn set_clock(&mut self, on: bool, now_ms: u64) {
         self.clock = on;
         self.arrivals.clear();
@@ -181,6 +189,7 @@ impl Network {
         }
     }
 
+    /// Moves the arrival of a message to `due_ms`.
     fn arrive_at(&mut self, id: MessageId, due_ms: u64) {
         if let Some(envelope) = self.flying.get_mut(&id) {
             self.arrivals.remove(&(envelope.due_ms, id));
@@ -189,7 +198,8 @@ impl Network {
         }
     }
 
-    /// Draws the arrival of a message that is sent now.
+    /// Draws the arrival time of a message that is sent now, keeping the link's order unless it
+    /// reorders.
     fn schedule(&mut self, link: (NodeId, NodeId), now_ms: u64) -> u64 {
         let rules = self.links.rules(link);
         let drawn = now_ms + self.draws.between(rules.delay_ms);
@@ -199,15 +209,15 @@ impl Network {
         if rules.reorder { drawn } else { in_order }
     }
 
-    /// Draws the arrival of a snapshot that is sent now: it travels on its own connection, which takes longer for more
-    /// data and delays no other message.
+    /// Draws the arrival time of a snapshot that is sent now. A snapshot uses its own connection,
+    /// so it takes longer the larger it is, but delays no other message.
     fn schedule_transfer(&mut self, link: (NodeId, NodeId), bytes: usize, now_ms: u64) -> u64 {
         let delay_ms = self.draws.between(self.links.rules(link).delay_ms);
         let kib = (bytes as u64).div_ceil(1_024);
         now_ms + delay_ms + kib.saturating_mul(self.snapshot_ms_per_kib)
     }
 
-    /// Draws an event that happens this many times in 1,000; draws nothing for 0.
+    /// Returns `true` with the given probability. A probability of 0 consumes no random number.
     fn chance(&mut self, per_thousand: u16) -> bool {
         per_thousand > 0 && self.draws.below(1_000) < u64::from(per_thousand)
     }

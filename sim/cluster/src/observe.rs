@@ -1,7 +1,8 @@
-//! Observes a raft from outside: its state as plain views, and what an action changed in it as events.
+//! Observes a raft node from outside, turning its state into views and its state changes into
+//! events.
 //!
-//! Staged hosts and etcd's scripts share this. [`Observer::after`] follows every action on a node's raft: it adds the
-//! events and remembers the new state.
+//! Both the simulated hosts and the driver for etcd's test scripts use this module. They call
+//! [`Observer::observe`] after every action on a raft node.
 mod decisions;
 mod derive;
 mod views;
@@ -13,17 +14,18 @@ use crate::view::ProgressView;
 use raft_core::{Index, Message, MessageType, NodeId, RawNode, StateType, Storage, Term};
 use std::collections::BTreeMap;
 
-/// Remembers the last seen state of a node.
+/// Remembers the last seen state of a raft node, in order to derive events from its changes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Observer {
     seen: Seen,
-    /// The node's Progress of each follower while it leads, in order of id; else empty.
+    /// The `Progress` of each member in order of id, or empty if the node is not the leader.
     progress: Vec<ProgressView>,
-    /// Rejections processed in the current term as leader, per follower, without stale ones.
+    /// The number of rejections from each follower in the current term as leader, excluding stale
+    /// ones.
     rejections: BTreeMap<NodeId, u64>,
 }
 
-/// The state of a raft that events are derived from.
+/// The part of raft's state that is compared to derive events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Seen {
     role: StateType,
@@ -31,12 +33,12 @@ struct Seen {
     vote: NodeId,
     last: Index,
     committed: Index,
-    /// Messages that wait for the next Ready.
+    /// The number of messages that are waiting for the next Ready.
     outgoing: usize,
 }
 
 impl Observer {
-    /// Starts with the current state of a node.
+    /// Creates an observer that starts from the current state of a node.
     pub fn new<S: Storage>(raw: &RawNode<S>) -> Self {
         let mut observer = Self {
             seen: Seen::of(raw),
@@ -47,18 +49,20 @@ impl Observer {
         observer
     }
 
-    /// The node's Progress of each follower while it leads, in order of id; else empty.
+    /// Returns the `Progress` of each member in order of id, or an empty slice if the node is not
+    /// the leader.
     pub fn progress(&self) -> &[ProgressView] {
         &self.progress
     }
 
-    /// Rejections from a follower that the node processed in its current term as leader, without stale ones.
+    /// Returns the number of rejections from a follower in the node's current term as leader,
+    /// excluding stale ones.
     pub fn rejections(&self, follower: NodeId) -> u64 {
         self.rejections.get(&follower).copied().unwrap_or(0)
     }
 }
 
-/// The sender, if the message is an answer to a heartbeat.
+/// Returns the sender of the message if it is a `MsgHeartbeatResp`.
 pub fn heartbeat_answer(message: &Message) -> Option<NodeId> {
     (message.msg_type == MessageType::MsgHeartbeatResp).then_some(message.from)
 }

@@ -1,21 +1,23 @@
-//! The only source of randomness: a small seeded generator (SplitMix64), which is a plain value.
+//! The simulator's only source of randomness, a small seeded generator (SplitMix64).
 
 /// A stream of random numbers. Equal generators give equal streams, on every platform.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Prng(u64);
 
 impl Prng {
+    /// Creates a generator with `seed` as its state.
     pub fn new(seed: u64) -> Self {
         Self(seed)
     }
 
-    /// An independent stream for one purpose, so that draws for one purpose do not affect those for another.
+    /// Creates an independent stream for one purpose, so that its draws do not affect those for
+    /// other purposes.
     pub fn stream(seed: u64, purpose: u64) -> Self {
         let mut mixer = Self(seed ^ purpose.wrapping_mul(0xd134_2543_de82_ef95));
         Self(mixer.draw())
     }
 
-    /// The next 64 bits.
+    /// Returns the next 64 random bits.
     pub fn draw(&mut self) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut mixed = self.0;
@@ -24,14 +26,14 @@ impl Prng {
         mixed ^ (mixed >> 31)
     }
 
-    /// A number below `bound`, which is at least 1.
+    /// Returns a random number in `0..bound`. Panics if `bound` is 0.
     pub fn below(&mut self, bound: u64) -> u64 {
         assert!(bound > 0, "nothing is below 0");
         let wide = u128::from(self.draw()) * u128::from(bound);
         (wide >> 64) as u64
     }
 
-    /// A number in a range, both ends inclusive.
+    /// Returns a random number in `low..=high`. Panics if `low > high`.
     pub fn between(&mut self, (low, high): (u64, u64)) -> u64 {
         assert!(low <= high, "{low} is above {high}");
         match (high - low).checked_add(1) {

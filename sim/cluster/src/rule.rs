@@ -1,20 +1,23 @@
-//! Rules that can be switched off one at a time: those of raft whose absence shows in a cluster, and those that its
-//! host has to follow. A run in which one was ever off is marked as one of a modified raft.
+//! Safety rules that can be switched off individually. Some belong to raft, and the others to its
+//! host. A run in which any rule was ever off is labelled as running a modified Raft.
 //!
-//! The limit that an append sets to the commit index is not among them: a leader's probes never end below the true end
-//! of agreement, so that no run of a cluster needs it. raft-core's own tests show what it prevents.
+//! raft-core's `AppendCommitLimit` is not offered, because switching it off has no effect in a
+//! cluster: a leader's probes never end below the last index at which the logs agree. The tests of
+//! raft-core show what that rule prevents.
 use raft_core::Rule as RaftRule;
 use std::fmt;
 use std::str::FromStr;
 
+/// A safety rule that can be switched off, to show what it prevents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Rule {
+    /// A rule that raft itself enforces.
     Raft(RaftRule),
-    /// A host sends nothing before the disk has the contents of the Ready (etcd's `Ready.Messages`; paper, section
-    /// 5.1). Without it: messages are sent first.
+    /// A host sends a Ready's messages only after it has persisted the Ready (etcd's
+    /// `Ready.Messages`; paper, section 5.1). If the rule is off, the host sends first.
     PersistBeforeSend,
-    /// A host writes the vote in the HardState to disk (paper, Figure 2). Without it: the written HardState has no
-    /// vote.
+    /// A host persists its vote in the HardState (paper, Figure 2). If the rule is off, the
+    /// persisted HardState has no vote.
     PersistVote,
 }
 
@@ -34,7 +37,7 @@ pub const NAMES: [&str; 12] = [
     "persist-vote",
 ];
 
-/// The meaning of each rule, in the order of [`Rule::ALL`].
+/// A one-line description of each rule, in the order of [`Rule::ALL`].
 pub const MEANINGS: [&str; 12] = [
     "a leader counts replicas only for entries of its own term (5.4.2)",
     "a follower takes entries only if it holds the one before them (5.3)",
@@ -51,6 +54,7 @@ pub const MEANINGS: [&str; 12] = [
 ];
 
 impl Rule {
+    /// Every rule that the simulator can switch off.
     pub const ALL: [Self; 12] = [
         Self::Raft(RaftRule::OwnTermCommit),
         Self::Raft(RaftRule::LogMatchingCheck),
@@ -66,7 +70,7 @@ impl Rule {
         Self::PersistVote,
     ];
 
-    /// Its name in commands and files.
+    /// Returns the name of the rule in commands and files.
     pub fn name(self) -> &'static str {
         match self {
             Self::Raft(rule) => rule.name(),
@@ -82,8 +86,10 @@ impl fmt::Display for Rule {
     }
 }
 
+/// The error for a string that is not the name of a rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UnknownRule {
+    /// The string that could not be parsed.
     pub name: String,
 }
 
@@ -111,7 +117,7 @@ impl FromStr for Rule {
     }
 }
 
-/// Which rules are in force; the default is all of them.
+/// The set of rules in force. By default, all rules are in force.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub struct Rules {
     raft: raft_core::Rules,
@@ -120,13 +126,14 @@ pub struct Rules {
 }
 
 impl Rules {
-    /// All rules except one.
+    /// Returns the set of all rules except `rule`.
     pub fn without(rule: Rule) -> Self {
         let mut rules = Self::default();
         rules.set(rule, false);
         rules
     }
 
+    /// Switches a rule on or off.
     pub fn set(&mut self, rule: Rule, on: bool) {
         match rule {
             Rule::Raft(rule) => self.raft.set(rule, on),
@@ -135,6 +142,7 @@ impl Rules {
         }
     }
 
+    /// Returns whether a rule is in force.
     pub fn holds(self, rule: Rule) -> bool {
         match rule {
             Rule::Raft(rule) => self.raft.holds(rule),
@@ -143,15 +151,17 @@ impl Rules {
         }
     }
 
+    /// Returns the subset that raft itself enforces, for its configuration.
     pub fn raft(self) -> raft_core::Rules {
         self.raft
     }
 
+    /// Returns whether every rule is in force.
     pub fn all_hold(self) -> bool {
         self == Self::default()
     }
 
-    /// The rules that are switched off, in the order of [`Rule::ALL`].
+    /// Returns the rules that are switched off, in the order of [`Rule::ALL`].
     pub fn off(self) -> impl Iterator<Item = Rule> {
         Rule::ALL.into_iter().filter(move |rule| !self.holds(*rule))
     }
@@ -179,7 +189,7 @@ mod tests {
         let raft = Rule::ALL
             .iter()
             .filter(|rule| matches!(rule, Rule::Raft(_)));
-        // All but one of raft's own: see the head of this file.
+        // `AppendCommitLimit` is left out, as the module documentation explains.
         assert_eq!(raft.count() + 1, RaftRule::ALL.len());
         assert!("no-such-rule".parse::<Rule>().is_err());
     }

@@ -1,9 +1,9 @@
-//! Serializers for values that are written in etcd's notation.
+//! Functions for `#[serde(serialize_with)]` that write values in etcd's notation.
 use raft_core::{ConfChangeV2, ConfState, NodeId, raftpb::conf_changes_to_string};
 use serde::{Serialize, Serializer};
 use std::fmt::Display;
 
-/// The text that etcd prints: `StateLeader`, `MsgApp`.
+/// Serializes a value as its `Display` text, such as `StateLeader` or `MsgApp`.
 pub fn text<T: Display, S: Serializer>(value: &T, serializer: S) -> Result<S::Ok, S::Error> {
     serializer.collect_str(value)
 }
@@ -18,7 +18,7 @@ struct Config<'a> {
     auto_leave: bool,
 }
 
-/// A configuration, with etcd's field names.
+/// Serializes a configuration with etcd's field names.
 pub fn config<S: Serializer>(config: &ConfState, serializer: S) -> Result<S::Ok, S::Error> {
     let fields = Config {
         voters: &config.voters,
@@ -36,7 +36,8 @@ struct Change {
     changes: String,
 }
 
-/// A membership change: the transition, and the operations in the notation of etcd's tests (`v4 r1`).
+/// Serializes a membership change as its transition and its operations, in the notation of etcd's
+/// tests (`v4 r1`).
 pub(crate) fn change<S: Serializer>(
     change: &ConfChangeV2,
     serializer: S,

@@ -1,16 +1,16 @@
-//! The snapshot files on a node's disk. A file is written and fsynced as a whole; it counts once the WAL marks it
-//! (etcd's snapshotter and `wal.SaveSnapshot`).
+//! The snapshot files on a node's disk. A file is written and fsynced atomically, but a restart
+//! uses it only if the WAL has a valid record of it (etcd's snapshotter and `wal.SaveSnapshot`).
 use raft_core::{EntryId, Index, Snapshot};
 use std::sync::Arc;
 
-/// Snapshot files, oldest first; clones share them.
+/// The snapshot files, oldest first. Clones share the files.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct SnapStore {
     files: Vec<Arc<Snapshot>>,
 }
 
 impl SnapStore {
-    /// Writes a file, in order of index; one with the same index is replaced.
+    /// Saves a snapshot, replacing any file with the same index.
     pub(crate) fn save(&mut self, snapshot: Snapshot) {
         let index = snapshot.metadata.index;
         let files = &mut self.files;
@@ -28,7 +28,7 @@ impl SnapStore {
         self.files.retain(|file| file.metadata.index >= index);
     }
 
-    /// All files, oldest first.
+    /// Returns all files, oldest first.
     pub(crate) fn files(&self) -> impl Iterator<Item = &Snapshot> {
         self.files.iter().map(|file| &**file)
     }

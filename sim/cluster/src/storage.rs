@@ -1,39 +1,41 @@
-//! The stable log as raft reads it: like `MemoryStorage` in etcd's raftexample, but clones share old entries, because
-//! every checkpoint is a clone.
+//! The `Storage` that a host gives to raft. It behaves like `MemoryStorage` in etcd's raftexample,
+//! but clones share their entries, because every checkpoint is a clone.
 use crate::log_tail::LogTail;
 use raft_core::{Entry, HardState, Index, InitialState, Snapshot, Storage, StorageError, Term};
 use std::borrow::Cow;
 
-/// A snapshot and the log after it, in memory: a crash loses it.
+/// A snapshot and the log after it. Both are in memory and are lost in a crash.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct HostStorage {
-    /// As of the start of the process.
+    /// The HardState at the time when the process started.
     pub(crate) hard_state: HardState,
-    /// The latest snapshot; until there is one, its index is 0 and it holds the initial configuration.
+    /// The latest snapshot. Before the first one is taken, it has index 0 and holds the initial
+    /// configuration.
     pub(crate) snapshot: Snapshot,
     pub(crate) log: LogTail,
 }
 
 impl HostStorage {
-    /// Appends entries, which replace stored ones from their first index on.
+    /// Appends entries, replacing any stored entries at or after the first new index.
     pub(crate) fn append(&mut self, entries: &[Entry]) {
         entries.iter().for_each(|entry| self.log.put(entry));
     }
 
-    /// Index of the latest snapshot; 0 = none.
+    /// Returns the index of the latest snapshot, or 0 if there is none.
     pub(crate) fn snapshot_index(&self) -> Index {
         self.snapshot.metadata.index
     }
 
-    /// Stores a snapshot of the applied state, for followers that need compacted entries; one that is older than the
-    /// current one is ignored (etcd `CreateSnapshot`).
+    /// Stores a snapshot of the applied state, for followers that need compacted entries. A
+    /// snapshot that is not newer than the current one is ignored (etcd's `CreateSnapshot`).
     pub(crate) fn set_snapshot(&mut self, snapshot: Snapshot) {
         if snapshot.metadata.index > self.snapshot_index() {
             self.snapshot = snapshot;
         }
     }
 
-    /// Replaces the log by a received snapshot (etcd `ApplySnapshot`).
+    /// Replaces the log with a received snapshot, if it is newer than the current one (etcd's
+    /// `ApplySnapshot`).
     pub(crate) fn install(&mut self, snapshot: Snapshot) {
         if snapshot.metadata.index > self.snapshot_index() {
             self.log = LogTail::after(snapshot.id());
@@ -125,6 +127,7 @@ mod tests {
         }
     }
 
+    /// Appends the same batches to a `HostStorage` and to a `MemoryStorage`.
     fn both(runs: &[&[Entry]]) -> (HostStorage, MemoryStorage) {
         let mut shared = HostStorage {
             hard_state: HardState::default(),

@@ -1,6 +1,6 @@
-//! Formats durations and shares for people.
+//! Formats durations and percentages as scripts write them.
 
-/// A duration with its unit: `20ms`, `3s`.
+/// Formats a duration with its unit, such as `20ms` or `3s`.
 pub fn millis(ms: u64) -> String {
     match ms {
         0 => "0ms".to_string(),
@@ -9,7 +9,7 @@ pub fn millis(ms: u64) -> String {
     }
 }
 
-/// A range of durations, ms, both ends inclusive: `20ms..60ms`, or `20ms` for one duration.
+/// Formats an inclusive range of durations as `20ms..60ms`, or as `20ms` if both ends are equal.
 pub fn millis_range((from, to): (u64, u64)) -> String {
     match from == to {
         true => millis(from),
@@ -17,7 +17,7 @@ pub fn millis_range((from, to): (u64, u64)) -> String {
     }
 }
 
-/// A share of 1,000 in percent: `5%`, `0.5%`.
+/// Formats a rate per 1,000 as a percentage, such as `5%` or `0.5%`.
 pub fn share(per_thousand: u16) -> String {
     match (per_thousand / 10, per_thousand % 10) {
         (whole, 0) => format!("{whole}%"),

@@ -1,4 +1,5 @@
-//! Views of a laboratory's current state: plain values, the same for staged hosts and for etcd's scripts.
+//! Views, which are plain values that describe the simulator's current state. Simulated clusters
+//! and etcd test scripts produce the same views.
 mod host;
 
 pub use host::{HostStage, HostThread, HostView, SnapshotView, ThreadView, WalRecordView};
@@ -14,80 +15,91 @@ use serde::Serialize;
 use std::fmt;
 use std::sync::Arc;
 
-/// A node, without the entries of its log (see `Lab::cells`).
+/// The state of a node. The entries of its log come from
+/// [`Cluster::entries`](crate::Cluster::entries).
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeView {
-    /// From 1.
+    /// The node id, counting from 1.
     pub id: NodeId,
-    /// Whether the process runs. A crashed node shows what its disk holds, and no timers, leader or progress.
+    /// Whether the process is running. A crashed node shows the contents of its disk, and has no
+    /// timers, leader or `Progress`.
     pub up: bool,
-    /// Whether every link of the node is cut.
+    /// Whether every link to and from the node is cut.
     pub isolated: bool,
-    /// Whether the process is paused: no ticks, no stages, and arriving messages wait. Its memory stays.
+    /// Whether the process is paused. It then keeps its memory but runs no ticks or stages, and
+    /// arriving messages are queued.
     pub paused: bool,
-    /// Its role; Follower while it is down.
+    /// The role, which is follower while the node is down.
     pub role: StateType,
+    /// The current term, or the persisted term while the node is down.
     pub term: Term,
-    /// The node that it voted for in `term`; 0 = none.
+    /// The node that this node voted for in `term`, or 0 if it has not voted.
     pub vote: NodeId,
-    /// The leader that it knows; 0 = none.
+    /// The leader that this node knows of, or 0 if it knows none.
     pub lead: NodeId,
+    /// The bounds of the log, and the commit and applied indexes.
     pub log: LogView,
-    /// Its timers; all zero while it is down.
+    /// The timers, which are all zero while the node is down.
     pub timers: TimersView,
-    /// Its Progress of every node, itself included, in order of id; empty unless it leads.
+    /// The `Progress` of every member including this node, in order of id. It is empty unless the
+    /// node is the leader.
     pub progress: Vec<ProgressView>,
-    /// Votes that it has counted as a candidate: (voter, granted).
+    /// The votes that the node has received as a candidate, as `(voter, granted)`.
     pub votes: Vec<(NodeId, bool)>,
-    /// Its host: the Ready at hand and the disk.
+    /// The state of the host: the current Ready and the disk.
     pub host: HostView,
-    /// The key-value machine, in order of key.
+    /// The keys and values in the state machine, sorted by key.
     pub kv: Vec<(Arc<str>, Arc<str>)>,
-    /// The configuration that its raft uses; for a crashed node that of its last snapshot.
+    /// The configuration that raft uses. For a crashed node, it is the configuration in its last
+    /// snapshot.
     pub config: ConfState,
-    /// Whether it is a learner of `config`.
+    /// Whether the node is a learner in `config`.
     pub is_learner: bool,
-    /// Highest index at which a membership change may wait to be applied (`pendingConfIndex`); on a leader.
+    /// On a leader, the highest index that may hold an unapplied membership change
+    /// (`pendingConfIndex`).
     pub pending_conf_index: Index,
-    /// The node that it is handing leadership over to; 0 = none.
+    /// The target of a leadership transfer in progress, or 0 if there is none.
     pub lead_transferee: NodeId,
-    /// Whether it leads because the previous leader handed over.
+    /// Whether the node became leader through a leadership transfer.
     pub took_over: bool,
-    /// Bytes of data in the uncommitted part of a leader's log.
+    /// The size of a leader's uncommitted entries, in bytes.
     pub uncommitted_size: u64,
 }
 
-/// The bounds of a log. All indexes are inclusive unless named otherwise.
+/// The bounds of a log, and the commit and applied indexes. All indexes are inclusive.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LogView {
-    /// The last entry covered by the snapshot, and its term; (0, 0) when the log starts at 1.
+    /// The index and term of the last compacted entry, or `(0, 0)` if the log starts at 1.
     pub snapshot: (Index, Term),
-    /// First index whose entry exists.
+    /// The first index that is not compacted.
     pub first: Index,
-    /// Last index; `first - 1` when empty.
+    /// The last index, which is `first - 1` if the log is empty.
     pub last: Index,
+    /// The term at `last`, or 0 if the log has never had an entry.
     pub last_term: Term,
-    /// Highest index known to be committed.
+    /// The highest index known to be committed.
     pub committed: Index,
-    /// Highest index handed out for application; `applied <= applying <= committed`.
+    /// The highest index that raft has passed to the host to apply.
+    /// `applied <= applying <= committed` always holds.
     pub applying: Index,
-    /// Highest index that raft knows to be applied.
+    /// The highest index that raft knows to be applied.
     pub applied: Index,
-    /// Highest index that the key-value machine applied; `applied` follows with the next Advance.
+    /// The highest index that the state machine has applied. `applied` catches up at the next
+    /// Advance.
     pub machine: Index,
-    /// First index that raft holds as unstable (`unstable.offset`); `last + 1` when none is.
+    /// The first unstable index (`unstable.offset`), or `last + 1` if no entry is unstable.
     pub unstable_offset: Index,
 }
 
-/// Where an entry is stored.
+/// How durably an entry is stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Durability {
-    /// In memory only: a crash loses it.
+    /// The entry is only in memory and is lost in a crash.
     Unstable,
-    /// Written to the WAL, not fsynced: a power loss may lose it.
+    /// The entry is written to the WAL but not fsynced, so it can be lost in a crash.
     Written,
-    /// Fsynced: it survives a crash.
+    /// The entry is fsynced and survives a crash.
     Stored,
 }
 
@@ -95,72 +107,83 @@ pub enum Durability {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct CellView {
+    /// The position of the entry in the log, counting from 1.
     pub index: Index,
+    /// The term in which the entry was created.
     pub term: Term,
+    /// How durably this node has stored the entry.
     pub durability: Durability,
-    /// Its data as text; empty for the entry that a new leader appends.
+    /// The data as text. It is empty for a no-op entry and for a membership change.
     pub text: Arc<str>,
+    /// Whether the entry is a membership change.
     pub conf_change: bool,
 }
 
-/// Timers in ticks.
+/// The timers of a node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct TimersView {
-    /// Ticks since the last message of a leader (on a follower), or since the last quorum check (on a leader).
+    /// On a follower, the ticks since the last message from the leader. On a leader, the ticks
+    /// since the last quorum check.
     pub election_elapsed: u64,
-    /// Ticks at which this node campaigns; redrawn with each change of role or term.
+    /// The value of `election_elapsed` at which the node starts an election. It is drawn again
+    /// whenever the role or the term changes.
     pub randomized_election_timeout: u64,
-    /// Ticks since the last heartbeat was sent (on a leader).
+    /// On a leader, the ticks since it last sent heartbeats.
     pub heartbeat_elapsed: u64,
-    /// Ticks between heartbeats.
+    /// The number of ticks between heartbeats.
     pub heartbeat_timeout: u64,
-    /// Virtual time of the node's last tick, ms; `None` when the clock is off.
+    /// The virtual time of the node's last tick in ms, or `None` while the clock is off.
     pub last_tick_ms: Option<u64>,
-    /// Length of a tick, ms.
+    /// The length of a tick, in ms.
     pub tick_ms: u64,
 }
 
-/// A leader's Progress of one follower (etcd's `tracker.Progress`).
+/// A leader's view of one follower (etcd's `tracker.Progress`).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ProgressView {
+    /// The node that this `Progress` describes, which can be the leader itself.
     pub follower: NodeId,
+    /// Whether the leader is probing, replicating or sending a snapshot.
     #[serde(serialize_with = "crate::serialize::text")]
     pub state: ProgressState,
-    /// The highest index known to be in the follower's log.
+    /// The highest index known to be in the follower's log (`Match`).
     #[serde(rename = "match")]
     pub matched: Index,
-    /// The index of the next entry to send; greater than `matched`.
+    /// The index of the next entry to send (`Next`), which is greater than `matched`.
     pub next: Index,
-    /// The highest commit index sent to it (`sentCommit`); in events 0, because its changes are not reported.
+    /// The highest commit index sent to the follower (`sentCommit`). It is 0 in events, because its
+    /// changes are not reported.
     pub sent_commit: Index,
-    /// Index of the snapshot that is being sent; 0 = none.
+    /// The index of the snapshot that is being sent, or 0 if there is none.
     pub pending_snapshot: Index,
-    /// Whether the leader has heard from it since the last quorum check.
+    /// Whether the leader has heard from the follower since the last quorum check.
     pub recent_active: bool,
-    /// Whether the leader holds back appends to it (`IsPaused`).
+    /// Whether the leader has paused appends to the follower (`IsPaused`).
     pub paused: bool,
+    /// The appends that the follower has not acknowledged yet.
     pub inflights: InflightsView,
-    /// Rejections from this follower that were processed in the current term, without stale ones.
+    /// The number of rejections from this follower in the current term, excluding stale ones.
     pub rejections: u64,
+    /// Whether the follower is a learner.
     pub is_learner: bool,
 }
 
-/// The window of appends in flight in StateReplicate.
+/// The window of appends in flight to a follower in `StateReplicate`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct InflightsView {
     /// The last index of each append in flight, oldest first.
     pub slots: Vec<Index>,
-    /// `MaxInflightMsgs`.
+    /// The maximum number of appends in flight (`MaxInflightMsgs`).
     pub limit: u64,
-    /// Bytes of entries in flight; 0 in events.
+    /// The size of the entries in flight, in bytes. It is 0 in events.
     pub bytes: u64,
-    /// Whether no further append with entries may be sent (`Full`).
+    /// Whether the window is full, so that no more entries can be sent (`Full`).
     pub full: bool,
 }
 
-/// A role in one word: `follower`.
+/// Returns the lowercase name of a role, such as `follower`.
 pub fn role_name(role: StateType) -> &'static str {
     match role {
         StateType::Follower => "follower",
@@ -174,44 +197,56 @@ pub fn role_name(role: StateType) -> &'static str {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct MessageView {
-    /// 0 while it waits in an outbox.
+    /// The id of the message, or 0 while it is in an outbox.
     pub id: MessageId,
+    /// The message type, such as `MsgApp`.
     #[serde(rename = "type", serialize_with = "crate::serialize::text")]
     pub kind: MessageType,
+    /// The sender.
     pub from: NodeId,
+    /// The receiver.
     pub to: NodeId,
-    /// The sender's term; 0 for forwarded proposals.
+    /// The sender's term, or 0 for a forwarded proposal.
     pub term: Term,
-    /// `Index` of the message; in an append, the index before its entries.
+    /// The `Index` field. In an append, it is the index of the previous entry (`prevLogIndex`).
     pub index: Index,
-    /// `LogTerm` of the message; in an append, the term at `index`.
+    /// The `LogTerm` field. In an append, it is the term at `index` (`prevLogTerm`).
     pub log_term: Term,
+    /// The `Commit` field. In an append or a heartbeat, it is the commit index that the leader
+    /// announces.
     pub commit: Index,
-    /// First and last index of its entries.
+    /// The first and last index of the entries in the message, if it has any.
     pub entries: Option<(Index, Index)>,
+    /// Whether the message is a response that rejects an append or a vote request.
     pub reject: bool,
+    /// In a rejected append's response, the highest index at which the logs might match
+    /// (`RejectHint`).
     pub reject_hint: Index,
-    /// Virtual time at which it was sent, ms.
+    /// The virtual time at which the message was sent, in ms.
     pub sent_ms: u64,
-    /// Virtual time at which it arrives, ms; equal to `sent_ms` when the clock is off. Of a held message: when it would
-    /// have arrived, or when it was sent.
+    /// The virtual time at which the message arrives, in ms. It equals `sent_ms` while the clock is
+    /// off. For a held message, it is the arrival time before the hold, or `sent_ms` if there was
+    /// none.
     pub due_ms: u64,
-    /// Whether it is held until it is released, delivered or dropped.
+    /// Whether the message is held until it is released, delivered or dropped.
     pub held: bool,
-    /// etcd's line for it; formatted on demand.
+    /// The message as etcd would print it.
     #[serde(serialize_with = "crate::serialize::text")]
     pub text: MessageText,
 }
 
-/// The data of an entry as text, without the tag of a client's command; converted on demand.
+/// The data of an entry, which `Display` converts to text on demand. A client command is shown
+/// without its tag.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct EntryText(Payload);
 
 impl EntryText {
+    /// Wraps the data of an entry without converting it.
     pub fn new(data: Payload) -> Self {
         Self(data)
     }
 
+    /// Returns whether the entry has no data, as is the case for a no-op entry.
     pub fn is_empty(&self) -> bool {
         self.0.as_slice().is_empty()
     }
@@ -229,16 +264,17 @@ impl From<&str> for EntryText {
     }
 }
 
-/// etcd's line for a message, formatted on demand.
+/// A message, which `Display` formats on demand as etcd would print it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MessageText(Arc<Message>);
 
 impl MessageText {
+    /// Wraps a message without formatting it.
     pub fn new(message: Message) -> Self {
         Self(Arc::new(message))
     }
 
-    /// The entries of the message, as cells in memory.
+    /// Returns the entries in the message, all with [`Durability::Unstable`].
     pub fn entries(&self) -> Vec<CellView> {
         let entries = self.0.entries.iter();
         entries
@@ -262,94 +298,113 @@ impl fmt::Display for MessageText {
 /// The state of a directed link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LinkView {
+    /// The sending end of the link.
     pub from: NodeId,
+    /// The receiving end of the link.
     pub to: NodeId,
-    /// Whether it loses all messages.
+    /// Whether the link is cut and loses all messages.
     pub cut: bool,
-    /// Whether it holds all messages.
+    /// Whether the link holds all new messages.
     pub held: bool,
-    /// One-way delay, ms, both ends inclusive.
+    /// The inclusive range of the one-way delay, in ms.
     pub delay_ms: (u64, u64),
-    /// Messages lost, per 1,000.
+    /// The number of messages per 1,000 that the link loses.
     pub loss: u16,
-    /// Messages duplicated, per 1,000.
+    /// The number of messages per 1,000 that the link duplicates.
     pub duplication: u16,
     /// Whether later messages may overtake earlier ones.
     pub reorder: bool,
 }
 
-/// A fault of the network; [`Input::Network(NetworkInput::Heal)`](crate::input::Input::Network(crate::input::NetworkInput::Heal)) undoes all of them.
+/// A network fault. [`NetworkInput::Heal`](crate::input::NetworkInput::Heal) undoes all of them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NetworkFault {
-    /// A directed link loses all messages: it was cut by itself, by a partition, or by isolating a node.
+    /// A link loses all messages, because it was cut directly, by a partition or by isolating a
+    /// node.
     Cut {
+        /// The sending end of the link.
         from: NodeId,
+        /// The receiving end of the link.
         to: NodeId,
     },
-    /// A directed link holds all messages.
+    /// A link holds all new messages.
     LinkHeld {
+        /// The sending end of the link.
         from: NodeId,
+        /// The receiving end of the link.
         to: NodeId,
     },
+    /// A message is held.
     MessageHeld {
+        /// The id of the held message.
         message: MessageId,
     },
-    /// The settings of links differ from the initial ones.
+    /// Link settings differ from the initial ones.
     Rules {
-        /// The link, or `None` for all links without their own settings.
+        /// The link as `(from, to)`, or `None` for all links without their own settings.
         link: Option<(NodeId, NodeId)>,
-        /// The current settings, all of them.
+        /// The current settings, with every field set.
         settings: LinkSettings,
     },
 }
 
-/// A client's request, open or finished.
+/// A client request, open or finished.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RequestView {
+    /// The id of the request, which stays the same across attempts.
     pub id: RequestId,
-    /// The node that it was last sent to.
+    /// The node that received the last attempt.
     pub node: NodeId,
+    /// The requested operation.
     pub request: Request,
-    /// Number of attempts, at least 1.
+    /// The number of attempts so far, at least 1.
     pub attempts: u32,
-    /// Virtual time of the call, ms.
+    /// The virtual time of the call, in ms.
     pub asked_ms: u64,
-    /// Position of the call among all calls and returns, from 1.
+    /// The position of the call among all calls and returns, counting from 1.
     pub called: u64,
-    /// How it ended; `None` while it is open.
+    /// The time and the outcome of the return, or `None` while the request is open.
     pub ending: Option<Ending>,
 }
 
+/// The time at which a request finished, and its outcome.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Ending {
-    /// Virtual time of the end, ms.
+    /// The virtual time of the return, in ms.
     pub at_ms: u64,
-    /// Position of the return among all calls and returns, from 1.
+    /// The position of the return among all calls and returns, counting from 1.
     pub moment: u64,
+    /// The outcome that the client saw.
     pub outcome: RequestOutcome,
 }
 
 /// The outcome of a request, as far as the client knows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RequestOutcome {
+    /// The client received a reply.
     Answered {
+        /// The result of the request.
         reply: Reply,
-        /// A write: index of its entry. A read: the last index that the node had applied.
+        /// For a write, the index of its entry. For a read, the last index that the node had
+        /// applied.
         index: Index,
-        /// The newer value that a stale read missed.
+        /// The newer value that a read missed, if it was stale.
         stale: Option<Stale>,
     },
-    /// It had no effect and never will.
+    /// The request had no effect and never will.
     Failed,
-    /// It may have taken effect, may do so later, or never.
-    Unknown { reason: UnknownReason },
+    /// The request may have taken effect, may do so later, or may never do so.
+    Unknown {
+        /// The reason why the client gave up.
+        reason: UnknownReason,
+    },
 }
 
-/// What a stale read missed.
+/// The committed state that a stale read missed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Stale {
-    /// The newest committed value; `None` when the key does not exist.
+    /// The newest committed value, or `None` if the key does not exist.
     pub newest: Option<Arc<str>>,
     /// The highest committed index.
     pub committed: Index,

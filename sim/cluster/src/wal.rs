@@ -1,12 +1,13 @@
-//! The write-ahead log of a node: its written records, and which of them are fsynced.
+//! A node's write-ahead log, which tracks the written records and which of them are fsynced.
 //!
-//! A record is an entry, a HardState, or the mark of a snapshot whose file is saved. An entry at an existing index
-//! replaces that one and all after it, as when etcd's WAL is read. Records become durable in order, by [`Wal::sync`]. A
-//! crash loses the others; with torn tails some of them may have reached the disk, and the one that was being written
-//! is read back with a wrong checksum: it is discarded with all after it.
+//! A record is an entry, a HardState or a reference to a saved snapshot file. An entry at an
+//! existing index replaces that entry and all later ones, as it does when etcd reads its WAL.
+//! [`Wal::sync`] makes records durable in order, and a crash loses the rest. With torn tails, some
+//! unsynced records may have reached the disk. The record that was being written is then read back
+//! with a wrong checksum, and is discarded along with all later ones.
 //!
-//! A mark counts once a HardState that commits its index is durable (etcd `wal.ValidSnapshotEntries`); until then a
-//! start uses the snapshot before it.
+//! A snapshot record becomes valid once a durable HardState commits its index (etcd's
+//! `wal.ValidSnapshotEntries`). Until then, a restart uses the previous snapshot.
 mod replay;
 #[cfg(test)]
 mod tests;
@@ -16,7 +17,7 @@ use crate::view::{Durability, WalRecordView};
 use raft_core::{Entry, EntryId, HardState, Index, Term};
 use replay::Unproven;
 
-/// Number of fsynced records that are kept for views.
+/// The number of fsynced records that are kept for views.
 const RECENT_LIMIT: usize = 24;
 
 /// A record that is written but not fsynced.
@@ -26,26 +27,27 @@ enum Record {
     HardState(HardState),
 }
 
+/// The write-ahead log of one node.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Wal {
     /// The last fsynced HardState.
     hard_state: HardState,
-    /// The newest snapshot that counts; (0, 0) = none.
+    /// The newest valid snapshot, or `(0, 0)` if there is none.
     mark: EntryId,
-    /// The fsynced log. It may start before the mark, as far as it is not compacted.
+    /// The fsynced log. It can start before `snapshot` if it has not been compacted that far.
     log: LogTail,
-    /// A durable mark that does not count yet.
+    /// A durable snapshot record that is not valid yet.
     unproven: Option<Unproven>,
-    /// Written, not fsynced, in order of writing.
+    /// The records that are written but not fsynced, in the order of writing.
     pending: Vec<Record>,
-    /// The last fsynced records, oldest first.
+    /// The most recent fsynced records, oldest first.
     recent: Vec<WalRecordView>,
-    /// Whether the last record is torn: a crash interrupted its write.
+    /// Whether the last record is torn because a crash interrupted its write.
     torn: bool,
 }
 
 impl Wal {
-    /// The log behind a snapshot that counts.
+    /// Creates an empty WAL that follows a valid snapshot.
     pub fn after(mark: EntryId) -> Self {
         Self {
             mark,
@@ -54,7 +56,8 @@ impl Wal {
         }
     }
 
-    /// Writes entries and then the HardState, in the order of etcd's `wal.Save`. Nothing is durable yet.
+    /// Writes the entries and then the HardState, in the order of etcd's `wal.Save`. They are not
+    /// durable until [`sync`](Self::sync).
     pub fn save(&mut self, hard_state: Option<HardState>, entries: &[Entry]) {
         for entry in entries {
             let last = self.last();
@@ -68,15 +71,15 @@ impl Wal {
         self.pending.extend(hard_state.map(Record::HardState));
     }
 
-    /// Makes everything that is written durable.
+    /// Makes all written records durable.
     pub fn sync(&mut self) {
         for record in std::mem::take(&mut self.pending) {
             self.make_durable(record);
         }
     }
 
-    /// Marks a snapshot whose file is saved, and fsyncs, as etcd's `wal.SaveSnapshot` does. A received one `replaces`
-    /// the log: the earlier entries are void once the mark counts.
+    /// Writes the record for a saved snapshot file and fsyncs, as etcd's `wal.SaveSnapshot` does. A
+    /// snapshot that is not newer than the last recorded one is ignored.
     pub fn mark(&mut self, id: EntryId, replaces: bool) {
         self.sync();
         let newest = self.unproven.as_ref().map_or(self.mark, |mark| mark.id);
@@ -91,18 +94,17 @@ impl Wal {
         self.prove();
     }
 
-    /// Removes entries up to and including `index`, at most up to the snapshot that counts.
+    /// Discards the entries up to and including `index`, but none after the newest valid snapshot.
     pub fn compact(&mut self, index: Index) {
         self.log.compact(index.min(self.mark.index));
     }
 
-    /// Number of records that are written but not fsynced.
+    /// Returns the number of records that are written but not fsynced.
     pub fn pending(&self) -> usize {
         self.pending.len()
     }
 
-    /// A crash: the first `survivors` unsynced records reach the disk; with `torn` a part of the next one does too,
-    /// which the next [`recover`](Self::recover) finds.
+    /// Simulates a crash, which loses every unsynced record that `tail` does not keep.
     pub fn crash(&mut self, survivors: usize, torn: bool) {
         let mut records = std::mem::take(&mut self.pending);
         self.torn = torn && survivors < records.len();
@@ -113,17 +115,17 @@ impl Wal {
         self.unproven = None;
     }
 
-    /// Reads the file from the start; returns whether a torn record was found and cut off.
+    /// Truncates a torn last record, as a restart does. Returns whether there was one.
     pub fn recover(&mut self) -> bool {
         std::mem::take(&mut self.torn)
     }
 
-    /// Whether the file ends with a torn record.
+    /// Returns whether the WAL ends with a torn record.
     pub fn is_torn(&self) -> bool {
         self.torn
     }
 
-    /// Last index, fsynced or not; 0 when empty.
+    /// Returns the last index, whether fsynced or not, or 0 if the WAL is empty.
     pub fn last(&self) -> Index {
         let written = self.pending.iter().rev().find_map(|record| match record {
             Record::Entry(entry) => Some(entry.index),
@@ -137,33 +139,36 @@ impl Wal {
         self.hard_state
     }
 
-    /// The newest snapshot that counts; (0, 0) = none.
+    /// Returns the newest valid snapshot, or `(0, 0)` if there is none.
     pub fn snapshot(&self) -> EntryId {
         self.mark
     }
 
-    /// The entries that are fsynced and not compacted.
+    /// Returns the entries that are fsynced and not compacted.
     pub fn synced(&self) -> &LogTail {
         &self.log
     }
 
-    /// Whether the disk holds an index, as an entry of that term or within a snapshot.
+    /// Returns whether the entry with this index and term is durable, or a valid snapshot covers
+    /// the index.
     pub fn holds(&self, index: Index, term: Term) -> bool {
         index <= self.mark.index || self.log.term(index) == Some(term)
     }
 
-    /// The fsynced entries after the snapshot that counts: what a start reads.
+    /// Returns the fsynced entries after the newest valid snapshot, which are the entries that a
+    /// restart reads.
     pub(crate) fn tail(&self) -> LogTail {
         self.log.behind(self.mark)
     }
 
-    /// The last records, oldest first, each with whether it is fsynced.
+    /// Returns the most recent records, oldest first, each paired with whether it is fsynced.
     pub fn records(&self) -> Vec<(WalRecordView, bool)> {
         let synced = self.recent.iter().map(|record| (*record, true));
         let written = self.pending.iter().map(|record| (record.view(), false));
         synced.chain(written).collect()
     }
 
+    /// Returns how durably the entry with this index and term is stored.
     pub fn durability(&self, index: Index, term: Term) -> Durability {
         if self.holds(index, term) {
             return Durability::Stored;
@@ -178,6 +183,7 @@ impl Wal {
         }
     }
 
+    /// Adds a record to the recent ones, and drops the oldest if the list is full.
     fn remember(&mut self, record: WalRecordView) {
         if self.recent.len() == RECENT_LIMIT {
             self.recent.remove(0);

@@ -1,11 +1,12 @@
-//! Asynchronous storage writes: the append thread and the apply thread run on their own.
+//! Tests asynchronous storage writes, where the append thread and the apply thread run
+//! independently.
 use crate::support::*;
 use cluster::Cluster;
 use cluster::input::{Input, NodeInput, Refusal, Setting};
 use cluster::view::{HostStage::*, HostThread, ThreadView};
 use raft_core::{MessageType, NodeId};
 
-/// A cluster with a leader and slow disks.
+/// Returns a cluster with asynchronous writes and slow disks, and its leader.
 fn slow(seed: u64) -> (Cluster, NodeId) {
     let (mut cluster, leader) = led(seed, |c| {
         c.async_writes = true;

@@ -1,4 +1,4 @@
-//! Client requests: answers, timeouts, retries, and what consistency they guarantee.
+//! Tests the replies, timeouts, retries and consistency guarantees of client requests.
 use crate::support::*;
 use cluster::Cluster;
 use cluster::event::{ClientEvent, Event, NodeEvent, UnknownReason};
@@ -30,7 +30,7 @@ fn ask(cluster: &mut Cluster, node: NodeId, request: Request) -> Vec<Event> {
     cluster.apply(&input)
 }
 
-/// Waits until all requests have ended, and returns the last.
+/// Runs until all requests have finished, and returns the one that finished last.
 fn last_to_end(cluster: &mut Cluster) -> RequestView {
     run_until(cluster, "an end", |c| c.open_requests().is_empty());
     cluster.finished_requests(1).swap_remove(0)
@@ -40,6 +40,7 @@ fn outcome(view: &RequestView) -> RequestOutcome {
     view.ending.clone().expect("it ended").outcome
 }
 
+/// Sends a request, runs until it has finished, and returns its reply.
 fn reply(cluster: &mut Cluster, node: NodeId, request: Request) -> Reply {
     ask(cluster, node, request);
     match outcome(&last_to_end(cluster)) {
@@ -212,7 +213,8 @@ fn clients_read_the_values_of_plain_proposals() {
     assert_eq!(cluster.violations(), []);
 }
 
-/// Lets a leader that was cut off answer a lease read after another one was elected and wrote.
+/// Isolates the leader, writes through its successor, and then sends a lease read to the old
+/// leader.
 fn read_of_a_deposed_leader(seed: u64) -> Option<Cluster> {
     let mut cluster = configured(seed, |c| {
         c.check_quorum = true;
@@ -294,7 +296,7 @@ fn open_and_finished_requests_are_visible() {
     assert_eq!(moments, [3, 4]);
 }
 
-/// Control characters would command a terminal, and no picture may have them.
+/// A terminal would interpret control characters, and SVG does not allow them.
 #[test]
 fn control_characters_are_told_as_pictures() {
     let (mut cluster, leader) = calm(3, 12);

@@ -1,4 +1,5 @@
-//! A crash may fall between any two stages. It loses exactly what is not fsynced, and breaks no promise.
+//! Tests that a crash between any two stages loses exactly the unsynced data and no acknowledged
+//! write.
 use crate::support::*;
 use cluster::Cluster;
 use cluster::event::{Event, LogEvent, MachineEvent, NodeEvent, TruncateReason};
@@ -16,7 +17,7 @@ const STAGES: [HostStage; 7] = [
     Advance,
 ];
 
-/// Proposes until `stage` is next on the host of `id`, with entries in its Ready.
+/// Proposes values until the host of `id` is about to run `stage` for a Ready with entries.
 fn run_until_stage(cluster: &mut Cluster, id: NodeId, stage: HostStage) {
     let leader = leader(cluster).expect("a calm cluster has a leader");
     for value in 0..50 {
@@ -33,6 +34,7 @@ fn run_until_stage(cluster: &mut Cluster, id: NodeId, stage: HostStage) {
     panic!("n{id} never reached {stage:?}");
 }
 
+/// Crashes a node, and asserts that it keeps exactly its fsynced entries and HardState.
 fn crash_and_check(cluster: &mut Cluster, id: NodeId) {
     let cells = cluster.cells(id, 1..=u64::MAX).into_iter();
     let (kept, lost): (Vec<_>, _) = cells.partition(|cell| cell.durability == Durability::Stored);

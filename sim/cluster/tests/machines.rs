@@ -1,4 +1,4 @@
-//! Machine faults: an armed crash, a pause, a stalled or lost disk, a torn tail.
+//! Tests host faults: armed crashes, pauses, stalled or lost disks, and torn tails.
 use crate::support::*;
 use cluster::Cluster;
 use cluster::event::{Event, MachineEvent, NetworkEvent, NodeEvent};
@@ -118,7 +118,8 @@ fn two_lost_disks_can_elect_a_leader_without_committed_entries() {
     for node in 1..=3 {
         cluster.apply(&Input::Node(node, NodeInput::Crash));
     }
-    // The old leader's messages carry its commit index, on which an empty process would panic, as in etcd.
+    // Drop the old leader's messages. They carry its commit index, which would make a node with an
+    // empty log panic, as in etcd.
     for message in cluster.messages() {
         cluster.apply(&Input::Message(message.id, MessageInput::Drop));
     }
@@ -134,6 +135,7 @@ fn two_lost_disks_can_elect_a_leader_without_committed_entries() {
     );
 }
 
+/// Proposes an entry, and runs until the leader has written it but not fsynced it.
 fn write_without_fsync(cluster: &mut Cluster, leader: u64) {
     propose(cluster, leader, "x=1");
     run_until(cluster, "a written entry", |c| {
@@ -142,8 +144,8 @@ fn write_without_fsync(cluster: &mut Cluster, leader: u64) {
     });
 }
 
-/// Crashes leaders with unsynced records, over many seeds. Returns how many of these records survived, and how many
-/// were torn.
+/// Crashes a leader that has an unsynced entry, for each of 40 seeds. Returns how often the entry
+/// survived and how often a record was torn.
 fn torn(torn_tail: bool) -> (usize, usize) {
     let (mut survived, mut torn) = (0, 0);
     for seed in 0..40 {

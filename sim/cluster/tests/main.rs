@@ -1,4 +1,4 @@
-//! Staged hosts from outside: stories, faults, crashes between any two stages.
+//! Tests the simulated cluster through its public API.
 mod async_writes;
 mod clients;
 mod crash;

@@ -1,4 +1,5 @@
-//! Membership changes with snapshots, removed leaders, missing machines and invalid changes.
+//! Tests membership changes with snapshots, removed leaders, members without a host, and invalid
+//! changes.
 use crate::support::*;
 use cluster::input::{Input, NodeInput, Refusal, Setting};
 use raft_core::ConfChangeTransition::{
@@ -6,7 +7,7 @@ use raft_core::ConfChangeTransition::{
 };
 use raft_core::{ConfChangeV2, NodeId, conf_changes_from_str};
 
-/// The proposal of a change in etcd's notation: `v4 l5 r1`.
+/// Returns the input that proposes a change written in etcd's notation, such as `v4 l5 r1`.
 fn change(node: NodeId, words: &str, transition: ConfChangeTransition) -> Input {
     let change = ConfChangeV2 {
         transition,
@@ -79,7 +80,7 @@ fn an_invalid_change_ends_every_process_as_in_etcd() {
     assert!(cluster.nodes().iter().all(|node| !node.up));
     assert_eq!(count_saying(&events, panic), 3);
 
-    // A supervisor does not help: the entry is committed.
+    // A supervisor does not help, because the entry is committed and is applied again.
     cluster.apply(&Input::Set(Setting::Supervisor(100)));
     let events = run_for(&mut cluster, 5_000);
     assert!(count_saying(&events, panic) > 1);

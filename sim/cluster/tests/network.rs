@@ -1,10 +1,11 @@
-//! Cuts, the clock, and messages delivered or dropped by hand.
+//! Tests cut links, switching the clock, and delivering or dropping messages manually.
 use crate::support::*;
 use cluster::Cluster;
 use cluster::event::{Event, LossReason, NetworkEvent};
 use cluster::input::{Input, MessageId, MessageInput, NetworkInput, NodeInput};
 use raft_core::{MessageType, NodeId};
 
+/// Returns the ids of the appends in flight to a node.
 fn appends(cluster: &Cluster, to: NodeId) -> Vec<MessageId> {
     let all = cluster.messages().into_iter();
     let appends = all.filter(|m| m.kind == MessageType::MsgApp && m.to == to);

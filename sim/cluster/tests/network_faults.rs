@@ -1,4 +1,4 @@
-//! Network faults: link settings, partitions, held messages, healing.
+//! Tests link settings, partitions, held messages and healing.
 use crate::support::*;
 use cluster::Cluster;
 use cluster::event::{Event, NetworkEvent};
@@ -11,6 +11,7 @@ fn set(link: Option<(NodeId, NodeId)>, settings: LinkSettings) -> Input {
     Input::Set(Setting::Link { link, settings })
 }
 
+/// Proposes an entry, runs until a message is in flight, and returns that message.
 fn message_in_flight(cluster: &mut Cluster, leader: NodeId) -> MessageView {
     propose(cluster, leader, "x=1");
     run_until(cluster, "a message", |c| !c.messages().is_empty());

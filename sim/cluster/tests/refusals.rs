@@ -1,4 +1,4 @@
-//! Invalid inputs are refused with a reason, and change nothing.
+//! Tests that invalid inputs are rejected with a reason and change nothing.
 use crate::support::*;
 use cluster::input::{
     Input, LinkSettings, MessageId, MessageInput, NetworkInput, NodeInput, PROPOSAL_LIMIT, Refusal,
@@ -156,6 +156,7 @@ fn inputs_that_change_nothing_emit_no_events() {
     assert_eq!(cluster, before);
 }
 
+/// Returns the error for the default configuration with `change` applied.
 fn error(change: impl FnOnce(&mut ClusterConfig)) -> ClusterError {
     let mut config = ClusterConfig::default();
     change(&mut config);

@@ -1,4 +1,4 @@
-//! Settings of a running cluster.
+//! Tests changing settings while a cluster is running.
 use crate::support::*;
 use cluster::ClusterError;
 use cluster::event::{Event, LabEvent, LogEvent, SettingEffect::*};

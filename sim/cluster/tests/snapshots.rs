@@ -1,4 +1,4 @@
-//! Snapshots: taken by policy or by hand, saved before the WAL marks them, sent, installed, and followed by compaction.
+//! Tests taking, saving, sending and installing snapshots, and the compaction that follows.
 use crate::support::*;
 use cluster::Cluster;
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
@@ -13,7 +13,8 @@ fn cluster_with(every: u64, keep: u64, async_writes: bool) -> Cluster {
     })
 }
 
-/// Writes `count` values through the leader, and waits until it has applied each.
+/// Writes `count` keys through the leader, waiting until it has applied each one. Returns the
+/// leader.
 fn write(cluster: &mut Cluster, count: u64) -> NodeId {
     let leader = run_until_led(cluster);
     for at in 0..count {
@@ -87,10 +88,11 @@ fn a_snapshot_by_hand_needs_something_new() {
     assert_eq!(cluster.violations(), []);
 }
 
-/// The stages that a received snapshot takes.
+/// The stages that persist and install a received snapshot.
 const INSTALL: [HostStage; 5] = [SnapSave, SnapMark, WalSave, WalSync, SnapInstall];
 
-/// A cluster with a restarted follower whose next entries the leader has already compacted.
+/// Returns a cluster, its leader, and a restarted follower that needs entries which the leader has
+/// compacted.
 fn behind(async_writes: bool) -> (Cluster, NodeId, NodeId) {
     let mut cluster = cluster_with(4, 0, async_writes);
     let leader = write(&mut cluster, 2);

@@ -1,4 +1,4 @@
-//! Shared helpers: creating clusters, letting time pass.
+//! Helpers that create and run clusters, shared by the tests of `cluster` and `swarm`.
 #![allow(dead_code, reason = "each test program needs a part of it")]
 use cluster::event::{Event, NodeEvent};
 use cluster::input::{Input, NodeInput, Refusal};
@@ -6,21 +6,21 @@ use cluster::view::{HostStage, NodeView};
 use cluster::{Cluster, ClusterConfig};
 use raft_core::{NodeId, StateType};
 
-/// Steps after which a test gives up waiting.
+/// The number of steps after which a test stops waiting and fails.
 pub const MAX_STEPS: usize = 20_000;
 
 pub fn cluster(nodes: u64, seed: u64) -> Cluster {
     Cluster::new(ClusterConfig::with_nodes(nodes, seed)).expect("the configuration is valid")
 }
 
-/// Three nodes whose configuration differs from the default.
+/// Returns a three-node cluster with `change` applied to the default configuration.
 pub fn configured(seed: u64, change: impl FnOnce(&mut ClusterConfig)) -> Cluster {
     let mut config = ClusterConfig::with_nodes(3, seed);
     change(&mut config);
     Cluster::new(config).expect("the configuration is valid")
 }
 
-/// A cluster that has elected a leader and applied its first entry everywhere.
+/// Returns an idle cluster in which every node has applied the first entry, and its leader.
 pub fn calm(nodes: u64, seed: u64) -> (Cluster, NodeId) {
     let mut cluster = cluster(nodes, seed);
     run_until(&mut cluster, "a calm leader", |c| {
@@ -33,7 +33,7 @@ pub fn calm(nodes: u64, seed: u64) -> (Cluster, NodeId) {
     (cluster, leader)
 }
 
-/// A [`configured`] cluster that has elected a leader.
+/// Runs a [`configured_cluster`] until it has a leader, and returns both.
 pub fn led(seed: u64, change: impl FnOnce(&mut ClusterConfig)) -> (Cluster, NodeId) {
     let mut cluster = configured(seed, change);
     let leader = run_until_led(&mut cluster);
@@ -44,14 +44,14 @@ pub fn node(cluster: &Cluster, id: NodeId) -> NodeView {
     cluster.nodes().swap_remove(id as usize - 1)
 }
 
-/// The running leader of the latest term.
+/// Returns the running leader with the highest term.
 pub fn leader(cluster: &Cluster) -> Option<NodeId> {
     let nodes = cluster.nodes().into_iter();
     let leaders = nodes.filter(|n| n.up && n.role == StateType::Leader);
     leaders.max_by_key(|n| n.term).map(|n| n.id)
 }
 
-/// Lets time pass until a condition holds; returns all events until then.
+/// Runs until a condition holds, and returns the events. Panics with `what` after [`MAX_STEPS`].
 pub fn run_until(
     cluster: &mut Cluster,
     what: &str,
@@ -72,7 +72,7 @@ pub fn run_until_led(cluster: &mut Cluster) -> NodeId {
     leader(cluster).expect("there is one")
 }
 
-/// Lets time pass until the key `x` has this value on all these nodes.
+/// Runs until the key `x` has the wanted value on all the given nodes.
 pub fn run_until_x_is(
     cluster: &mut Cluster,
     nodes: impl IntoIterator<Item = NodeId> + Clone,
@@ -84,6 +84,7 @@ pub fn run_until_x_is(
     })
 }
 
+/// Runs all work that is due within the next `ms`, and returns the events.
 pub fn run_for(cluster: &mut Cluster, ms: u64) -> Vec<Event> {
     let end = cluster.now_ms() + ms;
     let mut events = Vec::new();
@@ -103,7 +104,7 @@ pub fn restart(cluster: &mut Cluster, node: NodeId) {
     cluster.apply(&Input::Node(node, NodeInput::Restart));
 }
 
-/// Why an input is refused, which then changes nothing.
+/// Asserts that an input is rejected and changes nothing, and returns the error.
 pub fn refused(cluster: &Cluster, input: Input) -> Refusal {
     let mut copy = cluster.clone();
     assert!(copy.apply(&input).is_empty(), "{input:?} does nothing");
@@ -111,6 +112,7 @@ pub fn refused(cluster: &Cluster, input: Input) -> Refusal {
     cluster.check(&input).expect_err("it is refused")
 }
 
+/// Returns whether every node is running and has applied `index`.
 pub fn applied_everywhere(cluster: &Cluster, index: u64) -> bool {
     cluster
         .nodes()
@@ -118,6 +120,7 @@ pub fn applied_everywhere(cluster: &Cluster, index: u64) -> bool {
         .all(|n| n.up && n.log.applied >= index)
 }
 
+/// Returns the value of a key in a node's state machine.
 pub fn value(cluster: &Cluster, id: NodeId, key: &str) -> Option<String> {
     let pairs = node(cluster, id).kv;
     pairs
@@ -126,6 +129,7 @@ pub fn value(cluster: &Cluster, id: NodeId, key: &str) -> Option<String> {
         .map(|(_, v)| v.to_string())
 }
 
+/// Returns the term of each entry in a node's log.
 pub fn terms(cluster: &Cluster, id: NodeId) -> Vec<u64> {
     cluster
         .cells(id, 1..=u64::MAX)
@@ -134,7 +138,7 @@ pub fn terms(cluster: &Cluster, id: NodeId) -> Vec<u64> {
         .collect()
 }
 
-/// The stages that a node has done, in order.
+/// Returns the stages that a node finished, in order.
 pub fn stages_done(events: &[Event], id: NodeId) -> Vec<HostStage> {
     let stage = |event: &Event| match event {
         Event::Node(NodeEvent::StageDone { node, stage, .. }) if *node == id => Some(*stage),
@@ -143,13 +147,13 @@ pub fn stages_done(events: &[Event], id: NodeId) -> Vec<HostStage> {
     events.iter().filter_map(stage).collect()
 }
 
-/// The number of events whose line contains a text.
+/// Returns the number of events whose `Display` output contains `text`.
 pub fn count_saying(events: &[Event], text: &str) -> usize {
     let lines = events.iter().map(Event::to_string);
     lines.filter(|line| line.contains(text)).count()
 }
 
-/// Applies an input and returns the lines of its events.
+/// Applies an input and returns the `Display` output of its events.
 pub fn said_after(cluster: &mut Cluster, input: &Input) -> Vec<String> {
     cluster.apply(input).iter().map(Event::to_string).collect()
 }

@@ -1,8 +1,8 @@
-//! Random configurations of clusters.
+//! Draws random cluster configurations.
 use cluster::ClusterConfig;
 use cluster::prng::Prng;
 
-/// A cluster with network faults.
+/// Draws a configuration with an unreliable network and with client timeouts and retries.
 pub fn network_config(rng: &mut Prng, seed: u64) -> ClusterConfig {
     let nodes = 1 + rng.below(7);
     ClusterConfig {
@@ -21,7 +21,8 @@ pub fn network_config(rng: &mut Prng, seed: u64) -> ClusterConfig {
     }
 }
 
-/// A cluster for faults of machines and disks, with snapshots and asynchronous writes.
+/// Draws a configuration for testing host and disk faults, which may have learners, snapshots, torn
+/// tails and asynchronous writes.
 pub fn machines_config(rng: &mut Prng, seed: u64) -> ClusterConfig {
     let voters = 1 + rng.below(5);
     let learners = rng.below(2);

@@ -1,5 +1,7 @@
-//! Random runs that are likely to expose a missing rule: small clusters without a clock, where every stage and every
-//! delivery is an input, with those faults against which the rule protects.
+//! Hunts, which are random runs tuned to violate an invariant when one rule is off.
+//!
+//! A hunt uses a small cluster with the clock off, so that every stage and every delivery is an
+//! input. It favours the faults that the rule protects against.
 use cluster::input::{Input, MessageInput, NetworkInput, NodeInput, ReadMode, Request};
 use cluster::prng::Prng;
 use cluster::rule::Rule;
@@ -8,21 +10,22 @@ use raft_core::Rule as RaftRule;
 use raft_core::raftpb::conf_changes_from_str;
 use raft_core::{ConfChangeTransition, ConfChangeV2, NodeId, StateType};
 
-/// How to search for a violation without a rule.
+/// The cluster size and the mix of inputs that are likely to violate an invariant when one rule is
+/// off.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Hunt {
-    /// The rule that is off.
+    /// The rule that the hunt targets.
     pub rule: Rule,
-    /// The invariant that breaks without the rule.
+    /// The name of the invariant that is violated when the rule is off.
     pub invariant: &'static str,
     voters: u64,
     learners: u64,
-    /// Limits every append to one entry.
+    /// Whether every append is limited to one entry.
     single_entries: bool,
     weights: Weights,
 }
 
-/// How many of 1,000 inputs are of each kind. The rest are stages and deliveries.
+/// The number of inputs of each kind per 1,000. The rest are stages, deliveries and restarts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Weights {
     campaign: u64,
@@ -50,6 +53,7 @@ const DEFAULT: Weights = Weights {
     change: 0,
 };
 
+/// Returns the hunt for a rule.
 pub fn hunt_of(rule: Rule) -> Hunt {
     use RaftRule::*;
     let mut hunt = Hunt {
@@ -108,7 +112,7 @@ impl Hunt {
         }
     }
 
-    /// The next input.
+    /// Draws the next input.
     pub(super) fn draw(&self, rng: &mut Prng, cluster: &Cluster) -> Input {
         let node = 1 + rng.below(cluster.node_count());
         let weights = &self.weights;
@@ -156,21 +160,22 @@ impl Hunt {
     }
 }
 
-/// A client sets `x` through a node.
+/// Returns a client request that sets `x` through a node.
 pub(super) fn put(node: NodeId, value: u64) -> Input {
     let (key, value) = ("x".into(), value.to_string().into());
     let request = Request::Put { key, value };
     Input::Node(node, NodeInput::Ask { request })
 }
 
-/// A client reads `x` through a node.
+/// Returns a client request that reads `x` through a node.
 pub(super) fn read(node: NodeId, mode: ReadMode) -> Input {
     let key = "x".into();
     let request = Request::Get { key, mode };
     Input::Node(node, NodeInput::Ask { request })
 }
 
-/// The first leader from `node` on, or `node` if there is none.
+/// Returns the first leader at or after `node`, wrapping around, or `node` itself if there is no
+/// leader.
 pub(super) fn leader_or(cluster: &Cluster, node: NodeId) -> NodeId {
     let count = cluster.node_count();
     let nodes = (0..count).map(|offset| 1 + (node - 1 + offset) % count);
@@ -178,7 +183,8 @@ pub(super) fn leader_or(cluster: &Cluster, node: NodeId) -> NodeId {
     nodes.into_iter().find(is_leader).unwrap_or(node)
 }
 
-/// A stage or a delivery, and now and then the restart of a node that is down.
+/// Draws an input that makes progress while the clock is off: a stage of `node`, a delivery, or
+/// occasionally the restart of `node` if it is down.
 pub(super) fn random_work(rng: &mut Prng, cluster: &Cluster, node: NodeId) -> Input {
     let restart = Input::Node(node, NodeInput::Restart);
     if cluster.check(&restart).is_ok() && rng.below(4) == 0 {
@@ -191,7 +197,7 @@ pub(super) fn random_work(rng: &mut Prng, cluster: &Cluster, node: NodeId) -> In
     on_any_message(rng, cluster, MessageInput::Deliver).unwrap_or(stage)
 }
 
-/// An input on a random message, if any is in flight.
+/// Targets `input` at a random message in flight, or returns `None` if there is none.
 pub(super) fn on_any_message(
     rng: &mut Prng,
     cluster: &Cluster,
@@ -202,6 +208,7 @@ pub(super) fn on_any_message(
     Some(Input::Message(cluster.message_at(index as usize)?, input))
 }
 
+/// Draws a partition of the nodes into at most two groups.
 pub(super) fn partition(rng: &mut Prng, nodes: u64) -> Input {
     let mut groups = vec![Vec::new(), Vec::new()];
     for node in 1..=nodes {
@@ -211,7 +218,8 @@ pub(super) fn partition(rng: &mut Prng, nodes: u64) -> Input {
     Input::Network(NetworkInput::Partition { groups })
 }
 
-/// Large changes, after which the old majority and the new one share few nodes.
+/// Draws a joint membership change. Most choices are large, so that the old and the new majority
+/// share few nodes.
 fn change(rng: &mut Prng, node: NodeId) -> Input {
     let texts = [
         "v4 v5 r1",

@@ -1,4 +1,4 @@
-//! Random inputs of every kind, many of them invalid.
+//! Draws random node, message, network and client inputs, many of them deliberately invalid.
 use cluster::event::{Event, NetworkEvent};
 use cluster::input::{
     Input, LinkSettings, MessageId, MessageInput, NetworkInput, NodeInput, ReadMode, Request,
@@ -8,7 +8,10 @@ use cluster::prng::Prng;
 use raft_core::{NodeId, ProbeStrategy};
 use std::sync::Arc;
 
-/// A random input, possibly invalid. `steps` of 100 inputs let time pass.
+/// Draws an input, which may be invalid.
+///
+/// `last_id` is the id of the newest message, as tracked by [`last_message_id`]. `next_percent` is
+/// the percentage of inputs that are [`Input::Next`].
 pub fn random_input(rng: &mut Prng, nodes: u64, sent: u64, steps: u64) -> Input {
     if rng.below(100) < steps {
         return Input::Next;
@@ -94,7 +97,7 @@ fn random_request(rng: &mut Prng) -> Request {
     }
 }
 
-/// Random groups, possibly invalid.
+/// Draws the groups of a partition, which may be invalid.
 fn random_groups(rng: &mut Prng, nodes: u64) -> Vec<Vec<NodeId>> {
     let mut groups = vec![Vec::new(); 1 + rng.below(3) as usize];
     for node in 1..=nodes {
@@ -118,6 +121,8 @@ fn random_settings(rng: &mut Prng) -> LinkSettings {
     }
 }
 
+/// Draws the text of a proposal, which is occasionally empty, too long or full of special
+/// characters.
 fn random_text(rng: &mut Prng) -> Arc<str> {
     match rng.below(12) {
         0 => Arc::from(""),
@@ -127,7 +132,7 @@ fn random_text(rng: &mut Prng) -> Arc<str> {
     }
 }
 
-/// The highest message id among `last` and those of the events.
+/// Returns the highest id of a message that was sent in `events`, or `last` if that is higher.
 pub fn last_sent(events: &[Event], last: u64) -> u64 {
     let ids = events.iter().filter_map(|event| match event {
         Event::Network(NetworkEvent::Sent { message })

@@ -1,5 +1,7 @@
-//! Random runs under all invariants. A seed determines the cluster and the inputs. The inputs of a run that violates an
-//! invariant can be [shrunk](shrink) and [written](script()) as a script. No I/O.
+//! Runs simulated clusters with random inputs, checking all invariants.
+//!
+//! A seed determines both the cluster and the inputs. A run that violates an invariant can be
+//! [shrunk](shrink) and [written as a script](script()). The crate does no I/O.
 mod config;
 mod hunt;
 mod inputs;
@@ -23,43 +25,47 @@ use config::network_config;
 use timeline::Timeline;
 use timeline::lab::Lab;
 
-/// Maximum number of inputs of a run.
+/// The maximum number of inputs in a run.
 pub const RUN_LENGTH: usize = 2_000;
 
-/// The random stream for clusters and inputs.
+/// The PRNG stream from which configurations and inputs are drawn.
 const SWARM_STREAM: u64 = 2_000;
 
-/// How the inputs of a run are drawn.
+/// The strategy for drawing the inputs of a run.
 #[derive(Clone, Debug)]
 pub enum Recipe {
-    /// Any input, with the clock running: network faults, and for about half of the seeds faults of machines too.
+    /// Draws any input, starting with the clock running. All seeds have network faults, and about
+    /// half also have host faults.
     Everything,
-    /// Inputs that are likely to expose a missing rule, with the clock off.
+    /// Draws inputs that are likely to violate an invariant when a rule is off, with the clock off.
     Hunt(Hunt),
-    /// Inputs that may make a condition hold.
+    /// Draws a broad mix of inputs, to reach a state in which a condition holds.
     Search(SearchSpace),
 }
 
-/// A run in progress. Inputs are recorded before they are applied, so that a panic does not lose them.
+/// A random run in progress. Each input is recorded before it is applied, so that it is not lost in
+/// a panic.
 #[derive(Clone, Debug)]
 pub struct RandomRun {
     recipe: Recipe,
     rng: Prng,
     config: ClusterConfig,
-    /// Always a [`Lab::Cluster`].
+    /// The simulator, which is always a [`Lab::Cluster`].
     lab: Lab,
     inputs: Vec<Input>,
     events: u64,
-    /// How many of 100 inputs let time pass.
+    /// The percentage of inputs that are [`Input::Next`].
     steps: u64,
-    /// Whether machines fail.
+    /// Whether the run includes host and disk faults.
     machines: bool,
+    /// The id of the newest message.
     sent: u64,
+    /// Inputs that are applied before any more are drawn.
     planned: Vec<Input>,
 }
 
 impl RandomRun {
-    /// The initial state of a run, optionally without a rule.
+    /// Creates a run without any inputs yet, optionally with one rule switched off.
     pub fn new(seed: u64, recipe: Recipe, rule_off: Option<Rule>) -> Self {
         let mut rng = Prng::stream(seed, SWARM_STREAM);
         let machines = rng.below(2) == 0;
@@ -89,15 +95,15 @@ impl RandomRun {
         }
     }
 
-    /// Plays until the first violation or until the run has `length` inputs.
+    /// Applies random inputs until any invariant is violated or the run has `length` inputs.
     pub fn play(&mut self, length: usize) {
         while self.inputs.len() < length && self.lab.violations().is_empty() {
             self.step();
         }
     }
 
-    /// Plays until an invariant is violated or until the run has `length` inputs, regardless of other violations. Returns
-    /// whether it is violated.
+    /// Applies random inputs until the named invariant is violated or the run has `length` inputs,
+    /// ignoring other violations. Returns whether it is violated.
     pub fn play_until_broken(&mut self, invariant: &str, length: usize) -> bool {
         while self.inputs.len() < length && !breaks(self.cluster(), invariant) {
             self.step();
@@ -105,7 +111,7 @@ impl RandomRun {
         breaks(self.cluster(), invariant)
     }
 
-    /// Draws and applies one input.
+    /// Draws and applies one input, and returns its events.
     pub fn step(&mut self) -> Vec<Event> {
         let input = self.draw();
         self.inputs.push(input.clone());
@@ -141,25 +147,27 @@ impl RandomRun {
         }
     }
 
+    /// Returns the configuration that the run started with.
     pub fn config(&self) -> &ClusterConfig {
         &self.config
     }
 
+    /// Returns the cluster in its current state.
     pub fn cluster(&self) -> &Cluster {
         cluster_of(&self.lab)
     }
 
-    /// All inputs so far, including rejected ones.
+    /// Returns all inputs so far, including rejected ones.
     pub fn inputs(&self) -> &[Input] {
         &self.inputs
     }
 
-    /// Number of events so far.
+    /// Returns the number of events so far.
     pub fn events(&self) -> u64 {
         self.events
     }
 
-    /// The first violation.
+    /// Returns the first invariant violation, if there is one.
     pub fn violation(&self) -> Option<&Violation> {
         self.lab.violations().first()
     }
@@ -169,7 +177,8 @@ fn cluster_of(lab: &Lab) -> &Cluster {
     lab.cluster().expect("a random run is one of a cluster")
 }
 
-/// The state after these inputs; `None` if the configuration is invalid.
+/// Applies the inputs to a new cluster and returns the result, or `None` if the configuration is
+/// invalid.
 fn replay(config: &ClusterConfig, inputs: &[Input]) -> Option<Lab> {
     let mut lab = Lab::Cluster(Cluster::new(config.clone()).ok()?);
     for input in inputs {
@@ -178,11 +187,14 @@ fn replay(config: &ClusterConfig, inputs: &[Input]) -> Option<Lab> {
     Some(lab)
 }
 
+/// Returns whether the cluster has violated the named invariant so far.
 pub fn breaks(cluster: &Cluster, invariant: &str) -> bool {
     let violations = cluster.violations();
     violations.iter().any(|found| found.invariant == invariant)
 }
 
+/// Returns whether applying the inputs to a new cluster violates the named invariant. Returns
+/// `false` if the configuration is invalid.
 pub fn run_breaks(config: &ClusterConfig, inputs: &[Input], invariant: &str) -> bool {
     let Ok(mut cluster) = Cluster::new(config.clone()) else {
         return false;
@@ -193,7 +205,8 @@ pub fn run_breaks(config: &ClusterConfig, inputs: &[Input], invariant: &str) -> 
     })
 }
 
-/// Writes a run as a script, without rejected inputs. Empty if the configuration is invalid.
+/// Writes a run as a script, omitting rejected inputs. Returns an empty string if the configuration
+/// is invalid.
 pub fn script(config: &ClusterConfig, inputs: &[Input]) -> String {
     let Ok(cluster) = Cluster::new(config.clone()) else {
         return String::new();

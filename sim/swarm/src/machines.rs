@@ -1,4 +1,5 @@
-//! Random inputs for machines, disks, settings and the membership, and the recovery from all faults.
+//! Draws random inputs for hosts, disks, settings and membership changes, and lists the inputs that
+//! end all faults.
 use cluster::Cluster;
 use cluster::input::{Input, NetworkInput, NodeInput, Setting};
 use cluster::prng::Prng;
@@ -52,7 +53,8 @@ fn random_setting(rng: &mut Prng, node: NodeId) -> Setting {
     }
 }
 
-/// A random input for a machine, the settings or the membership, possibly invalid.
+/// Draws a host fault, a setting, a membership change or another operator action. The input may be
+/// invalid.
 pub fn random_machine_input(rng: &mut Prng, cluster: &Cluster) -> Input {
     let nodes = cluster.node_count();
     let node = rng.below(nodes + 2);
@@ -82,7 +84,8 @@ pub fn random_machine_input(rng: &mut Prng, cluster: &Cluster) -> Input {
     }
 }
 
-/// Inputs that end all faults. Without such pauses a cluster makes too little progress.
+/// Returns the inputs that end all faults. Without such recovery periods, a random run makes too
+/// little progress.
 pub fn recovery(cluster: &Cluster) -> Vec<Input> {
     let nodes = 1..=cluster.node_count();
     let of_node = |node| {

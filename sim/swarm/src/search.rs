@@ -11,43 +11,51 @@ use cluster::{Cluster, ClusterConfig};
 use raft_core::{ConfChangeType, ConfChangeV2, NodeId};
 use script::{OpenOptions, Predicate, play};
 
-/// Maximum number of inputs of a run. Longer ones rarely make a useful script.
+/// The maximum number of inputs in a run. Longer runs rarely make a useful script.
 const LENGTH: usize = 1_000;
 
-/// The clusters to search.
+/// The kind of cluster that a search tries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SearchSpace {
-    /// Number of voters.
+    /// The number of voters.
     pub nodes: u64,
-    /// Whether networks, machines and disks fail.
+    /// Whether runs include network, host and disk faults.
     pub faults: bool,
+    /// The rule to switch off, or `None` to keep all rules in force.
     pub rule_off: Option<Rule>,
 }
 
+/// A search for a run in which a condition holds.
 #[derive(Clone, Debug)]
 pub struct Search {
+    /// The condition that must hold at the end of the run.
     pub condition: Predicate,
+    /// The kind of cluster to try.
     pub space: SearchSpace,
-    /// Whether the run may be reduced to fewer nodes.
+    /// Whether [`shorten`](Self::shorten) may remove nodes.
     pub fewer_nodes: bool,
 }
 
 /// A run that ends with the condition holding.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Found {
+    /// The seed that produced the run.
     pub seed: u64,
+    /// The configuration that the run starts with.
     pub config: ClusterConfig,
-    /// Its inputs; empty if the condition holds initially.
+    /// The inputs of the run, which are empty if the condition holds initially.
     pub inputs: Vec<Input>,
 }
 
 impl Search {
-    /// Default number of nodes: as many as the condition refers to, at least three.
+    /// Returns the default cluster size for a condition: the highest node id that it mentions, but
+    /// at least three.
     pub fn default_nodes(condition: &Predicate) -> u64 {
         condition.nodes().into_iter().fold(3, u64::max)
     }
 
-    /// Plays the run of a seed until the condition holds or the run ends. Also returns the number of events.
+    /// Runs one seed until the condition holds or the run reaches its maximum length. Returns the
+    /// run if the condition holds, and the number of events in either case.
     pub fn try_seed(&self, seed: u64) -> (Option<Found>, u64) {
         let SearchSpace { rule_off, .. } = self.space;
         let mut run = RandomRun::new(seed, Recipe::Search(self.space), rule_off);
@@ -59,7 +67,8 @@ impl Search {
         (found, run.events())
     }
 
-    /// Removes inputs and simplifies the cluster as far as possible.
+    /// Removes inputs and simplifies the cluster for as long as the condition still holds at the
+    /// end.
     pub fn shorten(&self, found: &Found) -> Found {
         let nodes = found.config.voters.len();
         // The condition must not refer to nodes that do not exist.
@@ -79,6 +88,7 @@ impl Search {
         }
     }
 
+    /// Returns whether the condition holds after replaying the inputs.
     fn holds(&self, config: &ClusterConfig, inputs: &[Input]) -> bool {
         let lab = replay(config, inputs);
         lab.is_some_and(|lab| self.condition.holds(&lab, &[]))
@@ -96,15 +106,15 @@ impl Search {
         script::format(&text).unwrap_or(text)
     }
 
-    /// Whether a script runs and its expectation holds.
+    /// Returns whether a script runs and all its expectations hold.
     pub fn replays(&self, script: &str) -> bool {
         play(script, &OpenOptions::default()).is_ok()
     }
 }
 
 impl SearchSpace {
-    /// The cluster of a seed. For odd seeds the clock is off and every delivery and every stage is an input, which gives short
-    /// runs.
+    /// Draws the configuration for a seed. Odd seeds run with the clock off, so that every delivery
+    /// and every stage is an input, which gives short runs.
     pub(super) fn config(&self, rng: &mut Prng, seed: u64, machines: bool) -> ClusterConfig {
         let nodes = ClusterConfig::with_nodes(self.nodes, seed);
         if seed % 2 == 1 {
@@ -126,6 +136,7 @@ impl SearchSpace {
         }
     }
 
+    /// Draws the next input. `last_id` is the id of the newest message.
     pub(super) fn draw(&self, rng: &mut Prng, cluster: &Cluster, sent: u64) -> Input {
         let nodes = cluster.node_count();
         let node = 1 + rng.below(nodes);
@@ -141,7 +152,7 @@ impl SearchSpace {
     }
 }
 
-/// An input that is no fault.
+/// Draws an input that is not a fault.
 fn regular_input(rng: &mut Prng, cluster: &Cluster, node: NodeId, manual: bool) -> Input {
     let leader = hunt::leader_or(cluster, node);
     match rng.below(16) {
@@ -163,7 +174,7 @@ fn regular_input(rng: &mut Prng, cluster: &Cluster, node: NodeId, manual: bool) 
     }
 }
 
-/// Changes one member, or adds a machine that can become one.
+/// Draws a membership change for one node, or adds a node that can become a member later.
 fn member(rng: &mut Prng, cluster: &Cluster, leader: NodeId) -> Input {
     let kinds = [
         ConfChangeType::ConfChangeAddNode,
@@ -186,6 +197,7 @@ fn member(rng: &mut Prng, cluster: &Cluster, leader: NodeId) -> Input {
     Input::Node(leader, NodeInput::ProposeConfChange { change })
 }
 
+/// Draws a fault or a recovery for a run with the clock off.
 fn manual_fault(rng: &mut Prng, cluster: &Cluster, node: NodeId) -> Input {
     match rng.below(12) {
         0 | 1 => Input::Node(node, NodeInput::Crash),
@@ -199,14 +211,14 @@ fn manual_fault(rng: &mut Prng, cluster: &Cluster, node: NodeId) -> Input {
 }
 
 impl RandomRun {
-    /// Plays until a condition holds, possibly without any input, or until the run has `length` inputs. Returns whether it
-    /// holds.
+    /// Applies random inputs until the condition holds or the run has `length` inputs. Returns
+    /// whether it holds, which may be the case before any input.
     pub fn play_until(&mut self, condition: &Predicate, length: usize) -> bool {
         let mut holds = condition.holds(&self.lab, &[]);
         while !holds && self.inputs.len() < length {
             let now_ms = self.lab.now_ms();
             let events = self.step();
-            // Without events, only the time can change.
+            // If there are no events, only the time can have changed.
             let has_changed = !events.is_empty() || self.lab.now_ms() != now_ms;
             holds = has_changed && condition.holds(&self.lab, &[]);
         }

@@ -1,14 +1,16 @@
-//! Shrinks a failing run.
+//! Shrinks a failing run to fewer inputs and a simpler cluster.
 use cluster::input::Input;
 use cluster::view::MessageView;
 use cluster::{Cluster, ClusterConfig};
 use raft_core::{Index, MessageType, NodeId, Term};
 
-/// Maximum number of runs to try, which limits the time.
+/// The maximum number of candidate runs to try, which bounds the running time.
 const TRIALS: usize = 10_000;
 
-/// Finds a shorter run of a simpler cluster that still fails (delta debugging): removes smaller and smaller chunks of inputs
-/// and simplifies the configuration until neither helps. A run that does not fail is returned unchanged.
+/// Returns a shorter run of a simpler cluster that still fails.
+///
+/// This is delta debugging: it removes smaller and smaller chunks of inputs and simplifies the
+/// configuration, until neither helps. A run that does not fail is returned unchanged.
 pub fn shrink(
     config: &ClusterConfig,
     inputs: &[Input],
@@ -37,21 +39,22 @@ pub fn shrink(
     (shrinker.config, inputs)
 }
 
-/// An input with the fingerprint of its message, because ids change when earlier inputs are removed.
+/// An input together with the fingerprint of the message that it targets. Message ids change when
+/// earlier inputs are removed, but fingerprints do not.
 #[derive(Clone)]
 struct Item {
     input: Input,
     message: Option<Fingerprint>,
 }
 
-/// Identifies a message across runs: its sender, receiver, type, term and index.
+/// Identifies a message across runs.
 type Fingerprint = (NodeId, NodeId, MessageType, Term, Index);
 
 fn fingerprint(view: &MessageView) -> Fingerprint {
     (view.from, view.to, view.kind, view.term, view.index)
 }
 
-/// The accepted inputs with the fingerprints of their messages.
+/// Replays the inputs, and returns the accepted ones with the fingerprints of their messages.
 fn items_of(config: &ClusterConfig, inputs: &[Input]) -> Vec<Item> {
     let Ok(mut cluster) = Cluster::new(config.clone()) else {
         return Vec::new();
@@ -71,7 +74,8 @@ fn items_of(config: &ClusterConfig, inputs: &[Input]) -> Vec<Item> {
     items
 }
 
-/// Replaces the message ids with those of the new run, and removes rejected inputs.
+/// Replays the inputs, looking up each message id by its fingerprint. Returns the inputs that are
+/// still accepted.
 fn resolve(config: &ClusterConfig, items: &[Item]) -> Vec<Item> {
     let Ok(mut cluster) = Cluster::new(config.clone()) else {
         return Vec::new();
@@ -94,6 +98,7 @@ fn resolve(config: &ClusterConfig, items: &[Item]) -> Vec<Item> {
     accepted
 }
 
+/// The smallest failing run found so far.
 struct Shrinker<F> {
     config: ClusterConfig,
     items: Vec<Item>,
@@ -102,7 +107,7 @@ struct Shrinker<F> {
 }
 
 impl<F: Fn(&ClusterConfig, &[Input]) -> bool> Shrinker<F> {
-    /// Adopts a run if it still fails.
+    /// Adopts a candidate run if it still fails, and returns whether it did.
     fn keep_if_fails(&mut self, config: &ClusterConfig, items: &[Item]) -> bool {
         self.trials += 1;
         if self.trials > TRIALS {
@@ -118,6 +123,8 @@ impl<F: Fn(&ClusterConfig, &[Input]) -> bool> Shrinker<F> {
         fails
     }
 
+    /// Tries removing chunks of inputs from the end to the start, halving the chunk size down to
+    /// one.
     fn drop_chunks(&mut self) {
         let mut size = (self.items.len() / 2).max(1);
         while size > 0 {
@@ -133,7 +140,8 @@ impl<F: Fn(&ClusterConfig, &[Input]) -> bool> Shrinker<F> {
         }
     }
 
-    /// Tries every simplification, and returns whether one was kept.
+    /// Tries removing the last node, using seed 1, and resetting each setting. Returns whether any
+    /// of these was kept.
     fn simplify(&mut self) -> bool {
         let mut simpler = self.simplify_by(|config| {
             let last = (config.voters.len() + config.learners.len()) as u64;
@@ -147,6 +155,8 @@ impl<F: Fn(&ClusterConfig, &[Input]) -> bool> Shrinker<F> {
         simpler
     }
 
+    /// Adopts a changed configuration if it is valid and the run still fails. Returns whether it
+    /// did.
     fn simplify_by(&mut self, change: impl Fn(&mut ClusterConfig)) -> bool {
         let (mut config, items) = (self.config.clone(), self.items.clone());
         change(&mut config);

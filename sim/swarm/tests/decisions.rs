@@ -1,4 +1,5 @@
-//! Events agree with the state of the nodes, whichever rule is off.
+//! Tests that the events of each step account for the change in every node's state, whichever rule
+//! is off.
 use cluster::Cluster;
 use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent, TruncateReason};
 use cluster::rule::Rule;
@@ -7,14 +8,15 @@ use raft_core::{Index, MessageType, NodeId, StateType, Term};
 use std::collections::{BTreeMap, BTreeSet};
 use swarm::{RandomRun, Recipe, hunt_of};
 
-/// The state of a node before a step, updated by the events of the step.
+/// The state of a node before a step, updated with the events of the step.
 struct Expected {
     state: State,
-    /// The term is `None` for entries appended in this step.
+    /// The term of each entry, which is `None` for entries appended in this step.
     log: BTreeMap<Index, Option<Term>>,
-    /// `None` after a change of the role or the membership: there are no events for a new Progress.
+    /// The leader's `Progress` views. They become `None` after a role or membership change, because
+    /// no event reports a new `Progress`.
     progress: Option<Vec<ProgressView>>,
-    /// Next after a rejection, until the corresponding `ProgressChanged`.
+    /// The `Next` that a rejection set, until the corresponding `ProgressChanged` event.
     next: Option<Index>,
 }
 
@@ -177,7 +179,7 @@ impl Expected {
     }
 }
 
-/// The node of an event that [`Expected::apply`] handles.
+/// Returns the node that an event belongs to, for the events that [`Expected::apply`] handles.
 fn node_of(event: &Event) -> Option<NodeId> {
     match event {
         Event::Node(
@@ -199,7 +201,7 @@ fn node_of(event: &Event) -> Option<NodeId> {
     }
 }
 
-/// Whether the event ends or starts the process of a node.
+/// Returns whether the event is a crash or a restart of the given node.
 fn is_other_process(event: &Event, id: NodeId) -> bool {
     match event {
         Event::Machine(
@@ -209,7 +211,7 @@ fn is_other_process(event: &Event, id: NodeId) -> bool {
     }
 }
 
-/// A follower that rejects an append does not change its log.
+/// Asserts that a follower that rejects an append does not change its log in the same step.
 fn assert_rejections_change_nothing(events: &[Event]) {
     let resumed =
         |event: &Event| matches!(event, Event::Machine(MachineEvent::ProcessResumed { .. }));
@@ -230,10 +232,11 @@ fn assert_rejections_change_nothing(events: &[Event]) {
     }
 }
 
-/// Plays a run and returns the number of rejections and truncations.
+/// Runs `steps` inputs, asserting after each that the events match the nodes. Adds the rejections
+/// and truncations to `coverage`.
 fn check(mut run: RandomRun, steps: usize) -> [usize; 2] {
     let mut seen = [0; 2];
-    // Follower, leader, index, hint and its term.
+    // Each item is `(follower, leader, index, hint, hint_term)`.
     let mut rejections = BTreeSet::new();
     for _ in 0..steps {
         let mut expected = expectations(run.cluster());

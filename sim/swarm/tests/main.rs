@@ -1,4 +1,4 @@
-//! Properties of random runs.
+//! Tests properties that must hold for all random runs.
 mod decisions;
 mod modified_rules;
 mod recording;

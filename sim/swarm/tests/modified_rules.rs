@@ -1,10 +1,12 @@
-//! For each rule, a saved run violates an invariant without the rule, and none with it.
+//! Tests that each rule has a saved run that violates an invariant with the rule off, and none with
+//! the rule on.
 use cluster::Cluster;
 use cluster::rule::Rule;
 use script::{OpenOptions, play};
 use std::path::Path;
 use swarm::{RandomRun, Recipe, hunt_of};
 
+/// Returns the script of the saved run that violates an invariant with `rule` off.
 pub fn saved_run(rule: Rule) -> String {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../scenarios/modified");
     let path = folder.join(format!("{rule}.raft"));

@@ -1,4 +1,4 @@
-//! Our own runs survive being written as traces and opened again.
+//! Tests that simulated runs can be written as traces and opened again.
 use crate::modified_rules::saved_run;
 use cluster::Cluster;
 use cluster::prng::Prng;
@@ -17,7 +17,7 @@ fn opened(text: &str, name: &str) -> Recording {
     })
 }
 
-/// The 40 lines up to a line.
+/// Returns the 40 lines that end at `line`, for failure messages.
 fn before(text: &str, line: usize) -> String {
     let lines: Vec<_> = text
         .lines()
@@ -31,8 +31,8 @@ fn played(script: &str) -> Timeline {
     script::open(script, &OpenOptions::default()).expect("it plays")
 }
 
-/// A trace as text for comparison. Steps are renumbered, because steps without a record are missing from a trace. Violations
-/// are removed, because a trace can show them one step earlier.
+/// Formats a trace for comparison. Steps are renumbered, because a trace omits steps without a
+/// record. Violations are removed, because a trace can show them one step earlier.
 fn lines(trace: Trace) -> String {
     let mut position = 0;
     let mut last = None;
@@ -103,9 +103,11 @@ fn random_runs_have_no_false_findings() {
     }
 }
 
+/// The number of seeds that are checked for false findings. Each hunt uses a twentieth of them.
 const SEEDS: u64 = 100;
 
-/// The trace of every saved run without a rule has findings, unless only a client or a disk can notice the violation.
+/// Every saved run with a rule off gives a trace with findings, unless only a client or a disk can
+/// reveal the violation.
 #[test]
 fn traces_of_runs_without_a_rule_have_findings() {
     let mut missed = Vec::new();
@@ -124,7 +126,7 @@ fn traces_of_runs_without_a_rule_have_findings() {
     assert_eq!(missed, expected);
 }
 
-/// Valid traces to mutate, from the beginning and from the middle of a run.
+/// Returns valid traces to mutate, starting at the beginning or in the middle of a run.
 fn valid_traces() -> Vec<String> {
     let mut texts = Vec::new();
     for id in [
@@ -141,7 +143,8 @@ fn valid_traces() -> Vec<String> {
     texts
 }
 
-/// Changes a trace once for each seed: a line is removed, swapped or doubled, or gets another digit or that character.
+/// Applies one mutation per seed. A mutation removes, swaps or duplicates a line, changes a digit,
+/// or overwrites a character with the given one.
 fn mutate(text: &str, mutations: &[(u64, char)]) -> String {
     let mut lines: Vec<Vec<char>> = text.lines().map(|line| line.chars().collect()).collect();
     for &(seed, character) in mutations {

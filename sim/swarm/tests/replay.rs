@@ -1,5 +1,5 @@
-//! The same inputs give the same run, and seeking restores exactly the recorded state: for random inputs of every kind and
-//! with small checkpoint gaps.
+//! Tests that the same inputs give the same run, and that seeking restores exactly the recorded
+//! state. The runs use random inputs of every kind and small checkpoint gaps.
 use cluster::Cluster;
 use cluster::event::Event;
 use cluster::input::{Input, NetworkInput, NodeInput};
@@ -46,14 +46,15 @@ fn assert_seeks_restore(
     }
 }
 
-/// Records a random run, seeks in it, forks it in the past, and seeks on both branches.
+/// Replays a random run, seeks in it, branches it at an earlier position, and seeks on both
+/// branches. Returns the number of violations at the last position.
 fn check(mut run: RandomRun, length: usize, gap: usize, context: &str) -> usize {
     let mut rng = Prng::new(gap as u64);
     (0..length).for_each(|_| drop(run.step()));
     let cluster = Cluster::new(run.config().clone()).expect("it was made once");
     let mut timeline = Timeline::new(Lab::Cluster(cluster));
     timeline.set_checkpoint_gap(gap);
-    // Without the inputs that the run refused.
+    // The timeline omits the inputs that the run rejected.
     let recorded = record(&mut timeline, run.inputs(), &mut rng);
     let same = *timeline.lab() == Lab::Cluster(run.cluster().clone());
     assert!(same, "{context}: the second run differs");

@@ -1,4 +1,4 @@
-//! Runs survive being saved as a script and opened again.
+//! Tests that runs can be saved as scripts and opened again.
 use crate::support::*;
 use cluster::Cluster;
 use cluster::input::{Input, NodeInput};
@@ -9,7 +9,7 @@ use swarm::{last_sent, machines_config, random_input, random_machine_input};
 use timeline::Timeline;
 use timeline::lab::Lab;
 
-/// A run with random inputs of every kind, many of them refused, and some marks.
+/// Returns a run with some marks and with random inputs of every kind, many of them rejected.
 fn recorded(seed: u64, count: usize) -> Timeline {
     let mut rng = Prng::new(seed);
     let config = machines_config(&mut rng, seed);

@@ -1,4 +1,5 @@
-//! Random faults over many seeds: no invariant is violated, nothing panics, and clusters recover.
+//! Tests random faults over many seeds: no invariant is violated, nothing panics, and clusters
+//! recover.
 use crate::support::*;
 use cluster::event::{
     ClientEvent, Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent, TruncateReason,
@@ -13,10 +14,10 @@ use swarm::{
     recovery,
 };
 
-/// Number of names that [`covered`] gives.
+/// The number of distinct labels that [`coverage_label`] returns.
 const KINDS: usize = 26;
 
-/// The name of an event that makes a swarm meaningful.
+/// Returns a label for each kind of event that the random runs must reach to be meaningful.
 fn covered(event: &Event) -> Option<&'static str> {
     Some(match event {
         Event::Log(LogEvent::Committed { .. }) => "commit",
@@ -84,7 +85,7 @@ fn hundreds_of_seeds_violate_no_invariant() {
     );
 }
 
-/// A lost disk may break promises, so that only panics count.
+/// A lost disk can legitimately violate invariants, so this test only looks for panics.
 #[test]
 fn lost_disks_never_make_the_laboratory_panic() {
     for seed in 0..40 {

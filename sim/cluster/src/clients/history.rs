@@ -1,5 +1,5 @@
-//! The linearizability check of the request history, updated with every call and return. Local reads may be stale and
-//! are left out.
+//! Feeds every call and return to the linearizability check. Local reads are left out because they
+//! are allowed to be stale.
 use super::Clients;
 use crate::input::{Request, RequestId};
 use crate::kv::{Command, Reply, plain};
@@ -9,6 +9,7 @@ use raft_core::{Entry, EntryType};
 use std::sync::Arc;
 
 impl Clients {
+    /// Adds the call of a request to the history of its key.
     pub(super) fn record_call(&mut self, id: RequestId, request: &Request) {
         let newest = self.newest.text(request.key());
         let fresh = || Arc::new(Search::new(newest.clone()));
@@ -18,6 +19,8 @@ impl Clients {
         }
     }
 
+    /// Adds the outcome of a request to the history, and fills in `stale` if a read missed a newer
+    /// value. Returns a description of the violation if the outcome is not linearizable.
     pub(super) fn record_return(
         &mut self,
         view: &RequestView,
@@ -36,7 +39,7 @@ impl Clients {
         broken
     }
 
-    /// The evidence, if no linearization explains the outcome.
+    /// Returns a description of the violation if the outcome is not linearizable.
     fn judge(&mut self, view: &RequestView, outcome: &RequestOutcome) -> Option<String> {
         if view.request.is_local_read() {
             return None;
@@ -59,7 +62,7 @@ impl Clients {
         None
     }
 
-    /// An entry from outside of any request changes a key that requests use.
+    /// Adds a committed plain proposal to the history if it sets a key that requests use.
     pub(super) fn record_entry(&mut self, entry: &Entry) {
         let data = entry.data.as_slice();
         let plain_text = entry.entry_type == EntryType::EntryNormal
@@ -74,7 +77,7 @@ impl Clients {
         }
     }
 
-    /// The newest committed value, if a read returned another one.
+    /// Returns the newest committed value of `key` if it differs from the value that was `read`.
     fn staleness(&self, key: &str, read: &Value) -> Option<Stale> {
         let newest = self.newest.text(key);
         (newest != *read).then(|| Stale {
@@ -84,6 +87,8 @@ impl Clients {
     }
 }
 
+/// Describes an outcome that is not linearizable. `possible` lists the values that the key could
+/// have had.
 fn evidence(view: &RequestView, outcome: &RequestOutcome, possible: &[Value]) -> String {
     let RequestView {
         id, request, node, ..

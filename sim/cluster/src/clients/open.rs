@@ -1,29 +1,30 @@
-//! A request without an answer yet: what it waits for, and how it ends.
+//! A client request that has not finished yet.
 use crate::event::{ClientEvent, Event, RetryReason};
 use crate::view::{RequestOutcome, RequestView};
 use raft_core::Index;
 use std::sync::Arc;
 
-/// What a request waits for.
+/// The condition that an open request is waiting for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Wait {
-    /// Its command to be applied on the node that it was sent to.
+    /// The node that received the write has to apply its entry.
     Entry,
-    /// The index of its read from raft.
+    /// Raft has to return the read index.
     ReadState,
-    /// The node to have applied up to the index.
+    /// The node has to apply the entries up to this read index.
     Applied(Index),
-    /// Its next attempt.
+    /// The delay before the next attempt has to pass.
     Retry(RetryReason),
 }
 
+/// A request that has not finished yet.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct OpenRequest {
     pub(crate) view: RequestView,
     pub(crate) wait: Wait,
-    /// When it times out or is retried, ms.
+    /// The virtual time at which the request times out or is retried, in ms.
     pub(super) due_ms: Option<u64>,
-    /// Whether raft accepted its command once, so that it may take effect.
+    /// Whether raft accepted the command in any attempt, so that it might still take effect.
     pub(crate) may_be_done: bool,
 }
 
@@ -32,7 +33,7 @@ impl OpenRequest {
         Arc::from(self.view.request.to_string())
     }
 
-    /// The event that reports its end.
+    /// Returns the event that reports the outcome of the request.
     pub(super) fn end_event(&self, outcome: &RequestOutcome) -> Event {
         let (request, node, text) = (self.view.id, self.view.node, self.text());
         Event::Client(match outcome {

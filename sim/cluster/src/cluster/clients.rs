@@ -1,4 +1,5 @@
-//! Which node gets a client's request, and what follows a timeout. How long and how often: `config.rs`.
+//! Routes client requests to nodes, and handles replies, timeouts and retries. The durations and
+//! limits are in `config.rs`.
 use super::{Cluster, Step};
 use crate::clients::{Clients, Wait};
 use crate::event::{ClientEvent, Event, RetryReason, UnknownReason};
@@ -21,6 +22,7 @@ impl Cluster {
         }
     }
 
+    /// Opens a client request and makes its first attempt through `node`.
     pub(super) fn ask(&mut self, node: NodeId, request: &Request, step: &mut Step) {
         let id = self.clients.ask(node, request, self.now_ms);
         step.events.push(Event::Client(ClientEvent::RequestSent {
@@ -31,7 +33,7 @@ impl Cluster {
         self.attempt(id, step);
     }
 
-    /// Handles the timer of a request: it timed out, or it is to be retried.
+    /// Handles the expired timer of a request: retries through the next active node, or gives up.
     pub(super) fn client_is_due(&mut self, id: RequestId, step: &mut Step) {
         let Some(open) = self.clients.get(id) else {
             return;
@@ -58,14 +60,15 @@ impl Cluster {
         self.attempt(id, step);
     }
 
-    /// The next node after `node`, in order of id, that runs and is not paused; `node` itself comes last.
+    /// Returns the next node after `node`, wrapping around, that is running and not paused. `node`
+    /// itself is considered last.
     fn next_running(&self, node: NodeId) -> Option<NodeId> {
         let nodes = self.hosts.len() as u64;
         let after = (0..nodes).map(|step| (node + step) % nodes + 1);
         after.into_iter().find(|next| self.awake(*next).is_ok())
     }
 
-    /// Sends a request to its node.
+    /// Sends a request to the node that it is currently addressed to.
     fn attempt(&mut self, id: RequestId, step: &mut Step) {
         let Some(open) = self.clients.get(id) else {
             return;
@@ -74,7 +77,7 @@ impl Cluster {
         self.touch(node, step);
         match self.awake(node) {
             Ok(_) => {}
-            // The node receives nothing; the client waits until its timeout.
+            // A paused node receives nothing, so the client waits until its timeout.
             Err(Refusal::NodePaused { .. }) => {
                 return self.clients.wait(id, Wait::ReadState, self.now_ms);
             }
@@ -103,7 +106,8 @@ impl Cluster {
         }
     }
 
-    /// A request was dropped or lost its node: it is retried a little later, or ends.
+    /// Handles a request that raft dropped or whose node is down: schedules a retry if one is left,
+    /// and gives up otherwise.
     fn lost(&mut self, id: RequestId, reason: RetryReason, step: &mut Step) {
         if self.clients.may_retry(id) {
             self.clients.wait(id, Wait::Retry(reason), self.now_ms);
@@ -112,7 +116,7 @@ impl Cluster {
         }
     }
 
-    /// Ends a request without an answer. It has certainly failed only if raft never accepted it.
+    /// Finishes a request without a reply. It has definitely failed only if raft never accepted it.
     fn give_up(&mut self, id: RequestId, reason: RetryReason, step: &mut Step) {
         let may_be_done = self.clients.get(id).is_some_and(|open| open.may_be_done);
         let outcome = match reason {
@@ -132,8 +136,8 @@ impl Cluster {
         step.broken.extend(broken);
     }
 
-    /// Effects of a step on the clients of a node: new committed entries, reads that may be served, answers, and
-    /// requests whose node is down.
+    /// Updates the clients after a step on `node`: records newly committed entries and read
+    /// indexes, then completes the requests that the node can now answer or has lost in a crash.
     pub(super) fn serve_clients(&mut self, node: NodeId, reads: &[ReadState], step: &mut Step) {
         let host = &self.hosts[node as usize - 1];
         let committed = host.raw().map_or(0, |raw| raw.raft().log().committed());
@@ -161,7 +165,8 @@ impl Cluster {
         }
     }
 
-    /// Answers a request if its node can.
+    /// Answers a request if its node has applied enough entries. If the node is down, retries or
+    /// gives up.
     fn serve(&mut self, id: RequestId, step: &mut Step) {
         let Some(open) = self.clients.get(id) else {
             return;
@@ -182,7 +187,7 @@ impl Cluster {
         }
     }
 
-    /// `Clients::end` finds out whether the answer is stale.
+    /// Finishes a request with a reply. `Clients::finish` determines whether the reply is stale.
     fn answer(&mut self, id: RequestId, reply: Reply, index: Index, step: &mut Step) {
         let outcome = RequestOutcome::Answered {
             reply,
@@ -193,11 +198,12 @@ impl Cluster {
     }
 }
 
-/// The context that raft returns with the index of a read.
+/// Returns the `ReadIndex` context for a request, which raft echoes in its `ReadState`.
 fn context(id: RequestId) -> String {
     format!("read {}", id.0)
 }
 
+/// Parses the request id from a context that [`read_context`] created.
 fn request_of(read: &ReadState) -> Option<RequestId> {
     let text = std::str::from_utf8(read.request_ctx.as_slice()).ok()?;
     text.strip_prefix("read ")?.parse().ok().map(RequestId)

@@ -1,11 +1,11 @@
-//! The virtual clock: which work is due next.
+//! The virtual clock, which finds and runs the scheduled work that is due next.
 use super::{Cluster, Step};
 use crate::event::{Event, LabEvent};
 use crate::host::Actor;
 use crate::input::{MessageId, RequestId};
 use raft_core::NodeId;
 
-/// Scheduled work.
+/// A piece of scheduled work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Due {
     Stage(NodeId, Actor),
@@ -16,9 +16,10 @@ pub(super) enum Due {
 }
 
 impl Cluster {
+    /// Returns the earliest scheduled work and its virtual time in ms.
     pub(super) fn next_due(&self) -> Option<(u64, Due)> {
         let mut first = None;
-        // At the same time, what is offered first wins.
+        // Among work that is due at the same time, the first offer wins.
         let mut offer = |at_ms: u64, due: Due| {
             if first.is_none_or(|(first_ms, _)| at_ms < first_ms) {
                 first = Some((at_ms, due));
@@ -48,7 +49,7 @@ impl Cluster {
         first
     }
 
-    /// Runs the earliest scheduled work.
+    /// Advances the clock to the earliest scheduled work and runs it.
     pub(super) fn next(&mut self, step: &mut Step) {
         let Some((at_ms, due)) = self.next_due() else {
             return;
@@ -72,6 +73,7 @@ impl Cluster {
         }
     }
 
+    /// Starts or stops the clock, which schedules or cancels all pending work.
     pub(super) fn switch_clock(&mut self, on: bool, step: &mut Step) {
         if self.config.clock != on {
             self.config.clock = on;

@@ -1,4 +1,5 @@
-//! All numbers of a cluster with their defaults and limits: timeouts, delays, durations of disks, retries.
+//! The configuration of a cluster, with the defaults and limits of timeouts, delays, disk latencies
+//! and retries.
 use crate::disk::Disk;
 use crate::host::HostConfig;
 use crate::input::Setting;
@@ -6,86 +7,94 @@ use crate::network::Rules as LinkRules;
 use crate::rule::Rules;
 use raft_core::{ConfState, Config, NO_LIMIT, NodeId, ProbeStrategy, ReadOnlyOption, texts};
 
+/// The maximum number of nodes in a cluster, including nodes that are added later.
 pub const MAX_NODES: usize = 9;
 
-/// Configuration of a cluster. The defaults are etcd's where it has any.
+/// The configuration of a cluster. The defaults are etcd's wherever etcd has one.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ClusterConfig {
-    /// The voting members, at least one. Together with the learners they are `1..=n`, with n from 1 to
-    /// [`MAX_NODES`].
+    /// The voting members, of which there must be at least one. Voters and learners together must
+    /// have the ids `1..=n`, where `n` is at most [`MAX_NODES`].
     pub voters: Vec<NodeId>,
     /// The members that receive the log but do not vote.
     pub learners: Vec<NodeId>,
     /// The seed of all random draws.
     pub seed: u64,
-    /// Length of a tick, ms; at least 1.
+    /// The length of a tick in ms, at least 1.
     pub tick_ms: u64,
-    /// Shortest election timeout, in ticks; the longest is one less than double.
+    /// The shortest election timeout in ticks. The longest is `2 * election_tick - 1`.
     pub election_tick: u64,
-    /// Ticks between heartbeats; less than `election_tick`.
+    /// The number of ticks between heartbeats. It must be less than `election_tick`.
     pub heartbeat_tick: u64,
-    /// One-way delay of a message, ms, both ends inclusive.
+    /// The inclusive range of a message's one-way delay, in ms.
     pub delay_ms: (u64, u64),
-    /// Messages lost on every link, per 1,000.
+    /// The number of messages per 1,000 that each link loses.
     pub loss: u16,
-    /// Messages duplicated on every link, per 1,000.
+    /// The number of messages per 1,000 that each link duplicates.
     pub duplication: u16,
     /// Whether later messages may overtake earlier ones on a link.
     pub reorder: bool,
-    /// How long a client waits for an answer, ms; 0 = forever.
+    /// How long a client waits for a reply, in ms. 0 means forever.
     pub client_timeout_ms: u64,
-    /// How often a client retries, each time through the next node.
+    /// How many times a client retries, each time through the next node.
     pub client_retries: u32,
-    /// Duration of an fsync, ms, both ends inclusive, at least 1.
+    /// The inclusive range of an fsync's duration, in ms. The minimum is 1.
     pub fsync_ms: (u64, u64),
-    /// Appends in flight to one follower (`MaxInflightMsgs`). Small, so that they can be drawn.
+    /// The maximum number of appends in flight to one follower (`MaxInflightMsgs`). The default is
+    /// small so that the diagram can show them all.
     pub max_inflight_msgs: usize,
-    /// Bytes of entries in one append (`MaxSizePerMsg`); 0 for one entry each.
+    /// The maximum size of the entries in one append, in bytes (`MaxSizePerMsg`). 0 means one entry
+    /// per append.
     pub max_size_per_msg: u64,
     /// Whether nodes run a pre-vote before they campaign (`PreVote`).
     pub pre_vote: bool,
-    /// Whether a leader that loses contact with a majority steps down (`CheckQuorum`).
+    /// Whether a leader that loses contact with a quorum steps down (`CheckQuorum`).
     pub check_quorum: bool,
-    /// Whether reads rely on the leader's lease (`ReadOnlyLeaseBased`); needs `check_quorum`.
+    /// Whether reads rely on the leader's lease (`ReadOnlyLeaseBased`). Requires `check_quorum`.
     pub lease_reads: bool,
-    /// The strategy by which a leader looks for the last matching entry.
+    /// The strategy that a leader uses to find the last matching entry.
     pub probe: ProbeStrategy,
     /// Whether separate threads append and apply (`AsyncStorageWrites`).
     pub async_writes: bool,
-    /// Applied entries between two snapshots; 0 = never.
+    /// The number of applied entries between two snapshots. 0 disables automatic snapshots.
     pub snapshot_every: u64,
-    /// Entries kept in the log behind a snapshot (raftexample's catch-up entries).
+    /// The number of entries before a snapshot that compaction keeps (raftexample's catch-up
+    /// entries).
     pub snapshot_keep: u64,
-    /// Transfer time of a snapshot in addition to the delay of the link, ms per started KiB of its data.
+    /// The time that a snapshot transfer adds to the link's delay, in ms per KiB, rounded up to
+    /// whole KiB.
     pub snapshot_ms_per_kib: u64,
-    /// Whether a crash may leave a random part of the unsynced writes on disk, with the last record torn. Otherwise all
-    /// of them are lost.
+    /// Whether a crash may leave a random prefix of the unsynced writes on disk, possibly ending in
+    /// a torn record. If false, a crash loses all unsynced writes.
     pub torn_tail: bool,
-    /// Delay after which a supervisor restarts a process that panicked, ms; 0 = never.
+    /// The delay after which a supervisor restarts a process that panicked, in ms. 0 means never.
     pub supervisor_ms: u64,
-    /// Whether the transport reports a peer as unreachable when a message finds it down or the link cut
-    /// (`ReportUnreachable`), as etcd's does.
+    /// Whether the transport calls `ReportUnreachable` when a message is lost because its receiver
+    /// is down or its link is cut, as etcd's transport does.
     pub report_unreachable: bool,
-    /// Bytes of data in flight to one follower (`MaxInflightBytes`); at least `max_size_per_msg`, 0 = no limit.
+    /// The maximum number of bytes in flight to one follower (`MaxInflightBytes`). It must be at
+    /// least `max_size_per_msg`, or 0 for no limit.
     pub max_inflight_bytes: u64,
-    /// Bytes of data in the uncommitted part of a leader's log above which proposals are dropped
-    /// (`MaxUncommittedEntriesSize`); 0 = no limit.
+    /// The size of a leader's uncommitted entries, in bytes, above which it drops proposals
+    /// (`MaxUncommittedEntriesSize`). 0 means no limit.
     pub max_uncommitted_entries_size: u64,
-    /// Bytes of committed entries applied at once (`MaxCommittedSizePerReady`); 0 = `max_size_per_msg`, or no limit if
-    /// that is 0 too.
+    /// The maximum size of the committed entries in one Ready, in bytes
+    /// (`MaxCommittedSizePerReady`). 0 means `max_size_per_msg`, or no limit if that is also 0.
     pub max_committed_size_per_ready: u64,
-    /// Whether followers drop proposals instead of sending them to the leader (`DisableProposalForwarding`).
+    /// Whether followers drop proposals instead of forwarding them to the leader
+    /// (`DisableProposalForwarding`).
     pub disable_proposal_forwarding: bool,
     /// Whether a leader that is removed or becomes a learner steps down (`StepDownOnRemoval`).
     pub step_down_on_removal: bool,
     /// Whether a leader appends every membership change, even one that cannot be applied
     /// (`DisableConfChangeValidation`).
     pub disable_conf_change_validation: bool,
-    /// The rules in force; with any of them off, this is a modified raft.
+    /// The rules in force. If any is off, the cluster runs a modified Raft.
     pub rules: Rules,
-    /// Whether the virtual clock runs. Without it nothing is scheduled and every step is done by hand.
+    /// Whether the virtual clock runs. While it is off, nothing is scheduled, and every tick, stage
+    /// and delivery needs its own input.
     pub clock: bool,
-    /// What lies on the disks at the beginning; the others are empty.
+    /// The initial disk contents. Nodes that are not listed start with an empty disk.
     pub disks: Vec<Disk>,
 }
 
@@ -132,9 +141,9 @@ impl Default for ClusterConfig {
 }
 
 impl ClusterConfig {
-    /// The default cluster with another number of nodes and another seed.
+    /// Returns the default configuration with the given number of voters and the given seed.
     pub fn with_nodes(nodes: u64, seed: u64) -> Self {
-        // Bounded, but far above `MAX_NODES`, so that the error can state the requested number.
+        // The cap is far above `MAX_NODES`, so that the error can state the requested number.
         let nodes = nodes.min(10_000);
         Self {
             voters: (1..=nodes).collect(),
@@ -145,54 +154,62 @@ impl ClusterConfig {
 }
 
 texts! {
+    /// The reason why a [`ClusterConfig`] is invalid.
     #[derive(Clone, Debug, PartialEq, Eq)]
     pub enum ClusterError {
-        /// No nodes, or too many.
-        NodeCount { nodes: usize } =>
+        /// The cluster has no nodes, or more than [`MAX_NODES`].
+        NodeCount {
+            /// The requested number of nodes.
+            nodes: usize,
+        } =>
             "a cluster of {nodes} nodes cannot be made: expected 1 to {MAX_NODES}";
-        /// The ids are not 1, 2, 3…
+        /// The node ids are not 1, 2, 3 and so on.
         NodeIds {
             /// The requested ids, voters first.
             voters: Vec<NodeId>,
         } => "the nodes {voters:?} cannot be made: expected the ids 1, 2, 3… in order";
-        /// A range that is reversed or out of bounds.
+        /// A range is reversed or out of bounds.
         Range {
-            /// Name of the setting.
+            /// The name of the setting.
             name: &'static str,
-            /// The requested range, ms, both ends inclusive.
+            /// The requested inclusive range, in ms.
             range: (u64, u64),
-            /// The allowed range, ms, both ends inclusive.
+            /// The allowed inclusive range, in ms.
             allowed: (u64, u64),
         } =>
             "{name}: {}ms..{}ms is no range: expected two times from {}ms to {}ms, the shorter first",
             range.0, range.1, allowed.0, allowed.1;
-        /// A number out of range.
+        /// A number is out of range.
         Number {
-            /// Name of the setting.
+            /// The name of the setting.
             name: &'static str,
+            /// The requested value.
             value: u64,
-            /// The allowed range, both ends inclusive.
+            /// The allowed inclusive range.
             allowed: (u64, u64),
         } => "{name}: {value} is out of range: expected {} to {}", allowed.0, allowed.1;
         /// All members are learners.
         NoVoter => "a cluster of learners cannot be made: expected a voter";
-        /// raft refuses its part of the configuration.
+        /// `raft-core` rejects its part of the configuration.
         Raft(error: raft_core::ConfigError) => "raft refuses the configuration: {error}";
     }
 }
 
 impl std::error::Error for ClusterError {}
 
-/// Duration of a stage without an fsync, ms.
+/// The duration of a host stage that does not fsync, in ms.
 pub(crate) const STAGE_MS: u64 = 1;
-/// Delay before a client asks again after a dropped request or a crashed node, ms.
+/// The delay before a client retries a request that was dropped or whose node crashed, in ms.
 pub(crate) const RETRY_MS: u64 = 100;
-/// Upper bound of delays, fsyncs and ticks, ms.
+/// The upper bound of delays, timeouts, fsync durations and tick lengths, in ms.
 pub(super) const MAX_MS: u64 = 600_000;
+/// The upper bound of a client's retries per request.
 pub(super) const MAX_RETRIES: u64 = 1_000;
+/// The upper bound of the election timeout and the heartbeat interval, in ticks.
 const MAX_TICKS: u64 = 10_000;
 
 impl ClusterConfig {
+    /// Checks the node ids and the range of every value, and returns the first error.
     pub fn validate(&self) -> Result<(), ClusterError> {
         let members = [&self.voters[..], &self.learners[..]].concat();
         let nodes = members.len();
@@ -248,7 +265,7 @@ impl ClusterConfig {
             async_storage_writes: self.async_writes,
             max_inflight_bytes: self.max_inflight_bytes,
             max_uncommitted_entries_size: self.max_uncommitted_entries_size,
-            // etcd panics on a budget of 0 bytes, which is what `max_size_per_msg` = 0 would make of it.
+            // With `max_size_per_msg` = 0, etcd would derive a budget of 0 bytes and panic.
             max_committed_size_per_ready: match (
                 self.max_committed_size_per_ready,
                 self.max_size_per_msg,
@@ -260,13 +277,14 @@ impl ClusterConfig {
             step_down_on_removal: self.step_down_on_removal,
             disable_conf_change_validation: self.disable_conf_change_validation,
             rules: self.rules.raft(),
-            // `host_config` starts every machine with the same members.
+            // `host_config` starts every host with the same members.
             founders_outside_log: true,
             record_events: true,
             ..Config::default()
         }
     }
 
+    /// Returns the initial configuration of every link.
     pub(super) fn link_rules(&self) -> LinkRules {
         LinkRules {
             delay_ms: self.delay_ms,
@@ -276,13 +294,13 @@ impl ClusterConfig {
         }
     }
 
-    /// Number of machines at the start: voters and learners.
+    /// Returns the initial number of nodes, voters and learners together.
     pub(super) fn nodes(&self) -> u64 {
         (self.voters.len() + self.learners.len()) as u64
     }
 
-    /// Configuration of one host. A machine that is added later starts with the same members, because the log starts
-    /// from them and the changes in it build on them.
+    /// Returns the configuration of one host. A host that is added later gets the same initial
+    /// members, because the membership changes in the log build on them.
     pub(super) fn host_config(&self, id: NodeId) -> HostConfig {
         let members = ConfState {
             learners: self.learners.clone(),
@@ -300,7 +318,8 @@ impl ClusterConfig {
         }
     }
 
-    /// A copy with one setting changed; those of links and clients are stored elsewhere.
+    /// Returns a copy with one setting changed. Link and client settings are stored elsewhere and
+    /// leave the copy unchanged.
     pub(super) fn with(&self, setting: &Setting) -> Self {
         let mut config = self.clone();
         match setting {

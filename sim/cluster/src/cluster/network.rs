@@ -1,4 +1,4 @@
-//! Inputs on messages and links, and what a cut, a crash or a pause does to a message that arrives.
+//! Checks and applies inputs on messages and links, and delivers the messages that arrive.
 use super::config::MAX_MS;
 use super::settings::check_number;
 use super::{Cluster, Step};
@@ -50,6 +50,8 @@ impl Cluster {
         }
     }
 
+    /// Takes a message out of the network and passes it to its receiver. The message is lost if its
+    /// link is cut or the receiver is down.
     pub(super) fn arrive(&mut self, id: MessageId, step: &mut Step) {
         let Some(envelope) = self.network.take(id) else {
             return;
@@ -111,6 +113,7 @@ impl Cluster {
         }
     }
 
+    /// Checks that `from` and `to` are two different existing nodes.
     pub(super) fn check_link(&self, from: NodeId, to: NodeId) -> Result<(), Refusal> {
         self.existing(from)?;
         self.existing(to)?;
@@ -121,6 +124,7 @@ impl Cluster {
         }
     }
 
+    /// Checks that the groups of a partition are non-empty, disjoint and made of existing nodes.
     fn check_groups(&self, groups: &[Vec<NodeId>]) -> Result<(), Refusal> {
         if groups.is_empty() || groups.iter().any(Vec::is_empty) {
             return Err(Refusal::EmptyGroup);

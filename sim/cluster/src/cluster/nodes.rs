@@ -1,4 +1,4 @@
-//! Inputs on single nodes, and new machines.
+//! Checks and applies inputs on a single node, and adds new nodes.
 use super::{Cluster, MAX_NODES, Step};
 use crate::event::{Event, MachineEvent};
 use crate::host::{Actor, Host};
@@ -71,6 +71,8 @@ impl Cluster {
         }
     }
 
+    /// Runs the next stage of an actor, sends the resulting messages, and triggers a crash that is
+    /// armed for this stage.
     pub(super) fn stage(&mut self, node: NodeId, actor: Actor, step: &mut Step) {
         let outcome = self.touch(node, step).stage(actor, &mut step.events);
         step.applied = outcome.applied;
@@ -90,7 +92,7 @@ impl Cluster {
         host.set_clock(clock, now_ms);
     }
 
-    /// Whether an actor of a host can run its next stage.
+    /// Checks that an actor of a host can run its next stage.
     pub(super) fn check_stage(&self, node: NodeId, actor: Actor) -> Result<(), Refusal> {
         let host = self.awake(node)?;
         match host.next_stage_of(actor) {
@@ -100,7 +102,7 @@ impl Cluster {
         }
     }
 
-    /// A node that runs and is not paused.
+    /// Returns the host of a node that is running and not paused.
     pub(super) fn awake(&self, node: NodeId) -> Result<&Host, Refusal> {
         match self.running(node)? {
             host if host.is_paused() => Err(Refusal::NodePaused { node }),
@@ -108,6 +110,7 @@ impl Cluster {
         }
     }
 
+    /// Checks that a node exists and is down.
     pub(super) fn check_down(&self, node: NodeId) -> Result<(), Refusal> {
         match self.existing(node)?.is_up() {
             true => Err(Refusal::NodeUp { node }),
@@ -115,6 +118,7 @@ impl Cluster {
         }
     }
 
+    /// Checks that a node can take a snapshot now.
     fn check_snapshot(&self, node: NodeId) -> Result<(), Refusal> {
         let host = self.awake(node)?;
         if host.is_stalled() {
@@ -126,6 +130,7 @@ impl Cluster {
         }
     }
 
+    /// Starts a host with the next free id and an empty disk. It is not a member yet.
     pub(super) fn add_node(&mut self, step: &mut Step) {
         let node = self.hosts.len() as NodeId + 1;
         let config = self.config.host_config(node);
@@ -149,8 +154,8 @@ fn check_proposal(data: &str) -> Result<(), Refusal> {
     }
 }
 
-/// A membership change may name any valid id, even of a machine that does not exist yet. Node 0 is invalid: raft would
-/// skip it.
+/// Checks the node ids in a membership change. Any id up to [`MAX_NODES`] is valid, even if that
+/// node does not exist yet. Id 0 is rejected because raft would silently skip it.
 fn check_change(change: &ConfChangeV2) -> Result<(), Refusal> {
     let limit = MAX_NODES;
     let mut ids = change.changes.iter().map(|single| single.node_id);

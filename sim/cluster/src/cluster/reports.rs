@@ -1,16 +1,17 @@
-//! Transport reports to the senders of messages, as in etcd's rafthttp.
+//! Reports the fate of messages to their senders, as etcd's rafthttp does.
 //!
-//! * A snapshot travels on its own connection, and its sender gets a report in the step in which the transfer ends:
-//!   `ReportSnapshot(Finish)` when it arrived, `ReportSnapshot(Failure)` when it was lost, for whatever reason.
-//! * For other messages the sender only notices a broken connection: `ReportUnreachable` follows when a message finds
-//!   its receiver down or its link cut. A message that is dropped on the way causes no report.
-//!   [`report_unreachable`](super::ClusterConfig::report_unreachable) switches this on.
-//! * A sender that is down gets no report; a paused one gets it when it resumes.
+//! * A snapshot uses its own connection, and its sender gets a report in the step in which the
+//!   transfer ends: `ReportSnapshot(Finish)` if it arrived, or `ReportSnapshot(Failure)` if it was
+//!   lost for any reason.
+//! * For other messages the sender only notices a broken connection. It gets `ReportUnreachable` if
+//!   the receiver is down or the link is cut, but no report if the message is dropped in flight.
+//!   [`report_unreachable`](crate::ClusterConfig::report_unreachable) enables these reports.
+//! * A sender that is down gets no report. A paused sender gets its reports when it resumes.
 use super::{Cluster, Step};
 use crate::event::{Event, LossReason, NetworkEvent};
 use raft_core::{MessageType, NodeId};
 
-/// A report to the sender of a message.
+/// A report from the transport to the sender of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Report {
     /// The transfer of a snapshot ended.
@@ -20,7 +21,7 @@ pub(crate) enum Report {
 }
 
 impl Cluster {
-    /// Reports to the senders which messages arrived or were lost in a step.
+    /// Sends the transport reports for the messages that arrived or were lost in this step.
     pub(super) fn report(&mut self, step: &mut Step) {
         let unreachable = self.config.report_unreachable;
         let reports: Vec<_> = step
@@ -36,7 +37,7 @@ impl Cluster {
     }
 }
 
-/// The reports that an event causes, each with the node that gets it.
+/// Returns the reports that an event causes, each paired with the node that receives it.
 fn reports_of(event: &Event, unreachable: bool) -> Vec<(NodeId, Report)> {
     let (message, lost) = match event {
         Event::Network(NetworkEvent::Delivered { message }) => (message, None),

@@ -1,9 +1,9 @@
-//! Shows the hosts to the invariant checker.
+//! Implements [`ClusterState`] for the hosts, so that the invariant checker can read them.
 use crate::host::Host;
 use crate::invariants::{NodeState, Scene, Voters};
 use raft_core::{Index, NodeId, Payload, StateType, Term};
 
-/// In order of id, from 1.
+/// All hosts of a cluster. The host of node `n` is at index `n - 1`.
 pub(super) struct Hosts<'a>(pub(super) &'a [Host]);
 
 impl Hosts<'_> {

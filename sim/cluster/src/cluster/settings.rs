@@ -1,11 +1,12 @@
-//! Settings of the running cluster.
+//! Checks and applies settings while the cluster is running.
 use super::config::{MAX_MS, MAX_RETRIES};
 use super::{Cluster, Step};
 use crate::event::{Event, LabEvent, NetworkEvent, SettingEffect};
 use crate::input::{LinkSettings, Refusal, Setting};
 
 impl Cluster {
-    /// Whether a rule was ever off: the harm may show long after it is on again.
+    /// Returns whether any rule has ever been off in this run. The damage can show long after the
+    /// rule is switched back on.
     pub fn was_modified(&self) -> bool {
         self.was_modified
     }
@@ -32,7 +33,7 @@ impl Cluster {
         checked.map_err(Refusal::BadSetting)
     }
 
-    /// Applies a setting; emits an event only if something changed.
+    /// Applies a setting, and emits an event if anything changed.
     pub(super) fn set(&mut self, setting: &Setting, step: &mut Step) {
         let changed = match setting {
             Setting::Link { link, settings } => self.network.links.set(*link, settings),
@@ -50,7 +51,8 @@ impl Cluster {
         }
     }
 
-    /// Sets something on all machines, and on those that are added later. Returns whether anything changed.
+    /// Applies a setting to all hosts, including those that are added later. Returns whether
+    /// anything changed.
     fn set_everywhere(&mut self, setting: &Setting) -> bool {
         let config = self.config.with(setting);
         let mut changed = config != *self.config;
@@ -67,6 +69,7 @@ impl Cluster {
     }
 }
 
+/// Returns the event that announces a changed setting.
 fn event_of(setting: &Setting) -> Event {
     Event::Lab(match *setting {
         Setting::Link { link, settings } => {

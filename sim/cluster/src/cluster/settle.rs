@@ -1,4 +1,5 @@
-//! What follows every input: transport reports, answers to clients, the schedule, the invariants.
+//! The work that follows every input: transport reports, client replies, scheduling and the
+//! invariant check.
 use super::scene::Hosts;
 use super::{Cluster, Step};
 use crate::event::{Event, LabEvent, LogEvent};
@@ -6,7 +7,8 @@ use crate::invariants::{Delta, keep_new};
 use raft_core::NodeId;
 
 impl Cluster {
-    /// Finishes a step and returns its events.
+    /// Processes the consequences of an input on every touched node, and returns all events of the
+    /// step.
     pub(super) fn settle(&mut self, mut step: Step) -> Vec<Event> {
         self.end_panicked(&mut step);
         self.report(&mut step);
@@ -30,7 +32,7 @@ impl Cluster {
         step.events
     }
 
-    /// Ends processes that panicked, and schedules their restart.
+    /// Crashes the processes whose raft panicked in this step, and schedules their restart.
     fn end_panicked(&mut self, step: &mut Step) {
         let at_ms = self.supervisor_ms();
         for node in &step.touched {
@@ -41,13 +43,14 @@ impl Cluster {
         }
     }
 
-    /// When the supervisor restarts a process that panics now, ms.
+    /// Returns the virtual time, in ms, at which the supervisor would restart a process that panics
+    /// now, or `None` if it would not.
     pub(super) fn supervisor_ms(&self) -> Option<u64> {
         let after_ms = self.config.supervisor_ms;
         (self.config.clock && after_ms > 0).then_some(self.now_ms + after_ms)
     }
 
-    /// Checks what a step may have broken on a node. `first` marks the node that applied the step's entries.
+    /// Checks the invariants that the step could have violated on `node`.
     fn check_invariants(&mut self, node: NodeId, first: bool, step: &mut Step) {
         let mut delta = Delta {
             node,

@@ -1,4 +1,4 @@
-//! Requests of clients.
+//! Events about client requests.
 use super::{RetryReason, UnknownReason};
 use crate::input::RequestId;
 use crate::kv::Reply;
@@ -8,57 +8,66 @@ use serde::Serialize;
 use std::sync::Arc;
 
 texts! {
-    /// Something that happened to a request of a client.
+    /// Something that happened to a client request.
     #[derive(Clone, Debug, PartialEq, Serialize)]
     #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
     pub enum ClientEvent {
         /// A client sent a request to a node.
         RequestSent {
+            /// The id of the new request.
             request: RequestId,
+            /// The node that receives the request.
             node: NodeId,
             /// The request as text.
             text: Arc<str>,
         } => "request {} to n{node}: {text}", request.0;
         /// A client retried a request through another node.
         RequestRetried {
+            /// The id of the request, which stays the same across attempts.
             request: RequestId,
-            /// The node that gets it now.
+            /// The node that receives the new attempt.
             node: NodeId,
             /// The request as text.
             text: Arc<str>,
+            /// The reason why the previous attempt ended.
             reason: RetryReason,
         } => "request {} again, to n{node} ({reason}): {text}", request.0;
         /// A request was answered.
         RequestAnswered {
+            /// The id of the answered request.
             request: RequestId,
             /// The node that answered.
             node: NodeId,
             /// The request as text.
             text: Arc<str>,
-            /// The answer.
+            /// The result of the request.
             reply: Reply,
-            /// A write: index of its entry. A read: the last index that the node had applied.
+            /// For a write, the index of its entry. For a read, the last index that the node had
+            /// applied.
             index: Index,
-            /// The newer value that a stale read missed.
+            /// The newer value that a read missed, if it was stale.
             stale: Option<Stale>,
         } =>
             "request {} answered by n{node}: {text}: {reply}{}",
             request.0, if stale.is_some() { ", stale" } else { "" };
         /// A request failed: it certainly had no effect.
         RequestFailed {
+            /// The id of the failed request.
             request: RequestId,
-            /// The node that refused it last.
+            /// The node that dropped the last attempt.
             node: NodeId,
             /// The request as text.
             text: Arc<str>,
         } => "request {} refused by n{node}: {text}", request.0;
         /// A request ended without an answer: it may or may not take effect.
         RequestUnknown {
+            /// The id of the request that the client gave up on.
             request: RequestId,
-            /// The node that it was last sent to.
+            /// The node that received the last attempt.
             node: NodeId,
             /// The request as text.
             text: Arc<str>,
+            /// The reason why the client gave up.
             reason: UnknownReason,
         } => "request {} to n{node} without an answer ({reason}): {text}", request.0;
     }

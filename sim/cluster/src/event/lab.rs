@@ -1,4 +1,4 @@
-//! Settings, scripts, and broken invariants.
+//! Events about settings, etcd test scripts and invariant violations.
 use super::{SettingEffect, Violation};
 use crate::input::Setting;
 use crate::rule::Rule;
@@ -7,7 +7,7 @@ use serde::Serialize;
 use std::sync::Arc;
 
 texts! {
-    /// Something that the laboratory itself did or found.
+    /// An event of the simulator itself rather than of a node, the network or a client.
     #[derive(Clone, Debug, PartialEq, Serialize)]
     #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
     pub enum LabEvent {
@@ -15,14 +15,14 @@ texts! {
         SettingChanged {
             /// The new value.
             setting: Setting,
-            /// When running processes apply it.
+            /// When the change takes effect in running processes.
             effect: SettingEffect,
         } => "{setting} ({effect})";
         /// The timeout and the retries of clients changed.
         ClientSet {
-            /// How long clients wait for an answer, ms; 0 = forever.
+            /// How long clients wait for a reply, in ms. 0 means forever.
             timeout_ms: u64,
-            /// How often they retry.
+            /// How many times clients retry a request.
             retries: u32,
         } => "clients wait {timeout_ms} ms and ask again {retries} times";
         /// The probe strategy was switched.
@@ -33,35 +33,36 @@ texts! {
         } => "the probe strategy is {strategy}";
         /// A rule was switched; with any of them off, this is a modified raft.
         RuleSet {
-            /// The rule.
+            /// The rule that was switched.
             #[serde(serialize_with = "crate::serialize::text")]
             rule: Rule,
-            /// Whether it is in force from now on.
+            /// Whether the rule is now in force.
             on: bool,
         } => "rule {rule} is {}", if *on { "on" } else { "off" };
         /// The virtual clock was switched.
         ClockSet {
-            /// Whether it runs.
+            /// Whether the clock is now running.
             on: bool,
         } => "the clock is {}", if *on { "on" } else { "off" };
-        /// A command of an etcd script began: its line in the file, its text, and the comment before it.
+        /// A command of an etcd script began: its line in the file, its text, and the comment
+        /// before it.
         ScriptCommand {
-            /// Line in the file, from 1.
+            /// The line of the command in the file, counting from 1.
             line: usize,
             /// The command as written.
             text: Arc<str>,
-            /// The comment before it; may be empty.
+            /// The comment before the command, which may be empty.
             caption: Arc<str>,
         } => "line {line}: {}", text.escape_debug();
         /// A command of an etcd script ended.
         ScriptOutput {
-            /// Line of the command in the file, from 1.
+            /// The line of the command in the file, counting from 1.
             line: usize,
-            /// Our output.
+            /// The output of `raft-core`.
             actual: Arc<str>,
-            /// etcd's recorded output; may be empty.
+            /// The output that the script records for etcd, which may be empty.
             expected: Arc<str>,
-            /// Whether both are equal.
+            /// Whether the two outputs are equal.
             matches: bool,
         } =>
             "line {line} printed {} lines, {}as recorded",

@@ -1,4 +1,4 @@
-//! Logs, snapshots, and what leaders believe of followers' logs.
+//! Events about logs, snapshots and a leader's `Progress` for its followers.
 use super::TruncateReason;
 use crate::view::{CellView, EntryText, ProgressView};
 use raft_core::raftpb::conf_changes_to_string;
@@ -8,122 +8,143 @@ use raft_core::{
 use serde::Serialize;
 
 texts! {
-    /// A change of a log, or of what a leader believes of one.
+    /// A change to a log, or to a leader's `Progress` for a follower.
     #[derive(Clone, Debug, PartialEq, Serialize)]
     #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
     pub enum LogEvent {
         /// Entries were appended to a node's log, in memory.
         Appended {
+            /// The node whose log grew.
             node: NodeId,
-            /// Index of the first new entry, inclusive.
+            /// The index of the first new entry.
             first: Index,
-            /// Index of the last new entry, inclusive.
+            /// The index of the last new entry.
             last: Index,
         } => "n{node} appends {}", span(*first, *last);
         /// Entries were removed from a node's log.
         Truncated {
+            /// The node whose log was truncated.
             node: NodeId,
             /// The removed entries, in order of index.
             removed: Vec<CellView>,
+            /// The reason why the entries were removed.
             reason: TruncateReason,
         } => "n{node} loses {}: {reason}", cells(removed);
         /// A follower refused an append: its log does not contain the entry before the new ones.
         AppRejected {
+            /// The follower that rejected the append.
             follower: NodeId,
             /// The leader that sent the append.
             leader: NodeId,
-            /// The position compared: the entry before the new ones.
+            /// The index of the previous entry (`prevLogIndex`).
             index: Index,
-            /// The leader's term there.
+            /// The leader's term at `index` (`prevLogTerm`).
             leader_term: Term,
-            /// The follower's term there; `None` when its log ends before.
+            /// The follower's term at `index`, or `None` if its log is too short.
             follower_term: Option<Term>,
-            /// `RejectHint` of the answer.
+            /// The `RejectHint` of the response.
             hint: Index,
-            /// `LogTerm` of the answer: the term at the hint, 0 when not sent.
+            /// The `LogTerm` of the response: the follower's term at `hint`, or 0 if it was not
+            /// sent.
             hint_term: Term,
         } =>
             "n{follower} rejects an append of n{leader} at {index}/{leader_term}: {}; hint {hint}/{hint_term}",
             holds(*index, *follower_term);
         /// A leader processed a rejection and chose where to probe next.
         RejectHandled {
+            /// The leader that received the rejection.
             leader: NodeId,
-            /// The follower that refused.
+            /// The follower that rejected the append.
             follower: NodeId,
-            /// The position that was refused.
+            /// The `prevLogIndex` of the rejected append.
             rejected: Index,
-            /// `RejectHint` of the answer.
+            /// The `RejectHint` of the response.
             hint: Index,
-            /// `LogTerm` of the answer: the term at the hint, 0 when not sent.
+            /// The `LogTerm` of the response: the follower's term at `hint`, or 0 if it was not
+            /// sent.
             hint_term: Term,
-            /// Where the leader's own search ended (`findConflictByTerm`), before it is raised to at least Match + 1.
+            /// The index at which the leader's own search ended (`findConflictByTerm`), before it
+            /// is raised to at least `Match` + 1.
             search: Index,
-            /// The follower's state before: in Replicate the leader goes back to `Match` + 1, whatever the hint is.
+            /// The follower's `Progress` state before the rejection. In `StateReplicate` the leader
+            /// ignores the hint and goes back to `Match` + 1.
             #[serde(serialize_with = "crate::serialize::text")]
             state: ProgressState,
-            /// `Next` of the follower before.
+            /// The follower's `Next` before the rejection.
             next_before: Index,
-            /// `Next` of the follower after `MaybeDecrTo`, before the new append went out.
+            /// The follower's `Next` after `MaybeDecrTo`, before the new append is sent.
             next_after: Index,
             /// The leader's probe strategy.
             #[serde(serialize_with = "crate::serialize::text")]
             strategy: ProbeStrategy,
-            /// Rejections of this follower that this leader has processed in its term, including this one.
+            /// The number of rejections from this follower that the leader has processed in its
+            /// term, including this one unless it is stale.
             rejections: u64,
-            /// Whether the rejection is stale: late, or already handled.
+            /// Whether the rejection arrived late or had already been handled.
             stale: bool,
         } =>
             "n{leader} {} rejection of n{follower} at {rejected}{}",
             if *stale { "ignores a stale" } else { "reads a" },
             if *stale { String::new() } else { format!(": Next {next_before} to {next_after} ({strategy})") };
-        /// After a heartbeat answer a leader sends appends again: the follower is behind, or being probed.
-        Resumed { leader: NodeId, follower: NodeId } => "n{leader} sends to n{follower} again";
+        /// After a heartbeat answer a leader sends appends again: the follower is behind, or being
+        /// probed.
+        Resumed {
+            /// The leader that sends the appends.
+            leader: NodeId,
+            /// The follower that responded to the heartbeat.
+            follower: NodeId,
+        } => "n{leader} sends to n{follower} again";
         /// A leader's Progress of a follower changed.
         ProgressChanged {
+            /// The leader that tracks the `Progress`.
             leader: NodeId,
+            /// The node that the `Progress` describes, which can be the leader itself.
             follower: NodeId,
-            /// The Progress before the step.
+            /// The `Progress` before the step.
             before: ProgressView,
-            /// The Progress after the step; differs from `before`.
+            /// The `Progress` after the step, which differs from `before`.
             after: ProgressView,
         } => "n{leader} of n{follower}: {}, was {}", progress(after), progress(before);
         /// A node's commit index rose.
         Committed {
+            /// The node whose commit index rose.
             node: NodeId,
-            /// The commit index before.
+            /// The previous commit index.
             from: Index,
-            /// The commit index after; greater than `from`.
+            /// The new commit index, which is greater than `from`.
             to: Index,
         } => "n{node} knows {to} to be committed, was {from}";
         /// The key-value machine applied an entry. `text` is empty for entries without a command.
         Applied {
+            /// The node that applied the entry.
             node: NodeId,
-            /// Index of the entry.
+            /// The index of the entry.
             index: Index,
-            /// The command of the entry.
+            /// The command in the entry.
             #[serde(serialize_with = "crate::serialize::text")]
             text: EntryText,
         } => "n{node} applies {index} \"{text}\"";
         /// A membership change was proposed through a node.
         ConfChangeProposed {
-            /// The node that received it.
+            /// The node that received the proposal.
             node: NodeId,
-            /// The change.
+            /// The proposed change.
             #[serde(serialize_with = "crate::serialize::change")]
             change: ConfChangeV2,
         } => "n{node} is asked for the change \"{}\"", conf_changes_to_string(&change.changes);
         /// raft dropped the proposal of a membership change (no leader, transfer in progress).
         ConfChangeDropped {
-            /// The node that received it.
+            /// The node that received the proposal.
             node: NodeId,
-            /// The change.
+            /// The dropped change.
             #[serde(serialize_with = "crate::serialize::change")]
             change: ConfChangeV2,
         } => "n{node} drops the change \"{}\"", conf_changes_to_string(&change.changes);
         /// A node applied a membership change and uses the new configuration from now on.
         ConfChanged {
+            /// The node that applied the change.
             node: NodeId,
-            /// Index of the entry.
+            /// The index of the entry that holds the change.
             index: Index,
             /// The new configuration.
             #[serde(serialize_with = "crate::serialize::config")]
@@ -131,33 +152,37 @@ texts! {
         } => "n{node} applies the change at {index}: {}", members(config);
         /// A node took a snapshot of its key-value machine.
         SnapshotTaken {
+            /// The node that took the snapshot.
             node: NodeId,
-            /// The last index that it covers.
+            /// The last index that the snapshot covers.
             index: Index,
-            /// The term there.
+            /// The term of the entry at `index`.
             term: Term,
-            /// Size of the key-value machine in it, bytes.
+            /// The size of the encoded state machine, in bytes.
             bytes: usize,
         } => "n{node} takes a snapshot at {index}/{term}";
         /// A received snapshot replaced a node's log and key-value machine.
         SnapshotInstalled {
+            /// The node that received the snapshot.
             node: NodeId,
-            /// The last index that it covers.
+            /// The last index that the snapshot covers.
             index: Index,
-            /// The term there.
+            /// The term of the entry at `index`.
             term: Term,
         } => "n{node} installs a snapshot at {index}/{term}";
         /// Entries behind a snapshot were removed from a node's log.
         Compacted {
+            /// The node whose log was compacted.
             node: NodeId,
-            /// First removed index, inclusive.
+            /// The index of the first discarded entry.
             first: Index,
-            /// Last removed index, inclusive.
+            /// The index of the last discarded entry.
             last: Index,
         } => "n{node} compacts {}", span(*first, *last);
     }
 }
 
+/// Formats an inclusive index range as `3-5`, or as `3` if it has one index.
 pub(super) fn span(first: Index, last: Index) -> String {
     match first == last {
         true => first.to_string(),
@@ -173,7 +198,8 @@ fn cells(cells: &[CellView]) -> String {
     }
 }
 
-/// What a follower has where the leader has another entry.
+/// Describes the follower's entry at the index of a rejected append. `term` is `None` if there is
+/// no such entry.
 fn holds(index: Index, term: Option<Term>) -> String {
     match term {
         Some(term) => format!("it has {index}/{term}"),
@@ -192,6 +218,7 @@ fn progress(view: &ProgressView) -> String {
     )
 }
 
+/// Formats node ids as `(1,2,3)`.
 pub(super) fn ids(nodes: &[NodeId]) -> String {
     let nodes: Vec<_> = nodes.iter().map(NodeId::to_string).collect();
     format!("({})", nodes.join(","))

@@ -1,4 +1,4 @@
-//! Messages and links.
+//! Events about messages and links.
 use super::LossReason;
 use super::log::ids;
 use crate::input::{LinkSettings, MessageId, Setting};
@@ -12,61 +12,96 @@ texts! {
     #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
     pub enum NetworkEvent {
         /// A message left a node.
-        Sent { message: MessageView } => "sent: {}", message_text(message);
+        Sent {
+            /// The message, with its id and its arrival time.
+            message: MessageView,
+        } => "sent: {}", message_text(message);
         /// A message arrived.
-        Delivered { message: MessageView } => "delivered: {}", message_text(message);
+        Delivered {
+            /// The message that was passed to raft.
+            message: MessageView,
+        } => "delivered: {}", message_text(message);
         /// A message was lost.
-        Lost { message: MessageView, reason: LossReason } =>
+        Lost {
+            /// The lost message.
+            message: MessageView,
+            /// The cause of the loss.
+            reason: LossReason,
+        } =>
             "lost ({reason}): {}", message_text(message);
         /// A message arrived at a paused process and waits until it resumes.
-        Queued { message: MessageView } =>
+        Queued {
+            /// The queued message.
+            message: MessageView,
+        } =>
             "waits at paused n{}: {}", message.to, message_text(message);
         /// A message is held.
-        Held { message: MessageView } => "held: {}", message_text(message);
+        Held {
+            /// The held message.
+            message: MessageView,
+        } => "held: {}", message_text(message);
         /// A held message was released.
         Released {
-            /// The message, with its new time of arrival.
+            /// The message, with its new arrival time.
             message: MessageView,
         } => "released: {}", message_text(message);
         /// A message was delayed.
         Delayed {
-            /// The message, with its new time of arrival.
+            /// The message, with its new arrival time.
             message: MessageView,
-            /// By how much, ms.
+            /// The added delay, in ms.
             ms: u64,
         } => "delayed by {ms} ms: {}", message_text(message);
         /// A second copy of a message is on its way.
         Duplicated {
             /// The copy.
             message: MessageView,
-            /// The original.
+            /// The id of the original message.
             of: MessageId,
-            /// Whether by chance rather than by hand.
+            /// Whether the link's duplication rate caused the copy, rather than an input.
             chance: bool,
         } => "doubled, a copy of #{}: {}", of.0, message_text(message);
         /// One direction of a link was cut.
-        LinkCut { from: NodeId, to: NodeId } => "the link n{from}->n{to} is cut";
+        LinkCut {
+            /// The sending end of the link.
+            from: NodeId,
+            /// The receiving end of the link.
+            to: NodeId,
+        } => "the link n{from}->n{to} is cut";
         /// One direction of a link was restored.
-        LinkRestored { from: NodeId, to: NodeId } => "the link n{from}->n{to} is whole";
+        LinkRestored {
+            /// The sending end of the link.
+            from: NodeId,
+            /// The receiving end of the link.
+            to: NodeId,
+        } => "the link n{from}->n{to} is whole";
         /// A directed link holds all messages from now on, or no longer.
         LinkHeld {
+            /// The sending end of the link.
             from: NodeId,
+            /// The receiving end of the link.
             to: NodeId,
-            /// Whether it holds them.
+            /// Whether the link now holds its messages.
             on: bool,
         } => "the link n{from}->n{to} {}", if *on { "holds back" } else { "lets go" };
         /// The settings of links changed.
         LinkSet {
-            /// The link, or `None` for all.
+            /// The link as `(from, to)`, or `None` for all links.
             link: Option<(NodeId, NodeId)>,
             /// The new settings.
             settings: LinkSettings,
         } => "links: {}", Setting::Link { link: *link, settings: *settings };
         /// Links between groups were cut, and those within them restored.
-        Partitioned { groups: Vec<Vec<NodeId>> } =>
+        Partitioned {
+            /// The nodes in each group.
+            groups: Vec<Vec<NodeId>>,
+        } =>
             "partitioned: {}", groups.iter().map(|group| ids(group)).collect::<Vec<_>>().join(" ");
         /// Every link of a node was cut, in both directions.
-        Isolated { node: NodeId } => "n{node} is isolated";
+        Isolated {
+            /// The isolated node.
+            node: NodeId,
+        } => "n{node} is isolated";
         /// Every link is again as it was when the cluster was made.
         Healed => "the network is healed";
     }

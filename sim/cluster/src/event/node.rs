@@ -1,4 +1,4 @@
-//! What raft on a node did, and what its host worked at.
+//! Events about the actions of a node's raft and the stages of its host.
 use super::StageWork;
 use super::log::span;
 use crate::view::HostStage;
@@ -7,52 +7,57 @@ use serde::Serialize;
 use std::sync::Arc;
 
 texts! {
-    /// Something that raft or its host did on a node.
+    /// An action of a node's raft or of its host.
     #[derive(Clone, Debug, PartialEq, Serialize)]
     #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
     pub enum NodeEvent {
         /// A node's clock ticked.
-        Ticked { node: NodeId } => "n{node} ticks";
+        Ticked {
+            /// The node that ticked.
+            node: NodeId,
+        } => "n{node} ticks";
         /// A line that etcd's raft would log.
         Raft {
-            /// The node that logs it.
+            /// The node that logged the line.
             node: NodeId,
-            /// The line as data; its `Display` is etcd's text.
+            /// The line as data. Its `Display` output is etcd's text.
             #[serde(rename = "line", serialize_with = "crate::serialize::text")]
             event: RaftEvent,
         } => "n{node} logs: {event}";
         /// A client's proposal entered a node's raft.
         Proposed {
-            /// The node that received it.
+            /// The node that received the proposal.
             node: NodeId,
-            /// The command.
+            /// The proposed command.
             data: Arc<str>,
         } => "n{node} is asked to propose {data:?}";
         /// raft refused a proposal (no leader, transfer in progress, limits).
         ProposalDropped {
-            /// The node that received it.
+            /// The node that received the proposal.
             node: NodeId,
-            /// The command.
+            /// The dropped command.
             data: Arc<str>,
         } => "n{node} drops the proposal {data:?}";
         /// A node changed its role.
         RoleChanged {
+            /// The node whose role changed.
             node: NodeId,
-            /// Its term, after the change.
+            /// The node's term after the change.
             term: Term,
-            /// The role before.
+            /// The previous role.
             #[serde(serialize_with = "crate::serialize::text")]
             from: StateType,
-            /// The role after.
+            /// The new role. It equals `from` when a candidate starts another election.
             #[serde(serialize_with = "crate::serialize::text")]
             to: StateType,
         } => "n{node} is {to} at term {term}, was {from}";
         /// A node entered a later term.
         TermChanged {
+            /// The node whose term changed.
             node: NodeId,
-            /// The term before.
+            /// The previous term.
             from: Term,
-            /// The term after; greater than `from`.
+            /// The new term, which is greater than `from`.
             to: Term,
         } => "n{node} enters term {to}, was in term {from}";
         /// A node cast its vote in a term.
@@ -61,39 +66,45 @@ texts! {
             node: NodeId,
             /// The term of the vote.
             term: Term,
-            /// The candidate; the voter itself when it campaigns.
+            /// The node that got the vote. A candidate votes for itself.
             candidate: NodeId,
         } => "n{node} votes for n{candidate} at term {term}";
         /// A node's host finished a stage.
         StageDone {
+            /// The node whose host ran the stage.
             node: NodeId,
             /// The finished stage.
             stage: HostStage,
-            /// What it handled.
+            /// The data that the stage handled.
             work: StageWork,
         } => "n{node} {stage}{}", work_text(work);
         /// A node was asked to hand over leadership.
         TransferAsked {
             /// The node that was asked.
             node: NodeId,
-            /// The next leader.
+            /// The target of the leadership transfer.
             to: NodeId,
         } => "n{node} is asked to hand leadership to n{to}";
         /// A follower was asked to forget its leader (`ForgetLeader`).
-        ForgetAsked { node: NodeId } => "n{node} is told to forget its leader";
+        ForgetAsked {
+            /// The node that was asked.
+            node: NodeId,
+        } => "n{node} is told to forget its leader";
         /// A node got a report that a peer is unreachable (`ReportUnreachable`).
         UnreachableReported {
             /// The node that got the report.
             node: NodeId,
+            /// The peer that is unreachable.
             peer: NodeId,
         } => "n{node} is told that n{peer} cannot be reached";
-        /// The transport reported to a node how the transfer of a snapshot ended (`ReportSnapshot`).
+        /// The transport reported to a node how the transfer of a snapshot ended
+        /// (`ReportSnapshot`).
         SnapshotReported {
             /// The sender of the snapshot.
             node: NodeId,
-            /// The receiver.
+            /// The receiver of the snapshot.
             peer: NodeId,
-            /// Whether it arrived.
+            /// Whether the snapshot arrived.
             arrived: bool,
         } =>
             "n{node} is told that its snapshot to n{peer} {}",
@@ -101,6 +112,8 @@ texts! {
     }
 }
 
+/// Formats the work of a stage as `: entries 3-5, HardState`, or as an empty string if there was
+/// none.
 fn work_text(work: &StageWork) -> String {
     let parts = [
         work.entries

@@ -1,13 +1,15 @@
-//! Parts of events: reasons, work, violations.
+//! The types of event fields: reasons, stage work, violations and the state at a crash.
 use raft_core::{Index, NodeId, StateType, Term, texts};
 use serde::Serialize;
 
 texts! {
+    /// The reason why entries were removed from a log.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
     #[serde(rename_all = "kebab-case", rename_all_fields = "camelCase")]
     pub enum TruncateReason {
-        /// A leader has an entry of another term at `index` (Log Matching, section 5.3).
+        /// The leader has an entry from a different term at `index` (Log Matching, section 5.3).
         Conflict {
+            /// The leader that sent the conflicting entry.
             leader: NodeId,
             /// The first index at which the logs differ.
             index: Index,
@@ -16,104 +18,125 @@ texts! {
             /// The term of the leader's entry.
             new_term: Term,
         } => "at {index} it had term {old_term} and n{leader} has term {new_term}";
-        /// They were only in memory, or written but not fsynced, when the process crashed.
+        /// The entries were not fsynced yet when the process crashed.
         Crash => "they were not fsynced";
         /// A leader's snapshot replaced the whole log (section 7).
         Snapshot {
             /// The last index that the snapshot covers.
             index: Index,
+            /// The term of the entry at `index`.
             term: Term,
         } => "the snapshot at {index}/{term} replaces them";
+        /// The disk was replaced by an empty one.
         DiskLost => "the disk is lost";
-        /// The trace contains no reason.
+        /// The trace does not record a reason.
         #[serde(rename = "untold")]
         Unrecorded => "why is not told";
     }
 }
 
 texts! {
-    /// When a running process applies a setting.
+    /// The point at which a changed setting takes effect in a running process.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
     #[serde(rename_all = "kebab-case")]
     pub enum SettingEffect {
+        /// The setting takes effect immediately.
         Now => "at once";
-        /// On a leader with its next term, on others when they become leader.
+        /// The setting takes effect the next time that a node becomes leader.
         NextTerm => "from the next term on";
+        /// The setting takes effect the next time that the process starts.
         NextStart => "from the next start on";
     }
 }
 
 texts! {
+    /// The reason why a message was lost.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
     #[serde(rename_all = "kebab-case")]
     pub enum LossReason {
+        /// The link was cut when the message was sent or when it was due to arrive.
         Cut => "the link is cut";
+        /// The receiver was down or did not exist.
         Down => "the receiver is down";
+        /// An input dropped the message.
         Dropped => "dropped by hand";
-        /// The receiver is paused, and its queue is full.
+        /// The receiver was paused and its inbox was full.
         QueueFull => "the receiver's queue is full";
-        /// The link lost it by chance.
+        /// The link dropped the message at random, according to its loss rate.
         Chance => "by chance";
-        /// The trace does not record what became of it.
+        /// The trace does not record what happened to the message.
         #[serde(rename = "untold")]
         Unrecorded => "nothing tells that it arrives";
     }
 }
 
 texts! {
+    /// The reason why a client retries a request.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
     #[serde(rename_all = "kebab-case")]
     pub enum RetryReason {
-        /// raft dropped the request: the node knew no leader, for example.
+        /// Raft dropped the request, for example because the node knew no leader.
         Dropped => "dropped";
+        /// No reply arrived within the client's timeout.
         TimedOut => "timed out";
+        /// The node that had the request crashed or was already down.
         Crashed => "the node crashed";
     }
 }
 
 texts! {
-    /// Why the outcome of a request is unknown.
+    /// The reason why the outcome of a request is unknown.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
     #[serde(rename_all = "kebab-case")]
     pub enum UnknownReason {
+        /// No reply arrived in time, or raft dropped a retry after it had accepted an earlier
+        /// attempt.
         TimedOut => "timed out";
+        /// The node that had the request crashed or was already down.
         Crashed => "the node crashed";
     }
 }
 
-/// What a stage handled; ranges are inclusive.
+/// The data that a host stage handled.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct StageWork {
-    /// Entries written, synced, appended or applied.
+    /// The first and last index of the entries that were written, fsynced, appended or applied.
     pub entries: Option<(Index, Index)>,
+    /// Whether the stage handled a HardState.
     pub hard_state: bool,
-    /// Number of messages put into the outbox, or sent.
+    /// The number of messages that were put into the outbox or sent.
     pub messages: usize,
-    /// Last index of the snapshot.
+    /// The last index of the snapshot that the stage handled.
     pub snapshot: Option<Index>,
-    /// Whether the Ready at hand holds nothing but heartbeats and their answers.
+    /// Whether the current Ready contains only heartbeats and heartbeat responses.
     pub heartbeats_only: bool,
 }
 
+/// A violated invariant, with the evidence.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Violation {
-    /// Name of the invariant, as in the table in `invariants`.
+    /// The name of the invariant in [`TABLE`](crate::invariants::TABLE).
     pub invariant: &'static str,
-    /// Section of the paper.
+    /// The section or figure of the Raft paper that states the invariant.
     pub section: &'static str,
+    /// A sentence that describes the offending state.
     pub evidence: String,
 }
 
-/// What a process knew when it ended, and nobody can ask any more.
+/// The in-memory state of a process just before it crashed, which cannot be read from the node
+/// afterwards.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Was {
+    /// The role of the node.
     #[serde(serialize_with = "crate::serialize::text")]
     pub role: StateType,
+    /// The current term, which might not have been persisted yet.
     pub term: Term,
+    /// The node that it voted for in `term`, or 0 if it had not voted.
     pub vote: NodeId,
-    /// The highest index that it knew to be committed.
+    /// The highest index that the node knew to be committed.
     pub commit: Index,
 }

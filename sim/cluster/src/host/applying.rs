@@ -1,12 +1,12 @@
-//! Applies committed entries: commands to the key-value machine, membership changes to raft.
+//! Applies committed entries: commands go to the state machine, and membership changes go to raft.
 use super::Host;
 use crate::event::{Event, LogEvent};
 use crate::view::EntryText;
 use raft_core::{Entry, EntryType};
 
 impl Host {
-    /// Applies committed entries in order and returns them; skips those that an installed snapshot covers, as
-    /// raftexample's `entriesToApply` does.
+    /// Applies committed entries in order and returns those that it applied. Like raftexample's
+    /// `entriesToApply`, it skips entries that an installed snapshot covers.
     pub(super) fn apply(&mut self, mut entries: Vec<Entry>, events: &mut Vec<Event>) -> Vec<Entry> {
         let applied = self.applied();
         entries.retain(|entry| entry.index > applied);
@@ -36,10 +36,11 @@ impl Host {
         entries
     }
 
-    /// Applies a membership change. An invalid one ends the process, as in etcd, and so the process of every node.
+    /// Applies a membership change to raft. As in etcd, an invalid change makes the process panic,
+    /// which then happens on every node.
     ///
-    /// raft may have restored the configuration of a snapshot that is not installed yet. The entries that this snapshot
-    /// covers only matter to the key-value machine, which the snapshot will replace.
+    /// Raft may already have restored the configuration of a snapshot that the host has not
+    /// installed yet. Changes that this snapshot covers are skipped.
     fn apply_change(&mut self, entry: &Entry, events: &mut Vec<Event>) {
         let (node, index) = (self.id, entry.index);
         let first = self.raw().map_or(0, |raw| raw.raft().log().first_index());

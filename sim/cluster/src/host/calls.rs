@@ -1,4 +1,4 @@
-//! Calls to raft from outside of the host, and its settings.
+//! Forwards ticks, messages, proposals, transport reports and settings to a host's raft.
 use super::Host;
 use crate::cluster::Report;
 use crate::event::{Event, LogEvent, NodeEvent};
@@ -12,20 +12,20 @@ use raft_core::{
 use std::sync::Arc;
 
 impl Host {
-    /// `Tick()`.
+    /// Advances raft's logical clock by one tick.
     pub(crate) fn tick(&mut self, now_ms: u64, events: &mut Vec<Event>) {
         self.last_tick_ms = now_ms;
         events.push(Event::Node(NodeEvent::Ticked { node: self.id }));
         self.act(events, |raw| raw.tick());
     }
 
-    /// Starts an election, as if the election timeout had fired.
+    /// Starts an election, as if the election timer had expired.
     pub(crate) fn campaign(&mut self, events: &mut Vec<Event>) {
         self.act(events, |raw| raw.campaign());
     }
 
-    /// Passes a message to raft. Errors are ignored: raft logs the messages that it drops, and the host does not depend
-    /// on them.
+    /// Passes a message to raft. Errors are ignored, because raft logs the messages that it drops
+    /// and the host does not depend on them.
     pub(crate) fn step(&mut self, message: Message, events: &mut Vec<Event>) {
         let is_timeout_now = message.msg_type == MessageType::MsgTimeoutNow;
         let heartbeat_from = heartbeat_answer(&message);
@@ -38,7 +38,8 @@ impl Host {
         }
     }
 
-    /// Proposes bytes; events show them as `data`. Returns whether raft accepted them.
+    /// Proposes `payload` and returns whether raft accepted it. `data` is the text shown in the
+    /// event.
     pub(crate) fn propose(
         &mut self,
         payload: Payload,
@@ -57,15 +58,15 @@ impl Host {
         taken
     }
 
-    /// Asks raft for the index of a read. `false` when raft would drop the read because the node knows no leader, or
-    /// when a lone voter cannot answer it yet.
+    /// Requests a read index from raft. Returns `false` if the node cannot serve reads now, as
+    /// decided by [`can_answer_reads`].
     pub(crate) fn read_index(&mut self, context: String, events: &mut Vec<Event>) -> bool {
         self.raw().is_some_and(|raw| can_answer_reads(raw.raft()))
             && self.act(events, |raw| raw.read_index(context)).is_some()
     }
 
-    /// Proposes a membership change. A single operation without an explicit transition is sent in the V1 format, as in
-    /// raftexample.
+    /// Proposes a membership change. As in raftexample, a single operation with the automatic
+    /// transition uses the V1 format.
     pub(crate) fn propose_change(&mut self, change: &ConfChangeV2, events: &mut Vec<Event>) {
         let node = self.id;
         let position = events.len();
@@ -91,14 +92,14 @@ impl Host {
         self.act(events, |raw| raw.forget_leader());
     }
 
-    /// `ReportUnreachable`.
+    /// Reports to raft that a peer is unreachable (`ReportUnreachable`).
     pub(crate) fn report_unreachable(&mut self, peer: NodeId, events: &mut Vec<Event>) {
         let node = self.id;
         events.push(Event::Node(NodeEvent::UnreachableReported { node, peer }));
         self.act(events, |raw| raw.report_unreachable(peer));
     }
 
-    /// Passes a transport report to raft; a paused process gets it when it resumes.
+    /// Passes a transport report to raft, or queues it while the process is paused.
     pub(crate) fn report(&mut self, report: Report, events: &mut Vec<Event>) {
         match report {
             _ if self.is_paused() => self.reports.push(report),
@@ -107,7 +108,7 @@ impl Host {
         }
     }
 
-    /// `ReportSnapshot`.
+    /// Reports to raft how a snapshot transfer ended (`ReportSnapshot`).
     fn report_snapshot(&mut self, peer: NodeId, arrived: bool, events: &mut Vec<Event>) {
         let node = self.id;
         events.push(Event::Node(NodeEvent::SnapshotReported {
@@ -122,8 +123,8 @@ impl Host {
         self.act(events, |raw| raw.report_snapshot(peer, status));
     }
 
-    /// Applies a setting to later processes, and to the running one where raft allows it. Returns whether it changed
-    /// anything.
+    /// Applies a setting to future processes, and to the running process where raft allows it.
+    /// Returns whether anything changed.
     pub(crate) fn set(&mut self, setting: &Setting) -> bool {
         let before = self.config.clone();
         let config = &mut self.config;
@@ -162,7 +163,7 @@ impl Host {
     }
 }
 
-/// The change in the V1 format, if that can express it.
+/// Converts a change to the V1 format, if that format can express it.
 fn as_v1(change: &ConfChangeV2) -> Option<ConfChange> {
     let auto = change.transition == ConfChangeTransition::ConfChangeTransitionAuto;
     match change.changes[..] {
@@ -176,12 +177,13 @@ fn as_v1(change: &ConfChangeV2) -> Option<ConfChange> {
     }
 }
 
-/// Whether raft can answer a read now.
+/// Returns whether raft can serve a read now. It cannot if the node knows no leader.
 ///
-/// A lone voter answers at once (etcd `stepLeader`, `MsgReadIndex`) with its commit index, even before it has committed
-/// an entry in its term. After a restart that is the commit index of the last fsynced HardState, which may be older
-/// than what clients read before the crash. In larger clusters raft itself waits for that commit; here the application
-/// has to.
+/// A sole voter responds to `MsgReadIndex` immediately with its commit index (etcd's `stepLeader`),
+/// even before it has committed an entry in its term. After a restart that is the commit index of
+/// the last fsynced HardState, which may be older than what clients read before the crash. In
+/// larger clusters raft itself waits for the first commit of the term. With a sole voter, the
+/// application has to wait.
 fn can_answer_reads(raft: &Raft<HostStorage>) -> bool {
     let alone = raft.lead() == raft.id() && raft.trk().is_singleton();
     let committed = raft.log().committed();

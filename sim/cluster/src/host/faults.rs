@@ -1,14 +1,15 @@
-//! Faults of a machine.
+//! Faults of a host: crashes, panics, pauses, and stalled or lost disks.
 use super::Host;
 use crate::event::{Event, LogEvent, LossReason, MachineEvent, NetworkEvent, TruncateReason, Was};
 use crate::view::{CellView, HostStage, MessageView};
 use raft_core::{Index, Message};
 
-/// Capacity of the inbox of a paused process, about that of the buffers of etcd's streams.
+/// The number of messages that a paused process can queue, roughly the size of etcd's stream
+/// buffers.
 const INBOX_CAPACITY: usize = 4_096;
 
 impl Host {
-    /// Ends a process whose raft panicked. Returns whether there was one.
+    /// Crashes the process if its raft has panicked. Returns whether it did.
     pub(crate) fn end_panicked(&mut self, events: &mut Vec<Event>) -> bool {
         let Some(reason) = self.panic.clone().filter(|_| self.is_up()) else {
             return false;
@@ -19,13 +20,14 @@ impl Host {
         true
     }
 
-    /// Schedules the restart of a process that panicked; `None` cancels it.
+    /// Schedules the restart of a process that panicked, or cancels it if `at_ms` is `None`.
     pub(crate) fn supervise(&mut self, at_ms: Option<u64>) {
         let ended = !self.is_up() && self.panic.is_some();
         self.restart_due_ms = at_ms.filter(|_| ended);
     }
 
-    /// Ends the process. The disk keeps what was fsynced and, with torn tails, a random part of the rest.
+    /// Crashes the process. The disk keeps the fsynced records and, if torn tails are enabled, a
+    /// random prefix of the others.
     pub(crate) fn crash(&mut self, events: &mut Vec<Event>) {
         let Some(process) = &self.process else {
             return;
@@ -61,7 +63,7 @@ impl Host {
         }
     }
 
-    /// How many unsynced records reach the disk, and whether the next one is torn.
+    /// Draws how many unsynced records reach the disk in a crash, and whether the next one is torn.
     fn draw_survivors(&mut self) -> (usize, bool) {
         let pending = self.wal.pending() as u64;
         if !self.config.torn_tail || pending == 0 {
@@ -71,13 +73,13 @@ impl Host {
         (survivors as usize, self.draws.below(2) == 0)
     }
 
-    /// The entries of the log that are not fsynced.
+    /// Returns the entries of the log that are not fsynced.
     fn cells_at_risk(&self) -> Vec<CellView> {
         let Some(raw) = self.raw() else {
             return Vec::new();
         };
         let log = raw.raft().log();
-        // If log and disk hold the same term at an index, they are equal up to there.
+        // If the log and the disk have the same term at an index, they are equal up to that index.
         let is_stored = |index: &Index| self.wal.holds(*index, log.term(*index).unwrap_or(0));
         let mut kept = (log.first_index()..=log.last_index()).rev();
         let from = kept
@@ -86,7 +88,7 @@ impl Host {
         self.cells(from..=Index::MAX)
     }
 
-    /// Arms a crash after a stage; the same stage again disarms it.
+    /// Arms a crash after `stage`, or disarms it if it is already armed for that stage.
     pub(crate) fn arm_crash(&mut self, stage: HostStage, events: &mut Vec<Event>) {
         let on = self.crash_after != Some(stage);
         self.crash_after = on.then_some(stage);
@@ -94,7 +96,7 @@ impl Host {
         events.push(Event::Machine(MachineEvent::CrashArmed { node, stage, on }));
     }
 
-    /// Whether the process crashes after a stage that was just done.
+    /// Returns whether a crash is armed for the stage that just finished.
     pub(crate) fn dies_after(&self, done: Option<HostStage>) -> bool {
         done.is_some() && done == self.crash_after
     }
@@ -108,7 +110,8 @@ impl Host {
         }));
     }
 
-    /// Resumes the process, which gets the reports and then the messages that arrived meanwhile, in order.
+    /// Resumes the process. It first receives the queued transport reports and then the queued
+    /// messages, in order.
     pub(crate) fn resume(&mut self, clock: bool, now_ms: u64, events: &mut Vec<Event>) {
         self.paused = false;
         self.set_clock(clock, now_ms);
@@ -127,7 +130,8 @@ impl Host {
         }
     }
 
-    /// Passes a message that arrives to raft; at a paused process it waits.
+    /// Passes an arriving message to raft. A paused process queues the message, or loses it if the
+    /// inbox is full.
     pub(crate) fn receive(&mut self, raw: Message, message: MessageView, events: &mut Vec<Event>) {
         if !self.paused {
             events.push(Event::Network(NetworkEvent::Delivered { message }));
@@ -141,7 +145,7 @@ impl Host {
         }
     }
 
-    /// Replaces the disk of a crashed machine by an empty one.
+    /// Replaces the disk of a crashed host with an empty one.
     pub(crate) fn lose_disk(&mut self, events: &mut Vec<Event>) {
         let lost = self.cells(1..=Index::MAX);
         self.wal = Default::default();
@@ -151,7 +155,7 @@ impl Host {
         events.extend(self.truncation(lost, TruncateReason::DiskLost));
     }
 
-    /// The event for lost entries, if there are any.
+    /// Returns the `Truncated` event for the removed entries, or `None` if there are none.
     fn truncation(&self, removed: Vec<CellView>, reason: TruncateReason) -> Option<Event> {
         (!removed.is_empty()).then_some(Event::Log(LogEvent::Truncated {
             node: self.id,

@@ -1,32 +1,34 @@
-//! Jobs of a host and its threads, and the stages that they take.
+//! Jobs, the units of work of a host's main loop and storage threads, and the stages that each job
+//! needs.
 use crate::event::StageWork;
 use crate::view::HostStage::{self, *};
 use raft_core::{Entry, HardState, Index, Message, MessageType, ReadState, Ready, Snapshot};
 
-/// A Ready, or the part of one that a thread handles.
+/// A Ready, or the part of a Ready that a storage thread handles.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Job {
     pub(super) source: Source,
-    /// The stages that it needs, in order.
+    /// The stages that the job needs, in order.
     pub(super) stages: Vec<HostStage>,
-    /// Index in `stages` of the next stage.
+    /// The index in `stages` of the next stage to run.
     pub(super) at: usize,
-    /// A snapshot that was taken but is not yet marked in the WAL.
+    /// A snapshot that was taken but is not recorded in the WAL yet.
     pub(super) taken: Option<Box<Snapshot>>,
-    /// Whether it holds nothing but heartbeats and their answers.
+    /// Whether the job contains only heartbeats and heartbeat responses.
     heartbeats_only: bool,
 }
 
+/// The data that a job works on.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Source {
     Ready(Box<Ready>),
-    /// A `MsgStorageAppend` or a `MsgStorageApply` for a thread.
+    /// A `MsgStorageAppend` or `MsgStorageApply` for a storage thread.
     Message(Box<Message>),
 }
 
 impl Job {
-    /// The job of a Ready; with asynchronous writes the threads do most of it. `send_first` breaks the rule that
-    /// messages wait for the disk.
+    /// Creates the job for a Ready. With asynchronous writes the job only sends messages, and the
+    /// storage threads do the rest.
     pub(super) fn of_ready(ready: Box<Ready>, async_writes: bool, send_first: bool) -> Self {
         let (must_sync, sends) = (ready.must_sync, !ready.messages.is_empty());
         let heartbeats_only = ready.soft_state.is_none()
@@ -44,7 +46,8 @@ impl Job {
         job
     }
 
-    /// The job of a thread. `must_sync` is that of the Ready that the message came from.
+    /// Creates the job for a storage thread. `must_sync` comes from the Ready that contained the
+    /// message.
     pub(super) fn of_thread(message: Message, must_sync: bool) -> Self {
         let mut job = Self::new(Source::Message(Box::new(message)), true);
         job.add_writing(must_sync);
@@ -53,7 +56,7 @@ impl Job {
         job
     }
 
-    /// A job without stages. It is more than `heartbeats_only` if there is something to write or to apply.
+    /// Creates a job without stages.
     fn new(source: Source, heartbeats_only: bool) -> Self {
         let mut job = Self {
             source,
@@ -71,6 +74,7 @@ impl Job {
         self.stages.extend(needed.then_some(stage));
     }
 
+    /// Adds the stages that persist the received snapshot, the HardState and the entries.
     fn add_writing(&mut self, must_sync: bool) {
         let (saves, received) = (self.saves(), self.snapshot().is_some());
         self.needs(SnapSave, received);
@@ -81,23 +85,24 @@ impl Job {
         self.needs(StorageAppend, !self.entries().is_empty());
     }
 
+    /// Returns whether the job has a HardState or entries to write to the WAL.
     fn saves(&self) -> bool {
         self.hard_state().is_some() || !self.entries().is_empty()
     }
 
-    /// The next stage; `None` when all are done.
+    /// Returns the next stage, or `None` if all stages are done.
     pub(super) fn next(&self) -> Option<HostStage> {
         self.stages.get(self.at).copied()
     }
 
-    /// After Apply: adds the stages of a snapshot.
+    /// Inserts the stages that take a snapshot, so that they run next.
     pub(super) fn add_snapshot(&mut self) {
         let position = self.at;
         self.stages
             .splice(position..position, [SnapTake, SnapRecord, Compact]);
     }
 
-    /// Entries to write.
+    /// Returns the entries to persist.
     pub(super) fn entries(&self) -> &[Entry] {
         match &self.source {
             Source::Ready(ready) => &ready.entries,
@@ -106,7 +111,7 @@ impl Job {
         }
     }
 
-    /// HardState to write.
+    /// Returns the HardState to persist, if it changed.
     pub(super) fn hard_state(&self) -> Option<HardState> {
         match &self.source {
             Source::Ready(ready) => ready.hard_state,
@@ -114,7 +119,7 @@ impl Job {
         }
     }
 
-    /// A received snapshot.
+    /// Returns the snapshot received from the leader, if any.
     pub(super) fn snapshot(&self) -> Option<&Snapshot> {
         match &self.source {
             Source::Ready(ready) => ready.snapshot.as_deref(),
@@ -122,7 +127,7 @@ impl Job {
         }
     }
 
-    /// Entries to apply.
+    /// Returns the committed entries to apply.
     pub(super) fn committed(&self) -> &[Entry] {
         match &self.source {
             Source::Ready(ready) => &ready.committed_entries,
@@ -131,8 +136,11 @@ impl Job {
         }
     }
 
-    /// Takes the entries to apply. A Ready does not keep them: after a restart they are the whole log, and a checkpoint
-    /// may be taken before Advance. A thread does, because its response names them.
+    /// Takes the committed entries to apply.
+    ///
+    /// They are moved out of a Ready, because after a restart they are the whole log and a
+    /// checkpoint may clone the job before Advance. A storage thread keeps its copy, because its
+    /// response refers to them.
     pub(super) fn take_committed(&mut self) -> Vec<Entry> {
         match &mut self.source {
             Source::Ready(ready) => std::mem::take(&mut ready.committed_entries),
@@ -140,7 +148,7 @@ impl Job {
         }
     }
 
-    /// Messages to send: those of a Ready, or the responses of a thread.
+    /// Returns the messages to send: those of a Ready, or the responses of a storage thread.
     pub(super) fn messages(&self) -> &[Message] {
         match &self.source {
             Source::Ready(ready) => &ready.messages,
@@ -155,7 +163,7 @@ impl Job {
         }
     }
 
-    /// Reads that may be served once their index is applied.
+    /// Takes the reads that can be served once their index is applied.
     pub(super) fn take_reads(&mut self) -> Vec<ReadState> {
         match &mut self.source {
             Source::Ready(ready) => std::mem::take(&mut ready.read_states),
@@ -163,12 +171,12 @@ impl Job {
         }
     }
 
-    /// Range of its entries, for views.
+    /// Returns the first and last index of the entries to persist, or else of those to apply.
     pub(super) fn range(&self) -> Option<(Index, Index)> {
         range(self.entries()).or_else(|| range(self.committed()))
     }
 
-    /// What a stage is about to handle.
+    /// Summarizes the data that `stage` is about to handle.
     pub(super) fn work(&self, stage: HostStage) -> StageWork {
         let new = range(self.entries());
         let snapshot = match stage {
@@ -197,6 +205,7 @@ impl Job {
     }
 }
 
+/// Returns the first and last index of `entries`, or `None` if there are none.
 pub(super) fn range(entries: &[Entry]) -> Option<(Index, Index)> {
     Some((entries.first()?.index, entries.last()?.index))
 }

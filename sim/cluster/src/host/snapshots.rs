@@ -1,25 +1,26 @@
-//! Snapshots of a machine: taken, received and sent ones, and the compaction behind them.
+//! Takes, saves, installs and sends snapshots, and compacts the log afterwards.
 use super::job::Job;
 use super::{Host, read_machine};
 use crate::event::{Event, LogEvent};
 use raft_core::{Index, Message, MessageType, Snapshot, SnapshotMetadata, Storage};
 
 impl Host {
-    /// Saves a received snapshot to its own file before the WAL marks it: in the other order a crash could leave a mark
-    /// without a file (raftexample's `saveSnap`).
+    /// Saves a received snapshot to its own file. This comes before the WAL record, because
+    /// otherwise a crash could leave a record without a file (raftexample's `saveSnap`).
     pub(super) fn save_received(&mut self, job: &Job) {
         if let Some(snapshot) = job.snapshot() {
             self.snapshots.save(snapshot.clone());
         }
     }
 
+    /// Writes the WAL record for a received snapshot.
     pub(super) fn mark_received(&mut self, job: &Job) {
         if let Some(snapshot) = job.snapshot() {
             self.wal.mark(snapshot.id(), true);
         }
     }
 
-    /// Replaces storage and key-value machine by the received snapshot.
+    /// Replaces raft's storage and the state machine with the received snapshot.
     pub(super) fn install(&mut self, job: &Job, events: &mut Vec<Event>) {
         let (Some(snapshot), Some(process)) = (job.snapshot(), &mut self.process) else {
             return;
@@ -45,15 +46,18 @@ impl Host {
         }));
     }
 
-    /// Whether the policy triggers a snapshot now (raftexample's `maybeTriggerSnapshot`).
+    /// Returns whether enough entries were applied for the next automatic snapshot (raftexample's
+    /// `maybeTriggerSnapshot`).
     pub(super) fn wants_snapshot(&self) -> bool {
         let every = self.config.snapshot_every;
         let behind = |last: Index| self.applied().saturating_sub(last) >= every;
         every > 0 && self.check_new_snapshot().is_ok_and(behind)
     }
 
-    /// Whether there is anything new to snapshot. `Ok` holds the index of the last snapshot; `Err` the index of the
-    /// snapshot that rules out a new one: the last one, or the one being received.
+    /// Checks that entries were applied since the last snapshot, and returns that snapshot's index.
+    ///
+    /// The error holds the index of the snapshot that rules out a new one: either the last snapshot
+    /// or the one that is being received.
     pub(crate) fn check_new_snapshot(&self) -> Result<Index, Index> {
         let Some(process) = &self.process else {
             return Err(0);
@@ -68,7 +72,7 @@ impl Host {
         }
     }
 
-    /// The applied state as a snapshot.
+    /// Builds a snapshot of the applied state, without saving it.
     fn state(&self) -> Option<Snapshot> {
         let process = self.process.as_ref()?;
         let index = process.kv.applied();
@@ -83,7 +87,7 @@ impl Host {
         })
     }
 
-    /// Takes a snapshot and writes its file.
+    /// Takes a snapshot and writes its file. Returns `None` if there is nothing new to snapshot.
     pub(super) fn take_snapshot(&mut self, events: &mut Vec<Event>) -> Option<Snapshot> {
         self.check_new_snapshot().ok()?;
         let snapshot = self.state()?;
@@ -100,14 +104,15 @@ impl Host {
         Some(snapshot)
     }
 
+    /// Writes the WAL record for the snapshot that this job took.
     pub(super) fn record_snapshot(&mut self, job: &mut Job) {
         if let Some(snapshot) = job.taken.take() {
             self.wal.mark(snapshot.id(), false);
         }
     }
 
-    /// Removes the entries that the policy does not keep behind the snapshot, but none that raft does not know to be
-    /// applied: it may still read them.
+    /// Discards the entries that the snapshot covers, except for the last `snapshot_keep`. Entries
+    /// that raft does not know to be applied are also kept, because raft may still read them.
     pub(super) fn compact(&mut self, events: &mut Vec<Event>) {
         let keep = self.config.snapshot_keep;
         let Some(process) = &mut self.process else {
@@ -125,7 +130,7 @@ impl Host {
         self.snapshots.purge(self.wal.snapshot().index);
     }
 
-    /// All stages of a snapshot at once.
+    /// Takes a snapshot, records it in the WAL and compacts the log, all in one step.
     pub(crate) fn snapshot_now(&mut self, events: &mut Vec<Event>) {
         if let Some(snapshot) = self.take_snapshot(events) {
             self.wal.mark(snapshot.id(), false);
@@ -133,10 +138,12 @@ impl Host {
         }
     }
 
-    /// The snapshot to send in place of the one in a `MsgSnap`: the applied state with its configuration, if that
-    /// changed since the last snapshot. A member that joined after that snapshot would refuse it. raftexample combines
-    /// the new configuration with the old state, so that the changes in between would be applied twice; etcd's server
-    /// sends the current state, as we do.
+    /// Returns a fresh snapshot to replace the one in a `MsgSnap`, if the membership has changed
+    /// since that one was taken.
+    ///
+    /// A member that joined after the stored snapshot would reject it. raftexample combines the new
+    /// configuration with the old state, which applies the changes in between twice. etcd's server
+    /// sends the current state instead, and so does this host.
     pub(super) fn snapshot_to_send(&self, messages: &[Message]) -> Option<Box<Snapshot>> {
         let process = self.process.as_ref()?;
         let sent = messages

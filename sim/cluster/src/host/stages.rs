@@ -1,12 +1,19 @@
-//! The stages of a Ready, in the order of etcd's raftexample. Each is one step, and a crash may fall between any two.
+//! Runs the stages that process a Ready, in the order of etcd's raftexample. Each stage is one
+//! step, and a crash can happen between any two. A stage with nothing to do is skipped.
 //!
-//! Take Ready → save a received snapshot and mark it in the WAL → write HardState and entries to the WAL → fsync it when
-//! MustSync → install the received snapshot → append to storage → send → apply → maybe take a snapshot and compact →
-//! Advance. A stage that has nothing to do is skipped.
+//! 1. Take the Ready.
+//! 2. Save a received snapshot and record it in the WAL.
+//! 3. Write the HardState and the entries to the WAL, and fsync if `MustSync` is set.
+//! 4. Install the received snapshot.
+//! 5. Append the entries to raft's storage.
+//! 6. Send the messages.
+//! 7. Apply the committed entries.
+//! 8. Take a snapshot and compact the log, if a snapshot is due.
+//! 9. Call `Advance`.
 //!
-//! Where raftexample differs from etcd's server, we follow the server: the WAL is fsynced before a received snapshot is
-//! installed, even when only the commit index changed (etcd issue 10219), and a `MsgSnap` carries the state and the
-//! configuration at the time of sending.
+//! Where raftexample differs from etcd's server, the host follows the server. It fsyncs the WAL
+//! before it installs a received snapshot, even if only the commit index changed (etcd issue
+//! 10219), and a `MsgSnap` carries the state and the configuration at the time of sending.
 use super::Host;
 use super::job::{Job, Source};
 use crate::cluster::STAGE_MS;
@@ -18,11 +25,12 @@ use raft_core::{
     is_local_msg_target,
 };
 
-/// What runs a stage: the host itself, or one of its threads.
+/// A thread of control that runs stages: the host's main loop or one of its storage threads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Actor {
+    /// The loop that takes each Ready.
     Main,
-    /// A thread of asynchronous storage writes.
+    /// A storage thread, used only with asynchronous storage writes.
     Thread(HostThread),
 }
 
@@ -33,7 +41,7 @@ impl Actor {
         Self::Thread(HostThread::Apply),
     ];
 
-    /// Its index in [`Self::ALL`].
+    /// Returns the actor's index in [`Self::ALL`].
     pub(super) fn index(self) -> usize {
         match self {
             Self::Main => 0,
@@ -43,20 +51,22 @@ impl Actor {
     }
 }
 
-/// What a stage hands to the cluster.
+/// The results of a stage that the cluster has to process.
 #[derive(Debug, Default)]
 pub(crate) struct StageOutcome {
     /// Messages for the network, in order.
     pub(crate) sent: Vec<Message>,
-    /// Entries that the key-value machine applied, in order.
+    /// The entries that the state machine applied, in order.
     pub(crate) applied: Vec<Entry>,
-    /// Reads that may be served once their index is applied.
+    /// Reads that can be served once their index is applied.
     pub(crate) reads: Vec<ReadState>,
+    /// The stage that ran, or `None` if none could run.
     pub(crate) done: Option<HostStage>,
 }
 
 impl Host {
-    /// The next stage of an actor; `None` when the actor is idle, the process paused or the machine down.
+    /// Returns the next stage of an actor, or `None` if the actor is idle or the process is paused
+    /// or down.
     pub(crate) fn next_stage_of(&self, actor: Actor) -> Option<HostStage> {
         let process = self.process.as_ref().filter(|_| !self.paused)?;
         match (process.jobs[actor.index()].front(), actor) {
@@ -66,7 +76,8 @@ impl Host {
         }
     }
 
-    /// The actor whose stage is next when stages are run by hand; the host itself if all are idle.
+    /// Returns the actor that a manual stage input runs: the first with work to do, or the main
+    /// loop if all are idle.
     pub(crate) fn next_actor(&self) -> Actor {
         let works = |actor: &Actor| self.next_stage_of(*actor).is_some();
         Actor::ALL.into_iter().find(works).unwrap_or(Actor::Main)
@@ -91,7 +102,8 @@ impl Host {
             let ready = process.raw.ready();
             queue.push_back(Job::of_ready(ready, process.async_writes, send_first));
         }
-        // Removed from the queue while its stage runs, so that the stage can change the process.
+        // Take the job out of the queue while its stage runs, so that the stage can borrow the
+        // process mutably.
         let Some(mut job) = queue.pop_front() else {
             return outcome;
         };
@@ -110,12 +122,14 @@ impl Host {
         outcome
     }
 
+    /// Puts an unfinished job back at the front of the actor's queue.
     fn put_back(&mut self, actor: Actor, job: Job) {
         if let Some(process) = &mut self.process {
             process.jobs[actor.index()].push_front(job);
         }
     }
 
+    /// Does the work of one stage. The caller handles `Advance`, which consumes the job.
     fn perform(
         &mut self,
         stage: HostStage,
@@ -161,7 +175,8 @@ impl Host {
         }
     }
 
-    /// Sends messages to the network, and jobs to the threads.
+    /// Sends a Ready's messages to the network, and queues its storage messages as jobs for the
+    /// threads.
     fn send(&mut self, job: &mut Job, outcome: &mut StageOutcome) {
         let must_sync = matches!(&job.source, Source::Ready(ready) if ready.must_sync);
         let messages = job.take_messages();
@@ -191,7 +206,8 @@ impl Host {
         }
     }
 
-    /// Sends the responses of a thread: to its own raft, or to other nodes now that the data behind them is stored.
+    /// Sends the responses of a storage thread, now that the data they acknowledge is persisted.
+    /// Local responses go straight to raft, and the others go to the network.
     fn respond(&mut self, job: &mut Job, outcome: &mut StageOutcome, events: &mut Vec<Event>) {
         for message in job.take_messages() {
             if self.panic.is_some() {
@@ -205,12 +221,12 @@ impl Host {
         }
     }
 
-    /// Whether the disk allows a stage.
+    /// Returns `false` if the stage needs the disk and the disk is stalled.
     pub(crate) fn may_do(&self, stage: HostStage) -> bool {
         !(self.disk_stalled && stage.uses_disk())
     }
 
-    /// Duration of a stage, ms.
+    /// Returns the duration of a stage in ms, which is random if the stage fsyncs.
     fn duration(&mut self, stage: HostStage) -> u64 {
         match stage.is_fsync() {
             true => self.draws.between(self.config.fsync_ms),
@@ -218,7 +234,8 @@ impl Host {
         }
     }
 
-    /// Schedules the next stage of every actor that has none scheduled; cancels those that a stalled disk blocks.
+    /// Schedules the next stage of every actor that has none scheduled, and cancels stages that a
+    /// stalled disk blocks.
     pub(crate) fn schedule_stage(&mut self, now_ms: u64) {
         for actor in Actor::ALL {
             let index = actor.index();
@@ -234,7 +251,7 @@ impl Host {
     }
 }
 
-/// Removes and returns the append thread's responses to other nodes; those to its own raft stay.
+/// Removes and returns the responses in a `MsgStorageAppend` that are addressed to other nodes.
 fn take_answers_to_others(append: &mut Message) -> Vec<Message> {
     let node = append.from;
     let answers = std::mem::take(&mut append.responses);

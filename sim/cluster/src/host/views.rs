@@ -1,4 +1,4 @@
-//! Views of a machine.
+//! Builds the views of a host.
 use super::{Actor, Host};
 use crate::input::MessageId;
 use crate::observe::{cell_view, cells, message_view, node_view};
@@ -10,7 +10,7 @@ use raft_core::{Index, StateType};
 use std::ops::RangeInclusive;
 
 impl Host {
-    /// The node without the entries of its log. The cluster sets `isolated`.
+    /// Returns the view of this node. The caller sets `isolated`.
     pub(crate) fn view(&self, clock: bool) -> NodeView {
         let Some(process) = &self.process else {
             return self.view_of_disk();
@@ -27,7 +27,7 @@ impl Host {
         view
     }
 
-    /// The entries of its log within a range.
+    /// Returns the log entries within `range`, read from the disk while the node is down.
     pub(crate) fn cells(&self, range: RangeInclusive<Index>) -> Vec<CellView> {
         if let Some(process) = &self.process {
             return cells(&process.raw, range, |e| {
@@ -42,7 +42,7 @@ impl Host {
             .collect()
     }
 
-    /// The view of a crashed node: the contents of its disk.
+    /// Returns the view of a crashed node, which shows the contents of its disk.
     fn view_of_disk(&self) -> NodeView {
         let hard_state = self.wal.synced_hard_state();
         let (before, last) = (self.wal.synced().before(), self.wal.synced().last_id());

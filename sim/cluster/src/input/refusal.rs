@@ -1,100 +1,150 @@
-//! Why an input is refused.
+//! The error that explains why an input is rejected.
 use super::MessageId;
 use crate::cluster::ClusterError;
 use raft_core::{Index, NodeId, texts};
 
 texts! {
-    /// Why an input cannot be applied now; the laboratory is unchanged.
+    /// The reason why an input cannot be applied now. A rejected input leaves the simulator
+    /// unchanged.
     #[derive(Clone, Debug, PartialEq, Eq)]
     pub enum Refusal {
         /// There is no node with this id.
-        UnknownNode { node: NodeId } => "there is no node n{node}";
-        /// The node has crashed: it can only be restarted.
-        NodeDown { node: NodeId } => "n{node} has crashed; it has to be restarted first";
-        /// The node is running: it has to crash first.
-        NodeUp { node: NodeId } => "n{node} is running; it has to crash first";
-        /// The message is no longer in flight.
-        UnknownMessage { message: MessageId } => "message {} is not in flight", message.0;
-        /// The host of the node has nothing to do.
-        NothingToDo { node: NodeId } => "the host of n{node} has nothing to do";
-        /// A proposal without content.
+        UnknownNode {
+            /// The unknown id.
+            node: NodeId,
+        } => "there is no node n{node}";
+        /// The input needs a running node, but the node has crashed.
+        NodeDown {
+            /// The crashed node.
+            node: NodeId,
+        } => "n{node} has crashed; it has to be restarted first";
+        /// The input needs a crashed node, but the node is running.
+        NodeUp {
+            /// The running node.
+            node: NodeId,
+        } => "n{node} is running; it has to crash first";
+        /// The message is not in flight.
+        UnknownMessage {
+            /// The id that the input named.
+            message: MessageId,
+        } => "message {} is not in flight", message.0;
+        /// The host or storage thread has no stage to run.
+        NothingToDo {
+            /// The idle node.
+            node: NodeId,
+        } => "the host of n{node} has nothing to do";
+        /// The proposal is empty.
         EmptyProposal => "a proposal needs at least one character";
-        /// A proposal that is too long.
+        /// The proposal or request is too long.
         ProposalTooLong {
+            /// The actual length, in bytes.
             bytes: usize,
-            /// The maximum, inclusive.
+            /// The maximum length, in bytes.
             limit: usize,
         } => "the proposal has {bytes} bytes; at most {limit} are taken";
-        /// Nothing is scheduled: the clock is off, every node is down, or the script has ended.
+        /// Nothing is scheduled, because the clock is off, every node is down or the script has
+        /// ended.
         NothingScheduled => "nothing is scheduled";
-        /// The run has as many inputs as can be kept.
-        RunIsFull { limit: usize } =>
+        /// The run has reached the maximum number of inputs.
+        RunIsFull {
+            /// The maximum number of inputs in a run.
+            limit: usize,
+        } =>
             "the run has {limit} steps, as many as can be saved: go back and act there, or start another one";
-        /// An etcd script is running: it decides what happens next.
+        /// An etcd test script is running, so the only valid input is its next step.
         ScriptRuns => "a script is being played: only its next step is possible";
-        /// A trace is a recording of the past: nothing can be done to it.
+        /// The run is a recorded trace, which can only be replayed.
         TraceIsOver => "a trace tells what has happened: nothing can be done to it";
-        /// The laboratory does not support this yet.
+        /// The simulator does not support this input yet.
         NotYet => "this cannot be done yet";
-        /// A link setting without any value.
+        /// The link setting contains no values.
         NothingToSet => "nothing is said that could be set";
-        /// A link needs two different nodes.
-        NoSuchLink { from: NodeId, to: NodeId } =>
+        /// Both ends of the link are the same node.
+        NoSuchLink {
+            /// The requested sending end.
+            from: NodeId,
+            /// The requested receiving end.
+            to: NodeId,
+        } =>
             "there is no link from n{from} to n{to}: a link has two different ends";
-        /// The process is paused: it has to be resumed first.
-        NodePaused { node: NodeId } => "n{node} is paused; it has to be resumed first";
-        /// The process is not paused.
-        NotPaused { node: NodeId } => "n{node} is not paused";
-        /// The next stage needs the disk, which is stalled.
-        DiskStalled { node: NodeId } => "the disk of n{node} stands still";
+        /// The process is paused and has to be resumed first.
+        NodePaused {
+            /// The paused node.
+            node: NodeId,
+        } => "n{node} is paused; it has to be resumed first";
+        /// The process cannot be resumed because it is not paused.
+        NotPaused {
+            /// The node that the input named.
+            node: NodeId,
+        } => "n{node} is not paused";
+        /// The input needs the disk, which is stalled.
+        DiskStalled {
+            /// The node that owns the disk.
+            node: NodeId,
+        } => "the disk of n{node} stands still";
         /// Nothing was applied since the last snapshot.
         NothingToSnapshot {
+            /// The node that was asked to take a snapshot.
             node: NodeId,
-            /// Index of its last snapshot, or of the one that it is receiving.
+            /// The index of the node's last snapshot, or of the snapshot that it is receiving.
             index: Index,
         } => "n{node} has applied nothing beyond its snapshot at {index}";
-        /// The maximum number of machines is reached.
-        TooManyNodes { limit: usize } => "there are {limit} nodes already";
-        /// A membership change names an id that no machine can have.
+        /// The cluster already has the maximum number of nodes.
+        TooManyNodes {
+            /// The maximum number of nodes.
+            limit: usize,
+        } => "there are {limit} nodes already";
+        /// A membership change names an id that no node can have.
         NoSuchMember {
+            /// The invalid id.
             node: NodeId,
             /// The highest valid id.
             limit: usize,
         } => "a change cannot name node {node}: expected 1 to {limit}";
-        /// An invalid setting.
+        /// The setting would make the configuration invalid.
         BadSetting(error: ClusterError) => "{error}";
         /// The message is already held.
-        MessageHeld { message: MessageId } => "message {} is held already", message.0;
+        MessageHeld {
+            /// The id of the held message.
+            message: MessageId,
+        } => "message {} is held already", message.0;
         /// The message is not held.
-        MessageNotHeld { message: MessageId } => "message {} is not held", message.0;
-        /// No message has a time of arrival while the clock is off.
+        MessageNotHeld {
+            /// The id that the input named.
+            message: MessageId,
+        } => "message {} is not held", message.0;
+        /// A message cannot be delayed while the clock is off, because it has no arrival time.
         ClockOff => "the clock is off: nothing arrives by itself";
-        /// A partition without groups, or with a group without nodes.
+        /// The partition has no groups, or has an empty group.
         EmptyGroup => "a partition needs groups with at least one node each";
         /// A node appears more than once in the groups of a partition.
-        NodeInTwoGroups { node: NodeId } => "n{node} stands in the groups of the partition twice";
-        /// A number out of range.
+        NodeInTwoGroups {
+            /// The repeated node.
+            node: NodeId,
+        } => "n{node} stands in the groups of the partition twice";
+        /// A number is out of range.
         OutOfRange {
-            /// Name of the setting.
+            /// The name of the setting.
             name: &'static str,
+            /// The requested value.
             value: u64,
-            /// The allowed range, both ends inclusive.
+            /// The allowed inclusive range.
             allowed: (u64, u64),
         } => "{name}: {value} is out of range: expected {} to {}", allowed.0, allowed.1;
-        /// A range that is reversed or out of bounds.
+        /// A range is reversed or out of bounds.
         NoRange {
-            /// Name of the setting.
+            /// The name of the setting.
             name: &'static str,
-            /// The requested range, both ends inclusive.
+            /// The requested inclusive range.
             range: (u64, u64),
-            /// The allowed range, both ends inclusive.
+            /// The allowed inclusive range.
             allowed: (u64, u64),
         } =>
             "{name}: {}..{} is no range: expected two numbers from {} to {}, the smaller first",
             range.0, range.1, allowed.0, allowed.1;
-        /// An empty key, or one that contains `=`.
+        /// The key is empty or contains `=`.
         BadKey => "a key needs at least one character, and no =";
-        /// A lease read in a cluster whose leaders have no lease.
+        /// A lease read was requested, but lease reads are off.
         NoLease => "leaders have no lease: lease reads are off";
     }
 }

@@ -1,50 +1,63 @@
-//! Requests of clients.
+//! The requests that clients can send.
 use super::{PROPOSAL_LIMIT, Refusal};
 use crate::kv::Command;
 use crate::observe::visible;
 use std::fmt;
 use std::sync::Arc;
 
-/// How a read is made linearizable, or not.
+/// The way in which a read is served, which determines whether it is linearizable.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ReadMode {
-    /// The leader confirms with a quorum that it still leads (thesis, section 6.4). In a cluster with lease reads the
-    /// lease answers this too: in etcd the node's option decides (`ReadOnlyOption`), not the request.
+    /// The leader confirms its leadership with a quorum (thesis, section 6.4). If lease reads are
+    /// on, the lease serves this read too, because in etcd the node's `ReadOnlyOption` decides, not
+    /// the request.
     #[default]
     Index,
-    /// The leader relies on its lease. Unsafe when clocks drift (thesis, section 6.4.1), and because `CheckQuorum`
-    /// checks only once per election timeout, so that a leader may continue after another was elected. Refused unless
-    /// lease reads are on.
+    /// The leader relies on its lease. The request is rejected unless lease reads are on.
+    ///
+    /// This is unsafe if clocks drift (thesis, section 6.4.1). It is also unsafe because
+    /// `CheckQuorum` runs only once per election timeout, so an old leader can keep serving reads
+    /// after a new one is elected.
     Lease,
-    /// The node answers from its own key-value machine; the value may be stale.
+    /// The node reads its own state machine, so the value may be stale.
     Local,
 }
 
-/// One request to the key-value machine.
+/// A client request to the key-value store.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Request {
+    /// Sets a key.
     Put {
-        /// The key, without `=`; at least 1 byte.
+        /// The key to set, which must be non-empty and must not contain `=`.
         key: Arc<str>,
+        /// The new value.
         value: Arc<str>,
     },
+    /// Removes a key.
     Delete {
+        /// The key to remove.
         key: Arc<str>,
     },
     /// Sets a key if it has the expected value (compare-and-set).
     Cas {
+        /// The key to compare and set.
         key: Arc<str>,
-        /// The required value; `None`: the key must not exist.
+        /// The required current value, or `None` if the key must not exist.
         expected: Option<Arc<str>>,
+        /// The new value.
         value: Arc<str>,
     },
+    /// Reads a key.
     Get {
+        /// The key to read.
         key: Arc<str>,
+        /// The way in which the read is served.
         mode: ReadMode,
     },
 }
 
 impl Request {
+    /// Returns the key that the request reads or writes.
     pub fn key(&self) -> &Arc<str> {
         match self {
             Self::Put { key, .. }
@@ -58,7 +71,7 @@ impl Request {
         matches!(self, Self::Get { mode, .. } if *mode == ReadMode::Local)
     }
 
-    /// The command for the log; `None` for a read.
+    /// Returns the command to append to the log, or `None` for a read.
     pub fn command(&self) -> Option<Command> {
         Some(match self.clone() {
             Self::Put { key, value } => Command::Put { key, value },
@@ -76,8 +89,8 @@ impl Request {
         })
     }
 
-    /// Checks that the key is not empty and contains no `=`, and that all texts together have at most
-    /// [`PROPOSAL_LIMIT`] bytes.
+    /// Checks that the key is non-empty and contains no `=`, and that the key and the values
+    /// together have at most [`PROPOSAL_LIMIT`] bytes.
     pub fn check(&self) -> Result<(), Refusal> {
         if self.key().is_empty() || self.key().contains('=') {
             return Err(Refusal::BadKey);

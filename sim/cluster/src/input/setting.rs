@@ -1,85 +1,94 @@
-//! Settings of a running cluster.
+//! The settings that can change while a cluster is running.
 use crate::rule::Rule;
 use crate::units::{millis, millis_range, share};
 use raft_core::{NO_LIMIT, NodeId, ProbeStrategy};
 use serde::Serialize;
 use std::fmt;
 
-/// One setting with its new value. Running processes apply those of raft at once where raft allows it, otherwise at
-/// their next start; the event says which.
+/// A setting with its new value. Running processes apply it immediately where raft allows that.
+/// Otherwise the event's [`SettingEffect`](crate::event::SettingEffect) says when it applies.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case", rename_all_fields = "camelCase")]
 pub enum Setting {
-    /// The strategy by which a leader looks for the last matching entry, on every node.
+    /// The strategy that every leader uses to find the last matching entry.
     Probe(#[serde(serialize_with = "crate::serialize::text")] ProbeStrategy),
     /// Whether nodes run a pre-vote before they campaign (`PreVote`).
     PreVote(bool),
-    /// Whether a leader that loses contact with a majority steps down (`CheckQuorum`).
+    /// Whether a leader that loses contact with a quorum steps down (`CheckQuorum`).
     CheckQuorum(bool),
-    /// Whether reads rely on the leader's lease (`ReadOnlyLeaseBased`); needs `CheckQuorum`.
+    /// Whether reads rely on the leader's lease (`ReadOnlyLeaseBased`). Requires `CheckQuorum`.
     LeaseReads(bool),
-    /// Whether separate threads append and apply (`AsyncStorageWrites`), from the next start of each process on.
+    /// Whether separate threads append and apply (`AsyncStorageWrites`). It takes effect when a
+    /// process next starts.
     AsyncWrites(bool),
-    /// Appends in flight to one follower (`MaxInflightMsgs`), at least 1.
+    /// The maximum number of appends in flight to one follower (`MaxInflightMsgs`), at least 1.
     MaxInflightMsgs(usize),
-    /// Bytes of entries in one append (`MaxSizePerMsg`); 0 for one entry each.
+    /// The maximum size of the entries in one append, in bytes (`MaxSizePerMsg`). 0 means one entry
+    /// per append.
     MaxSizePerMsg(u64),
+    /// The policy for automatic snapshots and compaction.
     Snapshots {
-        /// Applied entries between two snapshots; 0 = never.
+        /// The number of applied entries between two snapshots. 0 disables automatic snapshots.
         every: u64,
-        /// Entries kept in the log behind a snapshot (raftexample's catch-up entries).
+        /// The number of entries before a snapshot that compaction keeps (raftexample's catch-up
+        /// entries).
         keep: u64,
     },
-    /// Duration of an fsync, ms, both ends inclusive, at least 1.
+    /// The duration of an fsync.
     Fsync {
-        /// One node, or all of them.
+        /// The node to change, or `None` for all nodes.
         node: Option<NodeId>,
+        /// The inclusive range of the duration, in ms. The minimum is 1.
         ms: (u64, u64),
     },
-    /// Length of a tick, ms, at least 1.
+    /// The length of a tick.
     Tick {
-        /// One node, or all of them.
+        /// The node to change, or `None` for all nodes.
         node: Option<NodeId>,
+        /// The length in ms, at least 1.
         ms: u64,
     },
-    /// Delay after which a supervisor restarts a process that panicked, ms; 0 = never.
+    /// The delay after which a supervisor restarts a process that panicked, in ms. 0 means never.
     Supervisor(u64),
-    /// Timeout and retries of clients. Timers that already run keep their time.
+    /// The timeout and the retries of clients. Timers that are already running are not changed.
     Client {
-        /// How long a client waits for an answer, ms; 0 = forever.
+        /// How long a client waits for a reply, in ms. 0 means forever.
         timeout_ms: u64,
-        /// How often it retries, each time through the next node.
+        /// How many times a client retries, each time through the next node.
         retries: u32,
     },
-    /// A rule is switched off or on again, on every machine.
+    /// Switches a rule on or off on every node.
     Rule {
+        /// The rule to switch.
         #[serde(serialize_with = "crate::serialize::text")]
         rule: Rule,
+        /// Whether the rule is in force from now on.
         on: bool,
     },
-    /// Settings of a directed link, for messages that are sent from now on.
+    /// Link settings, which apply to messages that are sent from now on.
     Link {
-        /// One link (from, to), or all of them.
+        /// The link as `(from, to)`, or `None` for all links.
         link: Option<(NodeId, NodeId)>,
+        /// The values to change.
         settings: LinkSettings,
     },
 }
 
-/// Settings of a directed link; `None` leaves a value unchanged.
+/// Changes to the settings of a link. `None` leaves a value unchanged.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct LinkSettings {
-    /// One-way delay, ms, both ends inclusive.
+    /// The inclusive range of the one-way delay, in ms.
     pub delay_ms: Option<(u64, u64)>,
-    /// Messages lost, per 1,000.
+    /// The number of messages per 1,000 that the link loses.
     pub loss: Option<u16>,
-    /// Messages duplicated, per 1,000.
+    /// The number of messages per 1,000 that the link duplicates.
     pub duplication: Option<u16>,
     /// Whether later messages may overtake earlier ones.
     pub reorder: Option<bool>,
 }
 
-/// The scenario command that sets it; empty for a link without new values.
+/// Formats the setting as a script command. A link setting without values gives an empty string.
 impl fmt::Display for Setting {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let of = |node: &Option<u64>| node.map_or(String::new(), |node| format!(" node={node}"));
@@ -116,7 +125,7 @@ impl fmt::Display for Setting {
     }
 }
 
-/// The new values as arguments of a command, each after a blank.
+/// Formats the values as command arguments, each preceded by a space.
 impl fmt::Display for LinkSettings {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let parts = [

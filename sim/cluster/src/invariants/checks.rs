@@ -1,18 +1,19 @@
-//! The table of invariants and their checks.
+//! The table of invariants, and the function that checks each one.
 use super::{Delta, Ledger, NodeState, Scene};
 use crate::observe::text_of;
 use raft_core::{Index, NodeId, StateType, Term};
 use std::collections::BTreeSet;
 
+/// A property that must hold after every input.
 #[derive(Clone, Copy, Debug)]
 pub struct Invariant {
-    /// Its name, as in the paper where it has one there.
+    /// The name of the invariant, taken from the Raft paper where it has one.
     pub name: &'static str,
-    /// Section or figure of the paper.
+    /// The section or figure of the paper that states the invariant.
     pub section: &'static str,
-    /// What must hold, in one sentence.
+    /// The property, in one sentence.
     pub claim: &'static str,
-    /// Reports the evidence of every violation that the last input could have caused.
+    /// Calls its second argument with the evidence of each violation that the last input caused.
     pub check: fn(&Check<'_>, &mut dyn FnMut(String)),
 }
 
@@ -86,23 +87,24 @@ pub const TABLE: [Invariant; 11] = [
     },
 ];
 
-/// The input of the checks.
+/// The data that a check function reads.
 pub struct Check<'a> {
     /// The cluster after the input.
     pub scene: &'a dyn Scene,
+    /// The effects of the input on the node that is being checked.
     pub delta: &'a Delta<'a>,
-    /// The node before the input; `None` for a new node.
+    /// The node's state before the input, or `None` for a new node.
     pub before: Option<NodeState>,
-    /// The node after the input.
+    /// The node's state after the input.
     pub now: NodeState,
     /// The ledger before the input.
     pub ledger: &'a Ledger,
-    /// Nodes that lost their disk, and with it all their promises.
+    /// The nodes that lost their disk, and with it the entries that they acknowledged.
     pub lost_disks: &'a BTreeSet<NodeId>,
 }
 
 impl Check<'_> {
-    /// The node before the input, if it is the same process.
+    /// Returns the node's state before the input, if it was running both before and after.
     fn same_process(&self) -> Option<NodeState> {
         self.before.filter(|before| before.up && self.now.up)
     }
@@ -112,7 +114,8 @@ impl Check<'_> {
         (1..=self.scene.node_count()).filter(move |other| *other != node)
     }
 
-    /// Whether the node restarted or crashed, or its role, its term or the end of its log changed.
+    /// Returns whether the node crashed or restarted, or whether its role, term or log bounds
+    /// changed.
     fn state_changed(&self) -> bool {
         let compared = |s: NodeState| (s.up, s.role, s.term, s.first, s.last, s.last_term);
         self.before
@@ -123,22 +126,25 @@ impl Check<'_> {
         self.scene.entry(node, index).map(|(term, _)| term)
     }
 
-    /// Whether a node's log reaches back to an index; earlier entries are in its snapshot.
+    /// Returns whether the node has not compacted its entry at `index`.
     fn reaches_back_to(&self, node: NodeId, index: Index) -> bool {
         index >= self.scene.first(node)
     }
 
-    /// Newly committed indexes whose entries the node holds.
+    /// Returns the indexes that the input newly committed on this node, limited to the bounds of
+    /// its log.
     fn newly_committed(&self) -> std::ops::RangeInclusive<Index> {
         let known = self.same_process().map_or(0, |before| before.committed);
         (known + 1).max(self.now.first)..=self.now.committed.min(self.now.last)
     }
 }
 
+/// Reports the client replies that the linearizability search has already found to be impossible.
 fn linearizable_history(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     check.delta.unexplained.iter().cloned().for_each(report);
 }
 
+/// Reports a leader in a term that already had a different leader.
 fn election_safety(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let (node, NodeState { role, term, .. }) = (check.delta.node, check.now);
     let first = check
@@ -152,6 +158,7 @@ fn election_safety(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     }
 }
 
+/// Reports a leader that lost or replaced its last entry within its term.
 fn leader_append_only(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let (node, now) = (check.delta.node, check.now);
     let Some(before) = check.same_process() else {
@@ -180,6 +187,8 @@ fn leader_append_only(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     }
 }
 
+/// Reports newly appended entries that have the same index and term as another node's entry, but
+/// different data or a different previous term.
 fn log_matching(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let node = check.delta.node;
     let Some((first, last)) = check.delta.appended else {
@@ -195,7 +204,8 @@ fn log_matching(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     }
 }
 
-/// How two logs differ at an index where they hold the same term: by the data there or by the term before.
+/// Describes how two logs differ at an index where they have the same term: in the entry's data or
+/// in the previous entry's term.
 fn difference_at(check: &Check<'_>, other: NodeId, index: Index) -> Option<String> {
     let node = check.delta.node;
     let (term, data) = check.scene.entry(node, index)?;
@@ -224,6 +234,7 @@ fn difference_at(check: &Check<'_>, other: NodeId, index: Index) -> Option<Strin
     })
 }
 
+/// Reports a leader that lacks an entry committed in an earlier term.
 fn leader_completeness(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let (node, now) = (check.delta.node, check.now);
     let led = |before: NodeState| (before.role, before.term) == (StateType::Leader, now.term);
@@ -245,7 +256,8 @@ fn leader_completeness(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     later_leaders_hold(check, report);
 }
 
-/// Entries that are committed for the first time must be in the logs of leaders of later terms.
+/// Reports leaders of later terms that lack an entry that has just been committed for the first
+/// time.
 fn later_leaders_hold(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let (node, now) = (check.delta.node, check.now);
     let index = *check.newly_committed().end();
@@ -268,6 +280,7 @@ fn later_leaders_hold(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     }
 }
 
+/// Reports a node that installs, commits or applies something other than the entry in the ledger.
 fn state_machine_safety(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let node = check.delta.node;
     if let Some((index, term)) = check.delta.installed
@@ -315,6 +328,7 @@ fn state_machine_safety(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     }
 }
 
+/// Reports a node that violates `applied <= committed <= last`.
 fn cursors_in_order(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let NodeState {
         applied,
@@ -330,6 +344,7 @@ fn cursors_in_order(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     }
 }
 
+/// Reports a commit index that decreased while the process kept running.
 fn commit_never_falls(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let Some(before) = check.same_process() else {
         return;
@@ -343,12 +358,12 @@ fn commit_never_falls(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     }
 }
 
-/// A leader's Match of a follower must be exact as long as the follower is not in a later term. Checked where a
-/// Progress or one of the two logs changed.
+/// Reports a follower whose log differs from the leader's at the leader's `Match` for it, unless
+/// the follower is in a later term. Runs only if a `Progress` or one of the two logs changed.
 fn match_is_held(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let node = check.delta.node;
     let mut compare = |leader: NodeId, follower: NodeId, matched: Index| {
-        // A member without a machine, or one that lost its disk.
+        // Skip a member that has no host or that lost its disk.
         let unknown = follower > check.scene.node_count() || check.lost_disks.contains(&follower);
         if unknown || matched == 0 {
             return;
@@ -388,6 +403,7 @@ fn match_is_held(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     }
 }
 
+/// Reports a `Progress` whose `Match` is not below its `Next`.
 fn match_below_next(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let node = check.delta.node;
     check
@@ -401,7 +417,8 @@ fn match_below_next(check: &Check<'_>, report: &mut dyn FnMut(String)) {
         });
 }
 
-/// Checked where entries are committed for the first time, and where a disk changed.
+/// Reports a committed entry that is not fsynced on a majority of the voters. Runs only if an entry
+/// was committed for the first time or a disk changed.
 fn committed_is_durable(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let (node, known) = (check.delta.node, check.ledger.committed());
     let newest = *check.newly_committed().end();

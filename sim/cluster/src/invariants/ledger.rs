@@ -1,32 +1,36 @@
-//! The history of the cluster as seen from outside.
+//! The ledger, which records the leaders and committed entries of a run from outside the nodes.
 use super::{NodeState, Scene, Voters};
 use imbl::{OrdMap, Vector};
 use raft_core::{Index, NodeId, Payload, StateType, Term};
 
-/// A committed entry.
+/// A committed entry, as recorded in the [`Ledger`].
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chosen {
+    /// The term in which the entry was created.
     pub term: Term,
+    /// The payload of the entry.
     pub data: Payload,
-    /// Term of the leader that committed it; never decreases from one entry to the next.
+    /// The term of the leader that committed the entry. It never decreases from one entry to the
+    /// next.
     pub committed_in: Term,
 }
 
 /// The leader of each term, and all committed entries.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Ledger {
-    /// The first leader seen of every term.
+    /// The first leader that was seen in each term.
     leaders: OrdMap<Term, NodeId>,
-    /// Entries up to here are unknown: a trace can start in the middle of a run.
+    /// Entries up to this index are unknown, because a trace or a disk can start in the middle of a
+    /// run.
     unknown: Index,
-    /// Committed entries; index `i` is item `i - unknown - 1`.
+    /// The committed entries. Log index `i` is at position `i - last_unknown - 1`.
     chosen: Vector<Chosen>,
-    /// The voters that committed the newest of them.
+    /// The voters that committed the newest entry.
     voters: Voters,
 }
 
 impl Ledger {
-    /// A ledger that starts after an index; earlier commits are unknown.
+    /// Creates a ledger in which the entries up to `last_unknown` are committed but unknown.
     pub(super) fn after(unknown: Index) -> Self {
         Self {
             unknown,
@@ -34,32 +38,34 @@ impl Ledger {
         }
     }
 
-    /// Whether the ledger includes what was committed at an index.
+    /// Returns whether `index` is past the unknown prefix of the log.
     pub(super) fn covers(&self, index: Index) -> bool {
         index > self.unknown
     }
 
-    /// The leader of a term, if one was seen.
+    /// Returns the leader of a term, if one was seen.
     pub fn leader_of(&self, term: Term) -> Option<NodeId> {
         self.leaders.get(&term).copied()
     }
 
-    /// The highest committed index.
+    /// Returns the highest committed index.
     pub fn committed(&self) -> Index {
         self.unknown + self.chosen.len() as Index
     }
 
+    /// Returns the committed entry at `index`, or `None` if it is not committed yet or is unknown.
     pub fn chosen(&self, index: Index) -> Option<&Chosen> {
         let position = index.checked_sub(self.unknown + 1)?;
         self.chosen.get(usize::try_from(position).ok()?)
     }
 
-    /// The voters that committed the newest entry, as configured on the first node that learned of the commit.
+    /// Returns the voters that committed the newest entry, as configured on the first node that
+    /// learned of the commit.
     pub fn voters(&self) -> &Voters {
         &self.voters
     }
 
-    /// The last index that was committed by a leader of a term before `term`.
+    /// Returns the last index that was committed in a term before `term`.
     pub fn committed_before(&self, term: Term) -> Index {
         let mut index = self.committed();
         while self
@@ -71,7 +77,8 @@ impl Ledger {
         index
     }
 
-    /// Adds what the state of a node reveals: a leader, and new commits.
+    /// Records the node as the leader of its term if it is one, and adds the entries that it is the
+    /// first to commit.
     pub(super) fn update(&mut self, scene: &dyn Scene, node: NodeId, now: &NodeState) {
         if now.role == StateType::Leader {
             self.leaders.entry(now.term).or_insert(node);

@@ -1,9 +1,9 @@
-//! Every invariant can fail: the checker is given broken clusters.
+//! Shows that every invariant can fail, by giving the checker broken clusters.
 mod machines;
 
 use super::*;
 
-/// A node in any state that a test needs.
+/// A node whose state a test can set freely.
 #[derive(Clone)]
 struct Fake {
     up: bool,
@@ -12,12 +12,12 @@ struct Fake {
     log: Vec<(Term, Payload)>,
     committed: Index,
     applied: Index,
-    /// Index of the snapshot that replaced its first entries.
+    /// The last index that the node's snapshot covers.
     snapshot: Index,
-    /// How many entries of `log` are on disk.
+    /// The number of entries of `log` that are persisted.
     stored: usize,
     voters: Voters,
-    /// (follower, Match, Next)
+    /// The `(follower, Match, Next)` of each member, on a leader.
     progress: Vec<(NodeId, Index, Index)>,
 }
 
@@ -66,7 +66,8 @@ impl Scene for Vec<Fake> {
     }
 }
 
-/// n1 leads term 2 of a cluster of three nodes whose logs hold the terms 1 1 2, all of it committed and on all disks.
+/// Returns three nodes with n1 as the leader in term 2. Every log has the terms 1, 1, 2, and all
+/// entries are committed and persisted.
 fn healthy() -> Vec<Fake> {
     let log: Vec<_> = [1, 1, 2].map(|term| (term, "x=1".into())).to_vec();
     let follower = Fake {
@@ -90,6 +91,7 @@ fn healthy() -> Vec<Fake> {
     vec![leader, follower.clone(), follower]
 }
 
+/// Returns a delta that changes no log but makes the checker look at `node`.
 fn delta(node: NodeId) -> Delta<'static> {
     Delta {
         node,
@@ -108,14 +110,14 @@ fn appended(node: NodeId, first: Index, last: Index) -> Delta<'static> {
     }
 }
 
-/// A cluster and the checker that watches it.
+/// A fake cluster together with its checker.
 struct Watched {
     nodes: Vec<Fake>,
     checker: Checker,
 }
 
 impl Watched {
-    /// A healthy cluster whose nodes the checker has seen, n1 last.
+    /// Creates a healthy cluster and checks each node once, n1 last.
     fn new() -> Self {
         let nodes = healthy();
         let mut checker = Checker::new(&nodes);
@@ -129,7 +131,8 @@ impl Watched {
         Self { nodes, checker }
     }
 
-    /// The names of the invariants that an input breaks, with blanks between them.
+    /// Applies `change`, runs the checker, and returns the names of the violated invariants,
+    /// separated by spaces.
     fn after(&mut self, delta: Delta<'_>, change: impl FnOnce(&mut Vec<Fake>)) -> String {
         change(&mut self.nodes);
         let found = self.checker.check(&self.nodes, &delta);
@@ -139,7 +142,7 @@ impl Watched {
     }
 }
 
-/// What one input breaks in a healthy cluster.
+/// Returns the names of the invariants that `change` violates in a healthy cluster.
 fn broken_by(delta: Delta<'_>, change: impl FnOnce(&mut Vec<Fake>)) -> String {
     Watched::new().after(delta, change)
 }
@@ -226,7 +229,8 @@ fn a_commit_that_a_later_leader_lacks_breaks_leader_completeness() {
 #[test]
 fn a_different_committed_entry_breaks_state_machine_safety() {
     let mut cluster = Watched::new();
-    // Last seen with a commit index of 2, so that the third entry is new.
+    // Let the checker see a commit index of 2 first, so that the third entry counts as newly
+    // committed.
     cluster.after(delta(3), |nodes| nodes[2].committed = 2);
     cluster.nodes[2].log[2] = (2, "other".into());
     let found = cluster.after(delta(3), |nodes| nodes[2].committed = 3);

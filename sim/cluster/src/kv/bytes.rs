@@ -1,6 +1,7 @@
-//! Encodes numbers as LEB128, and texts with their length in front.
+//! Encodes and decodes LEB128 numbers and length-prefixed byte strings.
 use std::sync::Arc;
 
+/// Appends a number as unsigned LEB128.
 pub(super) fn put_number(bytes: &mut Vec<u8>, mut number: u64) {
     while number >= 0x80 {
         bytes.push(number as u8 | 0x80);
@@ -9,6 +10,7 @@ pub(super) fn put_number(bytes: &mut Vec<u8>, mut number: u64) {
     bytes.push(number as u8);
 }
 
+/// Appends the length of `content` and then its bytes.
 pub(super) fn put_bytes(bytes: &mut Vec<u8>, content: &[u8]) {
     put_number(bytes, content.len() as u64);
     bytes.extend_from_slice(content);
@@ -18,7 +20,7 @@ pub(super) fn put_text(bytes: &mut Vec<u8>, text: &str) {
     put_bytes(bytes, text.as_bytes());
 }
 
-/// The bytes that are left to read.
+/// A decoder over the remaining bytes. Its methods return `None` for truncated or malformed input.
 pub(super) struct Reader<'a>(pub(super) &'a [u8]);
 
 impl<'a> Reader<'a> {
@@ -32,7 +34,7 @@ impl<'a> Reader<'a> {
             let (byte, rest) = self.0.split_first()?;
             self.0 = rest;
             let part = u64::from(byte & 0x7f);
-            // The tenth byte has room for one bit.
+            // Only one bit of the tenth byte fits into a `u64`.
             if group == 9 && part > 1 {
                 return None;
             }

@@ -1,44 +1,54 @@
-//! Client commands: their encoding in an entry, and their text.
+//! Client commands, with their encoding in a log entry and their text form.
 //!
-//! The data of such an entry is the byte [`MARK`], a letter for the kind, the client and the sequence of its request
-//! (LEB128), and the texts, each with its length in front (LEB128). `MARK` never occurs in UTF-8, so that no proposed
-//! text is taken for a command; malformed data is plain text like any other.
+//! The entry's data consists of [`COMMAND_PREFIX`], a letter for the kind of command, the client id
+//! and the sequence number (both LEB128), and the length-prefixed key and values. The prefix never
+//! occurs in UTF-8, so a plain proposal cannot be mistaken for a command. Malformed data is treated
+//! as a plain proposal.
 use super::bytes::{Reader, put_number, put_text};
 use crate::observe::visible;
 use std::fmt;
 use std::sync::Arc;
 
-/// The first byte of a client's command.
+/// The first byte of an encoded client command.
 pub(super) const MARK: u8 = 0xff;
 
-/// Identifies the request of a client: a command that is proposed twice with the same tag is applied once.
+/// Identifies a client request. A command that is proposed twice with the same tag is applied once.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Tag {
+    /// The id of the client.
     pub client: u64,
-    /// The number of its request, from 1.
+    /// The sequence number of the client's request, counting from 1.
     pub sequence: u64,
 }
 
+/// A write to the key-value store.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Command {
+    /// Sets a key.
     Put {
+        /// The key to set.
         key: Arc<str>,
+        /// The new value.
         value: Arc<str>,
     },
+    /// Removes a key.
     Delete {
+        /// The key to remove.
         key: Arc<str>,
     },
-    /// Sets a key if it has the expected value.
+    /// Sets a key if it has the expected value (compare-and-set).
     Cas {
+        /// The key to compare and set.
         key: Arc<str>,
-        /// The required value; `None`: the key must not exist.
+        /// The required current value, or `None` if the key must not exist.
         expected: Option<Arc<str>>,
+        /// The new value.
         value: Arc<str>,
     },
 }
 
 impl Command {
-    /// Whether the first byte is that of a client's command.
+    /// Returns whether `bytes` start with the prefix of a client command.
     pub fn is_tagged(bytes: &[u8]) -> bool {
         bytes.first() == Some(&MARK)
     }
@@ -64,7 +74,7 @@ impl Command {
         bytes
     }
 
-    /// Decodes the data of an entry; `None` when it is not a client's command.
+    /// Decodes the data of an entry, or returns `None` if it is not a client command.
     pub fn decode(bytes: &[u8]) -> Option<(Tag, Self)> {
         let (&[MARK, kind], rest) = bytes.split_first_chunk::<2>()? else {
             return None;
@@ -96,6 +106,7 @@ impl Command {
         reader.is_empty().then_some((tag, command))
     }
 
+    /// Returns the key that the command writes.
     pub fn key(&self) -> &Arc<str> {
         match self {
             Self::Put { key, .. } | Self::Delete { key } | Self::Cas { key, .. } => key,
@@ -106,7 +117,7 @@ impl Command {
 impl fmt::Display for Command {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let text = match self {
-            // Like a proposed text without `=`.
+            // An empty value is shown like a plain proposal without `=`.
             Self::Put { key, value } if value.is_empty() => key.to_string(),
             Self::Put { key, value } => format!("{key}={value}"),
             Self::Delete { key } => format!("del {key}"),

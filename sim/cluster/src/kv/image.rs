@@ -1,10 +1,11 @@
-//! The key-value machine as bytes, for snapshots: the applied index, the map and the client sessions. Without the
-//! sessions, a node that was restored from a snapshot would apply repeated commands twice.
+//! Encodes the state machine for snapshots: the applied index, the map and the client sessions.
+//! Without the sessions, a node that was restored from a snapshot would apply a retried command
+//! twice.
 use super::bytes::{Reader, put_bytes, put_number, put_text};
 use super::{Kv, Reply, Tag};
 
 impl Kv {
-    /// Encodes the machine.
+    /// Encodes the store as the data of a snapshot.
     pub fn image(&self) -> Vec<u8> {
         let mut bytes = Vec::new();
         put_number(&mut bytes, self.applied);
@@ -23,7 +24,7 @@ impl Kv {
         bytes
     }
 
-    /// Decodes an image; `None` when it is malformed.
+    /// Decodes the data of a snapshot, or returns `None` if it is malformed.
     pub fn from_image(bytes: &[u8]) -> Option<Self> {
         let mut reader = Reader(bytes);
         let mut kv = Self {
@@ -47,6 +48,7 @@ impl Kv {
     }
 }
 
+/// Appends a reply as a number for its kind and result, followed by the value if it has one.
 fn put_reply(bytes: &mut Vec<u8>, reply: &Reply) {
     let kind = match reply {
         Reply::Put => 0,
@@ -61,6 +63,7 @@ fn put_reply(bytes: &mut Vec<u8>, reply: &Reply) {
     }
 }
 
+/// Reads a reply that [`put_reply`] wrote.
 fn reply(reader: &mut Reader<'_>) -> Option<Reply> {
     Some(match reader.number()? {
         0 => Reply::Put,

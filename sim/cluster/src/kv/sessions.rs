@@ -1,9 +1,9 @@
-//! Client sessions, by which a command that is proposed repeatedly is applied once (section 8 of the paper; thesis,
-//! section 6.3).
+//! Client sessions, which ensure that a retried command is applied only once (paper, section 8;
+//! thesis, section 6.3).
 //!
-//! They hold the replies to the last [`WINDOW`] sequences of each client, counted from the highest one seen. A command
-//! with an older, unknown sequence is not applied, because it may have been applied before. It gets no reply, and the
-//! request of the client times out.
+//! A session keeps the replies for the client's last [`WINDOW`] sequence numbers, counting back
+//! from the highest one seen. A command with an older sequence number is not applied, because it
+//! might have been applied before. It gets no reply, so the client's request times out.
 use super::{Index, Tag};
 use crate::observe::visible;
 use serde::Serialize;
@@ -11,25 +11,28 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::Arc;
 
-/// Number of sequences that are remembered per client.
+/// The number of sequence numbers whose replies a client session keeps.
 pub const WINDOW: u64 = 256;
 
-/// The result of a command.
+/// The result of a client request.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case", rename_all_fields = "camelCase")]
 pub enum Reply {
+    /// The key was set.
     Put,
+    /// A delete was applied.
     Deleted {
+        /// Whether the key existed before the delete.
         existed: bool,
     },
-    /// A compare-and-set was done.
+    /// A compare-and-set was applied.
     Swapped {
         /// Whether the key had the expected value and was set.
         swapped: bool,
     },
     /// A key was read.
     Value(
-        /// Its value; `None` when the key does not exist.
+        /// The value, or `None` if the key does not exist.
         Option<Arc<str>>,
     ),
 }
@@ -48,20 +51,21 @@ impl fmt::Display for Reply {
     }
 }
 
-/// Replies to clients, by client and sequence. Clones share them until one changes.
+/// The session of each client, by client id. Clones share a session until one of them changes it.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Sessions(BTreeMap<u64, Arc<Answers>>);
 
-/// Index of the applied entry and the reply, by sequence.
+/// The entry index and the reply of each applied command, by sequence number.
 type Answers = BTreeMap<u64, (Index, Reply)>;
 
 impl Sessions {
-    /// The reply to a request that was applied and is remembered.
+    /// Returns the entry index and the reply of a request, if it was applied and is still in the
+    /// window.
     pub(super) fn answer(&self, tag: Tag) -> Option<&(Index, Reply)> {
         self.0.get(&tag.client)?.get(&tag.sequence)
     }
 
-    /// Whether a command is to be applied.
+    /// Returns whether a command is within the window and has not been applied yet.
     pub(super) fn is_new(&self, tag: Tag) -> bool {
         let Some(answers) = self.0.get(&tag.client) else {
             return true;
@@ -70,6 +74,7 @@ impl Sessions {
         tag.sequence.saturating_add(WINDOW) > highest && !answers.contains_key(&tag.sequence)
     }
 
+    /// Stores a reply, and discards the replies that fall out of the window.
     pub(super) fn remember(&mut self, tag: Tag, index: Index, reply: Reply) {
         let answers = Arc::make_mut(self.0.entry(tag.client).or_default());
         answers.insert(tag.sequence, (index, reply));
@@ -81,7 +86,7 @@ impl Sessions {
         }
     }
 
-    /// All replies, in order of client and sequence.
+    /// Returns all replies, sorted by client and sequence number.
     pub(super) fn iter(&self) -> impl Iterator<Item = (Tag, &(Index, Reply))> {
         self.0.iter().flat_map(|(client, answers)| {
             answers.iter().map(|(sequence, answer)| {

@@ -1,4 +1,5 @@
-//! Compares the search with one that tries every order, and checks textbook histories.
+//! Checks textbook histories, and compares the search with a brute-force one that tries every
+//! order.
 use super::way::effect;
 use super::*;
 use crate::input::ReadMode;
@@ -41,7 +42,7 @@ enum HistoryEvent {
 }
 use HistoryEvent::{Answer, Call, Fail, Lose, Set};
 
-/// Index of the first event that no linearization explains.
+/// Returns the position of the first event that makes the history non-linearizable.
 fn first_violation(history: &[HistoryEvent]) -> Option<usize> {
     let mut search = Search::new(None);
     history.iter().position(|event| {
@@ -215,15 +216,17 @@ fn many_writes_without_an_answer_are_judged() {
     assert!(matches!(verdict, Verdict::Broken { .. }), "3 was used up");
 }
 
-/// A request of a random history.
+/// A request in a random history.
 struct Done {
     request: Request,
+    /// The position of the call in the history.
     called: usize,
-    /// When and how it was answered; `None` when it was lost.
+    /// The position and the content of the reply, or `None` if the outcome is unknown.
     answered: Option<(usize, Reply)>,
 }
 
-/// Whether any order explains all answers.
+/// Returns whether some order of the requests that are not in `taken` produces all their replies,
+/// starting from `value`.
 fn explained(done: &[Done], taken: &mut Vec<usize>, value: &Value) -> bool {
     let waits = |at: &usize| !taken.contains(at);
     let left: Vec<usize> = (0..done.len()).filter(waits).collect();
@@ -255,7 +258,8 @@ fn explained(done: &[Done], taken: &mut Vec<usize>, value: &Value) -> bool {
     })
 }
 
-/// A history of up to 7 requests; the replies are those of a correct copy of the data, or random.
+/// Returns a history of 7 requests. Most replies come from a correct copy of the data, but some
+/// reads return a random value.
 fn random_history(seed: u64) -> (Vec<HistoryEvent>, Vec<Done>) {
     let mut draws = Prng::new(seed);
     let (mut history, mut done, mut open) = (Vec::new(), Vec::<Done>::new(), Vec::new());

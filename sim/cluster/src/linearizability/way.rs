@@ -1,17 +1,18 @@
-//! One way in which the requests for a key may have happened.
+//! One possible order in which the requests for a key took effect.
 use super::{Decision, Open, Value};
 use crate::gather;
 use crate::input::Request;
 use crate::kv::Reply;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The state of the key, and of its open requests.
+/// The state that one possible order of the requests leads to.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Way {
+    /// The current value of the key.
     value: Value,
-    /// Open writes that have taken effect, with their replies.
+    /// The open writes that have taken effect, with their replies.
     done: BTreeMap<u64, Reply>,
-    /// The values that the key has had since each open read was called.
+    /// For each open read, the values that the key has had since the read was called.
     seen: BTreeMap<u64, BTreeSet<Value>>,
 }
 
@@ -24,12 +25,14 @@ impl Way {
         }
     }
 
+    /// Returns a copy with a newly called read, which can return the current value.
     pub(super) fn begin_read(&self, id: u64) -> Self {
         let mut way = self.clone();
         way.seen.insert(id, gather([self.value.clone()]));
         way
     }
 
+    /// Sets the value of the key, which every open read may then return.
     pub(super) fn set(&mut self, value: &Value) {
         self.value = value.clone();
         for seen in self.seen.values_mut() {
@@ -43,21 +46,21 @@ impl Way {
         self.done.contains_key(&id)
     }
 
-    /// Forgets the result of a write, because it no longer matters.
+    /// Returns a copy in which the reply of a write is normalized, because no client will see it.
     pub(super) fn forget_result(&self, id: u64) -> Self {
         let mut way = self.clone();
         way.done.entry(id).and_modify(|reply| *reply = Reply::Put);
         way
     }
 
-    /// The way without a request that has ended.
+    /// Removes a request that has finished.
     pub(super) fn without(mut self, id: u64) -> Self {
         self.done.remove(&id);
         self.seen.remove(&id);
         self
     }
 
-    /// The values that a read may return; for a write, the current value.
+    /// Returns the values that a read could return. For a write, returns the current value.
     pub(super) fn possible_values(&self, id: u64) -> Vec<Value> {
         match self.seen.get(&id) {
             Some(seen) => seen.iter().cloned().collect(),
@@ -65,6 +68,8 @@ impl Way {
         }
     }
 
+    /// Decides whether this linearization produces `reply` for request `id`, or still could after
+    /// more writes.
     pub(super) fn judge(&self, id: u64, reply: &Reply) -> Decision {
         let explains = match (reply, self.done.get(&id)) {
             (Reply::Value(value), _) => self.seen.get(&id).is_some_and(|seen| seen.contains(value)),
@@ -78,7 +83,9 @@ impl Way {
         }
     }
 
-    /// The way after an open write takes effect; `None` when it already has, or would change nothing that matters.
+    /// Returns the linearization after an open write takes effect. Returns `None` for a read, for a
+    /// write that has already taken effect, and for a write with an unknown outcome that would not
+    /// change the value.
     pub(super) fn after(&self, id: u64, request: &Request, lost: bool) -> Option<Self> {
         if self.has_done(id) {
             return None;
@@ -93,9 +100,11 @@ impl Way {
         Some(way)
     }
 
-    /// Whether all that can follow from `other` can follow from this way. They must be equal, except for lost writes
-    /// that only `other` has used up, and for values that only this way offers to reads. For the read that is being
-    /// answered, only the returned value matters.
+    /// Returns whether every history that can follow from `other` can also follow from `self`.
+    ///
+    /// The two must be equal, except that `other` may have applied more writes with an unknown
+    /// outcome, and `self` may offer more values to reads. For the read in `answered`, only the
+    /// returned value matters.
     pub(super) fn subsumes(
         &self,
         other: &Self,
@@ -122,7 +131,7 @@ impl Way {
     }
 }
 
-/// The value after a write, and its reply; `None` for a read.
+/// Returns the value after a write and the write's reply, or `None` for a read.
 pub(super) fn effect(value: &Value, request: &Request) -> Option<(Value, Reply)> {
     Some(match request {
         Request::Put { value, .. } => (Some(value.clone()), Reply::Put),

@@ -1,4 +1,4 @@
-//! Holding, releasing, delaying and duplicating messages.
+//! Holds, releases, delays and duplicates messages, and heals the network.
 use super::{Envelope, Network};
 use crate::event::{Event, NetworkEvent};
 use crate::input::MessageId;
@@ -17,7 +17,8 @@ impl Network {
         }
     }
 
-    /// Holds everything that is sent on a link from now on, or no longer; then the held messages on it are released.
+    /// Starts or stops holding the messages that are sent on a link. Stopping also releases the
+    /// held messages on that link.
     pub(crate) fn hold_link(
         &mut self,
         (from, to): (NodeId, NodeId),
@@ -33,6 +34,7 @@ impl Network {
         }
     }
 
+    /// Cancels the arrival of a message and keeps it in flight until it is released.
     pub(crate) fn hold(&mut self, id: MessageId, events: &mut Vec<Event>) {
         let Some(envelope) = self.flying.get_mut(&id) else {
             return;
@@ -43,7 +45,7 @@ impl Network {
         events.push(Event::Network(NetworkEvent::Held { message }));
     }
 
-    /// Releases a held message, with a new delay; others may have overtaken it.
+    /// Releases a held message with a new delay. Other messages may have overtaken it.
     pub(crate) fn release(&mut self, id: MessageId, now_ms: u64, events: &mut Vec<Event>) {
         let Some(envelope) = self.flying.get_mut(&id) else {
             return;
@@ -58,7 +60,7 @@ impl Network {
         events.extend(message.map(|message| Event::Network(NetworkEvent::Released { message })));
     }
 
-    /// Delays a message; later ones may overtake it.
+    /// Postpones the arrival of a message. Later messages may overtake it.
     pub(crate) fn delay(&mut self, id: MessageId, ms: u64, events: &mut Vec<Event>) {
         let Some(due_ms) = self.flying.get(&id).map(|e| e.due_ms) else {
             return;
@@ -68,7 +70,7 @@ impl Network {
         events.extend(message.map(|message| Event::Network(NetworkEvent::Delayed { message, ms })));
     }
 
-    /// Sends a second copy of a message, with its own delay.
+    /// Sends a copy of a message, with its own delay.
     pub(crate) fn duplicate(
         &mut self,
         of: MessageId,
@@ -85,7 +87,7 @@ impl Network {
         }
     }
 
-    /// Everything that [`heal`](Self::heal) would undo.
+    /// Returns everything that [`heal`](Self::heal) would undo.
     pub(crate) fn faults(&self) -> Vec<NetworkFault> {
         let mut faults = self.links.faults();
         for message in self.held(|_| true) {
@@ -94,6 +96,7 @@ impl Network {
         faults
     }
 
+    /// Returns the ids of the held messages that satisfy the predicate.
     fn held(&self, chosen: impl Fn(&Envelope) -> bool) -> Vec<MessageId> {
         let held = self.flying.iter().filter(|(_, e)| e.held && chosen(e));
         held.map(|(id, _)| *id).collect()

@@ -1,26 +1,28 @@
-//! The state of the directed links.
+//! The state of the directed links: which are cut or held, and how each delays, loses and
+//! duplicates messages.
 use crate::input::LinkSettings;
 use crate::view::{LinkView, NetworkFault};
 use raft_core::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A directed link: from, to.
+/// A directed link as `(from, to)`.
 type Link = (NodeId, NodeId);
 
+/// The way in which a link delays, loses, duplicates and reorders messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Rules {
-    /// One-way delay in ms, both ends inclusive.
+    /// The inclusive range of the one-way delay, in ms.
     pub(crate) delay_ms: (u64, u64),
-    /// Messages lost, per 1,000.
+    /// The number of messages per 1,000 that the link loses.
     pub(crate) loss: u16,
-    /// Messages duplicated, per 1,000.
+    /// The number of messages per 1,000 that the link duplicates.
     pub(crate) duplication: u16,
     /// Whether later messages may overtake earlier ones.
     pub(crate) reorder: bool,
 }
 
 impl Rules {
-    /// The rules after a change of settings.
+    /// Returns a copy with the given settings applied.
     fn with(self, settings: &LinkSettings) -> Self {
         Self {
             delay_ms: settings.delay_ms.unwrap_or(self.delay_ms),
@@ -31,13 +33,14 @@ impl Rules {
     }
 }
 
+/// The state of all links.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Links {
-    /// The initial rules of all links.
+    /// The configuration that every link started with, which healing restores.
     initial: Rules,
-    /// The rules of links without their own.
+    /// The configuration of links without an override.
     common: Rules,
-    /// Links whose rules differ from `common`.
+    /// The links whose configuration differs from `common`.
     own: BTreeMap<Link, Rules>,
     cuts: BTreeSet<Link>,
     held: BTreeSet<Link>,
@@ -84,7 +87,7 @@ impl Links {
         }
     }
 
-    /// Cuts or restores a link; `false` if nothing changed.
+    /// Cuts or restores a link. Returns whether anything changed.
     pub(crate) fn set_cut(&mut self, link: Link, on: bool) -> bool {
         if on {
             self.cuts.insert(link)
@@ -93,7 +96,8 @@ impl Links {
         }
     }
 
-    /// Cuts the links between groups and restores those within them; `false` if nothing changed.
+    /// Cuts the links between groups and restores those within each group. Returns whether anything
+    /// changed.
     pub(crate) fn partition(&mut self, groups: &[Vec<NodeId>]) -> bool {
         let mut changed = false;
         for (at, group) in groups.iter().enumerate() {
@@ -108,7 +112,7 @@ impl Links {
         changed
     }
 
-    /// Lets a link hold everything, or no longer; `false` if nothing changed.
+    /// Sets whether a link holds new messages. Returns whether anything changed.
     pub(crate) fn set_held(&mut self, link: Link, on: bool) -> bool {
         if on {
             self.held.insert(link)
@@ -117,7 +121,8 @@ impl Links {
         }
     }
 
-    /// Changes the rules of one link, or of all links including those with their own; `false` if nothing changed.
+    /// Applies settings to one link, or to all links including overridden ones if `link` is `None`.
+    /// Returns whether anything changed.
     pub(crate) fn set(&mut self, link: Option<Link>, settings: &LinkSettings) -> bool {
         let before = (self.common, self.own.clone());
         match link {
@@ -137,7 +142,7 @@ impl Links {
         before != (self.common, self.own.clone())
     }
 
-    /// Restores the initial state; `false` if nothing changed.
+    /// Restores the initial state. Returns whether anything changed.
     pub(crate) fn heal(&mut self) -> bool {
         let healed = Self::new(self.initial);
         let changed = *self != healed;
@@ -145,7 +150,7 @@ impl Links {
         changed
     }
 
-    /// Everything that [`heal`](Self::heal) would undo.
+    /// Returns everything that [`heal`](Self::heal) would undo.
     pub(crate) fn faults(&self) -> Vec<NetworkFault> {
         let common = self.common;
         let all = (common != self.initial).then(|| NetworkFault::Rules {

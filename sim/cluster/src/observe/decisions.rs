@@ -1,12 +1,13 @@
-//! Derives events from the decisions that raft logged in an action. An action handles at most one message, so there is
-//! at most one of each kind.
+//! Derives events from the decisions that raft logged during an action. An action handles at most
+//! one message, so it logs at most one decision of each kind.
 use super::Observer;
 use crate::event::{Event, LogEvent, TruncateReason};
 use raft_core::{Entry, EntryId, Index, NO_LIMIT, ProgressState, Raft, RaftEvent, Storage};
 use std::ops::Range;
 
 impl Observer {
-    /// A leader processed a rejection, which is counted.
+    /// Returns the `RejectHandled` event if `line` shows that a leader processed a rejection, and
+    /// counts that rejection.
     pub(super) fn handled<S: Storage>(
         &mut self,
         raft: &Raft<S>,
@@ -45,7 +46,7 @@ impl Observer {
     }
 }
 
-/// A follower refused an append.
+/// Returns the `AppRejected` event if `line` shows that a follower rejected an append.
 pub(super) fn rejection(line: &RaftEvent) -> Option<Event> {
     let RaftEvent::RejectedAppend {
         id,
@@ -68,7 +69,7 @@ pub(super) fn rejection(line: &RaftEvent) -> Option<Event> {
     }))
 }
 
-/// The entries that an append or a snapshot of the leader removed.
+/// Returns the entries that a leader's append or snapshot removed from the log, and the reason.
 pub(super) fn removal<S: Storage>(
     raft: &Raft<S>,
     lines: &[RaftEvent],
@@ -112,8 +113,8 @@ pub(super) fn removal<S: Storage>(
     None
 }
 
-/// The stored entries within a range, followed by the unstable ones. In a script with asynchronous writes, storage can
-/// end before or after the start of the unstable part.
+/// Returns the stored entries within `range`, followed by `unstable`. In an etcd test script with
+/// asynchronous writes, storage can end before or after the start of the unstable entries.
 fn with_stored<S: Storage>(raft: &Raft<S>, range: Range<Index>, unstable: &[Entry]) -> Vec<Entry> {
     let storage = raft.log().storage();
     let first = storage.first_index().unwrap_or(1).max(range.start);

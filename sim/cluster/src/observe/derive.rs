@@ -1,4 +1,5 @@
-//! Derives events from raft's decisions, and from the difference between its last and its current state.
+//! Derives events from raft's decisions, and from the difference between its previous and current
+//! state.
 use super::decisions::{rejection, removal};
 use super::views::{cell_view, is_current, progress_view};
 use super::{Observer, Seen};
@@ -7,9 +8,11 @@ use crate::view::{CellView, Durability, ProgressView};
 use raft_core::{Entry, Index, MessageType, NodeId, RaftEvent, RawNode, StateType, Storage};
 
 impl Observer {
-    /// Adds the events of an action: the lines that raft logged, then its decisions and the changes of its state.
-    /// `heartbeat_from` is the follower whose heartbeat answer was handled, if any; `durability` returns where an entry
-    /// of the log is.
+    /// Appends the events of an action to `events`, and remembers the node's new state.
+    ///
+    /// The `lines` that raft logged come first, followed by its decisions and state changes.
+    /// `heartbeat_from` is the follower whose heartbeat response the action handled, if any.
+    /// `durability` returns how durably an entry is stored.
     pub fn after<S: Storage>(
         &mut self,
         raw: &RawNode<S>,
@@ -53,7 +56,8 @@ impl Observer {
         self.update_progress(raw, events);
     }
 
-    /// Updates the views of the Progress; adds the changes to `events` while the node leads.
+    /// Refreshes the `Progress` views, and emits an event for each one that changed. If the set of
+    /// members changed, the views are replaced without events.
     pub(super) fn update_progress<S: Storage>(
         &mut self,
         raw: &RawNode<S>,
@@ -87,7 +91,7 @@ impl Observer {
     }
 }
 
-/// Term, role and vote.
+/// Emits events for changes of the term, the role and the vote.
 fn push_role_changes(node: NodeId, before: Seen, now: Seen, events: &mut Vec<Event>) {
     let term = now.term;
     if term > before.term {
@@ -97,7 +101,7 @@ fn push_role_changes(node: NodeId, before: Seen, now: Seen, events: &mut Vec<Eve
             to: term,
         }));
     }
-    // A candidate whose election timer fires again campaigns in a new term.
+    // A candidate whose election timer expires again starts an election in a new term.
     let campaigns_again = now.role == StateType::Candidate && term != before.term;
     if now.role != before.role || campaigns_again {
         events.push(Event::Node(NodeEvent::RoleChanged {
@@ -117,13 +121,15 @@ fn push_role_changes(node: NodeId, before: Seen, now: Seen, events: &mut Vec<Eve
     }
 }
 
-/// Whether there is an append or a snapshot for a follower among the outgoing messages after the first `skipped`.
+/// Returns whether raft queued an append or a snapshot for `follower`, ignoring the first `skipped`
+/// outgoing messages.
 fn sends_append<S: Storage>(raw: &RawNode<S>, skipped: usize, follower: NodeId) -> bool {
     let new = raw.raft().outgoing().iter().skip(skipped);
     new.filter(|message| message.to == follower)
         .any(|message| matches!(message.msg_type, MessageType::MsgApp | MessageType::MsgSnap))
 }
 
+/// Emits events for truncated and appended entries.
 fn push_log_changes(
     node: NodeId,
     before: Seen,

@@ -1,4 +1,4 @@
-//! Plain views of a raft, for pages and tests.
+//! Builds views of a raft node, its entries and its messages, for the web app and for tests.
 use super::Observer;
 use crate::input::MessageId;
 use crate::kv::Command;
@@ -14,7 +14,7 @@ use raft_core::{
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
-/// Bytes as text; invalid UTF-8 becomes replacement characters.
+/// Converts bytes to text. Invalid UTF-8 becomes replacement characters.
 pub fn text_of_bytes(bytes: &[u8]) -> Arc<str> {
     match std::str::from_utf8(bytes) {
         Ok("") => Arc::default(),
@@ -23,7 +23,7 @@ pub fn text_of_bytes(bytes: &[u8]) -> Arc<str> {
     }
 }
 
-/// A payload as text, without the tag of a client's command; empty for nil.
+/// Returns a payload as printable text. A client command is shown without its tag.
 pub fn text_of(data: &Payload) -> Arc<str> {
     visible(match Command::decode(data.as_slice()) {
         Some((_, command)) => Arc::from(command.to_string()),
@@ -31,7 +31,8 @@ pub fn text_of(data: &Payload) -> Arc<str> {
     })
 }
 
-/// The text with pictures of its control characters: those would command a terminal, and no SVG may have them.
+/// Replaces control characters other than newline and tab with their Unicode control pictures, such
+/// as `␛`. A terminal would interpret the originals, and SVG does not allow them.
 pub fn visible(text: Arc<str>) -> Arc<str> {
     let is_invisible = |c: char| c.is_control() && c != '\n' && c != '\t';
     if !text.contains(is_invisible) {
@@ -46,7 +47,7 @@ pub fn visible(text: Arc<str>) -> Arc<str> {
     text.chars().map(picture).collect::<String>().into()
 }
 
-/// etcd's line for a message, with client commands as text.
+/// Formats a message as etcd does, but shows client commands as text.
 pub(crate) fn describe_readable(message: &Message) -> String {
     let is_tagged = |entry: &Entry| Command::is_tagged(entry.data.as_slice());
     if !message.entries.iter().any(is_tagged) {
@@ -62,6 +63,7 @@ pub(crate) fn describe_readable(message: &Message) -> String {
     })
 }
 
+/// Returns the view of an entry. A membership change has empty text.
 pub fn cell_view(entry: &Entry, durability: Durability) -> CellView {
     let conf_change = entry.entry_type != EntryType::EntryNormal;
     CellView {
@@ -77,7 +79,8 @@ pub fn cell_view(entry: &Entry, durability: Durability) -> CellView {
     }
 }
 
-/// The entries of a node's log within `range`, in order; missing ones are left out.
+/// Returns the entries of a node's log within `range`, in order. Indexes without an entry are
+/// skipped.
 pub fn cells<S: Storage>(
     raw: &RawNode<S>,
     range: RangeInclusive<Index>,
@@ -89,15 +92,18 @@ pub fn cells<S: Storage>(
         .collect()
 }
 
-/// The index after the last readable entry. In a script with asynchronous writes, storage can end before or after the
-/// start of the unstable part: etcd panics when it is asked for entries beyond, a view leaves them out.
+/// Returns the index after the last readable entry.
+///
+/// In an etcd test script with asynchronous writes, storage can end before or after the start of
+/// the unstable entries. etcd panics if it is asked for entries past this index, so views omit
+/// them.
 fn readable_end<S: Storage>(log: &RaftLog<S>) -> Index {
     let unstable = log.unstable();
     let end = unstable.offset() + unstable.entries().len() as u64;
     end.min(log.last_index() + 1).max(1)
 }
 
-/// The readable entries of a log within `range`.
+/// Returns the readable entries of a log within `range`.
 fn entries<S: Storage>(log: &RaftLog<S>, range: RangeInclusive<Index>) -> Vec<Entry> {
     let first = (*range.start()).max(log.first_index());
     let end = readable_end(log).min(range.end().saturating_add(1));
@@ -105,7 +111,8 @@ fn entries<S: Storage>(log: &RaftLog<S>, range: RangeInclusive<Index>) -> Vec<En
         true => log.slice(first, end, NO_LIMIT).unwrap_or_default(),
         false => Vec::new(),
     };
-    // Without `truncate-only-on-conflict`, a late asynchronous write can leave a gap between the two parts.
+    // With `truncate-only-on-conflict` off, a late asynchronous write can leave a gap between the
+    // stored and the unstable entries.
     let offset = log.unstable().offset();
     let stored_end = log.storage().last_index().map_or(0, |last| last + 1);
     let mut entries = part(first, end.min(offset).min(stored_end));
@@ -113,7 +120,8 @@ fn entries<S: Storage>(log: &RaftLog<S>, range: RangeInclusive<Index>) -> Vec<En
     entries
 }
 
-/// The view of a running node, as far as its raft shows it; the caller fills in the rest.
+/// Returns the view of a running node, with the fields that its raft determines. The caller fills
+/// in the rest.
 pub fn node_view<S: Storage>(raw: &RawNode<S>, observer: &Observer) -> NodeView {
     let raft = raw.raft();
     let votes = match raft.state() {
@@ -174,12 +182,13 @@ fn log_view<S: Storage>(raw: &RawNode<S>) -> LogView {
     }
 }
 
-/// A message as a view; the id of a message in an outbox is 0.
+/// Returns the view of a message. Use the id 0 for a message that is still in an outbox.
 pub fn message_view(id: MessageId, message: &Message, sent_ms: u64, due_ms: u64) -> MessageView {
     shared_view(id, &Arc::new(message.clone()), sent_ms, due_ms)
 }
 
-/// Like [`message_view`], but shares the message with the view.
+/// Returns the view of a message like [`message_view`], but shares the message instead of cloning
+/// it.
 pub(crate) fn shared_view(
     id: MessageId,
     message: &Arc<Message>,
@@ -206,7 +215,7 @@ pub(crate) fn shared_view(
     }
 }
 
-/// A Progress as a view; the observer counts `rejections`.
+/// Returns the view of a `Progress`. `sent_commit` and the bytes in flight are left at 0.
 pub(super) fn progress_view(
     follower: NodeId,
     progress: &Progress,
@@ -232,8 +241,9 @@ pub(super) fn progress_view(
     }
 }
 
-/// The Progress of every follower. The observer does not track `sent_commit`, which rises with heartbeats, and `bytes`,
-/// which follow the slots: both are looked up here.
+/// Returns the observer's `Progress` views with `sent_commit` and the bytes in flight filled in.
+/// The observer does not track these, because the first rises with heartbeats and the second
+/// follows from the slots.
 fn progress_views<S: Storage>(raw: &RawNode<S>, observer: &Observer) -> Vec<ProgressView> {
     let now = raw.raft().trk().progress();
     let mut seen = observer.progress().to_vec();
@@ -246,7 +256,8 @@ fn progress_views<S: Storage>(raw: &RawNode<S>, observer: &Observer) -> Vec<Prog
     seen
 }
 
-/// Whether a view is up to date: compares it with [`progress_view`] without building that.
+/// Returns whether `view` equals what [`progress_view`] would return, without allocating a new
+/// view.
 pub(super) fn is_current(view: &ProgressView, progress: &Progress, rejections: u64) -> bool {
     view.state == progress.state
         && view.matched == progress.matched

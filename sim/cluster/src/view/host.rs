@@ -1,52 +1,56 @@
-//! Views of a host: its stages, its threads and its disk.
+//! Views of a host's stages, storage threads and disk.
 use super::MessageView;
 use raft_core::{Index, NodeId, Term};
 use serde::Serialize;
 use std::fmt;
 use std::sync::Arc;
 
-/// The stages of a host in the order of etcd's raftexample, including those of asynchronous storage writes.
+/// The stages in which a host processes a Ready, in the order of etcd's raftexample.
 ///
-/// A Ready needs only some of them. Without asynchronous writes one Ready goes from [`TakeReady`](Self::TakeReady) to
-/// [`Advance`](Self::Advance). With them the host only takes it and sends; the append thread writes (from
-/// [`SnapSave`](Self::SnapSave) to [`StorageAppend`](Self::StorageAppend)), the apply thread applies (from
-/// [`Apply`](Self::Apply) to [`Compact`](Self::Compact)), and each ends with [`Respond`](Self::Respond).
+/// A Ready needs only some of the stages. Without asynchronous writes, it goes from
+/// [`TakeReady`](Self::TakeReady) to [`Advance`](Self::Advance). With them, the main loop only
+/// takes the Ready and sends its messages. The append thread runs [`SnapSave`](Self::SnapSave) to
+/// [`StorageAppend`](Self::StorageAppend), the apply thread runs [`Apply`](Self::Apply) to
+/// [`Compact`](Self::Compact), and each thread ends with [`Respond`](Self::Respond).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum HostStage {
-    /// `Ready()` is taken.
+    /// Takes the next `Ready()` from raft.
     #[default]
     TakeReady,
-    /// A received snapshot is written to a file and fsynced, before the WAL marks it.
+    /// Writes a received snapshot to a file and fsyncs it.
     SnapSave,
-    /// The WAL marks the received snapshot, with an fsync.
+    /// Records the received snapshot in the WAL and fsyncs it.
     SnapMark,
-    /// HardState and entries are written to the WAL.
+    /// Writes the HardState and the entries to the WAL.
     WalSave,
-    /// The WAL is fsynced, when `MustSync` or when a snapshot was received.
+    /// Fsyncs the WAL, if `MustSync` is set or a snapshot was received.
     WalSync,
-    /// The received snapshot replaces the storage that raft reads and the key-value machine.
+    /// Replaces raft's storage and the state machine with the received snapshot.
     SnapInstall,
-    /// The entries are appended to the storage that raft reads (etcd's `MemoryStorage`).
+    /// Appends the entries to raft's storage (etcd's `MemoryStorage`).
     StorageAppend,
-    /// The messages in the outbox are sent; with asynchronous writes, jobs go to the threads too.
+    /// Sends the messages in the outbox. With asynchronous writes, this also passes jobs to the
+    /// storage threads.
     Send,
-    /// Committed entries are applied: commands by the key-value machine, membership changes by raft.
+    /// Applies committed commands to the state machine, and membership changes to raft.
     Apply,
-    /// A snapshot of the key-value machine is taken, written to a file and fsynced.
+    /// Takes a snapshot of the state machine, writes it to a file and fsyncs it.
     SnapTake,
-    /// The WAL marks the snapshot that was taken, with an fsync.
+    /// Records the new snapshot in the WAL and fsyncs it.
     SnapRecord,
-    /// Entries far enough behind the snapshot are removed from the storage and the WAL.
+    /// Discards the entries that the snapshot covers from the storage and the WAL, except for the
+    /// catch-up entries.
     Compact,
-    /// A thread's responses go to raft, and the messages that waited for it to the network.
+    /// Passes a storage thread's responses to raft, and sends the messages that were waiting for
+    /// the thread.
     Respond,
-    /// `Advance()`: notifies raft that all this is done.
+    /// Calls `Advance()` to notify raft that the Ready is processed.
     Advance,
 }
 
 impl HostStage {
-    /// All of them, in order.
+    /// All stages, in order.
     pub const ALL: [Self; 14] = [
         Self::TakeReady,
         Self::SnapSave,
@@ -64,7 +68,7 @@ impl HostStage {
         Self::Advance,
     ];
 
-    /// The name of each stage once it is done, in the same order.
+    /// The past-tense name of each stage, in the order of [`ALL`](Self::ALL).
     pub const DONE: [&'static str; 14] = [
         "ready-taken",
         "snap-saved",
@@ -82,7 +86,7 @@ impl HostStage {
         "advanced",
     ];
 
-    /// Whether it needs the disk: such a stage waits while the disk is stalled.
+    /// Returns whether the stage needs the disk, and therefore waits while the disk is stalled.
     pub fn uses_disk(self) -> bool {
         matches!(
             self,
@@ -95,55 +99,66 @@ impl HostStage {
         )
     }
 
-    /// Whether it ends with an fsync, which takes a while.
+    /// Returns whether the stage ends with an fsync, which makes it slow.
     pub fn is_fsync(self) -> bool {
         self.uses_disk() && self != Self::WalSave
     }
 }
 
-/// The stage once it is done: `wal-synced`.
+/// Formats the stage by its past-tense name, such as `wal-synced`.
 impl fmt::Display for HostStage {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(Self::DONE[*self as usize])
     }
 }
 
-/// A thread of asynchronous storage writes.
+/// A storage thread, which exists only with asynchronous storage writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum HostThread {
-    /// Writes the log: snapshots, entries and HardState.
+    /// Persists received snapshots, entries and the HardState.
     Append,
     /// Applies committed entries and takes snapshots.
     Apply,
 }
 
+/// The state of a storage thread.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ThreadView {
+    /// The thread that this view describes.
     pub thread: HostThread,
-    /// The next stage; `None` when it is idle.
+    /// The next stage, or `None` if the thread is idle.
     pub stage: Option<HostStage>,
     /// The stages of the current job, in order.
     pub stages: Vec<HostStage>,
-    /// The entry ranges of its jobs, both ends inclusive, the current one first.
+    /// The first and last entry index of each queued job, current job first. A job without entries
+    /// has `None`.
     pub queue: Vec<Option<(Index, Index)>>,
 }
 
+/// A record in the WAL.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WalRecordView {
+    /// A log entry.
     Entry {
+        /// The index of the entry.
         index: Index,
+        /// The term of the entry.
         term: Term,
     },
+    /// A HardState, which supersedes all earlier ones.
     HardState {
+        /// The node's current term when it wrote the record.
         term: Term,
-        /// The node that was voted for in that term; 0 = none.
+        /// The node that it voted for in `term`, or 0 if it had not voted.
         vote: NodeId,
+        /// The node's commit index when it wrote the record.
         commit: Index,
     },
-    /// The mark of a snapshot whose file is saved.
+    /// A reference to a saved snapshot file.
     Snapshot {
-        /// The last index that it covers.
+        /// The last index that the snapshot covers.
         index: Index,
+        /// The term of the entry at `index`.
         term: Term,
     },
 }
@@ -151,42 +166,46 @@ pub enum WalRecordView {
 /// A snapshot file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SnapshotView {
-    /// The last index that it covers.
+    /// The last index that the snapshot covers.
     pub index: Index,
+    /// The term of the entry at `index`.
     pub term: Term,
-    /// Size of the key-value machine in it, bytes.
+    /// The size of the encoded state machine, in bytes.
     pub bytes: usize,
-    /// Whether a start would use it: the newest that the WAL marks and whose index is committed there.
+    /// Whether a restart would use this file. That is the newest snapshot that the WAL records and
+    /// whose index is committed in the WAL.
     pub counts: bool,
 }
 
+/// The state of a host: its current Ready, its queues and its disk.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct HostView {
-    /// The next stage of the Ready at hand; `None` when the host is idle.
+    /// The next stage of the current Ready, or `None` if the host is idle.
     pub stage: Option<HostStage>,
-    /// The stages that the Ready at hand needs, in order.
+    /// The stages that the current Ready needs, in order.
     pub stages: Vec<HostStage>,
-    /// The threads of asynchronous storage writes; empty without them.
+    /// The storage threads. The list is empty without asynchronous storage writes.
     pub threads: Vec<ThreadView>,
-    /// Messages that wait for the disk.
+    /// Messages that are waiting for the disk before they are sent.
     pub outbox: Vec<MessageView>,
     /// Messages that arrived while the process was paused, in order.
     pub inbox: Vec<MessageView>,
-    /// Last index in the WAL, fsynced or not.
+    /// The last index in the WAL, whether fsynced or not.
     pub wal_last: Index,
-    /// Last index in the WAL that is fsynced.
+    /// The last fsynced index in the WAL.
     pub wal_synced: Index,
-    /// HardState on the disk, fsynced: term, vote, commit.
+    /// The last fsynced HardState, as `(term, vote, commit)`.
     pub synced_hard_state: (Term, NodeId, Index),
-    /// The last records of the WAL, oldest first, each with whether it is fsynced.
+    /// The most recent WAL records, oldest first, each paired with whether it is fsynced.
     pub wal_records: Vec<(WalRecordView, bool)>,
-    /// Whether the WAL ends with a torn record, which the next start will cut off.
+    /// Whether the WAL ends with a torn record, which the next restart will truncate.
     pub wal_torn: bool,
     /// The snapshot files, oldest first.
     pub snapshots: Vec<SnapshotView>,
+    /// Whether the disk is stalled, which blocks every stage that uses it.
     pub disk_stalled: bool,
     /// The stage after which an armed crash will happen.
     pub crash_after: Option<HostStage>,
-    /// etcd's panic message, while the node is down because of it.
+    /// The panic message, while the node is down because raft panicked.
     pub panic: Option<Arc<str>>,
 }

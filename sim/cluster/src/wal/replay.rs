@@ -1,13 +1,14 @@
-//! Incremental replay: each record that becomes durable changes the state as if the file were read again.
+//! Replays the WAL incrementally. Each record that becomes durable updates the state to what
+//! rereading the file would give.
 use super::{Record, Wal};
 use crate::log_tail::LogTail;
 use raft_core::{EntryId, Index};
 
-/// A durable mark whose index no durable HardState commits yet.
+/// A durable snapshot record whose index no durable HardState commits yet.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Unproven {
     pub(super) id: EntryId,
-    /// The log after a received snapshot; `None` when the node took the snapshot itself.
+    /// The log that follows a received snapshot, or `None` if the node took the snapshot itself.
     log: Option<LogTail>,
 }
 
@@ -19,14 +20,14 @@ impl Unproven {
         }
     }
 
-    /// Last index of the log after a received snapshot.
+    /// Returns the last index of the log that follows a received snapshot.
     pub(super) fn last(&self) -> Option<Index> {
         self.log.as_ref().map(LogTail::last)
     }
 }
 
 impl Wal {
-    /// Applies the next record that reached the disk.
+    /// Replays the next record that reached the disk.
     pub(super) fn make_durable(&mut self, record: Record) {
         self.remember(record.view());
         match record {
@@ -41,7 +42,7 @@ impl Wal {
         }
     }
 
-    /// Lets a mark count if the HardState commits its index.
+    /// Makes the uncommitted snapshot record valid if the HardState now commits its index.
     pub(super) fn prove(&mut self) {
         let commit = self.hard_state.commit;
         if let Some(Unproven { id, log }) = self.unproven.take_if(|mark| mark.id.index <= commit) {

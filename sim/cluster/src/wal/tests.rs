@@ -1,3 +1,4 @@
+//! Tests which WAL records survive a crash, and when a snapshot record becomes valid.
 use super::*;
 
 fn entry(index: Index, term: Term) -> Entry {

@@ -1,4 +1,4 @@
-//! Joint configurations, snapshots, lost disks, added machines.
+//! Tests the invariants with joint configurations, snapshots, lost disks and added nodes.
 use super::*;
 
 #[test]
