@@ -66,7 +66,7 @@ impl Clients {
 
     /// Treats the entries up to `index` as committed, with unknown content.
     pub(crate) fn start_after(&mut self, index: Index) {
-        self.newest = Kv::after(index);
+        self.newest = Kv::starting_after(index);
     }
 
     /// Returns the timeout in ms and the number of retries.

@@ -21,12 +21,12 @@ pub(crate) use reports::Report;
 use crate::clients::Clients;
 use crate::event::{Event, Violation};
 use crate::host::Host;
-use crate::input::{Input, MessageId, Refusal};
+use crate::input::{Input, InputError, MessageId};
 use crate::invariants::Checker;
 use crate::network::Network;
 use crate::prng::Prng;
 use crate::rule::Rules;
-use crate::view::{CellView, LinkView, MessageView, NetworkFault, NodeView, RequestView};
+use crate::view::{EntryView, LinkView, MessageView, NetworkFault, NodeView, RequestView};
 use raft_core::{ConfState, Entry, Index, NodeId, ProbeStrategy, ReadState, StateType};
 use scene::Hosts;
 use std::ops::RangeInclusive;
@@ -110,7 +110,7 @@ impl Cluster {
         self.checker = Checker::new(&Hosts(&self.hosts));
         self.checker.start_after(unknown);
         for node in 1..=self.node_count() {
-            self.checker.follow(&Hosts(&self.hosts), node);
+            self.checker.record_state(&Hosts(&self.hosts), node);
         }
     }
 
@@ -146,17 +146,17 @@ impl Cluster {
     }
 
     /// Checks whether an input can be applied now, and returns the reason if it cannot.
-    pub fn check(&self, input: &Input) -> Result<(), Refusal> {
+    pub fn check(&self, input: &Input) -> Result<(), InputError> {
         match input {
             Input::Next => match self.peek() {
                 Some(_) => Ok(()),
-                None => Err(Refusal::NothingScheduled),
+                None => Err(InputError::NothingScheduled),
             },
             Input::Node(node, input) => self.check_node(*node, input),
             Input::Message(message, input) => self.check_message(*message, *input),
             Input::Network(input) => self.check_network(input),
             Input::AddNode if self.hosts.len() < MAX_NODES => Ok(()),
-            Input::AddNode => Err(Refusal::TooManyNodes { limit: MAX_NODES }),
+            Input::AddNode => Err(InputError::TooManyNodes { limit: MAX_NODES }),
             Input::Set(setting) => self.check_setting(setting),
             Input::SetClock { .. } => Ok(()),
         }
@@ -190,9 +190,9 @@ impl Cluster {
 
     /// Returns the entries of a node's log within `range`, in order. Indexes without an entry are
     /// skipped.
-    pub fn cells(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<CellView> {
+    pub fn entries(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<EntryView> {
         self.existing(node)
-            .map_or_else(|_| Vec::new(), |host| host.cells(range))
+            .map_or_else(|_| Vec::new(), |host| host.entry_views(range))
     }
 
     /// Returns the configuration that a node uses, or `None` if the node is down or does not exist.
@@ -308,19 +308,19 @@ impl Cluster {
         self.apply(&Input::SetClock { on });
     }
 
-    fn existing(&self, node: NodeId) -> Result<&Host, Refusal> {
+    fn existing(&self, node: NodeId) -> Result<&Host, InputError> {
         let index = node.checked_sub(1).and_then(|at| usize::try_from(at).ok());
         index
             .and_then(|at| self.hosts.get(at))
-            .ok_or(Refusal::UnknownNode { node })
+            .ok_or(InputError::UnknownNode { node })
     }
 
-    fn running(&self, node: NodeId) -> Result<&Host, Refusal> {
+    fn running(&self, node: NodeId) -> Result<&Host, InputError> {
         let host = self.existing(node)?;
         if host.is_up() {
             Ok(host)
         } else {
-            Err(Refusal::NodeDown { node })
+            Err(InputError::NodeDown { node })
         }
     }
 

@@ -20,9 +20,12 @@ pub use machine::MachineEvent;
 pub use network::NetworkEvent;
 pub use node::NodeEvent;
 pub use parts::{
-    LossReason, RetryReason, SettingEffect, StageWork, TruncateReason, UnknownReason, Violation,
-    Was,
+    LossReason, RetryReason, SettingEffect, StageWork, StateAtCrash, TruncateReason, UnknownReason,
+    Violation,
 };
+
+#[allow(deprecated)]
+pub use crate::compat::Was;
 
 use raft_core::texts;
 use serde::Serialize;

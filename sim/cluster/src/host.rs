@@ -122,7 +122,7 @@ impl Process {
 fn read_machine(snapshot: &Snapshot) -> Option<Kv> {
     match snapshot.is_empty() {
         true => Some(Kv::default()),
-        false => Kv::from_image(snapshot.data.as_slice()),
+        false => Kv::decode(snapshot.data.as_slice()),
     }
 }
 
@@ -156,7 +156,7 @@ impl Host {
         let metadata = disk.snapshot.clone();
         self.config.members = metadata.conf_state.clone();
         let snapshot = Snapshot {
-            data: Kv::after(metadata.index).image().into(),
+            data: Kv::starting_after(metadata.index).encode().into(),
             metadata,
         };
         self.wal = Wal::after(snapshot.id());
@@ -277,8 +277,8 @@ impl Host {
 
     /// Returns the entry index and the reply of a client request, if the state machine has applied
     /// it.
-    pub(crate) fn answer(&self, tag: Tag) -> Option<&(Index, Reply)> {
-        self.process.as_ref()?.kv.answer(tag)
+    pub(crate) fn reply(&self, tag: Tag) -> Option<&(Index, Reply)> {
+        self.process.as_ref()?.kv.reply(tag)
     }
 
     /// Returns the value of a key in the state machine, or `None` if the key is missing or the node
@@ -342,7 +342,7 @@ impl Host {
             let durability = |entry: &Entry| self.wal.durability(entry.index, entry.term);
             let lines = raw.take_events();
             self.panic = lines.iter().find_map(RaftEvent::panic).map(Arc::from);
-            observer.after(raw, lines, heartbeat_from, durability, events);
+            observer.observe(raw, lines, heartbeat_from, durability, events);
         }
     }
 

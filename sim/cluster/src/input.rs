@@ -2,13 +2,16 @@
 //!
 //! The virtual clock, scripts, random tests, users and embedding pages all act by producing inputs.
 //! Undo, replay and shared links work on lists of inputs.
-mod refusal;
+mod error;
 mod request;
 mod setting;
 
-pub use refusal::Refusal;
+pub use error::InputError;
 pub use request::{ReadMode, Request};
 pub use setting::{LinkSettings, Setting};
+
+#[allow(deprecated)]
+pub use crate::compat::Refusal;
 
 use crate::view::{HostStage, HostThread};
 use raft_core::{ConfChangeV2, NodeId};

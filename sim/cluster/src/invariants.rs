@@ -11,7 +11,10 @@ mod ledger;
 mod tests;
 
 pub use checks::{Check, Invariant, TABLE};
-pub use ledger::Ledger;
+pub use ledger::{CommittedEntry, Ledger};
+
+#[allow(deprecated)]
+pub use crate::compat::{Scene, keep_new};
 
 use crate::event::Violation;
 use raft_core::{Entry, Index, NodeId, Payload, StateType, Term};
@@ -21,7 +24,7 @@ use std::collections::BTreeSet;
 const MAX_VIOLATIONS: usize = 100;
 
 /// Read access to a cluster for the checker. Nodes have the ids `1..=node_count()`.
-pub trait Scene {
+pub trait ClusterState {
     /// Returns the number of nodes, including crashed ones.
     fn node_count(&self) -> u64;
     /// Returns the current state of a node.
@@ -107,7 +110,7 @@ pub struct Checker {
 
 impl Checker {
     /// Creates a checker that starts from the current state of a cluster.
-    pub fn new(scene: &dyn Scene) -> Self {
+    pub fn new(scene: &dyn ClusterState) -> Self {
         let seen = (1..=scene.node_count())
             .map(|node| Some(scene.state(node)))
             .collect();
@@ -124,7 +127,7 @@ impl Checker {
     }
 
     /// Records that a node lost its disk, and with it the entries that it acknowledged.
-    pub fn lost_disk(&mut self, node: NodeId) {
+    pub fn record_lost_disk(&mut self, node: NodeId) {
         self.lost_disks.insert(node);
     }
 
@@ -139,7 +142,7 @@ impl Checker {
     }
 
     /// Records the current state of a node without checking it.
-    pub fn follow(&mut self, scene: &dyn Scene, node: NodeId) {
+    pub fn record_state(&mut self, scene: &dyn ClusterState, node: NodeId) {
         let now = scene.state(node);
         *self.slot(node) = Some(now);
         self.ledger.update(scene, node, &now);
@@ -156,7 +159,7 @@ impl Checker {
 
     /// Checks every invariant that an input could have violated on `delta.node`, records the node's
     /// new state, and returns the violations.
-    pub fn check(&mut self, scene: &dyn Scene, delta: &Delta<'_>) -> Vec<Violation> {
+    pub fn check(&mut self, scene: &dyn ClusterState, delta: &Delta<'_>) -> Vec<Violation> {
         let now = scene.state(delta.node);
         let slot = self.slot(delta.node);
         let nothing_new = *slot == Some(now)
@@ -195,7 +198,7 @@ impl Checker {
 
 /// Adds to `known` the violations that it does not contain yet, up to a fixed limit, and returns
 /// the added ones.
-pub fn keep_new(known: &mut Vec<Violation>, found: Vec<Violation>) -> Vec<Violation> {
+pub fn add_new_violations(known: &mut Vec<Violation>, found: Vec<Violation>) -> Vec<Violation> {
     let mut new = Vec::new();
     for violation in found {
         if known.len() < MAX_VIOLATIONS && !known.contains(&violation) {

@@ -15,7 +15,7 @@ mod sessions;
 pub use command::{Command, Tag};
 pub use sessions::{Reply, WINDOW};
 
-use crate::observe::{text_of_bytes, visible};
+use crate::observe::{escape_control_chars, lossy_text};
 use imbl::OrdMap;
 use raft_core::{Entry, EntryType, Index, Payload};
 use sessions::Sessions;
@@ -51,7 +51,7 @@ impl PartialEq for Value {
 
 impl Kv {
     /// Creates an empty store whose next entry is `applied + 1`.
-    pub fn after(applied: Index) -> Self {
+    pub fn starting_after(applied: Index) -> Self {
         Self {
             applied,
             ..Self::default()
@@ -70,13 +70,13 @@ impl Kv {
 
     /// Returns the value of a key as text. Invalid UTF-8 becomes replacement characters.
     pub fn text(&self, key: &str) -> Option<Arc<str>> {
-        self.get(key.as_bytes()).map(text_of_bytes)
+        self.get(key.as_bytes()).map(lossy_text)
     }
 
     /// Returns the entry index and the reply of a client request. Returns `None` if the request was
     /// not applied or has left the session [`WINDOW`].
-    pub fn answer(&self, tag: Tag) -> Option<&(Index, Reply)> {
-        self.sessions.answer(tag)
+    pub fn reply(&self, tag: Tag) -> Option<&(Index, Reply)> {
+        self.sessions.reply(tag)
     }
 
     /// Returns all keys and values as printable text, sorted by key.
@@ -85,7 +85,7 @@ impl Kv {
             .iter()
             .map(|(key, value)| {
                 [key, value.bytes()]
-                    .map(|bytes| visible(text_of_bytes(bytes)))
+                    .map(|bytes| escape_control_chars(lossy_text(bytes)))
                     .into()
             })
             .collect()
@@ -157,7 +157,7 @@ impl Kv {
 /// Returns the key and the value that a plain proposal sets, as text.
 pub(crate) fn plain(data: &[u8]) -> (Arc<str>, Arc<str>) {
     let (key, value) = split(data);
-    (text_of_bytes(key), text_of_bytes(value))
+    (lossy_text(key), lossy_text(value))
 }
 
 /// Splits a plain proposal at its first `=`. If there is none, or it is the first byte, the whole
@@ -254,7 +254,7 @@ mod tests {
         let mut kv = Kv::default();
         for (index, (command, reply)) in (1..).zip(cases) {
             apply(&mut kv, &tagged(index, command));
-            assert_eq!(kv.answer(tag(index)), Some(&(index, reply)));
+            assert_eq!(kv.reply(tag(index)), Some(&(index, reply)));
         }
         assert_eq!(kv.text("x").as_deref(), Some("5"));
     }
@@ -264,7 +264,7 @@ mod tests {
         let (first, second) = (tagged(1, put("1")), tagged(2, put("2")));
         let kv = after(&[&first, &second, &first]);
         assert_eq!(kv.text("x").as_deref(), Some("2"));
-        assert_eq!(kv.answer(tag(1)), Some(&(1, Reply::Put)));
+        assert_eq!(kv.reply(tag(1)), Some(&(1, Reply::Put)));
     }
 
     #[test]
@@ -273,7 +273,7 @@ mod tests {
         let (newest, oldest) = (tagged(WINDOW + 1, put("new")), tagged(2, put("old")));
         let kv = after(&[&known, &newest, &late]);
         assert_eq!(kv.text("x").as_deref(), Some("new"));
-        assert_eq!(kv.answer(tag(1)), None);
+        assert_eq!(kv.reply(tag(1)), None);
         let kv = after(&[&known, &newest, &oldest]);
         assert_eq!(
             kv.text("x").as_deref(),
@@ -290,10 +290,10 @@ mod tests {
             &tagged(2, cas(None, "2")),
             b"b",
         ]);
-        let bytes = kv.image();
-        assert_eq!(Kv::from_image(&bytes).as_ref(), Some(&kv));
+        let bytes = kv.encode();
+        assert_eq!(Kv::decode(&bytes).as_ref(), Some(&kv));
         for end in 0..bytes.len() {
-            assert_eq!(Kv::from_image(&bytes[..end]), None, "cut at {end}");
+            assert_eq!(Kv::decode(&bytes[..end]), None, "cut at {end}");
         }
     }
 

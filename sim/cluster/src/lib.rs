@@ -15,8 +15,9 @@ pub mod view;
 
 mod clients;
 mod cluster;
+mod collections;
+mod compat;
 mod disk;
-mod gather;
 mod host;
 pub mod kv;
 mod linearizability;
@@ -34,5 +35,8 @@ pub mod serialize;
 pub mod units;
 
 pub use cluster::{Cluster, ClusterConfig, ClusterError, MAX_NODES};
+pub use collections::{collect_by_insert, insertion_sort_by_key};
 pub use disk::Disk;
-pub use gather::{arrange, gather};
+
+#[allow(deprecated)]
+pub use crate::compat::{arrange, gather};

@@ -20,7 +20,7 @@
 mod tests;
 mod way;
 
-use crate::gather;
+use crate::collect_by_insert;
 use crate::input::Request;
 use crate::kv::Reply;
 use std::collections::{BTreeMap, BTreeSet};
@@ -70,7 +70,7 @@ impl Search {
     pub fn new(value: Value) -> Self {
         Self {
             open: BTreeMap::new(),
-            ways: gather([Way::new(value)]),
+            ways: collect_by_insert([Way::new(value)]),
         }
     }
 
@@ -98,14 +98,14 @@ impl Search {
             return;
         };
         ways.iter_mut().for_each(|way| way.set(value));
-        self.ways = gather(ways);
+        self.ways = collect_by_insert(ways);
     }
 
     /// Checks the reply to a request. After a violation the search restarts from `newest`.
     pub fn answer(&mut self, id: u64, reply: &Reply, newest: &Value) -> Verdict {
         let explained = self.explore(Some((id, reply)), |way| way.judge(id, reply));
         let values = self.ways.iter().flat_map(|way| way.possible_values(id));
-        let possible: BTreeSet<Value> = gather(values);
+        let possible: BTreeSet<Value> = collect_by_insert(values);
         self.open.remove(&id);
         let Some(ways) = explained else {
             self.ways.clear();
@@ -119,7 +119,7 @@ impl Search {
             let possible = possible.into_iter().collect();
             return Verdict::Broken { possible };
         }
-        self.ways = gather(ways.into_iter().map(|way| way.without(id)));
+        self.ways = collect_by_insert(ways.into_iter().map(|way| way.without(id)));
         Verdict::Explained
     }
 
@@ -146,7 +146,7 @@ impl Search {
         }
         let done = |way: &&Way| !way.has_done(id);
         let ways = self.ways.iter().filter(done).cloned();
-        self.ways = gather(ways.map(|way| way.without(id)));
+        self.ways = collect_by_insert(ways.map(|way| way.without(id)));
         if self.ways.is_empty() {
             self.restart(newest);
             return Verdict::Broken {
@@ -165,11 +165,11 @@ impl Search {
                 way = way.begin_read(*id);
             }
         }
-        self.ways = gather([way]);
+        self.ways = collect_by_insert([way]);
     }
 
     fn change_ways(&mut self, change: impl Fn(&Way) -> Way) {
-        self.ways = gather(self.ways.iter().map(change));
+        self.ways = collect_by_insert(self.ways.iter().map(change));
     }
 
     /// Applies open writes to the current linearizations in every order, breadth first, and returns

@@ -14,34 +14,34 @@ pub fn truncate<T: Clone>(vector: &mut Vector<T>, len: usize) {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LogTail {
     /// The index and term of the last compacted entry, or `(0, 0)` if the log starts at 1.
-    before: EntryId,
+    prev_id: EntryId,
     /// Log index `i` is at position `i - prev_id.index - 1`.
     entries: Vector<Entry>,
 }
 
 impl LogTail {
     /// Creates an empty log whose first entry will follow `prev_id`.
-    pub fn after(before: EntryId) -> Self {
+    pub fn starting_after(prev_id: EntryId) -> Self {
         Self {
-            before,
+            prev_id,
             entries: Vector::new(),
         }
     }
 
     /// Returns the index and term of the position before the first entry.
-    pub fn before(&self) -> EntryId {
-        self.before
+    pub fn prev_id(&self) -> EntryId {
+        self.prev_id
     }
 
     /// Returns the index of the first entry. If the log is empty, this is the index that its first
     /// entry will have.
     pub fn first(&self) -> Index {
-        self.before.index + 1
+        self.prev_id.index + 1
     }
 
     /// Returns the last index, which is `first() - 1` if the log is empty.
     pub fn last(&self) -> Index {
-        self.before.index + self.entries.len() as Index
+        self.prev_id.index + self.entries.len() as Index
     }
 
     /// Returns the index and term of the last entry, or [`prev_id`](Self::prev_id) if the log is
@@ -62,8 +62,8 @@ impl LogTail {
 
     /// Returns the term at `index`, which is also known for the position before the first entry.
     pub fn term(&self, index: Index) -> Option<Term> {
-        if index == self.before.index {
-            return Some(self.before.term);
+        if index == self.prev_id.index {
+            return Some(self.prev_id.term);
         }
         self.get(index).map(|entry| entry.term)
     }
@@ -87,28 +87,28 @@ impl LogTail {
     /// Discards the entries up to and including `index`. Returns whether there were any.
     pub fn compact(&mut self, index: Index) -> bool {
         let index = index.min(self.last());
-        let Some(term) = self.term(index).filter(|_| index > self.before.index) else {
+        let Some(term) = self.term(index).filter(|_| index > self.prev_id.index) else {
             return false;
         };
-        for _ in self.before.index..index {
+        for _ in self.prev_id.index..index {
             self.entries.pop_front();
         }
-        self.before = EntryId { term, index };
+        self.prev_id = EntryId { term, index };
         true
     }
 
     /// Removes the entries after `last`.
-    pub fn cut(&mut self, last: Index) {
-        let keep = last.saturating_sub(self.before.index);
+    pub fn truncate_after(&mut self, last: Index) {
+        let keep = last.saturating_sub(self.prev_id.index);
         truncate(&mut self.entries, keep as usize);
     }
 
     /// Returns the part of the log after `id`, which is empty if the log ends before `id`.
-    pub fn behind(&self, id: EntryId) -> Self {
+    pub fn suffix_after(&self, id: EntryId) -> Self {
         let mut log = self.clone();
         log.compact(id.index);
-        if log.before.index < id.index {
-            return Self::after(id);
+        if log.prev_id.index < id.index {
+            return Self::starting_after(id);
         }
         log
     }

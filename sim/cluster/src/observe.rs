@@ -7,8 +7,14 @@ mod decisions;
 mod derive;
 mod views;
 
-pub use views::{cell_view, cells, message_view, node_view, text_of, text_of_bytes, visible};
 pub(crate) use views::{describe_readable, shared_view};
+pub use views::{
+    entry_view, entry_views, escape_control_chars, lossy_text, message_view, node_view,
+    payload_text,
+};
+
+#[allow(deprecated)]
+pub use crate::compat::{cell_view, cells, heartbeat_answer, text_of, text_of_bytes, visible};
 
 use crate::view::ProgressView;
 use raft_core::{Index, Message, MessageType, NodeId, RawNode, StateType, Storage, Term};
@@ -63,7 +69,7 @@ impl Observer {
 }
 
 /// Returns the sender of the message if it is a `MsgHeartbeatResp`.
-pub fn heartbeat_answer(message: &Message) -> Option<NodeId> {
+pub fn heartbeat_responder(message: &Message) -> Option<NodeId> {
     (message.msg_type == MessageType::MsgHeartbeatResp).then_some(message.from)
 }
 

@@ -38,7 +38,7 @@ impl HostStorage {
     /// `ApplySnapshot`).
     pub(crate) fn install(&mut self, snapshot: Snapshot) {
         if snapshot.metadata.index > self.snapshot_index() {
-            self.log = LogTail::after(snapshot.id());
+            self.log = LogTail::starting_after(snapshot.id());
             self.snapshot = snapshot;
         }
     }
@@ -76,7 +76,7 @@ impl Storage for HostStorage {
     }
 
     fn term(&self, index: Index) -> Result<Term, StorageError> {
-        if index < self.log.before().index {
+        if index < self.log.prev_id().index {
             return Err(StorageError::Compacted);
         }
         self.log.term(index).ok_or(StorageError::Unavailable)

@@ -1,4 +1,6 @@
 //! Formats durations and percentages as scripts write them.
+#[allow(deprecated)]
+pub use crate::compat::share;
 
 /// Formats a duration with its unit, such as `20ms` or `3s`.
 pub fn millis(ms: u64) -> String {
@@ -18,7 +20,7 @@ pub fn millis_range((from, to): (u64, u64)) -> String {
 }
 
 /// Formats a rate per 1,000 as a percentage, such as `5%` or `0.5%`.
-pub fn share(per_thousand: u16) -> String {
+pub fn percent(per_thousand: u16) -> String {
     match (per_thousand / 10, per_thousand % 10) {
         (whole, 0) => format!("{whole}%"),
         (whole, part) => format!("{whole}.{part}%"),

@@ -4,10 +4,13 @@ mod host;
 
 pub use host::{HostStage, HostThread, HostView, SnapshotView, ThreadView, WalRecordView};
 
+#[allow(deprecated)]
+pub use crate::compat::CellView;
+
 use crate::event::UnknownReason;
 use crate::input::{LinkSettings, MessageId, Request, RequestId};
 use crate::kv::Reply;
-use crate::observe::{cell_view, describe_readable, text_of};
+use crate::observe::{describe_readable, entry_view, payload_text};
 use raft_core::{
     ConfState, Index, Message, MessageType, NodeId, Payload, ProgressState, StateType, Term,
 };
@@ -106,7 +109,7 @@ pub enum Durability {
 /// One entry of a log.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct CellView {
+pub struct EntryView {
     /// The position of the entry in the log, counting from 1.
     pub index: Index,
     /// The term in which the entry was created.
@@ -254,7 +257,7 @@ impl EntryText {
 
 impl fmt::Display for EntryText {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&text_of(&self.0))
+        f.write_str(&payload_text(&self.0))
     }
 }
 
@@ -275,10 +278,10 @@ impl MessageText {
     }
 
     /// Returns the entries in the message, all with [`Durability::Unstable`].
-    pub fn entries(&self) -> Vec<CellView> {
+    pub fn entries(&self) -> Vec<EntryView> {
         let entries = self.0.entries.iter();
         entries
-            .map(|entry| cell_view(entry, Durability::Unstable))
+            .map(|entry| entry_view(entry, Durability::Unstable))
             .collect()
     }
 }

@@ -51,7 +51,7 @@ impl Wal {
     pub fn after(mark: EntryId) -> Self {
         Self {
             mark,
-            log: LogTail::after(mark),
+            log: LogTail::starting_after(mark),
             ..Self::default()
         }
     }
@@ -158,7 +158,7 @@ impl Wal {
     /// Returns the fsynced entries after the newest valid snapshot, which are the entries that a
     /// restart reads.
     pub(crate) fn tail(&self) -> LogTail {
-        self.log.behind(self.mark)
+        self.log.suffix_after(self.mark)
     }
 
     /// Returns the most recent records, oldest first, each paired with whether it is fsynced.

@@ -2,7 +2,7 @@
 //! independently.
 use crate::support::*;
 use cluster::Cluster;
-use cluster::input::{Input, NodeInput, Refusal, Setting};
+use cluster::input::{Input, InputError, NodeInput, Setting};
 use cluster::view::{HostStage::*, HostThread, ThreadView};
 use raft_core::{MessageType, NodeId};
 
@@ -57,14 +57,20 @@ fn threads_can_be_driven_by_hand_one_stage_at_a_time() {
     while cluster.check(&host).is_ok() {
         cluster.apply(&host);
     }
-    assert_eq!(cluster.check(&append), Err(Refusal::NothingToDo { node }));
+    assert_eq!(
+        cluster.check(&append),
+        Err(InputError::NothingToDo { node })
+    );
     propose(&mut cluster, node, "x=1");
     cluster.apply(&host);
     cluster.apply(&host);
     for stage in [WalSave, WalSync, StorageAppend, Respond] {
         assert_eq!(stages_done(&cluster.apply(&append), node), [stage]);
     }
-    assert_eq!(cluster.check(&append), Err(Refusal::NothingToDo { node }));
+    assert_eq!(
+        cluster.check(&append),
+        Err(InputError::NothingToDo { node })
+    );
 }
 
 #[test]

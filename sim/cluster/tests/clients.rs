@@ -3,7 +3,7 @@ use crate::support::*;
 use cluster::Cluster;
 use cluster::event::{ClientEvent, Event, NodeEvent, UnknownReason};
 use cluster::input::{
-    Input, NetworkInput, NodeInput, ReadMode, Refusal, Request, RequestId, Setting,
+    Input, InputError, NetworkInput, NodeInput, ReadMode, Request, RequestId, Setting,
 };
 use cluster::kv::Reply;
 use cluster::view::{RequestOutcome, RequestView, Stale};
@@ -90,7 +90,7 @@ fn every_kind_of_request_is_answered_through_any_node() {
     assert_eq!(cluster.violations(), []);
     assert_eq!(cluster.unchecked_answers(), 0);
     let texts: Vec<String> = cluster
-        .cells(leader, 2..=5)
+        .entries(leader, 2..=5)
         .iter()
         .map(|cell| cell.text.to_string())
         .collect();
@@ -252,12 +252,12 @@ fn a_lease_read_of_a_deposed_leader_breaks_the_linearizable_history() {
 fn invalid_requests_are_refused() {
     let cluster = cluster(3, 11);
     let why = |node, request| refused(&cluster, Input::Node(node, NodeInput::Ask { request }));
-    assert_eq!(why(1, get("x", ReadMode::Lease)), Refusal::NoLease);
-    assert_eq!(why(1, put("", "1")), Refusal::BadKey);
-    assert_eq!(why(1, put("a=b", "1")), Refusal::BadKey);
+    assert_eq!(why(1, get("x", ReadMode::Lease)), InputError::NoLease);
+    assert_eq!(why(1, put("", "1")), InputError::BadKey);
+    assert_eq!(why(1, put("a=b", "1")), InputError::BadKey);
     let long = why(1, put("x", &"v".repeat(2_000))).to_string();
     assert_eq!(long, "the proposal has 2001 bytes; at most 1024 are taken");
-    assert_eq!(why(9, put("x", "1")), Refusal::UnknownNode { node: 9 });
+    assert_eq!(why(9, put("x", "1")), InputError::UnknownNode { node: 9 });
 }
 
 #[test]

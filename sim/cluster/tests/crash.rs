@@ -36,7 +36,7 @@ fn run_until_stage(cluster: &mut Cluster, id: NodeId, stage: HostStage) {
 
 /// Crashes a node, and asserts that it keeps exactly its fsynced entries and HardState.
 fn crash_and_check(cluster: &mut Cluster, id: NodeId) {
-    let cells = cluster.cells(id, 1..=u64::MAX).into_iter();
+    let cells = cluster.entries(id, 1..=u64::MAX).into_iter();
     let (kept, lost): (Vec<_>, _) = cells.partition(|cell| cell.durability == Durability::Stored);
     let unsent = node(cluster, id).host.outbox.len();
     let events = cluster.apply(&Input::Node(id, NodeInput::Crash));
@@ -48,7 +48,7 @@ fn crash_and_check(cluster: &mut Cluster, id: NodeId) {
         reason: TruncateReason::Crash,
     }));
     assert_eq!(&events[1..], truncated.as_slice());
-    assert_eq!(cluster.cells(id, 1..=u64::MAX), kept);
+    assert_eq!(cluster.entries(id, 1..=u64::MAX), kept);
     let down = node(cluster, id);
     assert_eq!(down.log.last, kept.len() as u64);
     assert_eq!((down.role, down.up), (StateType::Follower, false));
@@ -98,12 +98,12 @@ fn nothing_is_sent_before_the_disk_has_it() {
     assert!(!waiting.host.outbox.is_empty(), "appends wait for the disk");
     assert!(waiting.host.wal_synced < waiting.host.wal_last);
     let last = waiting.log.last;
-    let written = cluster.cells(leader, last..=last).remove(0);
+    let written = cluster.entries(leader, last..=last).remove(0);
     assert_eq!(written.durability, Durability::Written);
     let events = cluster.apply(&Input::Node(leader, NodeInput::Stage));
     assert_eq!(stages_done(&events, leader), [WalSync]);
     assert_eq!(events.len(), 1, "nothing is sent yet");
-    let synced = cluster.cells(leader, last..=last).remove(0);
+    let synced = cluster.entries(leader, last..=last).remove(0);
     assert_eq!(synced.durability, Durability::Stored);
 }
 

@@ -2,7 +2,7 @@
 use crate::support::*;
 use cluster::Cluster;
 use cluster::event::{Event, MachineEvent, NetworkEvent, NodeEvent};
-use cluster::input::{Input, MessageInput, NodeInput, Refusal};
+use cluster::input::{Input, InputError, MessageInput, NodeInput};
 use cluster::view::{HostStage::*, WalRecordView};
 
 #[test]
@@ -51,7 +51,7 @@ fn a_paused_process_does_nothing_and_receives_waiting_messages_when_it_resumes()
     use NodeInput::{Campaign, Pause, Stage, TakeSnapshot, Tick};
     for input in [Tick, Campaign, Stage, Pause, TakeSnapshot] {
         let input = Input::Node(node, input);
-        assert_eq!(refused(&cluster, input), Refusal::NodePaused { node });
+        assert_eq!(refused(&cluster, input), InputError::NodePaused { node });
     }
     let events = cluster.apply(&Input::Node(node, NodeInput::Resume));
     let delivered = events.iter().filter_map(|e| match e {
@@ -62,7 +62,7 @@ fn a_paused_process_does_nothing_and_receives_waiting_messages_when_it_resumes()
     run_until_x_is(&mut cluster, [node], "1");
     assert_eq!(
         refused(&cluster, Input::Node(node, NodeInput::Resume)),
-        Refusal::NotPaused { node }
+        InputError::NotPaused { node }
     );
 }
 
@@ -89,7 +89,7 @@ fn a_stalled_disk_does_no_stage() {
     run_for(&mut cluster, 500);
     assert_eq!(
         refused(&cluster, Input::Node(node, NodeInput::Stage)),
-        Refusal::DiskStalled { node }
+        InputError::DiskStalled { node }
     );
 }
 

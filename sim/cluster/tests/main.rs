@@ -1,6 +1,7 @@
 //! Tests the simulated cluster through its public API.
 mod async_writes;
 mod clients;
+mod compat;
 mod crash;
 mod machines;
 mod membership;

@@ -1,7 +1,7 @@
 //! Tests membership changes with snapshots, removed leaders, members without a host, and invalid
 //! changes.
 use crate::support::*;
-use cluster::input::{Input, NodeInput, Refusal, Setting};
+use cluster::input::{Input, InputError, NodeInput, Setting};
 use raft_core::ConfChangeTransition::{
     self, ConfChangeTransitionAuto as Auto, ConfChangeTransitionJointExplicit as Explicit,
 };
@@ -106,13 +106,13 @@ fn member_ids_and_machines_are_limited() {
     let (mut cluster, leader) = calm(3, 2);
     for node in [0, 10] {
         let refusal = refused(&cluster, change(leader, &format!("v{node}"), Auto));
-        assert_eq!(refusal, Refusal::NoSuchMember { node, limit: 9 });
+        assert_eq!(refusal, InputError::NoSuchMember { node, limit: 9 });
     }
     for _ in 4..=9 {
         cluster.apply(&Input::AddNode);
     }
     let refusal = refused(&cluster, Input::AddNode);
-    assert_eq!(refusal, Refusal::TooManyNodes { limit: 9 });
+    assert_eq!(refusal, InputError::TooManyNodes { limit: 9 });
 }
 
 #[test]

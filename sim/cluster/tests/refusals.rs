@@ -1,8 +1,8 @@
 //! Tests that invalid inputs are rejected with a reason and change nothing.
 use crate::support::*;
 use cluster::input::{
-    Input, LinkSettings, MessageId, MessageInput, NetworkInput, NodeInput, PROPOSAL_LIMIT, Refusal,
-    Setting,
+    Input, InputError, LinkSettings, MessageId, MessageInput, NetworkInput, NodeInput,
+    PROPOSAL_LIMIT, Setting,
 };
 use cluster::{Cluster, ClusterConfig, ClusterError};
 use raft_core::ProbeStrategy;
@@ -20,7 +20,7 @@ fn assert_refused(cluster: &Cluster, input: Input, reason: &str) {
 fn inputs_about_nodes_that_do_not_exist_are_refused() {
     let (cluster, _) = calm(3, 1);
     for node in [0, 4, u64::MAX] {
-        let unknown = Refusal::UnknownNode { node };
+        let unknown = InputError::UnknownNode { node };
         for input in [
             Input::Node(node, NodeInput::Tick),
             Input::Node(node, NodeInput::Stage),
@@ -35,7 +35,7 @@ fn inputs_about_nodes_that_do_not_exist_are_refused() {
             assert_eq!(refused(&cluster, input), unknown);
         }
     }
-    assert!(cluster.cells(9, 1..=5).is_empty());
+    assert!(cluster.entries(9, 1..=5).is_empty());
 }
 
 #[test]
@@ -43,7 +43,7 @@ fn a_crashed_node_can_only_be_restarted() {
     let (mut cluster, leader) = calm(3, 1);
     for input in [NodeInput::Restart, NodeInput::LoseDisk] {
         let refusal = refused(&cluster, Input::Node(leader, input));
-        assert_eq!(refusal, Refusal::NodeUp { node: leader });
+        assert_eq!(refusal, InputError::NodeUp { node: leader });
     }
     cluster.apply(&Input::Node(leader, NodeInput::Crash));
     let down = format!("n{leader} has crashed; it has to be restarted first");
@@ -61,7 +61,10 @@ fn a_crashed_node_can_only_be_restarted() {
 #[test]
 fn proposals_need_content_of_a_sensible_length() {
     let (mut cluster, leader) = calm(3, 1);
-    assert_eq!(refused(&cluster, proposal(1, "")), Refusal::EmptyProposal);
+    assert_eq!(
+        refused(&cluster, proposal(1, "")),
+        InputError::EmptyProposal
+    );
     let too_long = "the proposal has 10000 bytes; at most 1024 are taken";
     assert_refused(&cluster, proposal(1, &"x".repeat(10_000)), too_long);
     assert!(!propose(&mut cluster, leader, &"x".repeat(PROPOSAL_LIMIT)).is_empty());
@@ -72,7 +75,10 @@ fn proposals_need_content_of_a_sensible_length() {
 fn an_idle_host_has_no_stage() {
     let (cluster, _) = calm(3, 1);
     let stage = Input::Node(1, NodeInput::Stage);
-    assert_eq!(refused(&cluster, stage), Refusal::NothingToDo { node: 1 });
+    assert_eq!(
+        refused(&cluster, stage),
+        InputError::NothingToDo { node: 1 }
+    );
 }
 
 #[test]
@@ -82,17 +88,20 @@ fn inputs_that_do_not_fit_a_message_are_refused() {
     let message = MessageId(1);
     let why = |cluster: &Cluster, input| refused(cluster, Input::Message(message, input));
     for input in [Deliver, Drop, Hold, Duplicate] {
-        assert_eq!(why(&cluster, input), Refusal::UnknownMessage { message });
+        assert_eq!(why(&cluster, input), InputError::UnknownMessage { message });
     }
     run_until(&mut cluster, "a message", |c| c.message_count() > 0);
-    assert_eq!(why(&cluster, Release), Refusal::MessageNotHeld { message });
+    assert_eq!(
+        why(&cluster, Release),
+        InputError::MessageNotHeld { message }
+    );
     let too_long = format!("delay: {} is out of range: expected 1 to 600000", u64::MAX);
     assert_eq!(why(&cluster, Delay { ms: u64::MAX }).to_string(), too_long);
     let delay = Delay { ms: 5 };
     cluster.set_clock(false);
-    assert_eq!(why(&cluster, delay), Refusal::ClockOff);
+    assert_eq!(why(&cluster, delay), InputError::ClockOff);
     cluster.apply(&Input::Message(message, Hold));
-    assert_eq!(why(&cluster, delay), Refusal::MessageHeld { message });
+    assert_eq!(why(&cluster, delay), InputError::MessageHeld { message });
 }
 
 #[test]
@@ -102,12 +111,12 @@ fn a_partition_needs_disjoint_groups_of_nodes() {
         let partition = Input::Network(NetworkInput::Partition { groups });
         refused(&cluster(3, 1), partition)
     };
-    let twice = |node| Refusal::NodeInTwoGroups { node };
-    assert_eq!(why(&[]), Refusal::EmptyGroup);
-    assert_eq!(why(&[&[1], &[]]), Refusal::EmptyGroup);
+    let twice = |node| InputError::NodeInTwoGroups { node };
+    assert_eq!(why(&[]), InputError::EmptyGroup);
+    assert_eq!(why(&[&[1], &[]]), InputError::EmptyGroup);
     assert_eq!(why(&[&[1, 2], &[2, 3]]), twice(2));
     assert_eq!(why(&[&[1, 1]]), twice(1));
-    assert_eq!(why(&[&[1], &[9]]), Refusal::UnknownNode { node: 9 });
+    assert_eq!(why(&[&[1], &[9]]), InputError::UnknownNode { node: 9 });
 }
 
 #[test]
@@ -121,7 +130,10 @@ fn a_link_needs_two_ends_and_settings_in_range() {
         Input::Network(NetworkInput::Cut { from, to }),
         Input::Network(NetworkInput::HoldLink { from, to, on: true }),
     ] {
-        assert_eq!(refused(&cluster, input), Refusal::NoSuchLink { from, to });
+        assert_eq!(
+            refused(&cluster, input),
+            InputError::NoSuchLink { from, to }
+        );
     }
     settings.delay_ms = Some((5, 4));
     let reason =
@@ -136,7 +148,7 @@ fn a_link_needs_two_ends_and_settings_in_range() {
 fn nothing_is_scheduled_when_all_nodes_are_down_and_all_messages_gone() {
     let mut cluster = cluster(1, 1);
     cluster.apply(&Input::Node(1, NodeInput::Crash));
-    assert_eq!(refused(&cluster, Input::Next), Refusal::NothingScheduled);
+    assert_eq!(refused(&cluster, Input::Next), InputError::NothingScheduled);
 }
 
 #[test]

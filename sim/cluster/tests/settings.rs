@@ -2,7 +2,7 @@
 use crate::support::*;
 use cluster::ClusterError;
 use cluster::event::{Event, LabEvent, LogEvent, SettingEffect::*};
-use cluster::input::{Input, NodeInput, Refusal, Setting};
+use cluster::input::{Input, InputError, NodeInput, Setting};
 use raft_core::{NodeId, ProbeStrategy};
 
 fn tick(node: Option<NodeId>, ms: u64) -> Setting {
@@ -43,8 +43,8 @@ fn a_setting_reports_when_it_takes_effect_and_nothing_when_unchanged() {
 fn invalid_settings_are_refused() {
     let (cluster, _) = calm(3, 6);
     let number = |setting| match refused(&cluster, Input::Set(setting)) {
-        Refusal::BadSetting(ClusterError::Number { name, .. }) => name,
-        Refusal::BadSetting(ClusterError::Range { name, .. }) => name,
+        InputError::BadSetting(ClusterError::Number { name, .. }) => name,
+        InputError::BadSetting(ClusterError::Range { name, .. }) => name,
         other => panic!("{other:?}"),
     };
     assert_eq!(number(Setting::MaxInflightMsgs(0)), "inflight");
@@ -52,10 +52,10 @@ fn invalid_settings_are_refused() {
     assert_eq!(number(fsync(Some(1), (0, 3))), "fsync");
     assert!(matches!(
         refused(&cluster, Input::Set(Setting::LeaseReads(true))),
-        Refusal::BadSetting(ClusterError::Raft(_))
+        InputError::BadSetting(ClusterError::Raft(_))
     ));
     let unknown = refused(&cluster, Input::Set(tick(Some(7), 10)));
-    assert_eq!(unknown, Refusal::UnknownNode { node: 7 });
+    assert_eq!(unknown, InputError::UnknownNode { node: 7 });
 }
 
 #[test]

@@ -2,7 +2,7 @@
 use crate::support::*;
 use cluster::Cluster;
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
-use cluster::input::{Input, NodeInput, Refusal};
+use cluster::input::{Input, InputError, NodeInput};
 use cluster::view::HostStage::{self, *};
 use raft_core::NodeId;
 
@@ -80,7 +80,7 @@ fn a_snapshot_by_hand_needs_something_new() {
     );
     assert_eq!(
         cluster.check(&take),
-        Err(Refusal::NothingToSnapshot {
+        Err(InputError::NothingToSnapshot {
             node: leader,
             index
         })

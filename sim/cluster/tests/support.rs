@@ -1,7 +1,7 @@
 //! Helpers that create and run clusters, shared by the tests of `cluster` and `swarm`.
 #![allow(dead_code, reason = "each test program needs a part of it")]
 use cluster::event::{Event, NodeEvent};
-use cluster::input::{Input, NodeInput, Refusal};
+use cluster::input::{Input, InputError, NodeInput};
 use cluster::view::{HostStage, NodeView};
 use cluster::{Cluster, ClusterConfig};
 use raft_core::{NodeId, StateType};
@@ -105,7 +105,7 @@ pub fn restart(cluster: &mut Cluster, node: NodeId) {
 }
 
 /// Asserts that an input is rejected and changes nothing, and returns the error.
-pub fn refused(cluster: &Cluster, input: Input) -> Refusal {
+pub fn refused(cluster: &Cluster, input: Input) -> InputError {
     let mut copy = cluster.clone();
     assert!(copy.apply(&input).is_empty(), "{input:?} does nothing");
     assert_eq!(&copy, cluster, "{input:?} changes nothing");
@@ -132,7 +132,7 @@ pub fn value(cluster: &Cluster, id: NodeId, key: &str) -> Option<String> {
 /// Returns the term of each entry in a node's log.
 pub fn terms(cluster: &Cluster, id: NodeId) -> Vec<u64> {
     cluster
-        .cells(id, 1..=u64::MAX)
+        .entries(id, 1..=u64::MAX)
         .iter()
         .map(|cell| cell.term)
         .collect()

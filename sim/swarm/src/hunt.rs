@@ -53,51 +53,55 @@ const DEFAULT: Weights = Weights {
     change: 0,
 };
 
-/// Returns the hunt for a rule.
-pub fn hunt_of(rule: Rule) -> Hunt {
+/// Returns the name of the invariant that is violated when `rule` is off.
+fn invariant_of(rule: Rule) -> &'static str {
     use RaftRule::*;
-    let mut hunt = Hunt {
-        rule,
-        invariant: invariant_of(rule),
-        voters: 3,
-        learners: 0,
-        single_entries: false,
-        weights: DEFAULT,
-    };
-    let weights = &mut hunt.weights;
     match rule {
-        Rule::Raft(OwnTermCommit) => (hunt.voters, hunt.single_entries) = (5, true),
-        Rule::Raft(QuorumSize) => hunt.voters = 4,
-        Rule::Raft(JointQuorum) => (hunt.learners, weights.campaign, weights.change) = (2, 15, 12),
-        Rule::Raft(ReadQuorumRound | ReadAfterOwnCommit) => {
-            (weights.propose, weights.put, weights.read) = (0, 15, 20);
+        Rule::Raft(OneVotePerTerm | QuorumSize | JointQuorum) | Rule::PersistVote => {
+            "election-safety"
         }
-        Rule::Raft(HeartbeatCommitLimit) => weights.tick = 30,
-        Rule::Raft(AppendCommitLimit) => hunt.single_entries = true,
-        Rule::Raft(_) => {}
-        Rule::PersistBeforeSend => weights.crash = 40,
-        Rule::PersistVote => (weights.crash, weights.campaign) = (30, 30),
-    }
-
-    fn invariant_of(rule: Rule) -> &'static str {
-        use RaftRule::*;
-        match rule {
-            Rule::Raft(OneVotePerTerm | QuorumSize | JointQuorum) | Rule::PersistVote => {
-                "election-safety"
-            }
-            Rule::Raft(
-                OwnTermCommit | UpToDateVote | TruncateOnlyOnConflict | AppendCommitLimit,
-            ) => "leader-completeness",
-            Rule::Raft(LogMatchingCheck) => "log-matching",
-            Rule::Raft(ReadQuorumRound | ReadAfterOwnCommit) => "linearizable-history",
-            Rule::Raft(HeartbeatCommitLimit) => "state-machine-safety",
-            Rule::PersistBeforeSend => "committed-is-durable",
+        Rule::Raft(OwnTermCommit | UpToDateVote | TruncateOnlyOnConflict | AppendCommitLimit) => {
+            "leader-completeness"
         }
+        Rule::Raft(LogMatchingCheck) => "log-matching",
+        Rule::Raft(ReadQuorumRound | ReadAfterOwnCommit) => "linearizable-history",
+        Rule::Raft(HeartbeatCommitLimit) => "state-machine-safety",
+        Rule::PersistBeforeSend => "committed-is-durable",
     }
-    hunt
 }
 
 impl Hunt {
+    /// Returns the hunt for a rule.
+    pub fn for_rule(rule: Rule) -> Self {
+        use RaftRule::*;
+        let mut hunt = Self {
+            rule,
+            invariant: invariant_of(rule),
+            voters: 3,
+            learners: 0,
+            single_entries: false,
+            weights: DEFAULT,
+        };
+        let weights = &mut hunt.weights;
+        match rule {
+            Rule::Raft(OwnTermCommit) => (hunt.voters, hunt.single_entries) = (5, true),
+            Rule::Raft(QuorumSize) => hunt.voters = 4,
+            Rule::Raft(JointQuorum) => {
+                (hunt.learners, weights.campaign, weights.change) = (2, 15, 12)
+            }
+            Rule::Raft(ReadQuorumRound | ReadAfterOwnCommit) => {
+                (weights.propose, weights.put, weights.read) = (0, 15, 20);
+            }
+            Rule::Raft(HeartbeatCommitLimit) => weights.tick = 30,
+            Rule::Raft(AppendCommitLimit) => hunt.single_entries = true,
+            Rule::Raft(_) => {}
+            Rule::PersistBeforeSend => weights.crash = 40,
+            Rule::PersistVote => (weights.crash, weights.campaign) = (30, 30),
+        }
+
+        hunt
+    }
+
     pub(super) fn config(&self, seed: u64) -> ClusterConfig {
         ClusterConfig {
             voters: (1..=self.voters).collect(),

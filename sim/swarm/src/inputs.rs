@@ -133,7 +133,7 @@ fn random_text(rng: &mut Prng) -> Arc<str> {
 }
 
 /// Returns the highest id of a message that was sent in `events`, or `last` if that is higher.
-pub fn last_sent(events: &[Event], last: u64) -> u64 {
+pub fn last_message_id(events: &[Event], last: u64) -> u64 {
     let ids = events.iter().filter_map(|event| match event {
         Event::Network(NetworkEvent::Sent { message })
         | Event::Network(NetworkEvent::Duplicated { message, .. }) => Some(message.id.0),

@@ -2,6 +2,7 @@
 //!
 //! A seed determines both the cluster and the inputs. A run that violates an invariant can be
 //! [shrunk](shrink) and [written as a script](script()). The crate does no I/O.
+mod compat;
 mod config;
 mod hunt;
 mod inputs;
@@ -10,11 +11,14 @@ mod search;
 mod shrinking;
 
 pub use config::machines_config;
-pub use hunt::{Hunt, hunt_of};
-pub use inputs::{last_sent, random_input};
+pub use hunt::Hunt;
+pub use inputs::{last_message_id, random_input};
 pub use machines::{random_machine_input, recovery};
 pub use search::{Found, Search, SearchSpace};
 pub use shrinking::shrink;
+
+#[allow(deprecated)]
+pub use crate::compat::{breaks, hunt_of, last_sent, run_breaks};
 
 use cluster::event::{Event, Violation};
 use cluster::input::{Input, NodeInput};
@@ -104,11 +108,11 @@ impl RandomRun {
 
     /// Applies random inputs until the named invariant is violated or the run has `length` inputs,
     /// ignoring other violations. Returns whether it is violated.
-    pub fn play_until_broken(&mut self, invariant: &str, length: usize) -> bool {
-        while self.inputs.len() < length && !breaks(self.cluster(), invariant) {
+    pub fn play_until_violated(&mut self, invariant: &str, length: usize) -> bool {
+        while self.inputs.len() < length && !violates(self.cluster(), invariant) {
             self.step();
         }
-        breaks(self.cluster(), invariant)
+        violates(self.cluster(), invariant)
     }
 
     /// Draws and applies one input, and returns its events.
@@ -117,7 +121,7 @@ impl RandomRun {
         self.inputs.push(input.clone());
         let events = self.lab.apply(&input);
         self.events += events.len() as u64;
-        self.sent = last_sent(&events, self.sent);
+        self.sent = last_message_id(&events, self.sent);
         events
     }
 
@@ -163,7 +167,7 @@ impl RandomRun {
     }
 
     /// Returns the number of events so far.
-    pub fn events(&self) -> u64 {
+    pub fn event_count(&self) -> u64 {
         self.events
     }
 
@@ -188,20 +192,20 @@ fn replay(config: &ClusterConfig, inputs: &[Input]) -> Option<Lab> {
 }
 
 /// Returns whether the cluster has violated the named invariant so far.
-pub fn breaks(cluster: &Cluster, invariant: &str) -> bool {
+pub fn violates(cluster: &Cluster, invariant: &str) -> bool {
     let violations = cluster.violations();
     violations.iter().any(|found| found.invariant == invariant)
 }
 
 /// Returns whether applying the inputs to a new cluster violates the named invariant. Returns
 /// `false` if the configuration is invalid.
-pub fn run_breaks(config: &ClusterConfig, inputs: &[Input], invariant: &str) -> bool {
+pub fn run_violates(config: &ClusterConfig, inputs: &[Input], invariant: &str) -> bool {
     let Ok(mut cluster) = Cluster::new(config.clone()) else {
         return false;
     };
     inputs.iter().any(|input| {
         cluster.apply(input);
-        breaks(&cluster, invariant)
+        violates(&cluster, invariant)
     })
 }
 

@@ -64,7 +64,7 @@ impl Search {
             config: run.config().clone(),
             inputs: run.inputs().to_vec(),
         });
-        (found, run.events())
+        (found, run.event_count())
     }
 
     /// Removes inputs and simplifies the cluster for as long as the condition still holds at the

@@ -6,7 +6,7 @@ use cluster::rule::Rule;
 use cluster::view::{NodeView, ProgressView};
 use raft_core::{Index, MessageType, NodeId, StateType, Term};
 use std::collections::{BTreeMap, BTreeSet};
-use swarm::{RandomRun, Recipe, hunt_of};
+use swarm::{Hunt, RandomRun, Recipe};
 
 /// The state of a node before a step, updated with the events of the step.
 struct Expected {
@@ -42,7 +42,7 @@ impl State {
 }
 
 fn log_of(cluster: &Cluster, node: NodeId) -> BTreeMap<Index, Option<Term>> {
-    let cells = cluster.cells(node, 1..=Index::MAX);
+    let cells = cluster.entries(node, 1..=Index::MAX);
     let entries = cells.iter().map(|cell| (cell.index, Some(cell.term)));
     entries.collect()
 }
@@ -301,7 +301,7 @@ fn events_agree_with_the_nodes_whichever_rule_is_off() {
     play(Recipe::Everything, None);
     for rule in Rule::ALL {
         play(Recipe::Everything, Some(rule));
-        play(Recipe::Hunt(hunt_of(rule)), Some(rule));
+        play(Recipe::Hunt(Hunt::for_rule(rule)), Some(rule));
     }
     assert!(seen.iter().all(|times| *times > 30), "{seen:?}");
 }

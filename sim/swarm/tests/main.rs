@@ -1,4 +1,5 @@
 //! Tests properties that must hold for all random runs.
+mod compat;
 mod decisions;
 mod modified_rules;
 mod recording;

@@ -4,7 +4,7 @@ use cluster::Cluster;
 use cluster::rule::Rule;
 use script::{OpenOptions, play};
 use std::path::Path;
-use swarm::{RandomRun, Recipe, hunt_of};
+use swarm::{Hunt, RandomRun, Recipe};
 
 /// Returns the script of the saved run that violates an invariant with `rule` off.
 pub fn saved_run(rule: Rule) -> String {
@@ -19,7 +19,7 @@ fn saved_runs_violate_their_invariant_only_without_the_rule() {
         let text = saved_run(rule);
         let mut run = play(&text, &OpenOptions::default())
             .unwrap_or_else(|errors| panic!("{rule}: {}", errors[0]));
-        let invariant = hunt_of(rule).invariant;
+        let invariant = Hunt::for_rule(rule).invariant;
         assert!(
             text.ends_with(&format!("expect violated({invariant})\n")),
             "{rule}"
@@ -42,7 +42,7 @@ fn saved_runs_violate_their_invariant_only_without_the_rule() {
 fn hunts_with_all_rules_find_no_violation() {
     for rule in Rule::ALL {
         for seed in 0..20 {
-            let mut run = RandomRun::new(seed, Recipe::Hunt(hunt_of(rule)), None);
+            let mut run = RandomRun::new(seed, Recipe::Hunt(Hunt::for_rule(rule)), None);
             run.play(600);
             assert_eq!(run.violation(), None, "{rule}, seed {seed}");
         }
@@ -52,13 +52,13 @@ fn hunts_with_all_rules_find_no_violation() {
 #[test]
 fn a_hunt_finds_and_shrinks_a_violation() {
     let rule = Rule::PersistBeforeSend;
-    let hunt = hunt_of(rule);
+    let hunt = Hunt::for_rule(rule);
     let found = (0..200).find_map(|seed| {
         let mut run = RandomRun::new(seed, Recipe::Hunt(hunt), Some(rule));
-        run.play_until_broken(hunt.invariant, 600).then_some(run)
+        run.play_until_violated(hunt.invariant, 600).then_some(run)
     });
     let run = found.expect("one of the seeds breaks it");
-    let fails = |config: &_, inputs: &[_]| swarm::run_breaks(config, inputs, hunt.invariant);
+    let fails = |config: &_, inputs: &[_]| swarm::run_violates(config, inputs, hunt.invariant);
     let (config, inputs) = swarm::shrink(run.config(), run.inputs(), fails);
     assert!(fails(&config, &inputs) && inputs.len() < run.inputs().len());
     for left_out in 0..inputs.len() {
@@ -68,5 +68,5 @@ fn a_hunt_finds_and_shrinks_a_violation() {
     let text = swarm::script(&config, &inputs);
     let again = play(&text, &OpenOptions::default()).expect("what is written can be read");
     let cluster = again.timeline.lab().cluster().expect("it is a scenario");
-    assert!(swarm::breaks(cluster, hunt.invariant));
+    assert!(swarm::violates(cluster, hunt.invariant));
 }

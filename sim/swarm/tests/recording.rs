@@ -5,7 +5,7 @@ use cluster::prng::Prng;
 use cluster::rule::Rule;
 use proptest::prelude::*;
 use script::{OpenOptions, library};
-use swarm::{RandomRun, Recipe, hunt_of};
+use swarm::{Hunt, RandomRun, Recipe};
 use timeline::Timeline;
 use timeline::lab::Lab;
 use trace::recording::Recording;
@@ -85,7 +85,7 @@ fn random_run(seed: u64, recipe: Recipe, length: usize) -> Timeline {
 
 #[test]
 fn random_runs_have_no_false_findings() {
-    let hunts = Rule::ALL.map(|rule| Recipe::Hunt(hunt_of(rule)));
+    let hunts = Rule::ALL.map(|rule| Recipe::Hunt(Hunt::for_rule(rule)));
     let recipes = std::iter::once(Recipe::Everything).chain(hunts);
     for (at, recipe) in recipes.enumerate() {
         let seeds = if at == 0 { 0..SEEDS } else { 0..SEEDS / 20 };

@@ -5,7 +5,7 @@ use cluster::event::Event;
 use cluster::input::{Input, NetworkInput, NodeInput};
 use cluster::prng::Prng;
 use cluster::rule::Rule;
-use swarm::{RandomRun, Recipe, hunt_of};
+use swarm::{Hunt, RandomRun, Recipe};
 use timeline::Timeline;
 use timeline::lab::Lab;
 
@@ -95,7 +95,7 @@ fn seeking_restores_recorded_states() {
 fn seeking_restores_violations() {
     let mut broken = 0;
     for rule in Rule::ALL {
-        let hunt = hunt_of(rule);
+        let hunt = Hunt::for_rule(rule);
         for seed in 0..4 {
             let run = RandomRun::new(seed, Recipe::Hunt(hunt), Some(rule));
             broken += check(run, 700, 40, &format!("without {rule}, seed {seed}"));

@@ -5,7 +5,7 @@ use cluster::input::{Input, NodeInput};
 use cluster::prng::Prng;
 use proptest::prelude::*;
 use script::{OpenOptions, format, library, open, write};
-use swarm::{last_sent, machines_config, random_input, random_machine_input};
+use swarm::{last_message_id, machines_config, random_input, random_machine_input};
 use timeline::Timeline;
 use timeline::lab::Lab;
 
@@ -23,7 +23,7 @@ fn recorded(seed: u64, count: usize) -> Timeline {
             _ => random_input(&mut rng, cluster.node_count(), sent, 70),
         };
         let _refused = timeline.push(input);
-        sent = last_sent(timeline.events(), sent);
+        sent = last_message_id(timeline.events(), sent);
         if at % 97 == 0 {
             timeline.name_position(&format!("mark {at}"));
         }

@@ -10,8 +10,8 @@ use cluster::view::HostStage;
 use cluster::{Cluster, ClusterConfig};
 use std::collections::BTreeMap;
 use swarm::{
-    RUN_LENGTH, RandomRun, Recipe, last_sent, machines_config, random_input, random_machine_input,
-    recovery,
+    RUN_LENGTH, RandomRun, Recipe, last_message_id, machines_config, random_input,
+    random_machine_input, recovery,
 };
 
 /// The number of distinct labels that [`coverage_label`] returns.
@@ -100,7 +100,7 @@ fn lost_disks_never_make_the_laboratory_panic() {
                 1 => Input::Node(rng.below(nodes + 2), NodeInput::LoseDisk),
                 _ => random_input(&mut rng, nodes, sent, 80),
             };
-            sent = last_sent(&cluster.apply(&input), sent);
+            sent = last_message_id(&cluster.apply(&input), sent);
         }
     }
 }
@@ -126,7 +126,7 @@ fn clusters_recover_from_faults() {
                 2 => Input::Node(1 + rng.below(3), NodeInput::StallDisk { on: true }),
                 _ => random_input(&mut rng, 3, sent, 75),
             };
-            sent = last_sent(&cluster.apply(&input), sent);
+            sent = last_message_id(&cluster.apply(&input), sent);
         }
         for input in recovery(&cluster) {
             cluster.apply(&input);

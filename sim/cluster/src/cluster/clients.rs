@@ -3,21 +3,21 @@
 use super::{Cluster, Step};
 use crate::clients::{Clients, Wait};
 use crate::event::{ClientEvent, Event, RetryReason, UnknownReason};
-use crate::input::{ReadMode, Refusal, Request, RequestId};
+use crate::input::{InputError, ReadMode, Request, RequestId};
 use crate::kv::Reply;
 use crate::view::RequestOutcome;
 use raft_core::{Index, NodeId, ReadState};
 use std::sync::Arc;
 
 impl Cluster {
-    pub(super) fn check_request(&self, node: NodeId, request: &Request) -> Result<(), Refusal> {
+    pub(super) fn check_request(&self, node: NodeId, request: &Request) -> Result<(), InputError> {
         self.existing(node)?;
         request.check()?;
         match request {
             Request::Get {
                 mode: ReadMode::Lease,
                 ..
-            } if !self.config.lease_reads => Err(Refusal::NoLease),
+            } if !self.config.lease_reads => Err(InputError::NoLease),
             _ => Ok(()),
         }
     }
@@ -78,7 +78,7 @@ impl Cluster {
         match self.awake(node) {
             Ok(_) => {}
             // A paused node receives nothing, so the client waits until its timeout.
-            Err(Refusal::NodePaused { .. }) => {
+            Err(InputError::NodePaused { .. }) => {
                 return self.clients.wait(id, Wait::ReadState, self.now_ms);
             }
             Err(_) => return self.lost(id, RetryReason::Crashed, step),
@@ -175,7 +175,7 @@ impl Cluster {
         let answer = match open.wait {
             Wait::Retry(_) => return,
             _ if !host.is_up() => return self.lost(id, RetryReason::Crashed, step),
-            Wait::Entry => host.answer(Clients::tag(id)).cloned(),
+            Wait::Entry => host.reply(Clients::tag(id)).cloned(),
             Wait::Applied(index) if host.applied() >= index => {
                 let value = host.value(open.view.request.key());
                 Some((host.applied(), Reply::Value(value)))

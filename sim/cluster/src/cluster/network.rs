@@ -3,7 +3,7 @@ use super::config::MAX_MS;
 use super::settings::check_number;
 use super::{Cluster, Step};
 use crate::event::{Event, LossReason, NetworkEvent};
-use crate::input::{MessageId, MessageInput, NetworkInput, Refusal};
+use crate::input::{InputError, MessageId, MessageInput, NetworkInput};
 use raft_core::NodeId;
 
 impl Cluster {
@@ -11,19 +11,19 @@ impl Cluster {
         &self,
         message: MessageId,
         input: MessageInput,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), InputError> {
         let Some(held) = self.network.is_held(message) else {
-            return Err(Refusal::UnknownMessage { message });
+            return Err(InputError::UnknownMessage { message });
         };
         match input {
             MessageInput::Deliver | MessageInput::Drop | MessageInput::Duplicate => Ok(()),
             MessageInput::Release if held => Ok(()),
-            MessageInput::Release => Err(Refusal::MessageNotHeld { message }),
+            MessageInput::Release => Err(InputError::MessageNotHeld { message }),
             MessageInput::Hold | MessageInput::Delay { .. } if held => {
-                Err(Refusal::MessageHeld { message })
+                Err(InputError::MessageHeld { message })
             }
             MessageInput::Hold => Ok(()),
-            MessageInput::Delay { .. } if !self.config.clock => Err(Refusal::ClockOff),
+            MessageInput::Delay { .. } if !self.config.clock => Err(InputError::ClockOff),
             MessageInput::Delay { ms } => check_number("delay", ms, (1, MAX_MS)),
         }
     }
@@ -71,7 +71,7 @@ impl Cluster {
         }
     }
 
-    pub(super) fn check_network(&self, input: &NetworkInput) -> Result<(), Refusal> {
+    pub(super) fn check_network(&self, input: &NetworkInput) -> Result<(), InputError> {
         match input {
             NetworkInput::Cut { from, to }
             | NetworkInput::Uncut { from, to }
@@ -114,26 +114,26 @@ impl Cluster {
     }
 
     /// Checks that `from` and `to` are two different existing nodes.
-    pub(super) fn check_link(&self, from: NodeId, to: NodeId) -> Result<(), Refusal> {
+    pub(super) fn check_link(&self, from: NodeId, to: NodeId) -> Result<(), InputError> {
         self.existing(from)?;
         self.existing(to)?;
         if from == to {
-            Err(Refusal::NoSuchLink { from, to })
+            Err(InputError::NoSuchLink { from, to })
         } else {
             Ok(())
         }
     }
 
     /// Checks that the groups of a partition are non-empty, disjoint and made of existing nodes.
-    fn check_groups(&self, groups: &[Vec<NodeId>]) -> Result<(), Refusal> {
+    fn check_groups(&self, groups: &[Vec<NodeId>]) -> Result<(), InputError> {
         if groups.is_empty() || groups.iter().any(Vec::is_empty) {
-            return Err(Refusal::EmptyGroup);
+            return Err(InputError::EmptyGroup);
         }
         let mut seen = vec![false; self.hosts.len()];
         for node in groups.iter().flatten().copied() {
             self.existing(node)?;
             if std::mem::replace(&mut seen[node as usize - 1], true) {
-                return Err(Refusal::NodeInTwoGroups { node });
+                return Err(InputError::NodeInTwoGroups { node });
             }
         }
         Ok(())

@@ -2,11 +2,11 @@
 use super::{Cluster, MAX_NODES, Step};
 use crate::event::{Event, MachineEvent};
 use crate::host::{Actor, Host};
-use crate::input::{NodeInput, PROPOSAL_LIMIT, Refusal};
+use crate::input::{InputError, NodeInput, PROPOSAL_LIMIT};
 use raft_core::{ConfChangeV2, NodeId, Payload};
 
 impl Cluster {
-    pub(super) fn check_node(&self, node: NodeId, input: &NodeInput) -> Result<(), Refusal> {
+    pub(super) fn check_node(&self, node: NodeId, input: &NodeInput) -> Result<(), InputError> {
         match input {
             NodeInput::Tick | NodeInput::Campaign | NodeInput::ForgetLeader | NodeInput::Pause => {
                 self.awake(node).map(drop)
@@ -26,7 +26,7 @@ impl Cluster {
             NodeInput::Restart | NodeInput::LoseDisk => self.check_down(node),
             NodeInput::Resume => match self.running(node)?.is_paused() {
                 true => Ok(()),
-                false => Err(Refusal::NotPaused { node }),
+                false => Err(InputError::NotPaused { node }),
             },
             NodeInput::StallDisk { .. } => self.existing(node).map(drop),
             NodeInput::TransferLeader { to: other }
@@ -61,7 +61,7 @@ impl Cluster {
             NodeInput::Resume => host.resume(clock, now_ms, events),
             NodeInput::LoseDisk => {
                 host.lose_disk(events);
-                self.checker.lost_disk(node);
+                self.checker.record_lost_disk(node);
             }
             NodeInput::StallDisk { on } => host.stall_disk(*on, events),
             NodeInput::TransferLeader { to } => host.transfer_leader(*to, events),
@@ -93,40 +93,40 @@ impl Cluster {
     }
 
     /// Checks that an actor of a host can run its next stage.
-    pub(super) fn check_stage(&self, node: NodeId, actor: Actor) -> Result<(), Refusal> {
+    pub(super) fn check_stage(&self, node: NodeId, actor: Actor) -> Result<(), InputError> {
         let host = self.awake(node)?;
         match host.next_stage_of(actor) {
-            None => Err(Refusal::NothingToDo { node }),
-            Some(stage) if !host.may_do(stage) => Err(Refusal::DiskStalled { node }),
+            None => Err(InputError::NothingToDo { node }),
+            Some(stage) if !host.may_do(stage) => Err(InputError::DiskStalled { node }),
             Some(_) => Ok(()),
         }
     }
 
     /// Returns the host of a node that is running and not paused.
-    pub(super) fn awake(&self, node: NodeId) -> Result<&Host, Refusal> {
+    pub(super) fn awake(&self, node: NodeId) -> Result<&Host, InputError> {
         match self.running(node)? {
-            host if host.is_paused() => Err(Refusal::NodePaused { node }),
+            host if host.is_paused() => Err(InputError::NodePaused { node }),
             host => Ok(host),
         }
     }
 
     /// Checks that a node exists and is down.
-    pub(super) fn check_down(&self, node: NodeId) -> Result<(), Refusal> {
+    pub(super) fn check_down(&self, node: NodeId) -> Result<(), InputError> {
         match self.existing(node)?.is_up() {
-            true => Err(Refusal::NodeUp { node }),
+            true => Err(InputError::NodeUp { node }),
             false => Ok(()),
         }
     }
 
     /// Checks that a node can take a snapshot now.
-    fn check_snapshot(&self, node: NodeId) -> Result<(), Refusal> {
+    fn check_snapshot(&self, node: NodeId) -> Result<(), InputError> {
         let host = self.awake(node)?;
         if host.is_stalled() {
-            return Err(Refusal::DiskStalled { node });
+            return Err(InputError::DiskStalled { node });
         }
         match host.check_new_snapshot() {
             Ok(_) => Ok(()),
-            Err(index) => Err(Refusal::NothingToSnapshot { node, index }),
+            Err(index) => Err(InputError::NothingToSnapshot { node, index }),
         }
     }
 
@@ -143,10 +143,10 @@ impl Cluster {
     }
 }
 
-fn check_proposal(data: &str) -> Result<(), Refusal> {
+fn check_proposal(data: &str) -> Result<(), InputError> {
     match data.len() {
-        0 => Err(Refusal::EmptyProposal),
-        bytes if bytes > PROPOSAL_LIMIT => Err(Refusal::ProposalTooLong {
+        0 => Err(InputError::EmptyProposal),
+        bytes if bytes > PROPOSAL_LIMIT => Err(InputError::ProposalTooLong {
             bytes,
             limit: PROPOSAL_LIMIT,
         }),
@@ -156,11 +156,11 @@ fn check_proposal(data: &str) -> Result<(), Refusal> {
 
 /// Checks the node ids in a membership change. Any id up to [`MAX_NODES`] is valid, even if that
 /// node does not exist yet. Id 0 is rejected because raft would silently skip it.
-fn check_change(change: &ConfChangeV2) -> Result<(), Refusal> {
+fn check_change(change: &ConfChangeV2) -> Result<(), InputError> {
     let limit = MAX_NODES;
     let mut ids = change.changes.iter().map(|single| single.node_id);
     match ids.find(|node| *node == 0 || *node > limit as u64) {
-        Some(node) => Err(Refusal::NoSuchMember { node, limit }),
+        Some(node) => Err(InputError::NoSuchMember { node, limit }),
         None => Ok(()),
     }
 }

@@ -1,6 +1,6 @@
 //! Implements [`ClusterState`] for the hosts, so that the invariant checker can read them.
 use crate::host::Host;
-use crate::invariants::{NodeState, Scene, Voters};
+use crate::invariants::{ClusterState, NodeState, Voters};
 use raft_core::{Index, NodeId, Payload, StateType, Term};
 
 /// All hosts of a cluster. The host of node `n` is at index `n - 1`.
@@ -12,7 +12,7 @@ impl Hosts<'_> {
     }
 }
 
-impl Scene for Hosts<'_> {
+impl ClusterState for Hosts<'_> {
     fn node_count(&self) -> u64 {
         self.0.len() as u64
     }

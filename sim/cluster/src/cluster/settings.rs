@@ -2,7 +2,7 @@
 use super::config::{MAX_MS, MAX_RETRIES};
 use super::{Cluster, Step};
 use crate::event::{Event, LabEvent, NetworkEvent, SettingEffect};
-use crate::input::{LinkSettings, Refusal, Setting};
+use crate::input::{InputError, LinkSettings, Setting};
 
 impl Cluster {
     /// Returns whether any rule has ever been off in this run. The damage can show long after the
@@ -11,7 +11,7 @@ impl Cluster {
         self.was_modified
     }
 
-    pub(super) fn check_setting(&self, setting: &Setting) -> Result<(), Refusal> {
+    pub(super) fn check_setting(&self, setting: &Setting) -> Result<(), InputError> {
         match setting {
             Setting::Link { link, settings } => {
                 link.map_or(Ok(()), |(from, to)| self.check_link(from, to))?;
@@ -30,7 +30,7 @@ impl Cluster {
             _ => {}
         }
         let checked = self.config.with(setting).validate();
-        checked.map_err(Refusal::BadSetting)
+        checked.map_err(InputError::BadSetting)
     }
 
     /// Applies a setting, and emits an event if anything changed.
@@ -95,9 +95,9 @@ fn event_of(setting: &Setting) -> Event {
     })
 }
 
-fn check_link_settings(settings: &LinkSettings) -> Result<(), Refusal> {
+fn check_link_settings(settings: &LinkSettings) -> Result<(), InputError> {
     if *settings == LinkSettings::default() {
-        return Err(Refusal::NothingToSet);
+        return Err(InputError::NothingToSet);
     }
     let per_thousand = |name, value: Option<u16>| {
         value.map_or(Ok(()), |value| check_number(name, value.into(), (0, 1_000)))
@@ -105,7 +105,7 @@ fn check_link_settings(settings: &LinkSettings) -> Result<(), Refusal> {
     per_thousand("loss", settings.loss)?;
     per_thousand("duplication", settings.duplication)?;
     match settings.delay_ms {
-        Some((from, to)) if from > to || to > MAX_MS => Err(Refusal::NoRange {
+        Some((from, to)) if from > to || to > MAX_MS => Err(InputError::NoRange {
             name: "delay",
             range: (from, to),
             allowed: (0, MAX_MS),
@@ -118,11 +118,11 @@ pub(super) fn check_number(
     name: &'static str,
     value: u64,
     allowed: (u64, u64),
-) -> Result<(), Refusal> {
+) -> Result<(), InputError> {
     if (allowed.0..=allowed.1).contains(&value) {
         Ok(())
     } else {
-        Err(Refusal::OutOfRange {
+        Err(InputError::OutOfRange {
             name,
             value,
             allowed,

@@ -3,7 +3,7 @@
 use super::scene::Hosts;
 use super::{Cluster, Step};
 use crate::event::{Event, LabEvent, LogEvent};
-use crate::invariants::{Delta, keep_new};
+use crate::invariants::{Delta, add_new_violations};
 use raft_core::NodeId;
 
 impl Cluster {
@@ -76,7 +76,7 @@ impl Cluster {
             }
         }
         let found = self.checker.check(&Hosts(&self.hosts), &delta);
-        for violation in keep_new(&mut self.violations, found) {
+        for violation in add_new_violations(&mut self.violations, found) {
             step.events
                 .push(Event::Lab(LabEvent::Violated { violation }));
         }

@@ -1,6 +1,6 @@
 //! Events about logs, snapshots and a leader's `Progress` for its followers.
 use super::TruncateReason;
-use crate::view::{CellView, EntryText, ProgressView};
+use crate::view::{EntryText, EntryView, ProgressView};
 use raft_core::raftpb::conf_changes_to_string;
 use raft_core::{
     ConfChangeV2, ConfState, Index, NodeId, ProbeStrategy, ProgressState, Term, texts,
@@ -26,7 +26,7 @@ texts! {
             /// The node whose log was truncated.
             node: NodeId,
             /// The removed entries, in order of index.
-            removed: Vec<CellView>,
+            removed: Vec<EntryView>,
             /// The reason why the entries were removed.
             reason: TruncateReason,
         } => "n{node} loses {}: {reason}", cells(removed);
@@ -190,7 +190,7 @@ pub(super) fn span(first: Index, last: Index) -> String {
     }
 }
 
-fn cells(cells: &[CellView]) -> String {
+fn cells(cells: &[EntryView]) -> String {
     match cells {
         [] => "nothing".to_string(),
         [first, .., last] => span(first.index, last.index),

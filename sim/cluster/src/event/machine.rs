@@ -1,5 +1,5 @@
 //! Events about processes, disks and machines.
-use super::Was;
+use super::StateAtCrash;
 use crate::view::HostStage;
 use raft_core::{Index, NodeId, Term, texts};
 use serde::Serialize;
@@ -24,7 +24,7 @@ texts! {
             /// The node whose process crashed.
             node: NodeId,
             /// The role, term, vote and commit index just before the crash.
-            was: Was,
+            was: StateAtCrash,
             /// The number of messages that were waiting for the disk and were never sent.
             outbox_lost: usize,
         } => "n{node} crashes; messages never sent: {outbox_lost}";

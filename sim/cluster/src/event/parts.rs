@@ -129,7 +129,7 @@ pub struct Violation {
 /// afterwards.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Was {
+pub struct StateAtCrash {
     /// The role of the node.
     #[serde(serialize_with = "crate::serialize::text")]
     pub role: StateType,

@@ -3,7 +3,7 @@ use super::Host;
 use crate::cluster::Report;
 use crate::event::{Event, LogEvent, NodeEvent};
 use crate::input::Setting;
-use crate::observe::heartbeat_answer;
+use crate::observe::heartbeat_responder;
 use crate::storage::HostStorage;
 use raft_core::{
     ConfChange, ConfChangeTransition, ConfChangeV2, Message, MessageType, NONE, NodeId, Payload,
@@ -28,7 +28,7 @@ impl Host {
     /// and the host does not depend on them.
     pub(crate) fn step(&mut self, message: Message, events: &mut Vec<Event>) {
         let is_timeout_now = message.msg_type == MessageType::MsgTimeoutNow;
-        let heartbeat_from = heartbeat_answer(&message);
+        let heartbeat_from = heartbeat_responder(&message);
         if let Some(raw) = self.raw_mut() {
             let _ = raw.step(message);
             self.observe(heartbeat_from, events);

@@ -1,7 +1,9 @@
 //! Faults of a host: crashes, panics, pauses, and stalled or lost disks.
 use super::Host;
-use crate::event::{Event, LogEvent, LossReason, MachineEvent, NetworkEvent, TruncateReason, Was};
-use crate::view::{CellView, HostStage, MessageView};
+use crate::event::{
+    Event, LogEvent, LossReason, MachineEvent, NetworkEvent, StateAtCrash, TruncateReason,
+};
+use crate::view::{EntryView, HostStage, MessageView};
 use raft_core::{Index, Message};
 
 /// The number of messages that a paused process can queue, roughly the size of etcd's stream
@@ -34,7 +36,7 @@ impl Host {
         };
         let outbox_lost = process.waiting().count();
         let raft = process.raw.raft();
-        let was = Was {
+        let was = StateAtCrash {
             role: raft.state(),
             term: raft.term(),
             vote: raft.vote(),
@@ -54,7 +56,7 @@ impl Host {
             node,
             outbox_lost,
         }));
-        let gone = |cell: &CellView| !self.wal.holds(cell.index, cell.term);
+        let gone = |cell: &EntryView| !self.wal.holds(cell.index, cell.term);
         let removed = at_risk.into_iter().filter(gone).collect();
         events.extend(self.truncation(removed, TruncateReason::Crash));
         for (_, message) in std::mem::take(&mut self.inbox) {
@@ -74,7 +76,7 @@ impl Host {
     }
 
     /// Returns the entries of the log that are not fsynced.
-    fn cells_at_risk(&self) -> Vec<CellView> {
+    fn cells_at_risk(&self) -> Vec<EntryView> {
         let Some(raw) = self.raw() else {
             return Vec::new();
         };
@@ -85,7 +87,7 @@ impl Host {
         let from = kept
             .find(is_stored)
             .map_or(log.first_index(), |last| last + 1);
-        self.cells(from..=Index::MAX)
+        self.entry_views(from..=Index::MAX)
     }
 
     /// Arms a crash after `stage`, or disarms it if it is already armed for that stage.
@@ -147,7 +149,7 @@ impl Host {
 
     /// Replaces the disk of a crashed host with an empty one.
     pub(crate) fn lose_disk(&mut self, events: &mut Vec<Event>) {
-        let lost = self.cells(1..=Index::MAX);
+        let lost = self.entry_views(1..=Index::MAX);
         self.wal = Default::default();
         self.snapshots = Default::default();
         let node = self.id;
@@ -156,7 +158,7 @@ impl Host {
     }
 
     /// Returns the `Truncated` event for the removed entries, or `None` if there are none.
-    fn truncation(&self, removed: Vec<CellView>, reason: TruncateReason) -> Option<Event> {
+    fn truncation(&self, removed: Vec<EntryView>, reason: TruncateReason) -> Option<Event> {
         (!removed.is_empty()).then_some(Event::Log(LogEvent::Truncated {
             node: self.id,
             removed,

@@ -78,7 +78,7 @@ impl Host {
         let index = process.kv.applied();
         let term = process.raw.storage().term(index).ok()?;
         Some(Snapshot {
-            data: process.kv.image().into(),
+            data: process.kv.encode().into(),
             metadata: SnapshotMetadata {
                 conf_state: process.config.clone(),
                 index,

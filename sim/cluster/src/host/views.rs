@@ -1,9 +1,9 @@
 //! Builds the views of a host.
 use super::{Actor, Host};
 use crate::input::MessageId;
-use crate::observe::{cell_view, cells, message_view, node_view};
+use crate::observe::{entry_view, entry_views, message_view, node_view};
 use crate::view::{
-    CellView, Durability, HostStage, HostThread, HostView, LogView, NodeView, SnapshotView,
+    Durability, EntryView, HostStage, HostThread, HostView, LogView, NodeView, SnapshotView,
     ThreadView, TimersView,
 };
 use raft_core::{Index, StateType};
@@ -28,9 +28,9 @@ impl Host {
     }
 
     /// Returns the log entries within `range`, read from the disk while the node is down.
-    pub(crate) fn cells(&self, range: RangeInclusive<Index>) -> Vec<CellView> {
+    pub(crate) fn entry_views(&self, range: RangeInclusive<Index>) -> Vec<EntryView> {
         if let Some(process) = &self.process {
-            return cells(&process.raw, range, |e| {
+            return entry_views(&process.raw, range, |e| {
                 self.wal.durability(e.index, e.term)
             });
         }
@@ -38,14 +38,14 @@ impl Host {
         let last = (*range.end()).min(self.wal.synced().last());
         let stored = (first..=last).filter_map(|index| self.wal.synced().get(index));
         stored
-            .map(|entry| cell_view(entry, Durability::Stored))
+            .map(|entry| entry_view(entry, Durability::Stored))
             .collect()
     }
 
     /// Returns the view of a crashed node, which shows the contents of its disk.
     fn view_of_disk(&self) -> NodeView {
         let hard_state = self.wal.synced_hard_state();
-        let (before, last) = (self.wal.synced().before(), self.wal.synced().last_id());
+        let (before, last) = (self.wal.synced().prev_id(), self.wal.synced().last_id());
         let config = self.newest_snapshot().metadata.conf_state;
         NodeView {
             id: self.id,

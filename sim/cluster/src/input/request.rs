@@ -1,7 +1,7 @@
 //! The requests that clients can send.
-use super::{PROPOSAL_LIMIT, Refusal};
+use super::{InputError, PROPOSAL_LIMIT};
 use crate::kv::Command;
-use crate::observe::visible;
+use crate::observe::escape_control_chars;
 use std::fmt;
 use std::sync::Arc;
 
@@ -91,9 +91,9 @@ impl Request {
 
     /// Checks that the key is non-empty and contains no `=`, and that the key and the values
     /// together have at most [`PROPOSAL_LIMIT`] bytes.
-    pub fn check(&self) -> Result<(), Refusal> {
+    pub fn check(&self) -> Result<(), InputError> {
         if self.key().is_empty() || self.key().contains('=') {
-            return Err(Refusal::BadKey);
+            return Err(InputError::BadKey);
         }
         let bytes = match self {
             Self::Put { key, value } => key.len() + value.len(),
@@ -106,7 +106,7 @@ impl Request {
         };
         if bytes > PROPOSAL_LIMIT {
             let limit = PROPOSAL_LIMIT;
-            return Err(Refusal::ProposalTooLong { bytes, limit });
+            return Err(InputError::ProposalTooLong { bytes, limit });
         }
         Ok(())
     }
@@ -121,7 +121,7 @@ impl fmt::Display for Request {
                     ReadMode::Lease => "lease",
                     ReadMode::Local => "local",
                 };
-                write!(f, "get {} read={mode}", visible(key.clone()))
+                write!(f, "get {} read={mode}", escape_control_chars(key.clone()))
             }
             (_, Some(command)) => command.fmt(f),
             (_, None) => Ok(()),

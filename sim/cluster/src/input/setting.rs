@@ -1,6 +1,6 @@
 //! The settings that can change while a cluster is running.
 use crate::rule::Rule;
-use crate::units::{millis, millis_range, share};
+use crate::units::{millis, millis_range, percent};
 use raft_core::{NO_LIMIT, NodeId, ProbeStrategy};
 use serde::Serialize;
 use std::fmt;
@@ -131,9 +131,9 @@ impl fmt::Display for LinkSettings {
         let parts = [
             self.delay_ms
                 .map(|ms| format!(" delay={}", millis_range(ms))),
-            self.loss.map(|loss| format!(" loss={}", share(loss))),
+            self.loss.map(|loss| format!(" loss={}", percent(loss))),
             self.duplication
-                .map(|chance| format!(" duplication={}", share(chance))),
+                .map(|chance| format!(" duplication={}", percent(chance))),
             self.reorder.map(|on| format!(" reorder={on}")),
         ];
         parts

@@ -1,6 +1,6 @@
 //! The table of invariants, and the function that checks each one.
-use super::{Delta, Ledger, NodeState, Scene};
-use crate::observe::text_of;
+use super::{ClusterState, Delta, Ledger, NodeState};
+use crate::observe::payload_text;
 use raft_core::{Index, NodeId, StateType, Term};
 use std::collections::BTreeSet;
 
@@ -90,7 +90,7 @@ pub const TABLE: [Invariant; 11] = [
 /// The data that a check function reads.
 pub struct Check<'a> {
     /// The cluster after the input.
-    pub scene: &'a dyn Scene,
+    pub scene: &'a dyn ClusterState,
     /// The effects of the input on the node that is being checked.
     pub delta: &'a Delta<'a>,
     /// The node's state before the input, or `None` for a new node.
@@ -216,8 +216,8 @@ fn difference_at(check: &Check<'_>, other: NodeId, index: Index) -> Option<Strin
     if data != other_data {
         return Some(format!(
             "both hold term {term}, but {:?} and {:?}",
-            text_of(data),
-            text_of(other_data)
+            payload_text(data),
+            payload_text(other_data)
         ));
     }
     if !check.reaches_back_to(node, index - 1) || !check.reaches_back_to(other, index - 1) {
@@ -240,7 +240,7 @@ fn leader_completeness(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let led = |before: NodeState| (before.role, before.term) == (StateType::Leader, now.term);
     if now.role == StateType::Leader && !check.same_process().is_some_and(led) {
         let index = check.ledger.committed_before(now.term);
-        if let Some(chosen) = check.ledger.chosen(index)
+        if let Some(chosen) = check.ledger.committed_entry(index)
             && index >= now.first
             && check.term_at(node, index) != Some(chosen.term)
         {
@@ -286,7 +286,10 @@ fn state_machine_safety(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     if let Some((index, term)) = check.delta.installed
         && check.ledger.covers(index)
     {
-        let chosen = check.ledger.chosen(index).map(|chosen| chosen.term);
+        let chosen = check
+            .ledger
+            .committed_entry(index)
+            .map(|chosen| chosen.term);
         if chosen != Some(term) {
             report(format!(
                 "n{node} installs a snapshot of term {term} at {index}, where {} was committed",
@@ -295,32 +298,33 @@ fn state_machine_safety(check: &Check<'_>, report: &mut dyn FnMut(String)) {
         }
     }
     for index in check.newly_committed() {
-        let (Some(chosen), Some((term, data))) =
-            (check.ledger.chosen(index), check.scene.entry(node, index))
-        else {
+        let (Some(chosen), Some((term, data))) = (
+            check.ledger.committed_entry(index),
+            check.scene.entry(node, index),
+        ) else {
             break;
         };
         if (term, data) != (chosen.term, &chosen.data) {
             report(format!(
                 "n{node} commits term {term} {:?} at {index}, where term {} {:?} was committed",
-                text_of(data),
+                payload_text(data),
                 chosen.term,
-                text_of(&chosen.data)
+                payload_text(&chosen.data)
             ));
         }
     }
     for entry in check.delta.applied {
         let index = entry.index;
-        match check.ledger.chosen(index) {
+        match check.ledger.committed_entry(index) {
             None if !check.ledger.covers(index) => {}
             None => report(format!("n{node} applies {index}, which nobody committed")),
             Some(chosen) if (entry.term, &entry.data) != (chosen.term, &chosen.data) => {
                 report(format!(
                     "n{node} applies term {} {:?} at {index}, where term {} {:?} was committed",
                     entry.term,
-                    text_of(&entry.data),
+                    payload_text(&entry.data),
                     chosen.term,
-                    text_of(&chosen.data)
+                    payload_text(&chosen.data)
                 ))
             }
             Some(_) => {}
@@ -428,7 +432,13 @@ fn committed_is_durable(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let (index, term) = if newest > known {
         (newest, check.term_at(node, newest))
     } else if disk_changed {
-        (known, check.ledger.chosen(known).map(|chosen| chosen.term))
+        (
+            known,
+            check
+                .ledger
+                .committed_entry(known)
+                .map(|chosen| chosen.term),
+        )
     } else {
         return;
     };

@@ -1,11 +1,11 @@
 //! The ledger, which records the leaders and committed entries of a run from outside the nodes.
-use super::{NodeState, Scene, Voters};
+use super::{ClusterState, NodeState, Voters};
 use imbl::{OrdMap, Vector};
 use raft_core::{Index, NodeId, Payload, StateType, Term};
 
 /// A committed entry, as recorded in the [`Ledger`].
 #[derive(Clone, Debug, PartialEq)]
-pub struct Chosen {
+pub struct CommittedEntry {
     /// The term in which the entry was created.
     pub term: Term,
     /// The payload of the entry.
@@ -24,7 +24,7 @@ pub struct Ledger {
     /// run.
     unknown: Index,
     /// The committed entries. Log index `i` is at position `i - last_unknown - 1`.
-    chosen: Vector<Chosen>,
+    chosen: Vector<CommittedEntry>,
     /// The voters that committed the newest entry.
     voters: Voters,
 }
@@ -54,7 +54,7 @@ impl Ledger {
     }
 
     /// Returns the committed entry at `index`, or `None` if it is not committed yet or is unknown.
-    pub fn chosen(&self, index: Index) -> Option<&Chosen> {
+    pub fn committed_entry(&self, index: Index) -> Option<&CommittedEntry> {
         let position = index.checked_sub(self.unknown + 1)?;
         self.chosen.get(usize::try_from(position).ok()?)
     }
@@ -69,7 +69,7 @@ impl Ledger {
     pub fn committed_before(&self, term: Term) -> Index {
         let mut index = self.committed();
         while self
-            .chosen(index)
+            .committed_entry(index)
             .is_some_and(|chosen| chosen.committed_in >= term)
         {
             index -= 1;
@@ -79,7 +79,7 @@ impl Ledger {
 
     /// Records the node as the leader of its term if it is one, and adds the entries that it is the
     /// first to commit.
-    pub(super) fn update(&mut self, scene: &dyn Scene, node: NodeId, now: &NodeState) {
+    pub(super) fn update(&mut self, scene: &dyn ClusterState, node: NodeId, now: &NodeState) {
         if now.role == StateType::Leader {
             self.leaders.entry(now.term).or_insert(node);
         }
@@ -91,7 +91,7 @@ impl Ledger {
                 return;
             };
             let data = data.clone();
-            self.chosen.push_back(Chosen {
+            self.chosen.push_back(CommittedEntry {
                 term,
                 data,
                 committed_in: now.term,

@@ -21,7 +21,7 @@ struct Fake {
     progress: Vec<(NodeId, Index, Index)>,
 }
 
-impl Scene for Vec<Fake> {
+impl ClusterState for Vec<Fake> {
     fn node_count(&self) -> u64 {
         self.len() as u64
     }
@@ -320,7 +320,7 @@ fn a_violation_is_reported_once() {
         evidence: evidence.to_owned(),
     });
     let mut known = Vec::new();
-    assert_eq!(keep_new(&mut known, vec![a.clone(); 2]).len(), 1);
-    assert_eq!(keep_new(&mut known, vec![a, b.clone()]), [b]);
+    assert_eq!(add_new_violations(&mut known, vec![a.clone(); 2]).len(), 1);
+    assert_eq!(add_new_violations(&mut known, vec![a, b.clone()]), [b]);
     assert_eq!(known.len(), 2);
 }

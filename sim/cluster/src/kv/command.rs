@@ -5,7 +5,7 @@
 //! occurs in UTF-8, so a plain proposal cannot be mistaken for a command. Malformed data is treated
 //! as a plain proposal.
 use super::bytes::{Reader, put_number, put_text};
-use crate::observe::visible;
+use crate::observe::escape_control_chars;
 use std::fmt;
 use std::sync::Arc;
 
@@ -130,6 +130,6 @@ impl fmt::Display for Command {
                 format!("cas {key} {expected}->{value}")
             }
         };
-        f.write_str(&visible(text.into()))
+        f.write_str(&escape_control_chars(text.into()))
     }
 }

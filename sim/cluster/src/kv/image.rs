@@ -6,7 +6,7 @@ use super::{Kv, Reply, Tag};
 
 impl Kv {
     /// Encodes the store as the data of a snapshot.
-    pub fn image(&self) -> Vec<u8> {
+    pub fn encode(&self) -> Vec<u8> {
         let mut bytes = Vec::new();
         put_number(&mut bytes, self.applied);
         put_number(&mut bytes, self.map.len() as u64);
@@ -25,7 +25,7 @@ impl Kv {
     }
 
     /// Decodes the data of a snapshot, or returns `None` if it is malformed.
-    pub fn from_image(bytes: &[u8]) -> Option<Self> {
+    pub fn decode(bytes: &[u8]) -> Option<Self> {
         let mut reader = Reader(bytes);
         let mut kv = Self {
             applied: reader.number()?,

@@ -5,7 +5,7 @@
 //! from the highest one seen. A command with an older sequence number is not applied, because it
 //! might have been applied before. It gets no reply, so the client's request times out.
 use super::{Index, Tag};
-use crate::observe::visible;
+use crate::observe::escape_control_chars;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::fmt;
@@ -46,7 +46,7 @@ impl fmt::Display for Reply {
             Self::Swapped { swapped: true } => "swapped",
             Self::Swapped { swapped: false } => "not swapped",
             Self::Value(None) => "none",
-            Self::Value(Some(value)) => return f.write_str(&visible(value.clone())),
+            Self::Value(Some(value)) => return f.write_str(&escape_control_chars(value.clone())),
         })
     }
 }
@@ -61,7 +61,7 @@ type Answers = BTreeMap<u64, (Index, Reply)>;
 impl Sessions {
     /// Returns the entry index and the reply of a request, if it was applied and is still in the
     /// window.
-    pub(super) fn answer(&self, tag: Tag) -> Option<&(Index, Reply)> {
+    pub(super) fn reply(&self, tag: Tag) -> Option<&(Index, Reply)> {
         self.0.get(&tag.client)?.get(&tag.sequence)
     }
 

@@ -1,6 +1,6 @@
 //! One possible order in which the requests for a key took effect.
 use super::{Decision, Open, Value};
-use crate::gather;
+use crate::collect_by_insert;
 use crate::input::Request;
 use crate::kv::Reply;
 use std::collections::{BTreeMap, BTreeSet};
@@ -28,7 +28,7 @@ impl Way {
     /// Returns a copy with a newly called read, which can return the current value.
     pub(super) fn begin_read(&self, id: u64) -> Self {
         let mut way = self.clone();
-        way.seen.insert(id, gather([self.value.clone()]));
+        way.seen.insert(id, collect_by_insert([self.value.clone()]));
         way
     }
 

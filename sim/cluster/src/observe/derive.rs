@@ -1,10 +1,10 @@
 //! Derives events from raft's decisions, and from the difference between its previous and current
 //! state.
 use super::decisions::{rejection, removal};
-use super::views::{cell_view, is_current, progress_view};
+use super::views::{entry_view, is_current, progress_view};
 use super::{Observer, Seen};
 use crate::event::{Event, LogEvent, NodeEvent, TruncateReason};
-use crate::view::{CellView, Durability, ProgressView};
+use crate::view::{Durability, EntryView, ProgressView};
 use raft_core::{Entry, Index, MessageType, NodeId, RaftEvent, RawNode, StateType, Storage};
 
 impl Observer {
@@ -13,7 +13,7 @@ impl Observer {
     /// The `lines` that raft logged come first, followed by its decisions and state changes.
     /// `heartbeat_from` is the follower whose heartbeat response the action handled, if any.
     /// `durability` returns how durably an entry is stored.
-    pub fn after<S: Storage>(
+    pub fn observe<S: Storage>(
         &mut self,
         raw: &RawNode<S>,
         lines: Vec<RaftEvent>,
@@ -30,7 +30,7 @@ impl Observer {
         }
         let rejected = lines.iter().find_map(rejection);
         let removed = removal(raw.raft(), &lines).map(|(entries, reason)| {
-            let cells = entries.iter().map(|e| cell_view(e, durability(e)));
+            let cells = entries.iter().map(|e| entry_view(e, durability(e)));
             (cells.collect(), reason)
         });
         let handled = lines.iter().find_map(|line| self.handled(raw.raft(), line));
@@ -134,7 +134,7 @@ fn push_log_changes(
     node: NodeId,
     before: Seen,
     now: Seen,
-    removed: Option<(Vec<CellView>, TruncateReason)>,
+    removed: Option<(Vec<EntryView>, TruncateReason)>,
     events: &mut Vec<Event>,
 ) {
     let mut kept: Index = before.last;

@@ -3,7 +3,7 @@ use super::Observer;
 use crate::input::MessageId;
 use crate::kv::Command;
 use crate::view::{
-    CellView, Durability, HostView, InflightsView, LogView, MessageText, MessageView, NodeView,
+    Durability, EntryView, HostView, InflightsView, LogView, MessageText, MessageView, NodeView,
     ProgressView, TimersView,
 };
 use raft_core::describe::describe_message;
@@ -15,7 +15,7 @@ use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 /// Converts bytes to text. Invalid UTF-8 becomes replacement characters.
-pub fn text_of_bytes(bytes: &[u8]) -> Arc<str> {
+pub fn lossy_text(bytes: &[u8]) -> Arc<str> {
     match std::str::from_utf8(bytes) {
         Ok("") => Arc::default(),
         Ok(text) => Arc::from(text),
@@ -24,16 +24,16 @@ pub fn text_of_bytes(bytes: &[u8]) -> Arc<str> {
 }
 
 /// Returns a payload as printable text. A client command is shown without its tag.
-pub fn text_of(data: &Payload) -> Arc<str> {
-    visible(match Command::decode(data.as_slice()) {
+pub fn payload_text(data: &Payload) -> Arc<str> {
+    escape_control_chars(match Command::decode(data.as_slice()) {
         Some((_, command)) => Arc::from(command.to_string()),
-        None => text_of_bytes(data.as_slice()),
+        None => lossy_text(data.as_slice()),
     })
 }
 
 /// Replaces control characters other than newline and tab with their Unicode control pictures, such
 /// as `␛`. A terminal would interpret the originals, and SVG does not allow them.
-pub fn visible(text: Arc<str>) -> Arc<str> {
+pub fn escape_control_chars(text: Arc<str>) -> Arc<str> {
     let is_invisible = |c: char| c.is_control() && c != '\n' && c != '\t';
     if !text.contains(is_invisible) {
         return text;
@@ -54,7 +54,7 @@ pub(crate) fn describe_readable(message: &Message) -> String {
         return describe_message(message);
     }
     let readable = message.entries.iter().map(|entry| Entry {
-        data: Payload::from(&*text_of(&entry.data)),
+        data: Payload::from(&*payload_text(&entry.data)),
         ..entry.clone()
     });
     describe_message(&Message {
@@ -64,16 +64,16 @@ pub(crate) fn describe_readable(message: &Message) -> String {
 }
 
 /// Returns the view of an entry. A membership change has empty text.
-pub fn cell_view(entry: &Entry, durability: Durability) -> CellView {
+pub fn entry_view(entry: &Entry, durability: Durability) -> EntryView {
     let conf_change = entry.entry_type != EntryType::EntryNormal;
-    CellView {
+    EntryView {
         index: entry.index,
         term: entry.term,
         durability,
         text: if conf_change {
             Arc::default()
         } else {
-            text_of(&entry.data)
+            payload_text(&entry.data)
         },
         conf_change,
     }
@@ -81,14 +81,14 @@ pub fn cell_view(entry: &Entry, durability: Durability) -> CellView {
 
 /// Returns the entries of a node's log within `range`, in order. Indexes without an entry are
 /// skipped.
-pub fn cells<S: Storage>(
+pub fn entry_views<S: Storage>(
     raw: &RawNode<S>,
     range: RangeInclusive<Index>,
     durability: impl Fn(&Entry) -> Durability,
-) -> Vec<CellView> {
+) -> Vec<EntryView> {
     entries(raw.raft().log(), range)
         .iter()
-        .map(|entry| cell_view(entry, durability(entry)))
+        .map(|entry| entry_view(entry, durability(entry)))
         .collect()
 }
 

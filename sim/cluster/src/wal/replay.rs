@@ -16,7 +16,7 @@ impl Unproven {
     pub(super) fn new(id: EntryId, replaces: bool) -> Self {
         Self {
             id,
-            log: replaces.then(|| LogTail::after(id)),
+            log: replaces.then(|| LogTail::starting_after(id)),
         }
     }
 

@@ -83,7 +83,7 @@ fn logs_are_compared_only_where_neither_is_compacted() {
 fn promises_of_a_lost_disk_are_void() {
     let mut cluster = Watched::new();
     for node in [2, 3] {
-        cluster.checker.lost_disk(node);
+        cluster.checker.record_lost_disk(node);
         let fake = &mut cluster.nodes[node as usize - 1];
         fake.log.clear();
         (fake.up, fake.term, fake.stored) = (false, 0, 0);

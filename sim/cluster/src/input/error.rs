@@ -7,7 +7,7 @@ texts! {
     /// The reason why an input cannot be applied now. A rejected input leaves the simulator
     /// unchanged.
     #[derive(Clone, Debug, PartialEq, Eq)]
-    pub enum Refusal {
+    pub enum InputError {
         /// There is no node with this id.
         UnknownNode {
             /// The unknown id.
@@ -149,4 +149,4 @@ texts! {
     }
 }
 
-impl std::error::Error for Refusal {}
+impl std::error::Error for InputError {}
