@@ -40,18 +40,18 @@ pub(crate) struct Clients {
     clock: bool,
     request_count: u64,
     /// The number of calls and returns so far, which gives each of them a position in the history.
-    moments: u64,
+    history_len: u64,
     open: BTreeMap<RequestId, OpenRequest>,
     /// The virtual time, in ms, at which each open request times out or is retried.
     timers: BTreeSet<(u64, RequestId)>,
     /// Finished requests, in the order in which they finished.
-    done: Vector<RequestView>,
+    finished: Vector<RequestView>,
     /// The state machine with all committed entries applied.
-    newest: Kv,
+    committed_kv: Kv,
     /// The linearizability search for each key.
     searches: BTreeMap<Arc<str>, Arc<Search>>,
     /// The number of replies that were not checked because the search space was too large.
-    not_judged: u64,
+    unchecked_answers: u64,
 }
 
 impl Clients {
@@ -66,23 +66,28 @@ impl Clients {
 
     /// Treats the entries up to `index` as committed, with unknown content.
     pub(crate) fn start_after(&mut self, index: Index) {
-        self.newest = Kv::starting_after(index);
+        self.committed_kv = Kv::starting_after(index);
     }
 
     /// Returns the timeout in ms and the number of retries.
-    pub(crate) fn policy(&self) -> (u64, u32) {
+    pub(crate) fn retry_policy(&self) -> (u64, u32) {
         (self.timeout_ms, self.retries)
     }
 
     /// Sets the timeout and the number of retries. Returns whether either changed.
-    pub(crate) fn set_policy(&mut self, timeout_ms: u64, retries: u32) -> bool {
-        let changed = self.policy() != (timeout_ms, retries);
+    pub(crate) fn set_retry_policy(&mut self, timeout_ms: u64, retries: u32) -> bool {
+        let changed = self.retry_policy() != (timeout_ms, retries);
         (self.timeout_ms, self.retries) = (timeout_ms, retries);
         changed
     }
 
     /// Opens a request addressed to `node`, records its call in the history and returns its id.
-    pub(crate) fn ask(&mut self, node: NodeId, request: &Request, now_ms: u64) -> RequestId {
+    pub(crate) fn open_request(
+        &mut self,
+        node: NodeId,
+        request: &Request,
+        now_ms: u64,
+    ) -> RequestId {
         self.request_count += 1;
         let id = RequestId(self.request_count);
         let view = RequestView {
@@ -91,7 +96,7 @@ impl Clients {
             request: request.clone(),
             attempts: 1,
             asked_ms: now_ms,
-            called: self.moment(),
+            called: self.next_position(),
             ending: None,
         };
         self.record_call(id, request);
@@ -99,7 +104,7 @@ impl Clients {
             view,
             wait: Wait::ReadState,
             due_ms: None,
-            may_be_done: false,
+            may_take_effect: false,
         };
         self.open.insert(id, open);
         id
@@ -123,17 +128,17 @@ impl Clients {
     }
 
     /// Returns the open requests that were last sent to `node`.
-    pub(crate) fn at_node(&self, node: NodeId) -> Vec<RequestId> {
-        let here = self.open.values().filter(|open| open.view.node == node);
-        here.map(|open| open.view.id).collect()
+    pub(crate) fn open_at_node(&self, node: NodeId) -> Vec<RequestId> {
+        let at_node = self.open.values().filter(|open| open.view.node == node);
+        at_node.map(|open| open.view.id).collect()
     }
 
     /// Sets what a request waits for, and schedules its timeout or retry.
-    pub(crate) fn wait(&mut self, id: RequestId, wait: Wait, now_ms: u64) {
+    pub(crate) fn set_wait(&mut self, id: RequestId, wait: Wait, now_ms: u64) {
         let Some(open) = self.open.get_mut(&id) else {
             return;
         };
-        open.may_be_done |= wait == Wait::Entry;
+        open.may_take_effect |= wait == Wait::Entry;
         open.wait = wait;
         let delay_ms = match wait {
             Wait::Retry(_) => RETRY_MS,
@@ -148,7 +153,7 @@ impl Clients {
     }
 
     /// Redirects a request to `node` and counts the new attempt.
-    pub(crate) fn retry(&mut self, id: RequestId, node: NodeId) {
+    pub(crate) fn count_retry(&mut self, id: RequestId, node: NodeId) {
         if let Some(open) = self.open.get_mut(&id) {
             open.view.node = node;
             open.view.attempts += 1;
@@ -163,7 +168,7 @@ impl Clients {
 
     /// Finishes a request and emits its final event. Returns a description of the violation if the
     /// outcome is not linearizable.
-    pub(crate) fn end(
+    pub(crate) fn finish(
         &mut self,
         id: RequestId,
         mut outcome: RequestOutcome,
@@ -172,20 +177,20 @@ impl Clients {
     ) -> Option<String> {
         let mut open = self.open.remove(&id)?;
         open.due_ms.map(|at_ms| self.timers.remove(&(at_ms, id)));
-        let moment = self.moment();
-        let broken = self.record_return(&open.view, &mut outcome);
+        let moment = self.next_position();
+        let violation = self.record_return(&open.view, &mut outcome);
         events.push(open.end_event(&outcome));
         open.view.ending = Some(Ending {
             at_ms: now_ms,
             moment,
             outcome,
         });
-        self.done.push_back(open.view);
-        broken
+        self.finished.push_back(open.view);
+        violation
     }
 
     /// Returns the virtual time and the request of the earliest timeout or retry.
-    pub(crate) fn next(&self) -> Option<(u64, RequestId)> {
+    pub(crate) fn next_timer(&self) -> Option<(u64, RequestId)> {
         self.timers.first().copied()
     }
 
@@ -195,20 +200,20 @@ impl Clients {
         let waiting: Vec<_> = self.open.values().map(|o| (o.view.id, o.wait)).collect();
         for (id, wait) in waiting {
             // Restart the timeout first, because `Wait::Applied` does not set one.
-            self.wait(id, Wait::ReadState, now_ms);
-            self.wait(id, wait, now_ms);
+            self.set_wait(id, Wait::ReadState, now_ms);
+            self.set_wait(id, wait, now_ms);
         }
     }
 
     /// Applies an entry that has just been committed for the first time on any node.
     pub(crate) fn apply_committed(&mut self, entry: &Entry) {
-        self.newest.apply(entry);
+        self.committed_kv.apply(entry);
         self.record_entry(entry);
     }
 
     /// Returns the highest index known to be committed.
     pub(crate) fn committed(&self) -> Index {
-        self.newest.applied()
+        self.committed_kv.applied()
     }
 
     /// Returns the open requests, oldest first.
@@ -216,23 +221,23 @@ impl Clients {
         self.open.values().map(|open| open.view.clone()).collect()
     }
 
-    pub(crate) fn done_count(&self) -> usize {
-        self.done.len()
+    pub(crate) fn finished_count(&self) -> usize {
+        self.finished.len()
     }
 
     /// Returns the `last` most recently finished requests, in the order in which they finished.
-    pub(crate) fn done_views(&self, last: usize) -> Vec<RequestView> {
-        let before = self.done.len().saturating_sub(last);
-        self.done.iter().skip(before).cloned().collect()
+    pub(crate) fn finished_views(&self, last: usize) -> Vec<RequestView> {
+        let before = self.finished.len().saturating_sub(last);
+        self.finished.iter().skip(before).cloned().collect()
     }
 
-    pub(crate) fn not_judged(&self) -> u64 {
-        self.not_judged
+    pub(crate) fn unchecked_answers(&self) -> u64 {
+        self.unchecked_answers
     }
 
     /// Returns the history position for the next call or return, counting from 1.
-    fn moment(&mut self) -> u64 {
-        self.moments += 1;
-        self.moments
+    fn next_position(&mut self) -> u64 {
+        self.history_len += 1;
+        self.history_len
     }
 }

@@ -4,19 +4,19 @@
 //! first, then message arrivals in the order of sending, then ticks, client timers and restarts.
 //! All changes go through [`Cluster::apply`], which takes any input and ignores those that cannot
 //! be applied.
+mod checker_state;
 mod clients;
 mod clock;
 mod config;
+mod finish_step;
 mod network;
 mod nodes;
 mod reports;
-mod scene;
 mod settings;
-mod settle;
 
 pub use config::{ClusterConfig, ClusterError, MAX_NODES};
 pub(crate) use config::{RETRY_MS, STAGE_MS};
-pub(crate) use reports::Report;
+pub(crate) use reports::TransportReport;
 
 use crate::clients::Clients;
 use crate::event::{Event, Violation};
@@ -27,8 +27,8 @@ use crate::network::Network;
 use crate::prng::Prng;
 use crate::rule::Rules;
 use crate::view::{EntryView, LinkView, MessageView, NetworkFault, NodeView, RequestView};
+use checker_state::Hosts;
 use raft_core::{ConfState, Entry, Index, NodeId, ProbeStrategy, ReadState, StateType};
-use scene::Hosts;
 use std::ops::RangeInclusive;
 
 /// The PRNG stream of the network. Each host uses the stream with its node id.
@@ -62,7 +62,7 @@ struct Step {
     /// The read states that the first touched node's raft returned.
     reads: Vec<ReadState>,
     /// Descriptions of client replies that are not linearizable.
-    broken: Vec<String>,
+    unexplained: Vec<String>,
 }
 
 impl Cluster {
@@ -74,9 +74,9 @@ impl Cluster {
         config.validate()?;
         let seed = config.seed;
         let host = |id: &NodeId| Host::new(*id, config.host_config(*id), seed);
-        let hosts: Vec<Host> = (1..=config.nodes()).map(|id| host(&id)).collect();
+        let hosts: Vec<Host> = (1..=config.node_count()).map(|id| host(&id)).collect();
         let delays = Prng::stream(seed, NETWORK_STREAM);
-        let (clock, rules) = (config.clock, config.link_rules());
+        let (clock, rules) = (config.clock, config.link_config());
         let network = Network::new(delays, rules, clock, config.snapshot_ms_per_kib);
         let mut cluster = Self {
             now_ms: 0,
@@ -99,16 +99,16 @@ impl Cluster {
     /// any of these disks are unknown, so they are not checked.
     fn load_disks(&mut self) {
         let disks = &self.config.disks;
-        let Some(unknown) = disks.iter().map(|disk| disk.snapshot.index).max() else {
+        let Some(last_unknown) = disks.iter().map(|disk| disk.snapshot.index).max() else {
             return;
         };
         for disk in disks {
             let host = self.hosts.get_mut(disk.node as usize - 1);
-            host.into_iter().for_each(|host| host.load(disk));
+            host.into_iter().for_each(|host| host.load_disk(disk));
         }
-        self.clients.start_after(unknown);
+        self.clients.start_after(last_unknown);
         self.checker = Checker::new(&Hosts(&self.hosts));
-        self.checker.start_after(unknown);
+        self.checker.start_after(last_unknown);
         for node in 1..=self.node_count() {
             self.checker.record_state(&Hosts(&self.hosts), node);
         }
@@ -122,7 +122,7 @@ impl Cluster {
 
     /// Returns the client timeout in ms (0 means forever) and the number of retries.
     pub fn retry_policy(&self) -> (u64, u32) {
-        self.clients.policy()
+        self.clients.retry_policy()
     }
 
     /// Applies an input and returns its events. An input that [`check`](Self::check) rejects
@@ -134,15 +134,15 @@ impl Cluster {
         }
         let mut step = Step::default();
         match input {
-            Input::Next => self.next(&mut step),
+            Input::Next => self.run_next_due(&mut step),
             Input::Node(node, input) => self.apply_to_node(*node, input, &mut step),
             Input::Message(message, input) => self.apply_to_message(*message, *input, &mut step),
             Input::Network(input) => self.apply_to_network(input, &mut step),
             Input::AddNode => self.add_node(&mut step),
-            Input::Set(setting) => self.set(setting, &mut step),
+            Input::Set(setting) => self.apply_setting(setting, &mut step),
             Input::SetClock { on } => self.switch_clock(*on, &mut step),
         }
-        self.settle(step)
+        self.finish_step(step)
     }
 
     /// Checks whether an input can be applied now, and returns the reason if it cannot.
@@ -191,13 +191,13 @@ impl Cluster {
     /// Returns the entries of a node's log within `range`, in order. Indexes without an entry are
     /// skipped.
     pub fn entries(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<EntryView> {
-        self.existing(node)
+        self.existing_host(node)
             .map_or_else(|_| Vec::new(), |host| host.entry_views(range))
     }
 
     /// Returns the configuration that a node uses, or `None` if the node is down or does not exist.
     pub fn conf_state(&self, node: NodeId) -> Option<ConfState> {
-        let raw = self.existing(node).ok()?.raw()?;
+        let raw = self.existing_host(node).ok()?.raw()?;
         Some(raw.raft().trk().conf_state())
     }
 
@@ -213,7 +213,7 @@ impl Cluster {
 
     /// Returns the id of the message at `position` in [`messages`](Self::messages).
     pub fn message_at(&self, position: usize) -> Option<MessageId> {
-        self.network.at(position)
+        self.network.id_at(position)
     }
 
     /// Returns a message, or `None` if it is not in flight.
@@ -222,16 +222,19 @@ impl Cluster {
     }
 
     /// Returns the oldest message in flight that satisfies the predicate.
-    pub fn first_message_where(&self, holds: impl Fn(&MessageView) -> bool) -> Option<MessageId> {
+    pub fn first_message_where(
+        &self,
+        predicate: impl Fn(&MessageView) -> bool,
+    ) -> Option<MessageId> {
         self.network
             .views()
-            .find(|message| holds(message))
+            .find(|message| predicate(message))
             .map(|message| message.id)
     }
 
     /// Returns the role of a node, or `None` if the node is down or does not exist.
     pub fn role(&self, node: NodeId) -> Option<StateType> {
-        let raw = self.existing(node).ok()?.raw()?;
+        let raw = self.existing_host(node).ok()?.raw()?;
         Some(raw.raft().state())
     }
 
@@ -269,18 +272,18 @@ impl Cluster {
 
     /// Returns the number of client requests that have finished, with any outcome.
     pub fn finished_request_count(&self) -> usize {
-        self.clients.done_count()
+        self.clients.finished_count()
     }
 
     /// Returns the `last` most recently finished requests, in the order in which they finished.
     pub fn finished_requests(&self, last: usize) -> Vec<RequestView> {
-        self.clients.done_views(last)
+        self.clients.finished_views(last)
     }
 
     /// Returns the number of replies that were not checked for linearizability because the search
     /// space was too large.
     pub fn unchecked_answers(&self) -> u64 {
-        self.clients.not_judged()
+        self.clients.unchecked_answers()
     }
 
     /// Returns the strategy that leaders use to find the last matching entry.
@@ -308,15 +311,15 @@ impl Cluster {
         self.apply(&Input::SetClock { on });
     }
 
-    fn existing(&self, node: NodeId) -> Result<&Host, InputError> {
+    fn existing_host(&self, node: NodeId) -> Result<&Host, InputError> {
         let index = node.checked_sub(1).and_then(|at| usize::try_from(at).ok());
         index
             .and_then(|at| self.hosts.get(at))
             .ok_or(InputError::UnknownNode { node })
     }
 
-    fn running(&self, node: NodeId) -> Result<&Host, InputError> {
-        let host = self.existing(node)?;
+    fn running_host(&self, node: NodeId) -> Result<&Host, InputError> {
+        let host = self.existing_host(node)?;
         if host.is_up() {
             Ok(host)
         } else {
@@ -325,27 +328,27 @@ impl Cluster {
     }
 
     /// Returns the host of a node. Panics if the node does not exist.
-    fn host(&mut self, node: NodeId) -> &mut Host {
+    fn host_mut(&mut self, node: NodeId) -> &mut Host {
         &mut self.hosts[node as usize - 1]
     }
 
     /// Returns the host of a node for modification, and notes the node in `step` so that
     /// `finish_step` processes it.
-    fn touch(&mut self, node: NodeId, step: &mut Step) -> &mut Host {
+    fn touch_host(&mut self, node: NodeId, step: &mut Step) -> &mut Host {
         if !step.touched.contains(&node) {
             step.touched.push(node);
         }
-        self.host(node)
+        self.host_mut(node)
     }
 
     /// Returns the links to and from a node.
-    fn links_of(&self, node: NodeId) -> impl Iterator<Item = (NodeId, NodeId)> + use<> {
+    fn node_links(&self, node: NodeId) -> impl Iterator<Item = (NodeId, NodeId)> + use<> {
         let others = (1..=self.hosts.len() as u64).filter(move |other| *other != node);
         others.flat_map(move |other| [(node, other), (other, node)])
     }
 
     fn is_isolated(&self, node: NodeId) -> bool {
         let is_cut = |link| self.network.links.is_cut(link);
-        self.hosts.len() > 1 && self.links_of(node).all(is_cut)
+        self.hosts.len() > 1 && self.node_links(node).all(is_cut)
     }
 }

@@ -6,23 +6,23 @@
 //! The table of events in `docs/command-line.md` is generated from the comments on the variants in
 //! the submodules.
 mod client;
+mod details;
 mod lab;
 mod log;
 mod machine;
 mod network;
 mod node;
-mod parts;
 
 pub use client::ClientEvent;
+pub use details::{
+    LossReason, RetryReason, SettingEffect, StageWork, StateAtCrash, TruncateReason, UnknownReason,
+    Violation,
+};
 pub use lab::LabEvent;
 pub use log::LogEvent;
 pub use machine::MachineEvent;
 pub use network::NetworkEvent;
 pub use node::NodeEvent;
-pub use parts::{
-    LossReason, RetryReason, SettingEffect, StageWork, StateAtCrash, TruncateReason, UnknownReason,
-    Violation,
-};
 
 #[allow(deprecated)]
 pub use crate::compat::Was;

@@ -16,7 +16,7 @@ mod views;
 
 pub(crate) use stages::Actor;
 
-use crate::cluster::Report;
+use crate::cluster::TransportReport;
 use crate::disk::Disk;
 use crate::event::{Event, MachineEvent, NodeEvent};
 use crate::kv::{Kv, Reply, Tag};
@@ -78,9 +78,9 @@ pub(crate) struct Host {
     /// Messages that arrived while the process was paused, in order.
     inbox: Vec<(Message, MessageView)>,
     /// Transport reports that arrived while the process was paused, in order.
-    reports: Vec<Report>,
+    reports: Vec<TransportReport>,
     /// The source of election seeds, fsync durations, tick phases and torn tails.
-    draws: Prng,
+    rng: Prng,
     /// The virtual time of the next tick, in ms, if scheduled.
     pub(crate) tick_due_ms: Option<u64>,
     /// The virtual time at which each actor finishes its next stage, in ms, if scheduled.
@@ -109,7 +109,7 @@ struct Process {
 
 impl Process {
     /// Returns the messages to other nodes that are waiting for the disk, in order.
-    fn waiting(&self) -> impl Iterator<Item = &Message> {
+    fn outbox(&self) -> impl Iterator<Item = &Message> {
         let id = self.raw.raft().id();
         let jobs = self.jobs.iter().flatten();
         jobs.flat_map(|job| job.messages())
@@ -119,7 +119,7 @@ impl Process {
 
 /// Decodes the state machine in a snapshot, or returns `None` if the data is malformed. An empty
 /// snapshot gives an empty state machine.
-fn read_machine(snapshot: &Snapshot) -> Option<Kv> {
+fn restore_kv(snapshot: &Snapshot) -> Option<Kv> {
     match snapshot.is_empty() {
         true => Some(Kv::default()),
         false => Kv::decode(snapshot.data.as_slice()),
@@ -142,30 +142,30 @@ impl Host {
             crash_after: None,
             inbox: Vec::new(),
             reports: Vec::new(),
-            draws: Prng::stream(seed, id),
+            rng: Prng::stream(seed, id),
             tick_due_ms: None,
             stage_due_ms: [None; 3],
             last_tick_ms: 0,
         };
-        host.start();
+        host.start_process();
         host
     }
 
     /// Replaces the empty disk with the given contents and restarts the process from them.
-    pub(crate) fn load(&mut self, disk: &Disk) {
+    pub(crate) fn load_disk(&mut self, disk: &Disk) {
         let metadata = disk.snapshot.clone();
         self.config.members = metadata.conf_state.clone();
         let snapshot = Snapshot {
             data: Kv::starting_after(metadata.index).encode().into(),
             metadata,
         };
-        self.wal = Wal::after(snapshot.id());
+        self.wal = Wal::starting_after(snapshot.id());
         self.wal.save(Some(disk.state), &disk.entries);
         self.wal.sync();
         if !snapshot.is_empty() {
             self.snapshots.save(snapshot);
         }
-        self.start();
+        self.start_process();
     }
 
     /// Returns the snapshot that a new process starts from: the newest valid one in the WAL, or
@@ -183,26 +183,26 @@ impl Host {
     }
 
     /// Starts a process from the contents of the disk, and returns the events that raft logged.
-    fn start(&mut self) -> Vec<RaftEvent> {
+    fn start_process(&mut self) -> Vec<RaftEvent> {
         let snapshot = self.newest_snapshot();
         let SnapshotMetadata {
             conf_state, index, ..
         } = snapshot.metadata.clone();
-        let kv = read_machine(&snapshot);
+        let kv = restore_kv(&snapshot);
         let kv = kv.unwrap_or_else(|| panic!("n{}: the file at {index} is ours", self.id));
         let storage = HostStorage {
             hard_state: self.wal.synced_hard_state(),
             snapshot,
-            log: self.wal.tail(),
+            log: self.wal.log_after_snapshot(),
         };
         let raft = Config {
-            election_seed: self.draws.draw(),
+            election_seed: self.rng.draw(),
             ..self.config.raft.clone()
         };
         let async_writes = raft.async_storage_writes;
         let mut raw = RawNode::new(raft, storage)
             .unwrap_or_else(|error| panic!("n{}: its configuration was checked: {error}", self.id));
-        let lines = raw.take_events();
+        let raft_events = raw.take_events();
         let observer = Observer::new(&raw);
         self.process = Some(Process {
             raw,
@@ -213,7 +213,7 @@ impl Host {
             transfer_term: 0,
             jobs: Default::default(),
         });
-        lines
+        raft_events
     }
 
     pub(crate) fn id(&self) -> NodeId {
@@ -301,7 +301,7 @@ impl Host {
         (self.panic, self.restart_due_ms) = (None, None);
         let node = self.id;
         let torn = self.wal.recover();
-        let lines = self.start();
+        let raft_events = self.start_process();
         let hard_state = self.wal.synced_hard_state();
         events.push(Event::Machine(MachineEvent::Restarted {
             node,
@@ -312,7 +312,7 @@ impl Host {
         if torn {
             events.push(Event::Machine(MachineEvent::TornTailCut { node }));
         }
-        for event in lines {
+        for event in raft_events {
             events.push(Event::Node(NodeEvent::Raft { node, event }));
         }
     }
@@ -325,7 +325,7 @@ impl Host {
 
     /// Runs `action` on the raft node and emits the resulting events. Returns `None` if the process
     /// is down or has panicked.
-    fn act<T>(
+    fn with_raft<T>(
         &mut self,
         events: &mut Vec<Event>,
         action: impl FnOnce(&mut RawNode<HostStorage>) -> T,
@@ -340,9 +340,9 @@ impl Host {
     fn observe(&mut self, heartbeat_from: Option<NodeId>, events: &mut Vec<Event>) {
         if let Some(Process { raw, observer, .. }) = &mut self.process {
             let durability = |entry: &Entry| self.wal.durability(entry.index, entry.term);
-            let lines = raw.take_events();
-            self.panic = lines.iter().find_map(RaftEvent::panic).map(Arc::from);
-            observer.observe(raw, lines, heartbeat_from, durability, events);
+            let raft_events = raw.take_events();
+            self.panic = raft_events.iter().find_map(RaftEvent::panic).map(Arc::from);
+            observer.observe(raw, raft_events, heartbeat_from, durability, events);
         }
     }
 
@@ -354,7 +354,7 @@ impl Host {
         if on && self.is_up() && !self.paused {
             // Wait at least half a tick, so that no node ticks immediately.
             let half_ms = self.config.tick_ms / 2;
-            let first_ms = now_ms + 1 + half_ms + self.draws.below(self.config.tick_ms - half_ms);
+            let first_ms = now_ms + 1 + half_ms + self.rng.below(self.config.tick_ms - half_ms);
             self.last_tick_ms = first_ms.saturating_sub(self.config.tick_ms);
             self.tick_due_ms = Some(first_ms);
             self.schedule_stage(now_ms);

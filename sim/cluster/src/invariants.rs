@@ -101,7 +101,7 @@ pub struct Delta<'a> {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Checker {
     /// The most recently seen state of each node, in order of id.
-    seen: Vec<Option<NodeState>>,
+    last_states: Vec<Option<NodeState>>,
     ledger: Ledger,
     /// The nodes that lost their disk. They are exempt from the checks that they still have the
     /// entries they acknowledged. All other checks still apply, and may well fail.
@@ -110,12 +110,12 @@ pub struct Checker {
 
 impl Checker {
     /// Creates a checker that starts from the current state of a cluster.
-    pub fn new(scene: &dyn ClusterState) -> Self {
-        let seen = (1..=scene.node_count())
-            .map(|node| Some(scene.state(node)))
+    pub fn new(cluster: &dyn ClusterState) -> Self {
+        let last_states = (1..=cluster.node_count())
+            .map(|node| Some(cluster.state(node)))
             .collect();
         Self {
-            seen,
+            last_states,
             ledger: Ledger::default(),
             lost_disks: BTreeSet::new(),
         }
@@ -123,7 +123,7 @@ impl Checker {
 
     /// Treats the entries up to `index` as unknown, so that only later commits are checked.
     pub fn start_after(&mut self, index: Index) {
-        self.ledger = Ledger::after(index);
+        self.ledger = Ledger::starting_after(index);
     }
 
     /// Records that a node lost its disk, and with it the entries that it acknowledged.
@@ -142,26 +142,26 @@ impl Checker {
     }
 
     /// Records the current state of a node without checking it.
-    pub fn record_state(&mut self, scene: &dyn ClusterState, node: NodeId) {
-        let now = scene.state(node);
-        *self.slot(node) = Some(now);
-        self.ledger.update(scene, node, &now);
+    pub fn record_state(&mut self, cluster: &dyn ClusterState, node: NodeId) {
+        let now = cluster.state(node);
+        *self.last_state_mut(node) = Some(now);
+        self.ledger.update(cluster, node, &now);
     }
 
     /// Returns the slot for a node's last seen state, and creates it for a new node.
-    fn slot(&mut self, node: NodeId) -> &mut Option<NodeState> {
+    fn last_state_mut(&mut self, node: NodeId) -> &mut Option<NodeState> {
         let index = node as usize - 1;
-        if self.seen.len() <= index {
-            self.seen.resize(index + 1, None);
+        if self.last_states.len() <= index {
+            self.last_states.resize(index + 1, None);
         }
-        &mut self.seen[index]
+        &mut self.last_states[index]
     }
 
     /// Checks every invariant that an input could have violated on `delta.node`, records the node's
     /// new state, and returns the violations.
-    pub fn check(&mut self, scene: &dyn ClusterState, delta: &Delta<'_>) -> Vec<Violation> {
-        let now = scene.state(delta.node);
-        let slot = self.slot(delta.node);
+    pub fn check(&mut self, cluster: &dyn ClusterState, delta: &Delta<'_>) -> Vec<Violation> {
+        let now = cluster.state(delta.node);
+        let slot = self.last_state_mut(delta.node);
         let nothing_new = *slot == Some(now)
             && delta.appended.is_none()
             && delta.applied.is_empty()
@@ -173,7 +173,7 @@ impl Checker {
         }
         let before = slot.replace(now);
         let check = Check {
-            scene,
+            scene: cluster,
             delta,
             before,
             now,
@@ -191,7 +191,7 @@ impl Checker {
                 });
             });
         }
-        self.ledger.update(scene, delta.node, &now);
+        self.ledger.update(cluster, delta.node, &now);
         violations
     }
 }

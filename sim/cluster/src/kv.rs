@@ -9,8 +9,8 @@
 //! times.
 mod bytes;
 mod command;
-mod image;
 mod sessions;
+mod snapshot;
 
 pub use command::{Command, Tag};
 pub use sessions::{Reply, WINDOW};
@@ -34,12 +34,12 @@ pub struct Kv {
 struct Value {
     command: Payload,
     /// The position in `command` at which the value starts.
-    from: u32,
+    offset: u32,
 }
 
 impl Value {
     fn bytes(&self) -> &[u8] {
-        &self.command.as_slice()[self.from as usize..]
+        &self.command.as_slice()[self.offset as usize..]
     }
 }
 
@@ -111,10 +111,10 @@ impl Kv {
             Some(_) => {}
             None => {
                 let command = entry.data.as_slice();
-                let (key, value) = split(command);
+                let (key, value) = split_key_value(command);
                 let value = Value {
                     command: entry.data.clone(),
-                    from: (command.len() - value.len()) as u32,
+                    offset: (command.len() - value.len()) as u32,
                 };
                 self.map.insert(Arc::from(key), value);
             }
@@ -148,21 +148,21 @@ impl Kv {
     fn set(&mut self, key: &[u8], value: &[u8]) {
         let value = Value {
             command: Payload::from(value),
-            from: 0,
+            offset: 0,
         };
         self.map.insert(Arc::from(key), value);
     }
 }
 
 /// Returns the key and the value that a plain proposal sets, as text.
-pub(crate) fn plain(data: &[u8]) -> (Arc<str>, Arc<str>) {
-    let (key, value) = split(data);
+pub(crate) fn parse_plain_proposal(data: &[u8]) -> (Arc<str>, Arc<str>) {
+    let (key, value) = split_key_value(data);
     (lossy_text(key), lossy_text(value))
 }
 
 /// Splits a plain proposal at its first `=`. If there is none, or it is the first byte, the whole
 /// proposal is the key.
-fn split(command: &[u8]) -> (&[u8], &[u8]) {
+fn split_key_value(command: &[u8]) -> (&[u8], &[u8]) {
     match command.iter().position(|byte| *byte == b'=') {
         None | Some(0) => (command, &[]),
         Some(at) => (&command[..at], &command[at + 1..]),
@@ -171,7 +171,7 @@ fn split(command: &[u8]) -> (&[u8], &[u8]) {
 
 #[cfg(test)]
 mod tests {
-    use super::command::MARK;
+    use super::command::COMMAND_PREFIX;
     use super::*;
     use proptest::prelude::*;
 
@@ -182,7 +182,7 @@ mod tests {
         });
     }
 
-    fn after(commands: &[&[u8]]) -> Kv {
+    fn kv_with(commands: &[&[u8]]) -> Kv {
         let mut kv = Kv::default();
         commands.iter().for_each(|command| apply(&mut kv, command));
         kv
@@ -190,7 +190,7 @@ mod tests {
 
     #[test]
     fn a_later_command_replaces_an_earlier_one() {
-        let kv = after(&[b"x=1", b"y=2", b"x=3"]);
+        let kv = kv_with(&[b"x=1", b"y=2", b"x=3"]);
         assert_eq!(kv.get(b"x"), Some(&b"3"[..]));
         assert_eq!(kv.get(b"y"), Some(&b"2"[..]));
         assert_eq!(kv.applied(), 3);
@@ -198,7 +198,7 @@ mod tests {
 
     #[test]
     fn the_first_equals_sign_separates_and_text_without_one_is_a_key() {
-        let kv = after(&[b"a=b=c", b"hello", b"=v", b"k=", b""]);
+        let kv = kv_with(&[b"a=b=c", b"hello", b"=v", b"k=", b""]);
         let pairs: Vec<_> = kv.pairs();
         let texts: Vec<_> = pairs.iter().map(|(k, v)| (&**k, &**v)).collect();
         assert_eq!(texts, [("=v", ""), ("a", "b=c"), ("hello", ""), ("k", "")]);
@@ -206,7 +206,7 @@ mod tests {
 
     #[test]
     fn bytes_that_are_not_text_are_kept() {
-        let kv = after(&[&[0xff, b'=', 0xfe, 0]]);
+        let kv = kv_with(&[&[0xff, b'=', 0xfe, 0]]);
         assert_eq!(kv.get(&[0xff]), Some(&[0xfe, 0][..]));
     }
 
@@ -262,7 +262,7 @@ mod tests {
     #[test]
     fn a_repeated_command_is_applied_once_and_keeps_its_reply() {
         let (first, second) = (tagged(1, put("1")), tagged(2, put("2")));
-        let kv = after(&[&first, &second, &first]);
+        let kv = kv_with(&[&first, &second, &first]);
         assert_eq!(kv.text("x").as_deref(), Some("2"));
         assert_eq!(kv.reply(tag(1)), Some(&(1, Reply::Put)));
     }
@@ -271,10 +271,10 @@ mod tests {
     fn a_command_older_than_the_window_is_not_applied() {
         let (late, known) = (tagged(1, put("late")), tagged(WINDOW, put("kept")));
         let (newest, oldest) = (tagged(WINDOW + 1, put("new")), tagged(2, put("old")));
-        let kv = after(&[&known, &newest, &late]);
+        let kv = kv_with(&[&known, &newest, &late]);
         assert_eq!(kv.text("x").as_deref(), Some("new"));
         assert_eq!(kv.reply(tag(1)), None);
-        let kv = after(&[&known, &newest, &oldest]);
+        let kv = kv_with(&[&known, &newest, &oldest]);
         assert_eq!(
             kv.text("x").as_deref(),
             Some("old"),
@@ -284,7 +284,7 @@ mod tests {
 
     #[test]
     fn an_image_restores_the_map_and_the_sessions() {
-        let kv = after(&[
+        let kv = kv_with(&[
             b"a=1",
             &tagged(1, put("1")),
             &tagged(2, cas(None, "2")),
@@ -334,7 +334,7 @@ mod tests {
 
         #[test]
         fn any_bytes_after_the_mark_decode_without_a_panic(rest: Vec<u8>) {
-            let bytes = [&[MARK][..], &rest].concat();
+            let bytes = [&[COMMAND_PREFIX][..], &rest].concat();
             if let Some((tag, command)) = Command::decode(&bytes) {
                 let again = command.encode(tag);
                 prop_assert_eq!(Command::decode(&again), Some((tag, command)));

@@ -16,19 +16,19 @@
 //! takes about six concurrent writes to one key, it is not checked. Neither are later replies for
 //! that key, until the key has no open requests. The search then restarts from the key's current
 //! value.
+mod linearization;
 #[cfg(test)]
 mod tests;
-mod way;
 
 use crate::collect_by_insert;
 use crate::input::Request;
 use crate::kv::Reply;
+use linearization::Linearization;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use way::Way;
 
 /// The maximum number of linearizations that are examined for one reply.
-pub const WAYS: usize = 512;
+pub const MAX_LINEARIZATIONS: usize = 512;
 
 /// The value of a key, or `None` if the key does not exist.
 pub type Value = Option<Arc<str>>;
@@ -40,7 +40,7 @@ pub struct Search {
     open: BTreeMap<u64, Open>,
     /// The linearizations that fit the history so far. The set is empty only while the search is
     /// suspended because it exceeded its bound.
-    ways: BTreeSet<Way>,
+    candidates: BTreeSet<Linearization>,
 }
 
 /// A request that is waiting for a reply or might still take effect.
@@ -48,21 +48,21 @@ pub struct Search {
 struct Open {
     request: Request,
     /// Whether the client gave up, so that the write may take effect at any time, or never.
-    lost: bool,
+    unknown: bool,
 }
 
 /// The result of checking the outcome of a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
     /// At least one linearization produces the outcome.
-    Explained,
+    Linearizable,
     /// No linearization produces the outcome.
-    Broken {
+    NotLinearizable {
         /// The values that the key could have had between the call and the reply, sorted.
         possible: Vec<Value>,
     },
     /// There were too many linearizations to examine.
-    NotJudged,
+    Unchecked,
 }
 
 impl Search {
@@ -70,106 +70,116 @@ impl Search {
     pub fn new(value: Value) -> Self {
         Self {
             open: BTreeMap::new(),
-            ways: collect_by_insert([Way::new(value)]),
+            candidates: collect_by_insert([Linearization::new(value)]),
         }
     }
 
     /// Records the call of a request. `newest` is the key's committed value, from which a suspended
     /// search restarts.
-    pub fn call(&mut self, id: u64, request: &Request, newest: &Value) {
-        if self.ways.is_empty() && self.open.values().all(|open| open.lost) {
-            self.ways.insert(Way::new(newest.clone()));
+    pub fn record_call(&mut self, id: u64, request: &Request, newest: &Value) {
+        if self.candidates.is_empty() && self.open.values().all(|open| open.unknown) {
+            self.candidates.insert(Linearization::new(newest.clone()));
         }
-        let reads = matches!(request, Request::Get { .. });
+        let is_read = matches!(request, Request::Get { .. });
         let open = Open {
             request: request.clone(),
-            lost: false,
+            unknown: false,
         };
         self.open.insert(id, open);
-        if reads {
-            self.change_ways(|way| way.begin_read(id));
+        if is_read {
+            self.map_candidates(|candidate| candidate.begin_read(id));
         }
     }
 
     /// Records that a plain proposal, which belongs to no request, sets the key now.
-    pub fn set(&mut self, value: &Value) {
-        let Some(mut ways) = self.explore(None, |_| Decision::Keep) else {
-            self.ways.clear();
+    pub fn record_write(&mut self, value: &Value) {
+        let Some(mut candidates) = self.explore(None, |_| Decision::KeepAndExpand) else {
+            self.candidates.clear();
             return;
         };
-        ways.iter_mut().for_each(|way| way.set(value));
-        self.ways = collect_by_insert(ways);
+        candidates
+            .iter_mut()
+            .for_each(|candidate| candidate.set(value));
+        self.candidates = collect_by_insert(candidates);
     }
 
     /// Checks the reply to a request. After a violation the search restarts from `newest`.
-    pub fn answer(&mut self, id: u64, reply: &Reply, newest: &Value) -> Verdict {
-        let explained = self.explore(Some((id, reply)), |way| way.judge(id, reply));
-        let values = self.ways.iter().flat_map(|way| way.possible_values(id));
+    pub fn check_reply(&mut self, id: u64, reply: &Reply, newest: &Value) -> Verdict {
+        let matching = self.explore(Some((id, reply)), |candidate| candidate.decide(id, reply));
+        let values = self
+            .candidates
+            .iter()
+            .flat_map(|candidate| candidate.possible_values(id));
         let possible: BTreeSet<Value> = collect_by_insert(values);
         self.open.remove(&id);
-        let Some(ways) = explained else {
-            self.ways.clear();
-            return Verdict::NotJudged;
+        let Some(candidates) = matching else {
+            self.candidates.clear();
+            return Verdict::Unchecked;
         };
-        if self.ways.is_empty() {
-            return Verdict::NotJudged;
+        if self.candidates.is_empty() {
+            return Verdict::Unchecked;
         }
-        if ways.is_empty() {
+        if candidates.is_empty() {
             self.restart(newest);
             let possible = possible.into_iter().collect();
-            return Verdict::Broken { possible };
+            return Verdict::NotLinearizable { possible };
         }
-        self.ways = collect_by_insert(ways.into_iter().map(|way| way.without(id)));
-        Verdict::Explained
+        self.candidates = collect_by_insert(
+            candidates
+                .into_iter()
+                .map(|candidate| candidate.without_request(id)),
+        );
+        Verdict::Linearizable
     }
 
     /// Records that a request finished without a reply. A write may then take effect at any later
     /// time, or never.
-    pub fn lose(&mut self, id: u64) {
+    pub fn record_unknown(&mut self, id: u64) {
         let Some(open) = self.open.get_mut(&id) else {
             return;
         };
         if matches!(open.request, Request::Get { .. }) {
             self.open.remove(&id);
-            self.change_ways(|way| way.clone().without(id));
+            self.map_candidates(|candidate| candidate.clone().without_request(id));
         } else {
-            open.lost = true;
-            self.change_ways(|way| way.forget_result(id));
+            open.unknown = true;
+            self.map_candidates(|candidate| candidate.forget_reply(id));
         }
     }
 
     /// Checks that a request that was reported as failed has not taken effect.
-    pub fn fail(&mut self, id: u64, newest: &Value) -> Verdict {
+    pub fn check_failure(&mut self, id: u64, newest: &Value) -> Verdict {
         self.open.remove(&id);
-        if self.ways.is_empty() {
-            return Verdict::NotJudged;
+        if self.candidates.is_empty() {
+            return Verdict::Unchecked;
         }
-        let done = |way: &&Way| !way.has_done(id);
-        let ways = self.ways.iter().filter(done).cloned();
-        self.ways = collect_by_insert(ways.map(|way| way.without(id)));
-        if self.ways.is_empty() {
+        let not_applied = |candidate: &&Linearization| !candidate.has_applied(id);
+        let candidates = self.candidates.iter().filter(not_applied).cloned();
+        self.candidates =
+            collect_by_insert(candidates.map(|candidate| candidate.without_request(id)));
+        if self.candidates.is_empty() {
             self.restart(newest);
-            return Verdict::Broken {
+            return Verdict::NotLinearizable {
                 possible: Vec::new(),
             };
         }
-        Verdict::Explained
+        Verdict::Linearizable
     }
 
     /// Restarts the search after a violation, with a single linearization in which no open write
     /// has taken effect.
     fn restart(&mut self, newest: &Value) {
-        let mut way = Way::new(newest.clone());
+        let mut candidate = Linearization::new(newest.clone());
         for (id, open) in &self.open {
             if matches!(open.request, Request::Get { .. }) {
-                way = way.begin_read(*id);
+                candidate = candidate.begin_read(*id);
             }
         }
-        self.ways = collect_by_insert([way]);
+        self.candidates = collect_by_insert([candidate]);
     }
 
-    fn change_ways(&mut self, change: impl Fn(&Way) -> Way) {
-        self.ways = collect_by_insert(self.ways.iter().map(change));
+    fn map_candidates(&mut self, change: impl Fn(&Linearization) -> Linearization) {
+        self.candidates = collect_by_insert(self.candidates.iter().map(change));
     }
 
     /// Applies open writes to the current linearizations in every order, breadth first, and returns
@@ -177,23 +187,23 @@ impl Search {
     fn explore(
         &self,
         answered: Option<(u64, &Reply)>,
-        judge: impl Fn(&Way) -> Decision,
-    ) -> Option<Vec<Way>> {
-        let mut seen: Vec<Way> = self.ways.iter().cloned().collect();
+        decide: impl Fn(&Linearization) -> Decision,
+    ) -> Option<Vec<Linearization>> {
+        let mut seen: Vec<Linearization> = self.candidates.iter().cloned().collect();
         let mut kept = Vec::new();
-        let mut at = 0;
-        while at < seen.len() {
-            let way = seen[at].clone();
-            at += 1;
-            let decision = judge(&way);
-            if decision != Decision::Later && decision != Decision::Never {
-                kept.push(way.clone());
+        let mut position = 0;
+        while position < seen.len() {
+            let candidate = seen[position].clone();
+            position += 1;
+            let decision = decide(&candidate);
+            if decision != Decision::Expand && decision != Decision::Prune {
+                kept.push(candidate.clone());
             }
-            if matches!(decision, Decision::Never | Decision::Enough) {
+            if matches!(decision, Decision::Prune | Decision::Keep) {
                 continue;
             }
             for (id, open) in &self.open {
-                if let Some(next) = way.after(*id, &open.request, open.lost)
+                if let Some(next) = candidate.with_write(*id, &open.request, open.unknown)
                     && !seen
                         .iter()
                         .any(|other| other.subsumes(&next, &self.open, answered))
@@ -201,7 +211,7 @@ impl Search {
                     seen.push(next);
                 }
             }
-            if seen.len() > WAYS {
+            if seen.len() > MAX_LINEARIZATIONS {
                 return None;
             }
         }
@@ -213,11 +223,11 @@ impl Search {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Decision {
     /// Keep it without applying more writes, because it already produces the reply.
-    Enough,
-    /// Keep it, and also try applying more writes.
     Keep,
+    /// Keep it, and also try applying more writes.
+    KeepAndExpand,
     /// Discard it, but try applying more writes, which might produce the reply.
-    Later,
+    Expand,
     /// Discard it, because applying more writes cannot produce the reply.
-    Never,
+    Prune,
 }

@@ -7,11 +7,11 @@
 mod faults;
 mod links;
 
-pub(crate) use links::Rules;
+pub(crate) use links::LinkConfig;
 
 use crate::event::{Event, LossReason, NetworkEvent};
 use crate::input::MessageId;
-use crate::observe::shared_view;
+use crate::observe::shared_message_view;
 use crate::prng::Prng;
 use crate::view::MessageView;
 use links::Links;
@@ -39,7 +39,7 @@ impl Envelope {
     pub(crate) fn view(&self, id: MessageId) -> MessageView {
         MessageView {
             held: self.held,
-            ..shared_view(id, &self.message, self.sent_ms, self.due_ms)
+            ..shared_message_view(id, &self.message, self.sent_ms, self.due_ms)
         }
     }
 
@@ -52,11 +52,11 @@ impl Envelope {
 /// The links and the messages in flight.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Network {
-    draws: Prng,
+    rng: Prng,
     pub(crate) links: Links,
     /// Whether the virtual clock runs. Arrivals are scheduled only while it does.
     clock: bool,
-    flying: BTreeMap<MessageId, Envelope>,
+    in_flight: BTreeMap<MessageId, Envelope>,
     /// The arrival time of every message that is not held. The set is empty while the clock is off.
     arrivals: BTreeSet<(u64, MessageId)>,
     /// The latest arrival scheduled on each link, in ms. Later messages do not arrive before it
@@ -70,12 +70,17 @@ pub(crate) struct Network {
 }
 
 impl Network {
-    pub(crate) fn new(draws: Prng, rules: Rules, clock: bool, snapshot_ms_per_kib: u64) -> Self {
+    pub(crate) fn new(
+        rng: Prng,
+        config: LinkConfig,
+        clock: bool,
+        snapshot_ms_per_kib: u64,
+    ) -> Self {
         Self {
-            draws,
-            links: Links::new(rules),
+            rng,
+            links: Links::new(config),
             clock,
-            flying: BTreeMap::new(),
+            in_flight: BTreeMap::new(),
             arrivals: BTreeSet::new(),
             link_busy_ms: BTreeMap::new(),
             sent: 0,
@@ -87,32 +92,33 @@ impl Network {
     /// it at random.
     pub(crate) fn send(&mut self, message: Message, now_ms: u64, events: &mut Vec<Event>) {
         let link = (message.from, message.to);
-        let rules = self.links.rules(link);
+        let config = self.links.config(link);
         let lost = if self.links.is_cut(link) {
             Some(LossReason::Cut)
         } else {
-            self.chance(rules.loss).then_some(LossReason::Chance)
+            self.draw_chance(config.loss).then_some(LossReason::Chance)
         };
         if let Some(reason) = lost {
             self.sent += 1;
-            let message = shared_view(MessageId(self.sent), &Arc::new(message), now_ms, now_ms);
+            let message =
+                shared_message_view(MessageId(self.sent), &Arc::new(message), now_ms, now_ms);
             events.push(Event::Network(NetworkEvent::Sent {
                 message: message.clone(),
             }));
             events.push(Event::Network(NetworkEvent::Lost { message, reason }));
             return;
         }
-        let twice = self.chance(rules.duplication);
-        let message = self.launch(Arc::new(message), now_ms);
+        let is_duplicated = self.draw_chance(config.duplication);
+        let message = self.enqueue(Arc::new(message), now_ms);
         let id = message.id;
         events.push(Event::Network(NetworkEvent::Sent { message }));
-        if twice {
+        if is_duplicated {
             self.duplicate(id, true, now_ms, events);
         }
     }
 
     /// Gives a message its id, puts it in flight and schedules its arrival.
-    fn launch(&mut self, message: Arc<Message>, now_ms: u64) -> MessageView {
+    fn enqueue(&mut self, message: Arc<Message>, now_ms: u64) -> MessageView {
         self.sent += 1;
         let id = MessageId(self.sent);
         let link = (message.from, message.to);
@@ -120,8 +126,8 @@ impl Network {
         let mut due_ms = now_ms;
         if self.clock && !held {
             due_ms = match &message.snapshot {
-                Some(snapshot) => self.schedule_transfer(link, snapshot.data.len(), now_ms),
-                None => self.schedule(link, now_ms),
+                Some(snapshot) => self.draw_snapshot_arrival_ms(link, snapshot.data.len(), now_ms),
+                None => self.draw_arrival_ms(link, now_ms),
             };
             self.arrivals.insert((due_ms, id));
         }
@@ -132,43 +138,45 @@ impl Network {
             held,
         };
         let view = envelope.view(id);
-        self.flying.insert(id, envelope);
+        self.in_flight.insert(id, envelope);
         view
     }
 
     /// Removes a message from the network and cancels its arrival.
     pub(crate) fn take(&mut self, id: MessageId) -> Option<Envelope> {
-        let envelope = self.flying.remove(&id)?;
+        let envelope = self.in_flight.remove(&id)?;
         self.arrivals.remove(&(envelope.due_ms, id));
         Some(envelope)
     }
 
     /// Returns whether a message is held, or `None` if it is not in flight.
     pub(crate) fn is_held(&self, id: MessageId) -> Option<bool> {
-        Some(self.flying.get(&id)?.held)
+        Some(self.in_flight.get(&id)?.held)
     }
 
     /// Returns the virtual time and the id of the earliest scheduled arrival.
-    pub(crate) fn next(&self) -> Option<(u64, MessageId)> {
+    pub(crate) fn next_arrival(&self) -> Option<(u64, MessageId)> {
         self.arrivals.first().copied()
     }
 
     /// Returns the messages in flight, in the order of sending.
     pub(crate) fn views(&self) -> impl Iterator<Item = MessageView> {
-        self.flying.iter().map(|(id, envelope)| envelope.view(*id))
+        self.in_flight
+            .iter()
+            .map(|(id, envelope)| envelope.view(*id))
     }
 
     pub(crate) fn view(&self, id: MessageId) -> Option<MessageView> {
-        Some(self.flying.get(&id)?.view(id))
+        Some(self.in_flight.get(&id)?.view(id))
     }
 
     pub(crate) fn len(&self) -> usize {
-        self.flying.len()
+        self.in_flight.len()
     }
 
     /// Returns the id of the message at `position` in the order of sending.
-    pub(crate) fn at(&self, position: usize) -> Option<MessageId> {
-        self.flying.keys().nth(position).copied()
+    pub(crate) fn id_at(&self, position: usize) -> Option<MessageId> {
+        self.in_flight.keys().nth(position).copied()
     }
 
     /// Starts or stops the scheduling of arrivals. Starting draws a new delay for each message that
@@ -178,20 +186,22 @@ impl Network {
         self.arrivals.clear();
         self.link_busy_ms.clear();
         if !on {
-            self.flying.values_mut().for_each(|e| e.due_ms = e.sent_ms);
+            self.in_flight
+                .values_mut()
+                .for_each(|e| e.due_ms = e.sent_ms);
             return;
         }
-        let free = self.flying.iter().filter(|(_, e)| !e.held);
+        let free = self.in_flight.iter().filter(|(_, e)| !e.held);
         let links: Vec<_> = free.map(|(id, e)| (*id, e.link())).collect();
         for (id, link) in links {
-            let due_ms = self.schedule(link, now_ms);
-            self.arrive_at(id, due_ms);
+            let due_ms = self.draw_arrival_ms(link, now_ms);
+            self.reschedule(id, due_ms);
         }
     }
 
     /// Moves the arrival of a message to `due_ms`.
-    fn arrive_at(&mut self, id: MessageId, due_ms: u64) {
-        if let Some(envelope) = self.flying.get_mut(&id) {
+    fn reschedule(&mut self, id: MessageId, due_ms: u64) {
+        if let Some(envelope) = self.in_flight.get_mut(&id) {
             self.arrivals.remove(&(envelope.due_ms, id));
             self.arrivals.insert((due_ms, id));
             envelope.due_ms = due_ms;
@@ -200,25 +210,30 @@ impl Network {
 
     /// Draws the arrival time of a message that is sent now, keeping the link's order unless it
     /// reorders.
-    fn schedule(&mut self, link: (NodeId, NodeId), now_ms: u64) -> u64 {
-        let rules = self.links.rules(link);
-        let drawn = now_ms + self.draws.between(rules.delay_ms);
+    fn draw_arrival_ms(&mut self, link: (NodeId, NodeId), now_ms: u64) -> u64 {
+        let config = self.links.config(link);
+        let drawn = now_ms + self.rng.between(config.delay_ms);
         let busy = self.link_busy_ms.entry(link).or_default();
         let in_order = drawn.max(*busy);
         *busy = in_order;
-        if rules.reorder { drawn } else { in_order }
+        if config.reorder { drawn } else { in_order }
     }
 
     /// Draws the arrival time of a snapshot that is sent now. A snapshot uses its own connection,
     /// so it takes longer the larger it is, but delays no other message.
-    fn schedule_transfer(&mut self, link: (NodeId, NodeId), bytes: usize, now_ms: u64) -> u64 {
-        let delay_ms = self.draws.between(self.links.rules(link).delay_ms);
+    fn draw_snapshot_arrival_ms(
+        &mut self,
+        link: (NodeId, NodeId),
+        bytes: usize,
+        now_ms: u64,
+    ) -> u64 {
+        let delay_ms = self.rng.between(self.links.config(link).delay_ms);
         let kib = (bytes as u64).div_ceil(1_024);
         now_ms + delay_ms + kib.saturating_mul(self.snapshot_ms_per_kib)
     }
 
     /// Returns `true` with the given probability. A probability of 0 consumes no random number.
-    fn chance(&mut self, per_thousand: u16) -> bool {
-        per_thousand > 0 && self.draws.below(1_000) < u64::from(per_thousand)
+    fn draw_chance(&mut self, per_thousand: u16) -> bool {
+        per_thousand > 0 && self.rng.below(1_000) < u64::from(per_thousand)
     }
 }

@@ -7,7 +7,7 @@ mod decisions;
 mod derive;
 mod views;
 
-pub(crate) use views::{describe_readable, shared_view};
+pub(crate) use views::{describe_readable, shared_message_view};
 pub use views::{
     entry_view, entry_views, escape_control_chars, lossy_text, message_view, node_view,
     payload_text,
@@ -23,7 +23,7 @@ use std::collections::BTreeMap;
 /// Remembers the last seen state of a raft node, in order to derive events from its changes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Observer {
-    seen: Seen,
+    last_state: ObservedState,
     /// The `Progress` of each member in order of id, or empty if the node is not the leader.
     progress: Vec<ProgressView>,
     /// The number of rejections from each follower in the current term as leader, excluding stale
@@ -33,7 +33,7 @@ pub struct Observer {
 
 /// The part of raft's state that is compared to derive events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Seen {
+struct ObservedState {
     role: StateType,
     term: Term,
     vote: NodeId,
@@ -47,7 +47,7 @@ impl Observer {
     /// Creates an observer that starts from the current state of a node.
     pub fn new<S: Storage>(raw: &RawNode<S>) -> Self {
         let mut observer = Self {
-            seen: Seen::of(raw),
+            last_state: ObservedState::from_raw_node(raw),
             progress: Vec::new(),
             rejections: BTreeMap::new(),
         };
@@ -73,8 +73,8 @@ pub fn heartbeat_responder(message: &Message) -> Option<NodeId> {
     (message.msg_type == MessageType::MsgHeartbeatResp).then_some(message.from)
 }
 
-impl Seen {
-    fn of<S: Storage>(raw: &RawNode<S>) -> Self {
+impl ObservedState {
+    fn from_raw_node<S: Storage>(raw: &RawNode<S>) -> Self {
         let raft = raw.raft();
         Self {
             role: raft.state(),

@@ -111,7 +111,7 @@ mod tests {
         }
     }
 
-    fn run(range: std::ops::RangeInclusive<Index>, term: Term) -> Vec<Entry> {
+    fn entries_in(range: std::ops::RangeInclusive<Index>, term: Term) -> Vec<Entry> {
         range.map(|index| entry(index, term)).collect()
     }
 
@@ -128,16 +128,16 @@ mod tests {
     }
 
     /// Appends the same batches to a `HostStorage` and to a `MemoryStorage`.
-    fn both(runs: &[&[Entry]]) -> (HostStorage, MemoryStorage) {
+    fn both_storages(batches: &[&[Entry]]) -> (HostStorage, MemoryStorage) {
         let mut shared = HostStorage {
             hard_state: HardState::default(),
             snapshot: snapshot(0, 0),
             log: LogTail::default(),
         };
         let mut memory = MemoryStorage::with_conf_state(ConfState::from_voters([1, 2, 3]));
-        for run in runs {
-            shared.append(run);
-            memory.append(run).expect("the entries follow each other");
+        for batch in batches {
+            shared.append(batch);
+            memory.append(batch).expect("the entries follow each other");
         }
         (shared, memory)
     }
@@ -153,7 +153,7 @@ mod tests {
 
     #[test]
     fn it_reads_like_memory_storage() {
-        let (shared, memory) = both(&[&run(1..=300, 1), &run(140..=200, 2)]);
+        let (shared, memory) = both_storages(&[&entries_in(1..=300, 1), &entries_in(140..=200, 2)]);
         assert_same(&shared, &memory);
         for (lo, hi, max) in [
             (1, 201, NO_LIMIT),
@@ -168,7 +168,7 @@ mod tests {
 
     #[test]
     fn it_compacts_like_memory_storage() {
-        let (mut shared, mut memory) = both(&[&run(1..=200, 1)]);
+        let (mut shared, mut memory) = both_storages(&[&entries_in(1..=200, 1)]);
         shared.set_snapshot(snapshot(150, 1));
         let created = memory
             .create_snapshot(snapshot(150, 1).metadata, "state")
@@ -182,7 +182,7 @@ mod tests {
             shared.entries(100, 120, NO_LIMIT),
             memory.entries(100, 120, NO_LIMIT)
         );
-        let late = run(95..=105, 2);
+        let late = entries_in(95..=105, 2);
         shared.append(&late);
         memory.append(&late).expect("compacted ones are skipped");
         assert_same(&shared, &memory);
@@ -190,7 +190,7 @@ mod tests {
 
     #[test]
     fn a_received_snapshot_replaces_the_log() {
-        let (mut shared, mut memory) = both(&[&run(1..=100, 1)]);
+        let (mut shared, mut memory) = both_storages(&[&entries_in(1..=100, 1)]);
         shared.install(snapshot(140, 3));
         memory
             .apply_snapshot(snapshot(140, 3))
@@ -198,16 +198,16 @@ mod tests {
         assert_same(&shared, &memory);
         shared.install(snapshot(120, 3));
         assert_same(&shared, &memory);
-        shared.append(&run(141..=200, 3));
+        shared.append(&entries_in(141..=200, 3));
         memory
-            .append(&run(141..=200, 3))
+            .append(&entries_in(141..=200, 3))
             .expect("it follows the snapshot");
         assert_same(&shared, &memory);
     }
 
     #[test]
     fn there_is_no_snapshot_before_the_first_one() {
-        let (shared, _) = both(&[&run(1..=3, 1)]);
+        let (shared, _) = both_storages(&[&entries_in(1..=3, 1)]);
         assert_eq!(
             shared.snapshot(),
             Err(StorageError::SnapshotTemporarilyUnavailable)

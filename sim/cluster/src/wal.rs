@@ -15,10 +15,28 @@ mod tests;
 use crate::log_tail::LogTail;
 use crate::view::{Durability, WalRecordView};
 use raft_core::{Entry, EntryId, HardState, Index, Term};
-use replay::Unproven;
+use replay::UncommittedSnapshotRecord;
 
 /// The number of fsynced records that are kept for views.
 const RECENT_LIMIT: usize = 24;
+
+/// The way in which a node obtained a snapshot.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum SnapshotOrigin {
+    /// The node took the snapshot itself, so its log stays.
+    Taken,
+    /// The leader sent the snapshot, which replaces the log once its record is valid.
+    Received,
+}
+
+/// The unsynced records that reach the disk despite a crash. By default none does.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct SurvivingTail {
+    /// The number of complete records, counted from the oldest.
+    pub(crate) records: usize,
+    /// Whether part of the next record is written too, which [`Wal::recover`] later finds.
+    pub(crate) torn: bool,
+}
 
 /// A record that is written but not fsynced.
 #[derive(Clone, Debug, PartialEq)]
@@ -33,11 +51,11 @@ pub struct Wal {
     /// The last fsynced HardState.
     hard_state: HardState,
     /// The newest valid snapshot, or `(0, 0)` if there is none.
-    mark: EntryId,
+    snapshot: EntryId,
     /// The fsynced log. It can start before `snapshot` if it has not been compacted that far.
     log: LogTail,
     /// A durable snapshot record that is not valid yet.
-    unproven: Option<Unproven>,
+    uncommitted_snapshot: Option<UncommittedSnapshotRecord>,
     /// The records that are written but not fsynced, in the order of writing.
     pending: Vec<Record>,
     /// The most recent fsynced records, oldest first.
@@ -48,10 +66,10 @@ pub struct Wal {
 
 impl Wal {
     /// Creates an empty WAL that follows a valid snapshot.
-    pub fn after(mark: EntryId) -> Self {
+    pub fn starting_after(snapshot: EntryId) -> Self {
         Self {
-            mark,
-            log: LogTail::starting_after(mark),
+            snapshot,
+            log: LogTail::starting_after(snapshot),
             ..Self::default()
         }
     }
@@ -80,39 +98,42 @@ impl Wal {
 
     /// Writes the record for a saved snapshot file and fsyncs, as etcd's `wal.SaveSnapshot` does. A
     /// snapshot that is not newer than the last recorded one is ignored.
-    pub fn mark(&mut self, id: EntryId, replaces: bool) {
+    pub fn record_snapshot(&mut self, id: EntryId, origin: SnapshotOrigin) {
         self.sync();
-        let newest = self.unproven.as_ref().map_or(self.mark, |mark| mark.id);
+        let newest = self
+            .uncommitted_snapshot
+            .as_ref()
+            .map_or(self.snapshot, |record| record.id);
         if id.index <= newest.index {
             return;
         }
-        self.remember(WalRecordView::Snapshot {
+        self.push_recent(WalRecordView::Snapshot {
             index: id.index,
             term: id.term,
         });
-        self.unproven = Some(Unproven::new(id, replaces));
-        self.prove();
+        self.uncommitted_snapshot = Some(UncommittedSnapshotRecord::new(id, origin));
+        self.promote_snapshot();
     }
 
     /// Discards the entries up to and including `index`, but none after the newest valid snapshot.
     pub fn compact(&mut self, index: Index) {
-        self.log.compact(index.min(self.mark.index));
+        self.log.compact(index.min(self.snapshot.index));
     }
 
     /// Returns the number of records that are written but not fsynced.
-    pub fn pending(&self) -> usize {
+    pub fn unsynced_count(&self) -> usize {
         self.pending.len()
     }
 
     /// Simulates a crash, which loses every unsynced record that `tail` does not keep.
-    pub fn crash(&mut self, survivors: usize, torn: bool) {
+    pub fn crash(&mut self, tail: SurvivingTail) {
         let mut records = std::mem::take(&mut self.pending);
-        self.torn = torn && survivors < records.len();
-        records.truncate(survivors);
+        self.torn = tail.torn && tail.records < records.len();
+        records.truncate(tail.records);
         for record in records {
             self.make_durable(record);
         }
-        self.unproven = None;
+        self.uncommitted_snapshot = None;
     }
 
     /// Truncates a torn last record, as a restart does. Returns whether there was one.
@@ -131,8 +152,12 @@ impl Wal {
             Record::Entry(entry) => Some(entry.index),
             Record::HardState(_) => None,
         });
-        let behind_mark = || self.unproven.as_ref().and_then(Unproven::last);
-        written.or_else(behind_mark).unwrap_or(self.log.last())
+        let after_snapshot = || {
+            self.uncommitted_snapshot
+                .as_ref()
+                .and_then(UncommittedSnapshotRecord::last)
+        };
+        written.or_else(after_snapshot).unwrap_or(self.log.last())
     }
 
     pub fn synced_hard_state(&self) -> HardState {
@@ -141,7 +166,7 @@ impl Wal {
 
     /// Returns the newest valid snapshot, or `(0, 0)` if there is none.
     pub fn snapshot(&self) -> EntryId {
-        self.mark
+        self.snapshot
     }
 
     /// Returns the entries that are fsynced and not compacted.
@@ -152,13 +177,13 @@ impl Wal {
     /// Returns whether the entry with this index and term is durable, or a valid snapshot covers
     /// the index.
     pub fn holds(&self, index: Index, term: Term) -> bool {
-        index <= self.mark.index || self.log.term(index) == Some(term)
+        index <= self.snapshot.index || self.log.term(index) == Some(term)
     }
 
     /// Returns the fsynced entries after the newest valid snapshot, which are the entries that a
     /// restart reads.
-    pub(crate) fn tail(&self) -> LogTail {
-        self.log.suffix_after(self.mark)
+    pub(crate) fn log_after_snapshot(&self) -> LogTail {
+        self.log.suffix_after(self.snapshot)
     }
 
     /// Returns the most recent records, oldest first, each paired with whether it is fsynced.
@@ -184,7 +209,7 @@ impl Wal {
     }
 
     /// Adds a record to the recent ones, and drops the oldest if the list is full.
-    fn remember(&mut self, record: WalRecordView) {
+    fn push_recent(&mut self, record: WalRecordView) {
         if self.recent.len() == RECENT_LIMIT {
             self.recent.remove(0);
         }

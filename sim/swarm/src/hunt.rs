@@ -40,7 +40,7 @@ struct Weights {
     change: u64,
 }
 
-const DEFAULT: Weights = Weights {
+const DEFAULT_WEIGHTS: Weights = Weights {
     campaign: 10,
     propose: 15,
     put: 0,
@@ -54,7 +54,7 @@ const DEFAULT: Weights = Weights {
 };
 
 /// Returns the name of the invariant that is violated when `rule` is off.
-fn invariant_of(rule: Rule) -> &'static str {
+fn expected_invariant(rule: Rule) -> &'static str {
     use RaftRule::*;
     match rule {
         Rule::Raft(OneVotePerTerm | QuorumSize | JointQuorum) | Rule::PersistVote => {
@@ -76,11 +76,11 @@ impl Hunt {
         use RaftRule::*;
         let mut hunt = Self {
             rule,
-            invariant: invariant_of(rule),
+            invariant: expected_invariant(rule),
             voters: 3,
             learners: 0,
             single_entries: false,
-            weights: DEFAULT,
+            weights: DEFAULT_WEIGHTS,
         };
         let weights = &mut hunt.weights;
         match rule {
@@ -121,58 +121,58 @@ impl Hunt {
         let node = 1 + rng.below(cluster.node_count());
         let weights = &self.weights;
         let mut left = rng.below(1_000);
-        let mut is_next = |weight: u64| match left.checked_sub(weight) {
+        let mut is_chosen = |weight: u64| match left.checked_sub(weight) {
             Some(rest) => {
                 left = rest;
                 false
             }
             None => true,
         };
-        if is_next(weights.campaign) {
+        if is_chosen(weights.campaign) {
             return Input::Node(node, NodeInput::Campaign);
         }
-        if is_next(weights.propose) {
+        if is_chosen(weights.propose) {
             let data = format!("x={}", rng.below(100)).into();
-            return Input::Node(leader_or(cluster, node), NodeInput::Propose { data });
+            return Input::Node(leader_or_node(cluster, node), NodeInput::Propose { data });
         }
-        if is_next(weights.put) {
-            return put(leader_or(cluster, node), rng.below(100));
+        if is_chosen(weights.put) {
+            return put_x(leader_or_node(cluster, node), rng.below(100));
         }
-        if is_next(weights.read) {
-            return read(leader_or(cluster, node), ReadMode::Index);
+        if is_chosen(weights.read) {
+            return read_x(leader_or_node(cluster, node), ReadMode::Index);
         }
-        if is_next(weights.crash) {
+        if is_chosen(weights.crash) {
             return Input::Node(node, NodeInput::Crash);
         }
-        if is_next(weights.tick) {
-            return Input::Node(leader_or(cluster, node), NodeInput::Tick);
+        if is_chosen(weights.tick) {
+            return Input::Node(leader_or_node(cluster, node), NodeInput::Tick);
         }
-        if is_next(weights.drop) {
-            return on_any_message(rng, cluster, MessageInput::Drop)
+        if is_chosen(weights.drop) {
+            return random_message_input(rng, cluster, MessageInput::Drop)
                 .unwrap_or(Input::Node(node, NodeInput::Campaign));
         }
-        if is_next(weights.partition) {
-            return partition(rng, cluster.node_count());
+        if is_chosen(weights.partition) {
+            return random_partition(rng, cluster.node_count());
         }
-        if is_next(weights.heal) {
+        if is_chosen(weights.heal) {
             return Input::Network(NetworkInput::Heal);
         }
-        if is_next(weights.change) {
-            return change(rng, leader_or(cluster, node));
+        if is_chosen(weights.change) {
+            return random_joint_change(rng, leader_or_node(cluster, node));
         }
-        random_work(rng, cluster, node)
+        random_progress_input(rng, cluster, node)
     }
 }
 
 /// Returns a client request that sets `x` through a node.
-pub(super) fn put(node: NodeId, value: u64) -> Input {
+pub(super) fn put_x(node: NodeId, value: u64) -> Input {
     let (key, value) = ("x".into(), value.to_string().into());
     let request = Request::Put { key, value };
     Input::Node(node, NodeInput::Ask { request })
 }
 
 /// Returns a client request that reads `x` through a node.
-pub(super) fn read(node: NodeId, mode: ReadMode) -> Input {
+pub(super) fn read_x(node: NodeId, mode: ReadMode) -> Input {
     let key = "x".into();
     let request = Request::Get { key, mode };
     Input::Node(node, NodeInput::Ask { request })
@@ -180,7 +180,7 @@ pub(super) fn read(node: NodeId, mode: ReadMode) -> Input {
 
 /// Returns the first leader at or after `node`, wrapping around, or `node` itself if there is no
 /// leader.
-pub(super) fn leader_or(cluster: &Cluster, node: NodeId) -> NodeId {
+pub(super) fn leader_or_node(cluster: &Cluster, node: NodeId) -> NodeId {
     let count = cluster.node_count();
     let nodes = (0..count).map(|offset| 1 + (node - 1 + offset) % count);
     let is_leader = |node: &NodeId| cluster.role(*node) == Some(StateType::Leader);
@@ -189,7 +189,7 @@ pub(super) fn leader_or(cluster: &Cluster, node: NodeId) -> NodeId {
 
 /// Draws an input that makes progress while the clock is off: a stage of `node`, a delivery, or
 /// occasionally the restart of `node` if it is down.
-pub(super) fn random_work(rng: &mut Prng, cluster: &Cluster, node: NodeId) -> Input {
+pub(super) fn random_progress_input(rng: &mut Prng, cluster: &Cluster, node: NodeId) -> Input {
     let restart = Input::Node(node, NodeInput::Restart);
     if cluster.check(&restart).is_ok() && rng.below(4) == 0 {
         return restart;
@@ -198,11 +198,11 @@ pub(super) fn random_work(rng: &mut Prng, cluster: &Cluster, node: NodeId) -> In
     if rng.below(2) == 0 && cluster.check(&stage).is_ok() {
         return stage;
     }
-    on_any_message(rng, cluster, MessageInput::Deliver).unwrap_or(stage)
+    random_message_input(rng, cluster, MessageInput::Deliver).unwrap_or(stage)
 }
 
 /// Targets `input` at a random message in flight, or returns `None` if there is none.
-pub(super) fn on_any_message(
+pub(super) fn random_message_input(
     rng: &mut Prng,
     cluster: &Cluster,
     input: MessageInput,
@@ -213,7 +213,7 @@ pub(super) fn on_any_message(
 }
 
 /// Draws a partition of the nodes into at most two groups.
-pub(super) fn partition(rng: &mut Prng, nodes: u64) -> Input {
+pub(super) fn random_partition(rng: &mut Prng, nodes: u64) -> Input {
     let mut groups = vec![Vec::new(), Vec::new()];
     for node in 1..=nodes {
         groups[rng.below(2) as usize].push(node);
@@ -224,7 +224,7 @@ pub(super) fn partition(rng: &mut Prng, nodes: u64) -> Input {
 
 /// Draws a joint membership change. Most choices are large, so that the old and the new majority
 /// share few nodes.
-fn change(rng: &mut Prng, node: NodeId) -> Input {
+fn random_joint_change(rng: &mut Prng, node: NodeId) -> Input {
     let texts = [
         "v4 v5 r1",
         "v4 v5 r2 r3",

@@ -12,13 +12,13 @@ use std::sync::Arc;
 ///
 /// `last_id` is the id of the newest message, as tracked by [`last_message_id`]. `next_percent` is
 /// the percentage of inputs that are [`Input::Next`].
-pub fn random_input(rng: &mut Prng, nodes: u64, sent: u64, steps: u64) -> Input {
-    if rng.below(100) < steps {
+pub fn random_input(rng: &mut Prng, nodes: u64, last_id: u64, next_percent: u64) -> Input {
+    if rng.below(100) < next_percent {
         return Input::Next;
     }
     let node = rng.below(nodes + 2);
     let (from, to) = (node, rng.below(nodes + 2));
-    let message = MessageId(sent.saturating_sub(rng.below(12)));
+    let message = MessageId(last_id.saturating_sub(rng.below(12)));
     match rng.below(50) {
         0 | 1 => Input::Node(node, NodeInput::Tick),
         2..=4 => Input::Node(node, NodeInput::Stage),
@@ -111,12 +111,12 @@ fn random_groups(rng: &mut Prng, nodes: u64) -> Vec<Vec<NodeId>> {
 }
 
 fn random_settings(rng: &mut Prng) -> LinkSettings {
-    let share = |rng: &mut Prng| (rng.below(3) == 0).then(|| rng.below(1_050) as u16 / 3);
+    let rate = |rng: &mut Prng| (rng.below(3) == 0).then(|| rng.below(1_050) as u16 / 3);
     let from = rng.below(100);
     LinkSettings {
         delay_ms: (rng.below(3) == 0).then(|| (from, rng.below(400))),
-        loss: share(rng),
-        duplication: share(rng),
+        loss: rate(rng),
+        duplication: rate(rng),
         reorder: (rng.below(2) == 0).then(|| rng.below(2) == 0),
     }
 }

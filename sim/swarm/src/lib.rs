@@ -59,11 +59,11 @@ pub struct RandomRun {
     inputs: Vec<Input>,
     events: u64,
     /// The percentage of inputs that are [`Input::Next`].
-    steps: u64,
+    next_percent: u64,
     /// Whether the run includes host and disk faults.
-    machines: bool,
+    host_faults: bool,
     /// The id of the newest message.
-    sent: u64,
+    last_id: u64,
     /// Inputs that are applied before any more are drawn.
     planned: Vec<Input>,
 }
@@ -72,11 +72,11 @@ impl RandomRun {
     /// Creates a run without any inputs yet, optionally with one rule switched off.
     pub fn new(seed: u64, recipe: Recipe, rule_off: Option<Rule>) -> Self {
         let mut rng = Prng::stream(seed, SWARM_STREAM);
-        let machines = rng.below(2) == 0;
+        let host_faults = rng.below(2) == 0;
         let mut config = match &recipe {
             Recipe::Hunt(hunt) => hunt.config(seed),
-            Recipe::Search(space) => space.config(&mut rng, seed, machines),
-            Recipe::Everything if machines => machines_config(&mut rng, seed),
+            Recipe::Search(space) => space.config(&mut rng, seed, host_faults),
+            Recipe::Everything if host_faults => machines_config(&mut rng, seed),
             Recipe::Everything => network_config(&mut rng, seed),
         };
         if let Some(rule) = rule_off {
@@ -86,15 +86,15 @@ impl RandomRun {
             panic!("seed {seed}: random configurations are valid: {error}")
         });
         Self {
-            steps: 85 + rng.below(15),
+            next_percent: 85 + rng.below(15),
             recipe,
             rng,
             config,
             lab: Lab::Cluster(cluster),
             inputs: Vec::new(),
             events: 0,
-            machines,
-            sent: 0,
+            host_faults,
+            last_id: 0,
             planned: Vec::new(),
         }
     }
@@ -121,24 +121,25 @@ impl RandomRun {
         self.inputs.push(input.clone());
         let events = self.lab.apply(&input);
         self.events += events.len() as u64;
-        self.sent = last_message_id(&events, self.sent);
+        self.last_id = last_message_id(&events, self.last_id);
         events
     }
 
     fn draw(&mut self) -> Input {
-        let (rng, cluster) = (&mut self.rng, cluster_of(&self.lab));
+        let (rng, cluster) = (&mut self.rng, expect_cluster(&self.lab));
         match &self.recipe {
             Recipe::Hunt(hunt) => return hunt.draw(rng, cluster),
-            Recipe::Search(space) => return space.draw(rng, cluster, self.sent),
+            Recipe::Search(space) => return space.draw(rng, cluster, self.last_id),
             Recipe::Everything => {}
         }
         let nodes = cluster.node_count();
         if !self.planned.is_empty() {
             return self.planned.remove(0);
         }
-        let machine = self.machines && rng.below(100) >= self.steps && rng.below(2) == 0;
+        let is_host_input =
+            self.host_faults && rng.below(100) >= self.next_percent && rng.below(2) == 0;
         match rng.below(150) {
-            0 if self.machines => {
+            0 if self.host_faults => {
                 self.planned = recovery(cluster);
                 Input::Next
             }
@@ -146,8 +147,8 @@ impl RandomRun {
                 1 + rng.below(nodes),
                 NodeInput::Propose { data: "k=v".into() },
             ),
-            _ if machine => random_machine_input(rng, cluster),
-            _ => random_input(rng, nodes, self.sent, self.steps),
+            _ if is_host_input => random_machine_input(rng, cluster),
+            _ => random_input(rng, nodes, self.last_id, self.next_percent),
         }
     }
 
@@ -158,7 +159,7 @@ impl RandomRun {
 
     /// Returns the cluster in its current state.
     pub fn cluster(&self) -> &Cluster {
-        cluster_of(&self.lab)
+        expect_cluster(&self.lab)
     }
 
     /// Returns all inputs so far, including rejected ones.
@@ -177,7 +178,7 @@ impl RandomRun {
     }
 }
 
-fn cluster_of(lab: &Lab) -> &Cluster {
+fn expect_cluster(lab: &Lab) -> &Cluster {
     lab.cluster().expect("a random run is one of a cluster")
 }
 

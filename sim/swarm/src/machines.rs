@@ -29,7 +29,7 @@ fn random_change(rng: &mut Prng, nodes: u64) -> ConfChangeV2 {
 }
 
 fn random_setting(rng: &mut Prng, node: NodeId) -> Setting {
-    let some = (rng.below(2) == 0).then_some(node);
+    let target = (rng.below(2) == 0).then_some(node);
     let on = rng.below(2) == 0;
     match rng.below(9) {
         0 => Setting::PreVote(on),
@@ -38,11 +38,11 @@ fn random_setting(rng: &mut Prng, node: NodeId) -> Setting {
         3 => Setting::MaxInflightMsgs(rng.below(6) as usize),
         4 => Setting::MaxSizePerMsg(rng.below(300)),
         5 => Setting::Fsync {
-            node: some,
+            node: target,
             ms: (rng.below(3), rng.below(60)),
         },
         6 => Setting::Tick {
-            node: some,
+            node: target,
             ms: rng.below(200),
         },
         7 => Setting::LeaseReads(false),
@@ -88,16 +88,19 @@ pub fn random_machine_input(rng: &mut Prng, cluster: &Cluster) -> Input {
 /// little progress.
 pub fn recovery(cluster: &Cluster) -> Vec<Input> {
     let nodes = 1..=cluster.node_count();
-    let of_node = |node| {
+    let node_inputs = |node| {
         [
             Input::Node(node, NodeInput::StallDisk { on: false }),
             Input::Node(node, NodeInput::Resume),
             Input::Node(node, NodeInput::Restart),
         ]
     };
-    let ends = [
+    let cluster_inputs = [
         Input::SetClock { on: true },
         Input::Network(NetworkInput::Heal),
     ];
-    ends.into_iter().chain(nodes.flat_map(of_node)).collect()
+    cluster_inputs
+        .into_iter()
+        .chain(nodes.flat_map(node_inputs))
+        .collect()
 }

@@ -12,7 +12,7 @@ use raft_core::{ConfChangeType, ConfChangeV2, NodeId};
 use script::{OpenOptions, Predicate, play};
 
 /// The maximum number of inputs in a run. Longer runs rarely make a useful script.
-const LENGTH: usize = 1_000;
+const MAX_INPUTS: usize = 1_000;
 
 /// The kind of cluster that a search tries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,7 +59,7 @@ impl Search {
     pub fn try_seed(&self, seed: u64) -> (Option<Found>, u64) {
         let SearchSpace { rule_off, .. } = self.space;
         let mut run = RandomRun::new(seed, Recipe::Search(self.space), rule_off);
-        let found = run.play_until(&self.condition, LENGTH).then(|| Found {
+        let found = run.play_until(&self.condition, MAX_INPUTS).then(|| Found {
             seed,
             config: run.config().clone(),
             inputs: run.inputs().to_vec(),
@@ -115,7 +115,7 @@ impl Search {
 impl SearchSpace {
     /// Draws the configuration for a seed. Odd seeds run with the clock off, so that every delivery
     /// and every stage is an input, which gives short runs.
-    pub(super) fn config(&self, rng: &mut Prng, seed: u64, machines: bool) -> ClusterConfig {
+    pub(super) fn config(&self, rng: &mut Prng, seed: u64, host_faults: bool) -> ClusterConfig {
         let nodes = ClusterConfig::with_nodes(self.nodes, seed);
         if seed % 2 == 1 {
             return ClusterConfig {
@@ -124,7 +124,7 @@ impl SearchSpace {
                 ..nodes
             };
         }
-        let drawn = match (self.faults, machines) {
+        let drawn = match (self.faults, host_faults) {
             (false, _) => return nodes,
             (true, true) => machines_config(rng, seed),
             (true, false) => network_config(rng, seed),
@@ -137,16 +137,16 @@ impl SearchSpace {
     }
 
     /// Draws the next input. `last_id` is the id of the newest message.
-    pub(super) fn draw(&self, rng: &mut Prng, cluster: &Cluster, sent: u64) -> Input {
+    pub(super) fn draw(&self, rng: &mut Prng, cluster: &Cluster, last_id: u64) -> Input {
         let nodes = cluster.node_count();
         let node = 1 + rng.below(nodes);
         let manual = !cluster.config().clock;
         match rng.below(100) {
             0..=11 => regular_input(rng, cluster, node, manual),
             12..=17 if self.faults && manual => manual_fault(rng, cluster, node),
-            12..=15 if self.faults => random_input(rng, nodes, sent, 0),
+            12..=15 if self.faults => random_input(rng, nodes, last_id, 0),
             16 | 17 if self.faults => random_machine_input(rng, cluster),
-            _ if manual => hunt::random_work(rng, cluster, node),
+            _ if manual => hunt::random_progress_input(rng, cluster, node),
             _ => Input::Next,
         }
     }
@@ -154,28 +154,28 @@ impl SearchSpace {
 
 /// Draws an input that is not a fault.
 fn regular_input(rng: &mut Prng, cluster: &Cluster, node: NodeId, manual: bool) -> Input {
-    let leader = hunt::leader_or(cluster, node);
+    let leader = hunt::leader_or_node(cluster, node);
     match rng.below(16) {
         0..=3 => Input::Node(node, NodeInput::Campaign),
         4..=7 => {
             let data = format!("x={}", rng.below(10)).into();
             Input::Node(leader, NodeInput::Propose { data })
         }
-        8 | 9 => hunt::put(leader, rng.below(10)),
+        8 | 9 => hunt::put_x(leader, rng.below(10)),
         10 => {
             let modes = [ReadMode::Index, ReadMode::Local];
-            hunt::read(node, modes[rng.below(2) as usize])
+            hunt::read_x(node, modes[rng.below(2) as usize])
         }
         11 if manual => Input::Node(node, NodeInput::Tick),
         12 => Input::Node(node, NodeInput::TakeSnapshot),
         13 => Input::Node(leader, NodeInput::TransferLeader { to: node }),
-        14 => member(rng, cluster, leader),
+        14 => random_member_input(rng, cluster, leader),
         _ => Input::Node(leader, NodeInput::Tick),
     }
 }
 
 /// Draws a membership change for one node, or adds a node that can become a member later.
-fn member(rng: &mut Prng, cluster: &Cluster, leader: NodeId) -> Input {
+fn random_member_input(rng: &mut Prng, cluster: &Cluster, leader: NodeId) -> Input {
     let kinds = [
         ConfChangeType::ConfChangeAddNode,
         ConfChangeType::ConfChangeAddLearnerNode,
@@ -203,9 +203,9 @@ fn manual_fault(rng: &mut Prng, cluster: &Cluster, node: NodeId) -> Input {
         0 | 1 => Input::Node(node, NodeInput::Crash),
         2..=4 => Input::Node(node, NodeInput::Restart),
         5 => Input::Network(NetworkInput::Isolate { node }),
-        6 | 7 => hunt::partition(rng, cluster.node_count()),
+        6 | 7 => hunt::random_partition(rng, cluster.node_count()),
         8 | 9 => Input::Network(NetworkInput::Heal),
-        _ => hunt::on_any_message(rng, cluster, MessageInput::Drop)
+        _ => hunt::random_message_input(rng, cluster, MessageInput::Drop)
             .unwrap_or(Input::Network(NetworkInput::Heal)),
     }
 }
@@ -243,7 +243,7 @@ mod tests {
         }
     }
 
-    fn first(search: &Search) -> Found {
+    fn first_found(search: &Search) -> Found {
         let found = (0..400).find_map(|seed| search.try_seed(seed).0);
         found.unwrap_or_else(|| panic!("{} is not found", search.condition))
     }
@@ -252,7 +252,7 @@ mod tests {
     fn runs_are_shortened_and_their_scripts_replay() {
         for condition in ["count(leaders) == 2", "rejections(3) >= 2"] {
             let search = search(condition, true);
-            let found = first(&search);
+            let found = first_found(&search);
             let short = search.shorten(&found);
             assert!(short.inputs.len() < found.inputs.len(), "{condition}");
             let script = search.script(&short);
@@ -266,7 +266,7 @@ mod tests {
 
     #[test]
     fn searches_without_faults_contain_none() {
-        let found = first(&search("leader && committed(leader) >= 3", false));
+        let found = first_found(&search("leader && committed(leader) >= 3", false));
         let is_fault = |input: &Input| {
             matches!(
                 input,
@@ -285,7 +285,7 @@ mod tests {
     #[test]
     fn a_condition_that_holds_at_the_beginning_needs_no_input() {
         let search = search("count(nodes) == 3", true);
-        assert_eq!(first(&search).inputs, []);
+        assert_eq!(first_found(&search).inputs, []);
     }
 
     #[test]
@@ -296,6 +296,6 @@ mod tests {
             fewer_nodes: false,
             ..search
         };
-        assert_eq!(kept.shorten(&first(&kept)).config.voters.len(), 5);
+        assert_eq!(kept.shorten(&first_found(&kept)).config.voters.len(), 5);
     }
 }

@@ -5,7 +5,7 @@ use cluster::{Cluster, ClusterConfig};
 use raft_core::{Index, MessageType, NodeId, Term};
 
 /// The maximum number of candidate runs to try, which bounds the running time.
-const TRIALS: usize = 10_000;
+const MAX_TRIALS: usize = 10_000;
 
 /// Returns a shorter run of a simpler cluster that still fails.
 ///
@@ -18,7 +18,7 @@ pub fn shrink(
 ) -> (ClusterConfig, Vec<Input>) {
     let mut shrinker = Shrinker {
         config: config.clone(),
-        items: items_of(config, inputs),
+        items: fingerprint_inputs(config, inputs),
         still_fails,
         trials: 0,
     };
@@ -42,7 +42,7 @@ pub fn shrink(
 /// An input together with the fingerprint of the message that it targets. Message ids change when
 /// earlier inputs are removed, but fingerprints do not.
 #[derive(Clone)]
-struct Item {
+struct TrackedInput {
     input: Input,
     message: Option<Fingerprint>,
 }
@@ -55,7 +55,7 @@ fn fingerprint(view: &MessageView) -> Fingerprint {
 }
 
 /// Replays the inputs, and returns the accepted ones with the fingerprints of their messages.
-fn items_of(config: &ClusterConfig, inputs: &[Input]) -> Vec<Item> {
+fn fingerprint_inputs(config: &ClusterConfig, inputs: &[Input]) -> Vec<TrackedInput> {
     let Ok(mut cluster) = Cluster::new(config.clone()) else {
         return Vec::new();
     };
@@ -68,7 +68,7 @@ fn items_of(config: &ClusterConfig, inputs: &[Input]) -> Vec<Item> {
                 _ => None,
             };
             cluster.apply(&input);
-            items.push(Item { input, message });
+            items.push(TrackedInput { input, message });
         }
     }
     items
@@ -76,7 +76,7 @@ fn items_of(config: &ClusterConfig, inputs: &[Input]) -> Vec<Item> {
 
 /// Replays the inputs, looking up each message id by its fingerprint. Returns the inputs that are
 /// still accepted.
-fn resolve(config: &ClusterConfig, items: &[Item]) -> Vec<Item> {
+fn resolve(config: &ClusterConfig, items: &[TrackedInput]) -> Vec<TrackedInput> {
     let Ok(mut cluster) = Cluster::new(config.clone()) else {
         return Vec::new();
     };
@@ -101,16 +101,16 @@ fn resolve(config: &ClusterConfig, items: &[Item]) -> Vec<Item> {
 /// The smallest failing run found so far.
 struct Shrinker<F> {
     config: ClusterConfig,
-    items: Vec<Item>,
+    items: Vec<TrackedInput>,
     still_fails: F,
     trials: usize,
 }
 
 impl<F: Fn(&ClusterConfig, &[Input]) -> bool> Shrinker<F> {
     /// Adopts a candidate run if it still fails, and returns whether it did.
-    fn keep_if_fails(&mut self, config: &ClusterConfig, items: &[Item]) -> bool {
+    fn keep_if_fails(&mut self, config: &ClusterConfig, items: &[TrackedInput]) -> bool {
         self.trials += 1;
-        if self.trials > TRIALS {
+        if self.trials > MAX_TRIALS {
             return false;
         }
         let items = resolve(config, items);

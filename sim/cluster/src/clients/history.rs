@@ -2,7 +2,7 @@
 //! are allowed to be stale.
 use super::Clients;
 use crate::input::{Request, RequestId};
-use crate::kv::{Command, Reply, plain};
+use crate::kv::{Command, Reply, parse_plain_proposal};
 use crate::linearizability::{Search, Value, Verdict};
 use crate::view::{RequestOutcome, RequestView, Stale};
 use raft_core::{Entry, EntryType};
@@ -11,11 +11,11 @@ use std::sync::Arc;
 impl Clients {
     /// Adds the call of a request to the history of its key.
     pub(super) fn record_call(&mut self, id: RequestId, request: &Request) {
-        let newest = self.newest.text(request.key());
+        let newest = self.committed_kv.text(request.key());
         let fresh = || Arc::new(Search::new(newest.clone()));
         let search = self.searches.entry(request.key().clone());
         if !request.is_local_read() {
-            Arc::make_mut(search.or_insert_with(fresh)).call(id.0, request, &newest);
+            Arc::make_mut(search.or_insert_with(fresh)).record_call(id.0, request, &newest);
         }
     }
 
@@ -26,38 +26,40 @@ impl Clients {
         view: &RequestView,
         outcome: &mut RequestOutcome,
     ) -> Option<String> {
-        let broken = self.judge(view, outcome);
+        let violation = self.check_outcome(view, outcome);
         if let RequestOutcome::Answered {
             reply: Reply::Value(read),
             stale,
             ..
         } = outcome
-            && (broken.is_some() || view.request.is_local_read())
+            && (violation.is_some() || view.request.is_local_read())
         {
             *stale = self.staleness(view.request.key(), read);
         }
-        broken
+        violation
     }
 
     /// Returns a description of the violation if the outcome is not linearizable.
-    fn judge(&mut self, view: &RequestView, outcome: &RequestOutcome) -> Option<String> {
+    fn check_outcome(&mut self, view: &RequestView, outcome: &RequestOutcome) -> Option<String> {
         if view.request.is_local_read() {
             return None;
         }
-        let newest = self.newest.text(view.request.key());
+        let newest = self.committed_kv.text(view.request.key());
         let search = Arc::make_mut(self.searches.get_mut(view.request.key())?);
         let verdict = match outcome {
-            RequestOutcome::Answered { reply, .. } => search.answer(view.id.0, reply, &newest),
-            RequestOutcome::Failed => search.fail(view.id.0, &newest),
+            RequestOutcome::Answered { reply, .. } => search.check_reply(view.id.0, reply, &newest),
+            RequestOutcome::Failed => search.check_failure(view.id.0, &newest),
             RequestOutcome::Unknown { .. } => {
-                search.lose(view.id.0);
-                Verdict::Explained
+                search.record_unknown(view.id.0);
+                Verdict::Linearizable
             }
         };
         match verdict {
-            Verdict::Explained => {}
-            Verdict::NotJudged => self.not_judged += 1,
-            Verdict::Broken { possible } => return Some(evidence(view, outcome, &possible)),
+            Verdict::Linearizable => {}
+            Verdict::Unchecked => self.unchecked_answers += 1,
+            Verdict::NotLinearizable { possible } => {
+                return Some(describe_violation(view, outcome, &possible));
+            }
         }
         None
     }
@@ -65,31 +67,31 @@ impl Clients {
     /// Adds a committed plain proposal to the history if it sets a key that requests use.
     pub(super) fn record_entry(&mut self, entry: &Entry) {
         let data = entry.data.as_slice();
-        let plain_text = entry.entry_type == EntryType::EntryNormal
+        let is_plain_proposal = entry.entry_type == EntryType::EntryNormal
             && !data.is_empty()
             && Command::decode(data).is_none();
-        if self.searches.is_empty() || !plain_text {
+        if self.searches.is_empty() || !is_plain_proposal {
             return;
         }
-        let (key, value) = plain(data);
+        let (key, value) = parse_plain_proposal(data);
         if let Some(search) = self.searches.get_mut(&key) {
-            Arc::make_mut(search).set(&Some(value));
+            Arc::make_mut(search).record_write(&Some(value));
         }
     }
 
     /// Returns the newest committed value of `key` if it differs from the value that was `read`.
     fn staleness(&self, key: &str, read: &Value) -> Option<Stale> {
-        let newest = self.newest.text(key);
+        let newest = self.committed_kv.text(key);
         (newest != *read).then(|| Stale {
             newest,
-            committed: self.newest.applied(),
+            committed: self.committed_kv.applied(),
         })
     }
 }
 
 /// Describes an outcome that is not linearizable. `possible` lists the values that the key could
 /// have had.
-fn evidence(view: &RequestView, outcome: &RequestOutcome, possible: &[Value]) -> String {
+fn describe_violation(view: &RequestView, outcome: &RequestOutcome, possible: &[Value]) -> String {
     let RequestView {
         id, request, node, ..
     } = view;

@@ -25,7 +25,7 @@ pub(crate) struct OpenRequest {
     /// The virtual time at which the request times out or is retried, in ms.
     pub(super) due_ms: Option<u64>,
     /// Whether raft accepted the command in any attempt, so that it might still take effect.
-    pub(crate) may_be_done: bool,
+    pub(crate) may_take_effect: bool,
 }
 
 impl OpenRequest {

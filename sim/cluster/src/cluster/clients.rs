@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 impl Cluster {
     pub(super) fn check_request(&self, node: NodeId, request: &Request) -> Result<(), InputError> {
-        self.existing(node)?;
+        self.existing_host(node)?;
         request.check()?;
         match request {
             Request::Get {
@@ -23,23 +23,23 @@ impl Cluster {
     }
 
     /// Opens a client request and makes its first attempt through `node`.
-    pub(super) fn ask(&mut self, node: NodeId, request: &Request, step: &mut Step) {
-        let id = self.clients.ask(node, request, self.now_ms);
+    pub(super) fn submit_request(&mut self, node: NodeId, request: &Request, step: &mut Step) {
+        let id = self.clients.open_request(node, request, self.now_ms);
         step.events.push(Event::Client(ClientEvent::RequestSent {
             request: id,
             node,
             text: Arc::from(request.to_string()),
         }));
-        self.attempt(id, step);
+        self.send_attempt(id, step);
     }
 
     /// Handles the expired timer of a request: retries through the next active node, or gives up.
-    pub(super) fn client_is_due(&mut self, id: RequestId, step: &mut Step) {
+    pub(super) fn on_client_timer(&mut self, id: RequestId, step: &mut Step) {
         let Some(open) = self.clients.get(id) else {
             return;
         };
-        let (asked, wait, text) = (open.view.node, open.wait, open.text());
-        self.touch(asked, step);
+        let (previous_node, wait, text) = (open.view.node, open.wait, open.text());
+        self.touch_host(previous_node, step);
         let (reason, timed_out) = match wait {
             Wait::Retry(reason) => (reason, false),
             _ => (RetryReason::TimedOut, true),
@@ -47,70 +47,72 @@ impl Cluster {
         if timed_out && !self.clients.may_retry(id) {
             return self.give_up(id, reason, step);
         }
-        let Some(node) = self.next_running(asked) else {
+        let Some(node) = self.next_active_node(previous_node) else {
             return self.give_up(id, reason, step);
         };
-        self.clients.retry(id, node);
+        self.clients.count_retry(id, node);
         step.events.push(Event::Client(ClientEvent::RequestRetried {
             request: id,
             node,
             text,
             reason,
         }));
-        self.attempt(id, step);
+        self.send_attempt(id, step);
     }
 
     /// Returns the next node after `node`, wrapping around, that is running and not paused. `node`
     /// itself is considered last.
-    fn next_running(&self, node: NodeId) -> Option<NodeId> {
+    fn next_active_node(&self, node: NodeId) -> Option<NodeId> {
         let nodes = self.hosts.len() as u64;
-        let after = (0..nodes).map(|step| (node + step) % nodes + 1);
-        after.into_iter().find(|next| self.awake(*next).is_ok())
+        let candidates = (0..nodes).map(|offset| (node + offset) % nodes + 1);
+        candidates
+            .into_iter()
+            .find(|next| self.active_host(*next).is_ok())
     }
 
     /// Sends a request to the node that it is currently addressed to.
-    fn attempt(&mut self, id: RequestId, step: &mut Step) {
+    fn send_attempt(&mut self, id: RequestId, step: &mut Step) {
         let Some(open) = self.clients.get(id) else {
             return;
         };
         let (node, request) = (open.view.node, open.view.request.clone());
-        self.touch(node, step);
-        match self.awake(node) {
+        self.touch_host(node, step);
+        match self.active_host(node) {
             Ok(_) => {}
             // A paused node receives nothing, so the client waits until its timeout.
             Err(InputError::NodePaused { .. }) => {
-                return self.clients.wait(id, Wait::ReadState, self.now_ms);
+                return self.clients.set_wait(id, Wait::ReadState, self.now_ms);
             }
-            Err(_) => return self.lost(id, RetryReason::Crashed, step),
+            Err(_) => return self.retry_or_give_up(id, RetryReason::Crashed, step),
         }
         let host = &mut self.hosts[node as usize - 1];
-        let taken = match request.command() {
+        let accepted = match request.command() {
             Some(command) => {
                 let payload = command.encode(Clients::tag(id)).into();
                 let text = Arc::from(command.to_string());
-                let taken = host.propose(payload, text, &mut step.events);
-                taken.then_some(Wait::Entry)
+                let accepted = host.propose(payload, text, &mut step.events);
+                accepted.then_some(Wait::Entry)
             }
             None if request.is_local_read() => {
                 let value = host.value(request.key());
                 let index = host.applied();
-                return self.answer(id, Reply::Value(value), index, step);
+                return self.answer_request(id, Reply::Value(value), index, step);
             }
             None => host
-                .read_index(context(id), &mut step.events)
+                .read_index(read_context(id), &mut step.events)
                 .then_some(Wait::ReadState),
         };
-        match taken {
-            Some(wait) => self.clients.wait(id, wait, self.now_ms),
-            None => self.lost(id, RetryReason::Dropped, step),
+        match accepted {
+            Some(wait) => self.clients.set_wait(id, wait, self.now_ms),
+            None => self.retry_or_give_up(id, RetryReason::Dropped, step),
         }
     }
 
     /// Handles a request that raft dropped or whose node is down: schedules a retry if one is left,
     /// and gives up otherwise.
-    fn lost(&mut self, id: RequestId, reason: RetryReason, step: &mut Step) {
+    fn retry_or_give_up(&mut self, id: RequestId, reason: RetryReason, step: &mut Step) {
         if self.clients.may_retry(id) {
-            self.clients.wait(id, Wait::Retry(reason), self.now_ms);
+            self.clients.set_wait(id, Wait::Retry(reason), self.now_ms);
         } else {
             self.give_up(id, reason, step);
         }
@@ -118,9 +120,12 @@ impl Cluster {
 
     /// Finishes a request without a reply. It has definitely failed only if raft never accepted it.
     fn give_up(&mut self, id: RequestId, reason: RetryReason, step: &mut Step) {
-        let may_be_done = self.clients.get(id).is_some_and(|open| open.may_be_done);
+        let may_take_effect = self
+            .clients
+            .get(id)
+            .is_some_and(|open| open.may_take_effect);
         let outcome = match reason {
-            RetryReason::Dropped if !may_be_done => RequestOutcome::Failed,
+            RetryReason::Dropped if !may_take_effect => RequestOutcome::Failed,
             RetryReason::Crashed => RequestOutcome::Unknown {
                 reason: UnknownReason::Crashed,
             },
@@ -128,12 +133,14 @@ impl Cluster {
                 reason: UnknownReason::TimedOut,
             },
         };
-        self.end(id, outcome, step);
+        self.finish_request(id, outcome, step);
     }
 
-    fn end(&mut self, id: RequestId, outcome: RequestOutcome, step: &mut Step) {
-        let broken = self.clients.end(id, outcome, self.now_ms, &mut step.events);
-        step.broken.extend(broken);
+    fn finish_request(&mut self, id: RequestId, outcome: RequestOutcome, step: &mut Step) {
+        let violation = self
+            .clients
+            .finish(id, outcome, self.now_ms, &mut step.events);
+        step.unexplained.extend(violation);
     }
 
     /// Updates the clients after a step on `node`: records newly committed entries and read
@@ -150,31 +157,31 @@ impl Cluster {
             return;
         }
         for read in reads {
-            let id = request_of(read);
-            let waits = |id: &RequestId| {
+            let id = request_id_from_read(read);
+            let awaits_read_index = |id: &RequestId| {
                 let open = self.clients.get(*id);
                 open.is_some_and(|o| o.view.node == node && o.wait == Wait::ReadState)
             };
-            if let Some(id) = id.filter(waits) {
+            if let Some(id) = id.filter(awaits_read_index) {
                 self.clients
-                    .wait(id, Wait::Applied(read.index), self.now_ms);
+                    .set_wait(id, Wait::Applied(read.index), self.now_ms);
             }
         }
-        for id in self.clients.at_node(node) {
-            self.serve(id, step);
+        for id in self.clients.open_at_node(node) {
+            self.try_answer(id, step);
         }
     }
 
     /// Answers a request if its node has applied enough entries. If the node is down, retries or
     /// gives up.
-    fn serve(&mut self, id: RequestId, step: &mut Step) {
+    fn try_answer(&mut self, id: RequestId, step: &mut Step) {
         let Some(open) = self.clients.get(id) else {
             return;
         };
         let host = &self.hosts[open.view.node as usize - 1];
         let answer = match open.wait {
             Wait::Retry(_) => return,
-            _ if !host.is_up() => return self.lost(id, RetryReason::Crashed, step),
+            _ if !host.is_up() => return self.retry_or_give_up(id, RetryReason::Crashed, step),
             Wait::Entry => host.reply(Clients::tag(id)).cloned(),
             Wait::Applied(index) if host.applied() >= index => {
                 let value = host.value(open.view.request.key());
@@ -183,28 +190,28 @@ impl Cluster {
             Wait::Applied(_) | Wait::ReadState => None,
         };
         if let Some((index, reply)) = answer {
-            self.answer(id, reply, index, step);
+            self.answer_request(id, reply, index, step);
         }
     }
 
     /// Finishes a request with a reply. `Clients::finish` determines whether the reply is stale.
-    fn answer(&mut self, id: RequestId, reply: Reply, index: Index, step: &mut Step) {
+    fn answer_request(&mut self, id: RequestId, reply: Reply, index: Index, step: &mut Step) {
         let outcome = RequestOutcome::Answered {
             reply,
             index,
             stale: None,
         };
-        self.end(id, outcome, step);
+        self.finish_request(id, outcome, step);
     }
 }
 
 /// Returns the `ReadIndex` context for a request, which raft echoes in its `ReadState`.
-fn context(id: RequestId) -> String {
+fn read_context(id: RequestId) -> String {
     format!("read {}", id.0)
 }
 
 /// Parses the request id from a context that [`read_context`] created.
-fn request_of(read: &ReadState) -> Option<RequestId> {
+fn request_id_from_read(read: &ReadState) -> Option<RequestId> {
     let text = std::str::from_utf8(read.request_ctx.as_slice()).ok()?;
     text.strip_prefix("read ")?.parse().ok().map(RequestId)
 }

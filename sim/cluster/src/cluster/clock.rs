@@ -30,7 +30,7 @@ impl Cluster {
                 offer(at_ms, Due::Stage(host.id(), actor));
             }
         }
-        if let Some((at_ms, id)) = self.network.next() {
+        if let Some((at_ms, id)) = self.network.next_arrival() {
             offer(at_ms, Due::Arrival(id));
         }
         for host in &self.hosts {
@@ -38,7 +38,7 @@ impl Cluster {
                 offer(at_ms, Due::Tick(host.id()));
             }
         }
-        if let Some((at_ms, id)) = self.clients.next() {
+        if let Some((at_ms, id)) = self.clients.next_timer() {
             offer(at_ms, Due::Client(id));
         }
         for host in &self.hosts {
@@ -50,7 +50,7 @@ impl Cluster {
     }
 
     /// Advances the clock to the earliest scheduled work and runs it.
-    pub(super) fn next(&mut self, step: &mut Step) {
+    pub(super) fn run_next_due(&mut self, step: &mut Step) {
         let Some((at_ms, due)) = self.next_due() else {
             return;
         };
@@ -61,12 +61,12 @@ impl Cluster {
         );
         self.now_ms = at_ms;
         match due {
-            Due::Stage(node, actor) => self.stage(node, actor, step),
-            Due::Arrival(message) => self.arrive(message, step),
-            Due::Client(request) => self.client_is_due(request, step),
+            Due::Stage(node, actor) => self.run_stage(node, actor, step),
+            Due::Arrival(message) => self.deliver(message, step),
+            Due::Client(request) => self.on_client_timer(request, step),
             Due::Restart(node) => self.restart(node, step),
             Due::Tick(node) => {
-                let host = self.touch(node, step);
+                let host = self.touch_host(node, step);
                 host.schedule_tick(at_ms);
                 host.tick(at_ms, &mut step.events);
             }
@@ -80,10 +80,10 @@ impl Cluster {
             let now_ms = self.now_ms;
             self.network.set_clock(on, now_ms);
             self.clients.set_clock(on, now_ms);
-            let restart_ms = self.supervisor_ms();
+            let restart_ms = self.supervisor_restart_ms();
             for host in &mut self.hosts {
                 host.set_clock(on, now_ms);
-                host.supervise(restart_ms);
+                host.schedule_restart(restart_ms);
             }
             step.events.push(Event::Lab(LabEvent::ClockSet { on }));
         }

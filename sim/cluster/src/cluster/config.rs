@@ -3,7 +3,7 @@
 use crate::disk::Disk;
 use crate::host::HostConfig;
 use crate::input::Setting;
-use crate::network::Rules as LinkRules;
+use crate::network::LinkConfig;
 use crate::rule::Rules;
 use raft_core::{ConfState, Config, NO_LIMIT, NodeId, ProbeStrategy, ReadOnlyOption, texts};
 
@@ -285,8 +285,8 @@ impl ClusterConfig {
     }
 
     /// Returns the initial configuration of every link.
-    pub(super) fn link_rules(&self) -> LinkRules {
-        LinkRules {
+    pub(super) fn link_config(&self) -> LinkConfig {
+        LinkConfig {
             delay_ms: self.delay_ms,
             loss: self.loss,
             duplication: self.duplication,
@@ -295,7 +295,7 @@ impl ClusterConfig {
     }
 
     /// Returns the initial number of nodes, voters and learners together.
-    pub(super) fn nodes(&self) -> u64 {
+    pub(super) fn node_count(&self) -> u64 {
         (self.voters.len() + self.learners.len()) as u64
     }
 
@@ -320,7 +320,7 @@ impl ClusterConfig {
 
     /// Returns a copy with one setting changed. Link and client settings are stored elsewhere and
     /// leave the copy unchanged.
-    pub(super) fn with(&self, setting: &Setting) -> Self {
+    pub(super) fn with_setting(&self, setting: &Setting) -> Self {
         let mut config = self.clone();
         match setting {
             Setting::Probe(strategy) => config.probe = *strategy,

@@ -36,7 +36,7 @@ impl Cluster {
     ) {
         let (now_ms, events) = (self.now_ms, &mut step.events);
         match input {
-            MessageInput::Deliver => self.arrive(message, step),
+            MessageInput::Deliver => self.deliver(message, step),
             MessageInput::Drop => {
                 if let Some(envelope) = self.network.take(message) {
                     let (message, reason) = (envelope.view(message), LossReason::Dropped);
@@ -52,21 +52,21 @@ impl Cluster {
 
     /// Takes a message out of the network and passes it to its receiver. The message is lost if its
     /// link is cut or the receiver is down.
-    pub(super) fn arrive(&mut self, id: MessageId, step: &mut Step) {
+    pub(super) fn deliver(&mut self, id: MessageId, step: &mut Step) {
         let Some(envelope) = self.network.take(id) else {
             return;
         };
         let (from, to) = envelope.link();
         let lost = match self.network.links.is_cut((from, to)) {
             true => Some(LossReason::Cut),
-            false => self.running(to).is_err().then_some(LossReason::Down),
+            false => self.running_host(to).is_err().then_some(LossReason::Down),
         };
         let message = envelope.view(id);
         if let Some(reason) = lost {
             step.events
                 .push(Event::Network(NetworkEvent::Lost { message, reason }));
         } else {
-            let host = self.touch(to, step);
+            let host = self.touch_host(to, step);
             host.receive(envelope.into_message(), message, &mut step.events);
         }
     }
@@ -76,7 +76,7 @@ impl Cluster {
             NetworkInput::Cut { from, to }
             | NetworkInput::Uncut { from, to }
             | NetworkInput::HoldLink { from, to, .. } => self.check_link(*from, *to),
-            NetworkInput::Isolate { node } => self.existing(*node).map(drop),
+            NetworkInput::Isolate { node } => self.existing_host(*node).map(drop),
             NetworkInput::Partition { groups } => self.check_groups(groups),
             NetworkInput::Heal => Ok(()),
         }
@@ -95,8 +95,8 @@ impl Cluster {
                 NetworkEvent::LinkRestored { from, to },
             ),
             NetworkInput::Isolate { node } => {
-                let own = self.links_of(node);
-                let cut = own.filter(|link| self.network.links.set_cut(*link, true));
+                let node_links = self.node_links(node);
+                let cut = node_links.filter(|link| self.network.links.set_cut(*link, true));
                 (cut.count() > 0, NetworkEvent::Isolated { node })
             }
             NetworkInput::Partition { groups } => (
@@ -115,8 +115,8 @@ impl Cluster {
 
     /// Checks that `from` and `to` are two different existing nodes.
     pub(super) fn check_link(&self, from: NodeId, to: NodeId) -> Result<(), InputError> {
-        self.existing(from)?;
-        self.existing(to)?;
+        self.existing_host(from)?;
+        self.existing_host(to)?;
         if from == to {
             Err(InputError::NoSuchLink { from, to })
         } else {
@@ -131,7 +131,7 @@ impl Cluster {
         }
         let mut seen = vec![false; self.hosts.len()];
         for node in groups.iter().flatten().copied() {
-            self.existing(node)?;
+            self.existing_host(node)?;
             if std::mem::replace(&mut seen[node as usize - 1], true) {
                 return Err(InputError::NodeInTwoGroups { node });
             }

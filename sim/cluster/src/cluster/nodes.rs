@@ -9,30 +9,30 @@ impl Cluster {
     pub(super) fn check_node(&self, node: NodeId, input: &NodeInput) -> Result<(), InputError> {
         match input {
             NodeInput::Tick | NodeInput::Campaign | NodeInput::ForgetLeader | NodeInput::Pause => {
-                self.awake(node).map(drop)
+                self.active_host(node).map(drop)
             }
-            NodeInput::Stage => self.check_stage(node, self.awake(node)?.next_actor()),
+            NodeInput::Stage => self.check_stage(node, self.active_host(node)?.next_actor()),
             NodeInput::ThreadStage { thread } => self.check_stage(node, Actor::Thread(*thread)),
             NodeInput::Propose { data } => {
-                self.awake(node)?;
+                self.active_host(node)?;
                 check_proposal(data)
             }
             NodeInput::ProposeConfChange { change } => {
-                self.awake(node)?;
+                self.active_host(node)?;
                 check_change(change)
             }
             NodeInput::Ask { request } => self.check_request(node, request),
-            NodeInput::Crash | NodeInput::CrashAfter { .. } => self.running(node).map(drop),
+            NodeInput::Crash | NodeInput::CrashAfter { .. } => self.running_host(node).map(drop),
             NodeInput::Restart | NodeInput::LoseDisk => self.check_down(node),
-            NodeInput::Resume => match self.running(node)?.is_paused() {
+            NodeInput::Resume => match self.running_host(node)?.is_paused() {
                 true => Ok(()),
                 false => Err(InputError::NotPaused { node }),
             },
-            NodeInput::StallDisk { .. } => self.existing(node).map(drop),
+            NodeInput::StallDisk { .. } => self.existing_host(node).map(drop),
             NodeInput::TransferLeader { to: other }
             | NodeInput::ReportUnreachable { peer: other } => {
-                self.awake(node)?;
-                self.existing(*other).map(drop)
+                self.active_host(node)?;
+                self.existing_host(*other).map(drop)
             }
             NodeInput::TakeSnapshot => self.check_snapshot(node),
         }
@@ -40,20 +40,20 @@ impl Cluster {
 
     pub(super) fn apply_to_node(&mut self, node: NodeId, input: &NodeInput, step: &mut Step) {
         let (clock, now_ms) = (self.config.clock, self.now_ms);
-        let (host, events) = (self.touch(node, step), &mut step.events);
+        let (host, events) = (self.touch_host(node, step), &mut step.events);
         match input {
             NodeInput::Tick => host.tick(now_ms, events),
             NodeInput::Stage => {
                 let actor = host.next_actor();
-                self.stage(node, actor, step);
+                self.run_stage(node, actor, step);
             }
-            NodeInput::ThreadStage { thread } => self.stage(node, Actor::Thread(*thread), step),
+            NodeInput::ThreadStage { thread } => self.run_stage(node, Actor::Thread(*thread), step),
             NodeInput::Campaign => host.campaign(events),
             NodeInput::Propose { data } => {
                 host.propose(Payload::from(&**data), data.clone(), events);
             }
             NodeInput::ProposeConfChange { change } => host.propose_change(change, events),
-            NodeInput::Ask { request } => self.ask(node, request, step),
+            NodeInput::Ask { request } => self.submit_request(node, request, step),
             NodeInput::Crash => host.crash(events),
             NodeInput::CrashAfter { stage } => host.arm_crash(*stage, events),
             NodeInput::Restart => self.restart(node, step),
@@ -73,38 +73,40 @@ impl Cluster {
 
     /// Runs the next stage of an actor, sends the resulting messages, and triggers a crash that is
     /// armed for this stage.
-    pub(super) fn stage(&mut self, node: NodeId, actor: Actor, step: &mut Step) {
-        let outcome = self.touch(node, step).stage(actor, &mut step.events);
+    pub(super) fn run_stage(&mut self, node: NodeId, actor: Actor, step: &mut Step) {
+        let outcome = self
+            .touch_host(node, step)
+            .run_stage(actor, &mut step.events);
         step.applied = outcome.applied;
         step.reads = outcome.reads;
         for message in outcome.sent {
             self.network.send(message, self.now_ms, &mut step.events);
         }
-        if self.host(node).dies_after(outcome.done) {
-            self.host(node).crash(&mut step.events);
+        if self.host_mut(node).should_crash_after(outcome.done) {
+            self.host_mut(node).crash(&mut step.events);
         }
     }
 
     pub(super) fn restart(&mut self, node: NodeId, step: &mut Step) {
         let (clock, now_ms) = (self.config.clock, self.now_ms);
-        let host = self.touch(node, step);
+        let host = self.touch_host(node, step);
         host.restart(&mut step.events);
         host.set_clock(clock, now_ms);
     }
 
     /// Checks that an actor of a host can run its next stage.
     pub(super) fn check_stage(&self, node: NodeId, actor: Actor) -> Result<(), InputError> {
-        let host = self.awake(node)?;
-        match host.next_stage_of(actor) {
+        let host = self.active_host(node)?;
+        match host.next_stage(actor) {
             None => Err(InputError::NothingToDo { node }),
-            Some(stage) if !host.may_do(stage) => Err(InputError::DiskStalled { node }),
+            Some(stage) if !host.disk_allows(stage) => Err(InputError::DiskStalled { node }),
             Some(_) => Ok(()),
         }
     }
 
     /// Returns the host of a node that is running and not paused.
-    pub(super) fn awake(&self, node: NodeId) -> Result<&Host, InputError> {
-        match self.running(node)? {
+    pub(super) fn active_host(&self, node: NodeId) -> Result<&Host, InputError> {
+        match self.running_host(node)? {
             host if host.is_paused() => Err(InputError::NodePaused { node }),
             host => Ok(host),
         }
@@ -112,7 +114,7 @@ impl Cluster {
 
     /// Checks that a node exists and is down.
     pub(super) fn check_down(&self, node: NodeId) -> Result<(), InputError> {
-        match self.existing(node)?.is_up() {
+        match self.existing_host(node)?.is_up() {
             true => Err(InputError::NodeUp { node }),
             false => Ok(()),
         }
@@ -120,7 +122,7 @@ impl Cluster {
 
     /// Checks that a node can take a snapshot now.
     fn check_snapshot(&self, node: NodeId) -> Result<(), InputError> {
-        let host = self.awake(node)?;
+        let host = self.active_host(node)?;
         if host.is_stalled() {
             return Err(InputError::DiskStalled { node });
         }
@@ -137,7 +139,7 @@ impl Cluster {
         let mut host = Host::new(node, config, self.config.seed);
         host.set_clock(self.config.clock, self.now_ms);
         self.hosts.push(host);
-        self.touch(node, step);
+        self.touch_host(node, step);
         step.events
             .push(Event::Machine(MachineEvent::NodeAdded { node }));
     }

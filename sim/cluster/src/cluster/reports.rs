@@ -13,7 +13,7 @@ use raft_core::{MessageType, NodeId};
 
 /// A report from the transport to the sender of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Report {
+pub(crate) enum TransportReport {
     /// The transfer of a snapshot ended.
     Snapshot { peer: NodeId, arrived: bool },
     /// A peer cannot be reached.
@@ -22,23 +22,24 @@ pub(crate) enum Report {
 
 impl Cluster {
     /// Sends the transport reports for the messages that arrived or were lost in this step.
-    pub(super) fn report(&mut self, step: &mut Step) {
+    pub(super) fn send_transport_reports(&mut self, step: &mut Step) {
         let unreachable = self.config.report_unreachable;
         let reports: Vec<_> = step
             .events
             .iter()
-            .flat_map(|event| reports_of(event, unreachable))
+            .flat_map(|event| transport_reports(event, unreachable))
             .collect();
         for (sender, report) in reports {
-            if self.running(sender).is_ok() {
-                self.touch(sender, step).report(report, &mut step.events);
+            if self.running_host(sender).is_ok() {
+                self.touch_host(sender, step)
+                    .handle_report(report, &mut step.events);
             }
         }
     }
 }
 
 /// Returns the reports that an event causes, each paired with the node that receives it.
-fn reports_of(event: &Event, unreachable: bool) -> Vec<(NodeId, Report)> {
+fn transport_reports(event: &Event, unreachable: bool) -> Vec<(NodeId, TransportReport)> {
     let (message, lost) = match event {
         Event::Network(NetworkEvent::Delivered { message }) => (message, None),
         Event::Network(NetworkEvent::Lost { message, reason }) => (message, Some(*reason)),
@@ -47,11 +48,11 @@ fn reports_of(event: &Event, unreachable: bool) -> Vec<(NodeId, Report)> {
     let (sender, peer) = (message.from, message.to);
     let mut reports = Vec::new();
     if unreachable && matches!(lost, Some(LossReason::Cut | LossReason::Down)) {
-        reports.push((sender, Report::Unreachable { peer }));
+        reports.push((sender, TransportReport::Unreachable { peer }));
     }
     if message.kind == MessageType::MsgSnap {
         let arrived = lost.is_none();
-        reports.push((sender, Report::Snapshot { peer, arrived }));
+        reports.push((sender, TransportReport::Snapshot { peer, arrived }));
     }
     reports
 }

@@ -25,44 +25,44 @@ impl Cluster {
                 return check_number("client retries", (*retries).into(), (0, MAX_RETRIES));
             }
             Setting::Fsync { node, .. } | Setting::Tick { node, .. } => {
-                node.map_or(Ok(()), |node| self.existing(node).map(drop))?;
+                node.map_or(Ok(()), |node| self.existing_host(node).map(drop))?;
             }
             _ => {}
         }
-        let checked = self.config.with(setting).validate();
+        let checked = self.config.with_setting(setting).validate();
         checked.map_err(InputError::BadSetting)
     }
 
     /// Applies a setting, and emits an event if anything changed.
-    pub(super) fn set(&mut self, setting: &Setting, step: &mut Step) {
+    pub(super) fn apply_setting(&mut self, setting: &Setting, step: &mut Step) {
         let changed = match setting {
             Setting::Link { link, settings } => self.network.links.set(*link, settings),
             Setting::Client {
                 timeout_ms,
                 retries,
-            } => self.clients.set_policy(*timeout_ms, *retries),
+            } => self.clients.set_retry_policy(*timeout_ms, *retries),
             Setting::Fsync { node: Some(id), .. } | Setting::Tick { node: Some(id), .. } => {
-                self.host(*id).set(setting)
+                self.host_mut(*id).apply_setting(setting)
             }
             _ => self.set_everywhere(setting),
         };
         if changed {
-            step.events.push(event_of(setting));
+            step.events.push(setting_event(setting));
         }
     }
 
     /// Applies a setting to all hosts, including those that are added later. Returns whether
     /// anything changed.
     fn set_everywhere(&mut self, setting: &Setting) -> bool {
-        let config = self.config.with(setting);
+        let config = self.config.with_setting(setting);
         let mut changed = config != *self.config;
         self.was_modified |= !config.rules.all_hold();
         *self.config = config;
-        let restart_ms = self.supervisor_ms();
+        let restart_ms = self.supervisor_restart_ms();
         for host in &mut self.hosts {
-            changed |= host.set(setting);
+            changed |= host.apply_setting(setting);
             if let Setting::Supervisor(_) = setting {
-                host.supervise(restart_ms);
+                host.schedule_restart(restart_ms);
             }
         }
         changed
@@ -70,7 +70,7 @@ impl Cluster {
 }
 
 /// Returns the event that announces a changed setting.
-fn event_of(setting: &Setting) -> Event {
+fn setting_event(setting: &Setting) -> Event {
     Event::Lab(match *setting {
         Setting::Link { link, settings } => {
             return Event::Network(NetworkEvent::LinkSet { link, settings });

@@ -20,7 +20,7 @@ texts! {
             first: Index,
             /// The index of the last new entry.
             last: Index,
-        } => "n{node} appends {}", span(*first, *last);
+        } => "n{node} appends {}", format_range(*first, *last);
         /// Entries were removed from a node's log.
         Truncated {
             /// The node whose log was truncated.
@@ -29,7 +29,7 @@ texts! {
             removed: Vec<EntryView>,
             /// The reason why the entries were removed.
             reason: TruncateReason,
-        } => "n{node} loses {}: {reason}", cells(removed);
+        } => "n{node} loses {}: {reason}", format_entry_range(removed);
         /// A follower refused an append: its log does not contain the entry before the new ones.
         AppRejected {
             /// The follower that rejected the append.
@@ -49,7 +49,7 @@ texts! {
             hint_term: Term,
         } =>
             "n{follower} rejects an append of n{leader} at {index}/{leader_term}: {}; hint {hint}/{hint_term}",
-            holds(*index, *follower_term);
+            describe_follower_entry(*index, *follower_term);
         /// A leader processed a rejection and chose where to probe next.
         RejectHandled {
             /// The leader that received the rejection.
@@ -104,7 +104,7 @@ texts! {
             before: ProgressView,
             /// The `Progress` after the step, which differs from `before`.
             after: ProgressView,
-        } => "n{leader} of n{follower}: {}, was {}", progress(after), progress(before);
+        } => "n{leader} of n{follower}: {}, was {}", format_progress(after), format_progress(before);
         /// A node's commit index rose.
         Committed {
             /// The node whose commit index rose.
@@ -149,7 +149,7 @@ texts! {
             /// The new configuration.
             #[serde(serialize_with = "crate::serialize::config")]
             config: ConfState,
-        } => "n{node} applies the change at {index}: {}", members(config);
+        } => "n{node} applies the change at {index}: {}", format_config(config);
         /// A node took a snapshot of its key-value machine.
         SnapshotTaken {
             /// The node that took the snapshot.
@@ -178,36 +178,36 @@ texts! {
             first: Index,
             /// The index of the last discarded entry.
             last: Index,
-        } => "n{node} compacts {}", span(*first, *last);
+        } => "n{node} compacts {}", format_range(*first, *last);
     }
 }
 
 /// Formats an inclusive index range as `3-5`, or as `3` if it has one index.
-pub(super) fn span(first: Index, last: Index) -> String {
+pub(super) fn format_range(first: Index, last: Index) -> String {
     match first == last {
         true => first.to_string(),
         false => format!("{first}-{last}"),
     }
 }
 
-fn cells(cells: &[EntryView]) -> String {
-    match cells {
+fn format_entry_range(entries: &[EntryView]) -> String {
+    match entries {
         [] => "nothing".to_string(),
-        [first, .., last] => span(first.index, last.index),
+        [first, .., last] => format_range(first.index, last.index),
         [only] => only.index.to_string(),
     }
 }
 
 /// Describes the follower's entry at the index of a rejected append. `term` is `None` if there is
 /// no such entry.
-fn holds(index: Index, term: Option<Term>) -> String {
+fn describe_follower_entry(index: Index, term: Option<Term>) -> String {
     match term {
         Some(term) => format!("it has {index}/{term}"),
         None => "its log ends before".to_string(),
     }
 }
 
-fn progress(view: &ProgressView) -> String {
+fn format_progress(view: &ProgressView) -> String {
     let paused = if view.paused { " paused" } else { "" };
     format!(
         "{} match={} next={} inflight={}{paused}",
@@ -219,20 +219,20 @@ fn progress(view: &ProgressView) -> String {
 }
 
 /// Formats node ids as `(1,2,3)`.
-pub(super) fn ids(nodes: &[NodeId]) -> String {
+pub(super) fn format_ids(nodes: &[NodeId]) -> String {
     let nodes: Vec<_> = nodes.iter().map(NodeId::to_string).collect();
     format!("({})", nodes.join(","))
 }
 
-fn members(config: &ConfState) -> String {
-    let mut text = format!("voters {}", ids(&config.voters));
+fn format_config(config: &ConfState) -> String {
+    let mut text = format!("voters {}", format_ids(&config.voters));
     for (nodes, name) in [
         (&config.learners, "learners"),
         (&config.voters_outgoing, "outgoing"),
         (&config.learners_next, "learners next"),
     ] {
         if !nodes.is_empty() {
-            text.push_str(&format!(", {name} {}", ids(nodes)));
+            text.push_str(&format!(", {name} {}", format_ids(nodes)));
         }
     }
     text

@@ -1,6 +1,6 @@
 //! Events about messages and links.
 use super::LossReason;
-use super::log::ids;
+use super::log::format_ids;
 use crate::input::{LinkSettings, MessageId, Setting};
 use crate::view::MessageView;
 use raft_core::{NodeId, texts};
@@ -96,7 +96,7 @@ texts! {
             /// The nodes in each group.
             groups: Vec<Vec<NodeId>>,
         } =>
-            "partitioned: {}", groups.iter().map(|group| ids(group)).collect::<Vec<_>>().join(" ");
+            "partitioned: {}", groups.iter().map(|group| format_ids(group)).collect::<Vec<_>>().join(" ");
         /// Every link of a node was cut, in both directions.
         Isolated {
             /// The isolated node.

@@ -1,6 +1,6 @@
 //! Events about the actions of a node's raft and the stages of its host.
 use super::StageWork;
-use super::log::span;
+use super::log::format_range;
 use crate::view::HostStage;
 use raft_core::{NodeId, RaftEvent, StateType, Term, texts};
 use serde::Serialize;
@@ -117,7 +117,7 @@ texts! {
 fn work_text(work: &StageWork) -> String {
     let parts = [
         work.entries
-            .map(|(first, last)| format!("entries {}", span(first, last))),
+            .map(|(first, last)| format!("entries {}", format_range(first, last))),
         work.hard_state.then(|| "HardState".to_string()),
         work.snapshot.map(|index| format!("snapshot {index}")),
         (work.messages > 0).then(|| format!("{} messages", work.messages)),

@@ -16,16 +16,16 @@ impl Host {
                 break;
             };
             process.kv.apply(entry);
-            let change = entry.entry_type != EntryType::EntryNormal;
+            let is_conf_change = entry.entry_type != EntryType::EntryNormal;
             events.push(Event::Log(LogEvent::Applied {
                 node: self.id,
                 index: entry.index,
-                text: match change {
+                text: match is_conf_change {
                     true => EntryText::default(),
                     false => EntryText::new(entry.data.clone()),
                 },
             }));
-            if change {
+            if is_conf_change {
                 self.apply_change(entry, events);
                 if self.panic.is_some() {
                     break;
@@ -55,7 +55,7 @@ impl Host {
                 return;
             }
         };
-        let applied = self.act(events, |raw| raw.try_apply_conf_change(change));
+        let applied = self.with_raft(events, |raw| raw.try_apply_conf_change(change));
         if let Some((Ok(config), process)) = applied.zip(self.process.as_mut()) {
             process.config = config.clone();
             events.push(Event::Log(LogEvent::ConfChanged {

@@ -1,6 +1,6 @@
 //! Forwards ticks, messages, proposals, transport reports and settings to a host's raft.
 use super::Host;
-use crate::cluster::Report;
+use crate::cluster::TransportReport;
 use crate::event::{Event, LogEvent, NodeEvent};
 use crate::input::Setting;
 use crate::observe::heartbeat_responder;
@@ -16,12 +16,12 @@ impl Host {
     pub(crate) fn tick(&mut self, now_ms: u64, events: &mut Vec<Event>) {
         self.last_tick_ms = now_ms;
         events.push(Event::Node(NodeEvent::Ticked { node: self.id }));
-        self.act(events, |raw| raw.tick());
+        self.with_raft(events, |raw| raw.tick());
     }
 
     /// Starts an election, as if the election timer had expired.
     pub(crate) fn campaign(&mut self, events: &mut Vec<Event>) {
-        self.act(events, |raw| raw.campaign());
+        self.with_raft(events, |raw| raw.campaign());
     }
 
     /// Passes a message to raft. Errors are ignored, because raft logs the messages that it drops
@@ -48,21 +48,23 @@ impl Host {
     ) -> bool {
         let node = self.id;
         let position = events.len();
-        let result = self.act(events, |raw| raw.propose(payload));
-        let taken = matches!(result, Some(Ok(())));
-        let event = match taken {
+        let result = self.with_raft(events, |raw| raw.propose(payload));
+        let accepted = matches!(result, Some(Ok(())));
+        let event = match accepted {
             true => NodeEvent::Proposed { node, data },
             false => NodeEvent::ProposalDropped { node, data },
         };
         events.insert(position, Event::Node(event));
-        taken
+        accepted
     }
 
     /// Requests a read index from raft. Returns `false` if the node cannot serve reads now, as
     /// decided by [`can_answer_reads`].
     pub(crate) fn read_index(&mut self, context: String, events: &mut Vec<Event>) -> bool {
         self.raw().is_some_and(|raw| can_answer_reads(raw.raft()))
-            && self.act(events, |raw| raw.read_index(context)).is_some()
+            && self
+                .with_raft(events, |raw| raw.read_index(context))
+                .is_some()
     }
 
     /// Proposes a membership change. As in raftexample, a single operation with the automatic
@@ -71,11 +73,11 @@ impl Host {
         let node = self.id;
         let position = events.len();
         let change = change.clone();
-        let taken = self.act(events, |raw| match as_v1(&change) {
+        let accepted = self.with_raft(events, |raw| match as_v1(&change) {
             Some(single) => raw.propose_conf_change(single),
             None => raw.propose_conf_change(change.clone()),
         });
-        let event = match taken {
+        let event = match accepted {
             Some(Ok(())) => LogEvent::ConfChangeProposed { node, change },
             _ => LogEvent::ConfChangeDropped { node, change },
         };
@@ -84,27 +86,29 @@ impl Host {
 
     pub(crate) fn transfer_leader(&mut self, to: NodeId, events: &mut Vec<Event>) {
         events.push(Event::Node(NodeEvent::TransferAsked { node: self.id, to }));
-        self.act(events, |raw| raw.transfer_leader(to));
+        self.with_raft(events, |raw| raw.transfer_leader(to));
     }
 
     pub(crate) fn forget_leader(&mut self, events: &mut Vec<Event>) {
         events.push(Event::Node(NodeEvent::ForgetAsked { node: self.id }));
-        self.act(events, |raw| raw.forget_leader());
+        self.with_raft(events, |raw| raw.forget_leader());
     }
 
     /// Reports to raft that a peer is unreachable (`ReportUnreachable`).
     pub(crate) fn report_unreachable(&mut self, peer: NodeId, events: &mut Vec<Event>) {
         let node = self.id;
         events.push(Event::Node(NodeEvent::UnreachableReported { node, peer }));
-        self.act(events, |raw| raw.report_unreachable(peer));
+        self.with_raft(events, |raw| raw.report_unreachable(peer));
     }
 
     /// Passes a transport report to raft, or queues it while the process is paused.
-    pub(crate) fn report(&mut self, report: Report, events: &mut Vec<Event>) {
+    pub(crate) fn handle_report(&mut self, report: TransportReport, events: &mut Vec<Event>) {
         match report {
             _ if self.is_paused() => self.reports.push(report),
-            Report::Unreachable { peer } => self.report_unreachable(peer, events),
-            Report::Snapshot { peer, arrived } => self.report_snapshot(peer, arrived, events),
+            TransportReport::Unreachable { peer } => self.report_unreachable(peer, events),
+            TransportReport::Snapshot { peer, arrived } => {
+                self.report_snapshot(peer, arrived, events)
+            }
         }
     }
 
@@ -120,12 +124,12 @@ impl Host {
             true => SnapshotStatus::Finish,
             false => SnapshotStatus::Failure,
         };
-        self.act(events, |raw| raw.report_snapshot(peer, status));
+        self.with_raft(events, |raw| raw.report_snapshot(peer, status));
     }
 
     /// Applies a setting to future processes, and to the running process where raft allows it.
     /// Returns whether anything changed.
-    pub(crate) fn set(&mut self, setting: &Setting) -> bool {
+    pub(crate) fn apply_setting(&mut self, setting: &Setting) -> bool {
         let before = self.config.clone();
         let config = &mut self.config;
         match *setting {
@@ -185,8 +189,8 @@ fn as_v1(change: &ConfChangeV2) -> Option<ConfChange> {
 /// larger clusters raft itself waits for the first commit of the term. With a sole voter, the
 /// application has to wait.
 fn can_answer_reads(raft: &Raft<HostStorage>) -> bool {
-    let alone = raft.lead() == raft.id() && raft.trk().is_singleton();
+    let is_sole_voter = raft.lead() == raft.id() && raft.trk().is_singleton();
     let committed = raft.log().committed();
     let committed_in_term = raft.log().term(committed) == Ok(raft.term());
-    raft.lead() != NONE && (committed_in_term || !alone)
+    raft.lead() != NONE && (committed_in_term || !is_sole_voter)
 }

@@ -4,6 +4,7 @@ use crate::event::{
     Event, LogEvent, LossReason, MachineEvent, NetworkEvent, StateAtCrash, TruncateReason,
 };
 use crate::view::{EntryView, HostStage, MessageView};
+use crate::wal::SurvivingTail;
 use raft_core::{Index, Message};
 
 /// The number of messages that a paused process can queue, roughly the size of etcd's stream
@@ -12,7 +13,7 @@ const INBOX_CAPACITY: usize = 4_096;
 
 impl Host {
     /// Crashes the process if its raft has panicked. Returns whether it did.
-    pub(crate) fn end_panicked(&mut self, events: &mut Vec<Event>) -> bool {
+    pub(crate) fn crash_panicked(&mut self, events: &mut Vec<Event>) -> bool {
         let Some(reason) = self.panic.clone().filter(|_| self.is_up()) else {
             return false;
         };
@@ -23,7 +24,7 @@ impl Host {
     }
 
     /// Schedules the restart of a process that panicked, or cancels it if `at_ms` is `None`.
-    pub(crate) fn supervise(&mut self, at_ms: Option<u64>) {
+    pub(crate) fn schedule_restart(&mut self, at_ms: Option<u64>) {
         let ended = !self.is_up() && self.panic.is_some();
         self.restart_due_ms = at_ms.filter(|_| ended);
     }
@@ -34,7 +35,7 @@ impl Host {
         let Some(process) = &self.process else {
             return;
         };
-        let outbox_lost = process.waiting().count();
+        let outbox_lost = process.outbox().count();
         let raft = process.raw.raft();
         let was = StateAtCrash {
             role: raft.state(),
@@ -42,9 +43,9 @@ impl Host {
             vote: raft.vote(),
             commit: raft.log().committed(),
         };
-        let at_risk = self.cells_at_risk();
-        let (survivors, torn) = self.draw_survivors();
-        self.wal.crash(survivors, torn);
+        let unsynced = self.unsynced_entries();
+        let tail = self.draw_surviving_tail();
+        self.wal.crash(tail);
         self.process = None;
         (self.paused, self.crash_after) = (false, None);
         self.reports.clear();
@@ -56,9 +57,9 @@ impl Host {
             node,
             outbox_lost,
         }));
-        let gone = |cell: &EntryView| !self.wal.holds(cell.index, cell.term);
-        let removed = at_risk.into_iter().filter(gone).collect();
-        events.extend(self.truncation(removed, TruncateReason::Crash));
+        let is_lost = |entry: &EntryView| !self.wal.holds(entry.index, entry.term);
+        let removed = unsynced.into_iter().filter(is_lost).collect();
+        events.extend(self.truncation_event(removed, TruncateReason::Crash));
         for (_, message) in std::mem::take(&mut self.inbox) {
             let reason = LossReason::Down;
             events.push(Event::Network(NetworkEvent::Lost { message, reason }));
@@ -66,25 +67,26 @@ impl Host {
     }
 
     /// Draws how many unsynced records reach the disk in a crash, and whether the next one is torn.
-    fn draw_survivors(&mut self) -> (usize, bool) {
-        let pending = self.wal.pending() as u64;
+    fn draw_surviving_tail(&mut self) -> SurvivingTail {
+        let pending = self.wal.unsynced_count() as u64;
         if !self.config.torn_tail || pending == 0 {
-            return (0, false);
+            return SurvivingTail::default();
         }
-        let survivors = self.draws.below(pending + 1);
-        (survivors as usize, self.draws.below(2) == 0)
+        let records = self.rng.below(pending + 1) as usize;
+        let torn = self.rng.below(2) == 0;
+        SurvivingTail { records, torn }
     }
 
     /// Returns the entries of the log that are not fsynced.
-    fn cells_at_risk(&self) -> Vec<EntryView> {
+    fn unsynced_entries(&self) -> Vec<EntryView> {
         let Some(raw) = self.raw() else {
             return Vec::new();
         };
         let log = raw.raft().log();
         // If the log and the disk have the same term at an index, they are equal up to that index.
         let is_stored = |index: &Index| self.wal.holds(*index, log.term(*index).unwrap_or(0));
-        let mut kept = (log.first_index()..=log.last_index()).rev();
-        let from = kept
+        let mut indexes = (log.first_index()..=log.last_index()).rev();
+        let from = indexes
             .find(is_stored)
             .map_or(log.first_index(), |last| last + 1);
         self.entry_views(from..=Index::MAX)
@@ -99,7 +101,7 @@ impl Host {
     }
 
     /// Returns whether a crash is armed for the stage that just finished.
-    pub(crate) fn dies_after(&self, done: Option<HostStage>) -> bool {
+    pub(crate) fn should_crash_after(&self, done: Option<HostStage>) -> bool {
         done.is_some() && done == self.crash_after
     }
 
@@ -125,7 +127,7 @@ impl Host {
             waiting,
         }));
         for report in std::mem::take(&mut self.reports) {
-            self.report(report, events);
+            self.handle_report(report, events);
         }
         for (message, view) in arrived {
             self.receive(message, view, events);
@@ -154,11 +156,11 @@ impl Host {
         self.snapshots = Default::default();
         let node = self.id;
         events.push(Event::Machine(MachineEvent::DiskLost { node }));
-        events.extend(self.truncation(lost, TruncateReason::DiskLost));
+        events.extend(self.truncation_event(lost, TruncateReason::DiskLost));
     }
 
     /// Returns the `Truncated` event for the removed entries, or `None` if there are none.
-    fn truncation(&self, removed: Vec<EntryView>, reason: TruncateReason) -> Option<Event> {
+    fn truncation_event(&self, removed: Vec<EntryView>, reason: TruncateReason) -> Option<Event> {
         (!removed.is_empty()).then_some(Event::Log(LogEvent::Truncated {
             node: self.id,
             removed,

@@ -11,9 +11,9 @@ pub(super) struct Job {
     /// The stages that the job needs, in order.
     pub(super) stages: Vec<HostStage>,
     /// The index in `stages` of the next stage to run.
-    pub(super) at: usize,
+    pub(super) next_index: usize,
     /// A snapshot that was taken but is not recorded in the WAL yet.
-    pub(super) taken: Option<Box<Snapshot>>,
+    pub(super) taken_snapshot: Option<Box<Snapshot>>,
     /// Whether the job contains only heartbeats and heartbeat responses.
     heartbeats_only: bool,
 }
@@ -29,30 +29,30 @@ pub(super) enum Source {
 impl Job {
     /// Creates the job for a Ready. With asynchronous writes the job only sends messages, and the
     /// storage threads do the rest.
-    pub(super) fn of_ready(ready: Box<Ready>, async_writes: bool, send_first: bool) -> Self {
-        let (must_sync, sends) = (ready.must_sync, !ready.messages.is_empty());
+    pub(super) fn from_ready(ready: Box<Ready>, async_writes: bool, send_first: bool) -> Self {
+        let (must_sync, has_messages) = (ready.must_sync, !ready.messages.is_empty());
         let heartbeats_only = ready.soft_state.is_none()
             && ready.read_states.is_empty()
             && ready.messages.iter().all(|m| m.msg_type.is_heartbeat());
         let mut job = Self::new(Source::Ready(ready), heartbeats_only);
-        job.needs(TakeReady, true);
-        job.needs(Send, sends && send_first);
+        job.push_stage_if(TakeReady, true);
+        job.push_stage_if(Send, has_messages && send_first);
         if !async_writes {
-            job.add_writing(must_sync);
+            job.push_write_stages(must_sync);
         }
-        job.needs(Send, sends && !send_first);
-        job.needs(Apply, !async_writes && !job.committed().is_empty());
-        job.needs(Advance, !async_writes);
+        job.push_stage_if(Send, has_messages && !send_first);
+        job.push_stage_if(Apply, !async_writes && !job.committed().is_empty());
+        job.push_stage_if(Advance, !async_writes);
         job
     }
 
     /// Creates the job for a storage thread. `must_sync` comes from the Ready that contained the
     /// message.
-    pub(super) fn of_thread(message: Message, must_sync: bool) -> Self {
+    pub(super) fn from_storage_message(message: Message, must_sync: bool) -> Self {
         let mut job = Self::new(Source::Message(Box::new(message)), true);
-        job.add_writing(must_sync);
-        job.needs(Apply, !job.committed().is_empty());
-        job.needs(Respond, true);
+        job.push_write_stages(must_sync);
+        job.push_stage_if(Apply, !job.committed().is_empty());
+        job.push_stage_if(Respond, true);
         job
     }
 
@@ -61,43 +61,43 @@ impl Job {
         let mut job = Self {
             source,
             stages: Vec::new(),
-            at: 0,
-            taken: None,
+            next_index: 0,
+            taken_snapshot: None,
             heartbeats_only,
         };
         job.heartbeats_only &=
-            !job.saves() && job.snapshot().is_none() && job.committed().is_empty();
+            !job.has_wal_records() && job.snapshot().is_none() && job.committed().is_empty();
         job
     }
 
-    fn needs(&mut self, stage: HostStage, needed: bool) {
+    fn push_stage_if(&mut self, stage: HostStage, needed: bool) {
         self.stages.extend(needed.then_some(stage));
     }
 
     /// Adds the stages that persist the received snapshot, the HardState and the entries.
-    fn add_writing(&mut self, must_sync: bool) {
-        let (saves, received) = (self.saves(), self.snapshot().is_some());
-        self.needs(SnapSave, received);
-        self.needs(SnapMark, received);
-        self.needs(WalSave, saves);
-        self.needs(WalSync, saves && must_sync || received);
-        self.needs(SnapInstall, received);
-        self.needs(StorageAppend, !self.entries().is_empty());
+    fn push_write_stages(&mut self, must_sync: bool) {
+        let (has_wal_records, has_snapshot) = (self.has_wal_records(), self.snapshot().is_some());
+        self.push_stage_if(SnapSave, has_snapshot);
+        self.push_stage_if(SnapMark, has_snapshot);
+        self.push_stage_if(WalSave, has_wal_records);
+        self.push_stage_if(WalSync, has_wal_records && must_sync || has_snapshot);
+        self.push_stage_if(SnapInstall, has_snapshot);
+        self.push_stage_if(StorageAppend, !self.entries().is_empty());
     }
 
     /// Returns whether the job has a HardState or entries to write to the WAL.
-    fn saves(&self) -> bool {
+    fn has_wal_records(&self) -> bool {
         self.hard_state().is_some() || !self.entries().is_empty()
     }
 
     /// Returns the next stage, or `None` if all stages are done.
-    pub(super) fn next(&self) -> Option<HostStage> {
-        self.stages.get(self.at).copied()
+    pub(super) fn next_stage(&self) -> Option<HostStage> {
+        self.stages.get(self.next_index).copied()
     }
 
     /// Inserts the stages that take a snapshot, so that they run next.
-    pub(super) fn add_snapshot(&mut self) {
-        let position = self.at;
+    pub(super) fn insert_snapshot_stages(&mut self) {
+        let position = self.next_index;
         self.stages
             .splice(position..position, [SnapTake, SnapRecord, Compact]);
     }
@@ -172,23 +172,23 @@ impl Job {
     }
 
     /// Returns the first and last index of the entries to persist, or else of those to apply.
-    pub(super) fn range(&self) -> Option<(Index, Index)> {
-        range(self.entries()).or_else(|| range(self.committed()))
+    pub(super) fn index_range(&self) -> Option<(Index, Index)> {
+        index_range(self.entries()).or_else(|| index_range(self.committed()))
     }
 
     /// Summarizes the data that `stage` is about to handle.
     pub(super) fn work(&self, stage: HostStage) -> StageWork {
-        let new = range(self.entries());
+        let new = index_range(self.entries());
         let snapshot = match stage {
-            SnapRecord => self.taken.as_deref(),
+            SnapRecord => self.taken_snapshot.as_deref(),
             TakeReady | SnapSave | SnapMark | SnapInstall => self.snapshot(),
             _ => None,
         };
         StageWork {
             entries: match stage {
                 TakeReady | WalSave | WalSync | StorageAppend | Advance => new,
-                Apply => range(self.committed()),
-                Respond => self.range(),
+                Apply => index_range(self.committed()),
+                Respond => self.index_range(),
                 _ => None,
             },
             hard_state: match stage {
@@ -206,6 +206,6 @@ impl Job {
 }
 
 /// Returns the first and last index of `entries`, or `None` if there are none.
-pub(super) fn range(entries: &[Entry]) -> Option<(Index, Index)> {
+pub(super) fn index_range(entries: &[Entry]) -> Option<(Index, Index)> {
     Some((entries.first()?.index, entries.last()?.index))
 }

@@ -1,27 +1,29 @@
 //! Takes, saves, installs and sends snapshots, and compacts the log afterwards.
 use super::job::Job;
-use super::{Host, read_machine};
+use super::{Host, restore_kv};
 use crate::event::{Event, LogEvent};
+use crate::wal::SnapshotOrigin;
 use raft_core::{Index, Message, MessageType, Snapshot, SnapshotMetadata, Storage};
 
 impl Host {
     /// Saves a received snapshot to its own file. This comes before the WAL record, because
     /// otherwise a crash could leave a record without a file (raftexample's `saveSnap`).
-    pub(super) fn save_received(&mut self, job: &Job) {
+    pub(super) fn save_received_snapshot(&mut self, job: &Job) {
         if let Some(snapshot) = job.snapshot() {
             self.snapshots.save(snapshot.clone());
         }
     }
 
     /// Writes the WAL record for a received snapshot.
-    pub(super) fn mark_received(&mut self, job: &Job) {
+    pub(super) fn record_received_snapshot(&mut self, job: &Job) {
         if let Some(snapshot) = job.snapshot() {
-            self.wal.mark(snapshot.id(), true);
+            self.wal
+                .record_snapshot(snapshot.id(), SnapshotOrigin::Received);
         }
     }
 
     /// Replaces raft's storage and the state machine with the received snapshot.
-    pub(super) fn install(&mut self, job: &Job, events: &mut Vec<Event>) {
+    pub(super) fn install_snapshot(&mut self, job: &Job, events: &mut Vec<Event>) {
         let (Some(snapshot), Some(process)) = (job.snapshot(), &mut self.process) else {
             return;
         };
@@ -31,7 +33,7 @@ impl Host {
             term,
         } = snapshot.metadata.clone();
         process.raw.storage_mut().install(snapshot.clone());
-        if let Some(kv) = read_machine(snapshot)
+        if let Some(kv) = restore_kv(snapshot)
             && index > process.kv.applied()
         {
             process.kv = kv;
@@ -48,10 +50,10 @@ impl Host {
 
     /// Returns whether enough entries were applied for the next automatic snapshot (raftexample's
     /// `maybeTriggerSnapshot`).
-    pub(super) fn wants_snapshot(&self) -> bool {
+    pub(super) fn should_snapshot(&self) -> bool {
         let every = self.config.snapshot_every;
-        let behind = |last: Index| self.applied().saturating_sub(last) >= every;
-        every > 0 && self.check_new_snapshot().is_ok_and(behind)
+        let is_due = |last: Index| self.applied().saturating_sub(last) >= every;
+        every > 0 && self.check_new_snapshot().is_ok_and(is_due)
     }
 
     /// Checks that entries were applied since the last snapshot, and returns that snapshot's index.
@@ -73,7 +75,7 @@ impl Host {
     }
 
     /// Builds a snapshot of the applied state, without saving it.
-    fn state(&self) -> Option<Snapshot> {
+    fn build_snapshot(&self) -> Option<Snapshot> {
         let process = self.process.as_ref()?;
         let index = process.kv.applied();
         let term = process.raw.storage().term(index).ok()?;
@@ -90,7 +92,7 @@ impl Host {
     /// Takes a snapshot and writes its file. Returns `None` if there is nothing new to snapshot.
     pub(super) fn take_snapshot(&mut self, events: &mut Vec<Event>) -> Option<Snapshot> {
         self.check_new_snapshot().ok()?;
-        let snapshot = self.state()?;
+        let snapshot = self.build_snapshot()?;
         self.snapshots.save(snapshot.clone());
         if let Some(process) = &mut self.process {
             process.raw.storage_mut().set_snapshot(snapshot.clone());
@@ -105,9 +107,10 @@ impl Host {
     }
 
     /// Writes the WAL record for the snapshot that this job took.
-    pub(super) fn record_snapshot(&mut self, job: &mut Job) {
-        if let Some(snapshot) = job.taken.take() {
-            self.wal.mark(snapshot.id(), false);
+    pub(super) fn record_taken_snapshot(&mut self, job: &mut Job) {
+        if let Some(snapshot) = job.taken_snapshot.take() {
+            self.wal
+                .record_snapshot(snapshot.id(), SnapshotOrigin::Taken);
         }
     }
 
@@ -133,7 +136,8 @@ impl Host {
     /// Takes a snapshot, records it in the WAL and compacts the log, all in one step.
     pub(crate) fn snapshot_now(&mut self, events: &mut Vec<Event>) {
         if let Some(snapshot) = self.take_snapshot(events) {
-            self.wal.mark(snapshot.id(), false);
+            self.wal
+                .record_snapshot(snapshot.id(), SnapshotOrigin::Taken);
             self.compact(events);
         }
     }
@@ -155,6 +159,6 @@ impl Host {
         if !newer || pending || sent.conf_state.is_equivalent(&process.config) {
             return None;
         }
-        self.state().map(Box::new)
+        self.build_snapshot().map(Box::new)
     }
 }

@@ -67,10 +67,10 @@ pub(crate) struct StageOutcome {
 impl Host {
     /// Returns the next stage of an actor, or `None` if the actor is idle or the process is paused
     /// or down.
-    pub(crate) fn next_stage_of(&self, actor: Actor) -> Option<HostStage> {
+    pub(crate) fn next_stage(&self, actor: Actor) -> Option<HostStage> {
         let process = self.process.as_ref().filter(|_| !self.paused)?;
         match (process.jobs[actor.index()].front(), actor) {
-            (Some(job), _) => job.next(),
+            (Some(job), _) => job.next_stage(),
             (None, Actor::Main) if process.raw.has_ready() => Some(HostStage::TakeReady),
             (None, _) => None,
         }
@@ -79,17 +79,17 @@ impl Host {
     /// Returns the actor that a manual stage input runs: the first with work to do, or the main
     /// loop if all are idle.
     pub(crate) fn next_actor(&self) -> Actor {
-        let works = |actor: &Actor| self.next_stage_of(*actor).is_some();
-        Actor::ALL.into_iter().find(works).unwrap_or(Actor::Main)
+        let has_work = |actor: &Actor| self.next_stage(*actor).is_some();
+        Actor::ALL.into_iter().find(has_work).unwrap_or(Actor::Main)
     }
 
     /// Runs the next stage of an actor, if there is one and the disk allows it.
-    pub(crate) fn stage(&mut self, actor: Actor, events: &mut Vec<Event>) -> StageOutcome {
+    pub(crate) fn run_stage(&mut self, actor: Actor, events: &mut Vec<Event>) -> StageOutcome {
         self.stage_due_ms[actor.index()] = None;
         let mut outcome = StageOutcome::default();
         let Some(stage) = self
-            .next_stage_of(actor)
-            .filter(|stage| self.may_do(*stage))
+            .next_stage(actor)
+            .filter(|stage| self.disk_allows(*stage))
         else {
             return outcome;
         };
@@ -100,7 +100,7 @@ impl Host {
         if stage == HostStage::TakeReady {
             let send_first = !self.config.rules.holds(Rule::PersistBeforeSend);
             let ready = process.raw.ready();
-            queue.push_back(Job::of_ready(ready, process.async_writes, send_first));
+            queue.push_back(Job::from_ready(ready, process.async_writes, send_first));
         }
         // Take the job out of the queue while its stage runs, so that the stage can borrow the
         // process mutably.
@@ -109,28 +109,28 @@ impl Host {
         };
         let (node, work) = (self.id, job.work(stage));
         events.push(Event::Node(NodeEvent::StageDone { node, stage, work }));
-        job.at += 1;
-        self.perform(stage, &mut job, &mut outcome, events);
+        job.next_index += 1;
+        self.perform_stage(stage, &mut job, &mut outcome, events);
         outcome.done = Some(stage);
-        if job.next().is_some() {
-            self.put_back(actor, job);
+        if job.next_stage().is_some() {
+            self.requeue(actor, job);
         } else if stage == HostStage::Advance
             && let Source::Ready(ready) = job.source
         {
-            self.act(events, |raw| raw.advance(ready));
+            self.with_raft(events, |raw| raw.advance(ready));
         }
         outcome
     }
 
     /// Puts an unfinished job back at the front of the actor's queue.
-    fn put_back(&mut self, actor: Actor, job: Job) {
+    fn requeue(&mut self, actor: Actor, job: Job) {
         if let Some(process) = &mut self.process {
             process.jobs[actor.index()].push_front(job);
         }
     }
 
     /// Does the work of one stage. The caller handles `Advance`, which consumes the job.
-    fn perform(
+    fn perform_stage(
         &mut self,
         stage: HostStage,
         job: &mut Job,
@@ -140,10 +140,10 @@ impl Host {
         match stage {
             HostStage::TakeReady => {
                 outcome.reads = job.take_reads();
-                self.act(events, |_| ());
+                self.with_raft(events, |_| ());
             }
-            HostStage::SnapSave => self.save_received(job),
-            HostStage::SnapMark => self.mark_received(job),
+            HostStage::SnapSave => self.save_received_snapshot(job),
+            HostStage::SnapMark => self.record_received_snapshot(job),
             HostStage::WalSave => {
                 let mut hard_state = job.hard_state();
                 if let Some(state) = &mut hard_state
@@ -154,7 +154,7 @@ impl Host {
                 self.wal.save(hard_state, job.entries());
             }
             HostStage::WalSync => self.wal.sync(),
-            HostStage::SnapInstall => self.install(job, events),
+            HostStage::SnapInstall => self.install_snapshot(job, events),
             HostStage::StorageAppend => {
                 if let Some(process) = &mut self.process {
                     process.raw.storage_mut().append(job.entries());
@@ -163,12 +163,12 @@ impl Host {
             HostStage::Send => self.send(job, outcome),
             HostStage::Apply => {
                 outcome.applied = self.apply(job.take_committed(), events);
-                if self.wants_snapshot() {
-                    job.add_snapshot();
+                if self.should_snapshot() {
+                    job.insert_snapshot_stages();
                 }
             }
-            HostStage::SnapTake => job.taken = self.take_snapshot(events).map(Box::new),
-            HostStage::SnapRecord => self.record_snapshot(job),
+            HostStage::SnapTake => job.taken_snapshot = self.take_snapshot(events).map(Box::new),
+            HostStage::SnapRecord => self.record_taken_snapshot(job),
             HostStage::Compact => self.compact(events),
             HostStage::Respond => self.respond(job, outcome, events),
             HostStage::Advance => {}
@@ -180,7 +180,7 @@ impl Host {
     fn send(&mut self, job: &mut Job, outcome: &mut StageOutcome) {
         let must_sync = matches!(&job.source, Source::Ready(ready) if ready.must_sync);
         let messages = job.take_messages();
-        let fresh = self.snapshot_to_send(&messages);
+        let fresh_snapshot = self.snapshot_to_send(&messages);
         let Some(process) = &mut self.process else {
             return;
         };
@@ -188,20 +188,20 @@ impl Host {
             let thread = match message.to {
                 LOCAL_APPEND_THREAD => {
                     if !self.config.rules.holds(Rule::PersistBeforeSend) {
-                        outcome.sent.extend(take_answers_to_others(&mut message));
+                        outcome.sent.extend(take_peer_responses(&mut message));
                     }
                     Actor::Thread(HostThread::Append)
                 }
                 LOCAL_APPLY_THREAD => Actor::Thread(HostThread::Apply),
                 _ => {
-                    if message.msg_type == MessageType::MsgSnap && fresh.is_some() {
-                        message.snapshot.clone_from(&fresh);
+                    if message.msg_type == MessageType::MsgSnap && fresh_snapshot.is_some() {
+                        message.snapshot.clone_from(&fresh_snapshot);
                     }
                     outcome.sent.push(message);
                     continue;
                 }
             };
-            let work = Job::of_thread(message, must_sync);
+            let work = Job::from_storage_message(message, must_sync);
             process.jobs[thread.index()].push_back(work);
         }
     }
@@ -222,14 +222,14 @@ impl Host {
     }
 
     /// Returns `false` if the stage needs the disk and the disk is stalled.
-    pub(crate) fn may_do(&self, stage: HostStage) -> bool {
+    pub(crate) fn disk_allows(&self, stage: HostStage) -> bool {
         !(self.disk_stalled && stage.uses_disk())
     }
 
     /// Returns the duration of a stage in ms, which is random if the stage fsyncs.
-    fn duration(&mut self, stage: HostStage) -> u64 {
+    fn draw_duration_ms(&mut self, stage: HostStage) -> u64 {
         match stage.is_fsync() {
-            true => self.draws.between(self.config.fsync_ms),
+            true => self.rng.between(self.config.fsync_ms),
             false => STAGE_MS,
         }
     }
@@ -239,10 +239,10 @@ impl Host {
     pub(crate) fn schedule_stage(&mut self, now_ms: u64) {
         for actor in Actor::ALL {
             let index = actor.index();
-            match self.next_stage_of(actor) {
-                Some(stage) if self.may_do(stage) => {
+            match self.next_stage(actor) {
+                Some(stage) if self.disk_allows(stage) => {
                     if self.stage_due_ms[index].is_none() {
-                        self.stage_due_ms[index] = Some(now_ms + self.duration(stage));
+                        self.stage_due_ms[index] = Some(now_ms + self.draw_duration_ms(stage));
                     }
                 }
                 _ => self.stage_due_ms[index] = None,
@@ -252,11 +252,11 @@ impl Host {
 }
 
 /// Removes and returns the responses in a `MsgStorageAppend` that are addressed to other nodes.
-fn take_answers_to_others(append: &mut Message) -> Vec<Message> {
+fn take_peer_responses(append: &mut Message) -> Vec<Message> {
     let node = append.from;
-    let answers = std::mem::take(&mut append.responses);
-    let own = |answer: &Message| answer.to == node || is_local_msg_target(answer.to);
-    let (own, others): (Vec<_>, Vec<_>) = answers.into_iter().partition(own);
+    let responses = std::mem::take(&mut append.responses);
+    let own = |response: &Message| response.to == node || is_local_msg_target(response.to);
+    let (own, others): (Vec<_>, Vec<_>) = responses.into_iter().partition(own);
     append.responses = own.into();
     others
 }

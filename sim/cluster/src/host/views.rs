@@ -13,7 +13,7 @@ impl Host {
     /// Returns the view of this node. The caller sets `isolated`.
     pub(crate) fn view(&self, clock: bool) -> NodeView {
         let Some(process) = &self.process else {
-            return self.view_of_disk();
+            return self.crashed_view();
         };
         let mut view = node_view(&process.raw, &process.observer);
         view.timers.tick_ms = self.config.tick_ms;
@@ -43,7 +43,7 @@ impl Host {
     }
 
     /// Returns the view of a crashed node, which shows the contents of its disk.
-    fn view_of_disk(&self) -> NodeView {
+    fn crashed_view(&self) -> NodeView {
         let hard_state = self.wal.synced_hard_state();
         let (before, last) = (self.wal.synced().prev_id(), self.wal.synced().last_id());
         let config = self.newest_snapshot().metadata.conf_state;
@@ -83,9 +83,9 @@ impl Host {
 
     fn host_view(&self) -> HostView {
         let hard_state = self.wal.synced_hard_state();
-        let stage = self.next_stage_of(Actor::Main);
+        let stage = self.next_stage(Actor::Main);
         let process = self.process.as_ref();
-        let waiting = process.into_iter().flat_map(|process| process.waiting());
+        let waiting = process.into_iter().flat_map(|process| process.outbox());
         HostView {
             stage,
             stages: match process.and_then(|process| process.jobs[0].front()) {
@@ -119,9 +119,9 @@ impl Host {
             let queue = &process.jobs[actor.index()];
             ThreadView {
                 thread,
-                stage: self.next_stage_of(actor),
+                stage: self.next_stage(actor),
                 stages: queue.front().map_or(Vec::new(), |job| job.stages.clone()),
-                queue: queue.iter().map(|job| job.range()).collect(),
+                queue: queue.iter().map(|job| job.index_range()).collect(),
             }
         };
         [HostThread::Append, HostThread::Apply].map(view).to_vec()

@@ -91,7 +91,8 @@ pub struct LinkSettings {
 /// Formats the setting as a script command. A link setting without values gives an empty string.
 impl fmt::Display for Setting {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let of = |node: &Option<u64>| node.map_or(String::new(), |node| format!(" node={node}"));
+        let node_arg =
+            |node: &Option<u64>| node.map_or(String::new(), |node| format!(" node={node}"));
         match self {
             Self::Probe(probe) => write!(f, "set probe={probe}"),
             Self::PreVote(on) => write!(f, "set prevote={on}"),
@@ -110,9 +111,11 @@ impl fmt::Display for Setting {
                 let timeout = millis(*timeout_ms);
                 write!(f, "set client-timeout={timeout} client-retries={retries}")
             }
-            Self::Fsync { node, ms } => write!(f, "set fsync={}{}", millis_range(*ms), of(node)),
+            Self::Fsync { node, ms } => {
+                write!(f, "set fsync={}{}", millis_range(*ms), node_arg(node))
+            }
             Self::Supervisor(ms) => write!(f, "set supervisor={}", millis(*ms)),
-            Self::Tick { node, ms } => write!(f, "set tick={}{}", millis(*ms), of(node)),
+            Self::Tick { node, ms } => write!(f, "set tick={}{}", millis(*ms), node_arg(node)),
             Self::Rule { rule, on } => {
                 write!(f, "rule {rule} {}", if *on { "on" } else { "off" })
             }

@@ -53,7 +53,7 @@ pub const TABLE: [Invariant; 11] = [
         name: "applied-committed-last",
         section: "Figure 2",
         claim: "applied <= committed <= last index.",
-        check: cursors_in_order,
+        check: applied_committed_last,
     },
     Invariant {
         name: "commit-never-falls",
@@ -105,11 +105,11 @@ pub struct Check<'a> {
 
 impl Check<'_> {
     /// Returns the node's state before the input, if it was running both before and after.
-    fn same_process(&self) -> Option<NodeState> {
+    fn before_in_same_process(&self) -> Option<NodeState> {
         self.before.filter(|before| before.up && self.now.up)
     }
 
-    fn others(&self) -> impl Iterator<Item = NodeId> {
+    fn other_nodes(&self) -> impl Iterator<Item = NodeId> {
         let node = self.delta.node;
         (1..=self.scene.node_count()).filter(move |other| *other != node)
     }
@@ -127,14 +127,16 @@ impl Check<'_> {
     }
 
     /// Returns whether the node has not compacted its entry at `index`.
-    fn reaches_back_to(&self, node: NodeId, index: Index) -> bool {
+    fn is_uncompacted(&self, node: NodeId, index: Index) -> bool {
         index >= self.scene.first(node)
     }
 
     /// Returns the indexes that the input newly committed on this node, limited to the bounds of
     /// its log.
     fn newly_committed(&self) -> std::ops::RangeInclusive<Index> {
-        let known = self.same_process().map_or(0, |before| before.committed);
+        let known = self
+            .before_in_same_process()
+            .map_or(0, |before| before.committed);
         (known + 1).max(self.now.first)..=self.now.committed.min(self.now.last)
     }
 }
@@ -161,7 +163,7 @@ fn election_safety(check: &Check<'_>, report: &mut dyn FnMut(String)) {
 /// Reports a leader that lost or replaced its last entry within its term.
 fn leader_append_only(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let (node, now) = (check.delta.node, check.now);
-    let Some(before) = check.same_process() else {
+    let Some(before) = check.before_in_same_process() else {
         return;
     };
     let led_throughout =
@@ -194,7 +196,7 @@ fn log_matching(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let Some((first, last)) = check.delta.appended else {
         return;
     };
-    for other in check.others() {
+    for other in check.other_nodes() {
         let held = check.scene.last(other);
         for index in first..=last.min(held) {
             if let Some(difference) = difference_at(check, other, index) {
@@ -220,7 +222,7 @@ fn difference_at(check: &Check<'_>, other: NodeId, index: Index) -> Option<Strin
             payload_text(other_data)
         ));
     }
-    if !check.reaches_back_to(node, index - 1) || !check.reaches_back_to(other, index - 1) {
+    if !check.is_uncompacted(node, index - 1) || !check.is_uncompacted(other, index - 1) {
         return None;
     }
     let before = check.term_at(node, index - 1);
@@ -238,34 +240,34 @@ fn difference_at(check: &Check<'_>, other: NodeId, index: Index) -> Option<Strin
 fn leader_completeness(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let (node, now) = (check.delta.node, check.now);
     let led = |before: NodeState| (before.role, before.term) == (StateType::Leader, now.term);
-    if now.role == StateType::Leader && !check.same_process().is_some_and(led) {
+    if now.role == StateType::Leader && !check.before_in_same_process().is_some_and(led) {
         let index = check.ledger.committed_before(now.term);
-        if let Some(chosen) = check.ledger.committed_entry(index)
+        if let Some(recorded) = check.ledger.committed_entry(index)
             && index >= now.first
-            && check.term_at(node, index) != Some(chosen.term)
+            && check.term_at(node, index) != Some(recorded.term)
         {
             let held = term_text(check.term_at(node, index));
-            let committed_in = chosen.committed_in;
+            let committed_in = recorded.committed_in;
             report(format!(
                 "n{node} leads term {}, but at {index} it holds {held} in place of term {}, \
                  committed in term {committed_in}",
-                now.term, chosen.term
+                now.term, recorded.term
             ));
         }
     }
-    later_leaders_hold(check, report);
+    check_later_leaders(check, report);
 }
 
 /// Reports leaders of later terms that lack an entry that has just been committed for the first
 /// time.
-fn later_leaders_hold(check: &Check<'_>, report: &mut dyn FnMut(String)) {
+fn check_later_leaders(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let (node, now) = (check.delta.node, check.now);
     let index = *check.newly_committed().end();
     if index <= check.ledger.committed() {
         return;
     }
     let term = check.term_at(node, index);
-    for other in check.others() {
+    for other in check.other_nodes() {
         let state = check.scene.state(other);
         let later = state.role == StateType::Leader && state.term > now.term;
         if later && index >= state.first && check.term_at(other, index) != term {
@@ -286,30 +288,30 @@ fn state_machine_safety(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     if let Some((index, term)) = check.delta.installed
         && check.ledger.covers(index)
     {
-        let chosen = check
+        let recorded = check
             .ledger
             .committed_entry(index)
-            .map(|chosen| chosen.term);
-        if chosen != Some(term) {
+            .map(|recorded| recorded.term);
+        if recorded != Some(term) {
             report(format!(
                 "n{node} installs a snapshot of term {term} at {index}, where {} was committed",
-                term_text(chosen)
+                term_text(recorded)
             ));
         }
     }
     for index in check.newly_committed() {
-        let (Some(chosen), Some((term, data))) = (
+        let (Some(recorded), Some((term, data))) = (
             check.ledger.committed_entry(index),
             check.scene.entry(node, index),
         ) else {
             break;
         };
-        if (term, data) != (chosen.term, &chosen.data) {
+        if (term, data) != (recorded.term, &recorded.data) {
             report(format!(
                 "n{node} commits term {term} {:?} at {index}, where term {} {:?} was committed",
                 payload_text(data),
-                chosen.term,
-                payload_text(&chosen.data)
+                recorded.term,
+                payload_text(&recorded.data)
             ));
         }
     }
@@ -318,13 +320,13 @@ fn state_machine_safety(check: &Check<'_>, report: &mut dyn FnMut(String)) {
         match check.ledger.committed_entry(index) {
             None if !check.ledger.covers(index) => {}
             None => report(format!("n{node} applies {index}, which nobody committed")),
-            Some(chosen) if (entry.term, &entry.data) != (chosen.term, &chosen.data) => {
+            Some(recorded) if (entry.term, &entry.data) != (recorded.term, &recorded.data) => {
                 report(format!(
                     "n{node} applies term {} {:?} at {index}, where term {} {:?} was committed",
                     entry.term,
                     payload_text(&entry.data),
-                    chosen.term,
-                    payload_text(&chosen.data)
+                    recorded.term,
+                    payload_text(&recorded.data)
                 ))
             }
             Some(_) => {}
@@ -333,7 +335,7 @@ fn state_machine_safety(check: &Check<'_>, report: &mut dyn FnMut(String)) {
 }
 
 /// Reports a node that violates `applied <= committed <= last`.
-fn cursors_in_order(check: &Check<'_>, report: &mut dyn FnMut(String)) {
+fn applied_committed_last(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let NodeState {
         applied,
         committed,
@@ -350,7 +352,7 @@ fn cursors_in_order(check: &Check<'_>, report: &mut dyn FnMut(String)) {
 
 /// Reports a commit index that decreased while the process kept running.
 fn commit_never_falls(check: &Check<'_>, report: &mut dyn FnMut(String)) {
-    let Some(before) = check.same_process() else {
+    let Some(before) = check.before_in_same_process() else {
         return;
     };
     let (from, to) = (before.committed, check.now.committed);
@@ -376,7 +378,7 @@ fn match_is_held(check: &Check<'_>, report: &mut dyn FnMut(String)) {
         let held = check.term_at(follower, matched);
         let own = check.term_at(leader, matched);
         let compacted = matched < check.scene.first(follower)
-            || (matched <= check.scene.last(follower) && !check.reaches_back_to(leader, matched));
+            || (matched <= check.scene.last(follower) && !check.is_uncompacted(leader, matched));
         if !later && !compacted && held != own {
             report(format!(
                 "n{leader} believes that n{follower} matches up to {matched} ({}), but it holds {} there",
@@ -396,7 +398,7 @@ fn match_is_held(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     if !log_changed {
         return;
     }
-    for leader in check.others() {
+    for leader in check.other_nodes() {
         check
             .scene
             .visit_progress(leader, &mut |follower, matched, _| {
@@ -437,7 +439,7 @@ fn committed_is_durable(check: &Check<'_>, report: &mut dyn FnMut(String)) {
             check
                 .ledger
                 .committed_entry(known)
-                .map(|chosen| chosen.term),
+                .map(|recorded| recorded.term),
         )
     } else {
         return;

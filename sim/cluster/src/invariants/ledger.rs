@@ -22,25 +22,25 @@ pub struct Ledger {
     leaders: OrdMap<Term, NodeId>,
     /// Entries up to this index are unknown, because a trace or a disk can start in the middle of a
     /// run.
-    unknown: Index,
+    last_unknown: Index,
     /// The committed entries. Log index `i` is at position `i - last_unknown - 1`.
-    chosen: Vector<CommittedEntry>,
+    entries: Vector<CommittedEntry>,
     /// The voters that committed the newest entry.
     voters: Voters,
 }
 
 impl Ledger {
     /// Creates a ledger in which the entries up to `last_unknown` are committed but unknown.
-    pub(super) fn after(unknown: Index) -> Self {
+    pub(super) fn starting_after(last_unknown: Index) -> Self {
         Self {
-            unknown,
+            last_unknown,
             ..Self::default()
         }
     }
 
     /// Returns whether `index` is past the unknown prefix of the log.
     pub(super) fn covers(&self, index: Index) -> bool {
-        index > self.unknown
+        index > self.last_unknown
     }
 
     /// Returns the leader of a term, if one was seen.
@@ -50,13 +50,13 @@ impl Ledger {
 
     /// Returns the highest committed index.
     pub fn committed(&self) -> Index {
-        self.unknown + self.chosen.len() as Index
+        self.last_unknown + self.entries.len() as Index
     }
 
     /// Returns the committed entry at `index`, or `None` if it is not committed yet or is unknown.
     pub fn committed_entry(&self, index: Index) -> Option<&CommittedEntry> {
-        let position = index.checked_sub(self.unknown + 1)?;
-        self.chosen.get(usize::try_from(position).ok()?)
+        let position = index.checked_sub(self.last_unknown + 1)?;
+        self.entries.get(usize::try_from(position).ok()?)
     }
 
     /// Returns the voters that committed the newest entry, as configured on the first node that
@@ -70,7 +70,7 @@ impl Ledger {
         let mut index = self.committed();
         while self
             .committed_entry(index)
-            .is_some_and(|chosen| chosen.committed_in >= term)
+            .is_some_and(|entry| entry.committed_in >= term)
         {
             index -= 1;
         }
@@ -79,19 +79,19 @@ impl Ledger {
 
     /// Records the node as the leader of its term if it is one, and adds the entries that it is the
     /// first to commit.
-    pub(super) fn update(&mut self, scene: &dyn ClusterState, node: NodeId, now: &NodeState) {
+    pub(super) fn update(&mut self, cluster: &dyn ClusterState, node: NodeId, now: &NodeState) {
         if now.role == StateType::Leader {
             self.leaders.entry(now.term).or_insert(node);
         }
         if now.up && now.committed > self.committed() {
-            self.voters = scene.voters(node);
+            self.voters = cluster.voters(node);
         }
         for index in self.committed() + 1..=now.committed {
-            let Some((term, data)) = scene.entry(node, index) else {
+            let Some((term, data)) = cluster.entry(node, index) else {
                 return;
             };
             let data = data.clone();
-            self.chosen.push_back(CommittedEntry {
+            self.entries.push_back(CommittedEntry {
                 term,
                 data,
                 committed_in: now.term,

@@ -5,7 +5,7 @@ use super::*;
 
 /// A node whose state a test can set freely.
 #[derive(Clone)]
-struct Fake {
+struct FakeNode {
     up: bool,
     role: StateType,
     term: Term,
@@ -21,7 +21,7 @@ struct Fake {
     progress: Vec<(NodeId, Index, Index)>,
 }
 
-impl ClusterState for Vec<Fake> {
+impl ClusterState for Vec<FakeNode> {
     fn node_count(&self) -> u64 {
         self.len() as u64
     }
@@ -68,9 +68,9 @@ impl ClusterState for Vec<Fake> {
 
 /// Returns three nodes with n1 as the leader in term 2. Every log has the terms 1, 1, 2, and all
 /// entries are committed and persisted.
-fn healthy() -> Vec<Fake> {
+fn healthy() -> Vec<FakeNode> {
     let log: Vec<_> = [1, 1, 2].map(|term| (term, "x=1".into())).to_vec();
-    let follower = Fake {
+    let follower = FakeNode {
         up: true,
         role: StateType::Follower,
         term: 2,
@@ -83,7 +83,7 @@ fn healthy() -> Vec<Fake> {
         progress: Vec::new(),
     };
     let progress = vec![(1, 3, 4), (2, 3, 4), (3, 3, 4)];
-    let leader = Fake {
+    let leader = FakeNode {
         role: StateType::Leader,
         progress,
         ..follower.clone()
@@ -111,12 +111,12 @@ fn appended(node: NodeId, first: Index, last: Index) -> Delta<'static> {
 }
 
 /// A fake cluster together with its checker.
-struct Watched {
-    nodes: Vec<Fake>,
+struct CheckedCluster {
+    nodes: Vec<FakeNode>,
     checker: Checker,
 }
 
-impl Watched {
+impl CheckedCluster {
     /// Creates a healthy cluster and checks each node once, n1 last.
     fn new() -> Self {
         let nodes = healthy();
@@ -133,7 +133,7 @@ impl Watched {
 
     /// Applies `change`, runs the checker, and returns the names of the violated invariants,
     /// separated by spaces.
-    fn after(&mut self, delta: Delta<'_>, change: impl FnOnce(&mut Vec<Fake>)) -> String {
+    fn check_after(&mut self, delta: Delta<'_>, change: impl FnOnce(&mut Vec<FakeNode>)) -> String {
         change(&mut self.nodes);
         let found = self.checker.check(&self.nodes, &delta);
         let mut names: Vec<_> = found.iter().map(|found| found.invariant).collect();
@@ -143,8 +143,8 @@ impl Watched {
 }
 
 /// Returns the names of the invariants that `change` violates in a healthy cluster.
-fn broken_by(delta: Delta<'_>, change: impl FnOnce(&mut Vec<Fake>)) -> String {
-    Watched::new().after(delta, change)
+fn violated_by(delta: Delta<'_>, change: impl FnOnce(&mut Vec<FakeNode>)) -> String {
+    CheckedCluster::new().check_after(delta, change)
 }
 
 #[test]
@@ -155,7 +155,7 @@ fn an_answer_that_no_linearization_explains_breaks_the_linearizable_history() {
         progress_changed: false,
         ..delta(1)
     };
-    assert_eq!(broken_by(delta, |_| ()), "linearizable-history");
+    assert_eq!(violated_by(delta, |_| ()), "linearizable-history");
 }
 
 #[test]
@@ -168,15 +168,15 @@ fn invariant_names_are_unique() {
 
 #[test]
 fn a_second_leader_of_a_term_breaks_election_safety() {
-    let found = broken_by(delta(2), |nodes| nodes[1].role = StateType::Leader);
+    let found = violated_by(delta(2), |nodes| nodes[1].role = StateType::Leader);
     assert_eq!(found, "election-safety");
 }
 
 #[test]
 fn a_leader_that_loses_or_replaces_its_last_entry_breaks_append_only() {
-    let mut cluster = Watched::new();
-    let append = |nodes: &mut Vec<Fake>| nodes[0].log.push((2, "x=2".into()));
-    assert_eq!(cluster.after(appended(1, 4, 4), append), "");
+    let mut cluster = CheckedCluster::new();
+    let append = |nodes: &mut Vec<FakeNode>| nodes[0].log.push((2, "x=2".into()));
+    assert_eq!(cluster.check_after(appended(1, 4, 4), append), "");
     cluster.nodes[0].log.pop();
     let found = cluster.checker.check(&cluster.nodes, &delta(1)).remove(0);
     assert_eq!(found.invariant, "leader-append-only");
@@ -186,54 +186,54 @@ fn a_leader_that_loses_or_replaces_its_last_entry_breaks_append_only() {
 
 #[test]
 fn different_data_at_the_same_index_and_term_breaks_log_matching() {
-    let change = |nodes: &mut Vec<Fake>| {
+    let change = |nodes: &mut Vec<FakeNode>| {
         nodes[0].log.push((2, "x=2".into()));
         nodes[1].log.push((2, "x=3".into()));
     };
-    assert_eq!(broken_by(appended(2, 4, 4), change), "log-matching");
+    assert_eq!(violated_by(appended(2, 4, 4), change), "log-matching");
 }
 
 #[test]
 fn different_entries_before_the_same_index_and_term_break_log_matching() {
-    let change = |nodes: &mut Vec<Fake>| {
+    let change = |nodes: &mut Vec<FakeNode>| {
         nodes[2].log.extend([(2, "a".into()), (3, "b".into())]);
         nodes[1].log.extend([(1, "a".into()), (3, "b".into())]);
     };
-    assert_eq!(broken_by(appended(2, 4, 5), change), "log-matching");
+    assert_eq!(violated_by(appended(2, 4, 5), change), "log-matching");
 }
 
 #[test]
 fn a_new_leader_without_a_committed_entry_breaks_leader_completeness() {
-    let change = |nodes: &mut Vec<Fake>| {
+    let change = |nodes: &mut Vec<FakeNode>| {
         let node = &mut nodes[1];
         (node.role, node.term, node.committed) = (StateType::Leader, 3, 2);
         node.log[2] = (1, "x=9".into());
     };
-    let found = broken_by(delta(2), change);
+    let found = violated_by(delta(2), change);
     assert!(found.contains("leader-completeness"), "{found:?}");
 }
 
 #[test]
 fn a_commit_that_a_later_leader_lacks_breaks_leader_completeness() {
-    let mut cluster = Watched::new();
-    let elect = |nodes: &mut Vec<Fake>| (nodes[2].role, nodes[2].term) = (StateType::Leader, 3);
-    assert_eq!(cluster.after(delta(3), elect), "");
+    let mut cluster = CheckedCluster::new();
+    let elect = |nodes: &mut Vec<FakeNode>| (nodes[2].role, nodes[2].term) = (StateType::Leader, 3);
+    assert_eq!(cluster.check_after(delta(3), elect), "");
     for node in &mut cluster.nodes[..2] {
         node.log.push((2, "late".into()));
         node.stored = 4;
     }
-    let found = cluster.after(delta(1), |nodes| nodes[0].committed = 4);
+    let found = cluster.check_after(delta(1), |nodes| nodes[0].committed = 4);
     assert_eq!(found, "leader-completeness");
 }
 
 #[test]
 fn a_different_committed_entry_breaks_state_machine_safety() {
-    let mut cluster = Watched::new();
+    let mut cluster = CheckedCluster::new();
     // Let the checker see a commit index of 2 first, so that the third entry counts as newly
     // committed.
-    cluster.after(delta(3), |nodes| nodes[2].committed = 2);
+    cluster.check_after(delta(3), |nodes| nodes[2].committed = 2);
     cluster.nodes[2].log[2] = (2, "other".into());
-    let found = cluster.after(delta(3), |nodes| nodes[2].committed = 3);
+    let found = cluster.check_after(delta(3), |nodes| nodes[2].committed = 3);
     assert_eq!(found, "state-machine-safety");
 }
 
@@ -249,7 +249,7 @@ fn applying_an_uncommitted_entry_breaks_state_machine_safety() {
             applied,
             ..delta(2)
         };
-        broken_by(delta, |_| ())
+        violated_by(delta, |_| ())
     };
     assert_eq!(applying(3, "other"), "state-machine-safety");
     assert_eq!(applying(4, "x=1"), "state-machine-safety");
@@ -258,58 +258,64 @@ fn applying_an_uncommitted_entry_breaks_state_machine_safety() {
 
 #[test]
 fn cursors_out_of_order_are_detected() {
-    let found = broken_by(delta(2), |nodes| nodes[1].applied = 4);
+    let found = violated_by(delta(2), |nodes| nodes[1].applied = 4);
     assert_eq!(found, "applied-committed-last");
-    let found = broken_by(delta(2), |nodes| nodes[1].committed = 4);
+    let found = violated_by(delta(2), |nodes| nodes[1].committed = 4);
     assert_eq!(found, "applied-committed-last");
 }
 
 #[test]
 fn a_falling_commit_index_is_detected_unless_the_process_restarted() {
-    let fall = |nodes: &mut Vec<Fake>| (nodes[1].committed, nodes[1].applied) = (1, 1);
-    assert_eq!(broken_by(delta(2), fall), "commit-never-falls");
+    let fall = |nodes: &mut Vec<FakeNode>| (nodes[1].committed, nodes[1].applied) = (1, 1);
+    assert_eq!(violated_by(delta(2), fall), "commit-never-falls");
 
-    let mut cluster = Watched::new();
-    assert_eq!(cluster.after(delta(2), |nodes| nodes[1].up = false), "");
+    let mut cluster = CheckedCluster::new();
+    assert_eq!(
+        cluster.check_after(delta(2), |nodes| nodes[1].up = false),
+        ""
+    );
     cluster.nodes[1].up = true;
-    assert_eq!(cluster.after(delta(2), fall), "");
+    assert_eq!(cluster.check_after(delta(2), fall), "");
 }
 
 #[test]
 fn a_match_beyond_the_log_of_the_follower_is_detected_from_both_sides() {
-    let forget = |nodes: &mut Vec<Fake>| {
+    let forget = |nodes: &mut Vec<FakeNode>| {
         nodes[1].log.truncate(2);
         (nodes[1].committed, nodes[1].stored) = (2, 2);
     };
-    assert!(broken_by(delta(2), forget).contains("match-is-held"));
-    assert!(broken_by(delta(1), forget).contains("match-is-held"));
+    assert!(violated_by(delta(2), forget).contains("match-is-held"));
+    assert!(violated_by(delta(1), forget).contains("match-is-held"));
 }
 
 #[test]
 fn a_deposed_leader_may_have_an_outdated_match() {
-    let overwrite = |nodes: &mut Vec<Fake>| {
+    let overwrite = |nodes: &mut Vec<FakeNode>| {
         nodes[1].term = 3;
         nodes[1].log.push((3, "x=4".into()));
         nodes[0].log.push((2, "x=5".into()));
         nodes[0].progress[1] = (2, 4, 5);
     };
 
-    assert_eq!(broken_by(appended(2, 4, 4), overwrite), "");
+    assert_eq!(violated_by(appended(2, 4, 4), overwrite), "");
 }
 
 #[test]
 fn match_equal_to_next_is_detected() {
-    let found = broken_by(delta(1), |nodes| nodes[0].progress[2] = (3, 3, 3));
+    let found = violated_by(delta(1), |nodes| nodes[0].progress[2] = (3, 3, 3));
     assert_eq!(found, "match-below-next");
 }
 
 #[test]
 fn a_committed_entry_lost_from_disks_is_detected_when_no_majority_has_it() {
     let forget = |indexes: &'static [usize]| {
-        move |nodes: &mut Vec<Fake>| indexes.iter().for_each(|index| nodes[*index].stored = 2)
+        move |nodes: &mut Vec<FakeNode>| indexes.iter().for_each(|index| nodes[*index].stored = 2)
     };
-    assert_eq!(broken_by(delta(2), forget(&[1])), "");
-    assert_eq!(broken_by(delta(2), forget(&[1, 2])), "committed-is-durable");
+    assert_eq!(violated_by(delta(2), forget(&[1])), "");
+    assert_eq!(
+        violated_by(delta(2), forget(&[1, 2])),
+        "committed-is-durable"
+    );
 }
 
 #[test]

@@ -10,7 +10,7 @@ use std::fmt;
 use std::sync::Arc;
 
 /// The first byte of an encoded client command.
-pub(super) const MARK: u8 = 0xff;
+pub(super) const COMMAND_PREFIX: u8 = 0xff;
 
 /// Identifies a client request. A command that is proposed twice with the same tag is applied once.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -50,7 +50,7 @@ pub enum Command {
 impl Command {
     /// Returns whether `bytes` start with the prefix of a client command.
     pub fn is_tagged(bytes: &[u8]) -> bool {
-        bytes.first() == Some(&MARK)
+        bytes.first() == Some(&COMMAND_PREFIX)
     }
 
     /// Encodes the command as the data of an entry.
@@ -61,7 +61,7 @@ impl Command {
             Self::Cas { expected: None, .. } => b'n',
             Self::Cas { .. } => b'c',
         };
-        let mut bytes = vec![MARK, kind];
+        let mut bytes = vec![COMMAND_PREFIX, kind];
         put_number(&mut bytes, tag.client);
         put_number(&mut bytes, tag.sequence);
         put_text(&mut bytes, self.key());
@@ -76,7 +76,7 @@ impl Command {
 
     /// Decodes the data of an entry, or returns `None` if it is not a client command.
     pub fn decode(bytes: &[u8]) -> Option<(Tag, Self)> {
-        let (&[MARK, kind], rest) = bytes.split_first_chunk::<2>()? else {
+        let (&[COMMAND_PREFIX, kind], rest) = bytes.split_first_chunk::<2>()? else {
             return None;
         };
         let mut reader = Reader(rest);

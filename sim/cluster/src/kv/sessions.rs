@@ -53,10 +53,10 @@ impl fmt::Display for Reply {
 
 /// The session of each client, by client id. Clones share a session until one of them changes it.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(super) struct Sessions(BTreeMap<u64, Arc<Answers>>);
+pub(super) struct Sessions(BTreeMap<u64, Arc<Replies>>);
 
 /// The entry index and the reply of each applied command, by sequence number.
-type Answers = BTreeMap<u64, (Index, Reply)>;
+type Replies = BTreeMap<u64, (Index, Reply)>;
 
 impl Sessions {
     /// Returns the entry index and the reply of a request, if it was applied and is still in the
@@ -67,19 +67,19 @@ impl Sessions {
 
     /// Returns whether a command is within the window and has not been applied yet.
     pub(super) fn is_new(&self, tag: Tag) -> bool {
-        let Some(answers) = self.0.get(&tag.client) else {
+        let Some(replies) = self.0.get(&tag.client) else {
             return true;
         };
-        let highest = answers.keys().next_back().copied().unwrap_or(0);
-        tag.sequence.saturating_add(WINDOW) > highest && !answers.contains_key(&tag.sequence)
+        let highest = replies.keys().next_back().copied().unwrap_or(0);
+        tag.sequence.saturating_add(WINDOW) > highest && !replies.contains_key(&tag.sequence)
     }
 
     /// Stores a reply, and discards the replies that fall out of the window.
     pub(super) fn remember(&mut self, tag: Tag, index: Index, reply: Reply) {
-        let answers = Arc::make_mut(self.0.entry(tag.client).or_default());
-        answers.insert(tag.sequence, (index, reply));
-        let highest = answers.keys().next_back().copied().unwrap_or(0);
-        while let Some(oldest) = answers.first_entry()
+        let replies = Arc::make_mut(self.0.entry(tag.client).or_default());
+        replies.insert(tag.sequence, (index, reply));
+        let highest = replies.keys().next_back().copied().unwrap_or(0);
+        while let Some(oldest) = replies.first_entry()
             && oldest.key().saturating_add(WINDOW) <= highest
         {
             oldest.remove();
@@ -88,13 +88,13 @@ impl Sessions {
 
     /// Returns all replies, sorted by client and sequence number.
     pub(super) fn iter(&self) -> impl Iterator<Item = (Tag, &(Index, Reply))> {
-        self.0.iter().flat_map(|(client, answers)| {
-            answers.iter().map(|(sequence, answer)| {
+        self.0.iter().flat_map(|(client, replies)| {
+            replies.iter().map(|(sequence, reply)| {
                 let tag = Tag {
                     client: *client,
                     sequence: *sequence,
                 };
-                (tag, answer)
+                (tag, reply)
             })
         })
     }

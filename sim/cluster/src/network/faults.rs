@@ -8,7 +8,7 @@ use raft_core::NodeId;
 impl Network {
     /// Restores all links to their initial state and releases held messages.
     pub(crate) fn heal(&mut self, now_ms: u64, events: &mut Vec<Event>) {
-        let held = self.held(|_| true);
+        let held = self.held_where(|_| true);
         if self.links.heal() || !held.is_empty() {
             events.push(Event::Network(NetworkEvent::Healed));
         }
@@ -29,14 +29,14 @@ impl Network {
         if self.links.set_held((from, to), on) {
             events.push(Event::Network(NetworkEvent::LinkHeld { from, to, on }));
         }
-        for id in self.held(|envelope| !on && envelope.link() == (from, to)) {
+        for id in self.held_where(|envelope| !on && envelope.link() == (from, to)) {
             self.release(id, now_ms, events);
         }
     }
 
     /// Cancels the arrival of a message and keeps it in flight until it is released.
     pub(crate) fn hold(&mut self, id: MessageId, events: &mut Vec<Event>) {
-        let Some(envelope) = self.flying.get_mut(&id) else {
+        let Some(envelope) = self.in_flight.get_mut(&id) else {
             return;
         };
         self.arrivals.remove(&(envelope.due_ms, id));
@@ -47,14 +47,14 @@ impl Network {
 
     /// Releases a held message with a new delay. Other messages may have overtaken it.
     pub(crate) fn release(&mut self, id: MessageId, now_ms: u64, events: &mut Vec<Event>) {
-        let Some(envelope) = self.flying.get_mut(&id) else {
+        let Some(envelope) = self.in_flight.get_mut(&id) else {
             return;
         };
         envelope.held = false;
         let link = envelope.link();
         if self.clock {
-            let due_ms = self.schedule(link, now_ms);
-            self.arrive_at(id, due_ms);
+            let due_ms = self.draw_arrival_ms(link, now_ms);
+            self.reschedule(id, due_ms);
         }
         let message = self.view(id);
         events.extend(message.map(|message| Event::Network(NetworkEvent::Released { message })));
@@ -62,10 +62,10 @@ impl Network {
 
     /// Postpones the arrival of a message. Later messages may overtake it.
     pub(crate) fn delay(&mut self, id: MessageId, ms: u64, events: &mut Vec<Event>) {
-        let Some(due_ms) = self.flying.get(&id).map(|e| e.due_ms) else {
+        let Some(due_ms) = self.in_flight.get(&id).map(|e| e.due_ms) else {
             return;
         };
-        self.arrive_at(id, due_ms.saturating_add(ms));
+        self.reschedule(id, due_ms.saturating_add(ms));
         let message = self.view(id);
         events.extend(message.map(|message| Event::Network(NetworkEvent::Delayed { message, ms })));
     }
@@ -78,9 +78,9 @@ impl Network {
         now_ms: u64,
         events: &mut Vec<Event>,
     ) {
-        if let Some(original) = self.flying.get(&of) {
+        if let Some(original) = self.in_flight.get(&of) {
             events.push(Event::Network(NetworkEvent::Duplicated {
-                message: self.launch(original.message.clone(), now_ms),
+                message: self.enqueue(original.message.clone(), now_ms),
                 of,
                 chance,
             }));
@@ -90,15 +90,18 @@ impl Network {
     /// Returns everything that [`heal`](Self::heal) would undo.
     pub(crate) fn faults(&self) -> Vec<NetworkFault> {
         let mut faults = self.links.faults();
-        for message in self.held(|_| true) {
+        for message in self.held_where(|_| true) {
             faults.push(NetworkFault::MessageHeld { message });
         }
         faults
     }
 
     /// Returns the ids of the held messages that satisfy the predicate.
-    fn held(&self, chosen: impl Fn(&Envelope) -> bool) -> Vec<MessageId> {
-        let held = self.flying.iter().filter(|(_, e)| e.held && chosen(e));
+    fn held_where(&self, predicate: impl Fn(&Envelope) -> bool) -> Vec<MessageId> {
+        let held = self
+            .in_flight
+            .iter()
+            .filter(|(_, e)| e.held && predicate(e));
         held.map(|(id, _)| *id).collect()
     }
 }

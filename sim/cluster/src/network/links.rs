@@ -10,7 +10,7 @@ type Link = (NodeId, NodeId);
 
 /// The way in which a link delays, loses, duplicates and reorders messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Rules {
+pub(crate) struct LinkConfig {
     /// The inclusive range of the one-way delay, in ms.
     pub(crate) delay_ms: (u64, u64),
     /// The number of messages per 1,000 that the link loses.
@@ -21,9 +21,9 @@ pub(crate) struct Rules {
     pub(crate) reorder: bool,
 }
 
-impl Rules {
+impl LinkConfig {
     /// Returns a copy with the given settings applied.
-    fn with(self, settings: &LinkSettings) -> Self {
+    fn with_settings(self, settings: &LinkSettings) -> Self {
         Self {
             delay_ms: settings.delay_ms.unwrap_or(self.delay_ms),
             loss: settings.loss.unwrap_or(self.loss),
@@ -37,28 +37,28 @@ impl Rules {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Links {
     /// The configuration that every link started with, which healing restores.
-    initial: Rules,
+    initial: LinkConfig,
     /// The configuration of links without an override.
-    common: Rules,
+    common: LinkConfig,
     /// The links whose configuration differs from `common`.
-    own: BTreeMap<Link, Rules>,
+    overrides: BTreeMap<Link, LinkConfig>,
     cuts: BTreeSet<Link>,
     held: BTreeSet<Link>,
 }
 
 impl Links {
-    pub(crate) fn new(initial: Rules) -> Self {
+    pub(crate) fn new(initial: LinkConfig) -> Self {
         Self {
             initial,
             common: initial,
-            own: BTreeMap::new(),
+            overrides: BTreeMap::new(),
             cuts: BTreeSet::new(),
             held: BTreeSet::new(),
         }
     }
 
-    pub(crate) fn rules(&self, link: Link) -> Rules {
-        self.own.get(&link).copied().unwrap_or(self.common)
+    pub(crate) fn config(&self, link: Link) -> LinkConfig {
+        self.overrides.get(&link).copied().unwrap_or(self.common)
     }
 
     pub(crate) fn is_cut(&self, link: Link) -> bool {
@@ -74,16 +74,16 @@ impl Links {
     }
 
     pub(crate) fn view(&self, from: NodeId, to: NodeId) -> LinkView {
-        let rules = self.rules((from, to));
+        let config = self.config((from, to));
         LinkView {
             from,
             to,
             cut: self.is_cut((from, to)),
             held: self.is_held((from, to)),
-            delay_ms: rules.delay_ms,
-            loss: rules.loss,
-            duplication: rules.duplication,
-            reorder: rules.reorder,
+            delay_ms: config.delay_ms,
+            loss: config.loss,
+            duplication: config.duplication,
+            reorder: config.reorder,
         }
     }
 
@@ -124,22 +124,22 @@ impl Links {
     /// Applies settings to one link, or to all links including overridden ones if `link` is `None`.
     /// Returns whether anything changed.
     pub(crate) fn set(&mut self, link: Option<Link>, settings: &LinkSettings) -> bool {
-        let before = (self.common, self.own.clone());
+        let before = (self.common, self.overrides.clone());
         match link {
             Some(link) => {
-                let rules = self.rules(link).with(settings);
-                self.own.insert(link, rules);
+                let config = self.config(link).with_settings(settings);
+                self.overrides.insert(link, config);
             }
             None => {
-                self.common = self.common.with(settings);
-                self.own
+                self.common = self.common.with_settings(settings);
+                self.overrides
                     .values_mut()
-                    .for_each(|rules| *rules = rules.with(settings));
+                    .for_each(|config| *config = config.with_settings(settings));
             }
         }
         let common = self.common;
-        self.own.retain(|_, rules| *rules != common);
-        before != (self.common, self.own.clone())
+        self.overrides.retain(|_, config| *config != common);
+        before != (self.common, self.overrides.clone())
     }
 
     /// Restores the initial state. Returns whether anything changed.
@@ -155,26 +155,29 @@ impl Links {
         let common = self.common;
         let all = (common != self.initial).then(|| NetworkFault::Rules {
             link: None,
-            settings: settings_of(common),
+            settings: to_settings(common),
         });
-        let own = self.own.iter().map(|(link, rules)| NetworkFault::Rules {
-            link: Some(*link),
-            settings: settings_of(*rules),
-        });
+        let overrides = self
+            .overrides
+            .iter()
+            .map(|(link, config)| NetworkFault::Rules {
+                link: Some(*link),
+                settings: to_settings(*config),
+            });
         let cuts = self.cuts().map(|(from, to)| NetworkFault::Cut { from, to });
         let held = self
             .held
             .iter()
             .map(|&(from, to)| NetworkFault::LinkHeld { from, to });
-        cuts.chain(held).chain(all).chain(own).collect()
+        cuts.chain(held).chain(all).chain(overrides).collect()
     }
 }
 
-fn settings_of(rules: Rules) -> LinkSettings {
+fn to_settings(config: LinkConfig) -> LinkSettings {
     LinkSettings {
-        delay_ms: Some(rules.delay_ms),
-        loss: Some(rules.loss),
-        duplication: Some(rules.duplication),
-        reorder: Some(rules.reorder),
+        delay_ms: Some(config.delay_ms),
+        loss: Some(config.loss),
+        duplication: Some(config.duplication),
+        reorder: Some(config.reorder),
     }
 }

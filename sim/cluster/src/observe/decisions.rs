@@ -8,7 +8,7 @@ use std::ops::Range;
 impl Observer {
     /// Returns the `RejectHandled` event if `line` shows that a leader processed a rejection, and
     /// counts that rejection.
-    pub(super) fn handled<S: Storage>(
+    pub(super) fn reject_handled_event<S: Storage>(
         &mut self,
         raft: &Raft<S>,
         line: &RaftEvent,
@@ -47,7 +47,7 @@ impl Observer {
 }
 
 /// Returns the `AppRejected` event if `line` shows that a follower rejected an append.
-pub(super) fn rejection(line: &RaftEvent) -> Option<Event> {
+pub(super) fn app_rejected_event(line: &RaftEvent) -> Option<Event> {
     let RaftEvent::RejectedAppend {
         id,
         local_term,
@@ -70,7 +70,7 @@ pub(super) fn rejection(line: &RaftEvent) -> Option<Event> {
 }
 
 /// Returns the entries that a leader's append or snapshot removed from the log, and the reason.
-pub(super) fn removal<S: Storage>(
+pub(super) fn truncated_entries<S: Storage>(
     raft: &Raft<S>,
     lines: &[RaftEvent],
 ) -> Option<(Vec<Entry>, TruncateReason)> {
@@ -96,14 +96,20 @@ pub(super) fn removal<S: Storage>(
                 from,
                 offset,
                 removed,
-            } => return Some((with_stored(raft, *from..*offset, removed), conflict?)),
+            } => {
+                return Some((
+                    stored_then_unstable(raft, *from..*offset, removed),
+                    conflict?,
+                ));
+            }
             RaftEvent::StartsRestore {
                 log,
                 snapshot: EntryId { term, index },
                 first_index,
                 removed,
             } => {
-                let entries = with_stored(raft, *first_index..log.unstable_offset, removed);
+                let entries =
+                    stored_then_unstable(raft, *first_index..log.unstable_offset, removed);
                 let (index, term) = (*index, *term);
                 return Some((entries, TruncateReason::Snapshot { index, term }));
             }
@@ -115,7 +121,11 @@ pub(super) fn removal<S: Storage>(
 
 /// Returns the stored entries within `range`, followed by `unstable`. In an etcd test script with
 /// asynchronous writes, storage can end before or after the start of the unstable entries.
-fn with_stored<S: Storage>(raft: &Raft<S>, range: Range<Index>, unstable: &[Entry]) -> Vec<Entry> {
+fn stored_then_unstable<S: Storage>(
+    raft: &Raft<S>,
+    range: Range<Index>,
+    unstable: &[Entry],
+) -> Vec<Entry> {
     let storage = raft.log().storage();
     let first = storage.first_index().unwrap_or(1).max(range.start);
     let end = storage

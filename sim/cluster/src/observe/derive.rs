@@ -1,8 +1,8 @@
 //! Derives events from raft's decisions, and from the difference between its previous and current
 //! state.
-use super::decisions::{rejection, removal};
+use super::decisions::{app_rejected_event, truncated_entries};
 use super::views::{entry_view, is_current, progress_view};
-use super::{Observer, Seen};
+use super::{ObservedState, Observer};
 use crate::event::{Event, LogEvent, NodeEvent, TruncateReason};
 use crate::view::{Durability, EntryView, ProgressView};
 use raft_core::{Entry, Index, MessageType, NodeId, RaftEvent, RawNode, StateType, Storage};
@@ -22,18 +22,20 @@ impl Observer {
         events: &mut Vec<Event>,
     ) {
         let node = raw.raft().id();
-        let before = self.seen;
-        let now = Seen::of(raw);
-        self.seen = now;
+        let before = self.last_state;
+        let now = ObservedState::from_raw_node(raw);
+        self.last_state = now;
         if now.term != before.term || now.role != before.role {
             self.rejections.clear();
         }
-        let rejected = lines.iter().find_map(rejection);
-        let removed = removal(raw.raft(), &lines).map(|(entries, reason)| {
-            let cells = entries.iter().map(|e| entry_view(e, durability(e)));
-            (cells.collect(), reason)
+        let rejected = lines.iter().find_map(app_rejected_event);
+        let removed = truncated_entries(raw.raft(), &lines).map(|(entries, reason)| {
+            let views = entries.iter().map(|e| entry_view(e, durability(e)));
+            (views.collect(), reason)
         });
-        let handled = lines.iter().find_map(|line| self.handled(raw.raft(), line));
+        let handled = lines
+            .iter()
+            .find_map(|line| self.reject_handled_event(raw.raft(), line));
         for event in lines {
             events.push(Event::Node(NodeEvent::Raft { node, event }));
         }
@@ -92,7 +94,12 @@ impl Observer {
 }
 
 /// Emits events for changes of the term, the role and the vote.
-fn push_role_changes(node: NodeId, before: Seen, now: Seen, events: &mut Vec<Event>) {
+fn push_role_changes(
+    node: NodeId,
+    before: ObservedState,
+    now: ObservedState,
+    events: &mut Vec<Event>,
+) {
     let term = now.term;
     if term > before.term {
         events.push(Event::Node(NodeEvent::TermChanged {
@@ -132,8 +139,8 @@ fn sends_append<S: Storage>(raw: &RawNode<S>, skipped: usize, follower: NodeId) 
 /// Emits events for truncated and appended entries.
 fn push_log_changes(
     node: NodeId,
-    before: Seen,
-    now: Seen,
+    before: ObservedState,
+    now: ObservedState,
     removed: Option<(Vec<EntryView>, TruncateReason)>,
     events: &mut Vec<Event>,
 ) {
@@ -141,7 +148,7 @@ fn push_log_changes(
     if let Some((removed, reason)) = removed {
         kept = match reason {
             TruncateReason::Snapshot { index, .. } => index,
-            _ => removed.first().map_or(kept, |cell| cell.index - 1),
+            _ => removed.first().map_or(kept, |entry| entry.index - 1),
         };
         if !removed.is_empty() {
             events.push(Event::Log(LogEvent::Truncated {

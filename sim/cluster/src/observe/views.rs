@@ -86,7 +86,7 @@ pub fn entry_views<S: Storage>(
     range: RangeInclusive<Index>,
     durability: impl Fn(&Entry) -> Durability,
 ) -> Vec<EntryView> {
-    entries(raw.raft().log(), range)
+    readable_entries(raw.raft().log(), range)
         .iter()
         .map(|entry| entry_view(entry, durability(entry)))
         .collect()
@@ -104,7 +104,7 @@ fn readable_end<S: Storage>(log: &RaftLog<S>) -> Index {
 }
 
 /// Returns the readable entries of a log within `range`.
-fn entries<S: Storage>(log: &RaftLog<S>, range: RangeInclusive<Index>) -> Vec<Entry> {
+fn readable_entries<S: Storage>(log: &RaftLog<S>, range: RangeInclusive<Index>) -> Vec<Entry> {
     let first = (*range.start()).max(log.first_index());
     let end = readable_end(log).min(range.end().saturating_add(1));
     let part = |first, end| match first < end {
@@ -184,12 +184,12 @@ fn log_view<S: Storage>(raw: &RawNode<S>) -> LogView {
 
 /// Returns the view of a message. Use the id 0 for a message that is still in an outbox.
 pub fn message_view(id: MessageId, message: &Message, sent_ms: u64, due_ms: u64) -> MessageView {
-    shared_view(id, &Arc::new(message.clone()), sent_ms, due_ms)
+    shared_message_view(id, &Arc::new(message.clone()), sent_ms, due_ms)
 }
 
 /// Returns the view of a message like [`message_view`], but shares the message instead of cloning
 /// it.
-pub(crate) fn shared_view(
+pub(crate) fn shared_message_view(
     id: MessageId,
     message: &Arc<Message>,
     sent_ms: u64,

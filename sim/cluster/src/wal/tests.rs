@@ -51,7 +51,10 @@ fn a_crash_loses_exactly_the_unsynced_records() {
     wal.save(None, &[entry(1, 1), entry(2, 1)]);
     wal.sync();
     wal.save(Some(state(2, 1)), &[entry(2, 2), entry(3, 2)]);
-    wal.crash(0, false);
+    wal.crash(SurvivingTail {
+        records: 0,
+        torn: false,
+    });
     assert_eq!(terms(&wal), [1, 1]);
     assert_eq!(wal.synced_hard_state(), HardState::default());
     assert!(!wal.recover());
@@ -63,7 +66,10 @@ fn a_torn_record_is_found_once_and_earlier_ones_stay() {
     wal.save(None, &[entry(1, 1)]);
     wal.sync();
     wal.save(Some(state(2, 1)), &[entry(2, 2), entry(3, 2)]);
-    wal.crash(1, true);
+    wal.crash(SurvivingTail {
+        records: 1,
+        torn: true,
+    });
     assert!(wal.is_torn());
     assert_eq!(terms(&wal), [1, 2]);
     assert_eq!(wal.synced_hard_state(), HardState::default());
@@ -75,7 +81,10 @@ fn a_torn_record_is_found_once_and_earlier_ones_stay() {
 fn everything_written_may_have_reached_the_disk() {
     let mut wal = Wal::default();
     wal.save(Some(state(2, 1)), &[entry(1, 1), entry(2, 2)]);
-    wal.crash(wal.pending(), true);
+    wal.crash(SurvivingTail {
+        records: wal.unsynced_count(),
+        torn: true,
+    });
     assert!(!wal.is_torn(), "there is no record that could be torn");
     assert_eq!(terms(&wal), [1, 2]);
     assert_eq!(wal.synced_hard_state(), state(2, 1));
@@ -96,7 +105,7 @@ fn an_entry_replaces_the_one_at_its_index_and_all_after_it() {
 fn a_mark_counts_once_the_commit_index_on_the_disk_reaches_it() {
     let mut wal = Wal::default();
     wal.save(Some(state(1, 1)), &[entry(1, 1), entry(2, 1), entry(3, 1)]);
-    wal.mark(id(2, 1), false);
+    wal.record_snapshot(id(2, 1), SnapshotOrigin::Taken);
     assert_eq!(wal.snapshot(), id(0, 0), "nothing proves it");
     wal.compact(2);
     assert_eq!(wal.synced().first(), 1, "what may be needed stays");
@@ -104,7 +113,10 @@ fn a_mark_counts_once_the_commit_index_on_the_disk_reaches_it() {
     wal.sync();
     assert_eq!(wal.snapshot(), id(2, 1));
     wal.compact(1);
-    assert_eq!((wal.synced().first(), wal.tail().first()), (2, 3));
+    assert_eq!(
+        (wal.synced().first(), wal.log_after_snapshot().first()),
+        (2, 3)
+    );
     assert!(wal.holds(1, 1), "the snapshot has it");
 }
 
@@ -113,7 +125,7 @@ fn a_received_snapshot_restarts_the_log() {
     let mut wal = Wal::default();
     wal.save(Some(state(1, 1)), &[entry(1, 1), entry(2, 1), entry(3, 1)]);
     wal.sync();
-    wal.mark(id(9, 4), true);
+    wal.record_snapshot(id(9, 4), SnapshotOrigin::Received);
     assert_eq!((wal.last(), wal.synced().last()), (9, 3));
     wal.save(Some(state(4, 9)), &[entry(10, 4)]);
     wal.sync();
@@ -127,9 +139,12 @@ fn a_received_snapshot_without_its_commit_index_is_void_after_a_crash() {
     let mut wal = Wal::default();
     wal.save(Some(state(1, 1)), &[entry(1, 1), entry(2, 1)]);
     wal.sync();
-    wal.mark(id(9, 4), true);
+    wal.record_snapshot(id(9, 4), SnapshotOrigin::Received);
     wal.save(Some(state(4, 9)), &[entry(10, 4)]);
-    wal.crash(1, false);
+    wal.crash(SurvivingTail {
+        records: 1,
+        torn: false,
+    });
     assert_eq!((wal.snapshot(), wal.synced().last()), (id(0, 0), 2));
     assert_eq!(wal.last(), 2);
 }
@@ -138,8 +153,8 @@ fn a_received_snapshot_without_its_commit_index_is_void_after_a_crash() {
 fn an_older_mark_changes_nothing() {
     let mut wal = Wal::default();
     wal.save(Some(state(1, 3)), &[entry(1, 1), entry(2, 1), entry(3, 1)]);
-    wal.mark(id(3, 1), false);
-    wal.mark(id(2, 1), true);
+    wal.record_snapshot(id(3, 1), SnapshotOrigin::Taken);
+    wal.record_snapshot(id(2, 1), SnapshotOrigin::Received);
     assert_eq!((wal.snapshot(), wal.last()), (id(3, 1), 3));
 }
 

@@ -1,6 +1,6 @@
 //! The work that follows every input: transport reports, client replies, scheduling and the
 //! invariant check.
-use super::scene::Hosts;
+use super::checker_state::Hosts;
 use super::{Cluster, Step};
 use crate::event::{Event, LabEvent, LogEvent};
 use crate::invariants::{Delta, add_new_violations};
@@ -9,21 +9,21 @@ use raft_core::NodeId;
 impl Cluster {
     /// Processes the consequences of an input on every touched node, and returns all events of the
     /// step.
-    pub(super) fn settle(&mut self, mut step: Step) -> Vec<Event> {
-        self.end_panicked(&mut step);
-        self.report(&mut step);
+    pub(super) fn finish_step(&mut self, mut step: Step) -> Vec<Event> {
+        self.crash_panicked(&mut step);
+        self.send_transport_reports(&mut step);
         let Some(first) = step.touched.first().copied() else {
             return step.events;
         };
         let reads = std::mem::take(&mut step.reads);
         for node in step.touched.clone() {
-            let own = if node == first { &reads[..] } else { &[] };
-            self.serve_clients(node, own, &mut step);
+            let node_reads = if node == first { &reads[..] } else { &[] };
+            self.serve_clients(node, node_reads, &mut step);
         }
         if self.config.clock {
             let now_ms = self.now_ms;
             for node in &step.touched {
-                self.host(*node).schedule_stage(now_ms);
+                self.host_mut(*node).schedule_stage(now_ms);
             }
         }
         for node in step.touched.clone() {
@@ -33,19 +33,19 @@ impl Cluster {
     }
 
     /// Crashes the processes whose raft panicked in this step, and schedules their restart.
-    fn end_panicked(&mut self, step: &mut Step) {
-        let at_ms = self.supervisor_ms();
+    fn crash_panicked(&mut self, step: &mut Step) {
+        let at_ms = self.supervisor_restart_ms();
         for node in &step.touched {
             let host = &mut self.hosts[*node as usize - 1];
-            if host.end_panicked(&mut step.events) {
-                host.supervise(at_ms);
+            if host.crash_panicked(&mut step.events) {
+                host.schedule_restart(at_ms);
             }
         }
     }
 
     /// Returns the virtual time, in ms, at which the supervisor would restart a process that panics
     /// now, or `None` if it would not.
-    pub(super) fn supervisor_ms(&self) -> Option<u64> {
+    pub(super) fn supervisor_restart_ms(&self) -> Option<u64> {
         let after_ms = self.config.supervisor_ms;
         (self.config.clock && after_ms > 0).then_some(self.now_ms + after_ms)
     }
@@ -58,7 +58,7 @@ impl Cluster {
             applied: if first { &step.applied } else { &[] },
             installed: None,
             progress_changed: false,
-            unexplained: if first { &step.broken } else { &[] },
+            unexplained: if first { &step.unexplained } else { &[] },
         };
         for event in &step.events {
             let Event::Log(event) = event else { continue };

@@ -41,7 +41,7 @@ impl Kv {
                 sequence: reader.number()?,
             };
             let index = reader.number()?;
-            let reply = reply(&mut reader)?;
+            let reply = read_reply(&mut reader)?;
             kv.sessions.remember(tag, index, reply);
         }
         reader.is_empty().then_some(kv)
@@ -64,7 +64,7 @@ fn put_reply(bytes: &mut Vec<u8>, reply: &Reply) {
 }
 
 /// Reads a reply that [`put_reply`] wrote.
-fn reply(reader: &mut Reader<'_>) -> Option<Reply> {
+fn read_reply(reader: &mut Reader<'_>) -> Option<Reply> {
     Some(match reader.number()? {
         0 => Reply::Put,
         kind @ (1 | 2) => Reply::Deleted { existed: kind == 2 },

@@ -7,97 +7,107 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The state that one possible order of the requests leads to.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Way {
+pub(super) struct Linearization {
     /// The current value of the key.
     value: Value,
     /// The open writes that have taken effect, with their replies.
-    done: BTreeMap<u64, Reply>,
+    applied: BTreeMap<u64, Reply>,
     /// For each open read, the values that the key has had since the read was called.
-    seen: BTreeMap<u64, BTreeSet<Value>>,
+    readable: BTreeMap<u64, BTreeSet<Value>>,
 }
 
-impl Way {
+impl Linearization {
     pub(super) fn new(value: Value) -> Self {
         Self {
             value,
-            done: BTreeMap::new(),
-            seen: BTreeMap::new(),
+            applied: BTreeMap::new(),
+            readable: BTreeMap::new(),
         }
     }
 
     /// Returns a copy with a newly called read, which can return the current value.
     pub(super) fn begin_read(&self, id: u64) -> Self {
-        let mut way = self.clone();
-        way.seen.insert(id, collect_by_insert([self.value.clone()]));
-        way
+        let mut candidate = self.clone();
+        candidate
+            .readable
+            .insert(id, collect_by_insert([self.value.clone()]));
+        candidate
     }
 
     /// Sets the value of the key, which every open read may then return.
     pub(super) fn set(&mut self, value: &Value) {
         self.value = value.clone();
-        for seen in self.seen.values_mut() {
-            if !seen.contains(value) {
-                seen.insert(value.clone());
+        for readable in self.readable.values_mut() {
+            if !readable.contains(value) {
+                readable.insert(value.clone());
             }
         }
     }
 
-    pub(super) fn has_done(&self, id: u64) -> bool {
-        self.done.contains_key(&id)
+    pub(super) fn has_applied(&self, id: u64) -> bool {
+        self.applied.contains_key(&id)
     }
 
     /// Returns a copy in which the reply of a write is normalized, because no client will see it.
-    pub(super) fn forget_result(&self, id: u64) -> Self {
-        let mut way = self.clone();
-        way.done.entry(id).and_modify(|reply| *reply = Reply::Put);
-        way
+    pub(super) fn forget_reply(&self, id: u64) -> Self {
+        let mut candidate = self.clone();
+        candidate
+            .applied
+            .entry(id)
+            .and_modify(|reply| *reply = Reply::Put);
+        candidate
     }
 
     /// Removes a request that has finished.
-    pub(super) fn without(mut self, id: u64) -> Self {
-        self.done.remove(&id);
-        self.seen.remove(&id);
+    pub(super) fn without_request(mut self, id: u64) -> Self {
+        self.applied.remove(&id);
+        self.readable.remove(&id);
         self
     }
 
     /// Returns the values that a read could return. For a write, returns the current value.
     pub(super) fn possible_values(&self, id: u64) -> Vec<Value> {
-        match self.seen.get(&id) {
-            Some(seen) => seen.iter().cloned().collect(),
+        match self.readable.get(&id) {
+            Some(readable) => readable.iter().cloned().collect(),
             None => vec![self.value.clone()],
         }
     }
 
     /// Decides whether this linearization produces `reply` for request `id`, or still could after
     /// more writes.
-    pub(super) fn judge(&self, id: u64, reply: &Reply) -> Decision {
-        let explains = match (reply, self.done.get(&id)) {
-            (Reply::Value(value), _) => self.seen.get(&id).is_some_and(|seen| seen.contains(value)),
-            (_, Some(done)) if done != reply => return Decision::Never,
-            (_, done) => done.is_some(),
+    pub(super) fn decide(&self, id: u64, reply: &Reply) -> Decision {
+        let explains = match (reply, self.applied.get(&id)) {
+            (Reply::Value(value), _) => self
+                .readable
+                .get(&id)
+                .is_some_and(|readable| readable.contains(value)),
+            (_, Some(actual)) if actual != reply => return Decision::Prune,
+            (_, actual) => actual.is_some(),
         };
         if explains {
-            Decision::Enough
+            Decision::Keep
         } else {
-            Decision::Later
+            Decision::Expand
         }
     }
 
     /// Returns the linearization after an open write takes effect. Returns `None` for a read, for a
     /// write that has already taken effect, and for a write with an unknown outcome that would not
     /// change the value.
-    pub(super) fn after(&self, id: u64, request: &Request, lost: bool) -> Option<Self> {
-        if self.has_done(id) {
+    pub(super) fn with_write(&self, id: u64, request: &Request, unknown: bool) -> Option<Self> {
+        if self.has_applied(id) {
             return None;
         }
-        let (value, reply) = effect(&self.value, request)?;
-        if lost && value == self.value {
+        let (value, reply) = apply_write(&self.value, request)?;
+        if unknown && value == self.value {
             return None;
         }
-        let mut way = self.clone();
-        way.set(&value);
-        way.done.insert(id, if lost { Reply::Put } else { reply });
-        Some(way)
+        let mut candidate = self.clone();
+        candidate.set(&value);
+        candidate
+            .applied
+            .insert(id, if unknown { Reply::Put } else { reply });
+        Some(candidate)
     }
 
     /// Returns whether every history that can follow from `other` can also follow from `self`.
@@ -111,9 +121,9 @@ impl Way {
         open: &BTreeMap<u64, Open>,
         answered: Option<(u64, &Reply)>,
     ) -> bool {
-        let lost = |id: &u64| open.get(id).is_some_and(|open| open.lost);
-        let used = |(id, reply): (&u64, &Reply)| other.done.get(id) == Some(reply);
-        let must = |id: &u64| lost(id) || self.done.contains_key(id);
+        let unknown = |id: &u64| open.get(id).is_some_and(|open| open.unknown);
+        let also_in_other = |(id, reply): (&u64, &Reply)| other.applied.get(id) == Some(reply);
+        let is_accounted_for = |id: &u64| unknown(id) || self.applied.contains_key(id);
         let covers = |id, own: &BTreeSet<Value>, offered: &BTreeSet<Value>| match answered {
             Some((read, Reply::Value(value))) if read == id => {
                 own.contains(value) || !offered.contains(value)
@@ -121,10 +131,10 @@ impl Way {
             _ => own.is_superset(offered),
         };
         self.value == other.value
-            && self.done.iter().all(used)
-            && other.done.keys().all(must)
-            && other.seen.iter().all(|(id, offered)| {
-                self.seen
+            && self.applied.iter().all(also_in_other)
+            && other.applied.keys().all(is_accounted_for)
+            && other.readable.iter().all(|(id, offered)| {
+                self.readable
                     .get(id)
                     .is_some_and(|own| covers(*id, own, offered))
             })
@@ -132,7 +142,7 @@ impl Way {
 }
 
 /// Returns the value after a write and the write's reply, or `None` for a read.
-pub(super) fn effect(value: &Value, request: &Request) -> Option<(Value, Reply)> {
+pub(super) fn apply_write(value: &Value, request: &Request) -> Option<(Value, Reply)> {
     Some(match request {
         Request::Put { value, .. } => (Some(value.clone()), Reply::Put),
         Request::Delete { .. } => {
