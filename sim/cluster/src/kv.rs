@@ -278,12 +278,12 @@ mod tests {
         assert_eq!(
             kv.text("x").as_deref(),
             Some("old"),
-            "the oldest of the window"
+            "the oldest sequence number in the window is still applied"
         );
     }
 
     #[test]
-    fn an_image_restores_the_map_and_the_sessions() {
+    fn encoding_round_trips_the_map_and_the_sessions() {
         let kv = kv_with(&[
             b"a=1",
             &tagged(1, put("1")),
@@ -322,7 +322,7 @@ mod tests {
                 assert_eq!(Command::decode(&bytes[..end]), None, "cut at {end}");
             }
             let longer = [&bytes[..], b"?"].concat();
-            assert_eq!(Command::decode(&longer), None, "something follows");
+            assert_eq!(Command::decode(&longer), None, "trailing bytes are invalid");
         }
     }
 
@@ -333,7 +333,7 @@ mod tests {
         }
 
         #[test]
-        fn any_bytes_after_the_mark_decode_without_a_panic(rest: Vec<u8>) {
+        fn any_bytes_after_the_prefix_decode_without_a_panic(rest: Vec<u8>) {
             let bytes = [&[COMMAND_PREFIX][..], &rest].concat();
             if let Some((tag, command)) = Command::decode(&bytes) {
                 let again = command.encode(tag);

@@ -137,7 +137,7 @@ mod tests {
         let mut memory = MemoryStorage::with_conf_state(ConfState::from_voters([1, 2, 3]));
         for batch in batches {
             shared.append(batch);
-            memory.append(batch).expect("the entries follow each other");
+            memory.append(batch).expect("the entries are consecutive");
         }
         (shared, memory)
     }
@@ -152,7 +152,7 @@ mod tests {
     }
 
     #[test]
-    fn it_reads_like_memory_storage() {
+    fn reads_match_memory_storage() {
         let (shared, memory) = both_storages(&[&entries_in(1..=300, 1), &entries_in(140..=200, 2)]);
         assert_same(&shared, &memory);
         for (lo, hi, max) in [
@@ -167,7 +167,7 @@ mod tests {
     }
 
     #[test]
-    fn it_compacts_like_memory_storage() {
+    fn compaction_matches_memory_storage() {
         let (mut shared, mut memory) = both_storages(&[&entries_in(1..=200, 1)]);
         shared.set_snapshot(snapshot(150, 1));
         let created = memory
@@ -175,8 +175,8 @@ mod tests {
             .cloned();
         assert_eq!(shared.snapshot(), created);
         assert!(shared.log.compact(100));
-        assert!(!shared.log.compact(90), "it is compacted already");
-        memory.compact(100).expect("there is something to compact");
+        assert!(!shared.log.compact(90), "index 90 is already compacted");
+        memory.compact(100).expect("index 100 is not compacted yet");
         assert_same(&shared, &memory);
         assert_eq!(
             shared.entries(100, 120, NO_LIMIT),
@@ -184,7 +184,7 @@ mod tests {
         );
         let late = entries_in(95..=105, 2);
         shared.append(&late);
-        memory.append(&late).expect("compacted ones are skipped");
+        memory.append(&late).expect("compacted entries are skipped");
         assert_same(&shared, &memory);
     }
 
@@ -194,14 +194,14 @@ mod tests {
         shared.install(snapshot(140, 3));
         memory
             .apply_snapshot(snapshot(140, 3))
-            .expect("there is no other");
+            .expect("there is no newer snapshot");
         assert_same(&shared, &memory);
         shared.install(snapshot(120, 3));
         assert_same(&shared, &memory);
         shared.append(&entries_in(141..=200, 3));
         memory
             .append(&entries_in(141..=200, 3))
-            .expect("it follows the snapshot");
+            .expect("the entries follow the snapshot");
         assert_same(&shared, &memory);
     }
 

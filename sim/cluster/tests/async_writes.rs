@@ -7,8 +7,8 @@ use cluster::view::{HostStage::*, HostThread, ThreadView};
 use raft_core::{MessageType, NodeId};
 
 /// Returns a cluster with asynchronous writes and slow disks, and its leader.
-fn slow(seed: u64) -> (Cluster, NodeId) {
-    let (mut cluster, leader) = led(seed, |c| {
+fn slow_disk_cluster(seed: u64) -> (Cluster, NodeId) {
+    let (mut cluster, leader) = cluster_with_leader(seed, |c| {
         c.async_writes = true;
         c.fsync_ms = (80, 120);
     });
@@ -22,7 +22,7 @@ fn append_thread(cluster: &Cluster, id: NodeId) -> ThreadView {
 
 #[test]
 fn several_appends_are_in_progress_while_the_host_takes_the_next_ready() {
-    let (mut cluster, leader) = slow(3);
+    let (mut cluster, leader) = slow_disk_cluster(3);
     for at in 0..6 {
         propose(&mut cluster, leader, &format!("x={at}"));
         run_for(&mut cluster, 5);
@@ -35,8 +35,8 @@ fn several_appends_are_in_progress_while_the_host_takes_the_next_ready() {
 }
 
 #[test]
-fn a_follower_answers_only_when_its_append_thread_has_fsynced() {
-    let (mut cluster, leader) = slow(3);
+fn a_follower_responds_only_after_its_append_thread_has_fsynced() {
+    let (mut cluster, leader) = slow_disk_cluster(3);
     let follower = leader % 3 + 1;
     propose(&mut cluster, leader, "x=1");
     run_until(&mut cluster, "the append thread before its fsync", |c| {
@@ -49,8 +49,8 @@ fn a_follower_answers_only_when_its_append_thread_has_fsynced() {
 }
 
 #[test]
-fn threads_can_be_driven_by_hand_one_stage_at_a_time() {
-    let (mut cluster, node) = slow(3);
+fn threads_can_be_driven_manually_one_stage_at_a_time() {
+    let (mut cluster, node) = slow_disk_cluster(3);
     cluster.set_clock(false);
     let (host, thread) = (Input::Node(node, NodeInput::Stage), HostThread::Append);
     let append = Input::Node(node, NodeInput::ThreadStage { thread });
@@ -74,8 +74,8 @@ fn threads_can_be_driven_by_hand_one_stage_at_a_time() {
 }
 
 #[test]
-fn async_writes_are_switched_with_the_next_start() {
-    let (mut cluster, leader) = calm(3, 3);
+fn the_async_writes_setting_takes_effect_at_the_next_restart() {
+    let (mut cluster, leader) = stable_cluster(3, 3);
     cluster.apply(&Input::Set(Setting::AsyncWrites(true)));
     assert!(node(&cluster, leader).host.threads.is_empty());
     for id in 1..=3 {
@@ -83,7 +83,7 @@ fn async_writes_are_switched_with_the_next_start() {
         assert_eq!(node(&cluster, id).host.threads.len(), 2);
         run_for(&mut cluster, 4_000);
     }
-    let leader = run_until_led(&mut cluster);
+    let leader = run_until_leader(&mut cluster);
     propose(&mut cluster, leader, "x=1");
     run_until_x_is(&mut cluster, 1..=3, "1");
     assert_eq!(cluster.violations(), []);

@@ -24,37 +24,47 @@ fn get(key: &str, mode: ReadMode) -> Request {
     }
 }
 
-fn ask(cluster: &mut Cluster, node: NodeId, request: Request) -> Vec<Event> {
+fn send_request(cluster: &mut Cluster, node: NodeId, request: Request) -> Vec<Event> {
     let input = Input::Node(node, NodeInput::Ask { request });
     assert_eq!(cluster.check(&input), Ok(()));
     cluster.apply(&input)
 }
 
 /// Runs until all requests have finished, and returns the one that finished last.
-fn last_to_end(cluster: &mut Cluster) -> RequestView {
-    run_until(cluster, "an end", |c| c.open_requests().is_empty());
+fn run_until_requests_finish(cluster: &mut Cluster) -> RequestView {
+    run_until(cluster, "all requests to finish", |c| {
+        c.open_requests().is_empty()
+    });
     cluster.finished_requests(1).swap_remove(0)
 }
 
 fn outcome(view: &RequestView) -> RequestOutcome {
-    view.ending.clone().expect("it ended").outcome
+    view.ending
+        .clone()
+        .expect("the request has finished")
+        .outcome
 }
 
 /// Sends a request, runs until it has finished, and returns its reply.
-fn reply(cluster: &mut Cluster, node: NodeId, request: Request) -> Reply {
-    ask(cluster, node, request);
-    match outcome(&last_to_end(cluster)) {
+fn request_reply(cluster: &mut Cluster, node: NodeId, request: Request) -> Reply {
+    send_request(cluster, node, request);
+    match outcome(&run_until_requests_finish(cluster)) {
         RequestOutcome::Answered { reply, .. } => reply,
-        other => panic!("no answer: {other:?}"),
+        other => panic!("the request got no reply: {other:?}"),
     }
 }
 
-fn found(value: &str) -> Reply {
+fn read_reply(value: &str) -> Reply {
     Reply::Value(Some(Arc::from(value)))
 }
 
-fn calm_with_timeout(nodes: u64, seed: u64, timeout_ms: u64, retries: u32) -> (Cluster, NodeId) {
-    let (mut cluster, leader) = calm(nodes, seed);
+fn stable_cluster_with_timeout(
+    nodes: u64,
+    seed: u64,
+    timeout_ms: u64,
+    retries: u32,
+) -> (Cluster, NodeId) {
+    let (mut cluster, leader) = stable_cluster(nodes, seed);
     cluster.apply(&Input::Set(Setting::Client {
         timeout_ms,
         retries,
@@ -64,7 +74,7 @@ fn calm_with_timeout(nodes: u64, seed: u64, timeout_ms: u64, retries: u32) -> (C
 
 #[test]
 fn every_kind_of_request_is_answered_through_any_node() {
-    let (mut cluster, leader) = calm(3, 1);
+    let (mut cluster, leader) = stable_cluster(3, 1);
     let cas = |expected: Option<&str>, value: &str| Request::Cas {
         key: "x".into(),
         expected: expected.map(Arc::from),
@@ -72,10 +82,10 @@ fn every_kind_of_request_is_answered_through_any_node() {
     };
     for node in 1..=3 {
         let value = node.to_string();
-        let mut reply_to = |request| reply(&mut cluster, node, request);
+        let mut reply_to = |request| request_reply(&mut cluster, node, request);
         assert_eq!(reply_to(put("x", &value)), Reply::Put);
         for mode in [ReadMode::Index, ReadMode::Local] {
-            assert_eq!(reply_to(get("x", mode)), found(&value));
+            assert_eq!(reply_to(get("x", mode)), read_reply(&value));
         }
         let swapped = |swapped| Reply::Swapped { swapped };
         assert_eq!(reply_to(cas(None, "no")), swapped(false));
@@ -92,26 +102,29 @@ fn every_kind_of_request_is_answered_through_any_node() {
     let texts: Vec<String> = cluster
         .entries(leader, 2..=5)
         .iter()
-        .map(|cell| cell.text.to_string())
+        .map(|entry| entry.text.to_string())
         .collect();
     assert_eq!(texts, ["x=1", "cas x none->no", "cas x 1->yes", "del x"]);
 }
 
 #[test]
 fn client_commands_are_readable_in_events() {
-    let (mut cluster, leader) = calm(3, 1);
-    ask(&mut cluster, leader, put("x", "1"));
+    let (mut cluster, leader) = stable_cluster(3, 1);
+    send_request(&mut cluster, leader, put("x", "1"));
     let events = run_until(&mut cluster, "x=1", |c| applied_everywhere(c, 2));
-    assert!(count_saying(&events, r#"EntryNormal \"x=1\""#) > 0);
-    assert_eq!(count_saying(&events, r#"applies 2 "x=1""#), 3);
+    assert!(count_containing(&events, r#"EntryNormal \"x=1\""#) > 0);
+    assert_eq!(count_containing(&events, r#"applies 2 "x=1""#), 3);
 }
 
 #[test]
-fn a_local_read_is_answered_at_once_and_is_marked_when_it_is_stale() {
-    let (mut cluster, leader) = calm(3, 2);
+fn a_local_read_is_answered_immediately_and_flagged_if_stale() {
+    let (mut cluster, leader) = stable_cluster(3, 2);
     let cut_off = leader % 3 + 1;
     cluster.apply(&Input::Network(NetworkInput::Isolate { node: cut_off }));
-    assert_eq!(reply(&mut cluster, leader, put("x", "1")), Reply::Put);
+    assert_eq!(
+        request_reply(&mut cluster, leader, put("x", "1")),
+        Reply::Put
+    );
     let stale = |events: &[Event]| match events {
         [
             Event::Client(ClientEvent::RequestSent { .. }),
@@ -120,9 +133,9 @@ fn a_local_read_is_answered_at_once_and_is_marked_when_it_is_stale() {
         _ => panic!("{events:?}"),
     };
     let local = || get("x", ReadMode::Local);
-    let fresh = stale(&ask(&mut cluster, leader, local()));
-    assert_eq!(fresh, (found("1"), None));
-    let behind = stale(&ask(&mut cluster, cut_off, local()));
+    let fresh = stale(&send_request(&mut cluster, leader, local()));
+    assert_eq!(fresh, (read_reply("1"), None));
+    let behind = stale(&send_request(&mut cluster, cut_off, local()));
     let missed = Stale {
         newest: Some(Arc::from("1")),
         committed: 2,
@@ -133,30 +146,37 @@ fn a_local_read_is_answered_at_once_and_is_marked_when_it_is_stale() {
 
 #[test]
 fn a_read_through_a_node_that_lags_waits_until_it_has_applied_the_index() {
-    let (mut cluster, leader) = calm(3, 3);
+    let (mut cluster, leader) = stable_cluster(3, 3);
     let slow = leader % 3 + 1;
     cluster.apply(&Input::Network(NetworkInput::HoldLink {
         from: leader,
         to: slow,
         on: true,
     }));
-    assert_eq!(reply(&mut cluster, leader, put("x", "1")), Reply::Put);
+    assert_eq!(
+        request_reply(&mut cluster, leader, put("x", "1")),
+        Reply::Put
+    );
     assert_eq!(value(&cluster, slow, "x"), None);
-    ask(&mut cluster, slow, get("x", ReadMode::Index));
+    send_request(&mut cluster, slow, get("x", ReadMode::Index));
     run_for(&mut cluster, 200);
-    assert_eq!(cluster.open_requests().len(), 1, "it waits");
+    assert_eq!(
+        cluster.open_requests().len(),
+        1,
+        "the read is still waiting"
+    );
     cluster.apply(&Input::Network(NetworkInput::Heal));
-    let view = last_to_end(&mut cluster);
+    let view = run_until_requests_finish(&mut cluster);
     assert!(
         matches!(outcome(&view), RequestOutcome::Answered { reply, index, .. }
-            if reply == found("1") && index >= 2)
+            if reply == read_reply("1") && index >= 2)
     );
 }
 
 #[test]
 fn a_request_that_raft_dropped_has_failed() {
     let mut cluster = cluster(3, 5);
-    let events = ask(&mut cluster, 1, put("x", "1"));
+    let events = send_request(&mut cluster, 1, put("x", "1"));
     assert!(matches!(
         events[..],
         [
@@ -166,7 +186,7 @@ fn a_request_that_raft_dropped_has_failed() {
             Event::Client(ClientEvent::RequestFailed { .. })
         ]
     ));
-    let events = ask(&mut cluster, 2, get("x", ReadMode::Index));
+    let events = send_request(&mut cluster, 2, get("x", ReadMode::Index));
     assert!(matches!(
         events[..],
         [
@@ -178,15 +198,15 @@ fn a_request_that_raft_dropped_has_failed() {
 }
 
 #[test]
-fn a_crash_of_a_node_leaves_its_requests_unknown_or_moves_them() {
+fn a_request_to_a_node_that_crashes_is_retried_or_ends_as_unknown() {
     for (retries, moved) in [(0, false), (1, true)] {
-        let (mut cluster, leader) = calm_with_timeout(3, 8, 5_000, retries);
+        let (mut cluster, leader) = stable_cluster_with_timeout(3, 8, 5_000, retries);
         let follower = leader % 3 + 1;
-        ask(&mut cluster, follower, put("x", "1"));
+        send_request(&mut cluster, follower, put("x", "1"));
         let events = cluster.apply(&Input::Node(follower, NodeInput::Crash));
-        let unknown = count_saying(&events, "without an answer (the node crashed)");
+        let unknown = count_containing(&events, "without an answer (the node crashed)");
         assert_eq!(unknown, usize::from(!moved));
-        let view = last_to_end(&mut cluster);
+        let view = run_until_requests_finish(&mut cluster);
         let next = follower % 3 + 1;
         assert_eq!(view.node, if moved { next } else { follower });
     }
@@ -194,29 +214,32 @@ fn a_crash_of_a_node_leaves_its_requests_unknown_or_moves_them() {
 
 #[test]
 fn without_the_clock_requests_do_not_time_out() {
-    let (mut cluster, leader) = calm_with_timeout(3, 9, 200, 3);
+    let (mut cluster, leader) = stable_cluster_with_timeout(3, 9, 200, 3);
     cluster.set_clock(false);
-    ask(&mut cluster, leader, put("x", "1"));
+    send_request(&mut cluster, leader, put("x", "1"));
     assert_eq!(cluster.peek(), None);
     cluster.set_clock(true);
-    last_to_end(&mut cluster);
+    run_until_requests_finish(&mut cluster);
 }
 
 #[test]
 fn clients_read_the_values_of_plain_proposals() {
-    let (mut cluster, leader) = calm(3, 10);
-    assert_eq!(reply(&mut cluster, leader, put("x", "1")), Reply::Put);
+    let (mut cluster, leader) = stable_cluster(3, 10);
+    assert_eq!(
+        request_reply(&mut cluster, leader, put("x", "1")),
+        Reply::Put
+    );
     propose(&mut cluster, leader, "x=2");
     run_until(&mut cluster, "x=2", |c| applied_everywhere(c, 3));
-    let read = reply(&mut cluster, leader, get("x", ReadMode::Index));
-    assert_eq!(read, found("2"));
+    let read = request_reply(&mut cluster, leader, get("x", ReadMode::Index));
+    assert_eq!(read, read_reply("2"));
     assert_eq!(cluster.violations(), []);
 }
 
 /// Isolates the leader, writes through its successor, and then sends a lease read to the old
 /// leader.
-fn read_of_a_deposed_leader(seed: u64) -> Option<Cluster> {
-    let mut cluster = configured(seed, |c| {
+fn lease_read_from_deposed_leader(seed: u64) -> Option<Cluster> {
+    let mut cluster = configured_cluster(seed, |c| {
         c.check_quorum = true;
         c.lease_reads = true;
     });
@@ -228,17 +251,17 @@ fn read_of_a_deposed_leader(seed: u64) -> Option<Cluster> {
         leader(c).is_some_and(|leads| leads != old)
     });
     let new = leader(&cluster)?;
-    ask(&mut cluster, new, put("x", "1"));
-    last_to_end(&mut cluster);
-    ask(&mut cluster, old, get("x", ReadMode::Lease));
-    last_to_end(&mut cluster);
+    send_request(&mut cluster, new, put("x", "1"));
+    run_until_requests_finish(&mut cluster);
+    send_request(&mut cluster, old, get("x", ReadMode::Lease));
+    run_until_requests_finish(&mut cluster);
     Some(cluster)
 }
 
 #[test]
-fn a_lease_read_of_a_deposed_leader_breaks_the_linearizable_history() {
+fn a_lease_read_of_a_deposed_leader_violates_the_linearizable_history() {
     let broken = (1..200).find_map(|seed| {
-        let cluster = read_of_a_deposed_leader(seed)?;
+        let cluster = lease_read_from_deposed_leader(seed)?;
         cluster.violations().first().cloned()
     });
     let violation = broken.expect("a lease outlives its leader on some seed");
@@ -249,25 +272,29 @@ fn a_lease_read_of_a_deposed_leader_breaks_the_linearizable_history() {
 }
 
 #[test]
-fn invalid_requests_are_refused() {
+fn invalid_requests_are_rejected() {
     let cluster = cluster(3, 11);
-    let why = |node, request| refused(&cluster, Input::Node(node, NodeInput::Ask { request }));
-    assert_eq!(why(1, get("x", ReadMode::Lease)), InputError::NoLease);
-    assert_eq!(why(1, put("", "1")), InputError::BadKey);
-    assert_eq!(why(1, put("a=b", "1")), InputError::BadKey);
-    let long = why(1, put("x", &"v".repeat(2_000))).to_string();
+    let error_for =
+        |node, request| expect_rejected(&cluster, Input::Node(node, NodeInput::Ask { request }));
+    assert_eq!(error_for(1, get("x", ReadMode::Lease)), InputError::NoLease);
+    assert_eq!(error_for(1, put("", "1")), InputError::BadKey);
+    assert_eq!(error_for(1, put("a=b", "1")), InputError::BadKey);
+    let long = error_for(1, put("x", &"v".repeat(2_000))).to_string();
     assert_eq!(long, "the proposal has 2001 bytes; at most 1024 are taken");
-    assert_eq!(why(9, put("x", "1")), InputError::UnknownNode { node: 9 });
+    assert_eq!(
+        error_for(9, put("x", "1")),
+        InputError::UnknownNode { node: 9 }
+    );
 }
 
 #[test]
-fn a_dead_or_paused_node_gives_no_answer() {
-    let (mut cluster, leader) = calm(3, 11);
+fn requests_to_a_crashed_or_paused_node_end_as_unknown() {
+    let (mut cluster, leader) = stable_cluster(3, 11);
     let (dead, paused) = (leader % 3 + 1, (leader + 1) % 3 + 1);
     cluster.apply(&Input::Node(dead, NodeInput::Crash));
     cluster.apply(&Input::Node(paused, NodeInput::Pause));
-    ask(&mut cluster, dead, put("x", "1"));
-    ask(&mut cluster, paused, put("x", "2"));
+    send_request(&mut cluster, dead, put("x", "1"));
+    send_request(&mut cluster, paused, put("x", "2"));
     run_for(&mut cluster, 3_000);
     let outcomes: Vec<_> = cluster.finished_requests(9).iter().map(outcome).collect();
     let reasons = [UnknownReason::Crashed, UnknownReason::TimedOut];
@@ -279,12 +306,12 @@ fn a_dead_or_paused_node_gives_no_answer() {
 
 #[test]
 fn open_and_finished_requests_are_visible() {
-    let (mut cluster, leader) = calm(3, 12);
-    ask(&mut cluster, leader, put("x", "1"));
-    ask(&mut cluster, leader, get("x", ReadMode::Index));
+    let (mut cluster, leader) = stable_cluster(3, 12);
+    send_request(&mut cluster, leader, put("x", "1"));
+    send_request(&mut cluster, leader, get("x", ReadMode::Index));
     let open: Vec<_> = cluster.open_requests().iter().map(|r| r.id).collect();
     assert_eq!(open, [RequestId(1), RequestId(2)]);
-    last_to_end(&mut cluster);
+    run_until_requests_finish(&mut cluster);
     let done = cluster.finished_requests(10);
     let called: Vec<_> = done.iter().map(|r| (r.id, r.called)).collect();
     assert!(called.contains(&(RequestId(1), 1)) && called.contains(&(RequestId(2), 2)));
@@ -298,27 +325,33 @@ fn open_and_finished_requests_are_visible() {
 
 /// A terminal would interpret control characters, and SVG does not allow them.
 #[test]
-fn control_characters_are_told_as_pictures() {
-    let (mut cluster, leader) = calm(3, 12);
+fn control_characters_are_escaped() {
+    let (mut cluster, leader) = stable_cluster(3, 12);
     let write = put("a\u{7}", "\u{1b}[31m");
     assert_eq!(write.to_string(), "a␇=␛[31m");
-    reply(&mut cluster, leader, write);
+    request_reply(&mut cluster, leader, write);
     let read = get("a\u{7}", ReadMode::Index);
     assert_eq!(read.to_string(), "get a␇ read=index");
-    assert_eq!(reply(&mut cluster, leader, read).to_string(), "␛[31m");
+    assert_eq!(
+        request_reply(&mut cluster, leader, read).to_string(),
+        "␛[31m"
+    );
     let pairs = &cluster.nodes()[leader as usize - 1].kv;
     assert_eq!(pairs[..], [("a␇".into(), "␛[31m".into())]);
 }
 
 #[test]
-fn a_lone_node_serves_no_stale_reads_after_a_restart() {
-    let (mut cluster, leader) = calm(1, 13);
-    assert_eq!(reply(&mut cluster, leader, put("x", "1")), Reply::Put);
+fn a_sole_voter_serves_no_stale_reads_after_a_restart() {
+    let (mut cluster, leader) = stable_cluster(1, 13);
+    assert_eq!(
+        request_reply(&mut cluster, leader, put("x", "1")),
+        Reply::Put
+    );
     restart(&mut cluster, leader);
     cluster.apply(&Input::Node(leader, NodeInput::Campaign));
     for _ in 0..40 {
         let request = get("x", ReadMode::Index);
-        ask(&mut cluster, leader, request);
+        send_request(&mut cluster, leader, request);
         cluster.apply(&Input::Next);
     }
     run_for(&mut cluster, 3_000);
@@ -328,6 +361,6 @@ fn a_lone_node_serves_no_stale_reads_after_a_restart() {
     };
     let done = cluster.finished_requests(40);
     let replies: Vec<_> = done.iter().filter_map(answered).collect();
-    assert!(!replies.is_empty() && replies.iter().all(|reply| *reply == found("1")));
+    assert!(!replies.is_empty() && replies.iter().all(|reply| *reply == read_reply("1")));
     assert_eq!(cluster.violations(), []);
 }

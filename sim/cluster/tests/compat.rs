@@ -1,6 +1,6 @@
 //! Tests that the former names of public items still compile under their old paths.
 #![allow(deprecated)]
-use crate::support::calm;
+use crate::support::stable_cluster;
 use cluster::event::Was;
 use cluster::input::Refusal::{self, *};
 use cluster::invariants::{Checker, Scene, keep_new};
@@ -17,7 +17,7 @@ use std::collections::BTreeSet;
 
 #[test]
 fn former_names_still_work() {
-    let (cluster, leader) = calm(3, 1);
+    let (cluster, leader) = stable_cluster(3, 1);
     let entries: Vec<CellView> = cluster.cells(leader, 1..=1);
     assert_eq!(entries, cluster.entries(leader, 1..=1));
     assert!(cluster.checker().ledger().chosen(1).is_some());

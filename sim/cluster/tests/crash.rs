@@ -19,7 +19,7 @@ const STAGES: [HostStage; 7] = [
 
 /// Proposes values until the host of `id` is about to run `stage` for a Ready with entries.
 fn run_until_stage(cluster: &mut Cluster, id: NodeId, stage: HostStage) {
-    let leader = leader(cluster).expect("a calm cluster has a leader");
+    let leader = leader(cluster).expect("a stable cluster has a leader");
     for value in 0..50 {
         propose(cluster, leader, &format!("x={value}"));
         for _ in 0..60 {
@@ -36,8 +36,9 @@ fn run_until_stage(cluster: &mut Cluster, id: NodeId, stage: HostStage) {
 
 /// Crashes a node, and asserts that it keeps exactly its fsynced entries and HardState.
 fn crash_and_check(cluster: &mut Cluster, id: NodeId) {
-    let cells = cluster.entries(id, 1..=u64::MAX).into_iter();
-    let (kept, lost): (Vec<_>, _) = cells.partition(|cell| cell.durability == Durability::Stored);
+    let entries = cluster.entries(id, 1..=u64::MAX).into_iter();
+    let (kept, lost): (Vec<_>, _) =
+        entries.partition(|entry| entry.durability == Durability::Stored);
     let unsent = node(cluster, id).host.outbox.len();
     let events = cluster.apply(&Input::Node(id, NodeInput::Crash));
     let crashed = format!("n{id} crashes; messages never sent: {unsent}");
@@ -60,16 +61,16 @@ fn crash_and_check(cluster: &mut Cluster, id: NodeId) {
 #[test]
 fn a_crash_before_any_stage_loses_exactly_the_unsynced_tail() {
     for stage in STAGES {
-        for of_leader in [true, false] {
-            let (mut cluster, leader) = calm(3, 11);
-            let id = if of_leader { leader } else { leader % 3 + 1 };
+        for crash_leader in [true, false] {
+            let (mut cluster, leader) = stable_cluster(3, 11);
+            let id = if crash_leader { leader } else { leader % 3 + 1 };
             run_until_stage(&mut cluster, id, stage);
             println!("n{id} crashes before {stage:?}");
             crash_and_check(&mut cluster, id);
             run_for(&mut cluster, 3_000);
             cluster.apply(&Input::Node(id, NodeInput::Restart));
-            let now = run_until_led(&mut cluster);
-            propose(&mut cluster, now, "x=end");
+            let new_leader = run_until_leader(&mut cluster);
+            propose(&mut cluster, new_leader, "x=end");
             run_until_x_is(&mut cluster, 1..=3, "end");
             assert_eq!(terms(&cluster, 1), terms(&cluster, 2));
             assert_eq!(terms(&cluster, 2), terms(&cluster, 3));
@@ -80,7 +81,7 @@ fn a_crash_before_any_stage_loses_exactly_the_unsynced_tail() {
 
 #[test]
 fn stages_run_in_the_order_of_raftexample_and_only_where_needed() {
-    let (mut cluster, leader) = calm(3, 5);
+    let (mut cluster, leader) = stable_cluster(3, 5);
     propose(&mut cluster, leader, "x=1");
     let events = run_until(&mut cluster, "Advance", |c| {
         node(c, leader).host.stage.is_none()
@@ -90,8 +91,8 @@ fn stages_run_in_the_order_of_raftexample_and_only_where_needed() {
 }
 
 #[test]
-fn nothing_is_sent_before_the_disk_has_it() {
-    let (mut cluster, leader) = calm(3, 6);
+fn messages_are_sent_only_after_the_fsync() {
+    let (mut cluster, leader) = stable_cluster(3, 6);
     propose(&mut cluster, leader, "x=1");
     run_until_stage(&mut cluster, leader, WalSync);
     let waiting = node(&cluster, leader);
@@ -109,7 +110,7 @@ fn nothing_is_sent_before_the_disk_has_it() {
 
 #[test]
 fn a_commit_index_alone_is_written_without_an_fsync_and_may_lag_after_a_crash() {
-    let (mut cluster, leader) = calm(3, 7);
+    let (mut cluster, leader) = stable_cluster(3, 7);
     let follower = leader % 3 + 1;
     propose(&mut cluster, leader, "x=1");
     run_until(&mut cluster, "x=1 everywhere", |c| applied_everywhere(c, 2));
@@ -130,7 +131,7 @@ fn a_commit_index_alone_is_written_without_an_fsync_and_may_lag_after_a_crash() 
 
 #[test]
 fn every_node_may_crash_at_once() {
-    let (mut cluster, leader) = calm(3, 8);
+    let (mut cluster, leader) = stable_cluster(3, 8);
     propose(&mut cluster, leader, "x=1");
     run_until(&mut cluster, "x=1 everywhere", |c| applied_everywhere(c, 2));
     for node in 1..=3 {
@@ -139,7 +140,10 @@ fn every_node_may_crash_at_once() {
     while cluster.peek().is_some() {
         cluster.apply(&Input::Next);
     }
-    assert!(cluster.messages().is_empty(), "what was in flight is lost");
+    assert!(
+        cluster.messages().is_empty(),
+        "the messages in flight are lost"
+    );
     for node in 1..=3 {
         cluster.apply(&Input::Node(node, NodeInput::Restart));
     }
@@ -160,7 +164,7 @@ fn a_restarted_node_draws_another_election_timeout() {
 
 #[test]
 fn a_restarted_node_replays_its_log() {
-    let (mut cluster, id) = calm(3, 1);
+    let (mut cluster, id) = stable_cluster(3, 1);
     let events = propose(&mut cluster, id, "x=1");
     let data = "x=1".into();
     assert_eq!(
@@ -179,5 +183,5 @@ fn a_restarted_node_replays_its_log() {
     );
     assert_eq!(value(&cluster, id, "x"), None, "nothing is applied yet");
     let events = run_until_x_is(&mut cluster, [id], "1");
-    assert_eq!(count_saying(&events, &format!("n{id} applies 2")), 1);
+    assert_eq!(count_containing(&events, &format!("n{id} applies 2")), 1);
 }

@@ -7,7 +7,7 @@ use cluster::view::{MessageView, NetworkFault};
 use raft_core::NodeId;
 use std::collections::BTreeMap;
 
-fn set(link: Option<(NodeId, NodeId)>, settings: LinkSettings) -> Input {
+fn set_link(link: Option<(NodeId, NodeId)>, settings: LinkSettings) -> Input {
     Input::Set(Setting::Link { link, settings })
 }
 
@@ -20,7 +20,7 @@ fn message_in_flight(cluster: &mut Cluster, leader: NodeId) -> MessageView {
 
 #[test]
 fn a_link_can_have_its_own_delay() {
-    let (mut cluster, leader) = calm(3, 1);
+    let (mut cluster, leader) = stable_cluster(3, 1);
     let to = leader % 3 + 1;
     let settings = LinkSettings {
         delay_ms: Some((500, 510)),
@@ -28,10 +28,14 @@ fn a_link_can_have_its_own_delay() {
     };
     let link = Some((leader, to));
     assert_eq!(
-        cluster.apply(&set(link, settings)),
+        cluster.apply(&set_link(link, settings)),
         [Event::Network(NetworkEvent::LinkSet { link, settings })]
     );
-    assert_eq!(cluster.apply(&set(link, settings)), [], "nothing new");
+    assert_eq!(
+        cluster.apply(&set_link(link, settings)),
+        [],
+        "repeating the input changes nothing"
+    );
     run_for(&mut cluster, 60);
     for event in run_for(&mut cluster, 2_000) {
         if let Event::Network(NetworkEvent::Sent { message }) = event {
@@ -43,14 +47,14 @@ fn a_link_can_have_its_own_delay() {
     }
     let views = cluster.links();
     assert_eq!(views.len(), 6);
-    let of = |from, to| views.iter().find(|l| (l.from, l.to) == (from, to));
-    assert_eq!(of(leader, to).map(|l| l.delay_ms), Some((500, 510)));
-    assert_eq!(of(to, leader).map(|l| l.delay_ms), Some((20, 60)));
+    let link_view = |from, to| views.iter().find(|l| (l.from, l.to) == (from, to));
+    assert_eq!(link_view(leader, to).map(|l| l.delay_ms), Some((500, 510)));
+    assert_eq!(link_view(to, leader).map(|l| l.delay_ms), Some((20, 60)));
 }
 
 #[test]
-fn setting_all_links_includes_those_with_their_own_rules() {
-    let (mut cluster, _) = calm(3, 1);
+fn setting_all_links_includes_those_with_overrides() {
+    let (mut cluster, _) = stable_cluster(3, 1);
     let loss = |loss| LinkSettings {
         loss: Some(loss),
         ..LinkSettings::default()
@@ -59,9 +63,9 @@ fn setting_all_links_includes_those_with_their_own_rules() {
         reorder: Some(true),
         ..LinkSettings::default()
     };
-    cluster.apply(&set(Some((1, 2)), loss(7)));
-    cluster.apply(&set(Some((1, 2)), reorder));
-    cluster.apply(&set(None, loss(9)));
+    cluster.apply(&set_link(Some((1, 2)), loss(7)));
+    cluster.apply(&set_link(Some((1, 2)), reorder));
+    cluster.apply(&set_link(None, loss(9)));
     assert!(cluster.links().iter().all(|link| link.loss == 9));
     let reordering: Vec<_> = cluster.links().iter().map(|link| link.reorder).collect();
     assert_eq!(reordering.iter().filter(|on| **on).count(), 1);
@@ -70,7 +74,7 @@ fn setting_all_links_includes_those_with_their_own_rules() {
 #[test]
 fn links_lose_and_duplicate_the_configured_share() {
     let shares = |loss, duplication| {
-        let mut cluster = configured(1, |c| (c.loss, c.duplication) = (loss, duplication));
+        let mut cluster = configured_cluster(1, |c| (c.loss, c.duplication) = (loss, duplication));
         let events = run_for(&mut cluster, 30_000);
         let is_copy = |event: &&Event| {
             matches!(
@@ -78,21 +82,21 @@ fn links_lose_and_duplicate_the_configured_share() {
                 Event::Network(NetworkEvent::Duplicated { chance: true, .. })
             )
         };
-        let lost = count_saying(&events, "lost (by chance)");
-        let doubled = events.iter().filter(is_copy).count();
-        [lost, doubled].map(|part| (part * 1_000).div_ceil(count_saying(&events, "sent: #")))
+        let lost = count_containing(&events, "lost (by chance)");
+        let duplicated = events.iter().filter(is_copy).count();
+        [lost, duplicated].map(|part| (part * 1_000).div_ceil(count_containing(&events, "sent: #")))
     };
     assert_eq!(shares(0, 0), [0, 0]);
     assert_eq!(shares(1_000, 0), [1_000, 0]);
-    let [lost, doubled] = shares(100, 200);
+    let [lost, duplicated] = shares(100, 200);
     assert!((60..=140).contains(&lost), "{lost}");
-    assert!((130..=260).contains(&doubled), "{doubled}");
+    assert!((130..=260).contains(&duplicated), "{duplicated}");
 }
 
 #[test]
 fn messages_overtake_only_on_links_that_reorder() {
     for reorder in [false, true] {
-        let mut cluster = configured(5, |c| {
+        let mut cluster = configured_cluster(5, |c| {
             c.reorder = reorder;
             c.delay_ms = (1, 300);
         });
@@ -115,9 +119,12 @@ fn a_partition_cuts_between_groups_and_restores_within_them() {
     cluster.apply(&Input::Network(NetworkInput::Isolate { node: 1 }));
     let groups = vec![vec![1, 2], vec![3, 4]];
     let input = Input::Network(NetworkInput::Partition { groups });
-    let said = said_after(&mut cluster, &input);
-    assert_eq!(said, ["partitioned: (1,2) (3,4)"]);
-    assert!(cluster.apply(&input).is_empty(), "nothing new");
+    let lines = apply_and_describe(&mut cluster, &input);
+    assert_eq!(lines, ["partitioned: (1,2) (3,4)"]);
+    assert!(
+        cluster.apply(&input).is_empty(),
+        "repeating the input changes nothing"
+    );
     let cuts = cluster.cuts();
     let between = [1, 2].iter().flat_map(|a| [3, 4].map(|b| (*a, b)));
     let mut expected: Vec<_> = between.flat_map(|(a, b)| [(a, b), (b, a)]).collect();
@@ -131,7 +138,7 @@ fn a_partition_cuts_between_groups_and_restores_within_them() {
 
 #[test]
 fn a_held_message_waits_until_it_is_released_and_others_overtake_it() {
-    let (mut cluster, leader) = calm(3, 3);
+    let (mut cluster, leader) = stable_cluster(3, 3);
     let message = message_in_flight(&mut cluster, leader);
     let id = message.id;
     let events = cluster.apply(&Input::Message(id, MessageInput::Hold));
@@ -163,24 +170,24 @@ fn a_held_message_waits_until_it_is_released_and_others_overtake_it() {
 
 #[test]
 fn a_held_link_holds_all_its_messages() {
-    let (mut cluster, from) = calm(3, 4);
+    let (mut cluster, from) = stable_cluster(3, 4);
     let to = from % 3 + 1;
     let hold = |on| Input::Network(NetworkInput::HoldLink { from, to, on });
-    let said = said_after(&mut cluster, &hold(true));
-    assert_eq!(said, [format!("the link n{from}->n{to} holds back")]);
+    let lines = apply_and_describe(&mut cluster, &hold(true));
+    assert_eq!(lines, [format!("the link n{from}->n{to} holds back")]);
     run_for(&mut cluster, 500);
     let mut held = cluster.messages();
     held.retain(|m| (m.from, m.to) == (from, to));
     assert!(held.len() >= 3 && held.iter().all(|m| m.held), "{held:?}");
     let events = cluster.apply(&hold(false));
-    assert_eq!(count_saying(&events, "released: "), held.len());
+    assert_eq!(count_containing(&events, "released: "), held.len());
     assert!(cluster.messages().iter().all(|m| !m.held));
     assert!(cluster.network_faults().is_empty());
 }
 
 #[test]
 fn a_delayed_message_arrives_later_by_the_delay() {
-    let (mut cluster, leader) = calm(3, 5);
+    let (mut cluster, leader) = stable_cluster(3, 5);
     let message = message_in_flight(&mut cluster, leader);
     let id = message.id;
     cluster.apply(&Input::Message(id, MessageInput::Delay { ms: 700 }));
@@ -191,7 +198,7 @@ fn a_delayed_message_arrives_later_by_the_delay() {
 
 #[test]
 fn a_message_that_arrives_twice_is_applied_once() {
-    let (mut cluster, leader) = calm(3, 6);
+    let (mut cluster, leader) = stable_cluster(3, 6);
     let id = message_in_flight(&mut cluster, leader).id;
     let events = cluster.apply(&Input::Message(id, MessageInput::Duplicate));
     let message = cluster.messages().pop().expect("the copy is the newest");
@@ -210,8 +217,8 @@ fn a_message_that_arrives_twice_is_applied_once() {
 
 #[test]
 fn heal_restores_all_links() {
-    let mut cluster = configured(7, |c| c.loss = 5);
-    let made = cluster.links();
+    let mut cluster = configured_cluster(7, |c| c.loss = 5);
+    let initial = cluster.links();
     run_until(&mut cluster, "a message", |c| !c.messages().is_empty());
     let message = cluster.messages()[0].id;
     let settings = LinkSettings {
@@ -221,8 +228,8 @@ fn heal_restores_all_links() {
         reorder: Some(true),
     };
     for input in [
-        set(None, settings),
-        set(
+        set_link(None, settings),
+        set_link(
             Some((1, 2)),
             LinkSettings {
                 loss: Some(1_000),
@@ -239,10 +246,10 @@ fn heal_restores_all_links() {
     ] {
         assert!(!cluster.apply(&input).is_empty(), "{input:?}");
     }
-    assert_eq!(cluster.network_faults().len(), 5, "all of them in one list");
-    let said = said_after(&mut cluster, &Input::Network(NetworkInput::Heal));
-    assert_eq!((said.len(), &*said[0]), (2, "the network is healed"));
-    assert!(said[1].starts_with("released: "), "{said:?}");
-    assert_eq!(cluster.links(), made);
+    assert_eq!(cluster.network_faults().len(), 5, "every fault is listed");
+    let lines = apply_and_describe(&mut cluster, &Input::Network(NetworkInput::Heal));
+    assert_eq!((lines.len(), &*lines[0]), (2, "the network is healed"));
+    assert!(lines[1].starts_with("released: "), "{lines:?}");
+    assert_eq!(cluster.links(), initial);
     assert!(cluster.network_faults().is_empty());
 }

@@ -15,7 +15,7 @@ fn fsync(node: Option<NodeId>, ms: (u64, u64)) -> Setting {
 
 #[test]
 fn a_setting_reports_when_it_takes_effect_and_nothing_when_unchanged() {
-    let (mut cluster, _) = calm(3, 6);
+    let (mut cluster, _) = stable_cluster(3, 6);
     for (setting, effect) in [
         (Setting::PreVote(true), Now),
         (Setting::CheckQuorum(true), Now),
@@ -40,9 +40,9 @@ fn a_setting_reports_when_it_takes_effect_and_nothing_when_unchanged() {
 }
 
 #[test]
-fn invalid_settings_are_refused() {
-    let (cluster, _) = calm(3, 6);
-    let number = |setting| match refused(&cluster, Input::Set(setting)) {
+fn invalid_settings_are_rejected() {
+    let (cluster, _) = stable_cluster(3, 6);
+    let number = |setting| match expect_rejected(&cluster, Input::Set(setting)) {
         InputError::BadSetting(ClusterError::Number { name, .. }) => name,
         InputError::BadSetting(ClusterError::Range { name, .. }) => name,
         other => panic!("{other:?}"),
@@ -51,16 +51,16 @@ fn invalid_settings_are_refused() {
     assert_eq!(number(tick(None, 0)), "tick");
     assert_eq!(number(fsync(Some(1), (0, 3))), "fsync");
     assert!(matches!(
-        refused(&cluster, Input::Set(Setting::LeaseReads(true))),
+        expect_rejected(&cluster, Input::Set(Setting::LeaseReads(true))),
         InputError::BadSetting(ClusterError::Raft(_))
     ));
-    let unknown = refused(&cluster, Input::Set(tick(Some(7), 10)));
+    let unknown = expect_rejected(&cluster, Input::Set(tick(Some(7), 10)));
     assert_eq!(unknown, InputError::UnknownNode { node: 7 });
 }
 
 #[test]
 fn a_probe_strategy_can_be_switched_and_survives_a_restart() {
-    let (mut cluster, leader) = calm(3, 1);
+    let (mut cluster, leader) = stable_cluster(3, 1);
     let strategy = ProbeStrategy::Decrement;
     let events = cluster.apply(&Input::Set(Setting::Probe(strategy)));
     assert_eq!(events, [Event::Lab(LabEvent::ProbeSet { strategy })]);

@@ -1,5 +1,5 @@
 //! Helpers that create and run clusters, shared by the tests of `cluster` and `swarm`.
-#![allow(dead_code, reason = "each test program needs a part of it")]
+#![allow(dead_code, reason = "each test binary uses only some of the helpers")]
 use cluster::event::{Event, NodeEvent};
 use cluster::input::{Input, InputError, NodeInput};
 use cluster::view::{HostStage, NodeView};
@@ -14,29 +14,32 @@ pub fn cluster(nodes: u64, seed: u64) -> Cluster {
 }
 
 /// Returns a three-node cluster with `change` applied to the default configuration.
-pub fn configured(seed: u64, change: impl FnOnce(&mut ClusterConfig)) -> Cluster {
+pub fn configured_cluster(seed: u64, change: impl FnOnce(&mut ClusterConfig)) -> Cluster {
     let mut config = ClusterConfig::with_nodes(3, seed);
     change(&mut config);
     Cluster::new(config).expect("the configuration is valid")
 }
 
 /// Returns an idle cluster in which every node has applied the first entry, and its leader.
-pub fn calm(nodes: u64, seed: u64) -> (Cluster, NodeId) {
+pub fn stable_cluster(nodes: u64, seed: u64) -> (Cluster, NodeId) {
     let mut cluster = cluster(nodes, seed);
-    run_until(&mut cluster, "a calm leader", |c| {
+    run_until(&mut cluster, "a stable leader", |c| {
         leader(c).is_some()
             && c.nodes()
                 .iter()
                 .all(|n| n.log.applied >= 1 && n.host.stage.is_none())
     });
-    let leader = leader(&cluster).expect("there is one");
+    let leader = leader(&cluster).expect("a leader exists");
     (cluster, leader)
 }
 
 /// Runs a [`configured_cluster`] until it has a leader, and returns both.
-pub fn led(seed: u64, change: impl FnOnce(&mut ClusterConfig)) -> (Cluster, NodeId) {
-    let mut cluster = configured(seed, change);
-    let leader = run_until_led(&mut cluster);
+pub fn cluster_with_leader(
+    seed: u64,
+    change: impl FnOnce(&mut ClusterConfig),
+) -> (Cluster, NodeId) {
+    let mut cluster = configured_cluster(seed, change);
+    let leader = run_until_leader(&mut cluster);
     (cluster, leader)
 }
 
@@ -64,12 +67,15 @@ pub fn run_until(
         }
         events.extend(cluster.apply(&Input::Next));
     }
-    panic!("{what} did not happen; nodes: {:#?}", cluster.nodes());
+    panic!(
+        "timed out waiting for {what}; nodes: {:#?}",
+        cluster.nodes()
+    );
 }
 
-pub fn run_until_led(cluster: &mut Cluster) -> NodeId {
+pub fn run_until_leader(cluster: &mut Cluster) -> NodeId {
     run_until(cluster, "a leader", |c| leader(c).is_some());
-    leader(cluster).expect("there is one")
+    leader(cluster).expect("a leader exists")
 }
 
 /// Runs until the key `x` has the wanted value on all the given nodes.
@@ -105,11 +111,11 @@ pub fn restart(cluster: &mut Cluster, node: NodeId) {
 }
 
 /// Asserts that an input is rejected and changes nothing, and returns the error.
-pub fn refused(cluster: &Cluster, input: Input) -> InputError {
+pub fn expect_rejected(cluster: &Cluster, input: Input) -> InputError {
     let mut copy = cluster.clone();
     assert!(copy.apply(&input).is_empty(), "{input:?} does nothing");
     assert_eq!(&copy, cluster, "{input:?} changes nothing");
-    cluster.check(&input).expect_err("it is refused")
+    cluster.check(&input).expect_err("the input is rejected")
 }
 
 /// Returns whether every node is running and has applied `index`.
@@ -134,7 +140,7 @@ pub fn terms(cluster: &Cluster, id: NodeId) -> Vec<u64> {
     cluster
         .entries(id, 1..=u64::MAX)
         .iter()
-        .map(|cell| cell.term)
+        .map(|entry| entry.term)
         .collect()
 }
 
@@ -148,12 +154,12 @@ pub fn stages_done(events: &[Event], id: NodeId) -> Vec<HostStage> {
 }
 
 /// Returns the number of events whose `Display` output contains `text`.
-pub fn count_saying(events: &[Event], text: &str) -> usize {
+pub fn count_containing(events: &[Event], text: &str) -> usize {
     let lines = events.iter().map(Event::to_string);
     lines.filter(|line| line.contains(text)).count()
 }
 
 /// Applies an input and returns the `Display` output of its events.
-pub fn said_after(cluster: &mut Cluster, input: &Input) -> Vec<String> {
+pub fn apply_and_describe(cluster: &mut Cluster, input: &Input) -> Vec<String> {
     cluster.apply(input).iter().map(Event::to_string).collect()
 }

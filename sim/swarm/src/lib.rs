@@ -179,7 +179,8 @@ impl RandomRun {
 }
 
 fn expect_cluster(lab: &Lab) -> &Cluster {
-    lab.cluster().expect("a random run is one of a cluster")
+    lab.cluster()
+        .expect("a random run always simulates a cluster")
 }
 
 /// Applies the inputs to a new cluster and returns the result, or `None` if the configuration is

@@ -231,7 +231,7 @@ mod tests {
     use super::*;
 
     fn search(condition: &str, faults: bool) -> Search {
-        let condition = Predicate::parse(condition).expect("it can be read");
+        let condition = Predicate::parse(condition).expect("the condition is valid");
         Search {
             space: SearchSpace {
                 nodes: Search::default_nodes(&condition),

@@ -30,7 +30,7 @@ struct State {
 }
 
 impl State {
-    fn of(node: &NodeView) -> Self {
+    fn from_view(node: &NodeView) -> Self {
         Self {
             up: node.up,
             role: node.role,
@@ -41,9 +41,9 @@ impl State {
     }
 }
 
-fn log_of(cluster: &Cluster, node: NodeId) -> BTreeMap<Index, Option<Term>> {
-    let cells = cluster.entries(node, 1..=Index::MAX);
-    let entries = cells.iter().map(|cell| (cell.index, Some(cell.term)));
+fn log_terms(cluster: &Cluster, node: NodeId) -> BTreeMap<Index, Option<Term>> {
+    let entries = cluster.entries(node, 1..=Index::MAX);
+    let entries = entries.iter().map(|entry| (entry.index, Some(entry.term)));
     entries.collect()
 }
 
@@ -60,8 +60,8 @@ fn without_unreported(progress: &[ProgressView]) -> Vec<ProgressView> {
 fn expectations(cluster: &Cluster) -> Vec<Expected> {
     let nodes = cluster.nodes().into_iter();
     let expected = nodes.map(|node| Expected {
-        state: State::of(&node),
-        log: log_of(cluster, node.id),
+        state: State::from_view(&node),
+        log: log_terms(cluster, node.id),
         progress: Some(without_unreported(&node.progress)),
         next: None,
     });
@@ -69,7 +69,7 @@ fn expectations(cluster: &Cluster) -> Vec<Expected> {
 }
 
 impl Expected {
-    fn progress_of(&mut self, follower: NodeId) -> Option<&mut ProgressView> {
+    fn progress_mut(&mut self, follower: NodeId) -> Option<&mut ProgressView> {
         let mut all = self.progress.as_mut()?.iter_mut();
         let found = all.find(|progress| progress.follower == follower);
         Some(found.expect("a leader has a Progress of every member"))
@@ -114,13 +114,13 @@ impl Expected {
                     index, old_term, ..
                 } = reason
                 {
-                    let first = removed.first().map(|cell| (cell.index, cell.term));
+                    let first = removed.first().map(|entry| (entry.index, entry.term));
                     assert_eq!(first, Some((*index, *old_term)), "{event:?}");
                 }
-                for cell in removed {
-                    let held = self.log.remove(&cell.index);
+                for entry in removed {
+                    let held = self.log.remove(&entry.index);
                     let held = held.expect("removed entries existed");
-                    assert_eq!(held.unwrap_or(cell.term), cell.term, "{event:?}");
+                    assert_eq!(held.unwrap_or(entry.term), entry.term, "{event:?}");
                 }
             }
             LogEvent::Appended { first, last, .. } => {
@@ -152,7 +152,7 @@ impl Expected {
                 stale,
                 ..
             } => {
-                if let Some(progress) = self.progress_of(*follower) {
+                if let Some(progress) = self.progress_mut(*follower) {
                     assert_eq!(progress.next, *next_before, "{event:?}");
                 }
                 assert!(!stale || next_before == next_after, "{event:?}");
@@ -164,7 +164,7 @@ impl Expected {
                 after,
                 ..
             } => {
-                if let Some(progress) = self.progress_of(*follower) {
+                if let Some(progress) = self.progress_mut(*follower) {
                     assert_eq!(progress, before);
                     *progress = after.clone();
                 }
@@ -180,7 +180,7 @@ impl Expected {
 }
 
 /// Returns the node that an event belongs to, for the events that [`Expected::apply`] handles.
-fn node_of(event: &Event) -> Option<NodeId> {
+fn event_node(event: &Event) -> Option<NodeId> {
     match event {
         Event::Node(
             NodeEvent::TermChanged { node, .. }
@@ -202,7 +202,7 @@ fn node_of(event: &Event) -> Option<NodeId> {
 }
 
 /// Returns whether the event is a crash or a restart of the given node.
-fn is_other_process(event: &Event, id: NodeId) -> bool {
+fn is_crash_or_restart(event: &Event, id: NodeId) -> bool {
     match event {
         Event::Machine(
             MachineEvent::Crashed { node, .. } | MachineEvent::Restarted { node, .. },
@@ -221,21 +221,27 @@ fn assert_rejections_change_nothing(events: &[Event]) {
         return;
     }
     for rejection in events.iter().filter(rejects) {
-        let id = node_of(rejection);
+        let id = event_node(rejection);
         let changes = |event: &&Event| {
             matches!(
                 event,
                 Event::Log(LogEvent::Appended { .. }) | Event::Log(LogEvent::Truncated { .. })
-            ) && node_of(event) == id
+            ) && event_node(event) == id
         };
         assert_eq!(events.iter().find(changes), None, "{rejection:?}");
     }
 }
 
+/// Counts the events that the runs must produce for the test to be meaningful.
+#[derive(Debug, Default)]
+struct Coverage {
+    rejections: usize,
+    truncations: usize,
+}
+
 /// Runs `steps` inputs, asserting after each that the events match the nodes. Adds the rejections
 /// and truncations to `coverage`.
-fn check(mut run: RandomRun, steps: usize) -> [usize; 2] {
-    let mut seen = [0; 2];
+fn assert_events_match_nodes(mut run: RandomRun, steps: usize, coverage: &mut Coverage) {
     // Each item is `(follower, leader, index, hint, hint_term)`.
     let mut rejections = BTreeSet::new();
     for _ in 0..steps {
@@ -252,10 +258,10 @@ fn check(mut run: RandomRun, steps: usize) -> [usize; 2] {
                     hint_term,
                     ..
                 }) => {
-                    seen[0] += 1;
+                    coverage.rejections += 1;
                     rejections.insert((*follower, *leader, *index, *hint, *hint_term));
                 }
-                Event::Log(LogEvent::Truncated { .. }) => seen[1] += 1,
+                Event::Log(LogEvent::Truncated { .. }) => coverage.truncations += 1,
                 Event::Network(NetworkEvent::Sent { message: m })
                     if m.kind == MessageType::MsgAppResp && m.reject =>
                 {
@@ -264,18 +270,21 @@ fn check(mut run: RandomRun, steps: usize) -> [usize; 2] {
                 }
                 _ => {}
             }
-            if let Some(id) = node_of(event)
+            if let Some(id) = event_node(event)
                 && let Some(node) = expected.get_mut(id as usize - 1)
             {
                 node.apply(event);
             }
         }
         for (node, expected) in run.cluster().nodes().iter().zip(expected) {
-            if events.iter().any(|event| is_other_process(event, node.id)) {
+            if events
+                .iter()
+                .any(|event| is_crash_or_restart(event, node.id))
+            {
                 continue;
             }
-            assert_eq!(expected.state, State::of(node), "n{}", node.id);
-            let log = log_of(run.cluster(), node.id);
+            assert_eq!(expected.state, State::from_view(node), "n{}", node.id);
+            let log = log_terms(run.cluster(), node.id);
             let same = |((index, term), (at, held)): ((&Index, &Option<Term>), _)| {
                 index == at && (term.is_none() || term == held)
             };
@@ -286,16 +295,15 @@ fn check(mut run: RandomRun, steps: usize) -> [usize; 2] {
             }
         }
     }
-    seen
 }
 
 #[test]
 fn events_agree_with_the_nodes_whichever_rule_is_off() {
-    let mut seen = [0; 2];
+    let mut coverage = Coverage::default();
     let mut play = |recipe: Recipe, off| {
         for seed in 0..8 {
-            let new = check(RandomRun::new(seed, recipe.clone(), off), 500);
-            seen = [seen[0] + new[0], seen[1] + new[1]];
+            let run = RandomRun::new(seed, recipe.clone(), off);
+            assert_events_match_nodes(run, 500, &mut coverage);
         }
     };
     play(Recipe::Everything, None);
@@ -303,5 +311,8 @@ fn events_agree_with_the_nodes_whichever_rule_is_off() {
         play(Recipe::Everything, Some(rule));
         play(Recipe::Hunt(Hunt::for_rule(rule)), Some(rule));
     }
-    assert!(seen.iter().all(|times| *times > 30), "{seen:?}");
+    assert!(
+        coverage.rejections > 30 && coverage.truncations > 30,
+        "{coverage:?}"
+    );
 }

@@ -8,8 +8,8 @@ use swarm::{Hunt, RandomRun, Recipe};
 
 /// Returns the script of the saved run that violates an invariant with `rule` off.
 pub fn saved_run(rule: Rule) -> String {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../scenarios/modified");
-    let path = folder.join(format!("{rule}.raft"));
+    let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("../scenarios/modified");
+    let path = directory.join(format!("{rule}.raft"));
     std::fs::read_to_string(path).unwrap_or_else(|error| panic!("{rule}: {error}"))
 }
 
@@ -27,7 +27,11 @@ fn saved_runs_violate_their_invariant_only_without_the_rule() {
         assert!(run.timeline.lab().rules().off().eq([rule]));
 
         run.timeline.seek(0);
-        let cluster = run.timeline.lab().cluster().expect("it is a scenario");
+        let cluster = run
+            .timeline
+            .lab()
+            .cluster()
+            .expect("the script runs a cluster");
         let mut config = cluster.config().clone();
         config.rules.set(rule, true);
         let mut unmodified = Cluster::new(config).expect("the configuration is valid");
@@ -57,7 +61,7 @@ fn a_hunt_finds_and_shrinks_a_violation() {
         let mut run = RandomRun::new(seed, Recipe::Hunt(hunt), Some(rule));
         run.play_until_violated(hunt.invariant, 600).then_some(run)
     });
-    let run = found.expect("one of the seeds breaks it");
+    let run = found.expect("some seed violates the invariant");
     let fails = |config: &_, inputs: &[_]| swarm::run_violates(config, inputs, hunt.invariant);
     let (config, inputs) = swarm::shrink(run.config(), run.inputs(), fails);
     assert!(fails(&config, &inputs) && inputs.len() < run.inputs().len());
@@ -66,7 +70,11 @@ fn a_hunt_finds_and_shrinks_a_violation() {
         assert!(!fails(&config, &rest), "input {left_out} could be left out");
     }
     let text = swarm::script(&config, &inputs);
-    let again = play(&text, &OpenOptions::default()).expect("what is written can be read");
-    let cluster = again.timeline.lab().cluster().expect("it is a scenario");
+    let again = play(&text, &OpenOptions::default()).expect("the written script runs");
+    let cluster = again
+        .timeline
+        .lab()
+        .cluster()
+        .expect("the script runs a cluster");
     assert!(swarm::violates(cluster, hunt.invariant));
 }

@@ -11,14 +11,14 @@ use timeline::lab::Lab;
 use trace::recording::Recording;
 use trace::{Record, Trace, What, jsonl};
 
-fn opened(text: &str, name: &str) -> Recording {
+fn open_trace(text: &str, name: &str) -> Recording {
     Recording::open(text).unwrap_or_else(|errors| {
-        panic!("{name}: {}\n{}", errors[0], before(text, errors[0].line()))
+        panic!("{name}: {}\n{}", errors[0], excerpt(text, errors[0].line()))
     })
 }
 
 /// Returns the 40 lines that end at `line`, for failure messages.
-fn before(text: &str, line: usize) -> String {
+fn excerpt(text: &str, line: usize) -> String {
     let lines: Vec<_> = text
         .lines()
         .take(line)
@@ -27,13 +27,13 @@ fn before(text: &str, line: usize) -> String {
     lines.join("\n")
 }
 
-fn played(script: &str) -> Timeline {
-    script::open(script, &OpenOptions::default()).expect("it plays")
+fn run_script(script: &str) -> Timeline {
+    script::open(script, &OpenOptions::default()).expect("the script runs")
 }
 
 /// Formats a trace for comparison. Steps are renumbered, because a trace omits steps without a
 /// record. Violations are removed, because a trace can show them one step earlier.
-fn lines(trace: Trace) -> String {
+fn normalized_jsonl(trace: Trace) -> String {
     let mut position = 0;
     let mut last = None;
     let renumber = |record: Record| {
@@ -54,16 +54,16 @@ fn lines(trace: Trace) -> String {
 #[test]
 fn a_replayed_trace_gives_the_same_records() {
     for name in library::ALL {
-        let mut run = played(library::source(name).expect(name));
+        let mut run = run_script(library::source(name).expect(name));
         let trace = run.trace(0, usize::MAX);
-        let recording = opened(&jsonl(&trace), name);
+        let recording = open_trace(&jsonl(&trace), name);
         if run.lab().violations().is_empty() {
             assert_eq!(recording.findings(), [], "{name}");
         }
         let mut timeline = Timeline::new(Lab::Recording(recording));
         while timeline.step() {}
         let again = timeline.trace(0, usize::MAX);
-        let (left, right) = (lines(trace), lines(again));
+        let (left, right) = (normalized_jsonl(trace), normalized_jsonl(again));
         for (left, right) in left.lines().zip(right.lines()) {
             assert_eq!(left, right, "{name}");
         }
@@ -95,8 +95,8 @@ fn random_runs_have_no_false_findings() {
             let end = timeline.len();
             for from in [0, end / 2] {
                 let text = jsonl(&timeline.trace(from, end));
-                if let Some(finding) = opened(&text, &name).findings().first() {
-                    panic!("{name}: {finding:?}\n{}", before(&text, finding.line));
+                if let Some(finding) = open_trace(&text, &name).findings().first() {
+                    panic!("{name}: {finding:?}\n{}", excerpt(&text, finding.line));
                 }
             }
         }
@@ -112,8 +112,8 @@ const SEEDS: u64 = 100;
 fn traces_of_runs_without_a_rule_have_findings() {
     let mut missed = Vec::new();
     for rule in Rule::ALL {
-        let trace = played(&saved_run(rule)).trace(0, usize::MAX);
-        let recording = opened(&lines(trace), &rule.to_string());
+        let trace = run_script(&saved_run(rule)).trace(0, usize::MAX);
+        let recording = open_trace(&normalized_jsonl(trace), &rule.to_string());
         if recording.findings().is_empty() {
             missed.push(rule.to_string());
         }
@@ -135,7 +135,7 @@ fn valid_traces() -> Vec<String> {
         "torn-tail",
         "membership",
     ] {
-        let mut run = played(library::source(id).expect(id));
+        let mut run = run_script(library::source(id).expect(id));
         for from in [0, run.len() / 3] {
             texts.push(jsonl(&run.trace(from, usize::MAX)));
         }

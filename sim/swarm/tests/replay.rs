@@ -48,10 +48,10 @@ fn assert_seeks_restore(
 
 /// Replays a random run, seeks in it, branches it at an earlier position, and seeks on both
 /// branches. Returns the number of violations at the last position.
-fn check(mut run: RandomRun, length: usize, gap: usize, context: &str) -> usize {
+fn assert_replay_matches(mut run: RandomRun, length: usize, gap: usize, context: &str) -> usize {
     let mut rng = Prng::new(gap as u64);
     (0..length).for_each(|_| drop(run.step()));
-    let cluster = Cluster::new(run.config().clone()).expect("it was made once");
+    let cluster = Cluster::new(run.config().clone()).expect("the configuration is valid");
     let mut timeline = Timeline::new(Lab::Cluster(cluster));
     timeline.set_checkpoint_gap(gap);
     // The timeline omits the inputs that the run rejected.
@@ -82,7 +82,7 @@ fn check(mut run: RandomRun, length: usize, gap: usize, context: &str) -> usize 
 fn seeking_restores_recorded_states() {
     for seed in 0..24 {
         let run = RandomRun::new(seed, Recipe::Everything, None);
-        check(
+        assert_replay_matches(
             run,
             900,
             10 + 90 * (seed as usize % 4),
@@ -93,16 +93,17 @@ fn seeking_restores_recorded_states() {
 
 #[test]
 fn seeking_restores_violations() {
-    let mut broken = 0;
+    let mut violations = 0;
     for rule in Rule::ALL {
         let hunt = Hunt::for_rule(rule);
         for seed in 0..4 {
             let run = RandomRun::new(seed, Recipe::Hunt(hunt), Some(rule));
-            broken += check(run, 700, 40, &format!("without {rule}, seed {seed}"));
+            violations +=
+                assert_replay_matches(run, 700, 40, &format!("without {rule}, seed {seed}"));
         }
     }
     assert!(
-        broken > 0,
+        violations > 0,
         "no invariant was violated, so nothing was tested"
     );
 }

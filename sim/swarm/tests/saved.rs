@@ -10,19 +10,22 @@ use timeline::Timeline;
 use timeline::lab::Lab;
 
 /// Returns a run with some marks and with random inputs of every kind, many of them rejected.
-fn recorded(seed: u64, count: usize) -> Timeline {
+fn random_timeline(seed: u64, count: usize) -> Timeline {
     let mut rng = Prng::new(seed);
     let config = machines_config(&mut rng, seed);
     let cluster = Cluster::new(config).expect("the configuration is valid");
     let mut timeline = Timeline::new(Lab::Cluster(cluster));
     let mut sent = 0;
     for at in 0..count {
-        let cluster = timeline.lab().cluster().expect("a cluster stays one");
+        let cluster = timeline
+            .lab()
+            .cluster()
+            .expect("the simulator is a cluster");
         let input = match rng.below(6) {
             0 => random_machine_input(&mut rng, cluster),
             _ => random_input(&mut rng, cluster.node_count(), sent, 70),
         };
-        let _refused = timeline.push(input);
+        let _rejected = timeline.push(input);
         sent = last_message_id(timeline.events(), sent);
         if at % 97 == 0 {
             timeline.name_position(&format!("mark {at}"));
@@ -36,7 +39,7 @@ proptest! {
 
     #[test]
     fn runs_survive_saving(seed: u64) {
-        let saved = recorded(seed, 500);
+        let saved = random_timeline(seed, 500);
         let text = write(&saved);
         let opened = open(&text, &OpenOptions::default());
         let opened = opened.map_err(|error| TestCaseError::fail(format!("{error}\n{text}")))?;
@@ -51,21 +54,21 @@ proptest! {
 fn a_message_to_a_member_without_a_machine_is_saved() {
     let text =
         "cluster nodes=3 seed=1\nrun 2s\npropose-conf-change leader v6\nrun 300ms\nhold to=6\n";
-    let run = open(text, &OpenOptions::default()).expect("it runs");
+    let run = open(text, &OpenOptions::default()).expect("the script runs");
     let written = write(&run);
     assert!(written.contains("to=6"), "{written}");
-    open(&written, &OpenOptions::default()).expect("it runs again");
+    open(&written, &OpenOptions::default()).expect("the saved script runs");
 }
 
 #[test]
-fn runs_are_saved_whole_from_any_position() {
+fn saving_writes_the_entire_run_from_any_position() {
     for id in library::ALL {
         let source = library::source(id).expect(id);
-        let mut timeline = open(source, &OpenOptions::default()).expect("it runs");
+        let mut timeline = open(source, &OpenOptions::default()).expect("the script runs");
         let text = write(&timeline);
         timeline.seek(timeline.len() / 2);
         assert_eq!(write(&timeline), text, "{id}");
-        let opened = open(&text, &OpenOptions::default()).expect("it runs");
+        let opened = open(&text, &OpenOptions::default()).expect("the script runs");
         timeline.seek(usize::MAX);
         assert!(timeline.lab() == opened.lab(), "{id}");
     }
@@ -80,7 +83,7 @@ fn repeated_steps_are_combined() {
         Input::Node(2, NodeInput::Crash),
         Input::Next,
     ] {
-        timeline.push(input).expect("it can be done");
+        timeline.push(input).expect("the input is valid");
     }
     assert_eq!(
         write(&timeline),

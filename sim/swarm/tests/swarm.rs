@@ -15,10 +15,10 @@ use swarm::{
 };
 
 /// The number of distinct labels that [`coverage_label`] returns.
-const KINDS: usize = 26;
+const LABEL_COUNT: usize = 26;
 
 /// Returns a label for each kind of event that the random runs must reach to be meaningful.
-fn covered(event: &Event) -> Option<&'static str> {
+fn coverage_label(event: &Event) -> Option<&'static str> {
     Some(match event {
         Event::Log(LogEvent::Committed { .. }) => "commit",
         Event::Log(LogEvent::Truncated { reason, .. }) => match reason {
@@ -34,7 +34,7 @@ fn covered(event: &Event) -> Option<&'static str> {
         Event::Log(LogEvent::Compacted { .. }) => "compaction",
         Event::Log(LogEvent::ConfChanged { config, .. }) => {
             match config.voters_outgoing.is_empty() {
-                true => "change of the membership",
+                true => "membership change",
                 false => "joint configuration",
             }
         }
@@ -63,31 +63,31 @@ fn covered(event: &Event) -> Option<&'static str> {
 #[test]
 fn hundreds_of_seeds_violate_no_invariant() {
     let mut coverage = BTreeMap::new();
-    let mut unjudged = 0;
+    let mut unchecked = 0;
     for seed in 0..1_000 {
         let mut run = RandomRun::new(seed, Recipe::Everything, None);
         for _ in 0..RUN_LENGTH {
-            for kind in run.step().iter().filter_map(covered) {
+            for kind in run.step().iter().filter_map(coverage_label) {
                 *coverage.entry(kind).or_insert(0) += 1;
             }
         }
         assert_eq!(run.violation(), None, "seed {seed}");
-        unjudged += run.cluster().unchecked_answers();
+        unchecked += run.cluster().unchecked_answers();
     }
     assert!(
-        coverage.len() == KINDS && coverage.values().all(|times| *times >= 10),
+        coverage.len() == LABEL_COUNT && coverage.values().all(|times| *times >= 10),
         "too little was covered: {coverage:?}"
     );
     let answers = coverage["answer"];
     assert!(
-        unjudged < answers / 20,
-        "{unjudged} of {answers} answers were not judged"
+        unchecked < answers / 20,
+        "{unchecked} of {answers} answers were not checked"
     );
 }
 
 /// A lost disk can legitimately violate invariants, so this test only looks for panics.
 #[test]
-fn lost_disks_never_make_the_laboratory_panic() {
+fn lost_disks_never_make_the_simulator_panic() {
     for seed in 0..40 {
         let mut rng = Prng::new(seed);
         let config = machines_config(&mut rng, seed);
@@ -132,7 +132,7 @@ fn clusters_recover_from_faults() {
             cluster.apply(&input);
         }
         run_for(&mut cluster, 10_000);
-        let leader = run_until_led(&mut cluster);
+        let leader = run_until_leader(&mut cluster);
         propose(&mut cluster, leader, "x=end");
         run_until_x_is(&mut cluster, 1..=3, "end");
         assert_eq!(cluster.violations(), [], "seed {seed}");

@@ -148,7 +148,7 @@ fn violated_by(delta: Delta<'_>, change: impl FnOnce(&mut Vec<FakeNode>)) -> Str
 }
 
 #[test]
-fn an_answer_that_no_linearization_explains_breaks_the_linearizable_history() {
+fn a_non_linearizable_reply_violates_linearizable_history() {
     let unexplained = ["request 2 (get x) through n1 was answered none".to_owned()];
     let delta = Delta {
         unexplained: &unexplained,
@@ -167,13 +167,13 @@ fn invariant_names_are_unique() {
 }
 
 #[test]
-fn a_second_leader_of_a_term_breaks_election_safety() {
+fn a_second_leader_of_a_term_violates_election_safety() {
     let found = violated_by(delta(2), |nodes| nodes[1].role = StateType::Leader);
     assert_eq!(found, "election-safety");
 }
 
 #[test]
-fn a_leader_that_loses_or_replaces_its_last_entry_breaks_append_only() {
+fn a_leader_that_loses_or_replaces_its_last_entry_violates_append_only() {
     let mut cluster = CheckedCluster::new();
     let append = |nodes: &mut Vec<FakeNode>| nodes[0].log.push((2, "x=2".into()));
     assert_eq!(cluster.check_after(appended(1, 4, 4), append), "");
@@ -185,7 +185,7 @@ fn a_leader_that_loses_or_replaces_its_last_entry_breaks_append_only() {
 }
 
 #[test]
-fn different_data_at_the_same_index_and_term_breaks_log_matching() {
+fn different_data_at_the_same_index_and_term_violates_log_matching() {
     let change = |nodes: &mut Vec<FakeNode>| {
         nodes[0].log.push((2, "x=2".into()));
         nodes[1].log.push((2, "x=3".into()));
@@ -194,7 +194,7 @@ fn different_data_at_the_same_index_and_term_breaks_log_matching() {
 }
 
 #[test]
-fn different_entries_before_the_same_index_and_term_break_log_matching() {
+fn different_entries_before_the_same_index_and_term_violate_log_matching() {
     let change = |nodes: &mut Vec<FakeNode>| {
         nodes[2].log.extend([(2, "a".into()), (3, "b".into())]);
         nodes[1].log.extend([(1, "a".into()), (3, "b".into())]);
@@ -203,7 +203,7 @@ fn different_entries_before_the_same_index_and_term_break_log_matching() {
 }
 
 #[test]
-fn a_new_leader_without_a_committed_entry_breaks_leader_completeness() {
+fn a_new_leader_without_a_committed_entry_violates_leader_completeness() {
     let change = |nodes: &mut Vec<FakeNode>| {
         let node = &mut nodes[1];
         (node.role, node.term, node.committed) = (StateType::Leader, 3, 2);
@@ -214,7 +214,7 @@ fn a_new_leader_without_a_committed_entry_breaks_leader_completeness() {
 }
 
 #[test]
-fn a_commit_that_a_later_leader_lacks_breaks_leader_completeness() {
+fn a_commit_that_a_later_leader_lacks_violates_leader_completeness() {
     let mut cluster = CheckedCluster::new();
     let elect = |nodes: &mut Vec<FakeNode>| (nodes[2].role, nodes[2].term) = (StateType::Leader, 3);
     assert_eq!(cluster.check_after(delta(3), elect), "");
@@ -227,7 +227,7 @@ fn a_commit_that_a_later_leader_lacks_breaks_leader_completeness() {
 }
 
 #[test]
-fn a_different_committed_entry_breaks_state_machine_safety() {
+fn a_different_committed_entry_violates_state_machine_safety() {
     let mut cluster = CheckedCluster::new();
     // Let the checker see a commit index of 2 first, so that the third entry counts as newly
     // committed.
@@ -238,7 +238,7 @@ fn a_different_committed_entry_breaks_state_machine_safety() {
 }
 
 #[test]
-fn applying_an_uncommitted_entry_breaks_state_machine_safety() {
+fn applying_an_uncommitted_entry_violates_state_machine_safety() {
     let applying = |index, data: &str| {
         let applied = &[Entry {
             term: 2,
@@ -257,7 +257,7 @@ fn applying_an_uncommitted_entry_breaks_state_machine_safety() {
 }
 
 #[test]
-fn cursors_out_of_order_are_detected() {
+fn applied_above_committed_or_committed_above_last_is_detected() {
     let found = violated_by(delta(2), |nodes| nodes[1].applied = 4);
     assert_eq!(found, "applied-committed-last");
     let found = violated_by(delta(2), |nodes| nodes[1].committed = 4);

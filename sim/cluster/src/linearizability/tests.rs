@@ -68,7 +68,7 @@ fn first_violation(history: &[HistoryEvent]) -> Option<usize> {
 }
 
 #[test]
-fn a_read_after_an_answered_write_must_return_it() {
+fn a_read_after_an_acknowledged_write_must_return_it() {
     let old = [
         Call(1, put("1")),
         Return(1, Reply::Put),
@@ -119,7 +119,7 @@ fn two_swaps_from_one_value_cannot_both_succeed() {
 }
 
 #[test]
-fn a_write_without_an_answer_may_take_effect_late_but_only_once() {
+fn a_write_with_an_unknown_outcome_may_take_effect_late_but_only_once() {
     let mut history = vec![
         Call(1, put("1")),
         Unknown(1),
@@ -137,7 +137,11 @@ fn a_write_without_an_answer_may_take_effect_late_but_only_once() {
         Call(6, get()),
         Return(6, read("1")),
     ]);
-    assert_eq!(first_violation(&history), Some(11), "it was used up");
+    assert_eq!(
+        first_violation(&history),
+        Some(11),
+        "the write can take effect only once"
+    );
 }
 
 #[test]
@@ -153,7 +157,7 @@ fn a_write_that_was_reported_as_failed_must_not_be_read() {
 }
 
 #[test]
-fn an_entry_from_outside_of_requests_sets_the_value_at_once() {
+fn a_plain_proposal_sets_the_value_immediately() {
     let history = |seen| {
         [
             Call(1, get()),
@@ -182,7 +186,7 @@ fn a_violation_is_reported_once_with_the_possible_values() {
 }
 
 #[test]
-fn too_many_open_writes_are_not_judged_until_none_is_open() {
+fn too_many_open_writes_suspend_checking_until_none_is_open() {
     let mut search = Search::new(None);
     for id in 0..20 {
         search.record_call(id, &put(&id.to_string()), &None);
@@ -203,7 +207,7 @@ fn too_many_open_writes_are_not_judged_until_none_is_open() {
 }
 
 #[test]
-fn many_writes_without_an_answer_are_judged() {
+fn many_writes_with_unknown_outcomes_are_still_checked() {
     let mut search = Search::new(None);
     for id in 0..100 {
         search.record_call(id, &put(&id.to_string()), &None);
@@ -218,7 +222,7 @@ fn many_writes_without_an_answer_are_judged() {
     let verdict = search.check_reply(120, &read("3"), &None);
     assert!(
         matches!(verdict, Verdict::NotLinearizable { .. }),
-        "3 was used up"
+        "the write of 3 has already taken effect"
     );
 }
 

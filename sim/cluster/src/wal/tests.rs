@@ -73,8 +73,8 @@ fn a_torn_record_is_found_once_and_earlier_ones_stay() {
     assert!(wal.is_torn());
     assert_eq!(terms(&wal), [1, 2]);
     assert_eq!(wal.synced_hard_state(), HardState::default());
-    assert!(wal.recover(), "its checksum is wrong");
-    assert!(!wal.recover(), "it was cut off");
+    assert!(wal.recover(), "the torn record has a wrong checksum");
+    assert!(!wal.recover(), "the torn record was truncated");
 }
 
 #[test]
@@ -102,13 +102,21 @@ fn an_entry_replaces_the_one_at_its_index_and_all_after_it() {
 }
 
 #[test]
-fn a_mark_counts_once_the_commit_index_on_the_disk_reaches_it() {
+fn a_snapshot_record_is_valid_once_the_persisted_commit_index_reaches_it() {
     let mut wal = Wal::default();
     wal.save(Some(state(1, 1)), &[entry(1, 1), entry(2, 1), entry(3, 1)]);
     wal.record_snapshot(id(2, 1), SnapshotOrigin::Taken);
-    assert_eq!(wal.snapshot(), id(0, 0), "nothing proves it");
+    assert_eq!(
+        wal.snapshot(),
+        id(0, 0),
+        "the snapshot index is not committed yet"
+    );
     wal.compact(2);
-    assert_eq!(wal.synced().first(), 1, "what may be needed stays");
+    assert_eq!(
+        wal.synced().first(),
+        1,
+        "entries that a restart needs are kept"
+    );
     wal.save(Some(state(1, 2)), &[]);
     wal.sync();
     assert_eq!(wal.snapshot(), id(2, 1));
@@ -117,7 +125,7 @@ fn a_mark_counts_once_the_commit_index_on_the_disk_reaches_it() {
         (wal.synced().first(), wal.log_after_snapshot().first()),
         (2, 3)
     );
-    assert!(wal.holds(1, 1), "the snapshot has it");
+    assert!(wal.holds(1, 1), "the snapshot covers the entry");
 }
 
 #[test]
@@ -135,7 +143,7 @@ fn a_received_snapshot_restarts_the_log() {
 }
 
 #[test]
-fn a_received_snapshot_without_its_commit_index_is_void_after_a_crash() {
+fn a_crash_discards_a_received_snapshot_whose_commit_index_is_not_persisted() {
     let mut wal = Wal::default();
     wal.save(Some(state(1, 1)), &[entry(1, 1), entry(2, 1)]);
     wal.sync();
@@ -150,7 +158,7 @@ fn a_received_snapshot_without_its_commit_index_is_void_after_a_crash() {
 }
 
 #[test]
-fn an_older_mark_changes_nothing() {
+fn an_older_snapshot_record_is_ignored() {
     let mut wal = Wal::default();
     wal.save(Some(state(1, 3)), &[entry(1, 1), entry(2, 1), entry(3, 1)]);
     wal.record_snapshot(id(3, 1), SnapshotOrigin::Taken);

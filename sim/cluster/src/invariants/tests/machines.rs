@@ -14,12 +14,20 @@ fn a_commit_needs_the_disks_of_a_majority_of_each_half() {
         })
     };
     let broken = "committed-is-durable";
-    assert_eq!(commit(&[1, 2, 3], &[], &[]), broken, "no disk has it");
+    assert_eq!(
+        commit(&[1, 2, 3], &[], &[]),
+        broken,
+        "no node persisted the entry"
+    );
     assert_eq!(commit(&[1, 2, 3], &[3], &[1, 2]), broken, "outgoing half");
     assert_eq!(commit(&[1, 2, 3], &[3], &[3]), broken, "incoming half");
     assert_eq!(commit(&[1, 2, 3], &[3], &[1, 3]), "");
     assert_eq!(commit(&[1], &[], &[1]), "");
-    assert_eq!(commit(&[1, 8, 9], &[], &[1]), broken, "no machines 8 and 9");
+    assert_eq!(
+        commit(&[1, 8, 9], &[], &[1]),
+        broken,
+        "nodes 8 and 9 do not exist"
+    );
 }
 
 #[test]
@@ -50,7 +58,7 @@ fn a_match_beyond_a_snapshot_is_detected() {
 }
 
 #[test]
-fn a_snapshot_of_uncommitted_entries_breaks_state_machine_safety() {
+fn a_snapshot_of_uncommitted_entries_violates_state_machine_safety() {
     let with = |installed| Delta {
         installed: Some(installed),
         ..delta(2)
@@ -80,7 +88,7 @@ fn logs_are_compared_only_where_neither_is_compacted() {
 }
 
 #[test]
-fn promises_of_a_lost_disk_are_void() {
+fn a_node_that_lost_its_disk_is_exempt_from_durability_checks() {
     let mut cluster = CheckedCluster::new();
     for node in [2, 3] {
         cluster.checker.record_lost_disk(node);
@@ -93,7 +101,10 @@ fn promises_of_a_lost_disk_are_void() {
     let found = cluster.check_after(delta(2), |nodes| {
         (nodes[1].up, nodes[1].role, nodes[1].term) = (true, StateType::Leader, 3);
     });
-    assert_eq!(found, "leader-completeness", "all else holds");
+    assert_eq!(
+        found, "leader-completeness",
+        "the other invariants are still checked"
+    );
 }
 
 #[test]

@@ -12,13 +12,13 @@ fn proposal(node: u64, data: &str) -> Input {
 }
 
 #[track_caller]
-fn assert_refused(cluster: &Cluster, input: Input, reason: &str) {
-    assert_eq!(refused(cluster, input).to_string(), reason);
+fn assert_rejected_with(cluster: &Cluster, input: Input, reason: &str) {
+    assert_eq!(expect_rejected(cluster, input).to_string(), reason);
 }
 
 #[test]
-fn inputs_about_nodes_that_do_not_exist_are_refused() {
-    let (cluster, _) = calm(3, 1);
+fn inputs_about_nodes_that_do_not_exist_are_rejected() {
+    let (cluster, _) = stable_cluster(3, 1);
     for node in [0, 4, u64::MAX] {
         let unknown = InputError::UnknownNode { node };
         for input in [
@@ -32,7 +32,7 @@ fn inputs_about_nodes_that_do_not_exist_are_refused() {
             Input::Network(NetworkInput::Uncut { from: 1, to: node }),
             Input::Network(NetworkInput::Isolate { node }),
         ] {
-            assert_eq!(refused(&cluster, input), unknown);
+            assert_eq!(expect_rejected(&cluster, input), unknown);
         }
     }
     assert!(cluster.entries(9, 1..=5).is_empty());
@@ -40,10 +40,10 @@ fn inputs_about_nodes_that_do_not_exist_are_refused() {
 
 #[test]
 fn a_crashed_node_can_only_be_restarted() {
-    let (mut cluster, leader) = calm(3, 1);
+    let (mut cluster, leader) = stable_cluster(3, 1);
     for input in [NodeInput::Restart, NodeInput::LoseDisk] {
-        let refusal = refused(&cluster, Input::Node(leader, input));
-        assert_eq!(refusal, InputError::NodeUp { node: leader });
+        let error = expect_rejected(&cluster, Input::Node(leader, input));
+        assert_eq!(error, InputError::NodeUp { node: leader });
     }
     cluster.apply(&Input::Node(leader, NodeInput::Crash));
     let down = format!("n{leader} has crashed; it has to be restarted first");
@@ -54,69 +54,82 @@ fn a_crashed_node_can_only_be_restarted() {
         proposal(leader, "x=1"),
         Input::Node(leader, NodeInput::Crash),
     ] {
-        assert_refused(&cluster, input, &down);
+        assert_rejected_with(&cluster, input, &down);
     }
 }
 
 #[test]
 fn proposals_need_content_of_a_sensible_length() {
-    let (mut cluster, leader) = calm(3, 1);
+    let (mut cluster, leader) = stable_cluster(3, 1);
     assert_eq!(
-        refused(&cluster, proposal(1, "")),
+        expect_rejected(&cluster, proposal(1, "")),
         InputError::EmptyProposal
     );
     let too_long = "the proposal has 10000 bytes; at most 1024 are taken";
-    assert_refused(&cluster, proposal(1, &"x".repeat(10_000)), too_long);
+    assert_rejected_with(&cluster, proposal(1, &"x".repeat(10_000)), too_long);
     assert!(!propose(&mut cluster, leader, &"x".repeat(PROPOSAL_LIMIT)).is_empty());
     assert!(!propose(&mut cluster, leader, "<script>alert(1)</script>").is_empty());
 }
 
 #[test]
 fn an_idle_host_has_no_stage() {
-    let (cluster, _) = calm(3, 1);
+    let (cluster, _) = stable_cluster(3, 1);
     let stage = Input::Node(1, NodeInput::Stage);
     assert_eq!(
-        refused(&cluster, stage),
+        expect_rejected(&cluster, stage),
         InputError::NothingToDo { node: 1 }
     );
 }
 
 #[test]
-fn inputs_that_do_not_fit_a_message_are_refused() {
+fn invalid_message_inputs_are_rejected() {
     use MessageInput::*;
     let mut cluster = cluster(3, 8);
     let message = MessageId(1);
-    let why = |cluster: &Cluster, input| refused(cluster, Input::Message(message, input));
+    let error_for =
+        |cluster: &Cluster, input| expect_rejected(cluster, Input::Message(message, input));
     for input in [Deliver, Drop, Hold, Duplicate] {
-        assert_eq!(why(&cluster, input), InputError::UnknownMessage { message });
+        assert_eq!(
+            error_for(&cluster, input),
+            InputError::UnknownMessage { message }
+        );
     }
     run_until(&mut cluster, "a message", |c| c.message_count() > 0);
     assert_eq!(
-        why(&cluster, Release),
+        error_for(&cluster, Release),
         InputError::MessageNotHeld { message }
     );
     let too_long = format!("delay: {} is out of range: expected 1 to 600000", u64::MAX);
-    assert_eq!(why(&cluster, Delay { ms: u64::MAX }).to_string(), too_long);
+    assert_eq!(
+        error_for(&cluster, Delay { ms: u64::MAX }).to_string(),
+        too_long
+    );
     let delay = Delay { ms: 5 };
     cluster.set_clock(false);
-    assert_eq!(why(&cluster, delay), InputError::ClockOff);
+    assert_eq!(error_for(&cluster, delay), InputError::ClockOff);
     cluster.apply(&Input::Message(message, Hold));
-    assert_eq!(why(&cluster, delay), InputError::MessageHeld { message });
+    assert_eq!(
+        error_for(&cluster, delay),
+        InputError::MessageHeld { message }
+    );
 }
 
 #[test]
 fn a_partition_needs_disjoint_groups_of_nodes() {
-    let why = |groups: &[&[u64]]| {
+    let error_for = |groups: &[&[u64]]| {
         let groups = groups.iter().map(|group| group.to_vec()).collect();
         let partition = Input::Network(NetworkInput::Partition { groups });
-        refused(&cluster(3, 1), partition)
+        expect_rejected(&cluster(3, 1), partition)
     };
     let twice = |node| InputError::NodeInTwoGroups { node };
-    assert_eq!(why(&[]), InputError::EmptyGroup);
-    assert_eq!(why(&[&[1], &[]]), InputError::EmptyGroup);
-    assert_eq!(why(&[&[1, 2], &[2, 3]]), twice(2));
-    assert_eq!(why(&[&[1, 1]]), twice(1));
-    assert_eq!(why(&[&[1], &[9]]), InputError::UnknownNode { node: 9 });
+    assert_eq!(error_for(&[]), InputError::EmptyGroup);
+    assert_eq!(error_for(&[&[1], &[]]), InputError::EmptyGroup);
+    assert_eq!(error_for(&[&[1, 2], &[2, 3]]), twice(2));
+    assert_eq!(error_for(&[&[1, 1]]), twice(1));
+    assert_eq!(
+        error_for(&[&[1], &[9]]),
+        InputError::UnknownNode { node: 9 }
+    );
 }
 
 #[test]
@@ -131,29 +144,32 @@ fn a_link_needs_two_ends_and_settings_in_range() {
         Input::Network(NetworkInput::HoldLink { from, to, on: true }),
     ] {
         assert_eq!(
-            refused(&cluster, input),
+            expect_rejected(&cluster, input),
             InputError::NoSuchLink { from, to }
         );
     }
     settings.delay_ms = Some((5, 4));
     let reason =
         "delay: 5..4 is no range: expected two numbers from 0 to 600000, the smaller first";
-    assert_refused(&cluster, set(Some((1, 2)), settings), reason);
+    assert_rejected_with(&cluster, set(Some((1, 2)), settings), reason);
     settings.loss = Some(1_001);
     let reason = "loss: 1001 is out of range: expected 0 to 1000";
-    assert_refused(&cluster, set(Some((1, 2)), settings), reason);
+    assert_rejected_with(&cluster, set(Some((1, 2)), settings), reason);
 }
 
 #[test]
 fn nothing_is_scheduled_when_all_nodes_are_down_and_all_messages_gone() {
     let mut cluster = cluster(1, 1);
     cluster.apply(&Input::Node(1, NodeInput::Crash));
-    assert_eq!(refused(&cluster, Input::Next), InputError::NothingScheduled);
+    assert_eq!(
+        expect_rejected(&cluster, Input::Next),
+        InputError::NothingScheduled
+    );
 }
 
 #[test]
 fn inputs_that_change_nothing_emit_no_events() {
-    let (mut cluster, _) = calm(3, 1);
+    let (mut cluster, _) = stable_cluster(3, 1);
     let before = cluster.clone();
     let strategy = ProbeStrategy::default();
     for input in [
@@ -169,29 +185,30 @@ fn inputs_that_change_nothing_emit_no_events() {
 }
 
 /// Returns the error for the default configuration with `change` applied.
-fn error(change: impl FnOnce(&mut ClusterConfig)) -> ClusterError {
+fn config_error(change: impl FnOnce(&mut ClusterConfig)) -> ClusterError {
     let mut config = ClusterConfig::default();
     change(&mut config);
-    Cluster::new(config).expect_err("it is invalid")
+    Cluster::new(config).expect_err("the configuration is invalid")
 }
 
 #[test]
-fn invalid_configurations_are_refused_with_what_was_expected() {
+fn invalid_configurations_are_rejected_with_the_expected_values() {
     assert_eq!(
-        error(|c| c.voters.clear()),
+        config_error(|c| c.voters.clear()),
         ClusterError::NodeCount { nodes: 0 }
     );
-    let crowd = Cluster::new(ClusterConfig::with_nodes(300, 1)).expect_err("too many");
+    let too_many =
+        Cluster::new(ClusterConfig::with_nodes(300, 1)).expect_err("300 nodes are too many");
     assert_eq!(
-        crowd.to_string(),
+        too_many.to_string(),
         "a cluster of 300 nodes cannot be made: expected 1 to 9"
     );
     for ids in [[2, 3], [1, 1]] {
         let voters = ids.to_vec();
-        let refused = error(|c| c.voters = voters.clone());
-        assert_eq!(refused, ClusterError::NodeIds { voters });
+        let error = config_error(|c| c.voters = voters.clone());
+        assert_eq!(error, ClusterError::NodeIds { voters });
     }
-    let name = |change: fn(&mut ClusterConfig)| match error(change) {
+    let name = |change: fn(&mut ClusterConfig)| match config_error(change) {
         ClusterError::Range { name, .. } | ClusterError::Number { name, .. } => name,
         other => panic!("{other:?}"),
     };
@@ -208,7 +225,7 @@ fn invalid_configurations_are_refused_with_what_was_expected() {
 #[test]
 fn clusters_can_have_one_to_nine_nodes() {
     for nodes in 1..=9 {
-        let (cluster, _) = calm(nodes, 1);
+        let (cluster, _) = stable_cluster(nodes, 1);
         assert_eq!(cluster.nodes().len() as u64, nodes);
         assert!(cluster.nodes().iter().all(|node| !node.isolated));
     }
