@@ -14,7 +14,7 @@ mod open;
 
 pub(crate) use open::{OpenRequest, Wait};
 
-use crate::cluster::{ClusterConfig, RETRY_MS};
+use crate::config::{ClusterConfig, RETRY_MS};
 use crate::event::Event;
 use crate::input::{Request, RequestId};
 use crate::kv::{Kv, Tag};

@@ -7,18 +7,14 @@
 mod checker_state;
 mod clients;
 mod clock;
-mod config;
 mod finish_step;
 mod network;
 mod nodes;
 mod reports;
 mod settings;
 
-pub use config::{ClusterConfig, ClusterError, MAX_NODES};
-pub(crate) use config::{RETRY_MS, STAGE_MS};
-pub(crate) use reports::TransportReport;
-
 use crate::clients::Clients;
+use crate::config::{ClusterConfig, ClusterError, MAX_NODES};
 use crate::event::{Event, Violation};
 use crate::host::Host;
 use crate::input::{Input, InputError, MessageId};

@@ -16,15 +16,15 @@ mod views;
 
 pub(crate) use stages::Actor;
 
-use crate::cluster::TransportReport;
+use crate::config::HostConfig;
 use crate::disk::Disk;
 use crate::event::{Event, MachineEvent, NodeEvent};
 use crate::kv::{Kv, Reply, Tag};
 use crate::observe::Observer;
 use crate::prng::Prng;
-use crate::rule::Rules;
 use crate::snap_store::SnapStore;
 use crate::storage::HostStorage;
+use crate::transport_report::TransportReport;
 use crate::view::{HostStage, MessageView};
 use crate::wal::Wal;
 use job::Job;
@@ -34,28 +34,6 @@ use raft_core::{
 };
 use std::collections::VecDeque;
 use std::sync::Arc;
-
-/// The part of the cluster configuration that one host needs.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct HostConfig {
-    /// The configuration of raft. Every new process replaces the election seed with a fresh one.
-    pub(crate) raft: Config,
-    /// The membership at the start of the log, which a process without a snapshot starts with. It
-    /// is the same on every host.
-    pub(crate) members: ConfState,
-    /// The length of a tick, in ms.
-    pub(crate) tick_ms: u64,
-    /// The inclusive range of an fsync's duration, in ms.
-    pub(crate) fsync_ms: (u64, u64),
-    /// The number of applied entries between two snapshots. 0 disables automatic snapshots.
-    pub(crate) snapshot_every: u64,
-    /// The number of entries before a snapshot that compaction keeps.
-    pub(crate) snapshot_keep: u64,
-    /// Whether some of the unsynced writes may survive a crash.
-    pub(crate) torn_tail: bool,
-    /// The rules in force. The `raft` field has a copy of those that raft enforces.
-    pub(crate) rules: Rules,
-}
 
 /// One simulated machine, with its disk, its process and its schedule.
 #[derive(Clone, Debug, PartialEq)]

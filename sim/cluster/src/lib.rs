@@ -17,6 +17,7 @@ mod clients;
 mod cluster;
 mod collections;
 mod compat;
+mod config;
 mod disk;
 mod host;
 pub mod kv;
@@ -25,6 +26,7 @@ pub mod log_tail;
 mod network;
 mod snap_store;
 mod storage;
+mod transport_report;
 mod wal;
 
 pub mod invariants;
@@ -34,8 +36,9 @@ pub mod rule;
 pub mod serialize;
 pub mod units;
 
-pub use cluster::{Cluster, ClusterConfig, ClusterError, MAX_NODES};
+pub use cluster::Cluster;
 pub use collections::{collect_by_insert, insertion_sort_by_key};
+pub use config::{ClusterConfig, ClusterError, MAX_NODES};
 pub use disk::Disk;
 
 #[allow(deprecated)]

@@ -1,7 +1,7 @@
 //! Checks and applies inputs on messages and links, and delivers the messages that arrive.
-use super::config::MAX_MS;
 use super::settings::check_number;
 use super::{Cluster, Step};
+use crate::config::MAX_MS;
 use crate::event::{Event, LossReason, NetworkEvent};
 use crate::input::{InputError, MessageId, MessageInput, NetworkInput};
 use raft_core::NodeId;

@@ -1,5 +1,6 @@
 //! Checks and applies inputs on a single node, and adds new nodes.
-use super::{Cluster, MAX_NODES, Step};
+use super::{Cluster, Step};
+use crate::config::MAX_NODES;
 use crate::event::{Event, MachineEvent};
 use crate::host::{Actor, Host};
 use crate::input::{InputError, NodeInput, PROPOSAL_LIMIT};

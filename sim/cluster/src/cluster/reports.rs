@@ -9,16 +9,8 @@
 //! * A sender that is down gets no report. A paused sender gets its reports when it resumes.
 use super::{Cluster, Step};
 use crate::event::{Event, LossReason, NetworkEvent};
+use crate::transport_report::TransportReport;
 use raft_core::{MessageType, NodeId};
-
-/// A report from the transport to the sender of a message.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum TransportReport {
-    /// The transfer of a snapshot ended.
-    Snapshot { peer: NodeId, arrived: bool },
-    /// A peer cannot be reached.
-    Unreachable { peer: NodeId },
-}
 
 impl Cluster {
     /// Sends the transport reports for the messages that arrived or were lost in this step.

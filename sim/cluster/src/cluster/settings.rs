@@ -1,6 +1,6 @@
 //! Checks and applies settings while the cluster is running.
-use super::config::{MAX_MS, MAX_RETRIES};
 use super::{Cluster, Step};
+use crate::config::{MAX_MS, MAX_RETRIES};
 use crate::event::{Event, LabEvent, NetworkEvent, SettingEffect};
 use crate::input::{InputError, LinkSettings, Setting};
 

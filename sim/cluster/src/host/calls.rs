@@ -1,10 +1,10 @@
 //! Forwards ticks, messages, proposals, transport reports and settings to a host's raft.
 use super::Host;
-use crate::cluster::TransportReport;
 use crate::event::{Event, LogEvent, NodeEvent};
 use crate::input::Setting;
 use crate::observe::heartbeat_responder;
 use crate::storage::HostStorage;
+use crate::transport_report::TransportReport;
 use raft_core::{
     ConfChange, ConfChangeTransition, ConfChangeV2, Message, MessageType, NONE, NodeId, Payload,
     Raft, ReadOnlyOption, SnapshotStatus,

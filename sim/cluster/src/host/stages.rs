@@ -16,7 +16,7 @@
 //! 10219), and a `MsgSnap` carries the state and the configuration at the time of sending.
 use super::Host;
 use super::job::{Job, Source};
-use crate::cluster::STAGE_MS;
+use crate::config::STAGE_MS;
 use crate::event::{Event, NodeEvent};
 use crate::rule::Rule;
 use crate::view::{HostStage, HostThread};

@@ -1,6 +1,6 @@
 //! The error that explains why an input is rejected.
 use super::MessageId;
-use crate::cluster::ClusterError;
+use crate::config::ClusterError;
 use raft_core::{Index, NodeId, texts};
 
 texts! {

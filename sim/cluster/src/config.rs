@@ -1,7 +1,6 @@
 //! The configuration of a cluster, with the defaults and limits of timeouts, delays, disk latencies
 //! and retries.
 use crate::disk::Disk;
-use crate::host::HostConfig;
 use crate::input::Setting;
 use crate::network::LinkConfig;
 use crate::rule::Rules;
@@ -202,9 +201,9 @@ pub(crate) const STAGE_MS: u64 = 1;
 /// The delay before a client retries a request that was dropped or whose node crashed, in ms.
 pub(crate) const RETRY_MS: u64 = 100;
 /// The upper bound of delays, timeouts, fsync durations and tick lengths, in ms.
-pub(super) const MAX_MS: u64 = 600_000;
+pub(crate) const MAX_MS: u64 = 600_000;
 /// The upper bound of a client's retries per request.
-pub(super) const MAX_RETRIES: u64 = 1_000;
+pub(crate) const MAX_RETRIES: u64 = 1_000;
 /// The upper bound of the election timeout and the heartbeat interval, in ticks.
 const MAX_TICKS: u64 = 10_000;
 
@@ -285,7 +284,7 @@ impl ClusterConfig {
     }
 
     /// Returns the initial configuration of every link.
-    pub(super) fn link_config(&self) -> LinkConfig {
+    pub(crate) fn link_config(&self) -> LinkConfig {
         LinkConfig {
             delay_ms: self.delay_ms,
             loss: self.loss,
@@ -295,13 +294,13 @@ impl ClusterConfig {
     }
 
     /// Returns the initial number of nodes, voters and learners together.
-    pub(super) fn node_count(&self) -> u64 {
+    pub(crate) fn node_count(&self) -> u64 {
         (self.voters.len() + self.learners.len()) as u64
     }
 
     /// Returns the configuration of one host. A host that is added later gets the same initial
     /// members, because the membership changes in the log build on them.
-    pub(super) fn host_config(&self, id: NodeId) -> HostConfig {
+    pub(crate) fn host_config(&self, id: NodeId) -> HostConfig {
         let members = ConfState {
             learners: self.learners.clone(),
             ..ConfState::from_voters(self.voters.iter().copied())
@@ -320,7 +319,7 @@ impl ClusterConfig {
 
     /// Returns a copy with one setting changed. Link and client settings are stored elsewhere and
     /// leave the copy unchanged.
-    pub(super) fn with_setting(&self, setting: &Setting) -> Self {
+    pub(crate) fn with_setting(&self, setting: &Setting) -> Self {
         let mut config = self.clone();
         match setting {
             Setting::Probe(strategy) => config.probe = *strategy,
@@ -341,6 +340,28 @@ impl ClusterConfig {
         }
         config
     }
+}
+
+/// The part of the cluster configuration that one host needs.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct HostConfig {
+    /// The configuration of raft. Every new process replaces the election seed with a fresh one.
+    pub(crate) raft: Config,
+    /// The membership at the start of the log, which a process without a snapshot starts with. It
+    /// is the same on every host.
+    pub(crate) members: ConfState,
+    /// The length of a tick, in ms.
+    pub(crate) tick_ms: u64,
+    /// The inclusive range of an fsync's duration, in ms.
+    pub(crate) fsync_ms: (u64, u64),
+    /// The number of applied entries between two snapshots. 0 disables automatic snapshots.
+    pub(crate) snapshot_every: u64,
+    /// The number of entries before a snapshot that compaction keeps.
+    pub(crate) snapshot_keep: u64,
+    /// Whether some of the unsynced writes may survive a crash.
+    pub(crate) torn_tail: bool,
+    /// The rules in force. The `raft` field has a copy of those that raft enforces.
+    pub(crate) rules: Rules,
 }
 
 fn check_range(
