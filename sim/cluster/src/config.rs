@@ -4,6 +4,7 @@ use crate::disk::Disk;
 use crate::input::Setting;
 use crate::network::LinkConfig;
 use crate::rule::Rules;
+use crate::units::RATE_SCALE;
 use raft_core::{ConfState, Config, NO_LIMIT, NodeId, ProbeStrategy, ReadOnlyOption, texts};
 
 /// The maximum number of nodes in a cluster, including nodes that are added later.
@@ -142,8 +143,7 @@ impl Default for ClusterConfig {
 impl ClusterConfig {
     /// Returns the default configuration with the given number of voters and the given seed.
     pub fn with_nodes(nodes: u64, seed: u64) -> Self {
-        // The cap is far above `MAX_NODES`, so that the error can state the requested number.
-        let nodes = nodes.min(10_000);
+        let nodes = nodes.min(MAX_REQUESTED_NODES);
         Self {
             voters: (1..=nodes).collect(),
             seed,
@@ -206,6 +206,11 @@ pub(crate) const MAX_MS: u64 = 600_000;
 pub(crate) const MAX_RETRIES: u64 = 1_000;
 /// The upper bound of the election timeout and the heartbeat interval, in ticks.
 const MAX_TICKS: u64 = 10_000;
+/// The upper bound of `max_inflight_msgs`.
+const MAX_INFLIGHT_MSGS: u64 = 100_000;
+/// The most voters that [`ClusterConfig::with_nodes`] allocates. It is far above [`MAX_NODES`], so
+/// that the validation error can state the requested number.
+const MAX_REQUESTED_NODES: u64 = 10_000;
 
 impl ClusterConfig {
     /// Checks the node ids and the range of every value, and returns the first error.
@@ -225,8 +230,8 @@ impl ClusterConfig {
         }
         check_range("delay", self.delay_ms, (0, MAX_MS))?;
         check_range("fsync", self.fsync_ms, (1, MAX_MS))?;
-        check_number("loss", self.loss.into(), (0, 1_000))?;
-        check_number("duplication", self.duplication.into(), (0, 1_000))?;
+        check_number("loss", self.loss.into(), (0, RATE_SCALE))?;
+        check_number("duplication", self.duplication.into(), (0, RATE_SCALE))?;
         check_number("client timeout", self.client_timeout_ms, (0, MAX_MS))?;
         check_number(
             "client retries",
@@ -242,7 +247,11 @@ impl ClusterConfig {
             (self.heartbeat_tick + 1, MAX_TICKS),
         )?;
         check_number("snapshot transfer", self.snapshot_ms_per_kib, (0, MAX_MS))?;
-        check_number("inflight", self.max_inflight_msgs as u64, (1, 100_000))?;
+        check_number(
+            "inflight",
+            self.max_inflight_msgs as u64,
+            (1, MAX_INFLIGHT_MSGS),
+        )?;
         self.raft_config(1).validate().map_err(ClusterError::Raft)
     }
 

@@ -62,7 +62,7 @@ pub(crate) struct Host {
     /// The virtual time of the next tick, in ms, if scheduled.
     pub(crate) tick_due_ms: Option<u64>,
     /// The virtual time at which each actor finishes its next stage, in ms, if scheduled.
-    stage_due_ms: [Option<u64>; 3],
+    stage_due_ms: [Option<u64>; Actor::COUNT],
     /// The virtual time of the last tick, in ms. Before the first tick, it is one tick length
     /// before that tick.
     last_tick_ms: u64,
@@ -82,7 +82,7 @@ struct Process {
     transfer_term: Term,
     /// The job queue of each actor, current job first. The main loop has at most one job, the
     /// current Ready.
-    jobs: [VecDeque<Job>; 3],
+    jobs: [VecDeque<Job>; Actor::COUNT],
 }
 
 impl Process {
@@ -122,7 +122,7 @@ impl Host {
             reports: Vec::new(),
             rng: Prng::stream(seed, id),
             tick_due_ms: None,
-            stage_due_ms: [None; 3],
+            stage_due_ms: [None; Actor::COUNT],
             last_tick_ms: 0,
         };
         host.start_process();
@@ -328,7 +328,7 @@ impl Host {
     /// off.
     pub(crate) fn set_clock(&mut self, on: bool, now_ms: u64) {
         self.tick_due_ms = None;
-        self.stage_due_ms = [None; 3];
+        self.stage_due_ms = [None; Actor::COUNT];
         if on && self.is_up() && !self.paused {
             // Wait at least half a tick, so that no node ticks immediately.
             let half_ms = self.config.tick_ms / 2;

@@ -7,17 +7,21 @@
 mod faults;
 mod links;
 
+pub(crate) use faults::DuplicationCause;
 pub(crate) use links::LinkConfig;
 
 use crate::event::{Event, LossReason, NetworkEvent};
 use crate::input::MessageId;
 use crate::observe::shared_message_view;
 use crate::prng::Prng;
+use crate::units::RATE_SCALE;
 use crate::view::MessageView;
 use links::Links;
 use raft_core::{Message, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+
+const BYTES_PER_KIB: u64 = 1_024;
 
 /// A message in flight.
 #[derive(Clone, Debug, PartialEq)]
@@ -113,7 +117,7 @@ impl Network {
         let id = message.id;
         events.push(Event::Network(NetworkEvent::Sent { message }));
         if is_duplicated {
-            self.duplicate(id, true, now_ms, events);
+            self.duplicate(id, DuplicationCause::Chance, now_ms, events);
         }
     }
 
@@ -228,12 +232,12 @@ impl Network {
         now_ms: u64,
     ) -> u64 {
         let delay_ms = self.rng.between(self.links.config(link).delay_ms);
-        let kib = (bytes as u64).div_ceil(1_024);
+        let kib = (bytes as u64).div_ceil(BYTES_PER_KIB);
         now_ms + delay_ms + kib.saturating_mul(self.snapshot_ms_per_kib)
     }
 
     /// Returns `true` with the given probability. A probability of 0 consumes no random number.
     fn draw_chance(&mut self, per_thousand: u16) -> bool {
-        per_thousand > 0 && self.rng.below(1_000) < u64::from(per_thousand)
+        per_thousand > 0 && self.rng.below(RATE_SCALE) < u64::from(per_thousand)
     }
 }

@@ -2,6 +2,9 @@
 #[allow(deprecated)]
 pub use crate::compat::share;
 
+/// The denominator of loss and duplication rates, and therefore also their maximum.
+pub(crate) const RATE_SCALE: u64 = 1_000;
+
 /// Formats a duration with its unit, such as `20ms` or `3s`.
 pub fn millis(ms: u64) -> String {
     match ms {

@@ -40,6 +40,9 @@ struct Weights {
     change: u64,
 }
 
+/// The total that [`Weights`] are shares of.
+const TOTAL_WEIGHT: u64 = 1_000;
+
 const DEFAULT_WEIGHTS: Weights = Weights {
     campaign: 10,
     propose: 15,
@@ -120,7 +123,7 @@ impl Hunt {
     pub(super) fn draw(&self, rng: &mut Prng, cluster: &Cluster) -> Input {
         let node = 1 + rng.below(cluster.node_count());
         let weights = &self.weights;
-        let mut left = rng.below(1_000);
+        let mut left = rng.below(TOTAL_WEIGHT);
         let mut is_chosen = |weight: u64| match left.checked_sub(weight) {
             Some(rest) => {
                 left = rest;

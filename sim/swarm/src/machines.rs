@@ -62,7 +62,7 @@ pub fn random_machine_input(rng: &mut Prng, cluster: &Cluster) -> Input {
     let thread = [HostThread::Append, HostThread::Apply][rng.below(2) as usize];
     match rng.below(40) {
         0..=3 => {
-            let stage = HostStage::ALL[rng.below(14) as usize];
+            let stage = HostStage::ALL[rng.below(HostStage::ALL.len() as u64) as usize];
             Input::Node(node, NodeInput::CrashAfter { stage })
         }
         4 | 5 => Input::Node(node, NodeInput::Pause),

@@ -48,10 +48,23 @@ struct TrackedInput {
 }
 
 /// Identifies a message across runs.
-type Fingerprint = (NodeId, NodeId, MessageType, Term, Index);
+#[derive(Clone, Copy, PartialEq)]
+struct Fingerprint {
+    from: NodeId,
+    to: NodeId,
+    kind: MessageType,
+    term: Term,
+    index: Index,
+}
 
 fn fingerprint(view: &MessageView) -> Fingerprint {
-    (view.from, view.to, view.kind, view.term, view.index)
+    Fingerprint {
+        from: view.from,
+        to: view.to,
+        kind: view.kind,
+        term: view.term,
+        index: view.index,
+    }
 }
 
 /// Replays the inputs, and returns the accepted ones with the fingerprints of their messages.

@@ -10,14 +10,19 @@ use timeline::Timeline;
 use timeline::lab::Lab;
 
 /// A position with its state and the events of its step.
-type Recorded = (usize, Lab, Vec<Event>);
+#[derive(Clone)]
+struct Recorded {
+    position: usize,
+    lab: Lab,
+    events: Vec<Event>,
+}
 
 fn current(timeline: &Timeline) -> Recorded {
-    (
-        timeline.position(),
-        timeline.lab().clone(),
-        timeline.events().to_vec(),
-    )
+    Recorded {
+        position: timeline.position(),
+        lab: timeline.lab().clone(),
+        events: timeline.events().to_vec(),
+    }
 }
 
 /// Pushes inputs, and records about every fifth state.
@@ -39,7 +44,11 @@ fn assert_seeks_restore(
     context: &str,
 ) {
     for _ in 0..recorded.len() / 2 {
-        let (position, lab, events) = &recorded[rng.below(recorded.len() as u64) as usize];
+        let Recorded {
+            position,
+            lab,
+            events,
+        } = &recorded[rng.below(recorded.len() as u64) as usize];
         timeline.seek(*position);
         let same = timeline.lab() == lab && timeline.events() == &events[..];
         assert!(same, "{context}: position {position} differs");
@@ -68,7 +77,7 @@ fn assert_replay_matches(mut run: RandomRun, length: usize, gap: usize, context:
     ];
     other.extend(run.inputs().iter().skip(length / 2).cloned());
     let branch = record(&mut timeline, &other, &mut rng);
-    let shared = |state: &&Recorded| state.0 <= fork;
+    let shared = |state: &&Recorded| state.position <= fork;
     let past: Vec<Recorded> = recorded.iter().filter(shared).cloned().collect();
     assert_seeks_restore(&mut timeline, &branch, &mut rng, context);
     assert_seeks_restore(&mut timeline, &past, &mut rng, context);

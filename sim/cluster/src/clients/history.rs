@@ -8,6 +8,9 @@ use crate::view::{RequestOutcome, RequestView, Stale};
 use raft_core::{Entry, EntryType};
 use std::sync::Arc;
 
+/// The maximum number of possible values that the description of a violation lists.
+const MAX_LISTED_VALUES: usize = 5;
+
 impl Clients {
     /// Adds the call of a request to the history of its key.
     pub(super) fn record_call(&mut self, id: RequestId, request: &Request) {
@@ -97,7 +100,7 @@ fn describe_violation(view: &RequestView, outcome: &RequestOutcome, possible: &[
     } = view;
     match outcome {
         RequestOutcome::Answered { reply, .. } => {
-            let first = possible.iter().take(5);
+            let first = possible.iter().take(MAX_LISTED_VALUES);
             let values: Vec<_> = first.map(|v| v.as_deref().unwrap_or("none")).collect();
             format!(
                 "request {} ({request}) through n{node} was answered {reply}; no order of the requests explains it: \

@@ -27,7 +27,7 @@ impl Cluster {
             }
         }
         for node in step.touched.clone() {
-            self.check_invariants(node, node == first, &mut step);
+            self.check_invariants(node, &mut step);
         }
         step.events
     }
@@ -51,14 +51,16 @@ impl Cluster {
     }
 
     /// Checks the invariants that the step could have violated on `node`.
-    fn check_invariants(&mut self, node: NodeId, first: bool, step: &mut Step) {
+    fn check_invariants(&mut self, node: NodeId, step: &mut Step) {
+        // Applied entries and client replies belong to the node that was touched first.
+        let is_first = step.touched.first() == Some(&node);
         let mut delta = Delta {
             node,
             appended: None,
-            applied: if first { &step.applied } else { &[] },
+            applied: if is_first { &step.applied } else { &[] },
             installed: None,
             progress_changed: false,
-            unexplained: if first { &step.unexplained } else { &[] },
+            unexplained: if is_first { &step.unexplained } else { &[] },
         };
         for event in &step.events {
             let Event::Log(event) = event else { continue };

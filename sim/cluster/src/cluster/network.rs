@@ -4,6 +4,7 @@ use super::{Cluster, Step};
 use crate::config::MAX_MS;
 use crate::event::{Event, LossReason, NetworkEvent};
 use crate::input::{InputError, MessageId, MessageInput, NetworkInput};
+use crate::network::DuplicationCause;
 use raft_core::NodeId;
 
 impl Cluster {
@@ -45,7 +46,10 @@ impl Cluster {
             }
             MessageInput::Hold => self.network.hold(message, events),
             MessageInput::Release => self.network.release(message, now_ms, events),
-            MessageInput::Duplicate => self.network.duplicate(message, false, now_ms, events),
+            MessageInput::Duplicate => {
+                self.network
+                    .duplicate(message, DuplicationCause::Input, now_ms, events)
+            }
             MessageInput::Delay { ms } => self.network.delay(message, ms, events),
         }
     }

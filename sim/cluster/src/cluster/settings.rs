@@ -3,6 +3,7 @@ use super::{Cluster, Step};
 use crate::config::{MAX_MS, MAX_RETRIES};
 use crate::event::{Event, LabEvent, NetworkEvent, SettingEffect};
 use crate::input::{InputError, LinkSettings, Setting};
+use crate::units::RATE_SCALE;
 
 impl Cluster {
     /// Returns whether any rule has ever been off in this run. The damage can show long after the
@@ -100,7 +101,9 @@ fn check_link_settings(settings: &LinkSettings) -> Result<(), InputError> {
         return Err(InputError::NothingToSet);
     }
     let per_thousand = |name, value: Option<u16>| {
-        value.map_or(Ok(()), |value| check_number(name, value.into(), (0, 1_000)))
+        value.map_or(Ok(()), |value| {
+            check_number(name, value.into(), (0, RATE_SCALE))
+        })
     };
     per_thousand("loss", settings.loss)?;
     per_thousand("duplication", settings.duplication)?;

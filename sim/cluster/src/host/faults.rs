@@ -1,5 +1,5 @@
 //! Faults of a host: crashes, panics, pauses, and stalled or lost disks.
-use super::Host;
+use super::{Actor, Host};
 use crate::event::{
     Event, LogEvent, LossReason, MachineEvent, NetworkEvent, StateAtCrash, TruncateReason,
 };
@@ -50,7 +50,7 @@ impl Host {
         (self.paused, self.crash_after) = (false, None);
         self.reports.clear();
         self.tick_due_ms = None;
-        self.stage_due_ms = [None; 3];
+        self.stage_due_ms = [None; Actor::COUNT];
         let node = self.id;
         events.push(Event::Machine(MachineEvent::Crashed {
             was,
@@ -108,7 +108,7 @@ impl Host {
     pub(crate) fn pause(&mut self, events: &mut Vec<Event>) {
         self.paused = true;
         self.tick_due_ms = None;
-        self.stage_due_ms = [None; 3];
+        self.stage_due_ms = [None; Actor::COUNT];
         events.push(Event::Machine(MachineEvent::ProcessPaused {
             node: self.id,
         }));

@@ -26,16 +26,26 @@ pub(super) enum Source {
     Message(Box<Message>),
 }
 
+/// The options that determine which stages a Ready needs, and in which order.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct ReadyOptions {
+    /// Whether storage threads persist and apply the entries.
+    pub(super) async_writes: bool,
+    /// Whether messages are sent before the Ready is persisted, which breaks a safety rule.
+    pub(super) send_first: bool,
+}
+
 impl Job {
     /// Creates the job for a Ready. With asynchronous writes the job only sends messages, and the
     /// storage threads do the rest.
-    pub(super) fn from_ready(ready: Box<Ready>, async_writes: bool, send_first: bool) -> Self {
+    pub(super) fn from_ready(ready: Box<Ready>, options: ReadyOptions) -> Self {
+        let ReadyOptions {
+            async_writes,
+            send_first,
+        } = options;
         let (must_sync, has_messages) = (ready.must_sync, !ready.messages.is_empty());
-        let heartbeats_only = ready.soft_state.is_none()
-            && ready.read_states.is_empty()
-            && ready.messages.iter().all(|m| m.msg_type.is_heartbeat());
-        let mut job = Self::new(Source::Ready(ready), heartbeats_only);
-        job.push_stage_if(TakeReady, true);
+        let mut job = Self::new(Source::Ready(ready));
+        job.stages.push(TakeReady);
         job.push_stage_if(Send, has_messages && send_first);
         if !async_writes {
             job.push_write_stages(must_sync);
@@ -49,15 +59,23 @@ impl Job {
     /// Creates the job for a storage thread. `must_sync` comes from the Ready that contained the
     /// message.
     pub(super) fn from_storage_message(message: Message, must_sync: bool) -> Self {
-        let mut job = Self::new(Source::Message(Box::new(message)), true);
+        let mut job = Self::new(Source::Message(Box::new(message)));
         job.push_write_stages(must_sync);
         job.push_stage_if(Apply, !job.committed().is_empty());
-        job.push_stage_if(Respond, true);
+        job.stages.push(Respond);
         job
     }
 
     /// Creates a job without stages.
-    fn new(source: Source, heartbeats_only: bool) -> Self {
+    fn new(source: Source) -> Self {
+        let heartbeats_only = match &source {
+            Source::Ready(ready) => {
+                ready.soft_state.is_none()
+                    && ready.read_states.is_empty()
+                    && ready.messages.iter().all(|m| m.msg_type.is_heartbeat())
+            }
+            Source::Message(_) => true,
+        };
         let mut job = Self {
             source,
             stages: Vec::new(),

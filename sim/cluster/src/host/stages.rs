@@ -15,7 +15,7 @@
 //! before it installs a received snapshot, even if only the commit index changed (etcd issue
 //! 10219), and a `MsgSnap` carries the state and the configuration at the time of sending.
 use super::Host;
-use super::job::{Job, Source};
+use super::job::{Job, ReadyOptions, Source};
 use crate::config::STAGE_MS;
 use crate::event::{Event, NodeEvent};
 use crate::rule::Rule;
@@ -35,7 +35,8 @@ pub(crate) enum Actor {
 }
 
 impl Actor {
-    pub(crate) const ALL: [Self; 3] = [
+    pub(crate) const COUNT: usize = 3;
+    pub(crate) const ALL: [Self; Self::COUNT] = [
         Self::Main,
         Self::Thread(HostThread::Append),
         Self::Thread(HostThread::Apply),
@@ -98,9 +99,12 @@ impl Host {
         };
         let queue = &mut process.jobs[actor.index()];
         if stage == HostStage::TakeReady {
-            let send_first = !self.config.rules.holds(Rule::PersistBeforeSend);
+            let options = ReadyOptions {
+                async_writes: process.async_writes,
+                send_first: !self.config.rules.holds(Rule::PersistBeforeSend),
+            };
             let ready = process.raw.ready();
-            queue.push_back(Job::from_ready(ready, process.async_writes, send_first));
+            queue.push_back(Job::from_ready(ready, options));
         }
         // Take the job out of the queue while its stage runs, so that the stage can borrow the
         // process mutably.

@@ -88,7 +88,7 @@ impl Host {
         let waiting = process.into_iter().flat_map(|process| process.outbox());
         HostView {
             stage,
-            stages: match process.and_then(|process| process.jobs[0].front()) {
+            stages: match process.and_then(|process| process.jobs[Actor::Main.index()].front()) {
                 Some(job) => job.stages.clone(),
                 None => stage.map(|_| HostStage::TakeReady).into_iter().collect(),
             },

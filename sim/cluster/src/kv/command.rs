@@ -12,6 +12,12 @@ use std::sync::Arc;
 /// The first byte of an encoded client command.
 pub(super) const COMMAND_PREFIX: u8 = 0xff;
 
+// The second byte of an encoded command gives its kind.
+const KIND_PUT: u8 = b'p';
+const KIND_DELETE: u8 = b'd';
+const KIND_CAS_IF_ABSENT: u8 = b'n';
+const KIND_CAS_IF_EQUAL: u8 = b'c';
+
 /// Identifies a client request. A command that is proposed twice with the same tag is applied once.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Tag {
@@ -56,10 +62,10 @@ impl Command {
     /// Encodes the command as the data of an entry.
     pub fn encode(&self, tag: Tag) -> Vec<u8> {
         let kind = match self {
-            Self::Put { .. } => b'p',
-            Self::Delete { .. } => b'd',
-            Self::Cas { expected: None, .. } => b'n',
-            Self::Cas { .. } => b'c',
+            Self::Put { .. } => KIND_PUT,
+            Self::Delete { .. } => KIND_DELETE,
+            Self::Cas { expected: None, .. } => KIND_CAS_IF_ABSENT,
+            Self::Cas { .. } => KIND_CAS_IF_EQUAL,
         };
         let mut bytes = vec![COMMAND_PREFIX, kind];
         put_number(&mut bytes, tag.client);
@@ -86,17 +92,17 @@ impl Command {
         };
         let key = reader.text()?;
         let command = match kind {
-            b'p' => Self::Put {
+            KIND_PUT => Self::Put {
                 key,
                 value: reader.text()?,
             },
-            b'd' => Self::Delete { key },
-            b'n' => Self::Cas {
+            KIND_DELETE => Self::Delete { key },
+            KIND_CAS_IF_ABSENT => Self::Cas {
                 key,
                 expected: None,
                 value: reader.text()?,
             },
-            b'c' => Self::Cas {
+            KIND_CAS_IF_EQUAL => Self::Cas {
                 key,
                 expected: Some(reader.text()?),
                 value: reader.text()?,

@@ -5,6 +5,15 @@ use crate::input::MessageId;
 use crate::view::NetworkFault;
 use raft_core::NodeId;
 
+/// The reason why a message is duplicated.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum DuplicationCause {
+    /// An input asked for the copy.
+    Input,
+    /// The link made the copy at random, according to its duplication rate.
+    Chance,
+}
+
 impl Network {
     /// Restores all links to their initial state and releases held messages.
     pub(crate) fn heal(&mut self, now_ms: u64, events: &mut Vec<Event>) {
@@ -73,16 +82,16 @@ impl Network {
     /// Sends a copy of a message, with its own delay.
     pub(crate) fn duplicate(
         &mut self,
-        of: MessageId,
-        chance: bool,
+        id: MessageId,
+        cause: DuplicationCause,
         now_ms: u64,
         events: &mut Vec<Event>,
     ) {
-        if let Some(original) = self.in_flight.get(&of) {
+        if let Some(original) = self.in_flight.get(&id) {
             events.push(Event::Network(NetworkEvent::Duplicated {
                 message: self.enqueue(original.message.clone(), now_ms),
-                of,
-                chance,
+                of: id,
+                chance: cause == DuplicationCause::Chance,
             }));
         }
     }

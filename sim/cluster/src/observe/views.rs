@@ -14,6 +14,11 @@ use raft_core::{
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
+/// The Unicode symbol for NUL. The symbols for the other C0 controls follow it in order.
+const CONTROL_PICTURES_START: u32 = 0x2400;
+/// The Unicode symbol for DEL.
+const DELETE_PICTURE: char = '\u{2421}';
+
 /// Converts bytes to text. Invalid UTF-8 becomes replacement characters.
 pub fn lossy_text(bytes: &[u8]) -> Arc<str> {
     match std::str::from_utf8(bytes) {
@@ -39,8 +44,10 @@ pub fn escape_control_chars(text: Arc<str>) -> Arc<str> {
         return text;
     }
     let picture = |c: char| match c {
-        '\0'..='\x1f' if is_invisible(c) => char::from_u32(0x2400 + u32::from(c)).unwrap_or(c),
-        '\x7f' => '\u{2421}',
+        '\0'..='\x1f' if is_invisible(c) => {
+            char::from_u32(CONTROL_PICTURES_START + u32::from(c)).unwrap_or(c)
+        }
+        '\x7f' => DELETE_PICTURE,
         _ if is_invisible(c) => char::REPLACEMENT_CHARACTER,
         _ => c,
     };
