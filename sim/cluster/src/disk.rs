@@ -35,9 +35,10 @@ impl Disk {
         if !(self.snapshot.index..=last.0).contains(&self.state.commit) {
             return Err(("commit", "an index from the snapshot to the last entry"));
         }
-        match self.state.term < last.1 {
-            true => Err(("term", "no earlier term than that of the last entry")),
-            false => Ok(()),
+        if self.state.term < last.1 {
+            Err(("term", "no earlier term than that of the last entry"))
+        } else {
+            Ok(())
         }
     }
 }

@@ -98,9 +98,10 @@ impl Process {
 /// Decodes the state machine in a snapshot, or returns `None` if the data is malformed. An empty
 /// snapshot gives an empty state machine.
 fn restore_kv(snapshot: &Snapshot) -> Option<Kv> {
-    match snapshot.is_empty() {
-        true => Some(Kv::default()),
-        false => Kv::decode(snapshot.data.as_slice()),
+    if snapshot.is_empty() {
+        Some(Kv::default())
+    } else {
+        Kv::decode(snapshot.data.as_slice())
     }
 }
 

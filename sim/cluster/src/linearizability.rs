@@ -28,14 +28,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// The maximum number of linearizations that are examined for one reply.
-pub const MAX_LINEARIZATIONS: usize = 512;
+pub(crate) const MAX_LINEARIZATIONS: usize = 512;
 
 /// The value of a key, or `None` if the key does not exist.
-pub type Value = Option<Arc<str>>;
+pub(crate) type Value = Option<Arc<str>>;
 
 /// The state of the linearizability search for one key.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Search {
+pub(crate) struct Search {
     /// The requests that are waiting for a reply or might still take effect, by request id.
     open: BTreeMap<u64, Open>,
     /// The linearizations that fit the history so far. The set is empty only while the search is
@@ -53,7 +53,7 @@ struct Open {
 
 /// The result of checking the outcome of a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Verdict {
+pub(crate) enum Verdict {
     /// At least one linearization produces the outcome.
     Linearizable,
     /// No linearization produces the outcome.
@@ -67,7 +67,7 @@ pub enum Verdict {
 
 impl Search {
     /// Creates the search for a key that has the given value and no requests.
-    pub fn new(value: Value) -> Self {
+    pub(crate) fn new(value: Value) -> Self {
         Self {
             open: BTreeMap::new(),
             candidates: collect_by_insert([Linearization::new(value)]),
@@ -76,7 +76,7 @@ impl Search {
 
     /// Records the call of a request. `newest` is the key's committed value, from which a suspended
     /// search restarts.
-    pub fn record_call(&mut self, id: u64, request: &Request, newest: &Value) {
+    pub(crate) fn record_call(&mut self, id: u64, request: &Request, newest: &Value) {
         if self.candidates.is_empty() && self.open.values().all(|open| open.unknown) {
             self.candidates.insert(Linearization::new(newest.clone()));
         }
@@ -92,7 +92,7 @@ impl Search {
     }
 
     /// Records that a plain proposal, which belongs to no request, sets the key now.
-    pub fn record_write(&mut self, value: &Value) {
+    pub(crate) fn record_write(&mut self, value: &Value) {
         let Some(mut candidates) = self.explore(None, |_| Decision::KeepAndExpand) else {
             self.candidates.clear();
             return;
@@ -104,7 +104,7 @@ impl Search {
     }
 
     /// Checks the reply to a request. After a violation the search restarts from `newest`.
-    pub fn check_reply(&mut self, id: u64, reply: &Reply, newest: &Value) -> Verdict {
+    pub(crate) fn check_reply(&mut self, id: u64, reply: &Reply, newest: &Value) -> Verdict {
         let matching = self.explore(Some((id, reply)), |candidate| candidate.decide(id, reply));
         let values = self
             .candidates
@@ -134,7 +134,7 @@ impl Search {
 
     /// Records that a request finished without a reply. A write may then take effect at any later
     /// time, or never.
-    pub fn record_unknown(&mut self, id: u64) {
+    pub(crate) fn record_unknown(&mut self, id: u64) {
         let Some(open) = self.open.get_mut(&id) else {
             return;
         };
@@ -148,7 +148,7 @@ impl Search {
     }
 
     /// Checks that a request that was reported as failed has not taken effect.
-    pub fn check_failure(&mut self, id: u64, newest: &Value) -> Verdict {
+    pub(crate) fn check_failure(&mut self, id: u64, newest: &Value) -> Verdict {
         self.open.remove(&id);
         if self.candidates.is_empty() {
             return Verdict::Unchecked;

@@ -91,9 +91,10 @@ impl Storage for HostStorage {
     }
 
     fn snapshot(&self) -> Result<Snapshot, StorageError> {
-        match self.snapshot.is_empty() {
-            true => Err(StorageError::SnapshotTemporarilyUnavailable),
-            false => Ok(self.snapshot.clone()),
+        if self.snapshot.is_empty() {
+            Err(StorageError::SnapshotTemporarilyUnavailable)
+        } else {
+            Ok(self.snapshot.clone())
         }
     }
 }

@@ -16,9 +16,10 @@ pub fn millis(ms: u64) -> String {
 
 /// Formats an inclusive range of durations as `20ms..60ms`, or as `20ms` if both ends are equal.
 pub fn millis_range((from, to): (u64, u64)) -> String {
-    match from == to {
-        true => millis(from),
-        false => format!("{}..{}", millis(from), millis(to)),
+    if from == to {
+        millis(from)
+    } else {
+        format!("{}..{}", millis(from), millis(to))
     }
 }
 

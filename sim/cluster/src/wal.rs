@@ -47,7 +47,7 @@ enum Record {
 
 /// The write-ahead log of one node.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Wal {
+pub(crate) struct Wal {
     /// The last fsynced HardState.
     hard_state: HardState,
     /// The newest valid snapshot, or `(0, 0)` if there is none.
@@ -66,7 +66,7 @@ pub struct Wal {
 
 impl Wal {
     /// Creates an empty WAL that follows a valid snapshot.
-    pub fn starting_after(snapshot: EntryId) -> Self {
+    pub(crate) fn starting_after(snapshot: EntryId) -> Self {
         Self {
             snapshot,
             log: LogTail::starting_after(snapshot),
@@ -76,7 +76,7 @@ impl Wal {
 
     /// Writes the entries and then the HardState, in the order of etcd's `wal.Save`. They are not
     /// durable until [`sync`](Self::sync).
-    pub fn save(&mut self, hard_state: Option<HardState>, entries: &[Entry]) {
+    pub(crate) fn save(&mut self, hard_state: Option<HardState>, entries: &[Entry]) {
         for entry in entries {
             let last = self.last();
             assert!(
@@ -90,7 +90,7 @@ impl Wal {
     }
 
     /// Makes all written records durable.
-    pub fn sync(&mut self) {
+    pub(crate) fn sync(&mut self) {
         for record in std::mem::take(&mut self.pending) {
             self.make_durable(record);
         }
@@ -98,7 +98,7 @@ impl Wal {
 
     /// Writes the record for a saved snapshot file and fsyncs, as etcd's `wal.SaveSnapshot` does. A
     /// snapshot that is not newer than the last recorded one is ignored.
-    pub fn record_snapshot(&mut self, id: EntryId, origin: SnapshotOrigin) {
+    pub(crate) fn record_snapshot(&mut self, id: EntryId, origin: SnapshotOrigin) {
         self.sync();
         let newest = self
             .uncommitted_snapshot
@@ -116,17 +116,17 @@ impl Wal {
     }
 
     /// Discards the entries up to and including `index`, but none after the newest valid snapshot.
-    pub fn compact(&mut self, index: Index) {
+    pub(crate) fn compact(&mut self, index: Index) {
         self.log.compact(index.min(self.snapshot.index));
     }
 
     /// Returns the number of records that are written but not fsynced.
-    pub fn unsynced_count(&self) -> usize {
+    pub(crate) fn unsynced_count(&self) -> usize {
         self.pending.len()
     }
 
     /// Simulates a crash, which loses every unsynced record that `tail` does not keep.
-    pub fn crash(&mut self, tail: SurvivingTail) {
+    pub(crate) fn crash(&mut self, tail: SurvivingTail) {
         let mut records = std::mem::take(&mut self.pending);
         self.torn = tail.torn && tail.records < records.len();
         records.truncate(tail.records);
@@ -137,17 +137,17 @@ impl Wal {
     }
 
     /// Truncates a torn last record, as a restart does. Returns whether there was one.
-    pub fn recover(&mut self) -> bool {
+    pub(crate) fn recover(&mut self) -> bool {
         std::mem::take(&mut self.torn)
     }
 
     /// Returns whether the WAL ends with a torn record.
-    pub fn is_torn(&self) -> bool {
+    pub(crate) fn is_torn(&self) -> bool {
         self.torn
     }
 
     /// Returns the last index, whether fsynced or not, or 0 if the WAL is empty.
-    pub fn last(&self) -> Index {
+    pub(crate) fn last(&self) -> Index {
         let written = self.pending.iter().rev().find_map(|record| match record {
             Record::Entry(entry) => Some(entry.index),
             Record::HardState(_) => None,
@@ -160,23 +160,23 @@ impl Wal {
         written.or_else(after_snapshot).unwrap_or(self.log.last())
     }
 
-    pub fn synced_hard_state(&self) -> HardState {
+    pub(crate) fn synced_hard_state(&self) -> HardState {
         self.hard_state
     }
 
     /// Returns the newest valid snapshot, or `(0, 0)` if there is none.
-    pub fn snapshot(&self) -> EntryId {
+    pub(crate) fn snapshot(&self) -> EntryId {
         self.snapshot
     }
 
     /// Returns the entries that are fsynced and not compacted.
-    pub fn synced(&self) -> &LogTail {
+    pub(crate) fn synced(&self) -> &LogTail {
         &self.log
     }
 
     /// Returns whether the entry with this index and term is durable, or a valid snapshot covers
     /// the index.
-    pub fn holds(&self, index: Index, term: Term) -> bool {
+    pub(crate) fn holds(&self, index: Index, term: Term) -> bool {
         index <= self.snapshot.index || self.log.term(index) == Some(term)
     }
 
@@ -187,14 +187,14 @@ impl Wal {
     }
 
     /// Returns the most recent records, oldest first, each paired with whether it is fsynced.
-    pub fn records(&self) -> Vec<(WalRecordView, bool)> {
+    pub(crate) fn records(&self) -> Vec<(WalRecordView, bool)> {
         let synced = self.recent.iter().map(|record| (*record, true));
         let written = self.pending.iter().map(|record| (record.view(), false));
         synced.chain(written).collect()
     }
 
     /// Returns how durably the entry with this index and term is stored.
-    pub fn durability(&self, index: Index, term: Term) -> Durability {
+    pub(crate) fn durability(&self, index: Index, term: Term) -> Durability {
         if self.holds(index, term) {
             return Durability::Stored;
         }

@@ -7,21 +7,21 @@ use cluster::{Cluster, ClusterConfig};
 use raft_core::{NodeId, StateType};
 
 /// The number of steps after which a test stops waiting and fails.
-pub const MAX_STEPS: usize = 20_000;
+pub(crate) const MAX_STEPS: usize = 20_000;
 
-pub fn cluster(nodes: u64, seed: u64) -> Cluster {
+pub(crate) fn cluster(nodes: u64, seed: u64) -> Cluster {
     Cluster::new(ClusterConfig::with_nodes(nodes, seed)).expect("the configuration is valid")
 }
 
 /// Returns a three-node cluster with `change` applied to the default configuration.
-pub fn configured_cluster(seed: u64, change: impl FnOnce(&mut ClusterConfig)) -> Cluster {
+pub(crate) fn configured_cluster(seed: u64, change: impl FnOnce(&mut ClusterConfig)) -> Cluster {
     let mut config = ClusterConfig::with_nodes(3, seed);
     change(&mut config);
     Cluster::new(config).expect("the configuration is valid")
 }
 
 /// Returns an idle cluster in which every node has applied the first entry, and its leader.
-pub fn stable_cluster(nodes: u64, seed: u64) -> (Cluster, NodeId) {
+pub(crate) fn stable_cluster(nodes: u64, seed: u64) -> (Cluster, NodeId) {
     let mut cluster = cluster(nodes, seed);
     run_until(&mut cluster, "a stable leader", |c| {
         leader(c).is_some()
@@ -34,7 +34,7 @@ pub fn stable_cluster(nodes: u64, seed: u64) -> (Cluster, NodeId) {
 }
 
 /// Runs a [`configured_cluster`] until it has a leader, and returns both.
-pub fn cluster_with_leader(
+pub(crate) fn cluster_with_leader(
     seed: u64,
     change: impl FnOnce(&mut ClusterConfig),
 ) -> (Cluster, NodeId) {
@@ -43,19 +43,19 @@ pub fn cluster_with_leader(
     (cluster, leader)
 }
 
-pub fn node(cluster: &Cluster, id: NodeId) -> NodeView {
+pub(crate) fn node(cluster: &Cluster, id: NodeId) -> NodeView {
     cluster.nodes().swap_remove(id as usize - 1)
 }
 
 /// Returns the running leader with the highest term.
-pub fn leader(cluster: &Cluster) -> Option<NodeId> {
+pub(crate) fn leader(cluster: &Cluster) -> Option<NodeId> {
     let nodes = cluster.nodes().into_iter();
     let leaders = nodes.filter(|n| n.up && n.role == StateType::Leader);
     leaders.max_by_key(|n| n.term).map(|n| n.id)
 }
 
 /// Runs until a condition holds, and returns the events. Panics with `what` after [`MAX_STEPS`].
-pub fn run_until(
+pub(crate) fn run_until(
     cluster: &mut Cluster,
     what: &str,
     holds: impl Fn(&Cluster) -> bool,
@@ -73,13 +73,13 @@ pub fn run_until(
     );
 }
 
-pub fn run_until_leader(cluster: &mut Cluster) -> NodeId {
+pub(crate) fn run_until_leader(cluster: &mut Cluster) -> NodeId {
     run_until(cluster, "a leader", |c| leader(c).is_some());
     leader(cluster).expect("a leader exists")
 }
 
 /// Runs until the key `x` has the wanted value on all the given nodes.
-pub fn run_until_x_is(
+pub(crate) fn run_until_x_is(
     cluster: &mut Cluster,
     nodes: impl IntoIterator<Item = NodeId> + Clone,
     wanted: &str,
@@ -91,7 +91,7 @@ pub fn run_until_x_is(
 }
 
 /// Runs all work that is due within the next `ms`, and returns the events.
-pub fn run_for(cluster: &mut Cluster, ms: u64) -> Vec<Event> {
+pub(crate) fn run_for(cluster: &mut Cluster, ms: u64) -> Vec<Event> {
     let end = cluster.now_ms() + ms;
     let mut events = Vec::new();
     while cluster.peek().is_some_and(|at| at <= end) {
@@ -100,18 +100,18 @@ pub fn run_for(cluster: &mut Cluster, ms: u64) -> Vec<Event> {
     events
 }
 
-pub fn propose(cluster: &mut Cluster, node: NodeId, data: &str) -> Vec<Event> {
+pub(crate) fn propose(cluster: &mut Cluster, node: NodeId, data: &str) -> Vec<Event> {
     cluster.apply(&Input::Node(node, NodeInput::Propose { data: data.into() }))
 }
 
 /// Crashes a node and starts it again.
-pub fn restart(cluster: &mut Cluster, node: NodeId) {
+pub(crate) fn restart(cluster: &mut Cluster, node: NodeId) {
     cluster.apply(&Input::Node(node, NodeInput::Crash));
     cluster.apply(&Input::Node(node, NodeInput::Restart));
 }
 
 /// Asserts that an input is rejected and changes nothing, and returns the error.
-pub fn expect_rejected(cluster: &Cluster, input: Input) -> InputError {
+pub(crate) fn expect_rejected(cluster: &Cluster, input: Input) -> InputError {
     let mut copy = cluster.clone();
     assert!(copy.apply(&input).is_empty(), "{input:?} does nothing");
     assert_eq!(&copy, cluster, "{input:?} changes nothing");
@@ -119,7 +119,7 @@ pub fn expect_rejected(cluster: &Cluster, input: Input) -> InputError {
 }
 
 /// Returns whether every node is running and has applied `index`.
-pub fn applied_everywhere(cluster: &Cluster, index: u64) -> bool {
+pub(crate) fn applied_everywhere(cluster: &Cluster, index: u64) -> bool {
     cluster
         .nodes()
         .iter()
@@ -127,7 +127,7 @@ pub fn applied_everywhere(cluster: &Cluster, index: u64) -> bool {
 }
 
 /// Returns the value of a key in a node's state machine.
-pub fn value(cluster: &Cluster, id: NodeId, key: &str) -> Option<String> {
+pub(crate) fn value(cluster: &Cluster, id: NodeId, key: &str) -> Option<String> {
     let pairs = node(cluster, id).kv;
     pairs
         .iter()
@@ -136,7 +136,7 @@ pub fn value(cluster: &Cluster, id: NodeId, key: &str) -> Option<String> {
 }
 
 /// Returns the term of each entry in a node's log.
-pub fn terms(cluster: &Cluster, id: NodeId) -> Vec<u64> {
+pub(crate) fn terms(cluster: &Cluster, id: NodeId) -> Vec<u64> {
     cluster
         .entries(id, 1..=u64::MAX)
         .iter()
@@ -145,7 +145,7 @@ pub fn terms(cluster: &Cluster, id: NodeId) -> Vec<u64> {
 }
 
 /// Returns the stages that a node finished, in order.
-pub fn stages_done(events: &[Event], id: NodeId) -> Vec<HostStage> {
+pub(crate) fn stages_done(events: &[Event], id: NodeId) -> Vec<HostStage> {
     let stage = |event: &Event| match event {
         Event::Node(NodeEvent::StageDone { node, stage, .. }) if *node == id => Some(*stage),
         _ => None,
@@ -154,12 +154,12 @@ pub fn stages_done(events: &[Event], id: NodeId) -> Vec<HostStage> {
 }
 
 /// Returns the number of events whose `Display` output contains `text`.
-pub fn count_containing(events: &[Event], text: &str) -> usize {
+pub(crate) fn count_containing(events: &[Event], text: &str) -> usize {
     let lines = events.iter().map(Event::to_string);
     lines.filter(|line| line.contains(text)).count()
 }
 
 /// Applies an input and returns the `Display` output of its events.
-pub fn apply_and_describe(cluster: &mut Cluster, input: &Input) -> Vec<String> {
+pub(crate) fn apply_and_describe(cluster: &mut Cluster, input: &Input) -> Vec<String> {
     cluster.apply(input).iter().map(Event::to_string).collect()
 }

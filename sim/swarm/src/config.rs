@@ -3,7 +3,7 @@ use cluster::ClusterConfig;
 use cluster::prng::Prng;
 
 /// Draws a configuration with an unreliable network and with client timeouts and retries.
-pub fn network_config(rng: &mut Prng, seed: u64) -> ClusterConfig {
+pub(crate) fn network_config(rng: &mut Prng, seed: u64) -> ClusterConfig {
     let nodes = 1 + rng.below(7);
     ClusterConfig {
         pre_vote: rng.below(3) == 0,

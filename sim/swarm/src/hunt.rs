@@ -109,9 +109,10 @@ impl Hunt {
         ClusterConfig {
             voters: (1..=self.voters).collect(),
             learners: (self.voters + 1..=self.voters + self.learners).collect(),
-            max_size_per_msg: match self.single_entries {
-                true => 0,
-                false => ClusterConfig::default().max_size_per_msg,
+            max_size_per_msg: if self.single_entries {
+                0
+            } else {
+                ClusterConfig::default().max_size_per_msg
             },
             clock: false,
             seed,

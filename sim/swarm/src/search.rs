@@ -73,9 +73,10 @@ impl Search {
         let nodes = found.config.voters.len();
         // The condition must not refer to nodes that do not exist.
         let named = self.condition.nodes().into_iter().max().unwrap_or(1);
-        let fewest = match self.fewer_nodes {
-            true => nodes.min(named as usize),
-            false => nodes,
+        let fewest = if self.fewer_nodes {
+            nodes.min(named as usize)
+        } else {
+            nodes
         };
         let holds = |config: &ClusterConfig, inputs: &[Input]| {
             config.voters.len() >= fewest && self.holds(config, inputs)

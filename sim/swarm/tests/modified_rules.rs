@@ -7,7 +7,7 @@ use std::path::Path;
 use swarm::{Hunt, RandomRun, Recipe};
 
 /// Returns the script of the saved run that violates an invariant with `rule` off.
-pub fn saved_run(rule: Rule) -> String {
+pub(crate) fn saved_run(rule: Rule) -> String {
     let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("../scenarios/modified");
     let path = directory.join(format!("{rule}.raft"));
     std::fs::read_to_string(path).unwrap_or_else(|error| panic!("{rule}: {error}"))

@@ -33,9 +33,10 @@ fn coverage_label(event: &Event) -> Option<&'static str> {
         Event::Log(LogEvent::SnapshotInstalled { .. }) => "installed snapshot",
         Event::Log(LogEvent::Compacted { .. }) => "compaction",
         Event::Log(LogEvent::ConfChanged { config, .. }) => {
-            match config.voters_outgoing.is_empty() {
-                true => "membership change",
-                false => "joint configuration",
+            if config.voters_outgoing.is_empty() {
+                "membership change"
+            } else {
+                "joint configuration"
             }
         }
         Event::Machine(MachineEvent::Restarted { .. }) => "restart",

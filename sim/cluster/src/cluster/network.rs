@@ -61,9 +61,10 @@ impl Cluster {
             return;
         };
         let (from, to) = envelope.link();
-        let lost = match self.network.links.is_cut((from, to)) {
-            true => Some(LossReason::Cut),
-            false => self.running_host(to).is_err().then_some(LossReason::Down),
+        let lost = if self.network.links.is_cut((from, to)) {
+            Some(LossReason::Cut)
+        } else {
+            self.running_host(to).is_err().then_some(LossReason::Down)
         };
         let message = envelope.view(id);
         if let Some(reason) = lost {

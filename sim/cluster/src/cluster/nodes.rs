@@ -25,10 +25,13 @@ impl Cluster {
             NodeInput::Ask { request } => self.check_request(node, request),
             NodeInput::Crash | NodeInput::CrashAfter { .. } => self.running_host(node).map(drop),
             NodeInput::Restart | NodeInput::LoseDisk => self.check_down(node),
-            NodeInput::Resume => match self.running_host(node)?.is_paused() {
-                true => Ok(()),
-                false => Err(InputError::NotPaused { node }),
-            },
+            NodeInput::Resume => {
+                if self.running_host(node)?.is_paused() {
+                    Ok(())
+                } else {
+                    Err(InputError::NotPaused { node })
+                }
+            }
             NodeInput::StallDisk { .. } => self.existing_host(node).map(drop),
             NodeInput::TransferLeader { to: other }
             | NodeInput::ReportUnreachable { peer: other } => {
@@ -115,9 +118,10 @@ impl Cluster {
 
     /// Checks that a node exists and is down.
     pub(super) fn check_down(&self, node: NodeId) -> Result<(), InputError> {
-        match self.existing_host(node)?.is_up() {
-            true => Err(InputError::NodeUp { node }),
-            false => Ok(()),
+        if self.existing_host(node)?.is_up() {
+            Err(InputError::NodeUp { node })
+        } else {
+            Ok(())
         }
     }
 

@@ -184,9 +184,10 @@ texts! {
 
 /// Formats an inclusive index range as `3-5`, or as `3` if it has one index.
 pub(super) fn format_range(first: Index, last: Index) -> String {
-    match first == last {
-        true => first.to_string(),
-        false => format!("{first}-{last}"),
+    if first == last {
+        first.to_string()
+    } else {
+        format!("{first}-{last}")
     }
 }
 

@@ -123,8 +123,9 @@ fn work_text(work: &StageWork) -> String {
         (work.messages > 0).then(|| format!("{} messages", work.messages)),
     ];
     let parts: Vec<_> = parts.into_iter().flatten().collect();
-    match parts.is_empty() {
-        true => String::new(),
-        false => format!(": {}", parts.join(", ")),
+    if parts.is_empty() {
+        String::new()
+    } else {
+        format!(": {}", parts.join(", "))
     }
 }

@@ -20,9 +20,10 @@ impl Host {
             events.push(Event::Log(LogEvent::Applied {
                 node: self.id,
                 index: entry.index,
-                text: match is_conf_change {
-                    true => EntryText::default(),
-                    false => EntryText::new(entry.data.clone()),
+                text: if is_conf_change {
+                    EntryText::default()
+                } else {
+                    EntryText::new(entry.data.clone())
                 },
             }));
             if is_conf_change {

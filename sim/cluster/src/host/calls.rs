@@ -50,9 +50,10 @@ impl Host {
         let position = events.len();
         let result = self.with_raft(events, |raw| raw.propose(payload));
         let accepted = matches!(result, Some(Ok(())));
-        let event = match accepted {
-            true => NodeEvent::Proposed { node, data },
-            false => NodeEvent::ProposalDropped { node, data },
+        let event = if accepted {
+            NodeEvent::Proposed { node, data }
+        } else {
+            NodeEvent::ProposalDropped { node, data }
         };
         events.insert(position, Event::Node(event));
         accepted
@@ -120,9 +121,10 @@ impl Host {
             peer,
             arrived,
         }));
-        let status = match arrived {
-            true => SnapshotStatus::Finish,
-            false => SnapshotStatus::Failure,
+        let status = if arrived {
+            SnapshotStatus::Finish
+        } else {
+            SnapshotStatus::Failure
         };
         self.with_raft(events, |raw| raw.report_snapshot(peer, status));
     }

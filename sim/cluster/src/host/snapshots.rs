@@ -68,9 +68,10 @@ impl Host {
             return Err(received.metadata.index);
         }
         let last = process.raw.storage().snapshot_index();
-        match process.kv.applied() > last {
-            true => Ok(last),
-            false => Err(last),
+        if process.kv.applied() > last {
+            Ok(last)
+        } else {
+            Err(last)
         }
     }
 

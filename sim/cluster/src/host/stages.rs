@@ -232,9 +232,10 @@ impl Host {
 
     /// Returns the duration of a stage in ms, which is random if the stage fsyncs.
     fn draw_duration_ms(&mut self, stage: HostStage) -> u64 {
-        match stage.is_fsync() {
-            true => self.rng.between(self.config.fsync_ms),
-            false => STAGE_MS,
+        if stage.is_fsync() {
+            self.rng.between(self.config.fsync_ms)
+        } else {
+            STAGE_MS
         }
     }
 

@@ -446,9 +446,10 @@ fn committed_is_durable(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     };
     let Some(term) = term else { return };
     let own = check.scene.voters(node);
-    let (incoming, outgoing) = match newest > known && check.now.up {
-        true => &own,
-        false => check.ledger.voters(),
+    let (incoming, outgoing) = if newest > known && check.now.up {
+        &own
+    } else {
+        check.ledger.voters()
     };
     for half in [incoming, outgoing] {
         let holds = |id: &&NodeId| {

@@ -132,9 +132,10 @@ fn stored_then_unstable<S: Storage>(
         .last_index()
         .map_or(0, |last| last + 1)
         .min(range.end);
-    let stored = match first < end {
-        true => storage.entries(first, end, NO_LIMIT).unwrap_or_default(),
-        false => Default::default(),
+    let stored = if first < end {
+        storage.entries(first, end, NO_LIMIT).unwrap_or_default()
+    } else {
+        Default::default()
     };
     let mut entries = stored.into_owned();
     entries.extend_from_slice(unstable);

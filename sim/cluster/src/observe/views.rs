@@ -114,9 +114,12 @@ fn readable_end<S: Storage>(log: &RaftLog<S>) -> Index {
 fn readable_entries<S: Storage>(log: &RaftLog<S>, range: RangeInclusive<Index>) -> Vec<Entry> {
     let first = (*range.start()).max(log.first_index());
     let end = readable_end(log).min(range.end().saturating_add(1));
-    let part = |first, end| match first < end {
-        true => log.slice(first, end, NO_LIMIT).unwrap_or_default(),
-        false => Vec::new(),
+    let part = |first, end| {
+        if first < end {
+            log.slice(first, end, NO_LIMIT).unwrap_or_default()
+        } else {
+            Vec::new()
+        }
     };
     // With `truncate-only-on-conflict` off, a late asynchronous write can leave a gap between the
     // stored and the unstable entries.
