@@ -307,6 +307,7 @@ impl Cluster {
         self.apply(&Input::SetClock { on });
     }
 
+    /// Returns the host of a node, whether it is up or down.
     fn existing_host(&self, node: NodeId) -> Result<&Host, InputError> {
         let index = node.checked_sub(1).and_then(|at| usize::try_from(at).ok());
         index
@@ -314,6 +315,7 @@ impl Cluster {
             .ok_or(InputError::UnknownNode { node })
     }
 
+    /// Returns the host of a node whose process is up, even if it is paused.
     fn running_host(&self, node: NodeId) -> Result<&Host, InputError> {
         let host = self.existing_host(node)?;
         if host.is_up() {

@@ -157,7 +157,8 @@ impl Host {
             return empty;
         }
         let file = self.snapshots.get(id);
-        let file = file.unwrap_or_else(|| panic!("n{}: no file of the marked {id:?}", self.id));
+        let file =
+            file.unwrap_or_else(|| panic!("n{}: the file of snapshot {id:?} is missing", self.id));
         Snapshot::clone(file)
     }
 
@@ -168,7 +169,7 @@ impl Host {
             conf_state, index, ..
         } = snapshot.metadata.clone();
         let kv = restore_kv(&snapshot);
-        let kv = kv.unwrap_or_else(|| panic!("n{}: the file at {index} is ours", self.id));
+        let kv = kv.unwrap_or_else(|| panic!("n{}: the snapshot at {index} is malformed", self.id));
         let storage = HostStorage {
             hard_state: self.wal.synced_hard_state(),
             snapshot,
@@ -179,8 +180,9 @@ impl Host {
             ..self.config.raft.clone()
         };
         let async_writes = raft.async_storage_writes;
-        let mut raw = RawNode::new(raft, storage)
-            .unwrap_or_else(|error| panic!("n{}: its configuration was checked: {error}", self.id));
+        let mut raw = RawNode::new(raft, storage).unwrap_or_else(|error| {
+            panic!("n{}: raft rejects a validated config: {error}", self.id)
+        });
         let raft_events = raw.take_events();
         let observer = Observer::new(&raw);
         self.process = Some(Process {

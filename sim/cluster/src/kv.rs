@@ -121,6 +121,7 @@ impl Kv {
         }
     }
 
+    /// Applies a client command to the map and returns its reply.
     fn execute(&mut self, command: &Command) -> Reply {
         match command {
             Command::Put { key, value } => {

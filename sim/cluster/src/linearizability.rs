@@ -37,7 +37,7 @@ pub(crate) type Value = Option<Arc<str>>;
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Search {
     /// The requests that are waiting for a reply or might still take effect, by request id.
-    open: BTreeMap<u64, Open>,
+    open: BTreeMap<u64, OpenOperation>,
     /// The linearizations that fit the history so far. The set is empty only while the search is
     /// suspended because it exceeded its bound.
     candidates: BTreeSet<Linearization>,
@@ -45,10 +45,10 @@ pub(crate) struct Search {
 
 /// A request that is waiting for a reply or might still take effect.
 #[derive(Clone, Debug, PartialEq)]
-struct Open {
+struct OpenOperation {
     request: Request,
     /// Whether the client gave up, so that the write may take effect at any time, or never.
-    unknown: bool,
+    outcome_unknown: bool,
 }
 
 /// The result of checking the outcome of a request.
@@ -77,13 +77,13 @@ impl Search {
     /// Records the call of a request. `newest` is the key's committed value, from which a suspended
     /// search restarts.
     pub(crate) fn record_call(&mut self, id: u64, request: &Request, newest: &Value) {
-        if self.candidates.is_empty() && self.open.values().all(|open| open.unknown) {
+        if self.candidates.is_empty() && self.open.values().all(|open| open.outcome_unknown) {
             self.candidates.insert(Linearization::new(newest.clone()));
         }
         let is_read = matches!(request, Request::Get { .. });
-        let open = Open {
+        let open = OpenOperation {
             request: request.clone(),
-            unknown: false,
+            outcome_unknown: false,
         };
         self.open.insert(id, open);
         if is_read {
@@ -142,7 +142,7 @@ impl Search {
             self.open.remove(&id);
             self.map_candidates(|candidate| candidate.clone().without_request(id));
         } else {
-            open.unknown = true;
+            open.outcome_unknown = true;
             self.map_candidates(|candidate| candidate.forget_reply(id));
         }
     }
@@ -203,7 +203,7 @@ impl Search {
                 continue;
             }
             for (id, open) in &self.open {
-                if let Some(next) = candidate.with_write(*id, &open.request, open.unknown)
+                if let Some(next) = candidate.with_write(*id, &open.request, open.outcome_unknown)
                     && !seen
                         .iter()
                         .any(|other| other.subsumes(&next, &self.open, answered))

@@ -105,6 +105,7 @@ impl Hunt {
         hunt
     }
 
+    /// Returns the cluster configuration of the hunt, which has all rules in force.
     pub(super) fn config(&self, seed: u64) -> ClusterConfig {
         ClusterConfig {
             voters: (1..=self.voters).collect(),
@@ -124,6 +125,7 @@ impl Hunt {
     pub(super) fn draw(&self, rng: &mut Prng, cluster: &Cluster) -> Input {
         let node = 1 + rng.below(cluster.node_count());
         let weights = &self.weights;
+        // Each kind of input claims the next `weight` numbers, and the drawn number picks one.
         let mut left = rng.below(TOTAL_WEIGHT);
         let mut is_chosen = |weight: u64| match left.checked_sub(weight) {
             Some(rest) => {

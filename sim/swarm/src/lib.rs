@@ -57,7 +57,7 @@ pub struct RandomRun {
     /// The simulator, which is always a [`Lab::Cluster`].
     lab: Lab,
     inputs: Vec<Input>,
-    events: u64,
+    event_count: u64,
     /// The percentage of inputs that are [`Input::Next`].
     next_percent: u64,
     /// Whether the run includes host and disk faults.
@@ -92,7 +92,7 @@ impl RandomRun {
             config,
             lab: Lab::Cluster(cluster),
             inputs: Vec::new(),
-            events: 0,
+            event_count: 0,
             host_faults,
             last_id: 0,
             planned: Vec::new(),
@@ -120,11 +120,12 @@ impl RandomRun {
         let input = self.draw();
         self.inputs.push(input.clone());
         let events = self.lab.apply(&input);
-        self.events += events.len() as u64;
+        self.event_count += events.len() as u64;
         self.last_id = last_message_id(&events, self.last_id);
         events
     }
 
+    /// Returns the next planned input, or draws one according to the recipe.
     fn draw(&mut self) -> Input {
         let (rng, cluster) = (&mut self.rng, expect_cluster(&self.lab));
         match &self.recipe {
@@ -169,7 +170,7 @@ impl RandomRun {
 
     /// Returns the number of events so far.
     pub fn event_count(&self) -> u64 {
-        self.events
+        self.event_count
     }
 
     /// Returns the first invariant violation, if there is one.

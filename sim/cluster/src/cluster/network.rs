@@ -8,6 +8,7 @@ use crate::network::DuplicationCause;
 use raft_core::NodeId;
 
 impl Cluster {
+    /// Checks that the message is in flight and that the input applies to it.
     pub(super) fn check_message(
         &self,
         message: MessageId,
@@ -76,6 +77,7 @@ impl Cluster {
         }
     }
 
+    /// Checks that the nodes and links that an input names exist.
     pub(super) fn check_network(&self, input: &NetworkInput) -> Result<(), InputError> {
         match input {
             NetworkInput::Cut { from, to }

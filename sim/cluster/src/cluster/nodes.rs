@@ -7,6 +7,7 @@ use crate::input::{InputError, NodeInput, PROPOSAL_LIMIT};
 use raft_core::{ConfChangeV2, NodeId, Payload};
 
 impl Cluster {
+    /// Checks that an input can be applied to a node in its current state.
     pub(super) fn check_node(&self, node: NodeId, input: &NodeInput) -> Result<(), InputError> {
         match input {
             NodeInput::Tick | NodeInput::Campaign | NodeInput::ForgetLeader | NodeInput::Pause => {
@@ -42,6 +43,7 @@ impl Cluster {
         }
     }
 
+    /// Applies an input that [`check_node`](Self::check_node) has accepted.
     pub(super) fn apply_to_node(&mut self, node: NodeId, input: &NodeInput, step: &mut Step) {
         let (clock, now_ms) = (self.config.clock, self.now_ms);
         let (host, events) = (self.touch_host(node, step), &mut step.events);

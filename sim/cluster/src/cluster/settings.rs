@@ -12,6 +12,7 @@ impl Cluster {
         self.was_modified
     }
 
+    /// Checks that the values of a setting are in range and keep the configuration valid.
     pub(super) fn check_setting(&self, setting: &Setting) -> Result<(), InputError> {
         match setting {
             Setting::Link { link, settings } => {

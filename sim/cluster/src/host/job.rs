@@ -11,7 +11,7 @@ pub(super) struct Job {
     /// The stages that the job needs, in order.
     pub(super) stages: Vec<HostStage>,
     /// The index in `stages` of the next stage to run.
-    pub(super) next_index: usize,
+    pub(super) stage_position: usize,
     /// A snapshot that was taken but is not recorded in the WAL yet.
     pub(super) taken_snapshot: Option<Box<Snapshot>>,
     /// Whether the job contains only heartbeats and heartbeat responses.
@@ -79,7 +79,7 @@ impl Job {
         let mut job = Self {
             source,
             stages: Vec::new(),
-            next_index: 0,
+            stage_position: 0,
             taken_snapshot: None,
             heartbeats_only,
         };
@@ -110,12 +110,12 @@ impl Job {
 
     /// Returns the next stage, or `None` if all stages are done.
     pub(super) fn next_stage(&self) -> Option<HostStage> {
-        self.stages.get(self.next_index).copied()
+        self.stages.get(self.stage_position).copied()
     }
 
     /// Inserts the stages that take a snapshot, so that they run next.
     pub(super) fn insert_snapshot_stages(&mut self) {
-        let position = self.next_index;
+        let position = self.stage_position;
         self.stages
             .splice(position..position, [SnapTake, SnapRecord, Compact]);
     }

@@ -113,7 +113,7 @@ impl Host {
         };
         let (node, work) = (self.id, job.work(stage));
         events.push(Event::Node(NodeEvent::StageDone { node, stage, work }));
-        job.next_index += 1;
+        job.stage_position += 1;
         self.perform_stage(stage, &mut job, &mut outcome, events);
         outcome.done = Some(stage);
         if job.next_stage().is_some() {

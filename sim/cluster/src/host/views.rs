@@ -109,6 +109,7 @@ impl Host {
         }
     }
 
+    /// Returns the views of the storage threads, or nothing without asynchronous writes.
     fn threads(&self) -> Vec<ThreadView> {
         let process = self.process.as_ref().filter(|process| process.async_writes);
         let Some(process) = process else {

@@ -467,6 +467,7 @@ fn committed_is_durable(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     }
 }
 
+/// Formats a term as `term 3`, or a missing entry as `nothing`.
 fn term_text(term: Option<Term>) -> String {
     term.map_or_else(|| "nothing".to_owned(), |term| format!("term {term}"))
 }

@@ -1,5 +1,5 @@
 //! One possible order in which the requests for a key took effect.
-use super::{Decision, Open, Value};
+use super::{Decision, OpenOperation, Value};
 use crate::collect_by_insert;
 use crate::input::Request;
 use crate::kv::Reply;
@@ -94,19 +94,24 @@ impl Linearization {
     /// Returns the linearization after an open write takes effect. Returns `None` for a read, for a
     /// write that has already taken effect, and for a write with an unknown outcome that would not
     /// change the value.
-    pub(super) fn with_write(&self, id: u64, request: &Request, unknown: bool) -> Option<Self> {
+    pub(super) fn with_write(
+        &self,
+        id: u64,
+        request: &Request,
+        outcome_unknown: bool,
+    ) -> Option<Self> {
         if self.has_applied(id) {
             return None;
         }
         let (value, reply) = apply_write(&self.value, request)?;
-        if unknown && value == self.value {
+        if outcome_unknown && value == self.value {
             return None;
         }
         let mut candidate = self.clone();
         candidate.set(&value);
         candidate
             .applied
-            .insert(id, if unknown { Reply::Put } else { reply });
+            .insert(id, if outcome_unknown { Reply::Put } else { reply });
         Some(candidate)
     }
 
@@ -118,12 +123,12 @@ impl Linearization {
     pub(super) fn subsumes(
         &self,
         other: &Self,
-        open: &BTreeMap<u64, Open>,
+        open: &BTreeMap<u64, OpenOperation>,
         answered: Option<(u64, &Reply)>,
     ) -> bool {
-        let unknown = |id: &u64| open.get(id).is_some_and(|open| open.unknown);
+        let outcome_unknown = |id: &u64| open.get(id).is_some_and(|open| open.outcome_unknown);
         let also_in_other = |(id, reply): (&u64, &Reply)| other.applied.get(id) == Some(reply);
-        let is_accounted_for = |id: &u64| unknown(id) || self.applied.contains_key(id);
+        let is_accounted_for = |id: &u64| outcome_unknown(id) || self.applied.contains_key(id);
         let covers = |id, own: &BTreeSet<Value>, offered: &BTreeSet<Value>| match answered {
             Some((read, Reply::Value(value))) if read == id => {
                 own.contains(value) || !offered.contains(value)

@@ -100,11 +100,11 @@ impl Links {
     /// changed.
     pub(crate) fn partition(&mut self, groups: &[Vec<NodeId>]) -> bool {
         let mut changed = false;
-        for (at, group) in groups.iter().enumerate() {
+        for (index, group) in groups.iter().enumerate() {
             for from in group {
-                for (other_at, other) in groups.iter().enumerate() {
+                for (other_index, other) in groups.iter().enumerate() {
                     for to in other.iter().filter(|to| *to != from) {
-                        changed |= self.set_cut((*from, *to), at != other_at);
+                        changed |= self.set_cut((*from, *to), index != other_index);
                     }
                 }
             }
