@@ -17,6 +17,7 @@
 #![forbid(unsafe_code)]
 
 pub mod args;
+mod compat;
 mod decode;
 mod difference;
 mod error;
@@ -26,6 +27,8 @@ mod record;
 mod similar;
 mod straight;
 
+#[allow(deprecated)]
+pub use compat::{ParseError, Problem};
 pub use decode::{NoText, decode};
 pub use difference::{Answer, Difference, UNKNOWN_COMMAND, missing_separator};
 pub use error::{ERROR_LIMIT, ScriptError, suggest};

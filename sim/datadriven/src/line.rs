@@ -14,6 +14,9 @@ pub struct Arg {
 /// The character where something is wrong, from 1, and what.
 pub(super) type LineError = (usize, &'static str);
 
+pub(super) const MISSING_KEY: &str = "expected the name of an argument, found `=`";
+pub(super) const UNCLOSED_PARENTHESIS: &str = "expected `)` before the end of the line";
+
 /// Splits a directive into its command and arguments; an empty line has an empty command.
 ///
 /// Source: `ParseLine` of `datadriven` 1.0.2.
@@ -38,7 +41,7 @@ fn parse_arg(rest: &mut Cursor<'_>) -> Result<Arg, LineError> {
     let column = rest.column();
     let key = rest.take_until(&[' ', '=']).to_string();
     if key.is_empty() {
-        return Err((column, "expected the name of an argument, found `=`"));
+        return Err((column, MISSING_KEY));
     }
     let vals = if rest.take('=') {
         parse_values(rest)?
@@ -73,7 +76,7 @@ fn parse_values(rest: &mut Cursor<'_>) -> Result<Vec<String>, LineError> {
         }
         value.push(c);
     }
-    Err((column, "expected `)` before the end of the line"))
+    Err((column, UNCLOSED_PARENTHESIS))
 }
 
 /// The unread part of a line.

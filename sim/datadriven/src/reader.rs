@@ -88,8 +88,8 @@ impl<'a> Reader<'a> {
                 continue;
             }
             let text = self.join_continued(trimmed);
-            let (command, args) = parse_line(&text)
-                .map_err(|(column, problem)| ScriptError::new(line, problem).at(column))?;
+            let (command, args) =
+                parse_line(&text).map_err(|error| ScriptError::malformed_argument(line, error))?;
             if command.is_empty() {
                 self.comment.closed = true;
                 continue;
@@ -132,9 +132,10 @@ impl<'a> Reader<'a> {
                 Some(SEPARATOR) => break,
                 Some(text) => push_line(&mut input, text),
                 None => {
-                    let command = &directive.command;
-                    let reason = format!("expected `----` after `{command}`, found the end");
-                    return Err(ScriptError::new(directive.line, reason));
+                    return Err(ScriptError::unterminated_input(
+                        directive.line,
+                        directive.command,
+                    ));
                 }
             }
         }
@@ -196,8 +197,7 @@ impl<'a> Reader<'a> {
             }
             push_line(&mut expected, text);
         }
-        let reason = "expected two lines `----` after the output, found the end";
-        Err(ScriptError::new(line, reason))
+        Err(ScriptError::unterminated_output(line))
     }
 }
 

@@ -245,8 +245,12 @@ impl Player {
             )));
         }
         if !self.holds(&resolved) {
-            let readings = self.readings(&resolved);
-            return Err(self.failed(format!("`{condition}` does not hold: {readings}")));
+            let readings = resolved.readings(timeline.lab(), timeline.names());
+            return Err(ScriptError::expectation_failed(
+                self.line,
+                condition.to_string(),
+                readings,
+            ));
         }
         self.run.expectations.push(Expectation {
             line: self.line,

@@ -27,3 +27,22 @@ fn what_looks_like_a_mistake_and_is_none_is_accepted() {
 fn an_empty_script_is_an_error() {
     assert_eq!(error(""), "line 1: there is no command in this script");
 }
+
+#[test]
+#[expect(
+    deprecated,
+    reason = "programs written against an earlier release match on variants"
+)]
+fn errors_have_the_variant_that_describes_them() {
+    use ScriptError::{Argument, Failed, Form, Unexpected, UnknownCommand, UnknownWord};
+    let error = |source| open(source, &OpenOptions::default()).unwrap_err();
+    assert!(matches!(error("add-nodes =1"), Form(_)));
+    assert!(matches!(error("fly"), UnknownCommand { line: 1, .. }));
+    assert!(matches!(error("cluster\nfly"), UnknownWord { line: 2, .. }));
+    assert!(matches!(
+        error("cluster\ncrash x"),
+        Argument { column: 7, .. }
+    ));
+    assert!(matches!(error("cluster\nexpect leader"), Unexpected { .. }));
+    assert!(matches!(error("cluster\ncrash 1\ncrash 1"), Failed { .. }));
+}
