@@ -1,11 +1,12 @@
-//! Files of wrong texts, each with all of its errors below it.
+//! Snapshot testing for files that list invalid inputs, each followed by its errors.
 use expect_test::ExpectFile;
 use std::fmt::Display;
 
-/// Before each error.
+/// The prefix of each line that holds an error.
 const ERROR: &str = "=> ";
 
-/// Compares the errors of every text in a file with the recorded ones. `UPDATE_EXPECT=1` records them anew.
+/// Asserts that `errors` returns the recorded errors for each block of `file`. Blocks are separated
+/// by blank lines. Run with `UPDATE_EXPECT=1` to record the errors again.
 pub fn check<E: Display>(file: &ExpectFile, errors: impl Fn(&str) -> Vec<E>) {
     let judged = |block: &str| {
         let text = block.lines().take_while(|line| !line.starts_with(ERROR));

@@ -1,4 +1,4 @@
-//! Reads the arguments of a directive; errors contain the position.
+//! Typed access to the arguments of a directive, with errors that point at the invalid argument.
 use crate::ScriptError;
 use crate::{Arg, Directive};
 use raft_core::NodeId;
@@ -11,33 +11,37 @@ pub struct Args<'a> {
 }
 
 impl<'a> Args<'a> {
+    /// Wraps the arguments of `directive`.
     pub fn of(directive: &'a Directive) -> Self {
         Self { directive }
     }
 
+    /// Returns all arguments in the order in which they are written.
     pub fn all(self) -> &'a [Arg] {
         &self.directive.args
     }
 
-    /// The argument at a position, whatever its form.
+    /// Returns the argument at the 0-based `position`, or an error saying that `expected` is
+    /// missing.
     pub fn at(self, position: usize, expected: &str) -> Result<&'a Arg, ScriptError> {
         self.all()
             .get(position)
             .ok_or_else(|| self.missing(expected))
     }
 
-    /// The key of the argument at a position as a number; a sign is allowed, as in Go's `Atoi`.
+    /// Parses the key of the argument at `position` as a number. A sign is allowed, as in Go's
+    /// `Atoi`.
     pub fn number<T: FromStr>(self, position: usize, expected: &str) -> Result<T, ScriptError> {
         let arg = self.at(position, expected)?;
         arg.key.parse().map_err(|_| self.wrong(arg, expected))
     }
 
-    /// The key of the argument at a position as the id of a node.
+    /// Parses the key of the argument at `position` as a node id.
     pub fn node(self, position: usize) -> Result<NodeId, ScriptError> {
         self.number(position, "the id of a node")
     }
 
-    /// The keys of all arguments without values as ids of nodes.
+    /// Parses every argument that has no value as a node id.
     pub fn nodes(self) -> Result<Vec<NodeId>, ScriptError> {
         let plain = self.all().iter().filter(|arg| arg.vals.is_empty());
         plain
@@ -49,7 +53,8 @@ impl<'a> Args<'a> {
             .collect()
     }
 
-    /// The only value of the named argument.
+    /// Parses the value of the argument `key=value`. Fails unless the argument has exactly one
+    /// value.
     pub fn value<T: FromStr>(self, key: &str, expected: &str) -> Result<T, ScriptError> {
         let whole = format!("{key}={expected}");
         let arg = self
@@ -63,6 +68,7 @@ impl<'a> Args<'a> {
         }
     }
 
+    /// Parses `value`, which belongs to `arg`. A leading `+` is rejected.
     pub fn parse<T: FromStr>(
         self,
         arg: &Arg,
@@ -77,12 +83,13 @@ impl<'a> Args<'a> {
             .ok_or_else(|| self.wrong_value(arg, value, expected))
     }
 
-    /// A value of an argument as a boolean, in the forms that Go's `ParseBool` accepts.
+    /// Parses `value`, which belongs to `arg`, as a boolean in any form that Go's `ParseBool`
+    /// accepts.
     pub fn truth(self, arg: &Arg, value: &str) -> Result<bool, ScriptError> {
         parse_bool(value).ok_or_else(|| self.wrong_value(arg, value, "true or false"))
     }
 
-    /// Fails when there are more arguments than `count`.
+    /// Fails if there are more than `count` arguments.
     pub fn at_most(self, count: usize) -> Result<(), ScriptError> {
         match self.all().get(count) {
             Some(arg) => Err(self.wrong(arg, "the end of the command")),
@@ -90,15 +97,17 @@ impl<'a> Args<'a> {
         }
     }
 
-    /// The error for an argument that is not the expected one.
+    /// Returns the error for finding `arg` instead of `expected`.
     pub fn wrong(self, arg: &Arg, expected: &str) -> ScriptError {
         self.wrong_value(arg, &arg_text(arg), expected)
     }
 
+    /// Returns the error for finding `value` in `arg` instead of `expected`.
     pub fn wrong_value(self, arg: &Arg, value: &str, expected: &str) -> ScriptError {
         self.error(arg.column, expected, Some(value))
     }
 
+    /// Returns the error for a directive that ends before the `expected` argument.
     pub fn missing(self, expected: &str) -> ScriptError {
         self.error(self.directive.text.chars().count() + 1, expected, None)
     }
@@ -108,7 +117,7 @@ impl<'a> Args<'a> {
     }
 }
 
-/// An argument as it is written, without blanks.
+/// Formats an argument in script syntax, without spaces between its values.
 pub fn arg_text(arg: &Arg) -> String {
     match &arg.vals[..] {
         [] => arg.key.clone(),
@@ -117,7 +126,7 @@ pub fn arg_text(arg: &Arg) -> String {
     }
 }
 
-/// Go's `strconv.ParseBool`.
+/// Parses a boolean like Go's `strconv.ParseBool`.
 pub fn parse_bool(text: &str) -> Option<bool> {
     match text {
         "1" | "t" | "T" | "true" | "TRUE" | "True" => Some(true),

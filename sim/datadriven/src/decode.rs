@@ -1,11 +1,11 @@
-//! The text of a file as people save it: in UTF-8, in UTF-16, or as Windows did it for the languages of Western Europe.
+//! Decodes text files that were saved as UTF-8, UTF-16 or Windows-1252.
 
-/// Why a file has no text that can be read.
+/// The reason why a file cannot be decoded as text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NoText {
-    /// A document, an archive, a picture.
+    /// The file is not plain text. It might be a word processor document, an archive or an image.
     Binary,
-    /// An encoding of which nothing in the file says which one it is.
+    /// The file uses a legacy multi-byte encoding that cannot be identified from its content.
     OldEncoding,
 }
 
@@ -18,14 +18,17 @@ impl std::fmt::Display for NoText {
     }
 }
 
-/// The text of a file, with the line ends of Unix.
+/// Decodes a file, removes byte order marks and converts line endings to `
+/// `.
 pub fn decode(bytes: Vec<u8>) -> Result<String, NoText> {
     let text = match bytes[..] {
         [0xff, 0xfe, ref units @ ..] => utf_16(units, u16::from_le_bytes)?,
         [0xfe, 0xff, ref units @ ..] => utf_16(units, u16::from_be_bytes)?,
+        // These are the signatures of zip (including docx and odt) and RTF.
         [b'P', b'K', 3 | 5, ..] | [b'{', b'\\', b'r', b't', b'f', ..] => {
             return Err(NoText::Binary);
         }
+        // ASCII alternating with zero bytes is UTF-16LE without a byte order mark.
         [1..=255, 0, 1..=255, 0, ..] => utf_16(&bytes, u16::from_le_bytes)?,
         _ if bytes.contains(&0) => return Err(NoText::Binary),
         _ => String::from_utf8(bytes).or_else(|error| western(error.as_bytes()))?,
@@ -48,9 +51,10 @@ fn utf_16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, NoText> {
     String::from_utf16(&units).map_err(|_| NoText::Binary)
 }
 
-/// Windows-1252. Asian encodings write a character with two bytes, of which the second is mostly beyond ASCII, too.
+/// Decodes Windows-1252. Two consecutive non-ASCII bytes are rejected, because they usually
+/// indicate a double-byte Asian encoding.
 fn western(bytes: &[u8]) -> Result<String, NoText> {
-    /// The characters from 0x80 to 0x9f.
+    /// The characters for the bytes 0x80 to 0x9f, where Windows-1252 differs from Latin-1.
     const MARKS: &str = "€\u{81}‚ƒ„…†‡ˆ‰Š‹Œ\u{8d}Ž\u{8f}\u{90}‘’“”•–—˜™š›œ\u{9d}žŸ";
     if bytes
         .windows(2)

@@ -1,39 +1,41 @@
-//! Differences between the output of a script and the recorded one.
+//! Types for comparing the actual output of a script with its recorded output.
 use crate::Directive;
 use crate::ScriptError;
 use std::sync::Arc;
 
-/// The first difference of a script.
+/// The first command of a script whose output differs from the recorded output.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
-    /// Line of the command, from 1.
+    /// The 1-based line of the command.
     pub line: usize,
     /// The command as written.
     pub command: Arc<str>,
     /// The recorded output.
     pub expected: Arc<str>,
+    /// The output that the command produced.
     pub actual: Arc<str>,
-    /// The mistake in the command, if there is one: either the script cannot continue, or the output is etcd's answer
-    /// to it.
+    /// The error in the command, if any. Either the error stopped the script, or `actual` is the
+    /// message that etcd prints for it.
     pub error: Option<ScriptError>,
 }
 
 /// The output of a command.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
-    /// The text; the final line feed may be missing.
+    /// The output text, possibly without a final line feed.
     pub text: String,
-    /// The mistake in the command, if the text is etcd's answer to one.
+    /// The error in the command, if `text` is an error message of etcd's test driver.
     pub fault: Option<ScriptError>,
 }
 
 impl Answer {
-    /// The output of a correct command.
+    /// Creates the output of a valid command.
     pub fn right(text: String) -> Self {
         Self { text, fault: None }
     }
 
-    /// etcd's answer to a mistake. `names` are the commands that the script could have.
+    /// Creates the output of an invalid command, for which etcd prints `text`. `names` lists the
+    /// valid commands, from which a suggestion is chosen.
     pub fn to_mistake(directive: &Directive, text: &str, names: &[&str]) -> Self {
         Self {
             text: text.to_string(),
@@ -41,7 +43,7 @@ impl Answer {
         }
     }
 
-    /// The text as it is recorded, with a final line feed.
+    /// Returns the text as it is recorded in a script, with a final line feed.
     pub fn recorded(&self) -> String {
         match self.text.ends_with('\n') {
             true => self.text.clone(),
@@ -50,10 +52,11 @@ impl Answer {
     }
 }
 
-/// etcd's answer to an unknown command.
+/// The output of etcd's test driver for an unknown command.
 pub const UNKNOWN_COMMAND: &str = "unknown command";
 
-/// The mistake behind etcd's `answer`. More than one line of input means a missing `----`: no command takes more.
+/// Returns the error that most likely caused etcd to print `output`. No command takes more than one
+/// line of input, so a longer input means that a `----` is missing.
 fn fault(directive: &Directive, answer: &str, names: &[&str]) -> ScriptError {
     if let Some(missing) = missing_separator(directive, 1) {
         return missing;
@@ -64,7 +67,8 @@ fn fault(directive: &Directive, answer: &str, names: &[&str]) -> ScriptError {
     ScriptError::new(directive.line, answer)
 }
 
-/// The error of a command that has more than `allowed` lines of input.
+/// Returns an error about a missing `----` if the directive has more than `allowed` non-blank lines
+/// of input.
 pub fn missing_separator(directive: &Directive, allowed: usize) -> Option<ScriptError> {
     let mut lines = directive
         .input

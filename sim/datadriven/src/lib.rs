@@ -1,5 +1,5 @@
-//! The text form of etcd's tests (cockroachdb's `datadriven`): directives with arguments, an input, a separator
-//! `----` and the recorded output.
+//! Parses the file format of etcd's tests (CockroachDB's `datadriven`). Each directive has a
+//! command with arguments, an input, the separator `----` and the recorded output.
 //!
 //! ```text
 //! # A comment becomes the caption of the directive after it.
@@ -10,10 +10,11 @@
 //! output up to a blank line
 //! ```
 //!
-//! An output that contains blank lines is enclosed in doubled separators. Any text gives directives or an error.
+//! An output that contains blank lines is enclosed in double separators. The parser never panics:
+//! any text yields directives or an error.
 //!
-//! Out of scope: the meaning of commands. The caller reads the arguments of its commands with [`args`] and reports
-//! mistakes as [`ScriptError`], the common error of scripts of etcd's, scenarios and traces.
+//! This crate does not interpret commands. Callers read arguments with [`args`] and report errors
+//! as [`ScriptError`], which etcd test scripts, scenarios and traces share.
 #![forbid(unsafe_code)]
 
 pub mod args;
@@ -41,33 +42,34 @@ pub use straight::straight;
 use std::ops::Range;
 use std::sync::Arc;
 
-/// How strictly a text is read.
+/// How strictly a script is parsed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
-    /// As etcd's tests are read: everything up to `----` is input, and `----` is required.
+    /// The format of etcd's tests: `----` is required, and everything before it is input.
     Strict,
-    /// In a paragraph (lines without a blank line between) that neither contains `----` nor is followed by it, every
-    /// line is a directive without input and without a recorded output. Paragraphs with `----` are read as in `Strict`.
+    /// Like `Strict`, but `----` is optional. If a paragraph (a run of non-blank lines) neither
+    /// contains `----` nor is followed by it, each of its lines is a directive without input or
+    /// recorded output.
     Loose,
 }
 
 /// One command of a script.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Directive {
-    /// Line of the file where it starts, from 1.
+    /// The 1-based line where the directive starts.
     pub line: usize,
-    /// The directive as written, continuation lines joined.
+    /// The directive as written, with continuation lines joined.
     pub text: Arc<str>,
-    /// Its first word.
+    /// The first word of the directive.
     pub command: String,
     /// The arguments after the first word.
     pub args: Vec<Arg>,
-    /// The lines before `----`, joined, blanks at both ends removed.
+    /// The lines between the command and `----`, trimmed at both ends.
     pub input: String,
-    /// The recorded output, every line with its line feed; `None` when the directive has no `----`.
+    /// The recorded output, including the last line feed, or `None` if the directive has no `----`.
     pub expected: Option<Arc<str>>,
-    /// The lines of the file with the recorded output, counted from 0 and half-open: everything after the first `----`,
-    /// including doubled separators.
+    /// The 0-based lines that hold the recorded output: everything after the first `----`,
+    /// including double separators.
     pub recorded: Range<usize>,
     /// The last block of comment lines before the directive, without `#`.
     pub caption: Arc<str>,

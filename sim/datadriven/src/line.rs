@@ -1,25 +1,25 @@
-//! One directive line: a command and its arguments.
+//! Splits the first line of a directive into its command and arguments.
 
 /// An argument: `key`, `key=value`, `key=` (one empty value) or `key=(value, value)`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Arg {
     /// The part before `=`, or the whole argument.
     pub key: String,
-    /// The values; empty without `=`.
+    /// The values, or an empty list if the argument has no `=`.
     pub vals: Vec<String>,
-    /// Character of the directive where the argument starts, from 1.
+    /// The 1-based column where the argument starts, in characters.
     pub column: usize,
 }
 
-/// The character where something is wrong, from 1, and what.
+/// The 1-based column of a syntax error and its message.
 pub(super) type LineError = (usize, &'static str);
 
 pub(super) const MISSING_KEY: &str = "expected the name of an argument, found `=`";
 pub(super) const UNCLOSED_PARENTHESIS: &str = "expected `)` before the end of the line";
 
-/// Splits a directive into its command and arguments; an empty line has an empty command.
+/// Splits a directive into its command and arguments. An empty line has an empty command.
 ///
-/// Source: `ParseLine` of `datadriven` 1.0.2.
+/// Ported from `ParseLine` of `datadriven` 1.0.2.
 pub fn parse_line(text: &str) -> Result<(String, Vec<Arg>), LineError> {
     let mut rest = Cursor {
         text,
@@ -51,6 +51,7 @@ fn parse_arg(rest: &mut Cursor<'_>) -> Result<Arg, LineError> {
     Ok(Arg { key, vals, column })
 }
 
+/// Parses the part after `=`: one value, or a list in parentheses, which can nest.
 fn parse_values(rest: &mut Cursor<'_>) -> Result<Vec<String>, LineError> {
     let column = rest.column();
     if !rest.take('(') {
@@ -82,11 +83,12 @@ fn parse_values(rest: &mut Cursor<'_>) -> Result<Vec<String>, LineError> {
 /// The unread part of a line.
 struct Cursor<'a> {
     text: &'a str,
-    /// Byte where the unread part starts.
+    /// The byte offset where the unread part starts.
     at: usize,
-    /// Byte where it ends, exclusive.
+    /// The byte offset where the unread part ends, exclusive.
     end: usize,
-    /// The last byte for which characters were counted, and their number: counting continues from there in long lines.
+    /// The byte offset up to which characters have been counted. Resuming the count from here keeps
+    /// long lines linear.
     counted: (usize, usize),
 }
 
@@ -99,7 +101,7 @@ impl<'a> Cursor<'a> {
         self.rest().is_empty()
     }
 
-    /// Character of the line where the unread part starts, from 1.
+    /// Returns the 1-based column where the unread part starts.
     fn column(&mut self) -> usize {
         let (byte, chars) = self.counted;
         let chars = chars + self.text[byte..self.at].chars().count();
@@ -107,6 +109,7 @@ impl<'a> Cursor<'a> {
         chars + 1
     }
 
+    /// Consumes and returns the text before the first of `stops`, or all remaining text.
     fn take_until(&mut self, stops: &[char]) -> &'a str {
         let rest = self.rest();
         let taken = &rest[..rest.find(stops).unwrap_or(rest.len())];
@@ -114,6 +117,7 @@ impl<'a> Cursor<'a> {
         taken
     }
 
+    /// Consumes `c` if it comes next, and returns whether it did.
     fn take(&mut self, c: char) -> bool {
         let found = self.rest().starts_with(c);
         if found {

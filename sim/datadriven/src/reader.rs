@@ -4,12 +4,12 @@ use super::{Directive, Form, ScriptError};
 
 const SEPARATOR: &str = "----";
 
-/// Reads a whole text. `subtest` lines, which only group, are skipped.
+/// Parses a script into directives. `subtest` lines only group directives and are skipped.
 ///
-/// Source: `testDataReader.Next` of `datadriven` 1.0.2.
+/// Ported from `testDataReader.Next` of `datadriven` 1.0.2.
 pub fn parse(source: &str, form: Form) -> Result<Vec<Directive>, ScriptError> {
     let mut reader = Reader {
-        // Nobody sees a blank behind the separator.
+        // Trailing whitespace is invisible, so it is tolerated after a separator.
         lines: source
             .lines()
             .map(|line| {
@@ -34,18 +34,20 @@ pub fn parse(source: &str, form: Form) -> Result<Vec<Directive>, ScriptError> {
 
 struct Reader<'a> {
     lines: Vec<&'a str>,
-    /// Index of the line to read next.
+    /// The index of the next line to read.
     at: usize,
     form: Form,
     comment: Comment,
-    /// Index of the line after a paragraph that is known to have no separator, neither in it nor directly after it.
+    /// The index of the line after the last paragraph found to have no separator. Remembering it
+    /// avoids scanning the paragraph again for each of its lines.
     plain_until: usize,
 }
 
-/// The comment lines since the last directive; a blank line between two blocks discards the first.
+/// The most recent block of comment lines since the last directive.
 #[derive(Default)]
 struct Comment {
     lines: Vec<String>,
+    /// Whether a blank line has ended the block, so that the next comment line replaces it.
     closed: bool,
 }
 
@@ -63,6 +65,7 @@ impl Comment {
         );
     }
 
+    /// Returns the text of the block and clears it.
     fn take(&mut self) -> String {
         self.closed = false;
         std::mem::take(&mut self.lines)
@@ -111,6 +114,7 @@ impl<'a> Reader<'a> {
         Ok(None)
     }
 
+    /// Joins `first` with the following lines for as long as it ends in a backslash.
     fn join_continued(&mut self, first: &str) -> String {
         let mut text = first.to_string();
         while let Some(start) = text.strip_suffix('\\') {
@@ -122,6 +126,7 @@ impl<'a> Reader<'a> {
         text
     }
 
+    /// Reads the input and the recorded output that follow the command line of `directive`.
     fn read_block(&mut self, mut directive: Directive) -> Result<Directive, ScriptError> {
         if self.form == Form::Loose && !self.separator_in_paragraph() {
             return Ok(directive);
@@ -146,7 +151,8 @@ impl<'a> Reader<'a> {
         Ok(directive)
     }
 
-    /// Whether a separator comes before the next blank line, or directly after it.
+    /// Returns whether a separator comes before the next blank line or directly after the blank
+    /// lines.
     fn separator_in_paragraph(&mut self) -> bool {
         if self.at < self.plain_until {
             return false;
@@ -162,6 +168,7 @@ impl<'a> Reader<'a> {
         found
     }
 
+    /// Reads the recorded output after a separator.
     fn read_expected(&mut self) -> Result<String, ScriptError> {
         let mut expected = String::new();
         let mut line = self.next_line();
@@ -179,7 +186,7 @@ impl<'a> Reader<'a> {
         Ok(expected)
     }
 
-    /// An output between doubled separators; a single `----` inside is part of it.
+    /// Reads an output enclosed in double separators. A single `----` is part of the output.
     fn read_doubled(&mut self) -> Result<String, ScriptError> {
         let line = self.at;
         let mut expected = String::new();

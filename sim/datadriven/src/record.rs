@@ -1,10 +1,10 @@
 //! Replaces the recorded outputs of a script.
 use super::Directive;
 
-/// The text of a script with `outputs`, one per directive, in place of the recorded ones. Comments and layout stay as
-/// they are.
+/// Returns `source` with the recorded outputs replaced by `outputs`, one per directive. Comments
+/// and layout are preserved.
 ///
-/// Source: the `-rewrite` of `datadriven` 1.0.2 (`runTestInternal`).
+/// Ported from the `-rewrite` flag of `datadriven` 1.0.2 (`runTestInternal`).
 pub fn record(source: &str, directives: &[Directive], outputs: &[String]) -> String {
     let lines: Vec<&str> = source.lines().collect();
     let (mut text, mut copied) = (String::new(), 0);
@@ -29,7 +29,8 @@ fn push_lines(text: &mut String, lines: &[&str]) {
     }
 }
 
-/// Appends an output. Returns whether it got doubled separators, which one with a blank line needs.
+/// Appends an output, enclosed in double separators if it contains a blank line or starts with
+/// `----`. Returns whether it was enclosed.
 fn push_output(text: &mut String, output: &str) -> bool {
     let doubled = output.lines().any(|line| line.trim().is_empty()) || output.starts_with("----");
     let (before, after) = match doubled {
@@ -47,6 +48,7 @@ mod tests {
     use super::*;
     use crate::{Form, parse};
 
+    /// Records `outputs` in `source` and checks that they parse back unchanged.
     fn recorded(source: &str, outputs: &[&str]) -> String {
         let directives = parse(source, Form::Strict).expect("the script can be read");
         let outputs: Vec<_> = outputs.iter().map(|output| output.to_string()).collect();

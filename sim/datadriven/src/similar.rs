@@ -1,20 +1,20 @@
 //! Suggestions for misspelled words.
 
-/// Longer words get no suggestion, characters.
+/// Maximum length in characters of a word for which a suggestion is made.
 const MAX_LENGTH: usize = 40;
 
-/// The known word nearest to the written one, if any is near enough.
+/// Returns the `known` word with the smallest edit distance to `written`, if any is close enough.
 pub fn similar<'a>(written: &str, mut known: impl Iterator<Item = &'a str>) -> Option<String> {
     nearest(written, &mut known)
 }
 
-/// One copy for all kinds of iterators.
+/// Implements [`closest_match`] without generics, so that it is compiled only once.
 fn nearest(written: &str, known: &mut dyn Iterator<Item = &str>) -> Option<String> {
     let letters: Vec<char> = written.chars().take(MAX_LENGTH + 1).collect();
     if letters.len() > MAX_LENGTH {
         return None;
     }
-    // Of a word of one letter nothing would be left.
+    // Allow one edit per three letters, but never enough edits to replace the whole word.
     let allowed = (letters.len() / 3)
         .clamp(1, 3)
         .min(letters.len().saturating_sub(1));
@@ -23,7 +23,7 @@ fn nearest(written: &str, known: &mut dyn Iterator<Item = &str>) -> Option<Strin
     Some(best.1.to_string())
 }
 
-/// Levenshtein distance.
+/// Returns the Levenshtein distance between two words.
 fn distance(written: &[char], word: &str) -> usize {
     let mut row: Vec<usize> = (0..=written.len()).collect();
     for (line, letter) in word.chars().enumerate() {

@@ -1,9 +1,10 @@
-//! The punctuation of word processors and of Chinese keyboards.
+//! Converts the punctuation of word processors and Chinese input methods to ASCII.
 
-/// The text with the marks of ASCII in place of typographic and full-width ones, except inside of quotes.
+/// Replaces typographic and full-width characters with their ASCII equivalents. Text inside quotes
+/// is left unchanged.
 pub fn straight(text: &str) -> String {
     let mut straight = String::with_capacity(text.len());
-    // The mark that began a quoted text, and whether the next character is escaped.
+    // `quote` is the character that opened the current quoted text.
     let (mut quote, mut escaped) = (None, false);
     for c in text.chars() {
         let is_quote = "\"“”„＂".contains(c);
@@ -33,7 +34,7 @@ pub fn straight(text: &str) -> String {
                 '–' | '—' | '−' => straight.push('-'),
                 '、' => straight.push(','),
                 '\u{200b}' => {}
-                // The full-width forms stand in the order of ASCII.
+                // Unicode lists the full-width forms in ASCII order.
                 '！'..='～' => straight.extend(char::from_u32(u32::from(c) - 0xfee0)),
                 _ => straight.push(c),
             },

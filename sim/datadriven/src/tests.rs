@@ -1,3 +1,4 @@
+//! Tests for parsing directives and their arguments.
 use super::*;
 
 fn read(source: &str, form: Form) -> Vec<Directive> {
