@@ -3,19 +3,19 @@ use super::{OpenOptions, file, player};
 use datadriven::ScriptError;
 use timeline::Timeline;
 
-/// Runs commands at the current position, as if they continued the script of the timeline. In the past, this replaces the
-/// recorded future.
+/// Runs commands at the current position, as if they continued the timeline's script. If the
+/// position is in the past, the recorded steps after it are replaced.
 ///
 /// # Errors
-/// All parse errors, in which case nothing ran; or the runtime error of the first command that failed. Line numbers refer
-/// to `text`, from 1.
+/// Returns all parse errors, in which case nothing has run, or the error of the first command that
+/// failed. Line numbers are 1-based and refer to `text`.
 pub fn act(timeline: Timeline, text: &str) -> (Timeline, Result<(), Vec<ScriptError>>) {
     let lab = timeline.lab();
     if !lab.is_open() {
         let reason = "a script or a trace decides what happens here";
         return (timeline, Err(vec![ScriptError::new(1, reason)]));
     }
-    // The parser expects `cluster` first. `up(1)` takes that extra line out of the line numbers.
+    // The parser requires `cluster` first. `shifted_up(1)` removes this line from line numbers.
     let source = format!("cluster nodes={}\n{text}", lab.nodes().len());
     let marks = timeline.names().iter().map(|(name, _)| name.clone());
     match file::continuation(&source, &OpenOptions::default(), marks.collect()) {

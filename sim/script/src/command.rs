@@ -1,4 +1,4 @@
-//! Compiled commands of a scenario. Whether the cluster accepts them turns out when they run.
+//! The compiled commands of a scenario, and typed access to their arguments.
 use super::lex::{Parsed, SyntaxError};
 use super::pattern::Pattern;
 use super::predicate::{Expression, Predicate};
@@ -16,44 +16,50 @@ use std::sync::Arc;
 #[derive(Clone, Debug)]
 pub(super) struct Setup {
     pub(super) config: ClusterConfig,
-    /// Machines that are not members yet.
+    /// The number of nodes that start without being members.
     pub(super) extra_nodes: u64,
 }
 
 impl Setup {
+    /// Returns the total number of nodes, including those that are not members.
     pub(super) fn nodes(&self) -> u64 {
         (self.config.voters.len() + self.config.learners.len()) as u64 + self.extra_nodes
     }
 }
 
-/// Questions, goals and looks get their line and position when they run.
+/// A compiled command. Whether the cluster accepts it is only known when it runs. The line and
+/// position of a question, goal or selection cue are also filled in then.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Command {
-    /// A sequence of inputs, repeated this many times.
+    /// Applies a sequence of inputs `times` times.
     Do(Vec<Input>, u64),
+    /// Runs several commands in order.
     All(Vec<Command>),
-    /// A statement that contains `leader` and is compiled when it runs, with the number of nodes.
+    /// A statement that refers to `leader` and must be compiled again when it runs. `nodes` is the
+    /// number of nodes in its scope.
     NeedsLeader(Box<Statement>, Option<u64>),
-    /// Repeats a stage input until this stage is done.
+    /// Repeats a stage input until the host has completed the stage `last`.
     StageTo(Input, HostStage),
     Print(Expression),
     Show(Show),
-    /// Runs the stages of these nodes and delivers their messages until nothing is left to do.
+    /// Runs the stages of these nodes and delivers their messages until the nodes are idle.
     Stabilize(Vec<NodeId>),
+    /// Applies an action to the in-flight messages that the pattern selects.
     Messages(MessageInput, Pattern),
-    /// Lets virtual time pass, ms.
+    /// Advances virtual time by this many milliseconds.
     Run(u64),
-    /// Lets virtual time pass until the condition holds, at most this many ms.
+    /// Advances virtual time until the condition holds, and fails after `max_ms`.
     RunUntil(Predicate, u64),
     /// Names the current position.
     Mark(Arc<str>),
-    /// The condition, and how long it has to hold, ms.
+    /// Fails unless the condition holds now and throughout the next `for_ms`.
     Expect(Predicate, u64),
     Ask(Ask),
     Goal(Goal),
     Look(Look),
 }
 
+/// The part of the cluster state that a command prints.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Show {
     State,
@@ -62,6 +68,7 @@ pub(super) enum Show {
     Messages,
 }
 
+/// Checks that the arguments of a statement are consistent and builds its command.
 pub(super) fn compile(statement: &Statement, scope: &Scope) -> Parsed<Command> {
     let command = (statement.row.read)(&Args { statement, scope })?;
     Ok(match statement.names_leader() {
@@ -70,25 +77,27 @@ pub(super) fn compile(statement: &Statement, scope: &Scope) -> Parsed<Command> {
     })
 }
 
-/// Typed access to the arguments of a statement. The table guarantees their types; if it were wrong, the getters would
-/// return defaults instead of panicking.
+/// Typed access to the arguments of a statement.
+///
+/// The parser has already checked each value against its [`ArgType`](super::spec::ArgType). A
+/// getter used with the wrong type returns a default instead of panicking.
 pub(super) struct Args<'a> {
     pub(super) statement: &'a Statement,
     pub(super) scope: &'a Scope,
 }
 
 impl Args<'_> {
-    /// The error for a command that is not complete.
+    /// Returns an error that points at the end of the command.
     pub(super) fn incomplete(&self, expected: impl Into<String>) -> SyntaxError {
         self.wrong("", expected)
     }
 
-    /// The error for an argument that does not fit the others.
+    /// Returns an error that points at the argument `name`, or at the end if it was not given.
     pub(super) fn wrong(&self, name: &str, expected: impl Into<String>) -> SyntaxError {
         SyntaxError::new(self.statement.place(name, 0), expected)
     }
 
-    /// Fails at the later of two arguments that exclude each other.
+    /// Fails if both arguments are given. The error points at the later argument.
     pub(super) fn exclusive(&self, one: &str, other: &str) -> Parsed<()> {
         if !self.has(one) || !self.has(other) {
             return Ok(());
@@ -105,10 +114,12 @@ impl Args<'_> {
         self.statement.get(name).is_some()
     }
 
+    /// Returns a node id, or 0 if the argument was not given.
     pub(super) fn node(&self, name: &str) -> NodeId {
         self.number(name).unwrap_or(0)
     }
 
+    /// Returns the node ids from all values of an argument.
     pub(super) fn nodes(&self, name: &str) -> Vec<NodeId> {
         let values = self.statement.all(name).iter();
         values
@@ -134,6 +145,7 @@ impl Args<'_> {
         }
     }
 
+    /// Returns the `key=value` argument named `pair`.
     pub(super) fn pair(&self) -> (Arc<str>, Arc<str>) {
         match self.statement.get("pair") {
             Some(Value::Pair(key, value)) => (key.clone(), value.clone()),
@@ -141,7 +153,7 @@ impl Args<'_> {
         }
     }
 
-    /// A number, a size in bytes, a duration in ms, or a node.
+    /// Returns a number, a size in bytes, a duration in milliseconds or a node id.
     pub(super) fn number(&self, name: &str) -> Option<u64> {
         match self.statement.get(name)? {
             Value::Number(n) | Value::Size(n) | Value::Millis(n) | Value::Node(n) => Some(*n),
@@ -149,11 +161,12 @@ impl Args<'_> {
         }
     }
 
+    /// Returns the repeat count in the argument `times`, which defaults to 1.
     pub(super) fn times(&self) -> u64 {
         self.number("times").unwrap_or(1)
     }
 
-    /// The two numbers of a range, of a link, or of `EVERY/KEEP`.
+    /// Returns the two numbers of a range, a link or `EVERY/KEEP`.
     pub(super) fn two_numbers(&self, name: &str) -> Option<(u64, u64)> {
         match self.statement.get(name)? {
             Value::Range(a, b) | Value::Link(a, b) | Value::Snapshots(a, b) => Some((*a, *b)),
@@ -175,6 +188,7 @@ impl Args<'_> {
         }
     }
 
+    /// Returns whether an `on|off` argument is on.
     pub(super) fn switch(&self, name: &str) -> bool {
         self.truth(name).unwrap_or(false)
     }

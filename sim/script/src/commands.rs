@@ -1,4 +1,5 @@
-//! All commands, a file for each group: how a command is written, how it is read, and how a saved run writes it.
+//! The scenario commands, with one module per group. Each module declares the syntax of its
+//! commands, compiles them, and formats inputs as commands for saved runs.
 mod clients;
 mod cluster;
 mod config;
@@ -19,7 +20,7 @@ use super::lex::Parsed;
 use super::table::{Arg, Form, Kind, Row, for_reference};
 use ::cluster::input::{Input, NodeInput};
 
-/// The groups in the order of the reference, with their titles.
+/// The command groups with their titles, in the order of the language reference.
 pub(super) static GROUPS: [(&str, &[Row]); 7] = [
     ("The cluster and its settings", cluster::ROWS),
     ("Time", time::ROWS),
@@ -38,7 +39,7 @@ pub(super) fn find(name: &str) -> Option<&'static Row> {
     all().find(|row| row.name == name)
 }
 
-/// Writes an input as a command.
+/// Formats an input as the script command that produces it.
 pub fn command(input: &Input) -> String {
     match input {
         Input::Next => "step".to_string(),
@@ -55,14 +56,17 @@ fn switch(on: bool) -> &'static str {
     if on { "on" } else { "off" }
 }
 
+/// Returns a command that applies one input.
 fn one(input: Input) -> Parsed<Command> {
     Ok(Command::Do(vec![input], 1))
 }
 
+/// Returns a command that applies `input` to the node in the argument `node`.
 fn on_node(args: &Args<'_>, input: NodeInput) -> Parsed<Command> {
     one(Input::Node(args.node("node"), input))
 }
 
+/// Declares an argument, which is optional if it has a `default` to show in the reference.
 const fn arg(name: &'static str, kind: Kind, form: Form, default: Option<&'static str>) -> Arg {
     Arg {
         name,
@@ -77,24 +81,27 @@ const fn arg(name: &'static str, kind: Kind, form: Form, default: Option<&'stati
     }
 }
 
-/// A positional argument that may be left out.
+/// Declares an optional positional argument.
 const fn optional(name: &'static str, kind: Kind, default: &'static str) -> Arg {
     arg(name, kind, Form::At, Some(default))
 }
 
-/// A required positional argument.
+/// Declares a required positional argument.
 const fn at(name: &'static str, kind: Kind) -> Arg {
     arg(name, kind, Form::At, None)
 }
 
+/// Declares an optional `name=value` argument.
 const fn named(name: &'static str, kind: Kind, default: &'static str) -> Arg {
     arg(name, kind, Form::Named, Some(default))
 }
 
+/// Declares an optional argument without a value.
 const fn flag(name: &'static str, default: &'static str) -> Arg {
     arg(name, Kind::Nothing, Form::Flag, Some(default))
 }
 
+/// Declares a command with its arguments and the function that compiles it.
 const fn row(
     name: &'static str,
     args: &'static [Arg],

@@ -7,11 +7,11 @@ use super::{Caption, NO_COMMAND, OpenOptions, commands};
 use datadriven::{ERROR_LIMIT, ScriptError};
 use std::sync::Arc;
 
-/// A line of a scenario, parsed. A comment behind a command comes before it.
+/// A parsed line of a scenario. A trailing comment becomes a separate line before its command.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Line {
     Blank,
-    /// Without `#` and the space after it.
+    /// The text of a comment, without `#` and the space after it.
     Comment(String),
     Command(Statement),
 }
@@ -19,19 +19,19 @@ pub(super) enum Line {
 /// A compiled scenario.
 #[derive(Clone, Debug)]
 pub(super) struct Scenario {
-    /// Line of `cluster`, from 1.
+    /// The 1-based line of the `cluster` command.
     pub(super) line: usize,
     pub(super) setup: Setup,
-    /// The whole text, for the formatter.
+    /// All parsed lines, for the formatter.
     pub(super) lines: Vec<Line>,
     /// The comment before `cluster`.
     pub(super) caption: Caption,
     pub(super) steps: Vec<Step>,
-    /// What is wrong and does not keep it from running.
+    /// Problems that do not prevent the scenario from running.
     pub(super) remarks: Vec<ScriptError>,
 }
 
-/// A compiled command.
+/// A compiled command with its line and caption.
 #[derive(Clone, Debug)]
 pub(super) struct Step {
     pub(super) line: usize,
@@ -39,7 +39,8 @@ pub(super) struct Step {
     pub(super) command: Command,
 }
 
-/// The nearest block of comment lines before a command. Lines that begin with a language tag and a colon are translations.
+/// Builds the caption of the command at `line` from the comment block that ends `before`. Comment
+/// lines that start with a language tag and a colon are translations.
 fn caption(before: &[Line], line: usize) -> Caption {
     let is_comment = |line: &Line| matches!(line, Line::Comment(_));
     let last = before.iter().rposition(|line| *line != Line::Blank);
@@ -67,9 +68,9 @@ fn caption(before: &[Line], line: usize) -> Caption {
     }
 }
 
-/// Splits off the language tag of a translated comment: `zh: 一次选举`.
+/// Splits a translated comment such as `zh: 一次选举` into its language tag and text.
 fn translation(line: &str) -> Option<(&str, &str)> {
-    // A Chinese keyboard writes the colon in full width, and no space after it.
+    // Chinese input methods produce a full-width colon without a space after it.
     let (tag, words) = match line.split_once('：') {
         Some((tag, words)) if tag.len() < 4 => (tag, words.trim_start()),
         _ => line.split_once(": ")?,
@@ -78,12 +79,12 @@ fn translation(line: &str) -> Option<(&str, &str)> {
     is_tag.then_some((tag, words))
 }
 
-/// Parses and compiles a scenario. Returns the first error of each line.
+/// Parses and compiles a scenario. On failure, returns the first error of each line.
 pub(super) fn scenario(source: &str, options: &OpenOptions) -> Result<Scenario, Vec<ScriptError>> {
     continuation(source, options, Vec::new())
 }
 
-/// As [`scenario`], where conditions may also name the marks of an earlier run.
+/// Works like [`parse_scenario`], but conditions can also refer to the marks of an earlier run.
 pub(super) fn continuation(
     source: &str,
     options: &OpenOptions,
@@ -98,22 +99,23 @@ pub(super) fn continuation(
     reader.finish()
 }
 
-/// One line of a command that spans several.
+/// One source line of a command, which can continue over several lines.
 struct Piece {
-    /// Byte offset in the joined command.
+    /// The byte offset where this line starts in the joined command.
     from: usize,
-    /// Line of the file, from 1.
+    /// The 1-based line in the file.
     line: usize,
 }
 
+/// The state of parsing a scenario line by line.
 #[derive(Default)]
 struct Reader {
     options: OpenOptions,
-    /// Number of nodes at the current command.
+    /// The number of nodes at the current command, or `None` before `cluster`.
     nodes: Option<u64>,
     earlier_marks: Vec<Arc<str>>,
     marks: Vec<Arc<str>>,
-    /// Marks that may be set further down, with the error if they are not.
+    /// References to marks that might be defined later, each with the error to report otherwise.
     mark_references: Vec<(MarkUse, ScriptError)>,
     errors: Vec<ScriptError>,
     remarks: Vec<ScriptError>,
@@ -149,6 +151,7 @@ impl Reader {
         }
     }
 
+    /// Parses and compiles one command, and records either the command or its error.
     fn command(&mut self, text: &str, pieces: &[Piece]) {
         let line = pieces[0].line;
         let straight = match text.is_ascii() || is_meant(text, self.nodes) {
@@ -173,7 +176,7 @@ impl Reader {
             Err(error) => {
                 let mut words = text.split_whitespace();
                 if words.next() == Some("mark") {
-                    // Its uses are no further errors.
+                    // Define the mark anyway, so that its uses do not cause further errors.
                     self.marks.extend(words.next().map(Arc::from));
                 }
                 self.invalid_cluster |= text.split_whitespace().next() == Some("cluster")
@@ -183,7 +186,8 @@ impl Reader {
         }
     }
 
-    /// Fails if a mark is unknown, or keeps the error until the whole file is read.
+    /// Fails if a mark must be defined above but is not. For any other unknown mark, defers the
+    /// error until the whole file has been parsed.
     fn check_mark(
         &mut self,
         mark: MarkUse,
@@ -210,6 +214,8 @@ impl Reader {
         Ok(())
     }
 
+    /// Compiles a statement and adds it to the scenario. A `cluster` statement creates the
+    /// scenario.
     fn compile(&mut self, line: usize, statement: &Statement, scope: &Scope) -> Parsed<()> {
         let caption = caption(&self.lines, line);
         let args = Args { statement, scope };
@@ -262,6 +268,7 @@ impl Reader {
         Ok(())
     }
 
+    /// Checks the deferred mark references, then returns the scenario or all errors.
     fn finish(mut self) -> Result<Scenario, Vec<ScriptError>> {
         if self.errors.len() < ERROR_LIMIT {
             self.marks.sort_unstable();
@@ -292,14 +299,15 @@ impl Reader {
     }
 }
 
-/// Whether a command can be read as it is written, and does not put a text in the quotes of a word processor.
+/// Returns whether a command parses without normalizing its punctuation and does not enclose a
+/// value in typographic quotes.
 fn is_meant(text: &str, nodes: Option<u64>) -> bool {
     let quotes = [" “", "=“", "(“", ",“"];
     let is_quoted = !text.contains('"') && quotes.iter().any(|quote| text.contains(quote));
     !is_quoted && Statement::read(&mut In::new(text), &Scope::new(nodes)).is_ok()
 }
 
-/// Offset of a comment after a command: ` # ` outside of quotes.
+/// Returns the byte offset of the first ` # ` outside quotes.
 fn comment_in(text: &str) -> Option<usize> {
     let mut quoted = false;
     let mut escaped = false;
@@ -315,7 +323,7 @@ fn comment_in(text: &str) -> Option<usize> {
     None
 }
 
-/// Joins a line with its continuation lines.
+/// Joins a line with its continuation lines, and returns where each of them starts.
 fn joined<'a>(
     first: &str,
     line: usize,
@@ -338,7 +346,7 @@ fn joined<'a>(
     (text, pieces)
 }
 
-/// Adds the line, the column and the word found there.
+/// Converts a syntax error to a script error with its line, its column and the word found there.
 fn script_error(error: SyntaxError, text: &str, pieces: &[Piece]) -> ScriptError {
     let at = error.at.min(text.len());
     let piece = pieces.partition_point(|piece| piece.from <= at).max(1) - 1;
@@ -353,10 +361,10 @@ fn script_error(error: SyntaxError, text: &str, pieces: &[Piece]) -> ScriptError
     ScriptError::unexpected(line, column, &error.text(), found.as_deref())
 }
 
-/// Characters of a word that an error quotes.
+/// Maximum number of characters of a word that an error message quotes.
 const FOUND_LIMIT: usize = 41;
 
-/// The first word or punctuation character.
+/// Returns the first word or punctuation character of `rest`.
 fn word_at(rest: &str) -> Option<String> {
     let rest = rest.trim_start();
     match lex::item(&mut In::new(rest)) {

@@ -1,12 +1,13 @@
-//! The canonical layout of a scenario: one command per line, arguments in the order of the table, comments kept, at most
-//! one blank line in a row.
+//! Formats a scenario in its canonical layout: one command per line, arguments in declaration
+//! order, comments preserved, and no consecutive blank lines.
 use super::file::{self, Line};
 use super::{OpenOptions, ScriptError, is_scenario};
 
-/// Formats a scenario without changing its meaning; etcd's scripts are returned unchanged. Idempotent.
+/// Formats a scenario without changing its meaning. Formatting is idempotent. An etcd test script
+/// is returned unchanged.
 ///
 /// # Errors
-/// The first parse error of each line.
+/// Returns the first parse error of each line.
 pub fn format(source: &str) -> Result<String, Vec<ScriptError>> {
     if !is_scenario(source) {
         return Ok(source.to_string());

@@ -1,25 +1,28 @@
-//! Tells scenarios and etcd's kinds of scripts apart.
+//! Detects whether a script is a scenario or one of the kinds of etcd test script.
 use super::{SEPARATOR, commands};
 use datadriven::{Directive, similar};
 use rafttest::interaction;
 use std::iter;
 
+/// The kind of a script, which determines how it is run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// A scenario of our own: a simulated cluster.
+    /// A Raftglass scenario, which runs a simulated cluster.
     Scenario,
-    /// etcd's interaction tests: whole nodes.
+    /// An etcd interaction test, which drives complete nodes.
     Interaction,
-    /// etcd's quorum tests: commit indexes and votes of configurations.
+    /// An etcd quorum test, which computes commit indexes and vote results.
     Quorum,
-    /// etcd's confchange tests: changes of a configuration.
+    /// An etcd confchange test, which applies membership changes to a configuration.
     ConfChange,
-    /// No known command.
+    /// A script without any known command.
     Unknown,
 }
 
-/// The kind of most commands of a script; on a tie, the kind of the first. A script that begins with `cluster` is a
-/// scenario regardless, because scenarios share command names with etcd's tests.
+/// Returns the kind that most commands belong to, preferring the first known command on a tie.
+///
+/// If the first known command belongs only to scenarios, the script is always a scenario, because
+/// scenarios share many command names with etcd's tests.
 pub fn kind_of(directives: &[Directive]) -> Kind {
     let kinds: Vec<Kind> = directives.iter().filter_map(kind_of_command).collect();
     let Some(&first) = kinds.first() else {
@@ -50,8 +53,10 @@ fn kind_of_command(directive: &Directive) -> Option<Kind> {
     }
 }
 
-/// Whether a text, valid or not, is meant as a scenario: it begins with `cluster`, or only lacks it. In the latter case it
-/// has a scenario command, and neither recorded outputs nor `add-nodes` as etcd's scripts do.
+/// Returns whether a text is meant to be a scenario, even if it is invalid.
+///
+/// That is the case if it starts with `cluster`. It is also the case if the text has a scenario
+/// command but neither recorded outputs nor `add-nodes`, which indicate an etcd test script.
 pub fn is_scenario(source: &str) -> bool {
     let is_command = |line: &str| {
         let word = line.split_whitespace().next().unwrap_or_default();
@@ -68,7 +73,8 @@ pub fn is_scenario(source: &str) -> bool {
     }
 }
 
-/// Whether a line is etcd's `add-nodes` with a number of nodes, possibly misspelled. Our `add-node` has no arguments.
+/// Returns whether a line is etcd's `add-nodes COUNT`, possibly misspelled. The count distinguishes
+/// it from the scenario command `add-node`, which has no arguments.
 fn adds_nodes(line: &str) -> bool {
     let mut words = line.split_whitespace();
     let name = words.next().unwrap_or_default();
@@ -76,7 +82,7 @@ fn adds_nodes(line: &str) -> bool {
     count.parse::<i64>().is_ok() && similar(name, iter::once("add-nodes")).is_some()
 }
 
-/// The first word outside of comments.
+/// Returns the first word that is not in a comment.
 pub(super) fn first_word(source: &str) -> Option<&str> {
     let mut lines = source.lines().map(str::trim);
     let first = lines.find(|line| !line.is_empty() && !line.starts_with('#'))?;

@@ -1,4 +1,5 @@
-//! The tokens of a command, parsed with winnow: words, numbers, durations, names, quoted texts.
+//! Parses the tokens of a command with winnow: words, numbers, durations, names and quoted strings.
+//! Also quotes strings for output.
 use super::value::LEADER;
 use raft_core::NodeId;
 use std::sync::Arc;
@@ -8,16 +9,16 @@ use winnow::error::EmptyError;
 use winnow::stream::{Location, Stream};
 use winnow::token::{literal, take_while};
 
-/// The rest of a command, which knows its byte offset.
+/// The unparsed rest of a command, which tracks its byte offset.
 pub(super) type In<'a> = LocatingSlice<&'a str>;
 
-/// What was expected at an offset of the command.
+/// An error in a command, described by what the parser expected.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct SyntaxError {
-    /// Byte offset.
+    /// The byte offset in the command.
     pub(super) at: usize,
     pub(super) expected: String,
-    /// The known word that may have been meant.
+    /// The known word to suggest, if any.
     pub(super) similar: Option<String>,
 }
 
@@ -32,27 +33,29 @@ impl SyntaxError {
         }
     }
 
+    /// Creates an error at the current offset of `input`.
     pub(super) fn here(input: &In<'_>, expected: impl Into<String>) -> Self {
         Self::new(offset(input), expected)
     }
 
-    /// What was expected, and the word that may have been meant.
+    /// Returns the description of what was expected, followed by the suggestion if there is one.
     pub(super) fn text(&self) -> String {
         datadriven::suggest(&self.expected, self.similar.as_deref())
     }
 
-    /// Adds the known word that is nearest to the written one.
+    /// Adds the `known` word that is closest to `written` as a suggestion.
     pub(super) fn suggest(self, written: &str, known: &[&str]) -> Self {
         let similar = datadriven::similar(written, known.iter().copied());
         Self { similar, ..self }
     }
 }
 
+/// Returns the current byte offset in the command.
 pub(super) fn offset(input: &In<'_>) -> usize {
     input.current_token_start()
 }
 
-/// Consumes one or more characters of a kind.
+/// Consumes one or more characters that satisfy `accepts`.
 pub(super) fn token<'a>(input: &mut In<'a>, inside: &dyn Fn(char) -> bool) -> Option<&'a str> {
     let read: Result<_, EmptyError> = take_while(1.., inside).parse_next(input);
     read.ok()
@@ -62,27 +65,27 @@ pub(super) fn skip_whitespace(input: &mut In<'_>) {
     token(input, &char::is_whitespace);
 }
 
-/// Whether whitespace comes next, or nothing.
+/// Returns whether the input is empty or continues with whitespace.
 pub(super) fn at_gap(input: &In<'_>) -> bool {
     input.chars().next().is_none_or(char::is_whitespace)
 }
 
-/// Consumes `text` if it comes next.
+/// Consumes `text` if it comes next, and returns whether it did.
 pub(super) fn take(input: &mut In<'_>, text: &'static str) -> bool {
     literal::<_, _, EmptyError>(text).parse_next(input).is_ok()
 }
 
-/// The text up to whitespace.
+/// Consumes the text up to the next whitespace.
 pub(super) fn word<'a>(input: &mut In<'a>) -> Option<&'a str> {
     token(input, &|c| !c.is_whitespace())
 }
 
-/// The text up to whitespace, a comma or a parenthesis.
+/// Consumes the text up to the next whitespace, comma or parenthesis.
 pub(super) fn item<'a>(input: &mut In<'a>) -> Option<&'a str> {
     token(input, &|c| !c.is_whitespace() && !"(),".contains(c))
 }
 
-/// The rest of a list behind its `(`.
+/// Parses comma-separated items and the closing `)`. The caller has consumed the `(`.
 pub(super) fn list<T>(
     input: &mut In<'_>,
     item: impl Fn(&mut In<'_>) -> Parsed<T>,
@@ -105,12 +108,13 @@ pub(super) fn is_name(text: &str) -> bool {
     name(&mut In::new(text)) == Some(text)
 }
 
-/// A name: a letter, then letters, digits, `-` and `_`.
+/// Parses a name: a letter followed by letters, digits, `-` and `_`.
 pub(super) fn name<'a>(input: &mut In<'a>) -> Option<&'a str> {
     let name = token(input, &|c| c.is_alphanumeric() || c == '-' || c == '_')?;
     name.starts_with(char::is_alphabetic).then_some(name)
 }
 
+/// Parses an unsigned number. `expected` describes the number in error messages.
 pub(super) fn number(input: &mut In<'_>, expected: &str) -> Parsed<u64> {
     let at = offset(input);
     match token(input, &|c| c.is_ascii_digit()).map(str::parse) {
@@ -123,12 +127,13 @@ pub(super) fn number(input: &mut In<'_>, expected: &str) -> Parsed<u64> {
     }
 }
 
-/// A number that is a part of another value, and has no error of its own.
+/// Parses a number that is part of a larger value, for which the caller reports errors.
 pub(super) fn digits(input: &mut In<'_>) -> Option<u64> {
     number(input, "").ok()
 }
 
-/// A duration with its unit, ms: `500ms`, `0.5s`, `2m`. It has to be a whole number of ms.
+/// Parses a duration such as `500ms`, `0.5s` or `2m` into milliseconds. Fractions of a millisecond
+/// are rejected.
 pub(super) fn millis(input: &mut In<'_>) -> Option<u64> {
     let whole = digits(input)?;
     let (mut part, mut parts) = (0, 1);
@@ -146,7 +151,7 @@ pub(super) fn millis(input: &mut In<'_>) -> Option<u64> {
     }
 }
 
-/// `20ms..60ms`, or one duration; ms, both ends inclusive.
+/// Parses `20ms..60ms` or a single duration into an inclusive range of milliseconds.
 pub(super) fn range(input: &mut In<'_>) -> Option<(u64, u64)> {
     let from = millis(input)?;
     let to = if take(input, "..") {
@@ -157,16 +162,16 @@ pub(super) fn range(input: &mut In<'_>) -> Option<(u64, u64)> {
     (from <= to).then_some((from, to))
 }
 
-/// The id of a node, or `leader`.
+/// Parses a node id or `leader`.
 pub(super) fn node(input: &mut In<'_>) -> Option<NodeId> {
     match take(input, "leader") {
         true => Some(LEADER),
-        // `LEADER` is reserved.
+        // Clamp the id, because the value `LEADER` is reserved.
         false => Some(digits(input)?.min(LEADER - 1)),
     }
 }
 
-/// Two numbers with a sign between them: `1->3`, `100/10`.
+/// Parses two numbers with a separator between them, such as `1->3` or `100/10`.
 pub(super) fn pair(
     input: &mut In<'_>,
     part: fn(&mut In<'_>) -> Option<u64>,
@@ -176,7 +181,7 @@ pub(super) fn pair(
     Some((first, part(input)?))
 }
 
-/// A share in thousandths: `5%`, `0.5%`, `0.005`.
+/// Parses a fraction such as `5%`, `0.5%` or `0.005` into thousandths.
 pub(super) fn share(input: &mut In<'_>) -> Option<u16> {
     let text = item(input)?;
     let (digits, places) = match text.strip_suffix('%') {
@@ -190,7 +195,7 @@ pub(super) fn share(input: &mut In<'_>) -> Option<u16> {
     (valid(whole) && valid(part) && part.len() <= places && share <= 1_000).then_some(share)
 }
 
-/// The text in quotes that comes next, with `\"`, `\\`, `\n`, `\t`, `\r` and `\u{…}`.
+/// Parses a quoted string with the escapes `\"`, `\\`, `\t`, `\r`, `\u{…}` and `\n`.
 pub(super) fn quoted(input: &mut In<'_>) -> Parsed<Arc<str>> {
     take(input, "\"");
     let mut text = String::new();
@@ -204,6 +209,7 @@ pub(super) fn quoted(input: &mut In<'_>) -> Parsed<Arc<str>> {
     }
 }
 
+/// Parses the rest of an escape sequence after its backslash.
 fn escaped(input: &mut In<'_>) -> Parsed<char> {
     let at = offset(input);
     let error = || SyntaxError::new(at, "\", \\, n, r, t or u{…} after `\\`");
@@ -222,7 +228,8 @@ fn escaped(input: &mut In<'_>) -> Parsed<char> {
     }
 }
 
-/// Byte offset of the first `{word}`, which stands for something else in a `repeat`. `\u{…}` is a character.
+/// Returns the byte offset of the first `repeat` placeholder such as `{n}`. The escape `\u{…}` is
+/// not a placeholder.
 pub(super) fn placeholder(text: &str) -> Option<usize> {
     let inside = |c: char| c.is_alphanumeric() || " _+-*.".contains(c);
     let mut braces = text.match_indices('{').map(|(at, _)| at);
@@ -232,7 +239,7 @@ pub(super) fn placeholder(text: &str) -> Option<usize> {
     })
 }
 
-/// Puts a text in quotes, escaped.
+/// Encloses `text` in quotes and escapes its special characters.
 pub(super) fn quote(text: &str) -> String {
     let mut quoted = String::from("\"");
     for c in text.chars() {
@@ -251,7 +258,8 @@ pub(super) fn quote(text: &str) -> String {
     quoted
 }
 
-/// The text, in quotes only if it needs them.
+/// Returns `text` unchanged if it parses back as one value and contains no `forbidden` character.
+/// Otherwise returns it in quotes.
 pub(super) fn bare(text: &str, forbidden: &str) -> String {
     let plain = |c: char| {
         !c.is_whitespace() && !c.is_control() && !"\"\\".contains(c) && !forbidden.contains(c)

@@ -1,14 +1,15 @@
-//! Scripts: one text format for tests, scenarios, lessons and links.
+//! Parses and runs scripts, the text format shared by tests, scenarios, lessons and links.
 //!
-//! A file whose first command is `cluster` is a scenario: its commands become [`Input`](cluster::input::Input)s of a
-//! simulated cluster and run immediately, so the whole run is in the past of the [`Timeline`] and can be stepped through.
-//! One of etcd's interaction tests, or a trace of another raft (`docs/trace-format.md`), becomes a laboratory that
-//! replays it. Nothing runs unless the whole file parses.
+//! A file whose first command is `cluster` is a scenario. Its commands become
+//! [`Input`](cluster::input::Input)s of a simulated cluster and run immediately, so the
+//! [`Timeline`] records the whole run and can step through it. An etcd interaction test, or a trace
+//! of another Raft implementation (`docs/trace-format.md`), opens as a simulator that replays it.
+//! Nothing runs unless the whole file parses.
 //!
-//! `docs/script-language.md` describes commands, values and conditions. It is generated from the parser's own tables
-//! ([`reference()`]).
+//! `docs/script-language.md` describes the commands, values and conditions. [`reference()`]
+//! generates it from the tables that the parser uses.
 //!
-//! This crate reads no files and knows nothing of courses or pages.
+//! This crate does no I/O and does not depend on lessons or the web app.
 #![forbid(unsafe_code)]
 
 mod lex;
@@ -61,24 +62,26 @@ use timeline::Timeline;
 use timeline::lab::Lab;
 use trace::recording::Recording;
 
-/// Separates a command from its recorded output in etcd's scripts.
+/// Separates a command from its recorded output in etcd test scripts.
 const SEPARATOR: &str = "----";
 
 const NO_COMMAND: &str = "there is no command in this script";
 
-/// Settings that override those of the script; `None` keeps the script's.
+/// Overrides for the settings of a script. `None` keeps the script's own value.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OpenOptions {
+    /// How a leader searches for the last entry that it shares with a follower.
     pub probe: Option<ProbeStrategy>,
+    /// The random seed of a scenario.
     pub seed: Option<u64>,
-    /// Number of nodes of a scenario. Its commands must not name others.
+    /// The number of nodes of a scenario. Its commands must not refer to higher ids.
     pub nodes: Option<u64>,
 }
 
-/// Parses a script and, if it is a scenario, runs it.
+/// Parses a script, runs it if it is a scenario, and returns its timeline.
 ///
 /// # Errors
-/// The first error; [`play`] returns all of them.
+/// Returns the first error. Use [`play`] to get all errors.
 pub fn open(source: &str, options: &OpenOptions) -> Result<Timeline, ScriptError> {
     match play(source, options) {
         Ok(run) => Ok(run.timeline),
@@ -86,11 +89,11 @@ pub fn open(source: &str, options: &OpenOptions) -> Result<Timeline, ScriptError
     }
 }
 
-/// Parses a script and, if it is a scenario, runs it. One of etcd's scripts is left at its beginning, ready to be stepped
-/// through.
+/// Parses a script and runs it if it is a scenario. An etcd test script or a trace is left at its
+/// start, ready to be stepped through.
 ///
 /// # Errors
-/// All parse errors, at least one; or the single runtime error.
+/// Returns at least one parse error, or the error of the command that failed.
 pub fn play(source: &str, options: &OpenOptions) -> Result<Run, Vec<ScriptError>> {
     match play_until_error(source, options)? {
         (run, None) => Ok(run),
@@ -98,10 +101,11 @@ pub fn play(source: &str, options: &OpenOptions) -> Result<Run, Vec<ScriptError>
     }
 }
 
-/// As [`play`], but when a command or an expectation fails, the run up to there is returned with the error.
+/// Works like [`play`], but if a command or an expectation fails, returns the run up to that point
+/// together with the error.
 ///
 /// # Errors
-/// All parse errors, at least one; nothing ran.
+/// Returns at least one parse error, in which case nothing has run.
 pub fn play_until_error(
     source: &str,
     options: &OpenOptions,
@@ -109,14 +113,16 @@ pub fn play_until_error(
     run(source, options, false)
 }
 
-/// As [`play`], but what fails is a [departure](Run::departures) and ends nothing: for a run that an earlier version made.
+/// Works like [`play`], but records failed commands in [`Run::departures`] and continues. Use it
+/// for runs saved by an earlier version, which might have behaved differently.
 ///
 /// # Errors
-/// All parse errors, at least one; nothing ran.
+/// Returns at least one parse error, in which case nothing has run.
 pub fn play_on(source: &str) -> Result<Run, Vec<ScriptError>> {
     run(source, &OpenOptions::default(), true).map(|(run, _)| run)
 }
 
+/// Detects whether `source` is a trace, a scenario or an etcd test script, and opens it.
 fn run(
     source: &str,
     options: &OpenOptions,
@@ -158,7 +164,7 @@ fn open_etcd_script(source: &str, options: &OpenOptions) -> Result<Timeline, Scr
     }
 }
 
-/// A cluster that has just elected a leader.
+/// Returns the timeline of a new cluster that has just elected a leader.
 pub fn fresh(nodes: u64, seed: u64, probe: ProbeStrategy) -> Result<Timeline, ScriptError> {
     let options = OpenOptions {
         probe: Some(probe),
@@ -168,6 +174,7 @@ pub fn fresh(nodes: u64, seed: u64, probe: ProbeStrategy) -> Result<Timeline, Sc
     open(library::FIRST_LIGHT_SCRIPT, &options)
 }
 
+/// Returns the error for a script that contains no known command.
 fn unknown_command(directives: &[datadriven::Directive]) -> ScriptError {
     match directives.first() {
         Some(first) => {

@@ -1,24 +1,26 @@
-//! The built-in scenarios by id, which is also their file name and their name in links.
+//! The built-in scenarios. The id of a scenario is also its file name and its name in links.
 use super::OpenOptions;
 use raft_core::ProbeStrategy;
 
-/// Id of the first scenario: a cluster that has just elected a leader.
+/// The id of the default scenario, in which a cluster has just elected a leader.
 pub const FIRST_LIGHT: &str = "first-light";
 
+/// The source text of the scenario [`FIRST_LIGHT`].
 pub const FIRST_LIGHT_SCRIPT: &str = include_str!("../../scenarios/first-light.raft");
 
-/// Default number of nodes of [`FIRST_LIGHT`], which does not set one.
+/// The default number of nodes for [`FIRST_LIGHT`], whose script does not specify it.
 pub const DEFAULT_NODES: u64 = 3;
 
-/// Default seed of scenarios opened for viewing.
+/// The default seed for scenarios that are opened for viewing.
 pub const DEFAULT_SEED: u64 = 1;
 
 macro_rules! scenarios {
     ($($id:literal)*) => {
-        /// All ids, in the order of the command line.
+        /// The ids of all built-in scenarios, in the order in which the CLI lists them.
         pub static ALL: &[&str] = &[$($id),*];
 
-        /// The script of a scenario. The page does not call this; it fetches scripts on demand.
+        /// Returns the source text of a built-in scenario. The web app fetches scripts on demand
+        /// instead, which keeps them out of the WebAssembly module.
         pub fn source(id: &str) -> Option<&'static str> {
             match id {
                 $($id => Some(include_str!(concat!("../../scenarios/", $id, ".raft"))),)*
@@ -71,7 +73,7 @@ scenarios! {
     "deaf-candidate"
 }
 
-/// Default options of a scenario opened for viewing.
+/// Returns the default options for viewing the scenario `id`.
 pub fn opening(id: &str) -> OpenOptions {
     OpenOptions {
         probe: Some(ProbeStrategy::default()),

@@ -1,10 +1,10 @@
-//! Lists of nodes, of types of messages, and of other values: `2`, or `(1,2)`.
+//! Parses and formats lists of nodes, message types and other values, such as `2` or `(1,2)`.
 use super::lex::{self, In, Parsed, SyntaxError};
 use super::scope::Scope;
 use super::value::LEADER;
 use raft_core::{MessageType, NodeId};
 
-/// An empty text, one value, or several in parentheses.
+/// Formats no values as an empty string, one value as itself, and several values in parentheses.
 pub(super) fn list<T: ToString>(values: &[T]) -> String {
     let texts: Vec<_> = values.iter().map(T::to_string).collect();
     match &texts[..] {
@@ -14,6 +14,7 @@ pub(super) fn list<T: ToString>(values: &[T]) -> String {
     }
 }
 
+/// Returns the message type with this name, such as `MsgApp`.
 pub(super) fn message_type(text: &str) -> Option<MessageType> {
     MessageType::ALL
         .into_iter()
@@ -22,7 +23,7 @@ pub(super) fn message_type(text: &str) -> Option<MessageType> {
 
 pub(super) const MESSAGE_TYPE: &str = "the type of a message, such as MsgApp";
 
-/// One type, or several in parentheses.
+/// Parses one message type, or several in parentheses.
 pub(super) fn message_types(input: &mut In<'_>) -> Parsed<Vec<MessageType>> {
     items(input, MESSAGE_TYPE, |at, text| {
         message_type(text).ok_or_else(|| {
@@ -32,10 +33,11 @@ pub(super) fn message_types(input: &mut In<'_>) -> Parsed<Vec<MessageType>> {
     })
 }
 
-/// One id, or several in parentheses. Members may have no machine, and messages are sent to them all the same.
+/// Parses one node id, or several in parentheses. The ids are not checked against the node count,
+/// because messages are also sent to members that have no node.
 pub(super) fn node_ids(input: &mut In<'_>, expected: &str, scope: &Scope) -> Parsed<Vec<NodeId>> {
     items(input, expected, |at, text| {
-        // In `cluster` itself there is no leader yet.
+        // `leader` is not allowed in the `cluster` command, where no leader exists yet.
         if text == "leader" && scope.nodes.is_some() {
             return Ok(LEADER);
         }
@@ -44,12 +46,13 @@ pub(super) fn node_ids(input: &mut In<'_>, expected: &str, scope: &Scope) -> Par
     })
 }
 
+/// Parses a node id that consists only of digits.
 pub(super) fn node_id(text: &str) -> Option<NodeId> {
     let digits = text.bytes().all(|byte| byte.is_ascii_digit());
     text.parse().ok().filter(|_| digits)
 }
 
-/// One item, or several in parentheses.
+/// Parses one item, or several in parentheses. `read` receives each item's offset and text.
 pub(super) fn items<T>(
     input: &mut In<'_>,
     expected: &str,

@@ -1,4 +1,4 @@
-//! Which messages in flight a command or a condition means.
+//! Patterns that select in-flight messages for commands and conditions.
 use super::list::list;
 use cluster::input::{Input, MessageId, MessageInput};
 use cluster::view::MessageView;
@@ -6,30 +6,32 @@ use raft_core::{MessageType, NodeId};
 use std::fmt;
 use timeline::lab::Lab;
 
-/// Criteria that a message has to meet; an empty list matches everything.
+/// The criteria that a message must meet. An empty list matches every message.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Pattern {
     pub(super) id: Option<MessageId>,
     pub(super) from: Vec<NodeId>,
     pub(super) to: Vec<NodeId>,
     pub(super) kinds: Vec<MessageType>,
-    /// The first message to select among those that match; `None` for all of them.
+    /// Where the selection starts among the matching messages. `None` starts at the oldest.
     pub(super) nth: Option<Place>,
-    /// Maximum number of messages from there on.
+    /// The maximum number of messages to select. It defaults to 1 with `nth`, and to all without
+    /// it.
     pub(super) count: Option<u64>,
-    /// Finding no message is not an error.
+    /// Whether it is acceptable that no message matches.
     pub(super) if_any: bool,
 }
 
 /// A position among the matching messages, in order of sending.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Place {
-    /// From 1.
+    /// A 1-based position.
     Nth(u64),
     Last,
 }
 
 impl Pattern {
+    /// Returns whether a message meets the criteria, ignoring `nth` and `count`.
     pub(super) fn matches(&self, message: &MessageView) -> bool {
         self.id.is_none_or(|id| id == message.id)
             && allows(&self.from, &message.from)
@@ -37,7 +39,7 @@ impl Pattern {
             && allows(&self.kinds, &message.kind)
     }
 
-    /// The selected messages, in order of sending.
+    /// Returns the ids of the selected messages, in the order in which they were sent.
     pub(super) fn choose(&self, messages: &[MessageView]) -> Vec<MessageId> {
         let matching = messages.iter().filter(|message| self.matches(message));
         let ids: Vec<MessageId> = matching.map(|message| message.id).collect();
@@ -54,12 +56,13 @@ impl Pattern {
             .collect()
     }
 
-    /// Whether the pattern asks for one certain message, so that it is a failure if there is none.
+    /// Returns whether the pattern identifies a message by id or position. A command with such a
+    /// pattern fails if the message does not exist.
     pub(super) fn is_of_one(&self) -> bool {
         self.id.is_some() || self.nth.is_some()
     }
 
-    /// Whether the pattern selects every message.
+    /// Returns whether the pattern selects every message.
     pub(super) fn is_all(&self) -> bool {
         let all = Self {
             if_any: self.if_any,
@@ -69,7 +72,7 @@ impl Pattern {
     }
 }
 
-/// The name of the command for an action.
+/// Returns the name of the command that performs `action`.
 pub(super) fn verb(action: MessageInput) -> &'static str {
     match action {
         MessageInput::Deliver => "deliver",
@@ -81,7 +84,7 @@ pub(super) fn verb(action: MessageInput) -> &'static str {
     }
 }
 
-/// The messages among which the command for an action selects.
+/// Returns the messages that `action` can be applied to.
 pub(super) fn candidates(action: MessageInput, lab: &Lab) -> Vec<MessageView> {
     let mut messages = lab.messages();
     messages.retain(|message| match action {
@@ -92,8 +95,8 @@ pub(super) fn candidates(action: MessageInput, lab: &Lab) -> Vec<MessageView> {
     messages
 }
 
-/// Writes an input about one message as a command that selects it by sender, receiver and type, and by position if others
-/// match too; `None` for other inputs.
+/// Formats a message input as a command that selects the message by sender, receiver and type, and
+/// also by position if several match. Returns `None` for delays and other inputs.
 pub(super) fn message_command(input: &Input, lab: &Lab) -> Option<String> {
     let (message, action) = match input {
         Input::Message(_, MessageInput::Delay { .. }) => return None,
@@ -120,7 +123,7 @@ fn allows<T: PartialEq>(allowed: &[T], found: &T) -> bool {
     allowed.is_empty() || allowed.contains(found)
 }
 
-/// The form in `in-flight(type=MsgApp, to=3)`.
+/// Formats the pattern as the arguments of a call such as `in-flight(type=MsgApp, to=3)`.
 impl fmt::Display for Pattern {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let parts = [

@@ -18,12 +18,14 @@ use std::sync::Arc;
 use timeline::Timeline;
 use timeline::lab::Lab;
 
+/// Maximum number of marks in one run.
 pub const MARK_LIMIT: usize = 1_000;
 
-/// Runs the commands up to the first that fails; with `goes_on` all of them, and failures are [departures](Run::departures).
+/// Creates the cluster and runs the commands of a scenario. Returns the run, and the error that
+/// stopped it if there was one.
 ///
 /// # Errors
-/// The configuration of the cluster is invalid.
+/// Fails if the cluster configuration is invalid.
 pub(super) fn run(
     scenario: &Scenario,
     goes_on: bool,
@@ -46,7 +48,7 @@ pub(super) fn run(
     Ok((player.run, failure))
 }
 
-/// Runs the commands on an existing timeline, up to the first that fails.
+/// Runs the commands of a scenario on an existing timeline, and returns the first failure.
 pub(super) fn continue_run(
     timeline: Timeline,
     scenario: &Scenario,
@@ -57,15 +59,15 @@ pub(super) fn continue_run(
     (player.run.timeline, failure.or(departure))
 }
 
+/// Executes commands and collects their results in a [`Run`].
 struct Player {
     run: Run,
-    /// Line of the current command.
+    /// The 1-based line of the current command.
     line: usize,
-    /// Whether a process has ended itself, as etcd's does when it panics.
+    /// Whether any node has panicked during this run.
     panicked: bool,
-    /// Whether the current command failed because the cluster could not do it.
+    /// Whether the current command failed because the cluster rejected it.
     refused: bool,
-    /// Whether no failure ends the run.
     goes_on: bool,
 }
 
@@ -84,8 +86,8 @@ impl Player {
         scenario.steps.iter().try_for_each(|step| self.play(step))
     }
 
-    /// Runs a command. The first version knew no panics, and its scripts go on as if the process were there: what is
-    /// impossible after one has no effect.
+    /// Runs one command. After a node has panicked, rejected commands are skipped instead of ending
+    /// the run, because older scripts were written when a panic did not stop the node.
     fn play(&mut self, step: &Step) -> Result<(), ScriptError> {
         self.line = step.line;
         self.caption(&step.caption);
@@ -106,7 +108,7 @@ impl Player {
         self.run.remarks.push(remark);
     }
 
-    /// The error for a command that the cluster cannot do now.
+    /// Notes that the cluster rejected the current command, and returns the error.
     fn refused(&mut self, reason: String) -> ScriptError {
         self.refused = true;
         self.failed(reason)
@@ -165,6 +167,7 @@ impl Player {
         });
     }
 
+    /// Applies a stage input repeatedly until the host has completed the stage `last`.
     fn stage_to(&mut self, input: &Input, last: HostStage) -> Result<(), ScriptError> {
         let done = |event: &Event| matches!(event, Event::Node(NodeEvent::StageDone { stage, .. }) if *stage == last);
         loop {
@@ -184,10 +187,12 @@ impl Player {
         }
     }
 
+    /// Returns an error at the line of the current command.
     fn failed(&self, reason: impl ToString) -> ScriptError {
         ScriptError::new(self.line, reason.to_string())
     }
 
+    /// Applies an input to the timeline and notes whether it made a node panic.
     fn push(&mut self, input: Input) -> Result<(), ScriptError> {
         if let Err(refusal) = self.run.timeline.push(input.clone()) {
             let command = commands::command(&input);
@@ -225,6 +230,7 @@ impl Player {
         condition.holds(timeline.lab(), timeline.names())
     }
 
+    /// Fails unless `condition` holds now and after every step of the next `for_ms`.
     fn expect(&mut self, condition: &Predicate, for_ms: u64) -> Result<(), ScriptError> {
         let resolved = condition.resolve_marks(&mut self.run.timeline);
         let (lab, position) = (self.run.timeline.lab(), self.run.timeline.position());
@@ -260,6 +266,7 @@ impl Player {
         Ok(())
     }
 
+    /// Records a question. Its answer is evaluated now unless it depends on a mark.
     fn ask(&mut self, question: &Ask) {
         let timeline = &self.run.timeline;
         let is_later = question.at.is_some() || question.answer.refers_to_marks();
@@ -275,7 +282,7 @@ impl Player {
         });
     }
 
-    /// Evaluates the answers that refer to a mark. Only at the end of the run is every mark known.
+    /// Evaluates the answers that refer to a mark. This runs last, when every mark is known.
     fn evaluate_answers_at_marks(&mut self) {
         let Run { timeline, asks, .. } = &mut self.run;
         for ask in asks {
@@ -290,7 +297,8 @@ impl Player {
         }
     }
 
-    /// Alternates between running every stage of the nodes and delivering their messages, until nothing is left to do.
+    /// Alternates between running the stages of `nodes` and delivering their messages, until the
+    /// nodes are idle.
     fn stabilize(&mut self, nodes: &[NodeId]) -> Result<(), ScriptError> {
         loop {
             let before = self.run.timeline.position();
@@ -321,6 +329,8 @@ impl Player {
         Ok(())
     }
 
+    /// Applies `action` to every message that `pattern` selects. An empty selection is an error if
+    /// the pattern identifies a specific message, and usually a warning otherwise.
     fn messages(&mut self, action: MessageInput, pattern: &Pattern) -> Result<(), ScriptError> {
         let chosen = pattern.choose(&pattern::candidates(action, self.run.timeline.lab()));
         if chosen.is_empty() && !pattern.if_any && !pattern.is_all() {
@@ -352,13 +362,13 @@ impl Player {
         Ok(())
     }
 
-    /// Whether something is scheduled up to a time.
+    /// Returns whether the next scheduled event is due at or before `end_ms`.
     fn is_due(&self, end_ms: u64) -> bool {
         let next = self.run.timeline.lab().peek();
         next.is_some_and(|next| next <= end_ms)
     }
 
-    /// The current values behind a condition.
+    /// Formats the current value of each function call in a condition.
     fn readings(&self, condition: &Predicate) -> String {
         let timeline = &self.run.timeline;
         let readings = condition.readings(timeline.lab(), timeline.names());
@@ -368,7 +378,8 @@ impl Player {
         readings.collect::<Vec<_>>().join(", ")
     }
 
-    /// Describes which parts of a condition hold, with the current values of the others.
+    /// Describes which `&&` operands of a condition hold, and the current values in those that do
+    /// not.
     fn shortfall(&self, condition: &Predicate) -> String {
         let (lab, names) = (self.run.timeline.lab(), self.run.timeline.names());
         let describe = |part: Predicate| {

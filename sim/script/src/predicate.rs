@@ -1,8 +1,8 @@
-//! Conditions on the state of a laboratory: `leader == 1 && committed(2) >= 5`.
+//! Conditions on the simulator's state, such as `leader == 1 && committed(2) >= 5`.
 //!
-//! They are typed: comparing a role with a number is a parse error. Evaluation has no side effects. A value that does not
-//! exist (the progress of a node that does not lead, the term of a missing entry) equals nothing and is neither less nor
-//! greater than anything.
+//! Conditions are typed, so comparing a role with a number is a parse error. Evaluation has no side
+//! effects. Some values do not exist, such as a `Progress` on a node that is not the leader or the
+//! term of a missing entry. Every comparison with such a value is false.
 mod datum;
 mod evaluate;
 mod functions;
@@ -28,11 +28,11 @@ use std::sync::Arc;
 use timeline::Timeline;
 use timeline::lab::Lab;
 
-/// A condition on the state of a laboratory. Parsing its `Display` form gives the same condition.
+/// A condition on the simulator's state. Parsing its `Display` output yields the same condition.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Predicate(Expr);
 
-/// An expression with a value: `term(1)`, `progress(1,4).state`, any condition.
+/// An expression of any type, such as `term(1)`, `progress(1,4).state` or a condition.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Expression {
     expr: Expr,
@@ -42,8 +42,9 @@ pub struct Expression {
 /// A syntax or type error in a condition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PredicateError {
-    /// Character, from 1.
+    /// The 1-based column of the error, in characters.
     pub column: usize,
+    /// A description of what was expected, possibly with a suggestion.
     pub expected: String,
 }
 
@@ -58,22 +59,22 @@ impl std::error::Error for PredicateError {}
 /// A typed expression.
 #[derive(Clone, Debug, PartialEq)]
 enum Expr {
-    /// At least two.
+    /// A disjunction of at least two operands.
     Or(Vec<Expr>),
-    /// At least two.
+    /// A conjunction of at least two operands.
     And(Vec<Expr>),
     Not(Box<Expr>),
     Compare(Box<Expr>, Op, Box<Expr>),
-    /// Terms, each with whether it is subtracted; at least two.
+    /// A sum of at least two signed terms.
     Sum(Vec<(bool, Expr)>),
-    /// A node or nodes used as a condition: holds if there are any.
+    /// A node or a list of nodes used as a condition, which holds if there is at least one node.
     Exists(Box<Expr>),
     Literal(Datum),
     Call(Call),
 }
 
 impl Expr {
-    /// The expressions right within it, in order.
+    /// Returns the direct subexpressions, in order.
     fn operands(&self) -> Vec<&Self> {
         match self {
             Self::Or(parts) | Self::And(parts) => parts.iter().collect(),
@@ -96,7 +97,7 @@ struct Call {
 }
 
 impl Call {
-    /// An argument that is an expression.
+    /// Returns the argument at `index` if it is an expression.
     fn expr(&self, at: usize) -> Option<&Expr> {
         match self.args.get(at)? {
             Argument::Expr(expr) => Some(expr),
@@ -104,7 +105,7 @@ impl Call {
         }
     }
 
-    /// An argument that is a key, a mark or an invariant.
+    /// Returns the argument at `index` if it is a key or the name of a mark or invariant.
     fn word(&self, at: usize) -> Option<&Arc<str>> {
         match self.args.get(at)? {
             Argument::Word(word) => Some(word),
@@ -116,19 +117,20 @@ impl Call {
 #[derive(Clone, Debug, PartialEq)]
 enum Argument {
     Expr(Expr),
-    /// A key, a mark, an invariant.
+    /// A key, or the name of a mark or invariant.
     Word(Arc<str>),
     Messages(Pattern),
 }
 
-/// A comparison: its sign, and the orders of its sides for which it holds.
+/// A comparison operator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Op(&'static str, &'static [Ordering]);
 
-/// The marks that were reached, with their positions, as in [`Timeline::names`](timeline::Timeline::names).
+/// The marks reached so far with their positions, as returned by [`Timeline::names`].
 pub type Names = [(Arc<str>, usize)];
 
 impl Predicate {
+    /// Parses and type-checks a condition. Node ids and mark names are not validated.
     pub fn parse(text: &str) -> Result<Self, PredicateError> {
         parse_all(text, |input| Self::read(input, &Scope::default()))
     }
@@ -138,31 +140,32 @@ impl Predicate {
         resolve::condition(&raw, scope).map(Self)
     }
 
-    /// Evaluates the condition; `names` are the marks reached so far.
+    /// Evaluates the condition. `names` lists the marks reached so far.
     pub fn holds(&self, lab: &Lab, names: &Names) -> bool {
         Evaluator::new(lab, names).holds(&self.0)
     }
 
-    /// Every function call of the condition with its current value: `("committed(2)", "4")`.
+    /// Returns each function call in the condition with its current value, for example
+    /// `("committed(2)", "4")`.
     pub fn readings(&self, lab: &Lab, names: &Names) -> Vec<(String, String)> {
         let mut found = Vec::new();
         Evaluator::new(lab, names).add_readings(&self.0, &mut found);
         found
     }
 
-    /// Whether it contains `at` or `reached`, which only a script with marks can answer.
+    /// Returns whether the condition calls `at` or `reached`, which depend on a script's marks.
     pub fn refers_to_marks(&self) -> bool {
         self.0.refers_to_marks()
     }
 
-    /// Replaces every `at(MARK,EXPRESSION)` with its value.
+    /// Returns a copy in which every `at(MARK,EXPRESSION)` is replaced with its value.
     pub(super) fn resolve_marks(&self, timeline: &mut Timeline) -> Self {
         let mut expr = self.0.clone();
         expr.resolve_marks(timeline);
         Self(expr)
     }
 
-    /// The operands of a top-level `&&`; otherwise the condition itself.
+    /// Returns the operands of a top-level `&&`, or else the condition itself.
     pub fn parts(&self) -> Vec<Self> {
         match &self.0 {
             Expr::And(parts) => parts.iter().cloned().map(Self).collect(),
@@ -170,13 +173,14 @@ impl Predicate {
         }
     }
 
-    /// Every node that appears as a literal.
+    /// Returns every node id that appears as a literal, including duplicates.
     pub fn nodes(&self) -> Vec<NodeId> {
         nodes(&self.0)
     }
 }
 
 impl Expression {
+    /// Parses and type-checks an expression. Node ids and mark names are not validated.
     pub fn parse(text: &str) -> Result<Self, PredicateError> {
         parse_all(text, |input| Self::read(input, &Scope::default()))
     }
@@ -187,31 +191,35 @@ impl Expression {
         Ok(Self { expr, kind })
     }
 
+    /// Returns the type of the expression's value.
     pub fn kind(&self) -> Type {
         self.kind
     }
 
-    /// Its value; `None` if it does not exist. `at` has none.
+    /// Evaluates the expression, or returns `None` if the value does not exist. A call of `at` has
+    /// no value here, because it needs a timeline.
     pub fn value(&self, lab: &Lab, names: &Names) -> Option<Datum> {
         Evaluator::new(lab, names).value(&self.expr)
     }
 
-    /// Its value at a position of a timeline, whose marks `at` can read.
+    /// Evaluates the expression at `position`, using the timeline's marks for calls of `at`.
     pub(super) fn value_at(&self, timeline: &mut Timeline, position: usize) -> Option<Datum> {
         let mut expr = self.expr.clone();
         expr.resolve_marks(timeline);
         expr.value_at(timeline, position)
     }
 
-    /// Whether it contains `at` or `reached`, which only a script with marks can answer.
+    /// Returns whether the expression calls `at` or `reached`, which depend on a script's marks.
     pub fn refers_to_marks(&self) -> bool {
         self.expr.refers_to_marks()
     }
 }
 
-/// Maximum length of a condition, bytes. It may be evaluated at every step of a run.
+/// Maximum length of a condition in bytes. It bounds the cost of evaluating a condition at every
+/// step of a run.
 pub const CONDITION_LIMIT: usize = 4_096;
 
+/// Parses a syntax tree and enforces [`CONDITION_LIMIT`].
 fn read_raw(input: &mut In<'_>) -> Parsed<raw::Raw> {
     let at = lex::offset(input);
     let raw = raw::read(input)?;
@@ -224,6 +232,7 @@ fn read_raw(input: &mut In<'_>) -> Parsed<raw::Raw> {
     }
 }
 
+/// Parses all of `text` with `read`, and converts the error offset to a column.
 fn parse_all<T>(text: &str, read: impl Fn(&mut In<'_>) -> Parsed<T>) -> Result<T, PredicateError> {
     let mut input = In::new(text);
     lex::skip_whitespace(&mut input);

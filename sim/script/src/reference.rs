@@ -82,7 +82,7 @@ it is started again after that time, and may come to the same end. A client that
 After such an end a command that is no longer possible is left out, with a warning.
 ";
 
-/// The text of `docs/script-language.md`.
+/// Generates the content of `docs/script-language.md`.
 pub fn reference() -> String {
     let mut page = format!("{INTRODUCTION}\n## Commands\n");
     for (title, rows) in GROUPS {
@@ -114,7 +114,7 @@ pub fn reference() -> String {
     page
 }
 
-/// The tables of optional arguments, each with the commands that have them.
+/// Returns each distinct table of optional arguments, with the names of the commands that share it.
 fn optional_arguments(rows: &[Row]) -> Vec<(Vec<&str>, String)> {
     let mut tables: Vec<(Vec<&str>, String)> = Vec::new();
     for row in rows {
@@ -137,7 +137,8 @@ fn optional_arguments(rows: &[Row]) -> Vec<(Vec<&str>, String)> {
     tables
 }
 
-/// The usage of a command. If it has many arguments, the optional ones are left to the table below it.
+/// Returns the synopsis of a command. A long synopsis omits the optional arguments, which have
+/// their own table.
 fn usage(row: &Row) -> String {
     if row.name == "run" {
         return "run DURATION` or `run until PREDICATE [max=DURATION]".to_string();
@@ -152,10 +153,12 @@ fn usage(row: &Row) -> String {
     format!("{}{}{more}", row.name, args.collect::<String>())
 }
 
+/// Escapes text for a Markdown table cell.
 fn cell(text: &str) -> String {
     text.replace('|', "\\|")
 }
 
+/// Appends the tables of condition functions and `Progress` fields.
 fn functions(page: &mut String) {
     page.push_str("| question | gives | means | example |\n|---|---|---|---|\n");
     for function in FUNCTIONS {

@@ -1,12 +1,12 @@
-//! Replaces the recorded outputs of a script with its current ones.
+//! Replaces the recorded outputs of a script with its actual outputs.
 use super::{Kind, ScriptError, is_scenario, kind_of, unknown_command};
 use datadriven::Form;
 use raft_core::ProbeStrategy;
 use rafttest::interaction::{self, Interaction, Script};
 use rafttest::suites::{self, Suite};
 
-/// Returns the text of a script with the current outputs of its commands; comments and layout stay. A scenario has no
-/// recorded outputs and is returned unchanged.
+/// Runs a script and returns its text with the actual output of each command. Comments and layout
+/// are preserved. A scenario has no recorded outputs and is returned unchanged.
 pub fn rewrite(source: &str, probe: ProbeStrategy) -> Result<String, ScriptError> {
     if is_scenario(source) {
         return Ok(source.to_string());

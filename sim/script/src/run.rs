@@ -9,36 +9,42 @@ use std::sync::Arc;
 use timeline::Timeline;
 use timeline::lab::Lab;
 
-/// A script that was run.
+/// The result of running a script.
 #[derive(Clone, Debug)]
 pub struct Run {
-    /// The timeline; its [`names`](Timeline::names) are the marks.
+    /// The recorded run. [`Timeline::names`] lists its marks.
     pub timeline: Timeline,
-    /// Comments before commands, in order.
+    /// The comments that precede commands, in order.
     pub captions: Vec<Caption>,
-    /// Line of every command, from 1, and the position of the timeline before it, in order.
+    /// The 1-based line of each command and the timeline position before it, in order.
     pub commands: Vec<(usize, usize)>,
-    /// Name, line and position of every `mark`, in order.
+    /// The name, line and timeline position of each `mark`, in order.
     pub marks: Vec<(Arc<str>, usize, usize)>,
-    /// Every `expect`, all of which held.
+    /// Each `expect` that held, in order.
     pub expectations: Vec<Expectation>,
+    /// The question of each `ask`, in order.
     pub asks: Vec<Ask>,
+    /// Each `goal`, in order.
     pub goals: Vec<Goal>,
+    /// The selection of each `look`, in order.
     pub looks: Vec<Look>,
+    /// The output of the printing commands, in order.
     pub prints: Vec<Print>,
-    /// Commands that mean something else than their author may think, or had no effect. Nothing failed.
+    /// Warnings about commands that had no effect or might not mean what the author intended.
     pub remarks: Vec<ScriptError>,
-    /// Commands that could not be done, though the run went on: what came after them is not what the script describes.
+    /// The errors of failed commands that were skipped. After the first of them, the run no longer
+    /// follows the script.
     pub departures: Vec<ScriptError>,
 }
 
-/// Output of a command.
+/// The output of a printing command.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Print {
-    /// Line of the command, from 1.
+    /// The 1-based line of the command.
     pub line: usize,
+    /// The timeline position at which the command ran.
     pub position: usize,
-    /// One line or more.
+    /// The output, which can have several lines.
     pub text: String,
 }
 
@@ -48,42 +54,45 @@ impl fmt::Display for Print {
     }
 }
 
-/// What the page selects from a position on.
+/// A `look` command, which tells the web app what to select from a timeline position onward.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Look {
-    /// Line of the command, from 1.
+    /// The 1-based line of the command.
     pub line: usize,
+    /// The timeline position at which the selection starts.
     pub position: usize,
+    /// The node to select.
     pub node: NodeId,
-    /// The follower whose Progress on the node is of interest.
+    /// The follower whose `Progress` to select on that node, if any.
     pub follower: Option<NodeId>,
-    /// The index of its log that is of interest.
+    /// The log index to select on that node, if any.
     pub index: Option<Index>,
 }
 
-/// What may be changed on the way to a goal, in addition to inputs that are always permitted.
+/// The changes that a goal allows in addition to the inputs that are always permitted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Allowed {
+    /// Whether Raft rules can be switched on or off.
     pub rules: bool,
-    /// The settings of the cluster and of its links.
+    /// Whether cluster settings can be changed. Link settings can always be changed.
     pub settings: bool,
 }
 
-/// A comment of a script.
+/// A comment that describes the command after it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Caption {
-    /// Line of the command after it, from 1.
+    /// The 1-based line of the command.
     pub line: usize,
-    /// Position of the timeline before that command.
+    /// The timeline position before the command.
     pub position: usize,
     /// The comment without `#`.
     pub text: Arc<str>,
-    /// Translations, each with its language tag.
+    /// The translations, as pairs of language tag and text.
     pub others: Vec<(Arc<str>, Arc<str>)>,
 }
 
 impl Caption {
-    /// The text in a language, or the original if there is no translation.
+    /// Returns the translation for a language tag, or the original text if there is none.
     pub fn text_in(&self, tag: &str) -> &str {
         let translation = self.others.iter().find(|(other, _)| **other == *tag);
         translation.map_or(&self.text, |(_, text)| text)
@@ -93,54 +102,63 @@ impl Caption {
 /// An `expect` that held.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Expectation {
-    /// Line of the command, from 1.
+    /// The 1-based line of the command.
     pub line: usize,
-    /// Position at which it held.
+    /// The timeline position at which the check ended.
     pub position: usize,
+    /// The condition as it is written in the script.
     pub condition: Predicate,
 }
 
-/// The goal of a challenge.
+/// A condition that the learner must reach in a lesson or challenge.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Goal {
-    /// Line of the command, from 1.
+    /// The 1-based line of the command.
     pub line: usize,
+    /// The timeline position at which the learner takes over.
     pub position: usize,
+    /// The condition to reach.
     pub condition: Predicate,
+    /// The additional changes that the learner is allowed to make.
     pub allowed: Allowed,
-    /// How long the condition has to hold without interruption, ms.
+    /// How long the condition must hold without interruption, in milliseconds.
     pub for_ms: u64,
 }
 
-/// A question of a script.
+/// A question that an `ask` command poses.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Ask {
-    /// Line of the command, from 1.
+    /// The 1-based line of the command.
     pub line: usize,
+    /// The timeline position at which the question is asked.
     pub position: usize,
-    /// Its name, under which the text of a lesson has the question.
+    /// The name that links the question to its card in the lesson text.
     pub id: Arc<str>,
+    /// The kind of answer that the learner gives.
     pub kind: AnswerKind,
-    /// The expression whose value is the right answer.
+    /// The expression whose value is the correct answer.
     pub answer: Expression,
-    /// The mark at which it is evaluated; `None` for the position of the question.
+    /// The mark at which `answer` is evaluated, or `None` for the position of the question.
     pub at: Option<Arc<str>>,
-    /// The right answer in this run; `None` if the expression has no value.
+    /// The correct answer in this run, or `None` if the expression has no value.
     pub right: Option<Datum>,
 }
 
+/// The kind of answer that a question takes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AnswerKind {
-    /// One of these.
+    /// One of the listed options.
     Choice(Vec<String>),
+    /// A number, or a time in milliseconds.
     Number,
-    /// A node; 0 = none.
+    /// A node id, where 0 means no node.
     Node,
+    /// A log index.
     Index,
 }
 
 impl AnswerKind {
-    /// Whether an expression of this type can give the answer.
+    /// Returns whether an expression of this type can provide the answer.
     pub(super) fn takes(&self, kind: Type) -> bool {
         match self {
             Self::Choice(_) => !matches!(kind, Type::Log | Type::Nodes),
@@ -150,6 +168,7 @@ impl AnswerKind {
         }
     }
 
+    /// Returns the phrase that describes the accepted types in error messages.
     pub(super) fn expected(&self) -> &'static str {
         match self {
             Self::Choice(_) => "a word, a number, a text, true or false",
@@ -161,7 +180,8 @@ impl AnswerKind {
 }
 
 impl Ask {
-    /// Whether a typed answer is right. `yes` and `no` stand for true and false.
+    /// Returns whether the learner's answer is correct. `yes` and `no` mean true and false, and a
+    /// node can be written as `1` or `n1`.
     pub fn is_right(&self, given: &str) -> bool {
         let given = match given.trim() {
             "yes" => "true",
@@ -180,8 +200,9 @@ impl Ask {
 }
 
 impl Allowed {
-    /// Whether an input is permitted on the way to a goal. Time, clients, members and faults always are; rules and settings
-    /// only if the goal allows them.
+    /// Returns whether the learner can use `input` to reach the goal. Time, client requests,
+    /// membership changes and faults are always permitted. Rules and cluster settings can only be
+    /// changed if the goal allows it.
     pub fn permits(self, input: &Input) -> bool {
         match input {
             Input::Set(Setting::Rule { .. }) => self.rules,
@@ -193,7 +214,7 @@ impl Allowed {
 }
 
 impl Goal {
-    /// Whether the goal is reached at the timeline's current position.
+    /// Returns whether the goal is reached at the timeline's current position.
     pub fn is_reached(&self, timeline: &Timeline) -> bool {
         let holds = |timeline: &Timeline| self.condition.holds(timeline.lab(), timeline.names());
         if self.for_ms == 0 || !holds(timeline) {
@@ -223,7 +244,8 @@ impl Goal {
         past.position() == here
     }
 
-    /// Whether the goal is reached by now. `since_ms` remembers since when its condition holds.
+    /// Checks the goal after a step and returns whether it is reached. `since_ms` carries the time
+    /// since which the condition has held from one call to the next, and starts as `None`.
     pub fn follow(
         &self,
         lab: &Lab,
@@ -236,8 +258,8 @@ impl Goal {
         since_ms.is_some_and(|since_ms| now_ms - since_ms >= self.for_ms)
     }
 
-    /// Replays the timeline from the goal on and returns the first position at which it is reached; `None` if it never is.
-    /// Leaves the timeline there, or at its end.
+    /// Replays the timeline from the goal's position and returns the first position at which the
+    /// goal is reached, if any. Leaves the timeline at that position, or at its end.
     pub fn first_reached(&self, timeline: &mut Timeline) -> Option<usize> {
         timeline.seek(self.position);
         let mut since_ms = None;
@@ -256,7 +278,7 @@ impl Goal {
 }
 
 impl Run {
-    /// The first violation at the end of the run, unless the scenario has an expectation about `violated`.
+    /// Returns the first invariant violation, unless an expectation mentions `violated`.
     pub fn unexpected_violation(&self) -> Option<&Violation> {
         let expected = |expectation: &Expectation| {
             let condition = expectation.condition.to_string();

@@ -1,37 +1,38 @@
-//! The nodes and marks that a command may name.
+//! Tracks the nodes and marks that a command can refer to.
 use super::lex::{Parsed, SyntaxError};
 use super::value::LEADER;
 use raft_core::NodeId;
 use std::cell::RefCell;
 use std::sync::Arc;
 
-/// What is known where a command is read.
+/// The context in which one command is parsed, and the mark uses and warnings collected from it.
 #[derive(Debug, Default)]
 pub(super) struct Scope {
-    /// Number of nodes; `None` if it is not known yet.
+    /// The number of nodes, or `None` if it is not known yet.
     pub(super) nodes: Option<u64>,
-    /// The marks that the command names.
+    /// The marks that the command refers to.
     pub(super) marks: RefCell<Vec<MarkUse>>,
-    /// What is wrong with the command and does not keep it from running, because it ran in an earlier version.
+    /// Problems that are not errors, because an earlier version accepted the command.
     pub(super) remarks: RefCell<Vec<SyntaxError>>,
 }
 
-/// A mark that a command names.
+/// A reference to a mark.
 #[derive(Clone, Debug)]
 pub(super) struct MarkUse {
-    /// Byte offset in the command.
+    /// The byte offset in the command.
     pub(super) at: usize,
     pub(super) name: Arc<str>,
     pub(super) need: Need,
 }
 
-/// Where a mark has to be set.
+/// Where a referenced mark must be defined.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Need {
-    /// Its state is read.
+    /// The mark must come first, because the command reads the state at the mark.
     Above,
+    /// The mark can be defined anywhere in the script.
     Anywhere,
-    /// Without it the command runs, too: `reached` is false.
+    /// A missing mark only causes a warning, because `reached` then evaluates to false.
     Nowhere,
 }
 
@@ -43,6 +44,7 @@ impl Scope {
         }
     }
 
+    /// Fails at `offset` if the number of nodes is known and `node` is not one of them.
     pub(super) fn check_node(&self, at: usize, node: NodeId) -> Parsed<()> {
         match self.nodes {
             Some(count) if node != LEADER && !(1..=count).contains(&node) => {
@@ -56,6 +58,7 @@ impl Scope {
         self.remarks.borrow_mut().push(error);
     }
 
+    /// Records a reference to a mark, which is validated after the command has been parsed.
     pub(super) fn name_mark(&self, at: usize, name: &Arc<str>, need: Need) {
         let name = name.clone();
         self.marks.borrow_mut().push(MarkUse { at, name, need });

@@ -1,10 +1,10 @@
-//! Output of the printing commands, in the format of etcd's test driver.
+//! Formats the output of the printing commands in the style of etcd's test driver.
 use super::command::Show;
 use cluster::view::{CellView, NodeView, ProgressView};
 use raft_core::NodeId;
 use timeline::Timeline;
 
-/// The output at the timeline's current position.
+/// Returns the output of a printing command at the timeline's current position.
 pub(super) fn text(show: &Show, timeline: &Timeline) -> String {
     let lab = timeline.lab();
     let lines: Vec<String> = match show {

@@ -1,4 +1,4 @@
-//! Parses one command according to its row of the table.
+//! Parses one command according to its [`CommandSpec`].
 use super::commands;
 use super::lex::{self, In, Parsed, SyntaxError};
 use super::scope::Scope;
@@ -7,15 +7,15 @@ use super::value::{self, Value};
 use raft_core::NodeId;
 use std::fmt;
 
-/// A parsed command. [`compile`](super::command::compile) checks whether its values fit together.
+/// A parsed command. [`compile`](super::command::compile) checks that its values are consistent.
 #[derive(Clone)]
 pub(super) struct Statement {
     pub(super) row: &'static Row,
-    /// The given values for each argument of the row.
+    /// The values given for each argument, in the order of `spec.args`.
     values: Vec<Vec<Value>>,
-    /// The byte offset of each of them, with its name.
+    /// The byte offset where each value starts, including its `name=` prefix.
     places: Vec<Vec<usize>>,
-    /// Byte offset of the end.
+    /// The byte offset of the end of the command.
     end: usize,
 }
 
@@ -55,12 +55,12 @@ impl Statement {
         Err(SyntaxError::new(statement.end, expected))
     }
 
-    /// Whether an argument is `leader`.
+    /// Returns whether any node argument is `leader`.
     pub(super) fn names_leader(&self) -> bool {
         self.with_leader(0) != *self
     }
 
-    /// Replaces `leader` with the id of a node.
+    /// Returns a copy in which `leader` is replaced with a node id.
     pub(super) fn with_leader(&self, leader: NodeId) -> Self {
         let mut statement = self.clone();
         for value in statement.values.iter_mut().flatten() {
@@ -69,28 +69,32 @@ impl Statement {
         statement
     }
 
-    /// The first value of an argument, if it was given.
+    /// Returns the first value of an argument, if it was given.
     pub(super) fn get(&self, name: &str) -> Option<&Value> {
         self.all(name).first()
     }
 
-    /// The values of an argument, in order.
+    /// Returns all values of an argument, in order.
     pub(super) fn all(&self, name: &str) -> &[Value] {
         self.row.arg(name).map_or(&[], |at| &self.values[at])
     }
 
-    /// The byte offset of the value at a position of an argument; the end of the command if it was not given.
+    /// Returns the byte offset of the value at `position` of an argument, or the end of the command
+    /// if that value was not given.
     pub(super) fn place(&self, name: &str, position: usize) -> usize {
         let places = self.row.arg(name).and_then(|at| self.places.get(at));
         let place = places.and_then(|places| places.get(position));
         place.copied().unwrap_or(self.end)
     }
 
+    /// Returns the index and specification of each argument that has no value yet.
     fn not_given(&self) -> impl Iterator<Item = (usize, &'static Arg)> {
         let args = self.row.args.iter().enumerate();
         args.filter(|(at, _)| self.values[*at].is_empty())
     }
 
+    /// Parses the next argument. Required positional arguments come first, then arguments with a
+    /// name, then optional positional and variadic arguments.
     fn argument(&mut self, input: &mut In<'_>, scope: &Scope) -> Parsed<()> {
         let at = lex::offset(input);
         let positional = self.not_given().find(|(_, arg)| arg.form == Form::At);
@@ -108,6 +112,7 @@ impl Statement {
         }
     }
 
+    /// Parses a value for the argument at `index`, which starts at `offset`.
     fn put(&mut self, index: usize, at: usize, input: &mut In<'_>, scope: &Scope) -> Parsed<()> {
         let value = value::read(input, self.row.args[index].kind, scope)?;
         self.values[index].push(value);
@@ -115,7 +120,8 @@ impl Statement {
         Ok(())
     }
 
-    /// Consumes `name=`, a flag or the keyword before a value, if the row has such an argument.
+    /// Consumes `name=`, a flag or the keyword before a value, and returns the index of that
+    /// argument. Returns `None` if the next word does not name an argument.
     fn keyed(&self, input: &mut In<'_>) -> Parsed<Option<usize>> {
         let at = lex::offset(input);
         let mut ahead = *input;
@@ -138,7 +144,7 @@ impl Statement {
         Ok(Some(index))
     }
 
-    /// The error for a word that fits no argument.
+    /// Returns the error for a word that matches no argument.
     fn unexpected(&self, at: usize, input: &mut In<'_>) -> SyntaxError {
         let written = lex::token(input, &|c| !c.is_whitespace() && c != '=').unwrap_or_default();
         let names: Vec<&str> = self.not_given().map(|(_, arg)| arg.name).collect();
@@ -158,17 +164,17 @@ fn unknown_command(at: usize, name: &str) -> SyntaxError {
     SyntaxError::new(at, expected).suggest(name, &names)
 }
 
-/// Expected text of the error for an unknown command, by which `file` recognizes it.
+/// The `expected` text of an unknown-command error, by which the `file` module recognizes it.
 pub(super) const COMMAND: &str = "a command";
 
-/// The canonical text, without the places.
+/// Formats the canonical text, which omits the offsets.
 impl fmt::Debug for Statement {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         fmt::Display::fmt(self, f)
     }
 }
 
-/// The canonical text.
+/// Formats the canonical text.
 impl fmt::Display for Statement {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.row.name)?;

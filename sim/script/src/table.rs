@@ -1,9 +1,10 @@
-//! The form in which [`commands`](super::commands) describes each command, for the parser, the error messages, the
-//! formatter and the reference.
+//! The types with which [`commands`](super::commands) declares each command. The parser, the error
+//! messages, the formatter and the language reference all use these declarations.
 use super::command::{Args, Command};
 use super::lex::Parsed;
 
-/// A text for the reference; empty on the page, which does not have it.
+/// Returns `text`, or an empty string on WebAssembly, which does not generate the language
+/// reference and so saves the space.
 pub(super) const fn for_reference(text: &'static str) -> &'static str {
     if cfg!(target_arch = "wasm32") {
         ""
@@ -12,17 +13,19 @@ pub(super) const fn for_reference(text: &'static str) -> &'static str {
     }
 }
 
+/// The syntax, compiler and documentation of a command.
 #[derive(Debug)]
 #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "no reference"))]
 pub(super) struct Row {
     pub(super) name: &'static str,
     pub(super) args: &'static [Arg],
-    /// Builds the command, or says which arguments do not fit together.
+    /// Builds the command, or reports which arguments are inconsistent.
     pub(super) read: fn(&Args<'_>) -> Parsed<Command>,
     pub(super) meaning: &'static str,
     pub(super) example: &'static str,
 }
 
+/// The syntax and documentation of an argument.
 #[derive(Clone, Copy, Debug)]
 #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "no reference"))]
 pub(super) struct Arg {
@@ -30,17 +33,18 @@ pub(super) struct Arg {
     pub(super) kind: Kind,
     pub(super) form: Form,
     pub(super) optional: bool,
-    /// What the reference says of it: what it does, and the default.
+    /// The description of the argument in the language reference.
     pub(super) meaning: &'static str,
+    /// The description of the default in the language reference.
     pub(super) default: &'static str,
 }
 
 /// How an argument is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Form {
-    /// A positional value.
+    /// A single value without a name.
     At,
-    /// Positional values up to the named arguments or the end.
+    /// Any number of values without a name.
     Rest,
     /// `name=value`.
     Named,
@@ -54,47 +58,52 @@ pub(super) enum Form {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     Node,
-    /// One or several in parentheses.
+    /// One node, or several in parentheses.
     Nodes,
-    /// Several in parentheses.
+    /// Nodes in parentheses, which are required even for one node.
     Group,
     Link,
     Duration,
     Range,
-    /// With the expected text.
+    /// A number, with the phrase that describes it in error messages.
     Number(&'static str),
-    /// Bytes.
+    /// A size in bytes, or `unlimited`.
     Size,
+    /// A fraction of all messages, stored in thousandths.
     Share,
     Truth,
+    /// `on` or `off`.
     Switch,
     Word(&'static [&'static str]),
+    /// One message type, or several in parentheses.
     Types,
     /// `key=value`.
     Pair,
     Key,
-    /// A command of the key-value machine.
+    /// A command for the state machine.
     Data,
-    /// An entry of a log, with its term.
+    /// A log entry with its term.
     Entry,
-    /// A mark or the id of a question.
+    /// The name of a mark or a question.
     Name,
     /// Options in parentheses.
     Choices,
+    /// The snapshot policy `EVERY/KEEP`, or `off`.
     Snapshots,
-    /// One or several in parentheses.
+    /// One rule, or several in parentheses.
     Rules,
+    /// A single membership change, such as `v4`.
     Change,
     Predicate,
     Expression,
-    /// A whole command.
+    /// Another command, which extends to the end of the line.
     Command,
-    /// The value of a flag.
+    /// No value, because the argument is a flag.
     Nothing,
 }
 
 impl Kind {
-    /// How error messages name the expected value.
+    /// Returns the phrase that describes this type in error messages.
     pub(super) fn expected(self) -> String {
         let text = match self {
             Self::Node => "the id of a node, or leader",
@@ -129,7 +138,7 @@ impl Kind {
         text.to_string()
     }
 
-    /// The placeholder in the reference.
+    /// Returns the placeholder for this type in a synopsis, such as `NODE`.
     pub(super) fn short(self) -> String {
         let text = match self {
             Self::Node => "NODE",
@@ -163,7 +172,7 @@ impl Kind {
     }
 }
 
-/// `a, b or c`.
+/// Formats alternatives as `a, b or c`.
 pub(super) fn one_of(words: &[&str]) -> String {
     match words {
         [] => "nothing".to_string(),
@@ -180,7 +189,7 @@ impl Arg {
         }
     }
 
-    /// The same argument with another default.
+    /// Returns the same argument with a different description of its default.
     pub(super) const fn or(self, default: &'static str) -> Self {
         Self {
             default: for_reference(default),
@@ -188,7 +197,7 @@ impl Arg {
         }
     }
 
-    /// The argument in the reference and in error messages.
+    /// Returns the synopsis of the argument for the language reference and error messages.
     pub(super) fn usage(&self) -> String {
         let value = self.kind.short();
         match self.form {
@@ -216,6 +225,7 @@ impl Row {
         }
     }
 
+    /// Returns the index of the argument `name`.
     pub(super) fn arg(&self, name: &str) -> Option<usize> {
         self.args.iter().position(|arg| arg.name == name)
     }

@@ -1,3 +1,4 @@
+//! Tests for opening and running scenarios, and helpers for the test submodules.
 use super::*;
 use cluster::view::NodeView;
 use raft_core::StateType;
@@ -18,6 +19,7 @@ fn opened(source: &str) -> Timeline {
     played(source).timeline
 }
 
+/// Returns the first error of a script that must fail.
 fn error(source: &str) -> String {
     match open(source, &OpenOptions::default()) {
         Ok(_) => panic!("the script was accepted: {source}"),
@@ -29,7 +31,7 @@ fn node(timeline: &Timeline, id: usize) -> NodeView {
     timeline.lab().nodes().remove(id - 1)
 }
 
-/// A scenario of three nodes without a clock.
+/// Runs `commands` on a three-node cluster with the clock off.
 fn by_hand(commands: &str) -> Timeline {
     opened(&format!("cluster nodes=3 seed=1 clock=off\n{commands}"))
 }

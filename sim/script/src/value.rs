@@ -1,4 +1,4 @@
-//! The values of arguments: parsing and canonical text.
+//! Parses argument values and formats them canonically.
 use super::lex::{self, In, Parsed, SyntaxError};
 use super::list::{self, list};
 use super::predicate::{Expression, Predicate};
@@ -12,6 +12,7 @@ use std::fmt;
 use std::sync::Arc;
 use winnow::stream::Stream;
 
+/// The parsed value of an argument. [`ArgType`] describes the syntax of each variant.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Value {
     Number(u64),
@@ -40,11 +41,11 @@ pub(super) enum Value {
     Flag,
 }
 
-/// Stands for `leader`: the leader at the time the command runs.
+/// The placeholder id for `leader`, which is resolved when the command runs.
 pub(super) const LEADER: NodeId = NodeId::MAX;
 
 impl Value {
-    /// Replaces `leader` with the id of a node.
+    /// Returns a copy in which [`LEADER`] is replaced with a node id.
     pub(super) fn with_leader(&self, leader: NodeId) -> Self {
         let id = |node: &NodeId| if *node == LEADER { leader } else { *node };
         let ids = |nodes: &[NodeId]| nodes.iter().map(id).collect();
@@ -65,7 +66,7 @@ fn node_text(node: &NodeId) -> String {
     }
 }
 
-/// Parses a value, which has to end at whitespace or at the end of the command.
+/// Parses a value, which must be followed by whitespace or the end of the command.
 pub(super) fn read(input: &mut In<'_>, kind: Kind, scope: &Scope) -> Parsed<Value> {
     let at = lex::offset(input);
     let value = read_kind(input, kind, scope)?;
@@ -79,6 +80,7 @@ pub(super) fn read(input: &mut In<'_>, kind: Kind, scope: &Scope) -> Parsed<Valu
     }
 }
 
+/// Parses a value of type `kind` without checking what follows it.
 fn read_kind(input: &mut In<'_>, kind: Kind, scope: &Scope) -> Parsed<Value> {
     let expected = kind.expected();
     let at = lex::offset(input);
@@ -171,7 +173,7 @@ fn truth(input: &mut In<'_>) -> Option<bool> {
     }
 }
 
-/// A text in quotes, or up to whitespace or one of `ends`.
+/// Parses a quoted string, or an unquoted string up to whitespace or a character in `ends`.
 fn text(input: &mut In<'_>, expected: &str, ends: &str) -> Parsed<Arc<str>> {
     if input.starts_with('"') {
         return lex::quoted(input);

@@ -1,10 +1,10 @@
-//! The keywords for roles, states of a Progress, stages and other enums.
+//! The script keywords for roles, `Progress` states, host stages and other enums.
 use cluster::view::{Durability, HostStage, HostThread};
 use raft_core::{ConfChangeTransition, ProgressState};
 
 pub(super) const ROLES: [&str; 4] = ["follower", "candidate", "leader", "pre-candidate"];
 
-/// States of a Progress.
+/// The keywords for the states of a `Progress`.
 pub(super) const STATES: [&str; 3] = ["probe", "replicate", "snapshot"];
 
 pub(super) const DURABILITIES: [&str; 3] = ["unstable", "written", "stored"];
@@ -17,6 +17,7 @@ pub(super) fn durability(durability: Durability) -> &'static str {
     }
 }
 
+/// `idle`, followed by the keyword for each stage in the order of `HostStage::ALL`.
 pub(super) const NEXT_STAGES: [&str; 15] = [
     "idle",
     "take-ready",
@@ -35,7 +36,7 @@ pub(super) const NEXT_STAGES: [&str; 15] = [
     "advance",
 ];
 
-/// Threads of asynchronous storage writes.
+/// The keywords for the threads of asynchronous storage writes.
 pub(super) const THREADS: [&str; 2] = ["append", "apply"];
 
 pub(super) fn thread(thread: HostThread) -> &'static str {
@@ -52,7 +53,7 @@ pub(super) fn thread_of(word: &str) -> HostThread {
     }
 }
 
-/// Transitions of a membership change.
+/// The keywords for the transitions of a membership change.
 pub(super) const TRANSITIONS: [&str; 3] = ["auto", "implicit", "explicit"];
 
 pub(super) fn state(state: ProgressState) -> &'static str {
@@ -63,10 +64,12 @@ pub(super) fn state(state: ProgressState) -> &'static str {
     }
 }
 
+/// Returns the keyword for the stage that a host runs next, or `idle` for `None`.
 pub(super) fn next_stage(stage: Option<HostStage>) -> &'static str {
     stage.map_or("idle", |stage| NEXT_STAGES[index_of(stage) + 1])
 }
 
+/// Parses the name of a completed stage, such as `wal-saved`.
 pub(super) fn stage_of(done: &str) -> Option<HostStage> {
     let at = HostStage::DONE.iter().position(|word| *word == done)?;
     Some(HostStage::ALL[at])

@@ -7,10 +7,10 @@ use cluster::view::HostStage;
 use timeline::Timeline;
 use timeline::lab::Lab;
 
-/// Writes a timeline as a scenario that reproduces it, marks included. Returns an empty text for etcd's scripts and for
-/// traces.
+/// Formats a timeline as a scenario that reproduces it, including its marks. Returns an empty
+/// string for etcd test scripts and traces.
 pub fn write(timeline: &Timeline) -> String {
-    // The configuration at the beginning; later changes are among the inputs.
+    // Start from the initial configuration. Later changes to it are recorded as inputs.
     let mut beginning = timeline.clone();
     beginning.seek(0);
     let Lab::Cluster(cluster) = beginning.lab() else {
@@ -42,11 +42,11 @@ pub fn write(timeline: &Timeline) -> String {
     writer.lines.iter().map(Line::text).collect()
 }
 
-/// A command, to which the next input may belong as well.
+/// An output line, into which following inputs can be merged.
 enum Line {
-    /// With its number of repetitions.
+    /// A command and its repeat count.
     Times(String, usize),
-    /// With the different stages that it did, at least one.
+    /// A `stage` command and the distinct stages that it completed, of which there is at least one.
     Stages(String, Vec<HostStage>),
 }
 
@@ -67,7 +67,7 @@ struct Writer {
 }
 
 impl Writer {
-    /// Steps the run and writes the input that it takes.
+    /// Writes `input`, which is the next input of `run`, and advances `run` by that step.
     fn input(&mut self, input: &Input, run: &mut Timeline) {
         let line = pattern::message_command(input, run.lab());
         let line = line.unwrap_or_else(|| commands::command(input));
@@ -84,8 +84,8 @@ impl Writer {
         }
     }
 
-    /// Writes the steps between two positions, in which nobody did anything. `run` can reproduce those after which nothing
-    /// else was due at the same time.
+    /// Writes the scheduled steps between two positions. A `run` command always finishes all steps
+    /// that are due at the same time, so a `step` command covers the remainder.
     fn passed(&mut self, from: usize, to: usize, run: &mut Timeline) {
         if from >= to {
             return;
@@ -112,6 +112,8 @@ impl Writer {
         }
     }
 
+    /// Writes a `stage` command, merging it into the previous line if that continues the same
+    /// cycle.
     fn staged(&mut self, line: String, events: &[Event]) {
         let done = events.iter().find_map(|event| match event {
             Event::Node(NodeEvent::StageDone { stage, .. }) => Some(*stage),

@@ -1,4 +1,5 @@
-//! Figure 7 of the paper: the logs are as drawn, and every probe strategy repairs them, at different costs.
+//! Tests with Figure 7 of the Raft paper. The logs match the figure, and every probe strategy
+//! repairs them, each with a different number of rejections.
 use cluster::event::{Event, LogEvent};
 use expect_test::expect;
 use raft_core::{NodeId, ProbeStrategy, ProgressState, StateType};
@@ -15,6 +16,7 @@ fn figure_7(probe: ProbeStrategy, seed: Option<u64>) -> Timeline {
     open(source, &options).unwrap_or_else(|error| panic!("{error}"))
 }
 
+/// Returns the terms of a node's log entries, separated by spaces.
 fn terms(timeline: &Timeline, node: NodeId) -> String {
     let cells = timeline.lab().cells(node, 1..=100);
     let terms: Vec<_> = cells.iter().map(|cell| cell.term.to_string()).collect();
@@ -45,15 +47,16 @@ fn logs_match_the_paper() {
     }
 }
 
-/// The work of n1 until all logs are equal.
+/// The work that the leader n1 needs to make all logs equal.
 #[derive(Default)]
 struct Repair {
-    /// Rejections received from n2 to n7.
+    /// The number of rejections from each of n2 to n7.
     rejections: [u64; 6],
-    /// Entries truncated on followers.
+    /// The number of entries that the followers truncated.
     truncated: usize,
 }
 
+/// Runs the scenario for ten seconds, asserts that all logs are repaired, and returns the cost.
 fn repair(probe: ProbeStrategy, seed: Option<u64>) -> Repair {
     let mut timeline = figure_7(probe, seed);
     let mut repair = Repair::default();
@@ -101,7 +104,7 @@ fn every_strategy_repairs_all_logs_with_different_numbers_of_rejections() {
     }
 }
 
-/// Only the delays depend on the seed.
+/// The seed only affects delays, so it must not change the number of rejections.
 #[test]
 fn the_number_of_rejections_does_not_depend_on_the_seed() {
     for seed in 1..=40 {
@@ -141,8 +144,8 @@ fn a_matching_probe_starts_replication_and_next_follows_the_hint() {
             }
         }
     }
-    // The leader probes at index 10, term 6. n7 hints at its entry 10, which has term 3. The leader's last entry with a
-    // term up to 3 has index 3.
+    // The leader probes at index 10, term 6. n7 responds with a hint for its entry 10, which has
+    // term 3. The leader's last entry with a term of at most 3 has index 3.
     assert_eq!(jump, Some((10, 3, 11, 4)));
     replicating.sort_unstable();
     assert_eq!(replicating, [2, 3, 4, 5, 6, 7]);

@@ -1,8 +1,8 @@
-//! Arbitrary texts that may be pasted into the page: however large or absurd, they open quickly or are rejected with a
-//! reason.
+//! Tests that huge or absurd scripts, which anyone can paste into the web app, either open quickly
+//! or are rejected with a reason.
 use script::{OpenOptions, open};
 
-/// The number of steps of the run, or the error.
+/// Returns the number of steps in the run, or the error message.
 fn outcome(text: &str) -> Result<usize, String> {
     let timeline = open(text, &OpenOptions::default()).map_err(|error| error.to_string())?;
     Ok(timeline.len())

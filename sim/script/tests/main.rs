@@ -1,4 +1,4 @@
-//! Integration tests of scripts of every kind.
+//! Integration tests for every kind of script.
 #[path = "../../rafttest/tests/corpus.rs"]
 mod corpus;
 mod figure_7;

@@ -1,4 +1,4 @@
-//! The built-in scenarios run, and their expectations hold, with any seed. The reference page is up to date.
+//! Tests that the built-in scenarios pass with any seed and that the language reference is current.
 use expect_test::expect_file;
 use script::{OpenOptions, format, library, play, reference};
 use std::path::Path;
@@ -40,6 +40,6 @@ fn every_scenario_is_formatted() {
 
 #[test]
 fn the_reference_page_is_up_to_date() {
-    // `UPDATE_EXPECT=1 cargo test -p script` writes it.
+    // Run `UPDATE_EXPECT=1 cargo test -p script` to regenerate the file.
     expect_file!["../../../docs/script-language.md"].assert_eq(&reference());
 }

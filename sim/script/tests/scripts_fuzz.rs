@@ -1,11 +1,11 @@
-//! No text makes a parser panic, and no valid script makes the driver panic.
+//! Property tests that no text makes a parser panic and no valid script makes the driver panic.
 use datadriven::{Form, parse_line};
 use proptest::prelude::*;
 use raft_core::ProbeStrategy;
 use rafttest::interaction::Script;
 use script::{OpenOptions, Predicate, format, open, play, rewrite};
 
-/// Parts of scripts that `errors.txt` lacks.
+/// Script fragments that do not occur in `errors.txt`.
 const PARTS: [&str; 21] = [
     "committed",
     "vote",
@@ -30,7 +30,7 @@ const PARTS: [&str; 21] = [
     "\n\n",
 ];
 
-/// The words of wrong scripts, so that random texts get past the first checks.
+/// Returns the words of the invalid example scripts, so that random texts pass the first checks.
 fn words() -> Vec<String> {
     let scripts = include_str!("../src/tests/errors.txt").lines();
     let scripts = scripts.filter(|line| !line.starts_with("=> "));
@@ -117,7 +117,7 @@ proptest! {
 
     #[test]
     fn any_text_opens_or_is_rejected(text in text()) {
-        // With `clock=off` or a bounded `run`, opening ends quickly.
+        // Opening is fast, because the clock is off or each `run` is bounded.
         if let Err(error) = open(&text, &OpenOptions::default()) {
             prop_assert!(error.line() >= 1);
             prop_assert!(!error.reason().is_empty());

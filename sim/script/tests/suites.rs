@@ -1,4 +1,5 @@
-//! Quorum and confchange scripts, ours and etcd's: their outputs match the recorded ones, and `rewrite` keeps them.
+//! Tests that the quorum and confchange scripts, both ours and etcd's, produce their recorded
+//! outputs, and that `rewrite` preserves them.
 use crate::corpus::{self, File};
 use crate::recorded_errors;
 use datadriven::{Directive, Form};
@@ -87,7 +88,7 @@ fn missing_outputs_are_recorded() {
     assert_eq!(new, expected);
 }
 
-/// The error at the first difference of a confchange script.
+/// Returns the error at the first difference in a confchange script.
 fn error_at_difference(text: &str) -> String {
     let difference = suites::judge(Suite::ConfChange, &directives(text)).expect("it can be read");
     let error = difference.expect("it differs").error;

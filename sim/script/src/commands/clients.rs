@@ -1,4 +1,4 @@
-//! Commands of clients and operators.
+//! Commands for client requests, proposals and membership changes.
 use super::{NODE, arg, at, named, on_node, row};
 use crate::command::{Args, Command};
 use crate::lex::Parsed;
@@ -126,6 +126,7 @@ fn propose_conf_change(args: &Args<'_>) -> Parsed<Command> {
     on_node(args, NodeInput::ProposeConfChange { change })
 }
 
+/// Formats a client request to `node` as a script command.
 pub(super) fn request_command(node: u64, request: &Request) -> String {
     let pair = |key: &str, value: &str| format!("{}={}", lex::bare(key, "="), lex::bare(value, ""));
     match request {

@@ -9,7 +9,7 @@ use cluster::rule;
 use cluster::{ClusterConfig, ClusterError, MAX_NODES};
 use raft_core::{ConfigError, NodeId};
 
-/// In the order of `ProbeStrategy`.
+/// The keywords for `ProbeStrategy`, in the order of its variants.
 pub(super) const PROBES: [&str; 3] = ["decrement", "last-index", "term-hint"];
 
 const TICKS: Kind = Kind::Number("a number of ticks");
@@ -160,6 +160,7 @@ pub(super) const ROWS: &[Row] = &[
     .example("rule own-term-commit off"),
 ];
 
+/// Builds the initial cluster from the arguments of `cluster`, with `options` taking precedence.
 pub(crate) fn setup(args: &Args<'_>, options: &OpenOptions) -> Parsed<Setup> {
     let mut config = ClusterConfig::default();
     let extra_nodes = members(&mut config, args, options)?;
@@ -172,7 +173,7 @@ pub(crate) fn setup(args: &Args<'_>, options: &OpenOptions) -> Parsed<Setup> {
     })
 }
 
-/// Sets voters and learners, and returns the number of further machines.
+/// Sets the voters and learners, and returns the number of nodes that are not members.
 fn members(config: &mut ClusterConfig, args: &Args<'_>, options: &OpenOptions) -> Parsed<u64> {
     let (voters, learners) = (args.nodes("voters"), args.nodes("learners"));
     if let Some(both) = learners.iter().find(|node| voters.contains(node)) {
@@ -192,7 +193,7 @@ fn members(config: &mut ClusterConfig, args: &Args<'_>, options: &OpenOptions) -
     config.learners = learners;
     let members = (config.voters.len() + config.learners.len()) as u64;
     match nodes {
-        // In the first version `nodes` was the number of voters, whoever else was named.
+        // Older scripts used `nodes` for the number of voters, regardless of other members.
         Some(nodes) if nodes < members => {
             let expected = format!("nodes={members} or more, for that many members are named");
             args.scope.remark(args.wrong("nodes", expected));
@@ -204,7 +205,8 @@ fn members(config: &mut ClusterConfig, args: &Args<'_>, options: &OpenOptions) -
     }
 }
 
-/// Fails at the argument that makes the configuration invalid. Without one, making the cluster fails.
+/// Fails at the argument that makes `config` invalid. If no given argument is responsible, this
+/// succeeds and the error is reported later, when the cluster is created.
 pub(crate) fn check(args: &Args<'_>, config: &ClusterConfig) -> Parsed<()> {
     let Err(error) = config.validate() else {
         return Ok(());
@@ -248,7 +250,7 @@ pub(crate) fn check(args: &Args<'_>, config: &ClusterConfig) -> Parsed<()> {
     }
 }
 
-/// The ids of `count` nodes, capped far above `MAX_NODES` so that the error can still name the number.
+/// Returns the ids 1 to `count`, up to [`NODE_ID_LIMIT`].
 fn ids(count: u64) -> Vec<NodeId> {
     (1..=count.min(10_000)).collect()
 }
@@ -261,7 +263,7 @@ pub(super) fn count(number: u64) -> u32 {
     u32::try_from(number).unwrap_or(u32::MAX)
 }
 
-/// Timeout and retries of clients, if at least one of them is given.
+/// Returns the client timeout and retry setting if at least one of the two is given.
 fn client_setting(args: &Args<'_>) -> Option<Setting> {
     let timeout_ms = args.number("client-timeout");
     let retries = args.number("client-retries").map(count);
@@ -273,7 +275,8 @@ fn client_setting(args: &Args<'_>) -> Option<Setting> {
     })
 }
 
-/// What is given for the link of the command, or else for all links.
+/// Returns the given link settings, if any. They apply to the link in the argument `link`, or to
+/// all links if there is no such argument.
 pub(super) fn link_setting(args: &Args<'_>) -> Option<Setting> {
     let link = args.two_numbers("link");
     let settings = LinkSettings {

@@ -1,4 +1,4 @@
-//! The configuration of a cluster as arguments of `cluster`.
+//! Converts between a `ClusterConfig` and the arguments of the `cluster` command.
 use super::cluster::{CLUSTER, PROBES, count, size};
 use crate::list::list;
 use crate::statement::Statement;
@@ -7,10 +7,10 @@ use cluster::ClusterConfig;
 use cluster::rule::Rules;
 use raft_core::ProbeStrategy;
 
-/// A field of the configuration, by the kind of its argument.
+/// A reference to a configuration field, tagged with the type of its argument.
 enum Field<'a> {
     Truth(&'a mut bool),
-    /// It says the opposite of its argument.
+    /// A `disable_…` field, which stores the negation of its argument.
     Opposite(&'a mut bool),
     Switch(&'a mut bool),
     Number(&'a mut u64),
@@ -25,7 +25,7 @@ enum Field<'a> {
     RulesOff(&'a mut Rules),
 }
 
-/// The field that an argument sets; `None` for members and seed.
+/// Returns the field that the argument `name` sets, or `None` for the members and the seed.
 fn field<'a>(config: &'a mut ClusterConfig, name: &str) -> Option<Field<'a>> {
     use Field::*;
     Some(match name {
@@ -64,7 +64,7 @@ fn field<'a>(config: &'a mut ClusterConfig, name: &str) -> Option<Field<'a>> {
 }
 
 impl Field<'_> {
-    /// The value of its argument.
+    /// Returns the field's current value as an argument value.
     fn value(&self) -> Value {
         match self {
             Self::Truth(on) => Value::Truth(**on),
@@ -102,13 +102,13 @@ impl Field<'_> {
             (Self::RulesOff(field), Value::Rules(rules)) => {
                 rules.iter().for_each(|rule| field.set(*rule, false));
             }
-            // The table of arguments guarantees their types.
+            // The parser has already checked the type of the value.
             _ => {}
         }
     }
 }
 
-/// Takes the given arguments over into a configuration.
+/// Copies the arguments of a `cluster` statement into `config`.
 pub(super) fn read(config: &mut ClusterConfig, statement: &Statement) {
     for arg in CLUSTER {
         if let (Some(field), Some(value)) = (field(config, arg.name), statement.get(arg.name)) {
@@ -117,14 +117,14 @@ pub(super) fn read(config: &mut ClusterConfig, statement: &Statement) {
     }
 }
 
-/// The settings that can be simplified.
+/// Returns the names of the `cluster` arguments that can be [`reset`] to simplify a run.
 pub fn settings() -> impl Iterator<Item = &'static str> {
-    // With the clock on, inputs by hand would mean something else.
+    // Resetting `clock` would turn it on, which changes the meaning of manual inputs.
     let names = CLUSTER.iter().map(|arg| arg.name);
     names.filter(|name| *name != "clock")
 }
 
-/// Gives a setting its default value. Rules that are off stay off.
+/// Resets a setting to its default. Disabled rules, the members and the seed are left unchanged.
 pub fn reset(config: &mut ClusterConfig, setting: &str) {
     let default = field(&mut ClusterConfig::default(), setting).map(|field| field.value());
     if let (Some(field), Some(default)) = (field(config, setting), default) {
@@ -132,7 +132,7 @@ pub fn reset(config: &mut ClusterConfig, setting: &str) {
     }
 }
 
-/// The `cluster` command, without what is as by default, and the disks.
+/// Formats the `cluster` command with all non-default settings, followed by the `disk` commands.
 pub(crate) fn cluster_line(config: &ClusterConfig) -> String {
     let members = match config.learners.is_empty() {
         true => format!("nodes={}", config.voters.len()),

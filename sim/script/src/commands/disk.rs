@@ -1,4 +1,4 @@
-//! The disks with which a cluster begins.
+//! The `disk` command, which sets the initial persisted state of a node.
 use super::{NODE, arg, named, row};
 use crate::command::Args;
 use crate::lex::{Parsed, SyntaxError};
@@ -11,7 +11,7 @@ use raft_core::{ConfChangeV2, ConfState, Entry, HardState, Index, SnapshotMetada
 const TERM: Kind = Kind::Number("a term");
 const INDEX: Kind = Kind::Number("an index");
 
-/// Maximum index of a snapshot: no log that grows from it overflows.
+/// Maximum snapshot index. It leaves enough room that a growing log cannot overflow.
 const MAX_SNAPSHOT: Index = 1 << 62;
 
 pub(super) const DISK: Row = row(
@@ -41,7 +41,7 @@ pub(super) const DISK: Row = row(
 .means("a node begins with this on its disk; right behind `cluster`")
 .example("disk 1 1: 1:x=1 2+v4 \"2:x=a b\" term=3 vote=1 commit=2");
 
-/// Adds the disk to the cluster that is to be made.
+/// Adds the disk that a `disk` statement describes to the initial configuration.
 pub(crate) fn add(args: &Args<'_>, config: &mut ClusterConfig) -> Parsed<()> {
     let number = |name| args.number(name).unwrap_or(0);
     let index = number("snapshot");
@@ -94,6 +94,7 @@ pub(crate) fn add(args: &Args<'_>, config: &mut ClusterConfig) -> Parsed<()> {
     Ok(())
 }
 
+/// Parses `TERM:COMMAND` or `TERM+CHANGES` into the log entry at `index`.
 fn entry(text: &str, index: Index) -> Option<Entry> {
     let (term, what) = text.split_at(text.find([':', '+'])?);
     let entry = match what.strip_prefix('+') {

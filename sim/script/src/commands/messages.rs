@@ -64,7 +64,7 @@ pub(super) const ROWS: &[Row] = &[
     .example("delay by=50ms to=2 type=MsgApp"),
 ];
 
-/// Arguments, each with those that it excludes.
+/// Each argument with the arguments that cannot be combined with it.
 const EXCLUSIVE: [(&str, &[&str]); 4] = [
     ("first", &["last", "nth"]),
     ("last", &["nth"]),
@@ -75,6 +75,7 @@ const EXCLUSIVE: [(&str, &[&str]); 4] = [
     ),
 ];
 
+/// Compiles a command that applies `input` to the messages that the arguments select.
 fn messages(args: &Args<'_>, input: MessageInput) -> Parsed<Command> {
     for (one, others) in EXCLUSIVE {
         for other in others {
@@ -105,6 +106,7 @@ fn messages(args: &Args<'_>, input: MessageInput) -> Parsed<Command> {
     }
 }
 
+/// Formats an input for the message `id` as a script command.
 pub(super) fn command(id: MessageId, input: MessageInput) -> String {
     match input {
         MessageInput::Delay { ms } => format!("delay by={} id={}", units::millis(ms), id.0),

@@ -1,4 +1,4 @@
-//! Commands for links.
+//! Commands that cut, restore and configure network links.
 use super::cluster::{DELAY, DUPLICATION, LOSS, REORDER, link_setting};
 use super::{AS_IT_IS, JUST_NODE, arg, at, one, optional, row};
 use crate::command::{Args, Command};
@@ -96,6 +96,7 @@ fn link(args: &Args<'_>) -> Parsed<Command> {
     }
 }
 
+/// Formats a network input as a script command.
 pub(super) fn command(input: &NetworkInput) -> String {
     match input {
         NetworkInput::Cut { from, to } => format!("cut {from}->{to}"),

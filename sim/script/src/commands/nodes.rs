@@ -1,4 +1,4 @@
-//! Commands for processes, disks and raft on a node.
+//! Commands that act on a node's process, disk or Raft instance.
 use super::{JUST_NODE, NODE, TIMES, arg, at, clients, named, on_node, one, row, switch};
 use crate::command::{Args, Command};
 use crate::lex::{Parsed, SyntaxError};
@@ -135,6 +135,7 @@ fn stage(args: &Args<'_>) -> Parsed<Command> {
     }
 }
 
+/// Formats an input to `node` as a script command.
 pub(super) fn command(node: NodeId, input: &NodeInput) -> String {
     match input {
         NodeInput::Tick => format!("tick {node}"),

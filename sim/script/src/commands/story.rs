@@ -1,4 +1,4 @@
-//! Commands that observe: marks, expectations, questions, goals, output.
+//! Commands that leave the cluster unchanged: marks, expectations, questions, goals and printing.
 use super::{JUST_NODE, NODE, arg, at, named, row};
 use crate::AnswerKind;
 use crate::command::{Args, Command, Show};

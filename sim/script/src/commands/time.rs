@@ -1,4 +1,4 @@
-//! Commands that let time pass.
+//! Commands that advance time or repeat work: `clock`, `run`, `step`, `repeat` and `stabilize`.
 use super::{arg, at, named, one, optional, row};
 use crate::command::{Args, Command};
 use crate::lex::{self, In, Parsed, SyntaxError};
@@ -11,10 +11,10 @@ use std::collections::BTreeSet;
 
 const REPEAT_LIMIT: u64 = 10_000;
 
-/// Virtual time after which `run until` gives up, ms, unless the script says otherwise.
+/// The default timeout of `run until`, in milliseconds of virtual time.
 const DEFAULT_MAX_MS: u64 = 30_000;
 
-/// Commands that define names or change the number of nodes.
+/// Commands that `repeat` rejects, because they define names, change the nodes or would nest.
 const NOT_REPEATABLE: [&str; 7] = [
     "cluster", "repeat", "add-node", "mark", "ask", "goal", "look",
 ];
@@ -100,7 +100,7 @@ fn repeat(args: &Args<'_>) -> Parsed<Command> {
     if !(1..=REPEAT_LIMIT).contains(&times) {
         return Err(args.wrong("times", format!("1 to {REPEAT_LIMIT} times")));
     }
-    // Offsets in the repeated command are offsets in the whole line.
+    // Pad the template so that its offsets are also offsets in the whole line.
     let place = args.statement.place("do", 0);
     let template = format!("{:place$}{text}", "");
     let plain = template.replace(NUMBER, "   ");
@@ -117,10 +117,10 @@ fn repeat(args: &Args<'_>) -> Parsed<Command> {
     .map(Command::All)
 }
 
-/// Stands for the number of the repetition.
+/// The placeholder that `repeat` replaces with the iteration number.
 const NUMBER: &str = "{n}";
 
-/// Compiles the repeated command for the repetition `n`.
+/// Compiles iteration `n` of a repeated command. Error offsets refer to the template.
 fn repeated(args: &Args<'_>, template: &str, n: u64) -> Parsed<Command> {
     let n = n.to_string();
     let text = template.replace(NUMBER, &n);
@@ -149,7 +149,8 @@ fn repeated(args: &Args<'_>, template: &str, n: u64) -> Parsed<Command> {
     })
 }
 
-/// The offset in the template of an offset in the text with the number filled in.
+/// Maps an offset in the expanded text, in which `number` replaces each placeholder, back to the
+/// template.
 fn in_template(template: &str, number: &str, at: usize) -> usize {
     let (mut written, mut filled_in) = (0, 0);
     for part in template.split(NUMBER) {

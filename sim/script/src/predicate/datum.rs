@@ -5,28 +5,35 @@ use raft_core::{Index, NodeId, Term};
 use std::fmt;
 use std::sync::Arc;
 
+/// The type of an expression.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Type {
+    /// A boolean.
     Truth,
     /// A number: a term, an index, a count.
     Number,
-    /// A node; 0 = none.
+    /// A node id, where 0 means no node.
     Node,
+    /// A set of node ids.
     Nodes,
     /// Virtual time.
     Time,
+    /// The Raft role of a node.
     Role,
-    /// The state of a Progress.
+    /// The state of a `Progress`.
     State,
     /// The next stage of a host.
     Stage,
+    /// How far a log entry is on its way to stable storage.
     Durability,
+    /// A string.
     Text,
+    /// The indexes and terms of a node's log.
     Log,
 }
 
 impl Type {
-    /// The keywords of an enum type; empty for the others.
+    /// Returns the keywords of an enumerated type, or an empty slice for other types.
     pub fn words(self) -> &'static [&'static str] {
         match self {
             Self::Role => &words::ROLES,
@@ -37,7 +44,7 @@ impl Type {
         }
     }
 
-    /// How error messages name a value of this type.
+    /// Returns the phrase that describes this type in error messages.
     pub fn expected(self) -> String {
         match self {
             Self::Truth => "true or false".to_string(),
@@ -59,29 +66,33 @@ impl Type {
     }
 }
 
+/// The value of an expression.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Datum {
+    /// A boolean.
     Truth(bool),
-    /// A term, an index, a count.
+    /// A term, an index or a count.
     Number(u64),
-    /// A node; 0 = none.
+    /// A node id, where 0 means no node.
     Node(NodeId),
-    /// Nodes, in order of id.
+    /// Node ids in ascending order.
     Nodes(Vec<NodeId>),
-    /// Virtual time, ms.
+    /// Virtual time in milliseconds.
     Time(u64),
-    /// A keyword of an enum type.
+    /// A keyword of an enumerated type.
     Word(&'static str),
+    /// A string.
     Text(Arc<str>),
+    /// The indexes and terms of a node's log.
     Log(Terms),
 }
 
 /// A log without the data of its entries.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Terms {
-    /// Index and term of the last entry that the snapshot covers; (0, 0) without a snapshot.
+    /// The index and term of the last entry that the snapshot covers, or (0, 0) without a snapshot.
     pub before: (Index, Term),
-    /// Index and term of each entry, in order.
+    /// The index and term of each entry, in order.
     pub entries: Vec<(Index, Term)>,
 }
 
@@ -90,7 +101,8 @@ impl Terms {
         self.entries.last().copied().unwrap_or(self.before)
     }
 
-    /// Whether both end with the same entry and the entries that both still have are equal. Compacted entries cannot differ.
+    /// Returns whether both logs end with the same entry and agree wherever neither is compacted.
+    /// Compacted entries are committed, so they cannot differ.
     fn same(&self, other: &Self) -> bool {
         let first = |log: &Self| log.entries.first().map_or(Index::MAX, |(index, _)| *index);
         let shared = first(self).max(first(other));
@@ -109,6 +121,7 @@ impl Datum {
         Self::Nodes(nodes)
     }
 
+    /// Implements the `==` of conditions, which ignores compaction when it compares logs.
     pub(super) fn same(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Log(left), Self::Log(right)) => left.same(right),
@@ -116,7 +129,7 @@ impl Datum {
         }
     }
 
-    /// The number to compare by, if the type is ordered.
+    /// Returns the numeric value of a number or a time.
     pub(super) fn ordinal(&self) -> Option<u64> {
         match self {
             Self::Number(number) | Self::Time(number) => Some(*number),

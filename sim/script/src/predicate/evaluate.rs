@@ -7,7 +7,7 @@ use raft_core::{NodeId, StateType};
 use std::cell::OnceCell;
 use timeline::lab::Lab;
 
-/// A laboratory with cached views of its nodes and requests.
+/// Evaluates expressions against one simulator state, caching the views of nodes and requests.
 pub(super) struct Evaluator<'a> {
     pub(super) lab: &'a Lab,
     pub(super) names: &'a Names,
@@ -29,7 +29,7 @@ impl<'a> Evaluator<'a> {
         self.value(expr) == Some(Datum::Truth(true))
     }
 
-    /// `None` if the value does not exist.
+    /// Evaluates an expression, or returns `None` if its value does not exist.
     pub(super) fn value(&self, expr: &Expr) -> Option<Datum> {
         Some(match expr {
             Expr::Or(parts) => Datum::Truth(parts.iter().any(|part| self.holds(part))),
@@ -51,7 +51,7 @@ impl<'a> Evaluator<'a> {
         })
     }
 
-    /// `None` also if the result is negative.
+    /// Adds up signed terms. Returns `None` if a term has no value or the result is out of range.
     fn sum(&self, terms: &[(bool, Expr)]) -> Option<Datum> {
         let (mut total, mut is_time) = (0_i128, false);
         for (minus, term) in terms {
@@ -67,7 +67,7 @@ impl<'a> Evaluator<'a> {
         })
     }
 
-    /// Adds every function call of an expression with its value, without duplicates.
+    /// Appends each function call in `expr` with its value to `found`, skipping duplicates.
     pub(super) fn add_readings(&self, expr: &Expr, found: &mut Vec<(String, String)>) {
         let Expr::Call(call) = expr else {
             let operands = expr.operands().into_iter();
@@ -85,11 +85,12 @@ impl<'a> Evaluator<'a> {
         self.nodes.get_or_init(|| self.lab.nodes())
     }
 
-    /// The value of an argument that is an expression.
+    /// Evaluates the argument at `index` of a call.
     pub(super) fn argument(&self, call: &Call, at: usize) -> Option<Datum> {
         self.value(call.expr(at)?)
     }
 
+    /// Returns the view of the node that the argument at `index` evaluates to.
     pub(super) fn node(&self, call: &Call, at: usize) -> Option<&NodeView> {
         let id = self.node_id(call, at)?;
         self.nodes().iter().find(|node| node.id == id)
@@ -102,7 +103,7 @@ impl<'a> Evaluator<'a> {
         }
     }
 
-    /// Finished and open requests.
+    /// Returns all client requests, both finished and pending.
     fn requests(&self) -> &[RequestView] {
         self.requests.get_or_init(|| {
             let mut all = self.lab.finished_requests(usize::MAX);
@@ -136,12 +137,12 @@ impl<'a> Evaluator<'a> {
 fn compare(left: &Datum, Op(sign, orders): Op, right: &Datum) -> bool {
     match left.ordinal().zip(right.ordinal()) {
         Some((left, right)) => orders.contains(&left.cmp(&right)),
-        // Values without an order are only compared by `==` and `!=`.
+        // The type checker allows only `==` and `!=` for unordered values.
         None => left.same(right) == (sign == "=="),
     }
 }
 
-/// The running leader of the latest term.
+/// Returns the running leader with the highest term.
 pub(crate) fn leader(nodes: &[NodeView]) -> Option<&NodeView> {
     let leaders = nodes.iter().filter(|node| leads(node));
     leaders.max_by_key(|node| node.term)

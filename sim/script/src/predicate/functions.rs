@@ -1,4 +1,5 @@
-//! The table of functions, which the parser, the evaluation, the error messages and the reference page share.
+//! The types that describe condition functions. The parser, the evaluator and the language
+//! reference all use these descriptions.
 mod rows;
 mod values;
 
@@ -11,6 +12,7 @@ use cluster::view::{NodeView, ProgressView, RequestView};
 use raft_core::NodeId;
 pub(crate) use rows::FUNCTIONS;
 
+/// The type of a function parameter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Param {
     Node,
@@ -20,40 +22,41 @@ pub(crate) enum Param {
     Mark,
     /// Any expression.
     Any,
-    /// Optional.
+    /// The optional name of an invariant.
     Invariant,
-    /// Any of `from=`, `to=`, `type=`; optional.
+    /// Optional `from=`, `to=` and `type=` filters.
     Messages,
-    /// The number of a client's request, in order of sending, from 1.
+    /// The 1-based number of a client request, in the order of submission.
     Request,
 }
 
+/// A function that conditions can call.
 #[derive(Debug)]
 #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "no reference"))]
 pub(crate) struct Function {
     pub(crate) name: &'static str,
     pub(crate) params: &'static [Param],
-    /// The type of its value; for `progress`, the field decides.
+    /// The result type. For `progress` and `at`, the field or the argument determines it instead.
     pub(crate) result: Type,
     pub(super) source: Source,
     pub(crate) meaning: &'static str,
     pub(crate) example: &'static str,
 }
 
-/// Where the value of a function is read.
+/// Where the value of a function comes from.
 #[derive(Debug)]
 pub(super) enum Source {
-    /// From the node in the first argument.
+    /// A property of the node in the first argument.
     Node(Get<NodeView>),
-    /// From the client's request in the first argument.
+    /// A property of the client request in the first argument.
     Request(Get<RequestView>),
-    /// The nodes for which this holds.
+    /// The set of nodes that satisfy this filter.
     Every(fn(&NodeView) -> bool),
-    /// From the whole laboratory; `None` if the value does not exist.
+    /// A computation on the whole simulator, which returns `None` if the value does not exist.
     Lab(fn(&Evaluator<'_>, &Call) -> Option<Datum>),
 }
 
-/// How a value is read from a view.
+/// A typed accessor that reads a value from a view.
 #[derive(Debug)]
 pub(super) enum Get<V: 'static> {
     Truth(fn(&V) -> bool),
@@ -61,7 +64,7 @@ pub(super) enum Get<V: 'static> {
     Id(fn(&V) -> NodeId),
     Ids(fn(&V) -> &[NodeId]),
     Word(Type, fn(&V) -> &'static str),
-    /// `None` if the value does not exist.
+    /// An accessor of any type, which returns `None` if the value does not exist.
     Any(Type, fn(&V) -> Option<Datum>),
 }
 
@@ -88,7 +91,7 @@ impl<V> Get<V> {
     }
 }
 
-/// A part of `progress(leader,follower)`.
+/// A field of `progress(leader,follower)`.
 #[derive(Debug)]
 #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "no reference"))]
 pub(crate) struct Field {
@@ -110,10 +113,10 @@ impl PartialEq for Field {
     }
 }
 
-/// The function whose value has fields.
+/// The name of the only function whose result has fields.
 pub(super) const PROGRESS: &str = "progress";
 
-/// The function that evaluates an expression at a mark.
+/// The name of the function that evaluates an expression at a mark.
 pub(super) const AT: &str = "at";
 
 const fn field(name: &'static str, get: Get<ProgressView>) -> Field {

@@ -1,16 +1,17 @@
-//! Values at an earlier mark: `term(2) == at(elected,term(2))`.
+//! Evaluates expressions at a mark, as in `term(2) == at(elected,term(2))`.
 use super::functions::{AT, Param};
 use super::{Argument, Datum, Evaluator, Expr};
 use timeline::Timeline;
 
 impl Expr {
-    /// Whether it contains `at` or `reached`.
+    /// Returns whether the expression calls `at` or `reached`.
     pub(super) fn refers_to_marks(&self) -> bool {
         matches!(self, Self::Call(call) if call.function.params.contains(&Param::Mark))
             || self.operands().into_iter().any(Self::refers_to_marks)
     }
 
-    /// Replaces every `at` call with its value. A call without a value stays, and evaluates to nothing.
+    /// Replaces every call of `at` with its value. A call whose value does not exist is kept, and
+    /// later evaluates to `None`.
     pub(super) fn resolve_marks(&mut self, timeline: &mut Timeline) {
         let mut resolve = |operand: &mut Self| operand.resolve_marks(timeline);
         match self {
@@ -23,7 +24,7 @@ impl Expr {
             Self::Sum(terms) => terms.iter_mut().for_each(|(_, term)| resolve(term)),
             Self::Literal(_) => {}
             Self::Call(call) => {
-                // `at` may be an argument: `term(at(elected,leader))`.
+                // An argument can contain `at`, as in `term(at(elected,leader))`.
                 for arg in &mut call.args {
                     if let Argument::Expr(expr) = arg {
                         resolve(expr);
@@ -40,7 +41,8 @@ impl Expr {
         }
     }
 
-    /// Its value at a position, where it knows the marks up to there.
+    /// Evaluates the expression at `position`, with only the marks reached by then. Restores the
+    /// timeline's position afterwards.
     pub(super) fn value_at(&self, timeline: &mut Timeline, position: usize) -> Option<Datum> {
         let here = timeline.position();
         timeline.seek(position);

@@ -1,10 +1,9 @@
-//! The text form of expressions, with as few parentheses as possible.
+//! Formats expressions with as few parentheses as possible.
 use super::{Argument, Call, Expr, Op};
 use crate::lex;
 use std::fmt::{self, Display, Formatter};
 
 impl Expr {
-    /// From 0 for `||` to 4 for expressions that never need parentheses.
     fn precedence(&self) -> u8 {
         match self {
             Self::Or(_) => 0,
@@ -17,7 +16,7 @@ impl Expr {
     }
 }
 
-/// An expression that needs parentheses if its precedence is below the number.
+/// Displays an expression, in parentheses if it binds less tightly than the given precedence.
 struct Inside<'a>(&'a Expr, u8);
 
 impl Display for Inside<'_> {
@@ -59,6 +58,7 @@ impl Display for Expr {
     }
 }
 
+/// Writes `parts` with `separator` between them, adding parentheses below the precedence `least`.
 fn chain(f: &mut Formatter<'_>, sign: &str, parts: &[Expr], least: u8) -> fmt::Result {
     for (at, part) in parts.iter().enumerate() {
         let sign = if at == 0 { "" } else { sign };

@@ -1,4 +1,4 @@
-//! The untyped syntax tree of a condition.
+//! Parses a condition into an untyped syntax tree by recursive descent.
 use super::Op;
 use crate::lex::{self, In, Parsed, SyntaxError};
 use crate::list;
@@ -8,7 +8,7 @@ use std::sync::Arc;
 /// Maximum nesting of parentheses and `!`.
 const MAX_DEPTH: usize = 64;
 
-/// An expression and its byte offset.
+/// An untyped expression with its byte offset in the command.
 #[derive(Clone, Debug)]
 pub(super) struct Raw {
     pub(super) at: usize,
@@ -20,20 +20,20 @@ pub(super) enum Form {
     Or(Vec<Raw>),
     And(Vec<Raw>),
     Not(Box<Raw>),
-    /// With the offset of the operator.
+    /// A comparison: the left side, the operator, the operator's offset and the right side.
     Compare(Box<Raw>, Op, usize, Box<Raw>),
-    /// Two terms or more, each with whether it is subtracted.
+    /// A sum of at least two signed terms.
     Sum(Vec<(bool, Raw)>),
     Name(Arc<str>),
     Number(u64),
     Time(u64),
     Text(Arc<str>),
-    /// Two numbers or more in parentheses, with their offsets.
+    /// At least two numbers in parentheses, each with its offset.
     Numbers(Vec<(usize, u64)>),
     Call {
         name: Arc<str>,
         args: Vec<RawArg>,
-        /// With its offset.
+        /// The name and offset of the field after the call, if any.
         field: Option<(Arc<str>, usize)>,
     },
 }
@@ -60,6 +60,7 @@ const OPERATORS: [Op; 6] = [
     Op(">", &[Greater]),
 ];
 
+/// Parses an expression and leaves the input after its last token.
 pub(super) fn read(input: &mut In<'_>) -> Parsed<Raw> {
     or(input, 0)
 }
@@ -70,7 +71,7 @@ fn or(input: &mut In<'_>, depth: usize) -> Parsed<Raw> {
     })
 }
 
-/// One operand, or several with an operator between them.
+/// Parses operands separated by `symbol`. A single operand is returned without a wrapper.
 fn chain(
     input: &mut In<'_>,
     sign: &'static str,
@@ -90,7 +91,7 @@ fn chain(
     }
 }
 
-/// Consumes whitespace and an operator; consumes nothing if the operator is missing.
+/// Consumes whitespace and `symbol` if they come next. Otherwise consumes nothing.
 fn followed_by(input: &mut In<'_>, sign: &'static str) -> bool {
     let mut ahead = *input;
     lex::skip_whitespace(&mut ahead);
@@ -101,6 +102,7 @@ fn followed_by(input: &mut In<'_>, sign: &'static str) -> bool {
     found
 }
 
+/// Returns `depth + 1`, or an error if that exceeds [`MAX_DEPTH`].
 fn deeper(input: &In<'_>, depth: usize) -> Parsed<usize> {
     match depth < MAX_DEPTH {
         true => Ok(depth + 1),
@@ -134,7 +136,7 @@ fn not(input: &mut In<'_>, depth: usize) -> Parsed<Raw> {
     Ok(left)
 }
 
-/// One operand, or several with `+` and `-` between them.
+/// Parses operands separated by `+` and `-`. A single operand is returned without a wrapper.
 fn sum(input: &mut In<'_>, depth: usize) -> Parsed<Raw> {
     let at = lex::offset(input);
     let mut terms = vec![(false, primary(input, depth)?)];
@@ -152,6 +154,7 @@ fn sum(input: &mut In<'_>, depth: usize) -> Parsed<Raw> {
     }
 }
 
+/// Parses a literal, a name, a call or an expression in parentheses.
 fn primary(input: &mut In<'_>, depth: usize) -> Parsed<Raw> {
     let at = lex::offset(input);
     let form = match input.chars().next() {
@@ -181,7 +184,7 @@ fn number(input: &mut In<'_>) -> Parsed<Form> {
     }
 }
 
-/// `( … )`, or a list of numbers.
+/// Parses an expression in parentheses, or a list of numbers such as `(1,3)`.
 fn parentheses(input: &mut In<'_>, depth: usize) -> Parsed<Raw> {
     let at = lex::offset(input);
     lex::take(input, "(");

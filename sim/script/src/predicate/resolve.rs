@@ -1,4 +1,4 @@
-//! Resolves names and checks types: from the syntax tree to a typed expression.
+//! Converts a syntax tree to a typed expression by resolving names and checking types.
 use super::datum::{Datum, Type};
 use super::functions::{AT, FIELDS, FUNCTIONS, Function, PROGRESS, Param};
 use super::raw::{Form, Raw, RawArg};
@@ -12,7 +12,7 @@ use std::sync::Arc;
 
 const CONDITION: &str = "a condition such as up(1) or committed(1) >= 5";
 
-/// A boolean expression. A node or nodes count as "there are any".
+/// Resolves a boolean expression. A node or a list of nodes is converted to an existence test.
 pub(super) fn condition(raw: &Raw, scope: &Scope) -> Parsed<Expr> {
     let (expr, kind) = expression(raw, None, scope)?;
     match kind {
@@ -25,7 +25,8 @@ pub(super) fn condition(raw: &Raw, scope: &Scope) -> Parsed<Expr> {
     }
 }
 
-/// An expression and its type. The expected type decides how numbers and bare names are read.
+/// Resolves an expression and returns it with its type. The expected type in `hint` determines how
+/// numbers and bare names are interpreted.
 pub(super) fn expression(raw: &Raw, hint: Option<Type>, scope: &Scope) -> Parsed<(Expr, Type)> {
     match &raw.form {
         Form::Or(parts) => Ok((Expr::Or(parts_of(parts, true, scope)?), Type::Truth)),
@@ -36,7 +37,7 @@ pub(super) fn expression(raw: &Raw, hint: Option<Type>, scope: &Scope) -> Parsed
         Form::Name(name) => named(raw.at, name, hint, scope),
         Form::Number(number) => {
             let is_node = matches!(hint, Some(Type::Node | Type::Nodes));
-            // 0 stands for nobody: `vote(2) == 0`.
+            // The id 0 means no node, as in `vote(2) == 0`.
             if is_node && *number != 0 {
                 scope.check_node(raw.at, *number)?;
             }
@@ -58,7 +59,7 @@ pub(super) fn expression(raw: &Raw, hint: Option<Type>, scope: &Scope) -> Parsed
     }
 }
 
-/// The operands of `||` or `&&`, with nested ones of the same operator flattened.
+/// Resolves the operands of `||` or `&&`, flattening nested uses of the same operator.
 fn parts_of(parts: &[Raw], or: bool, scope: &Scope) -> Parsed<Vec<Expr>> {
     let mut found = Vec::new();
     for part in parts {
@@ -70,13 +71,13 @@ fn parts_of(parts: &[Raw], or: bool, scope: &Scope) -> Parsed<Vec<Expr>> {
     Ok(found)
 }
 
-/// Nodes in parentheses.
+/// Checks that each number is the id of an existing node, and returns the ids.
 fn known(numbers: &[(usize, u64)], scope: &Scope) -> Parsed<Vec<u64>> {
     let node = |(at, node): &(usize, u64)| scope.check_node(*at, *node).map(|()| *node);
     numbers.iter().map(node).collect()
 }
 
-/// Terms of one type that can be added.
+/// Resolves a sum, whose terms must all be numbers or all be times.
 fn sum(terms: &[(bool, Raw)], scope: &Scope) -> Parsed<(Expr, Type)> {
     let (_, first) = &terms[0];
     let (expr, kind) = expression(first, None, scope)?;
@@ -100,8 +101,9 @@ fn compare(left: &Raw, op: Op, op_at: usize, right: &Raw, scope: &Scope) -> Pars
     Ok((Expr::Compare(Box::new(a), op, Box::new(b)), Type::Truth))
 }
 
-/// Both sides of a comparison and their type. The side whose type is certain decides how the other one is read: a number
-/// may be a node, a name may be a role.
+/// Resolves both sides of a comparison and returns their common type. The side with an unambiguous
+/// type is resolved first, because a number on the other side might be a node, and a name might be
+/// a role.
 fn sides(left: &Raw, right: &Raw, scope: &Scope) -> Parsed<(Expr, Expr, Type)> {
     let right_first = match (&left.form, &right.form) {
         (Form::Number(_), Form::Number(_)) => false,
@@ -113,7 +115,7 @@ fn sides(left: &Raw, right: &Raw, scope: &Scope) -> Parsed<(Expr, Expr, Type)> {
         if matches!(left.form, Form::Number(_)) || !found.words().is_empty() {
             return Ok((of_kind(left, found, scope)?, b, found));
         }
-        // The call is not resolved again: that would double the time with each level.
+        // Reuse the resolved call. Resolving it again would double the time per nesting level.
         let (a, kind) = expression(left, None, scope)?;
         return Ok((a, checked(right.at, (b, found), kind)?, kind));
     }
@@ -121,10 +123,12 @@ fn sides(left: &Raw, right: &Raw, scope: &Scope) -> Parsed<(Expr, Expr, Type)> {
     Ok((a, of_kind(right, kind, scope)?, kind))
 }
 
+/// Resolves an expression that must have the type `kind`.
 fn of_kind(raw: &Raw, kind: Type, scope: &Scope) -> Parsed<Expr> {
     checked(raw.at, expression(raw, Some(kind), scope)?, kind)
 }
 
+/// Returns the expression if its type is `kind`, or else an error at `offset`.
 fn checked(at: usize, (expr, found): (Expr, Type), kind: Type) -> Parsed<Expr> {
     if found != kind {
         let expected = format!("{}, not {}", kind.expected(), found.expected());
@@ -133,6 +137,7 @@ fn checked(at: usize, (expr, found): (Expr, Type), kind: Type) -> Parsed<Expr> {
     Ok(expr)
 }
 
+/// Resolves a bare name to a keyword of the expected type, a boolean or a call without arguments.
 fn named(at: usize, name: &Arc<str>, hint: Option<Type>, scope: &Scope) -> Parsed<(Expr, Type)> {
     if let Some(kind) = hint.filter(|kind| !kind.words().is_empty()) {
         let word = kind.words().iter().find(|word| **word == &**name);
@@ -152,7 +157,7 @@ fn function(at: usize, name: &str) -> Parsed<&'static Function> {
         return Ok(function);
     }
     let names: Vec<_> = FUNCTIONS.iter().map(|function| function.name).collect();
-    // Names may have a `-`: `now-1s` is one.
+    // Names can contain `-`, so `now-1s` is parsed as one name.
     let after_minus = |known: &&str| name.strip_prefix(known)?.strip_prefix('-')?.chars().next();
     let mut after_minus = names.iter().filter_map(after_minus);
     Err(match after_minus.any(|c| c.is_ascii_digit()) {
@@ -203,7 +208,7 @@ fn call(
     Ok((Expr::Call(call), kind))
 }
 
-/// `kind` is set to the type of an argument of any type.
+/// Resolves the arguments of a call. A [`Param::Any`] argument sets the result type `kind`.
 fn arguments(
     at: usize,
     function: &Function,
@@ -268,6 +273,7 @@ fn argument(raw: &Raw, param: Param, kind: &mut Type, scope: &Scope) -> Parsed<A
     }
 }
 
+/// Returns the text of a name, a string or a number.
 fn word(raw: &Raw, expected: &str) -> Parsed<Arc<str>> {
     match &raw.form {
         Form::Name(word) | Form::Text(word) => Ok(word.clone()),
@@ -276,6 +282,7 @@ fn word(raw: &Raw, expected: &str) -> Parsed<Arc<str>> {
     }
 }
 
+/// Adds a `from=`, `to=` or `type=` argument to a message pattern.
 fn message(pattern: &mut Pattern, arg: &RawArg, scope: &Scope) -> Parsed<()> {
     let RawArg::Named(at, key, values) = arg else {
         return Err(SyntaxError::new(place(arg), "from=, to= or type="));

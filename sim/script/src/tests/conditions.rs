@@ -1,7 +1,7 @@
-//! Functions and operators of conditions.
+//! Tests for the functions and operators of conditions.
 use super::*;
 
-/// Runs commands, then checks which conditions hold.
+/// Runs `commands`, then asserts that all of `holds` are true and all of `fails` are false.
 fn check(commands: &str, holds: &[&str], fails: &[&str]) {
     let timeline = by_hand(commands);
     let (lab, names) = (timeline.lab(), timeline.names());

@@ -1,4 +1,4 @@
-//! Error messages of scripts.
+//! Tests for the error messages of scripts.
 use super::*;
 use expect_test::expect_file;
 
@@ -19,7 +19,7 @@ fn what_looks_like_a_mistake_and_is_none_is_accepted() {
     let braces =
         "cluster clock=off\nrepeat 2 propose 1 \"\\u{a} {n} {\\\"a\\\":1}\"\npropose 1 \"x={m}\"\n";
     assert_eq!(format(braces).as_deref(), Ok(braces));
-    // As in etcd, where an output is recorded.
+    // Like etcd, accept unknown arguments and commands if they have a recorded output.
     opened("add-nodes 1 voters=(1) indx=2\n----\nok\n\nfly\n----\nunknown command\n");
 }
 

@@ -1,4 +1,4 @@
-//! Tables, message patterns, and the results of a run.
+//! Tests for the command tables, message patterns and the results of a run.
 use super::*;
 use crate::predicate::FUNCTIONS;
 use crate::table::Kind as ValueKind;

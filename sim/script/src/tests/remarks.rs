@@ -1,4 +1,4 @@
-//! What ran in an earlier version runs, and what its author may not mean is said.
+//! Tests that scripts from earlier versions still run, with warnings about questionable commands.
 use super::*;
 use expect_test::expect_file;
 
@@ -32,7 +32,7 @@ fn commands_that_mean_something_else_are_named() {
     recorded_errors::check(&expect_file!["remarks.txt"], remarks);
 }
 
-/// In the first version etcd's panics ended no process.
+/// Older scripts were written when an etcd panic did not stop the node.
 #[test]
 fn a_run_goes_on_after_a_panic() {
     let source = "cluster nodes=1 clock=off\ncampaign 1\nstabilize\npropose-conf-change 1 r1\nstabilize\npropose 1 x=1\n";
@@ -49,7 +49,7 @@ fn a_run_goes_on_after_a_panic() {
     assert_eq!(departures, [6, 7]);
     assert!(run.timeline.named("end").is_some());
 
-    // A person who does something has to hear that it was not done.
+    // An interactive command must report its failure instead of being skipped silently.
     let (_, acted) = act(
         opened("cluster nodes=1 clock=off\ncampaign 1\nstabilize\n"),
         "propose-conf-change 1 r1\nstabilize\npropose 1 x=1\n",

@@ -1,4 +1,4 @@
-//! Formatting keeps the meaning; conditions and inputs survive being written and parsed.
+//! Tests that formatting preserves meaning, and that printed conditions and inputs parse back.
 use super::*;
 use crate::command::{self, Args, Command};
 use crate::file::{self, Line};
@@ -12,7 +12,7 @@ use cluster::rule::{Rule, Rules};
 use proptest::prelude::*;
 use raft_core::NO_LIMIT;
 
-/// Commands and captions of a scenario.
+/// Returns the commands and captions of a scenario, without line numbers.
 fn meaning(source: &str) -> Option<(Vec<Line>, Vec<Caption>)> {
     let mut read = file::scenario(source, &OpenOptions::default()).ok()?;
     read.lines.retain(|line| matches!(line, Line::Command(_)));
@@ -22,6 +22,7 @@ fn meaning(source: &str) -> Option<(Vec<Line>, Vec<Caption>)> {
     Some((read.lines, captions.map(anywhere).collect()))
 }
 
+/// Generates blank lines and comments.
 fn trivia() -> impl Strategy<Value = String> {
     prop_oneof![
         6 => Just(String::new()),
@@ -60,7 +61,7 @@ fn condition() -> impl Strategy<Value = String> {
 fn line() -> impl Strategy<Value = String> {
     let examples: Vec<String> = commands::all()
         .skip(2)
-        // `cluster` and `disk` belong to the beginning. A mark cannot be set twice.
+        // The skipped `cluster` and `disk` must come first, and a mark cannot be set twice.
         .filter(|row| row.name != "mark")
         .map(|row| row.example.to_string())
         .collect();
@@ -76,7 +77,7 @@ fn line() -> impl Strategy<Value = String> {
 fn scenario_text() -> impl Strategy<Value = String> {
     let gap = prop_oneof![5 => Just(" "), 1 => Just("   "), 1 => Just(" \\\n  ")];
     let part = (trivia(), line(), gap).prop_map(|(before, line, gap)| {
-        // Widen only the first gap; those within quotes matter.
+        // Widen only the first gap, because later gaps might be inside quotes.
         format!("{before}{}\n", line.replacen(' ', gap, 1))
     });
     (prop::collection::vec(part, 0..12), trivia()).prop_map(|(parts, end)| {
@@ -104,7 +105,8 @@ proptest! {
     }
 }
 
-/// A random configuration, not necessarily valid, in which a third of the fields have their default.
+/// Returns a random, possibly invalid configuration in which about a third of the fields have their
+/// default value.
 fn any_config(seed: u64) -> ClusterConfig {
     let mut draws = Prng::new(seed);
     let default = ClusterConfig::default();
@@ -176,7 +178,7 @@ proptest! {
     }
 }
 
-/// n1 holds what it wrote when it was alone; the others went on without it.
+/// n1 has an entry that it appended while it was isolated, and the others continued without it.
 #[test]
 fn a_run_that_begins_with_logs_replaces_what_was_not_committed_and_can_be_saved() {
     let source = "cluster nodes=4\n\
@@ -195,7 +197,7 @@ fn a_run_that_begins_with_logs_replaces_what_was_not_committed_and_can_be_saved(
     assert_eq!(again.lab(), run.lab(), "{saved}");
 }
 
-/// Inputs that random runs do not draw; `swarm/tests/saved.rs` saves and opens runs with all others.
+/// Covers the inputs that random runs never generate. `swarm/tests/saved.rs` covers the rest.
 #[test]
 fn rare_inputs_survive_printing_and_parsing() {
     let put = |key: &str, value: &str| Request::Put {

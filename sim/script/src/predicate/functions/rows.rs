@@ -1,4 +1,4 @@
-//! The rows of the table of functions.
+//! The table of all functions that conditions can call.
 use super::Get::{Any, Id, Ids, Number, Truth, Word};
 use super::values::{
     campaigns, cell, count, cut, is_learner, is_refused, is_stale, is_unknown, joint, kv, log,
@@ -42,6 +42,7 @@ const fn function(
     }
 }
 
+/// Declares a function that is computed from the whole simulator.
 const fn row(
     name: &'static str,
     params: &'static [Param],
@@ -51,14 +52,17 @@ const fn row(
     function(name, params, result, Source::Lab(read))
 }
 
+/// Declares a function that returns the nodes that satisfy `condition`.
 const fn every(name: &'static str, condition: fn(&NodeView) -> bool) -> Function {
     function(name, NONE, Type::Nodes, Source::Every(condition))
 }
 
+/// Declares a function that reads a property of a node.
 const fn of_node(name: &'static str, get: Get<NodeView>) -> Function {
     function(name, NODE, get.kind(), Source::Node(get))
 }
 
+/// Declares a function that reads a property of a client request.
 const fn of_request(name: &'static str, get: Get<RequestView>) -> Function {
     function(name, &[Param::Request], get.kind(), Source::Request(get))
 }
@@ -197,7 +201,7 @@ pub(crate) const FUNCTIONS: &[Function] = &[
     })
     .means("virtual time since the beginning")
     .example("now >= 2s"),
-    // Its calls are replaced by their values before anything is evaluated.
+    // `resolve_marks` replaces calls of `at` with their values before evaluation.
     row("at", &[Param::Mark, Param::Any], Type::Number, |_, _| None)
         .means("what the expression gave at a mark")
         .example("term(2) == at(elected,term(2))"),

@@ -1,4 +1,4 @@
-//! The values of the table that are more than a field of a view.
+//! Implements the condition functions that do more than read one field of a view.
 use super::super::evaluate::{Evaluator, leader};
 use super::super::{Argument, Call};
 use crate::predicate::datum::{Datum, Terms};
@@ -19,6 +19,7 @@ pub(super) fn votes(node: &NodeView) -> u64 {
     node.votes.iter().filter(|(_, granted)| *granted).count() as u64
 }
 
+/// Returns the last index covered by the node's newest snapshot, in its log or on its disk.
 pub(super) fn snapshot(node: &NodeView) -> u64 {
     let files = node.host.snapshots.iter().filter(|file| file.counts);
     files
@@ -26,11 +27,12 @@ pub(super) fn snapshot(node: &NodeView) -> u64 {
         .fold(node.log.snapshot.0, u64::max)
 }
 
+/// Returns the number of entries in the node's `unstable` log.
 pub(super) fn unstable(node: &NodeView) -> u64 {
     (node.log.last + 1).saturating_sub(node.log.unstable_offset)
 }
 
-/// A thread of asynchronous writes; none without them.
+/// Returns a storage thread of the node, or `None` if asynchronous writes are off.
 fn thread(node: &NodeView, thread: HostThread) -> Option<&ThreadView> {
     node.host.threads.iter().find(|view| view.thread == thread)
 }
@@ -65,10 +67,12 @@ pub(super) fn is_stale(request: &RequestView) -> bool {
     )
 }
 
+/// Returns whether the request failed without taking effect.
 pub(super) fn is_refused(request: &RequestView) -> bool {
     outcome(request) == Some(&RequestOutcome::Failed)
 }
 
+/// Returns the value that a completed read returned, if the key existed.
 pub(super) fn value(request: &RequestView) -> Option<Datum> {
     match reply(request)? {
         Reply::Value(value) => Some(Datum::Text(value.clone()?)),
@@ -76,6 +80,7 @@ pub(super) fn value(request: &RequestView) -> Option<Datum> {
     }
 }
 
+/// Returns whether a completed compare-and-set found the expected value.
 pub(super) fn swapped(request: &RequestView) -> Option<Datum> {
     match reply(request)? {
         Reply::Swapped { swapped } => Some(Datum::Truth(*swapped)),
@@ -90,7 +95,7 @@ pub(super) fn count(lab: &Evaluator<'_>, call: &Call) -> Option<Datum> {
     }
 }
 
-/// The messages on their way that match the argument and a condition.
+/// Counts the in-flight messages that match both the call's pattern and `condition`.
 pub(super) fn messages(
     lab: &Evaluator<'_>,
     call: &Call,
@@ -109,6 +114,7 @@ pub(super) fn cut(lab: &Evaluator<'_>, call: &Call) -> Option<Datum> {
     Some(Datum::Truth(lab.lab.cuts().contains(&link)))
 }
 
+/// Returns whether the named invariant is violated, or any invariant if the call names none.
 pub(super) fn violated(lab: &Evaluator<'_>, call: &Call) -> Option<Datum> {
     let mut found = lab.lab.violations().iter();
     Some(Datum::Truth(match call.args.first() {
@@ -117,6 +123,7 @@ pub(super) fn violated(lab: &Evaluator<'_>, call: &Call) -> Option<Datum> {
     }))
 }
 
+/// Returns whether the run has reached the named mark.
 pub(super) fn reached(lab: &Evaluator<'_>, call: &Call) -> Option<Datum> {
     let name = call.word(0)?;
     Some(Datum::Truth(lab.names.iter().any(|(mark, _)| mark == name)))
@@ -127,12 +134,13 @@ fn progress_of(leader: &NodeView, follower: NodeId) -> Option<&ProgressView> {
     all.find(|progress| progress.follower == follower)
 }
 
+/// Reads a field of the `Progress` that the first node keeps for the second node.
 pub(super) fn progress(lab: &Evaluator<'_>, call: &Call) -> Option<Datum> {
     let progress = progress_of(lab.node(call, 0)?, lab.node_id(call, 1)?)?;
     call.field?.get.value(progress)
 }
 
-/// What the leader believes of the node in the argument.
+/// Returns the current leader's `Progress` for the node in the first argument.
 fn follower<'a>(lab: &'a Evaluator<'_>, call: &Call) -> Option<&'a ProgressView> {
     let follower = lab.node_id(call, 0)?;
     progress_of(leader(lab.nodes())?, follower)
@@ -146,6 +154,7 @@ pub(super) fn is_learner(lab: &Evaluator<'_>, call: &Call) -> Option<Datum> {
     Some(Datum::Truth(follower(lab, call)?.is_learner))
 }
 
+/// Returns whether any running node is in a joint configuration.
 pub(super) fn joint(lab: &Evaluator<'_>, _: &Call) -> Option<Datum> {
     let mut running = lab.nodes().iter().filter(|node| node.up);
     Some(Datum::Truth(running.any(|node| {
@@ -168,13 +177,14 @@ pub(super) fn log(lab: &Evaluator<'_>, call: &Call) -> Option<Datum> {
     }))
 }
 
-/// The entry at the index in the second argument.
+/// Returns the log entry that the arguments `(node, index)` identify.
 pub(super) fn cell(lab: &Evaluator<'_>, call: &Call) -> Option<CellView> {
     let index = lab.argument(call, 1)?.ordinal()?;
     let mut cells = lab.lab.cells(lab.node_id(call, 0)?, index..=index);
     cells.pop()
 }
 
+/// Looks up a key in a node's state machine, given the arguments `(node, key)`.
 pub(super) fn kv(lab: &Evaluator<'_>, call: &Call) -> Option<Datum> {
     let key = call.word(1)?;
     let mut pairs = lab.node(call, 0)?.kv.iter();
@@ -182,6 +192,7 @@ pub(super) fn kv(lab: &Evaluator<'_>, call: &Call) -> Option<Datum> {
     Some(Datum::Text(value.clone()))
 }
 
+/// Counts the completed reads of the key in the first argument.
 pub(super) fn reads(lab: &Evaluator<'_>, call: &Call) -> Option<Datum> {
     let key = call.word(0)?;
     Some(lab.count_requests(|request| {
@@ -190,8 +201,8 @@ pub(super) fn reads(lab: &Evaluator<'_>, call: &Call) -> Option<Datum> {
     }))
 }
 
-/// Some node leads and has committed all it has, every running node has applied all that, and nothing is in flight but
-/// heartbeats and their answers.
+/// Returns whether a leader has committed its whole log, every running node has applied it, and
+/// only heartbeats and their responses are in flight.
 pub(super) fn quiet(lab: &Evaluator<'_>, _: &Call) -> Option<Datum> {
     let is_quiet = |leader: &NodeView| {
         let mut running = lab.nodes().iter().filter(|node| node.up);
