@@ -1,8 +1,9 @@
 //! Grades submitted solutions of challenges by replaying them.
 //!
-//! A result is a [`Link`] whose view contains the name of the challenge. Only the *inputs* of its run count. Replayed, they
-//! have to reach the exact state in which the challenge begins, continue with permitted inputs, and reach the goal. That
-//! goal is taken from our copy of the challenge; goals, marks and expectations in the link are ignored.
+//! A result is a [`Link`] whose view contains the id of the challenge. Only the *inputs* of its run
+//! count. When replayed, they must reach the exact start state of the challenge, continue with
+//! permitted inputs, and reach the goal. The goal comes from the grader's copy of the challenge, so
+//! goals, marks and expectations in the link cannot affect the grade.
 use crate::lesson;
 use crate::link::Link;
 use cluster::Cluster;
@@ -10,20 +11,21 @@ use script::{Goal, Run, ScriptError};
 use std::fmt;
 use timeline::Timeline;
 
-/// The view of a result: this and the name of the challenge.
+/// The prefix of the challenge id in the `view` field of a result link.
 const VIEW: &str = "challenge=";
 
-/// A challenge, ready to grade results.
+/// A parsed challenge that can grade results.
 #[derive(Clone, Debug)]
 pub struct Challenge {
-    /// The name of its folder.
+    /// The name of the challenge's directory.
     pub id: String,
-    /// Number of inputs of the worked solution, without the passing of time.
+    /// The number of inputs in the reference solution, not counting the passing of time.
     pub par: usize,
     goal: Goal,
-    /// The script with the solution, for starts with other seeds.
+    /// The script including the solution, kept for rebuilding the start with a different seed.
     script: String,
-    /// Earlier wordings of the goal, which count as well: further `goal`s right behind the first.
+    /// Earlier versions of the goal, which are also accepted. They are the `goal` commands directly
+    /// after the first.
     earlier_goals: Vec<Goal>,
     /// The run up to the goal.
     start: Run,
@@ -32,30 +34,32 @@ pub struct Challenge {
 /// The grade of a result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
-    /// Position at which the goal was first reached; `None` if it never was.
+    /// The position at which the goal was first reached, or `None` if it never was.
     pub reached: Option<usize>,
-    /// Number of inputs up to there, or to the end if the goal was not reached, without the passing of time.
+    /// The number of inputs until the goal was reached, or else until the end of the run, not
+    /// counting the passing of time.
     pub inputs: usize,
-    /// The seed of the start, if it is not that of the challenge.
+    /// The seed of the run, if it differs from the challenge's seed.
     pub seed: Option<u64>,
 }
 
+/// The reason why a result cannot be graded.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Rejection {
-    /// The link contains no name of a challenge.
+    /// The link does not name a challenge.
     NoChallenge,
-    /// The result is for another challenge.
+    /// The result is for a different challenge.
     Other {
-        /// The name of that challenge.
+        /// The id of the challenge that the link names.
         found: String,
     },
-    /// Its run cannot be played.
+    /// The script in the link fails.
     Run(ScriptError),
-    /// The run does not go through the initial state of the challenge.
+    /// The run does not pass through the start state of the challenge.
     DifferentStart,
     /// The run contains an input that the challenge does not allow.
     NotAllowed {
-        /// Position before the input.
+        /// The timeline position before the input.
         position: usize,
         /// The input as a command.
         command: String,
@@ -83,13 +87,13 @@ impl fmt::Display for Rejection {
 
 impl std::error::Error for Rejection {}
 
-/// The name of the challenge in the link of a result.
+/// Returns the id of the challenge that a result link names.
 pub fn named(link: &Link) -> Option<&str> {
     let id = link.view.strip_prefix(VIEW)?;
     Some(id.split(';').next().unwrap_or(id).trim()).filter(|id| !id.is_empty())
 }
 
-/// Makes the link of a result from the run as a script.
+/// Creates the result link for the challenge `id` from a run saved as `script`.
 pub fn result(id: &str, script: String, position: usize) -> Link {
     Link {
         position: Some(position),
@@ -100,10 +104,10 @@ pub fn result(id: &str, script: String, position: usize) -> Link {
 }
 
 impl Challenge {
-    /// Reads a challenge from its script, which includes the solution.
+    /// Parses a challenge from its script, which includes the solution.
     ///
     /// # Errors
-    /// The script fails or has no goal.
+    /// Fails if the script fails or has no goal.
     pub fn read(id: &str, script: &str) -> Result<Self, Vec<ScriptError>> {
         let whole = lesson::run(script)?;
         let mut goals = whole.goals.iter().cloned();
@@ -123,10 +127,10 @@ impl Challenge {
         })
     }
 
-    /// Grades the run of a link.
+    /// Replays and grades the run in a result link.
     ///
     /// # Errors
-    /// The result is rejected.
+    /// Returns a [`Rejection`] if the link is not a valid attempt at this challenge.
     pub fn judge(&self, link: &Link) -> Result<Verdict, Rejection> {
         let found = named(link).ok_or(Rejection::NoChallenge)?.to_owned();
         if found != self.id {
@@ -181,7 +185,7 @@ fn seed(run: &Run) -> Option<u64> {
     run.timeline.lab().cluster().map(Cluster::seed)
 }
 
-/// Counts the inputs between two positions, without the passing of time.
+/// Counts the inputs at the positions `from..to`, not counting the passing of time.
 pub fn count_actions(timeline: &Timeline, from: usize, to: usize) -> usize {
     let actions = timeline.inputs().actions();
     actions.filter(|(at, _)| (from..to).contains(at)).count()
@@ -202,14 +206,14 @@ mod tests {
         Challenge::read(ID, SCRIPT).expect("it can be played")
     }
 
-    /// A run that continues from the start of the challenge, as it is saved.
+    /// Runs `commands` from the start of the challenge and returns the saved script.
     fn saved(commands: &str) -> String {
         let start = SCRIPT.split("goal").next().expect("it has a beginning");
         let run = lesson::run(&format!("{start}{commands}")).expect("it runs");
         write(&run.timeline)
     }
 
-    /// Sends a script in as a result.
+    /// Encodes a script as a result link, parses the link and grades it.
     fn judged(script: String) -> Result<Verdict, Rejection> {
         let text = result(ID, script, 0).encode().expect("it fits");
         challenge().judge(&Link::parse(&text).expect("it is read back"))

@@ -1,7 +1,8 @@
-//! Names under which lessons and cards were published first, and where their content is today. Addresses, elements and
-//! the stored progress keep them for ever.
+//! Maps the former names of lessons and cards to their current names. URLs, embeds and stored
+//! progress can contain the former names forever.
 
-/// Renumbered lessons: today's lessons with their content, and the cards of then in order.
+/// The former name of each renumbered lesson, with the current lessons that contain its cards. The
+/// cards are listed by their former names, in their former order.
 const LESSONS: [(&str, &[(&str, &str)]); 8] = [
     (
         "09-snapshots-and-compaction",
@@ -78,7 +79,7 @@ const LESSONS: [(&str, &[(&str, &str)]); 8] = [
     ),
 ];
 
-/// Renamed cards: today's lesson, the name of then, today's card.
+/// Each renamed card as (current lesson, former card name, current card name).
 const CARDS: [(&str, &str, &str); 15] = [
     ("04-the-life-of-an-entry", "unstable", "in-memory"),
     ("04-the-life-of-an-entry", "stored", "on-disk"),
@@ -97,24 +98,26 @@ const CARDS: [(&str, &str, &str); 15] = [
     ("23-handing-over", "campaigns", "stands"),
 ];
 
-/// A lesson under its earlier name.
+/// A lesson as it was published before the lessons were renumbered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Earlier {
+    /// The former name, including the number.
     pub name: &'static str,
+    /// Each current lesson with the former names of the cards that moved to it.
     parts: &'static [(&'static str, &'static str)],
 }
 
-/// All renumbered lessons.
+/// Returns all renumbered lessons.
 pub fn all() -> impl Iterator<Item = Earlier> {
     LESSONS.iter().map(|(name, parts)| Earlier { name, parts })
 }
 
-/// The earlier lesson of that name, or of that number: `11`.
+/// Returns the renumbered lesson with this former name or former number, such as `11`.
 pub fn lesson(id: &str) -> Option<Earlier> {
     all().find(|lesson| lesson.name == id || lesson.name[..2] == *id)
 }
 
-/// Today's name of a card, if it has another one.
+/// Returns the current name of a card in the current `lesson`, or `None` if it was not renamed.
 pub fn card(lesson: &str, name: &str) -> Option<&'static str> {
     let mut all = CARDS.iter();
     all.find(|(of, then, _)| *of == lesson && *then == name)
@@ -122,12 +125,13 @@ pub fn card(lesson: &str, name: &str) -> Option<&'static str> {
 }
 
 impl Earlier {
-    /// Today's lessons that have a part of it, first the one with its first card.
+    /// Returns the current lessons that contain this lesson's cards, in card order. A lesson can
+    /// occur more than once.
     pub fn lessons(self) -> impl Iterator<Item = &'static str> {
         self.parts.iter().map(|(lesson, _)| *lesson)
     }
 
-    /// Its cards in order: today's lesson, and the name of then.
+    /// Returns each card in its former order, as (current lesson, former card name).
     pub fn cards(self) -> impl Iterator<Item = (&'static str, &'static str)> {
         let parts = self.parts.iter();
         parts.flat_map(|(lesson, cards)| cards.split_whitespace().map(|card| (*lesson, card)))

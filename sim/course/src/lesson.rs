@@ -1,7 +1,9 @@
-//! Lessons and challenges: a script with marks, questions and a goal, and a text per language with a card for each of them.
+//! Lessons and challenges. Each has a script with marks, questions and a goal, and one text per
+//! language with a card for each of those.
 //!
-//! A lesson is a folder with `lesson.raft` and `en.md`, `zh.md`, …; a challenge has `challenge.raft` instead.
-//! `docs/lessons.md` describes the format, and [`check`](fn@check) finds mistakes.
+//! A lesson is a directory with `lesson.raft` and texts such as `en.md` and `zh.md`. A challenge
+//! has `challenge.raft` instead. `docs/lessons.md` describes the format, and [`check`](fn@check)
+//! validates it.
 mod check;
 mod markdown;
 mod missing;
@@ -16,14 +18,14 @@ pub use text::{Answer, Card, Meta, SIZE_LIMIT, Text, read};
 
 use script::{Look, OpenOptions, Run, ScriptError};
 
-/// A mistake in a file of a lesson.
+/// An error or warning about a file of a lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
-    /// The file's name within the folder: `en.md`.
+    /// The file name within the lesson directory, such as `en.md`.
     pub file: String,
-    /// Line, from 1; 0 for the whole file.
+    /// The 1-based line, or 0 if the problem concerns the whole file.
     pub line: usize,
-    /// What was found and what was expected.
+    /// The description of the problem.
     pub message: String,
 }
 
@@ -46,7 +48,7 @@ impl std::fmt::Display for Problem {
     }
 }
 
-/// The language of a file with the text of a lesson: `zh` of `zh.md`. Other files of a folder have none.
+/// Returns the language tag of a lesson text, such as `zh` for `zh.md`, or `None` for other files.
 pub fn language(file: &str) -> Option<&str> {
     let tag = file.strip_suffix(".md").or(file.strip_suffix(".txt"))?;
     let (language, rest) = tag.split_at_checked(tag.find('-').unwrap_or(tag.len()))?;
@@ -59,24 +61,26 @@ pub fn language(file: &str) -> Option<&str> {
     .then_some(tag)
 }
 
-/// Name of the card for the goal.
+/// The name of the card for the goal.
 pub const GOAL: &str = "goal";
-/// Name of the last card: what the learner knows now, and what the lesson leaves out.
+/// The name of the last card, which sums up the lesson and lists what it leaves out.
 pub const LEAVES_OUT: &str = "leaves-out";
 
-/// The place of a card in the run.
+/// The point in a script and its run that a card belongs to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Place {
-    /// Its name, as in the text.
+    /// The name of the card in the lesson text.
     pub name: String,
-    /// Line of the command, from 1.
+    /// The 1-based line of the command.
     pub line: usize,
+    /// The timeline position at which the card is shown.
     pub position: usize,
-    /// The last `look` before it, which decides what the page shows.
+    /// The last `look` before the card, which determines what the web app selects.
     pub look: Option<Look>,
 }
 
-/// The cards of a script in order: marks, questions, the goal, and what the lesson leaves out.
+/// Returns the anchor of each card in script order: the marks, the questions, the goal and finally
+/// [`LEAVES_OUT`].
 pub fn places(run: &Run) -> Vec<Place> {
     let place = |name: &str, line, position| Place {
         name: name.to_owned(),
@@ -101,14 +105,14 @@ pub fn places(run: &Run) -> Vec<Place> {
     places
 }
 
-/// The script up to the goal, without the worked solution.
+/// Returns the script up to and including its goal, without the reference solution.
 pub fn without_solution(script: &str, run: &Run) -> String {
     let last = run.goals.first().map_or(usize::MAX, |goal| goal.line);
     let lines: Vec<&str> = script.lines().take(last).collect();
     lines.join("\n")
 }
 
-/// The script with another seed, so that each student can have a start of their own.
+/// Returns the script with a different seed, so that each student can get an individual start.
 pub fn with_seed(script: &str, seed: u64) -> String {
     let line = |line: &str| {
         let Some(options) = line.strip_prefix("cluster ") else {
@@ -126,7 +130,7 @@ pub fn with_seed(script: &str, seed: u64) -> String {
 /// Runs the script of a lesson, including the solution.
 ///
 /// # Errors
-/// All errors of the script.
+/// Returns all errors in the script.
 pub fn run(script: &str) -> Result<Run, Vec<ScriptError>> {
     script::play(script, &OpenOptions::default())
 }

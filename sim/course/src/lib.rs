@@ -1,7 +1,7 @@
-//! Teaching material: lessons, challenges and their grading, links that contain a run, and posters, which show a run until
-//! the page has loaded.
+//! Teaching material: lessons, challenges and their grading, links that contain a run, and posters,
+//! which preview a run while the web app loads.
 //!
-//! This crate has no texts of the page and uses no browser APIs.
+//! This crate contains no UI text and uses no browser APIs.
 #![forbid(unsafe_code)]
 
 pub mod challenge;

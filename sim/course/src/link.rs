@@ -1,8 +1,10 @@
-//! Links: a whole run in the fragment of a URL.
+//! Encodes a whole run in the fragment of a URL.
 //!
-//! A link contains a script, the position to show, the state of the page's view, and the version of the engine that made
-//! it, because another version may play the script differently. Format: `#r1.` followed by a zlib stream in base64 (URL-safe,
-//! without padding). Encoding and decoding are limited in size, so that a short link cannot expand into a huge text.
+//! A link contains a script, the position to show and the view state of the web app. It also
+//! records the engine version, because a different version might run the script differently.
+//!
+//! The format is `#r1.` followed by a zlib stream in URL-safe base64 without padding. Both the link
+//! and its content are limited in size, so that a short link cannot expand into a huge text.
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec_zlib;
@@ -10,27 +12,30 @@ use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
 use script::{Run, ScriptError, play_on};
 use std::fmt;
 
+/// The engine version that new links record.
 pub const ENGINE: &str = env!("CARGO_PKG_VERSION");
 
-/// Maximum length of a link, characters, which browsers, chats and mail clients support.
+/// Maximum length of a fragment in characters, chosen so that browsers, chat and mail clients
+/// support it.
 pub const LINK_LIMIT: usize = 32_768;
 
-/// Maximum size of the uncompressed text, bytes.
+/// Maximum size of the uncompressed content in bytes.
 pub const TEXT_LIMIT: usize = 262_144;
 
-/// Prefix of this version of the format, after `#`.
+/// The prefix after `#` that identifies this version of the format.
 const PREFIX: &str = "r1.";
 
-/// Compression level, 0 to 10.
+/// The zlib compression level, from 0 to 10.
 const COMPRESSION: u8 = 9;
 
+/// The content of a link.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Link {
-    /// The version of the engine that made it; empty for this one.
+    /// The version of the engine that created the link. An empty string means [`ENGINE`].
     pub engine: String,
-    /// The position to show; `None` for the end.
+    /// The timeline position to show, or `None` for the end.
     pub position: Option<usize>,
-    /// The state of the page's view in a format of its own: one line, or empty.
+    /// The view state of the web app, as one line that is opaque to this module.
     pub view: String,
     /// The whole run as a script, including goals.
     pub script: String,
@@ -41,26 +46,28 @@ pub struct Link {
 pub enum LinkError {
     /// There is no `#`, or nothing after it.
     NoFragment,
-    /// The fragment is not a link of ours.
+    /// The fragment is not a Raftglass link.
     Unknown {
-        /// Its beginning.
+        /// The first characters of the fragment.
         found: String,
     },
     /// The link has a newer format.
     Newer { form: String },
+    /// The fragment is longer than [`LINK_LIMIT`].
     TooLong {
-        /// Its length, characters.
+        /// The length of the fragment in characters.
         length: usize,
     },
     /// The link contains an invalid character.
     Character {
-        /// Its position after `#`, from 1.
+        /// The 1-based position of the character after `#`.
         place: usize,
+        /// The invalid character.
         found: char,
     },
     /// The link is truncated or modified.
     Damaged,
-    /// The uncompressed text is too large.
+    /// The uncompressed content is larger than [`TEXT_LIMIT`].
     TooLarge,
 }
 
@@ -109,7 +116,7 @@ impl Link {
         };
         let is_valid =
             |letter: char| letter.is_ascii_alphanumeric() || letter == '-' || letter == '_';
-        // All before it is ASCII, so bytes count characters.
+        // Every character before the first invalid one is ASCII, so bytes equal characters.
         if let Some((at, found)) = body.char_indices().find(|(_, letter)| !is_valid(*letter)) {
             let place = PREFIX.len() + at + 1;
             return Err(LinkError::Character { place, found });
@@ -126,7 +133,7 @@ impl Link {
         Self::unpack(&text).ok_or(LinkError::Damaged)
     }
 
-    /// Encodes the link, including `#`.
+    /// Encodes the link as a URL fragment, including the `#`.
     pub fn encode(&self) -> Result<String, LinkError> {
         let text = self.pack();
         if text.len() > TEXT_LIMIT {
@@ -140,7 +147,8 @@ impl Link {
         }
     }
 
-    /// Three lines, followed by the script.
+    /// Returns the uncompressed content: one line each for the engine, the position and the view,
+    /// followed by the script.
     fn pack(&self) -> String {
         let engine = if self.engine.is_empty() {
             ENGINE
@@ -157,6 +165,7 @@ impl Link {
         )
     }
 
+    /// Parses the output of [`Self::to_payload`].
     fn unpack(text: &str) -> Option<Self> {
         let mut parts = text.splitn(4, '\n');
         let (engine, position) = (parts.next()?, parts.next()?);
@@ -173,15 +182,18 @@ impl Link {
         })
     }
 
+    /// Returns whether the link was created by this version of the engine.
     pub fn is_current_engine(&self) -> bool {
         self.engine.is_empty() || self.engine == ENGINE
     }
 
-    /// Plays the script and seeks to the position, or to the end if that is earlier. A run that went well when the link was
-    /// made may go another way in this version: then its [departures](Run::departures) say so, and the rest is played.
+    /// Runs the script and seeks to the link's position, or to the end if the run is shorter.
+    ///
+    /// A command that worked when the link was created might fail in this version. It is then
+    /// recorded in [`Run::departures`], and the remaining commands still run.
     ///
     /// # Errors
-    /// The script cannot be read.
+    /// Fails if the script cannot be parsed.
     pub fn open(&self) -> Result<Run, Vec<ScriptError>> {
         let mut run = play_on(&self.script)?;
         if let Some(position) = self.position {
@@ -191,7 +203,7 @@ impl Link {
     }
 }
 
-/// The error for a fragment without our prefix.
+/// Returns the error for a fragment that does not start with [`PREFIX`].
 fn prefix_error(fragment: &str) -> LinkError {
     let form = fragment.split('.').next().unwrap_or_default();
     let number = form.strip_prefix('r').unwrap_or_default();
@@ -285,7 +297,7 @@ mod tests {
         );
     }
 
-    /// Unlike a scenario, it has not run yet when it is opened.
+    /// Unlike a scenario, an etcd test script has not run yet when it is opened.
     #[test]
     fn links_with_etcds_scripts_open_at_their_position() {
         let script = include_str!("../../tests/testdata/async.txt");

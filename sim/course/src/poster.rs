@@ -1,5 +1,6 @@
-//! Draws the state of a laboratory as a standalone SVG: every node with its role, its term and the end of its log, and entries on their way. The page
-//! shows it while the program loads, so it is small and contains no text to translate.
+//! Draws the simulator's state as a standalone SVG: each node with its role, its term and the tail
+//! of its log, and the entries in flight. The web app shows a poster while its WebAssembly module
+//! loads, so posters are small and contain no text that needs translation.
 mod style;
 
 use cluster::view::{CellView, Durability, MessageView, NodeView};
@@ -8,48 +9,49 @@ use std::fmt::Write;
 use std::ops::Range;
 use timeline::lab::Lab;
 
-/// Class of the root element, which scopes the style sheet.
+/// The CSS class of the root element, which scopes the style sheet.
 const CLASS: &str = "raftglass-poster";
 
-/// Number of colours for terms, after which they repeat.
+/// The number of term colours, after which the colours repeat.
 const HUES: u64 = 8;
 
-/// Maximum number of entries drawn per log, from its end.
+/// Maximum number of entries drawn from the tail of each log.
 const CELLS: u64 = 10;
 
-/// Minimum number of slots, so that empty logs are recognizable as logs.
+/// Minimum number of slots per log, so that an empty log is still recognizable.
 const PLACES: u64 = 6;
 
-/// Distance between lanes, px.
+/// The vertical distance between the lanes of two nodes. All lengths are in pixels.
 const LANE: u64 = 62;
 
-/// Height of an entry, px.
 const CELL: u64 = 34;
 
-/// Distance between entries, px.
+/// The horizontal distance between two log slots.
 const COLUMN: u64 = 62;
 
-/// Offset of the first entry, px.
+/// The x coordinate of the first log slot.
 const LEFT: u64 = 92;
 
-/// Height of the copy of an entry on its way, px.
+/// The height of an entry that is in flight.
 const COPY: u64 = 13;
 
-/// Margin, px.
 const EDGE: u64 = 20;
 
-/// Appends a line to a string, which cannot fail.
+/// Appends a formatted line to a `String`, ignoring the result because this cannot fail.
 macro_rules! put {
     ($text:expr, $($what:tt)*) => {
         let _ = writeln!($text, $($what)*);
     };
 }
 
-/// Draws the current state of a laboratory, for light and dark themes. `title` is for screen readers. Committed entries are
-/// underlined, entries that a power loss may take are dashed, and the small digit in an entry is its term.
+/// Draws the simulator's current state for both light and dark themes. `title` is for screen
+/// readers.
+///
+/// Committed entries are underlined, and entries that are not yet durable are dashed. The small
+/// number in an entry is its term.
 pub fn svg(lab: &Lab, title: &str) -> String {
     let nodes = lab.nodes();
-    // All logs start at the same index, as on the page, so that equal indexes are aligned.
+    // As in the web app, all logs start at the same index, so that equal indexes line up.
     let last = nodes.iter().map(|node| node.log.last).max().unwrap_or(0);
     let first = (last + 1).saturating_sub(CELLS).max(1);
     let places = (last + 1 - first).max(PLACES);
@@ -94,7 +96,7 @@ pub fn svg(lab: &Lab, title: &str) -> String {
     picture
 }
 
-/// Entries on their way, between the lanes: each points to the place that it will fill.
+/// Draws the entries of a message at the edge of the receiver's lane, each pointing at its slot.
 fn copies(picture: &mut String, nodes: &[NodeView], message: &MessageView, shown: Range<Index>) {
     let row = |id| (0..).zip(nodes).find(|(_, node)| node.id == id);
     let (Some((from, _)), Some((to, _))) = (row(message.from), row(message.to)) else {
@@ -122,6 +124,7 @@ fn copies(picture: &mut String, nodes: &[NodeView], message: &MessageView, shown
     }
 }
 
+/// Draws the disc that shows a node's name, role and term.
 fn badge(picture: &mut String, node: &NodeView) {
     let role = role_class(node.up, node.role);
     let (x, y) = (EDGE + 24, LANE / 2 - 4);
@@ -144,6 +147,7 @@ fn badge(picture: &mut String, node: &NodeView) {
     );
 }
 
+/// Draws `slots` log slots starting at the index `first`, with their entries and the commit line.
 fn log(picture: &mut String, lab: &Lab, node: &NodeView, first: u64, places: u64) {
     let y = (LANE - 8 - CELL) / 2 - 1;
     let x = |index: u64| LEFT + COLUMN * (index - first);
@@ -161,7 +165,7 @@ fn log(picture: &mut String, lab: &Lab, node: &NodeView, first: u64, places: u64
             cell(picture, &entry, x(entry.index), y);
         }
     }
-    // The line includes committed entries that are only in a snapshot and therefore not drawn.
+    // The line also covers committed entries that were compacted and are therefore not drawn.
     let committed = node.log.committed.min(first + places - 1);
     if committed >= first {
         put!(
@@ -174,10 +178,10 @@ fn log(picture: &mut String, lab: &Lab, node: &NodeView, first: u64, places: u64
     }
 }
 
-/// Maximum length of a value in an entry, characters.
+/// Maximum number of characters in the label of an entry.
 const VALUE: usize = 6;
 
-/// The part of a value that fits.
+/// Returns the text of an entry, shortened with an ellipsis if it does not fit.
 fn value(entry: &CellView) -> String {
     let mut letters = entry.text.chars();
     let mut value: String = letters.by_ref().take(VALUE).collect();
@@ -207,7 +211,7 @@ fn cell(picture: &mut String, entry: &CellView, x: u64, y: u64) {
     );
 }
 
-/// The class for the colour of a term.
+/// Returns the CSS class for the colour of a term.
 fn term_class(term: Term) -> String {
     match term {
         0 => "t0".to_string(),
@@ -215,7 +219,7 @@ fn term_class(term: Term) -> String {
     }
 }
 
-/// The class for the shape of a role, or for a node that is down.
+/// Returns the CSS class for a node's role, or `down` if the node is not running.
 fn role_class(up: bool, role: StateType) -> &'static str {
     match (up, role) {
         (false, _) => "down",
@@ -225,7 +229,7 @@ fn role_class(up: bool, role: StateType) -> &'static str {
     }
 }
 
-/// Escapes a text for XML. Control characters, which XML forbids, become their Unicode symbols.
+/// Escapes text for XML. Control characters, which XML forbids, are replaced with visible symbols.
 fn escape(text: &str) -> String {
     let mut safe = String::with_capacity(text.len());
     for letter in text.chars() {

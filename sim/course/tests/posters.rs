@@ -1,4 +1,4 @@
-//! The program that draws the posters of the page.
+//! Tests the `posters` binary.
 
 use std::{fs, path::Path, process::Command};
 
@@ -18,7 +18,7 @@ fn every_lesson_challenge_and_scenario_has_a_poster() {
     assert!(poster("07").contains(">n7</text>"));
     assert!(poster("01-two-leaders").contains(">n3</text>"));
     assert!(poster("first-light").contains(r#"class="leader"#));
-    // Posters are the first thing a visit loads.
+    // A visit loads a poster first, so posters must stay small.
     for file in fs::read_dir(&folder).expect("it exists").flatten() {
         let size = file.metadata().expect("it is a file").len();
         assert!(size < 24_000, "{:?} has {size} bytes", file.file_name());

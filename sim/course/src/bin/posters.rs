@@ -1,5 +1,5 @@
-//! `posters FOLDER`: draws the initial state of every lesson, challenge and scenario, which the page shows while the program
-//! loads.
+//! Writes an SVG poster of the initial state of every lesson, challenge and scenario to the
+//! directory given as the argument. The web app shows a poster while its WebAssembly module loads.
 #![forbid(unsafe_code)]
 
 use course::earlier;
@@ -38,7 +38,8 @@ fn with_path(path: &Path) -> impl Fn(io::Error) -> String {
     move |error| format!("{}: {error}", path.display())
 }
 
-/// Names and pictures. Lessons are included again by their number and by earlier names.
+/// Returns the name and SVG of every poster. A lesson also appears under its number and its legacy
+/// names.
 fn all() -> Result<Vec<(String, String)>, String> {
     let mut posters = Vec::new();
     for id in library::ALL {
@@ -66,14 +67,14 @@ fn all() -> Result<Vec<(String, String)>, String> {
     Ok(posters)
 }
 
-/// The state in which the page opens a scenario.
+/// Draws the state in which the web app opens a scenario.
 fn scenario_poster(id: &str) -> Result<String, String> {
     let source = library::source(id).unwrap_or_default();
     let run = script::play(source, &library::opening(id)).map_err(join_errors(id))?;
     Ok(poster::svg(run.timeline.lab(), id))
 }
 
-/// The state at the first card.
+/// Draws the state at the first card of a lesson or challenge.
 fn lesson_poster(name: &str, source: &str) -> Result<String, String> {
     let mut run = lesson::run(source).map_err(join_errors(name))?;
     if let Some(first) = lesson::places(&run).first() {
@@ -89,6 +90,7 @@ fn join_errors(name: &str) -> impl Fn(Vec<ScriptError>) -> String {
     }
 }
 
+/// Returns the name and path of each subdirectory, sorted by name.
 fn folders(parent: &Path) -> Result<Vec<(String, PathBuf)>, String> {
     let mut folders = Vec::new();
     for entry in fs::read_dir(parent).map_err(with_path(parent))? {

@@ -1,4 +1,4 @@
-//! Finds mistakes in a lesson: in its script, in its texts, and between them.
+//! Validates the script and the texts of a lesson, and checks that they agree.
 use super::markdown::length;
 use super::text::{Answer, Card, Text, read};
 use super::{GOAL, LEAVES_OUT, Place, Problem, places, run, without_solution};
@@ -6,17 +6,17 @@ use crate::challenge::count_actions;
 use script::{AnswerKind, Ask, Datum, Goal, Predicate, Run, ScriptError, command_text};
 use std::collections::BTreeSet;
 
-/// The kind of a folder.
+/// Whether a directory holds a lesson or a challenge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Cards, questions, something to try.
+    /// A sequence of cards and questions that ends with an exercise.
     Lesson,
     /// A goal to reach with few inputs.
     Challenge,
 }
 
 impl Kind {
-    /// The file name of the script.
+    /// Returns the file name of the script.
     pub fn script(self) -> &'static str {
         match self {
             Self::Lesson => "lesson.raft",
@@ -25,23 +25,26 @@ impl Kind {
     }
 }
 
+/// The problems and statistics that [`check`] finds for a lesson.
 #[derive(Clone, Debug, Default)]
 pub struct Report {
+    /// The errors, which make the lesson invalid.
     pub problems: Vec<Problem>,
-    /// What could be better. The lesson works without it.
+    /// The warnings, which do not prevent the lesson from working.
     pub remarks: Vec<Problem>,
     /// The valid texts by file name.
     pub texts: Vec<(String, Text)>,
-    /// Number of cards, including questions.
+    /// The number of cards, including questions.
     pub cards: usize,
+    /// The number of questions.
     pub questions: usize,
-    /// Number of inputs of the worked solution, without the passing of time.
+    /// The number of inputs in the reference solution, not counting the passing of time.
     pub par: usize,
-    /// Number of words of each text by file name; Chinese characters count as words.
+    /// The word count of each text by file name. Each Chinese character counts as a word.
     pub words: Vec<(String, usize)>,
 }
 
-/// Checks a lesson. `sources` are its texts by file name.
+/// Validates a lesson or challenge. `sources` holds the file name and content of each text.
 pub fn check(kind: Kind, script: &str, sources: &[(String, String)]) -> Report {
     let mut report = Report::default();
     for (file, source) in sources {
@@ -64,6 +67,7 @@ pub fn check(kind: Kind, script: &str, sources: &[(String, String)]) -> Report {
     report
 }
 
+/// Runs the checks that need a successful run of the script.
 fn check_run(kind: Kind, script: &str, run: &Run, report: &mut Report) {
     let places = places(run);
     (report.cards, report.questions) = (places.len(), run.asks.len());
@@ -102,12 +106,13 @@ struct Checker<'a> {
 }
 
 impl Checker<'_> {
-    /// Line 0 stands for the whole file.
+    /// Reports an error in the current file. Line 0 means the whole file.
     fn problem(&mut self, line: usize, message: impl Into<String>) {
         let problem = Problem::new(self.file, line, message);
         self.report.problems.push(problem);
     }
 
+    /// Checks the invariants, card names, questions and goal of the script.
     fn script(&mut self, script: &str, places: &[Place]) {
         if let Some(violation) = self.run.unexpected_violation() {
             let (invariant, evidence) = (violation.invariant, &violation.evidence);
@@ -131,6 +136,8 @@ impl Checker<'_> {
         }
     }
 
+    /// Checks that there is one goal, and that the solution is both needed and sufficient to reach
+    /// it. Also records the par.
     fn goal(&mut self, script: &str) {
         let run = self.run;
         let [goal, others @ ..] = &run.goals[..] else {
@@ -168,6 +175,7 @@ impl Checker<'_> {
         self.report.par = count_actions(&run.timeline, goal.position, run.timeline.len());
     }
 
+    /// Checks that the text has exactly one card per anchor, in script order.
     fn text(&mut self, text: &Text, places: &[Place]) {
         let mut wanted: Vec<&str> = places.iter().map(|place| place.name.as_str()).collect();
         // A challenge may omit the card about what it leaves out.
@@ -200,6 +208,7 @@ impl Checker<'_> {
         }
     }
 
+    /// Checks that a card has the sections that its kind requires.
     fn card(&mut self, card: &Card) {
         let (name, line) = (&card.name, card.line);
         if card.body.is_empty() {
@@ -231,7 +240,8 @@ impl Checker<'_> {
         }
     }
 
-    /// Checks that each condition of the goal has a text for while it does not hold. Several conditions may share one.
+    /// Checks that each condition of the goal has a text to show while it is unmet. Several
+    /// conditions can share a text.
     fn missing(&mut self, card: &Card, goal: &Goal) {
         let parts = goal.condition.parts();
         let conditions: Vec<String> = parts.iter().map(Predicate::to_string).collect();
@@ -242,7 +252,7 @@ impl Checker<'_> {
                 self.problem(text.line, message);
             }
         }
-        // The first version had no such texts.
+        // Older lessons have no such texts at all, so that case is only a warning.
         let problems = match card.missing.is_empty() {
             true => &mut self.report.remarks,
             false => &mut self.report.problems,
@@ -257,6 +267,7 @@ impl Checker<'_> {
         }
     }
 
+    /// Checks that a question's card explains every option, or else the correct answer and `other`.
     fn answers(&mut self, card: &Card, ask: &Ask) {
         let explanation = |given: &str| card.answers.iter().find(|answer| answer.given == given);
         if let AnswerKind::Choice(options) = &ask.kind {
@@ -295,7 +306,7 @@ impl Checker<'_> {
         }
     }
 
-    /// Checks that the texts agree in everything that does not depend on the language.
+    /// Checks that a translation agrees with the English text on everything but the wording.
     fn translation(&mut self, text: &Text, english: &Text) {
         let minutes = |text: &Text| text.meta.minutes.to_string();
         for (name, wanted, found) in [
@@ -327,7 +338,7 @@ fn in_script(kind: Kind, error: &ScriptError) -> Problem {
     Problem::new(kind.script(), error.line(), error.reason())
 }
 
-/// A right answer as the heading of its explanation.
+/// Returns the heading under which a card explains the answer `right`.
 fn answer_heading(right: &Datum) -> String {
     match right {
         Datum::Node(number) | Datum::Number(number) | Datum::Time(number) => number.to_string(),
@@ -335,6 +346,7 @@ fn answer_heading(right: &Datum) -> String {
     }
 }
 
+/// Counts the words in the card bodies and answer explanations.
 fn words(text: &Text) -> usize {
     let card_words = |card: &Card| {
         let answers: usize = card.answers.iter().map(|answer| length(&answer.text)).sum();

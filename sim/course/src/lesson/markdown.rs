@@ -1,32 +1,45 @@
-//! Parses the subset of Markdown that cards use: paragraphs, lists, code, emphasis and links. A full Markdown parser would
-//! take up 5 % of the page's size.
+//! Parses the subset of Markdown that cards use: paragraphs, lists, code, emphasis and links. A
+//! full Markdown parser would add about 5% to the size of the web app.
 use super::Problem;
 
+/// A block-level Markdown element.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Block {
+    /// A paragraph with its inline content.
     Paragraph(Vec<Inline>),
+    /// A list without nesting.
     List {
+        /// Whether the items are numbered rather than bulleted.
         numbered: bool,
+        /// The inline content of each item.
         items: Vec<Vec<Inline>>,
     },
+    /// The content of a fenced code block.
     Code(String),
 }
 
 /// A span of text within a block.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Inline {
+    /// Plain text.
     Text(String),
+    /// `*emphasized*` text.
     Emphasis(String),
+    /// `**strong**` text.
     Strong(String),
+    /// A code span.
     Code(String),
+    /// A link written as `[text](target)`.
     Link {
+        /// The visible text.
         text: String,
-        /// The target: `https://…`, or relative to the page.
+        /// The target, which is an HTTP(S) URL or is relative to the page.
         to: String,
     },
 }
 
-/// Parses a text that starts at a line of a file. Blocks with unsupported Markdown are reported and omitted.
+/// Parses Markdown that starts at `line` of `file`. A block with unsupported syntax is omitted and
+/// reported in `problems`.
 pub(super) fn blocks(
     source: &str,
     (file, line): (&str, usize),
@@ -64,10 +77,9 @@ pub(super) fn blocks(
 /// Delimits a code block.
 const FENCE: &str = "```";
 
-/// Byte offset and message.
 type MarkdownError = (usize, String);
 
-/// Parses a paragraph or a list: lines without an empty line between them.
+/// Parses a run of non-blank lines as a paragraph or a list.
 fn block(text: &str) -> Result<Block, MarkdownError> {
     if text.starts_with(['#', '>', '|']) || text.starts_with("---") {
         return Err((0, "a card shows paragraphs, lists and code only".to_owned()));
@@ -92,7 +104,7 @@ fn block(text: &str) -> Result<Block, MarkdownError> {
     Ok(Block::List { numbered, items })
 }
 
-/// For a list item (`- ` or `1. `), whether it is numbered.
+/// Returns the kind of list if the line starts a list item (`- ` or `1. `).
 fn marker(line: &str) -> Option<bool> {
     let (mark, _) = line.split_once(' ')?;
     let number = mark.strip_suffix('.').unwrap_or_default();
@@ -100,7 +112,7 @@ fn marker(line: &str) -> Option<bool> {
     (mark == "-" || is_number).then_some(is_number)
 }
 
-/// Parses the content of a paragraph or an item, which starts at an offset of its block.
+/// Parses the content of a paragraph or list item. `start` is its byte offset in the block.
 fn words(text: &str, start: usize) -> Result<Vec<Inline>, MarkdownError> {
     let mut words = Vec::new();
     let mut rest = text;
@@ -149,6 +161,7 @@ fn words(text: &str, start: usize) -> Result<Vec<Inline>, MarkdownError> {
     Ok(words)
 }
 
+/// Appends plain text, merging it with preceding plain text.
 fn push_plain(words: &mut Vec<Inline>, text: &str) {
     let text = text.replace('\n', " ");
     match words.last_mut() {
@@ -158,12 +171,13 @@ fn push_plain(words: &mut Vec<Inline>, text: &str) {
     }
 }
 
+/// Returns whether a link target is an HTTP(S) URL or a relative URL on the same host.
 fn may_link(to: &str) -> bool {
     let is_absolute = to.starts_with("https://") || to.starts_with("http://");
     is_absolute || !to.contains(':') && !to.starts_with("//")
 }
 
-/// Number of words; Chinese characters count as words.
+/// Counts the words outside code blocks. Each Chinese character counts as a word.
 pub(super) fn length(blocks: &[Block]) -> usize {
     let count =
         |words: &[Inline]| -> usize { words.iter().map(|word| count_words(word.text())).sum() };
@@ -183,7 +197,7 @@ fn count_words(text: &str) -> usize {
 }
 
 impl Block {
-    /// The first link of a paragraph.
+    /// Returns the first link if the block is a paragraph.
     pub fn link(&self) -> Option<&Inline> {
         let Self::Paragraph(words) = self else {
             return None;
@@ -193,7 +207,7 @@ impl Block {
             .find(|word| matches!(word, Inline::Link { .. }))
     }
 
-    /// The plain text, with one line per list item.
+    /// Returns the text without formatting, with one line per list item.
     pub fn text(&self) -> String {
         let plain = |words: &[Inline]| words.iter().map(Inline::text).collect::<String>();
         match self {
@@ -209,6 +223,7 @@ impl Block {
 }
 
 impl Inline {
+    /// Returns the visible text without formatting.
     pub fn text(&self) -> &str {
         match self {
             Self::Text(text) | Self::Emphasis(text) | Self::Strong(text) | Self::Code(text) => text,

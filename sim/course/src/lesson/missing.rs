@@ -1,25 +1,26 @@
-//! Texts of a card about the unmet conditions of its goal.
+//! The `### Missing` sections of a goal card, which explain the conditions that are still unmet.
 
 use super::markdown::Block;
 use super::text::Card;
 use script::{Datum, Expression, Goal, Predicate};
 use timeline::Timeline;
 
-/// The word that begins the heading; a colon and the condition follow.
+/// The first word of the section heading, which is followed by a colon and the condition.
 pub(super) const HEADING: &str = "Missing";
 
-/// The text to show while one of its conditions does not hold.
+/// A text to show while a condition of the goal does not hold.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Missing {
-    /// Conditions of the script's goal.
+    /// The `&&` operands of the goal that this text covers, in canonical form.
     pub conditions: Vec<String>,
     /// The text, with placeholders for current values such as `{committed(leader)}`.
     pub text: String,
+    /// The 1-based line of the heading.
     pub line: usize,
 }
 
 impl Missing {
-    /// Parses what follows [`HEADING`], and checks the placeholders.
+    /// Parses the part of the heading after [`HEADING`], and validates the placeholders in `text`.
     pub(super) fn read(heading: &str, line: usize, text: &[Block]) -> Result<Self, String> {
         let condition = heading.trim_start_matches([':', '：']).trim();
         let condition =
@@ -43,7 +44,8 @@ impl Missing {
         })
     }
 
-    /// Fills in the current values.
+    /// Returns the text with each placeholder replaced by its current value, or a dash if it has
+    /// none.
     fn fill_in(&self, timeline: &Timeline) -> String {
         let value = |expression: &str| {
             let value = Expression::parse(expression).ok()?;
@@ -70,7 +72,8 @@ fn parts(text: &str) -> impl Iterator<Item = (&str, Option<&str>)> {
     })
 }
 
-/// The text for the first condition of a goal that does not hold; `None` if all hold or the card has no text for it.
+/// Returns the text for the first unmet condition of a goal. Returns `None` if all conditions hold
+/// or the card has no text for that condition.
 pub fn missing(goal: &Goal, card: &Card, timeline: &Timeline) -> Option<String> {
     let conditions = goal.condition.parts();
     let unmet = conditions

@@ -1,4 +1,4 @@
-//! Mistakes of authors are reported with their line; no text makes the parser panic.
+//! Tests that errors in lessons are reported and that no text makes the parser panic.
 use super::*;
 use proptest::prelude::*;
 

@@ -3,69 +3,79 @@ use super::markdown::{Block, blocks};
 use super::missing::{self, Missing};
 use super::{GOAL, LEAVES_OUT, Problem};
 
-/// Maximum size of a file, bytes.
+/// Maximum size of a lesson text in bytes.
 pub const SIZE_LIMIT: usize = 256 * 1024;
 
+/// The parsed text of a lesson in one language.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Text {
+    /// The header.
     pub meta: Meta,
+    /// The title of the lesson.
     pub title: String,
+    /// The cards, in file order.
     pub cards: Vec<Card>,
 }
 
 /// The header of a lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Meta {
-    /// Duration, minutes.
+    /// The expected duration in minutes.
     pub minutes: u32,
-    /// Sections of the paper: `5.2, 5.4.1`.
+    /// The related sections of the Raft paper, such as `5.2, 5.4.1`.
     pub paper: String,
-    /// Functions of raft-core: `Raft::campaign, Raft::poll`.
+    /// The related functions of `raft-core`, such as `Raft::campaign, Raft::poll`.
     pub functions: String,
     /// A sentence about what to watch for.
     pub watch: String,
 }
 
+/// One `##` section of a lesson text, which is shown at one point of the run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Card {
-    /// The mark or question that it belongs to.
+    /// The name of the mark or question that the card belongs to, [`GOAL`] or [`LEAVES_OUT`].
     pub name: String,
+    /// The 1-based line of the heading.
     pub line: usize,
+    /// The part of the heading after the colon.
     pub title: String,
+    /// The text before the first `###` section.
     pub body: Vec<Block>,
-    /// Notes for the speaker, with the time to plan.
+    /// The speaker notes, including the suggested timing.
     pub notes: Vec<Block>,
     /// Explanations of the answers to a question.
     pub answers: Vec<Answer>,
     /// Hints for a goal, each more explicit than the one before.
     pub hints: Vec<Vec<Block>>,
-    /// Shown when the goal is reached.
+    /// The text to show when the goal is reached.
     pub done: Vec<Block>,
-    /// Shown while a condition of the goal does not hold.
+    /// The texts to show while conditions of the goal do not hold.
     pub missing: Vec<Missing>,
-    /// On the last card: what the lesson leaves out or simplifies, folded.
+    /// The collapsed section of the last card, which lists what the lesson omits or simplifies.
     pub left_out: Vec<Block>,
 }
 
 /// The explanation of an answer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Answer {
-    /// The answer, as the script writes it; `other` for all others.
+    /// The answer as the script writes it, or `other` for all remaining answers.
     pub given: String,
-    /// The text of a choice.
+    /// The label of the option, if the question is multiple choice.
     pub label: Option<String>,
+    /// The explanation to show for this answer.
     pub text: Vec<Block>,
+    /// The 1-based line of the heading.
     pub line: usize,
 }
 
 impl Card {
-    /// What is said while a condition of the goal does not hold.
+    /// Returns the text to show while `condition` of the goal does not hold.
     pub(super) fn while_unmet(&self, condition: &String) -> Option<&Missing> {
         let mut texts = self.missing.iter();
         texts.find(|text| text.conditions.contains(condition))
     }
 
-    /// The explanation of an answer, or else the one for all other answers.
+    /// Returns the explanation for the answer `given`, falling back to the explanation for `other`.
     pub fn answer(&self, given: &str) -> Option<&Answer> {
         let bare = given.trim().strip_prefix('n').unwrap_or(given.trim());
         let own = |answer: &&Answer| answer.given == bare || answer.given == given.trim();
@@ -76,16 +86,16 @@ impl Card {
 }
 
 impl Text {
-    /// The card for a mark, a question, or the goal.
+    /// Returns the card for a mark, a question or the goal.
     pub fn card(&self, name: &str) -> Option<&Card> {
         self.cards.iter().find(|card| card.name == name)
     }
 }
 
-/// Parses a file.
+/// Parses a lesson text. `file` is the file name to use in problems.
 ///
 /// # Errors
-/// All mistakes.
+/// Returns all problems in the text.
 pub fn read(file: &str, source: &str) -> Result<Text, Vec<Problem>> {
     let mut reader = Reader {
         file,
@@ -116,7 +126,8 @@ impl Reader<'_> {
         self.problems.push(Problem::new(self.file, line, message));
     }
 
-    /// Parses the header between the first two `---`, and returns its number of lines.
+    /// Parses the header between the first two `---` lines, and returns the number of lines
+    /// consumed.
     fn head(&mut self, source: &str) -> usize {
         let is_blank = |(_, line): &(usize, &str)| line.trim().is_empty();
         let mut lines = source.lines().enumerate().skip_while(is_blank);
@@ -165,7 +176,8 @@ impl Reader<'_> {
         source.lines().count()
     }
 
-    /// Parses the sections after the header. They begin with `# `, `## ` or `### `, except within code.
+    /// Parses the sections that follow the first `header_lines` lines. Each starts with `# `, `## `
+    /// or `### ` outside a code block.
     fn sections(&mut self, source: &str, after: usize) {
         let mut section = Section::default();
         let mut code = false;
@@ -200,6 +212,7 @@ impl Reader<'_> {
         }
     }
 
+    /// Adds a section as the title, as a card or as part of the last card, depending on its level.
     fn section(&mut self, section: Section) {
         let body = blocks(
             &section.body,
@@ -269,20 +282,22 @@ impl Reader<'_> {
     }
 }
 
-/// Whether a line is `---`, of which word processors make other dashes.
+/// Returns whether a line is `---`, including the dashes that word processors substitute for it.
 fn is_rule(line: &str) -> bool {
     let line = line.trim();
     !line.is_empty() && line.chars().all(|c| "-–—".contains(c))
 }
 
-/// The name before a colon, which may be a Chinese one, and what stands behind it.
+/// Splits `name: value` at the first ASCII or full-width colon, and trims both parts.
 fn named(line: &str) -> Option<(&str, &str)> {
     let (name, value) = line.split_once([':', '：'])?;
     Some((name.trim(), value.trim()))
 }
 
+/// A heading with the text up to the next heading.
 #[derive(Default)]
 struct Section {
+    /// The number of `#` characters, or 0 for text before the first heading.
     level: usize,
     words: String,
     line: usize,

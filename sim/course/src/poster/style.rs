@@ -1,7 +1,7 @@
-//! The style sheet of a poster, which is a standalone file.
+//! The style sheet that each poster embeds, because a poster is a standalone file.
 use super::{CLASS, HUES};
 
-/// The colours of the page.
+/// The design tokens of the web app, from which the colours are copied.
 const TOKENS: &str = include_str!("../../../../static/tokens.css");
 
 const STYLE: &str = r#".raftglass-poster {
@@ -24,7 +24,8 @@ const STYLE: &str = r#".raftglass-poster {
 .raftglass-poster .committed { stroke: var(--committed); stroke-width: 4; fill: none; }
 "#;
 
-/// The style sheet: the colours of both themes, the classes `t0` to `t8` with the colours of a term, and the rules.
+/// Builds the style sheet: the colours of both themes, the term classes `t0` to `t8`, and
+/// [`STYLE`].
 pub(super) fn sheet() -> String {
     let colours: String = TOKENS
         .lines()
