@@ -12,7 +12,7 @@ pub struct Args<'a> {
 
 impl<'a> Args<'a> {
     /// Wraps the arguments of `directive`.
-    pub fn of(directive: &'a Directive) -> Self {
+    pub fn new(directive: &'a Directive) -> Self {
         Self { directive }
     }
 
@@ -23,7 +23,7 @@ impl<'a> Args<'a> {
 
     /// Returns the argument at the 0-based `position`, or an error saying that `expected` is
     /// missing.
-    pub fn at(self, position: usize, expected: &str) -> Result<&'a Arg, ScriptError> {
+    pub fn positional(self, position: usize, expected: &str) -> Result<&'a Arg, ScriptError> {
         self.all()
             .get(position)
             .ok_or_else(|| self.missing(expected))
@@ -32,7 +32,7 @@ impl<'a> Args<'a> {
     /// Parses the key of the argument at `position` as a number. A sign is allowed, as in Go's
     /// `Atoi`.
     pub fn number<T: FromStr>(self, position: usize, expected: &str) -> Result<T, ScriptError> {
-        let arg = self.at(position, expected)?;
+        let arg = self.positional(position, expected)?;
         arg.key.parse().map_err(|_| self.wrong(arg, expected))
     }
 
@@ -43,8 +43,8 @@ impl<'a> Args<'a> {
 
     /// Parses every argument that has no value as a node id.
     pub fn nodes(self) -> Result<Vec<NodeId>, ScriptError> {
-        let plain = self.all().iter().filter(|arg| arg.vals.is_empty());
-        plain
+        let without_values = self.all().iter().filter(|arg| arg.vals.is_empty());
+        without_values
             .map(|arg| {
                 arg.key
                     .parse()
@@ -56,15 +56,15 @@ impl<'a> Args<'a> {
     /// Parses the value of the argument `key=value`. Fails unless the argument has exactly one
     /// value.
     pub fn value<T: FromStr>(self, key: &str, expected: &str) -> Result<T, ScriptError> {
-        let whole = format!("{key}={expected}");
+        let usage = format!("{key}={expected}");
         let arg = self
             .all()
             .iter()
             .find(|arg| arg.key == key)
-            .ok_or_else(|| self.missing(&whole))?;
+            .ok_or_else(|| self.missing(&usage))?;
         match &arg.vals[..] {
             [value] => self.parse(arg, value, expected),
-            _ => Err(self.wrong(arg, &whole)),
+            _ => Err(self.wrong(arg, &usage)),
         }
     }
 
@@ -85,12 +85,12 @@ impl<'a> Args<'a> {
 
     /// Parses `value`, which belongs to `arg`, as a boolean in any form that Go's `ParseBool`
     /// accepts.
-    pub fn truth(self, arg: &Arg, value: &str) -> Result<bool, ScriptError> {
+    pub fn boolean(self, arg: &Arg, value: &str) -> Result<bool, ScriptError> {
         parse_bool(value).ok_or_else(|| self.wrong_value(arg, value, "true or false"))
     }
 
     /// Fails if there are more than `count` arguments.
-    pub fn at_most(self, count: usize) -> Result<(), ScriptError> {
+    pub fn expect_at_most(self, count: usize) -> Result<(), ScriptError> {
         match self.all().get(count) {
             Some(arg) => Err(self.wrong(arg, "the end of the command")),
             None => Ok(()),

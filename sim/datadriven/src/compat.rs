@@ -1,8 +1,82 @@
 //! Deprecated items that keep programs written against earlier releases compiling.
 #![allow(deprecated)]
-use crate::ScriptError;
+use crate::args::Args;
 use crate::line::{MISSING_KEY, UNCLOSED_PARENTHESIS};
+use crate::{Arg, CommandOutput, Directive, ScriptError};
 use std::fmt;
+
+#[deprecated(note = "renamed to `DecodeError`")]
+pub use crate::encoding::DecodeError as NoText;
+
+/// The former name of [`CommandOutput`].
+#[deprecated(note = "renamed to `CommandOutput`")]
+pub type Answer = CommandOutput;
+
+/// The former name of [`crate::normalize_punctuation`].
+#[deprecated(note = "renamed to `normalize_punctuation`")]
+pub fn straight(text: &str) -> String {
+    crate::normalize_punctuation(text)
+}
+
+/// The former name of [`crate::closest_match`].
+#[deprecated(note = "renamed to `closest_match`")]
+pub fn similar<'a>(written: &str, known: impl Iterator<Item = &'a str>) -> Option<String> {
+    crate::closest_match(written, known)
+}
+
+impl CommandOutput {
+    /// The former name of [`Self::ok`].
+    #[deprecated(note = "renamed to `ok`")]
+    pub fn right(text: String) -> Self {
+        Self::ok(text)
+    }
+
+    /// The former name of [`Self::error`].
+    #[deprecated(note = "renamed to `error`")]
+    pub fn to_mistake(directive: &Directive, text: &str, names: &[&str]) -> Self {
+        Self::error(directive, text, names)
+    }
+}
+
+impl ScriptError {
+    /// The former name of [`Self::with_column`].
+    #[deprecated(note = "renamed to `with_column`")]
+    pub fn at(self, column: usize) -> Self {
+        self.with_column(column)
+    }
+
+    /// The former name of [`Self::shifted_up`].
+    #[deprecated(note = "renamed to `shifted_up`")]
+    pub fn up(self, lines: usize) -> Self {
+        self.shifted_up(lines)
+    }
+}
+
+impl<'a> Args<'a> {
+    /// The former name of [`Self::new`].
+    #[deprecated(note = "renamed to `new`")]
+    pub fn of(directive: &'a Directive) -> Self {
+        Self::new(directive)
+    }
+
+    /// The former name of [`Self::positional`].
+    #[deprecated(note = "renamed to `positional`")]
+    pub fn at(self, position: usize, expected: &str) -> Result<&'a Arg, ScriptError> {
+        self.positional(position, expected)
+    }
+
+    /// The former name of [`Self::boolean`].
+    #[deprecated(note = "renamed to `boolean`")]
+    pub fn truth(self, arg: &Arg, value: &str) -> Result<bool, ScriptError> {
+        self.boolean(arg, value)
+    }
+
+    /// The former name of [`Self::expect_at_most`].
+    #[deprecated(note = "renamed to `expect_at_most`")]
+    pub fn at_most(self, count: usize) -> Result<(), ScriptError> {
+        self.expect_at_most(count)
+    }
+}
 
 /// A violation of the `datadriven` format, with its position.
 #[deprecated(note = "use `ScriptError`")]
@@ -149,12 +223,30 @@ mod tests {
     }
 
     #[test]
+    fn former_names_still_work() {
+        use crate::NoText::Binary;
+        use crate::{Answer, NoText, decode, similar, straight};
+        let directive = &parse("a 1", Form::Loose).unwrap()[0];
+        assert_eq!(decode(vec![0]), Err::<_, NoText>(Binary));
+        assert_eq!(straight("1→2"), "1->2");
+        assert_eq!(similar("crsh", ["crash"].into_iter()).unwrap(), "crash");
+        let Answer { fault, .. } = Answer::right(String::new());
+        assert_eq!(fault, None);
+        assert!(Answer::to_mistake(directive, "no", &[]).fault.is_some());
+        let args = Args::of(directive);
+        assert_eq!(args.truth(args.at(0, "").unwrap(), "t"), Ok(true));
+        assert!(args.at_most(0).is_err());
+        let error = ScriptError::new(3, "no").at(2).up(1);
+        assert_eq!(error.to_string(), "line 2, column 2: no");
+    }
+
+    #[test]
     fn every_variant_can_be_built_displayed_and_moved() {
         for (error, text) in one_error_per_variant() {
             assert_eq!(error.to_string(), text);
-            assert_eq!(error.clone().up(1).line(), 2);
-            assert_eq!(error.clone().up(9).line(), 1);
-            let moved = error.clone().at(8).at(9);
+            assert_eq!(error.clone().shifted_up(1).line(), 2);
+            assert_eq!(error.clone().shifted_up(9).line(), 1);
+            let moved = error.clone().with_column(8).with_column(9);
             assert_eq!((moved.line(), moved.column()), (3, Some(9)));
             assert_eq!(moved.reason(), error.reason());
         }
@@ -164,12 +256,15 @@ mod tests {
     fn errors_with_the_same_position_and_reason_are_equal() {
         for (error, _) in one_error_per_variant() {
             let plain = ScriptError::new(error.line(), error.reason());
-            assert_ne!(error, plain.clone().at(9));
-            let rebuilt = error.column().into_iter().fold(plain, ScriptError::at);
+            assert_ne!(error, plain.clone().with_column(9));
+            let rebuilt = error
+                .column()
+                .into_iter()
+                .fold(plain, ScriptError::with_column);
             assert_eq!(error, rebuilt);
         }
         assert_eq!(
-            format!("{:?}", ScriptError::new(1, "no").at(2)),
+            format!("{:?}", ScriptError::new(1, "no").with_column(2)),
             r#"ScriptError { line: 1, column: Some(2), reason: "no" }"#
         );
     }
@@ -187,9 +282,9 @@ mod tests {
         let directive = &parse("a x", Form::Loose).unwrap()[0];
         let unknown = ScriptError::unknown_command(directive, &[]);
         for (error, expected) in [
-            (Args::of(directive).node(0).unwrap_err(), "Argument"),
+            (Args::new(directive).node(0).unwrap_err(), "Argument"),
             (unknown.clone(), "UnknownCommand"),
-            (unknown.at(1), "UnknownWord"),
+            (unknown.with_column(1), "UnknownWord"),
             (ScriptError::unknown_node(1, 4, 3), "UnknownNode"),
             (ScriptError::new(1, "no"), "Failed"),
         ] {

@@ -5,7 +5,7 @@
 )]
 use crate::compat::{ParseError, Problem};
 use crate::line::{LineError, MISSING_KEY};
-use crate::{Directive, similar};
+use crate::{Directive, closest_match, suggest};
 use raft_core::NodeId;
 use std::fmt;
 
@@ -14,8 +14,9 @@ pub const ERROR_LIMIT: usize = 50;
 
 /// A value of `Argument::found` which means that `expected` holds the complete reason.
 ///
-/// [`ScriptError::at`] can add a column to any reason, but no variant stores just these two, and a
-/// new variant would break exhaustive matches. A real argument never contains a line feed.
+/// [`ScriptError::with_column`] can add a column to any reason, but no variant stores just these
+/// two, and a new variant would break exhaustive matches. A real argument never contains a line
+/// feed.
 const REASON_ONLY: &str = "\n(reason only)";
 
 /// An error that prevents a script from being parsed or from continuing.
@@ -100,7 +101,7 @@ impl ScriptError {
     }
 
     /// Sets the 1-based column of the error, in characters.
-    pub fn at(mut self, column: usize) -> Self {
+    pub fn with_column(mut self, column: usize) -> Self {
         match &mut self {
             Self::Form(error) => error.column = Some(column),
             Self::Argument { column: old, .. } | Self::UnknownWord { column: old, .. } => {
@@ -148,7 +149,7 @@ impl ScriptError {
     /// Creates the error for a directive whose command is not in `names`.
     pub fn unknown_command(directive: &Directive, names: &[&str]) -> Self {
         let word = &directive.command;
-        let suggestion = similar(word, names.iter().copied());
+        let suggestion = closest_match(word, names.iter().copied());
         Self::unknown_word(directive.line, word, suggestion.as_deref())
     }
 
@@ -177,7 +178,7 @@ impl ScriptError {
             MISSING_KEY => Problem::MissingKey,
             _ => Problem::Unclosed,
         };
-        Self::malformed(line, problem).at(column)
+        Self::malformed(line, problem).with_column(column)
     }
 
     /// Creates the error for a file that ends before the `----` of a directive.
@@ -212,7 +213,7 @@ impl ScriptError {
     }
 
     /// Subtracts `lines` from the line number, which never drops below 1.
-    pub fn up(mut self, lines: usize) -> Self {
+    pub fn shifted_up(mut self, lines: usize) -> Self {
         let (Self::Form(ParseError { line, .. })
         | Self::Argument { line, .. }
         | Self::UnknownCommand { line, .. }
@@ -271,14 +272,6 @@ impl ScriptError {
             }
             Self::Failed { reason, .. } => reason.clone(),
         }
-    }
-}
-
-/// Returns `text`, followed by a "did you mean" hint if there is a `similar` word.
-pub fn suggest(text: &str, similar: Option<&str>) -> String {
-    match similar {
-        Some(similar) => format!("{text} (did you mean `{similar}`?)"),
-        None => text.to_string(),
     }
 }
 

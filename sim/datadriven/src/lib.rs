@@ -19,25 +19,25 @@
 
 pub mod args;
 mod compat;
-mod decode;
-mod difference;
+mod diff;
+mod encoding;
 mod error;
 mod line;
+mod punctuation;
 mod reader;
 mod record;
-mod similar;
-mod straight;
+mod suggest;
 
 #[allow(deprecated)]
-pub use compat::{ParseError, Problem};
-pub use decode::{NoText, decode};
-pub use difference::{Answer, Difference, UNKNOWN_COMMAND, missing_separator};
-pub use error::{ERROR_LIMIT, ScriptError, suggest};
+pub use compat::{Answer, NoText, ParseError, Problem, similar, straight};
+pub use diff::{CommandOutput, Difference, UNKNOWN_COMMAND, missing_separator};
+pub use encoding::{DecodeError, decode};
+pub use error::{ERROR_LIMIT, ScriptError};
 pub use line::{Arg, parse_line};
+pub use punctuation::normalize_punctuation;
 pub use reader::parse;
 pub use record::record;
-pub use similar::similar;
-pub use straight::straight;
+pub use suggest::{closest_match, suggest};
 
 use std::ops::Range;
 use std::sync::Arc;

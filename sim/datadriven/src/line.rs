@@ -23,16 +23,17 @@ pub(super) const UNCLOSED_PARENTHESIS: &str = "expected `)` before the end of th
 pub fn parse_line(text: &str) -> Result<(String, Vec<Arg>), LineError> {
     let mut rest = Cursor {
         text,
-        at: text.len() - text.trim_start().len(),
+        offset: text.len() - text.trim_start().len(),
         end: text.trim_end().len(),
-        counted: (0, 0),
+        counted_bytes: 0,
+        counted_chars: 0,
     };
     let command = rest.take_until(&[' ']).to_string();
-    rest.skip_blanks();
+    rest.skip_whitespace();
     let mut args = Vec::new();
     while !rest.is_empty() {
         args.push(parse_arg(&mut rest)?);
-        rest.skip_blanks();
+        rest.skip_whitespace();
     }
     Ok((command, args))
 }
@@ -84,17 +85,19 @@ fn parse_values(rest: &mut Cursor<'_>) -> Result<Vec<String>, LineError> {
 struct Cursor<'a> {
     text: &'a str,
     /// The byte offset where the unread part starts.
-    at: usize,
+    offset: usize,
     /// The byte offset where the unread part ends, exclusive.
     end: usize,
     /// The byte offset up to which characters have been counted. Resuming the count from here keeps
     /// long lines linear.
-    counted: (usize, usize),
+    counted_bytes: usize,
+    /// The number of characters before `counted_bytes`.
+    counted_chars: usize,
 }
 
 impl<'a> Cursor<'a> {
     fn rest(&self) -> &'a str {
-        self.text.get(self.at..self.end).unwrap_or("")
+        self.text.get(self.offset..self.end).unwrap_or("")
     }
 
     fn is_empty(&self) -> bool {
@@ -103,17 +106,16 @@ impl<'a> Cursor<'a> {
 
     /// Returns the 1-based column where the unread part starts.
     fn column(&mut self) -> usize {
-        let (byte, chars) = self.counted;
-        let chars = chars + self.text[byte..self.at].chars().count();
-        self.counted = (self.at, chars);
-        chars + 1
+        self.counted_chars += self.text[self.counted_bytes..self.offset].chars().count();
+        self.counted_bytes = self.offset;
+        self.counted_chars + 1
     }
 
     /// Consumes and returns the text before the first of `stops`, or all remaining text.
     fn take_until(&mut self, stops: &[char]) -> &'a str {
         let rest = self.rest();
         let taken = &rest[..rest.find(stops).unwrap_or(rest.len())];
-        self.at += taken.len();
+        self.offset += taken.len();
         taken
     }
 
@@ -121,19 +123,19 @@ impl<'a> Cursor<'a> {
     fn take(&mut self, c: char) -> bool {
         let found = self.rest().starts_with(c);
         if found {
-            self.at += c.len_utf8();
+            self.offset += c.len_utf8();
         }
         found
     }
 
     fn next(&mut self) -> Option<char> {
         let c = self.rest().chars().next()?;
-        self.at += c.len_utf8();
+        self.offset += c.len_utf8();
         Some(c)
     }
 
-    fn skip_blanks(&mut self) {
+    fn skip_whitespace(&mut self) {
         let rest = self.rest();
-        self.at += rest.len() - rest.trim_start().len();
+        self.offset += rest.len() - rest.trim_start().len();
     }
 }

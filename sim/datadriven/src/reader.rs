@@ -20,10 +20,10 @@ pub fn parse(source: &str, form: Form) -> Result<Vec<Directive>, ScriptError> {
                 }
             })
             .collect(),
-        at: 0,
+        next_index: 0,
         form,
-        comment: Comment::default(),
-        plain_until: 0,
+        comment: CommentBlock::default(),
+        no_separator_until: 0,
     };
     let mut directives = Vec::new();
     while let Some(directive) = reader.next_directive()? {
@@ -35,23 +35,23 @@ pub fn parse(source: &str, form: Form) -> Result<Vec<Directive>, ScriptError> {
 struct Reader<'a> {
     lines: Vec<&'a str>,
     /// The index of the next line to read.
-    at: usize,
+    next_index: usize,
     form: Form,
-    comment: Comment,
+    comment: CommentBlock,
     /// The index of the line after the last paragraph found to have no separator. Remembering it
     /// avoids scanning the paragraph again for each of its lines.
-    plain_until: usize,
+    no_separator_until: usize,
 }
 
 /// The most recent block of comment lines since the last directive.
 #[derive(Default)]
-struct Comment {
+struct CommentBlock {
     lines: Vec<String>,
     /// Whether a blank line has ended the block, so that the next comment line replaces it.
     closed: bool,
 }
 
-impl Comment {
+impl CommentBlock {
     fn push(&mut self, line: &str) {
         if std::mem::take(&mut self.closed) {
             self.lines.clear();
@@ -77,14 +77,14 @@ impl Comment {
 
 impl<'a> Reader<'a> {
     fn next_line(&mut self) -> Option<&'a str> {
-        let line = self.lines.get(self.at).copied();
-        self.at += usize::from(line.is_some());
+        let line = self.lines.get(self.next_index).copied();
+        self.next_index += usize::from(line.is_some());
         line
     }
 
     fn next_directive(&mut self) -> Result<Option<Directive>, ScriptError> {
         while let Some(raw) = self.next_line() {
-            let line = self.at;
+            let line = self.next_index;
             let trimmed = raw.trim();
             if trimmed.starts_with('#') {
                 self.comment.push(trimmed);
@@ -145,25 +145,25 @@ impl<'a> Reader<'a> {
             }
         }
         directive.input = input.trim().to_string();
-        let begin = self.at;
+        let begin = self.next_index;
         directive.expected = Some(self.read_expected()?.into());
-        directive.recorded = begin..self.at;
+        directive.recorded = begin..self.next_index;
         Ok(directive)
     }
 
     /// Returns whether a separator comes before the next blank line or directly after the blank
     /// lines.
     fn separator_in_paragraph(&mut self) -> bool {
-        if self.at < self.plain_until {
+        if self.next_index < self.no_separator_until {
             return false;
         }
-        let rest = self.lines.get(self.at..).unwrap_or(&[]);
+        let rest = self.lines.get(self.next_index..).unwrap_or(&[]);
         let is_text = |line: &&str| !line.trim().is_empty();
         let ends = |line: &&str| *line == SEPARATOR || !is_text(line);
         let plain = rest.iter().position(ends).unwrap_or(rest.len());
         let found = rest[plain..].iter().find(|line| is_text(line)) == Some(&SEPARATOR);
         if !found {
-            self.plain_until = self.at + plain;
+            self.no_separator_until = self.next_index + plain;
         }
         found
     }
@@ -173,11 +173,11 @@ impl<'a> Reader<'a> {
         let mut expected = String::new();
         let mut line = self.next_line();
         if line == Some(SEPARATOR) {
-            return self.read_doubled();
+            return self.read_enclosed_output();
         }
         while let Some(text) = line {
             if text.trim().is_empty() {
-                self.at -= 1;
+                self.next_index -= 1;
                 break;
             }
             push_line(&mut expected, text);
@@ -187,8 +187,8 @@ impl<'a> Reader<'a> {
     }
 
     /// Reads an output enclosed in double separators. A single `----` is part of the output.
-    fn read_doubled(&mut self) -> Result<String, ScriptError> {
-        let line = self.at;
+    fn read_enclosed_output(&mut self) -> Result<String, ScriptError> {
+        let line = self.next_index;
         let mut expected = String::new();
         while let Some(text) = self.next_line() {
             if text == SEPARATOR {

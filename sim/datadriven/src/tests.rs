@@ -1,26 +1,26 @@
 //! Tests for parsing directives and their arguments.
 use super::*;
 
-fn read(source: &str, form: Form) -> Vec<Directive> {
+fn directives(source: &str, form: Form) -> Vec<Directive> {
     parse(source, form).unwrap()
 }
 
-fn arg(text: &str) -> Arg {
+fn parse_arg(text: &str) -> Arg {
     parse_line(&format!("cmd {text}")).unwrap().1.remove(0)
 }
 
-fn problem(source: &str) -> String {
+fn parse_error(source: &str) -> String {
     parse(source, Form::Strict).unwrap_err().to_string()
 }
 
 #[test]
-fn arguments_have_no_one_or_many_values() {
-    assert_eq!(arg("1").vals, Vec::<String>::new());
-    assert_eq!(arg("drop=3").vals, ["3"]);
-    assert_eq!(arg("drop=").vals, [""]);
-    assert_eq!(arg("drop=()").vals, [""]);
-    assert_eq!(arg("voters=(1, 2,3)").vals, ["1", "2", "3"]);
-    assert_eq!(arg("exprs=(a + (b, c), d)").vals, ["a + (b, c)", "d"]);
+fn arguments_have_zero_one_or_many_values() {
+    assert_eq!(parse_arg("1").vals, Vec::<String>::new());
+    assert_eq!(parse_arg("drop=3").vals, ["3"]);
+    assert_eq!(parse_arg("drop=").vals, [""]);
+    assert_eq!(parse_arg("drop=()").vals, [""]);
+    assert_eq!(parse_arg("voters=(1, 2,3)").vals, ["1", "2", "3"]);
+    assert_eq!(parse_arg("exprs=(a + (b, c), d)").vals, ["a + (b, c)", "d"]);
 }
 
 #[test]
@@ -36,11 +36,11 @@ fn an_argument_has_its_column() {
 #[test]
 fn an_invalid_argument_is_reported_with_line_and_column() {
     assert_eq!(
-        problem("\ncmd =1\n----\n"),
+        parse_error("\ncmd =1\n----\n"),
         "line 2, column 5: expected the name of an argument, found `=`"
     );
     assert_eq!(
-        problem("cmd a=(1,2\n----\n"),
+        parse_error("cmd a=(1,2\n----\n"),
         "line 1, column 7: expected `)` before the end of the line"
     );
 }
@@ -48,18 +48,18 @@ fn an_invalid_argument_is_reported_with_line_and_column() {
 #[test]
 fn a_missing_separator_is_reported_with_the_line_of_its_directive() {
     assert_eq!(
-        problem("# c\n\ncampaign 1\nok\n"),
+        parse_error("# c\n\ncampaign 1\nok\n"),
         "line 3: expected `----` after `campaign`, found the end"
     );
     assert_eq!(
-        problem("a\n----\n----\nx\n"),
+        parse_error("a\n----\n----\nx\n"),
         "line 3: expected two lines `----` after the output, found the end"
     );
 }
 
 #[test]
 fn a_directive_has_input_output_and_line() {
-    let all = read(
+    let all = directives(
         "\npropose-conf-change 1 \\\n  v1=true\n v2 \n l3\n----\nok\nmore\n\nstatus 1\n---- \nok",
         Form::Strict,
     );
@@ -78,8 +78,8 @@ fn a_directive_has_input_output_and_line() {
 }
 
 #[test]
-fn an_output_between_doubled_separators_may_hold_blank_lines_and_a_separator() {
-    let all = read(
+fn an_output_between_double_separators_can_contain_blank_lines_and_a_separator() {
+    let all = directives(
         "a\n----\n----\nx\n\n----\ny\n----\n----\nb\n----\nz\n",
         Form::Strict,
     );
@@ -89,7 +89,7 @@ fn an_output_between_doubled_separators_may_hold_blank_lines_and_a_separator() {
 
 #[test]
 fn the_nearest_comment_is_the_caption() {
-    let all = read(
+    let all = directives(
         "# File.\n\n## One\n# two.\n\na\n----\n\nb\n----\n",
         Form::Strict,
     );
@@ -99,7 +99,7 @@ fn the_nearest_comment_is_the_caption() {
 
 #[test]
 fn a_paragraph_without_separator_is_a_list_of_directives_in_the_loose_form() {
-    let all = read("a 1\n# why\nb\n\nc\ninput\n----\nok\n\nd", Form::Loose);
+    let all = directives("a 1\n# why\nb\n\nc\ninput\n----\nok\n\nd", Form::Loose);
     let names: Vec<_> = all
         .iter()
         .map(|d| (d.command.as_str(), d.expected.is_some()))
@@ -113,7 +113,7 @@ fn a_paragraph_without_separator_is_a_list_of_directives_in_the_loose_form() {
 
 #[test]
 fn a_separator_after_a_blank_line_belongs_to_the_directive_before() {
-    let all = read("a\n\n----\nok\n\nb\n", Form::Loose);
+    let all = directives("a\n\n----\nok\n\nb\n", Form::Loose);
     assert_eq!(all.len(), 2);
     assert_eq!(
         (&*all[0].input, all[0].expected.as_deref()),
@@ -122,8 +122,8 @@ fn a_separator_after_a_blank_line_belongs_to_the_directive_before() {
 }
 
 #[test]
-fn subtests_and_line_ends_of_other_systems_are_read() {
-    let all = read(
+fn subtests_and_crlf_line_endings_are_accepted() {
+    let all = directives(
         "subtest one\r\n\r\na\r\n----\r\nok\r\n\r\nsubtest end\r\n",
         Form::Strict,
     );

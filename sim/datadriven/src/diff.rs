@@ -21,33 +21,34 @@ pub struct Difference {
 
 /// The output of a command.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Answer {
+pub struct CommandOutput {
     /// The output text, possibly without a final line feed.
     pub text: String,
     /// The error in the command, if `text` is an error message of etcd's test driver.
     pub fault: Option<ScriptError>,
 }
 
-impl Answer {
+impl CommandOutput {
     /// Creates the output of a valid command.
-    pub fn right(text: String) -> Self {
+    pub fn ok(text: String) -> Self {
         Self { text, fault: None }
     }
 
     /// Creates the output of an invalid command, for which etcd prints `text`. `names` lists the
     /// valid commands, from which a suggestion is chosen.
-    pub fn to_mistake(directive: &Directive, text: &str, names: &[&str]) -> Self {
+    pub fn error(directive: &Directive, text: &str, names: &[&str]) -> Self {
         Self {
             text: text.to_string(),
-            fault: Some(fault(directive, text, names)),
+            fault: Some(diagnose(directive, text, names)),
         }
     }
 
     /// Returns the text as it is recorded in a script, with a final line feed.
     pub fn recorded(&self) -> String {
-        match self.text.ends_with('\n') {
-            true => self.text.clone(),
-            false => format!("{}\n", self.text),
+        if self.text.ends_with('\n') {
+            self.text.clone()
+        } else {
+            format!("{}\n", self.text)
         }
     }
 }
@@ -57,14 +58,14 @@ pub const UNKNOWN_COMMAND: &str = "unknown command";
 
 /// Returns the error that most likely caused etcd to print `output`. No command takes more than one
 /// line of input, so a longer input means that a `----` is missing.
-fn fault(directive: &Directive, answer: &str, names: &[&str]) -> ScriptError {
+fn diagnose(directive: &Directive, output: &str, names: &[&str]) -> ScriptError {
     if let Some(missing) = missing_separator(directive, 1) {
         return missing;
     }
-    if answer == UNKNOWN_COMMAND {
+    if output == UNKNOWN_COMMAND {
         return ScriptError::unknown_command(directive, names);
     }
-    ScriptError::new(directive.line, answer)
+    ScriptError::new(directive.line, output)
 }
 
 /// Returns an error about a missing `----` if the directive has more than `allowed` non-blank lines
