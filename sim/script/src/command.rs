@@ -1,8 +1,8 @@
 //! The compiled commands of a scenario, and typed access to their arguments.
-use super::lex::{Parsed, SyntaxError};
+use super::lex::{ParseResult, SyntaxError};
 use super::pattern::Pattern;
 use super::predicate::{Expression, Predicate};
-use super::run::{Ask, Goal, Look};
+use super::run::{Goal, Question, SelectionCue};
 use super::scope::Scope;
 use super::statement::Statement;
 use super::value::Value;
@@ -32,14 +32,23 @@ impl Setup {
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Command {
     /// Applies a sequence of inputs `times` times.
-    Do(Vec<Input>, u64),
+    Inputs {
+        inputs: Vec<Input>,
+        times: u64,
+    },
     /// Runs several commands in order.
-    All(Vec<Command>),
+    Sequence(Vec<Command>),
     /// A statement that refers to `leader` and must be compiled again when it runs. `nodes` is the
     /// number of nodes in its scope.
-    NeedsLeader(Box<Statement>, Option<u64>),
+    NeedsLeader {
+        statement: Box<Statement>,
+        nodes: Option<u64>,
+    },
     /// Repeats a stage input until the host has completed the stage `last`.
-    StageTo(Input, HostStage),
+    StageTo {
+        input: Input,
+        last: HostStage,
+    },
     Print(Expression),
     Show(Show),
     /// Runs the stages of these nodes and delivers their messages until the nodes are idle.
@@ -49,14 +58,20 @@ pub(super) enum Command {
     /// Advances virtual time by this many milliseconds.
     Run(u64),
     /// Advances virtual time until the condition holds, and fails after `max_ms`.
-    RunUntil(Predicate, u64),
+    RunUntil {
+        condition: Predicate,
+        max_ms: u64,
+    },
     /// Names the current position.
     Mark(Arc<str>),
     /// Fails unless the condition holds now and throughout the next `for_ms`.
-    Expect(Predicate, u64),
-    Ask(Ask),
+    Expect {
+        condition: Predicate,
+        for_ms: u64,
+    },
+    Ask(Question),
     Goal(Goal),
-    Look(Look),
+    Look(SelectionCue),
 }
 
 /// The part of the cluster state that a command prints.
@@ -69,11 +84,15 @@ pub(super) enum Show {
 }
 
 /// Checks that the arguments of a statement are consistent and builds its command.
-pub(super) fn compile(statement: &Statement, scope: &Scope) -> Parsed<Command> {
-    let command = (statement.row.read)(&Args { statement, scope })?;
-    Ok(match statement.names_leader() {
-        true => Command::NeedsLeader(Box::new(statement.clone()), scope.nodes),
-        false => command,
+pub(super) fn compile(statement: &Statement, scope: &Scope) -> ParseResult<Command> {
+    let command = (statement.spec.compile)(&Args { statement, scope })?;
+    Ok(if statement.refers_to_leader() {
+        Command::NeedsLeader {
+            statement: Box::new(statement.clone()),
+            nodes: scope.nodes,
+        }
+    } else {
+        command
     })
 }
 
@@ -89,25 +108,26 @@ pub(super) struct Args<'a> {
 impl Args<'_> {
     /// Returns an error that points at the end of the command.
     pub(super) fn incomplete(&self, expected: impl Into<String>) -> SyntaxError {
-        self.wrong("", expected)
+        self.invalid("", expected)
     }
 
     /// Returns an error that points at the argument `name`, or at the end if it was not given.
-    pub(super) fn wrong(&self, name: &str, expected: impl Into<String>) -> SyntaxError {
-        SyntaxError::new(self.statement.place(name, 0), expected)
+    pub(super) fn invalid(&self, name: &str, expected: impl Into<String>) -> SyntaxError {
+        SyntaxError::new(self.statement.value_offset(name, 0), expected)
     }
 
     /// Fails if both arguments are given. The error points at the later argument.
-    pub(super) fn exclusive(&self, one: &str, other: &str) -> Parsed<()> {
+    pub(super) fn check_exclusive(&self, one: &str, other: &str) -> ParseResult<()> {
         if !self.has(one) || !self.has(other) {
             return Ok(());
         }
-        let places = [one, other].map(|name| self.statement.place(name, 0));
-        let (first, second) = match places[0] < places[1] {
-            true => (one, other),
-            false => (other, one),
+        let offsets = [one, other].map(|name| self.statement.value_offset(name, 0));
+        let (first, second) = if offsets[0] < offsets[1] {
+            (one, other)
+        } else {
+            (other, one)
         };
-        Err(self.wrong(second, format!("`{first}` or `{second}`, not both")))
+        Err(self.invalid(second, format!("`{first}` or `{second}`, not both")))
     }
 
     pub(super) fn has(&self, name: &str) -> bool {
@@ -138,9 +158,9 @@ impl Args<'_> {
         }
     }
 
-    pub(super) fn word(&self, name: &str) -> Option<&'static str> {
+    pub(super) fn keyword(&self, name: &str) -> Option<&'static str> {
         match self.statement.get(name) {
-            Some(Value::Word(word)) => Some(word),
+            Some(Value::Keyword(word)) => Some(word),
             _ => None,
         }
     }
@@ -167,33 +187,33 @@ impl Args<'_> {
     }
 
     /// Returns the two numbers of a range, a link or `EVERY/KEEP`.
-    pub(super) fn two_numbers(&self, name: &str) -> Option<(u64, u64)> {
+    pub(super) fn number_pair(&self, name: &str) -> Option<(u64, u64)> {
         match self.statement.get(name)? {
             Value::Range(a, b) | Value::Link(a, b) | Value::Snapshots(a, b) => Some((*a, *b)),
             _ => None,
         }
     }
 
-    pub(super) fn share(&self, name: &str) -> Option<u16> {
+    pub(super) fn fraction(&self, name: &str) -> Option<u16> {
         match self.statement.get(name) {
-            Some(Value::Share(share)) => Some(*share),
+            Some(Value::Fraction(thousandths)) => Some(*thousandths),
             _ => None,
         }
     }
 
-    pub(super) fn truth(&self, name: &str) -> Option<bool> {
+    pub(super) fn boolean(&self, name: &str) -> Option<bool> {
         match self.statement.get(name) {
-            Some(Value::Truth(truth) | Value::Switch(truth)) => Some(*truth),
+            Some(Value::Bool(value) | Value::Switch(value)) => Some(*value),
             _ => None,
         }
     }
 
     /// Returns whether an `on|off` argument is on.
-    pub(super) fn switch(&self, name: &str) -> bool {
-        self.truth(name).unwrap_or(false)
+    pub(super) fn is_on(&self, name: &str) -> bool {
+        self.boolean(name).unwrap_or(false)
     }
 
-    pub(super) fn predicate(&self, name: &str) -> Parsed<Predicate> {
+    pub(super) fn predicate(&self, name: &str) -> ParseResult<Predicate> {
         match self.statement.get(name) {
             Some(Value::Predicate(predicate)) => Ok(predicate.clone()),
             _ => Err(self.incomplete("a condition such as leader == 1")),

@@ -1,11 +1,14 @@
 //! Parses a whole scenario into commands with their comments, or collects its errors.
 use super::command::{self, Args, Command, Setup};
-use super::lex::{self, In, Parsed, SyntaxError};
-use super::scope::{MarkUse, Need, Scope};
-use super::statement::{COMMAND, Statement};
+use super::lex::{self, ParseResult, SyntaxError, TokenStream};
+use super::scope::{MarkRequirement, MarkUse, Scope};
+use super::statement::{EXPECTED_COMMAND, Statement};
 use super::{Caption, NO_COMMAND, OpenOptions, commands};
 use datadriven::{ERROR_LIMIT, ScriptError};
 use std::sync::Arc;
+
+/// Starts a comment after a command.
+const TRAILING_COMMENT: &str = " # ";
 
 /// A parsed line of a scenario. A trailing comment becomes a separate line before its command.
 #[derive(Clone, Debug, PartialEq)]
@@ -28,7 +31,7 @@ pub(super) struct Scenario {
     pub(super) caption: Caption,
     pub(super) steps: Vec<Step>,
     /// Problems that do not prevent the scenario from running.
-    pub(super) remarks: Vec<ScriptError>,
+    pub(super) warnings: Vec<ScriptError>,
 }
 
 /// A compiled command with its line and caption.
@@ -41,92 +44,95 @@ pub(super) struct Step {
 
 /// Builds the caption of the command at `line` from the comment block that ends `before`. Comment
 /// lines that start with a language tag and a colon are translations.
-fn caption(before: &[Line], line: usize) -> Caption {
+fn build_caption(before: &[Line], line: usize) -> Caption {
     let is_comment = |line: &Line| matches!(line, Line::Comment(_));
     let last = before.iter().rposition(|line| *line != Line::Blank);
     let before = &before[..last.map_or(0, |last| last + 1)];
     let block = before.rsplit(|line| !is_comment(line)).next();
-    let mut own = Vec::new();
+    let mut original = Vec::new();
     let mut others: Vec<(&str, Vec<&str>)> = Vec::new();
     for line in block.unwrap_or_default() {
         let Line::Comment(text) = line else { continue };
-        match translation(text) {
-            None => own.push(text.as_str()),
-            Some((tag, words)) => match others.iter_mut().find(|(other, _)| *other == tag) {
-                Some((_, lines)) => lines.push(words),
-                None => others.push((tag, vec![words])),
+        match split_translation(text) {
+            None => original.push(text.as_str()),
+            Some((tag, text)) => match others.iter_mut().find(|(other, _)| *other == tag) {
+                Some((_, lines)) => lines.push(text),
+                None => others.push((tag, vec![text])),
             },
         }
     }
-    let joined = |lines: Vec<&str>| Arc::from(lines.join("\n").trim_matches('\n'));
-    let translated = |(tag, lines)| (Arc::from(tag), joined(lines));
+    let join_lines = |lines: Vec<&str>| Arc::from(lines.join("\n").trim_matches('\n'));
+    let translated = |(tag, lines)| (Arc::from(tag), join_lines(lines));
     Caption {
         line,
         position: 0,
-        text: joined(own),
+        text: join_lines(original),
         others: others.into_iter().map(translated).collect(),
     }
 }
 
 /// Splits a translated comment such as `zh: 一次选举` into its language tag and text.
-fn translation(line: &str) -> Option<(&str, &str)> {
+fn split_translation(line: &str) -> Option<(&str, &str)> {
     // Chinese input methods produce a full-width colon without a space after it.
-    let (tag, words) = match line.split_once('：') {
-        Some((tag, words)) if tag.len() < 4 => (tag, words.trim_start()),
+    let (tag, text) = match line.split_once('：') {
+        Some((tag, text)) if tag.len() < 4 => (tag, text.trim_start()),
         _ => line.split_once(": ")?,
     };
     let is_tag = matches!(tag.len(), 2 | 3) && tag.bytes().all(|byte| byte.is_ascii_lowercase());
-    is_tag.then_some((tag, words))
+    is_tag.then_some((tag, text))
 }
 
 /// Parses and compiles a scenario. On failure, returns the first error of each line.
-pub(super) fn scenario(source: &str, options: &OpenOptions) -> Result<Scenario, Vec<ScriptError>> {
-    continuation(source, options, Vec::new())
+pub(super) fn parse_scenario(
+    source: &str,
+    options: &OpenOptions,
+) -> Result<Scenario, Vec<ScriptError>> {
+    parse_continuation(source, options, Vec::new())
 }
 
 /// Works like [`parse_scenario`], but conditions can also refer to the marks of an earlier run.
-pub(super) fn continuation(
+pub(super) fn parse_continuation(
     source: &str,
     options: &OpenOptions,
     earlier_marks: Vec<Arc<str>>,
 ) -> Result<Scenario, Vec<ScriptError>> {
-    let mut reader = Reader {
+    let mut parser = Parser {
         earlier_marks,
         options: options.clone(),
-        ..Reader::default()
+        ..Parser::default()
     };
-    reader.run(source);
-    reader.finish()
+    parser.parse_lines(source);
+    parser.finish()
 }
 
-/// One source line of a command, which can continue over several lines.
-struct Piece {
+/// The start of one source line within a command that can continue over several lines.
+struct LineStart {
     /// The byte offset where this line starts in the joined command.
-    from: usize,
+    offset: usize,
     /// The 1-based line in the file.
     line: usize,
 }
 
 /// The state of parsing a scenario line by line.
 #[derive(Default)]
-struct Reader {
+struct Parser {
     options: OpenOptions,
     /// The number of nodes at the current command, or `None` before `cluster`.
     nodes: Option<u64>,
     earlier_marks: Vec<Arc<str>>,
     marks: Vec<Arc<str>>,
     /// References to marks that might be defined later, each with the error to report otherwise.
-    mark_references: Vec<(MarkUse, ScriptError)>,
+    deferred_marks: Vec<(MarkUse, ScriptError)>,
     errors: Vec<ScriptError>,
-    remarks: Vec<ScriptError>,
+    warnings: Vec<ScriptError>,
     scenario: Option<Scenario>,
     /// Whether a `cluster` command was missing or failed to parse.
     invalid_cluster: bool,
     lines: Vec<Line>,
 }
 
-impl Reader {
-    fn run(&mut self, source: &str) {
+impl Parser {
+    fn parse_lines(&mut self, source: &str) {
         let mut lines = source.lines().zip(1..);
         while let Some((text, line)) = lines.next() {
             let trimmed = text.trim();
@@ -137,13 +143,14 @@ impl Reader {
                 let comment = comment.strip_prefix(' ').unwrap_or(comment);
                 self.lines.push(Line::Comment(comment.to_string()));
             } else {
-                let (mut text, pieces) = joined(text, line, &mut lines);
-                if let Some(at) = comment_in(&text) {
-                    self.lines
-                        .push(Line::Comment(text[at + 3..].trim().to_string()));
-                    text.truncate(at);
+                let (mut text, line_starts) = join_continued(text, line, &mut lines);
+                if let Some(offset) = find_trailing_comment(&text) {
+                    self.lines.push(Line::Comment(
+                        text[offset + TRAILING_COMMENT.len()..].trim().to_string(),
+                    ));
+                    text.truncate(offset);
                 }
-                self.command(&text, &pieces);
+                self.parse_command(&text, &line_starts);
             }
             if self.errors.len() >= ERROR_LIMIT {
                 return;
@@ -152,25 +159,36 @@ impl Reader {
     }
 
     /// Parses and compiles one command, and records either the command or its error.
-    fn command(&mut self, text: &str, pieces: &[Piece]) {
-        let line = pieces[0].line;
-        let straight = match text.is_ascii() || is_meant(text, self.nodes) {
-            true => String::new(),
-            false => datadriven::straight(text),
+    fn parse_command(&mut self, text: &str, line_starts: &[LineStart]) {
+        let line = line_starts[0].line;
+        let normalized = if text.is_ascii() || parses_as_written(text, self.nodes) {
+            String::new()
+        } else {
+            datadriven::normalize_punctuation(text)
         };
-        let text = if straight.is_empty() { text } else { &straight };
+        let text = if normalized.is_empty() {
+            text
+        } else {
+            &normalized
+        };
         let scope = Scope::new(self.nodes);
-        let statement = Statement::read(&mut In::new(text), &scope).and_then(|statement| {
-            self.compile(line, &statement, &scope)?;
-            let may_be_later = statement.row.name == "ask";
-            for mark in scope.marks.take() {
-                self.check_mark(mark, may_be_later, text, pieces)?;
-            }
-            let remarks = scope.remarks.take().into_iter();
-            self.remarks
-                .extend(remarks.map(|remark| script_error(remark, text, pieces)));
-            Ok(statement)
-        });
+        let statement =
+            Statement::parse(&mut TokenStream::new(text), &scope).and_then(|statement| {
+                self.compile(line, &statement, &scope)?;
+                for mut mark in scope.marks.take() {
+                    // The answer to a question is evaluated at the end, so it can use a later mark.
+                    if statement.spec.name == "ask"
+                        && mark.requirement == MarkRequirement::DefinedAbove
+                    {
+                        mark.requirement = MarkRequirement::DefinedAnywhere;
+                    }
+                    self.check_mark(mark, text, line_starts)?;
+                }
+                let warnings = scope.warnings.take().into_iter();
+                self.warnings
+                    .extend(warnings.map(|warning| to_script_error(warning, text, line_starts)));
+                Ok(statement)
+            });
         match statement {
             Ok(statement) => self.lines.push(Line::Command(statement)),
             Err(error) => {
@@ -181,7 +199,7 @@ impl Reader {
                 }
                 self.invalid_cluster |= text.split_whitespace().next() == Some("cluster")
                     || error.similar.as_deref() == Some("cluster");
-                self.errors.push(script_error(error, text, pieces));
+                self.errors.push(to_script_error(error, text, line_starts));
             }
         }
     }
@@ -191,35 +209,35 @@ impl Reader {
     fn check_mark(
         &mut self,
         mark: MarkUse,
-        may_be_later: bool,
         text: &str,
-        pieces: &[Piece],
-    ) -> Parsed<()> {
+        line_starts: &[LineStart],
+    ) -> ParseResult<()> {
         let mut known = self.earlier_marks.iter().chain(&self.marks);
         if known.any(|known| *known == mark.name) {
             return Ok(());
         }
-        let is_above = mark.need == Need::Above && !may_be_later;
-        let expected = match is_above {
-            true => "a mark that is set above",
-            false => "a mark of this script",
+        let must_be_above = mark.requirement == MarkRequirement::DefinedAbove;
+        let expected = if must_be_above {
+            "a mark that is set above"
+        } else {
+            "a mark of this script"
         };
         let names: Vec<_> = self.marks.iter().map(|name| &**name).collect();
-        let error = SyntaxError::new(mark.at, expected).suggest(&mark.name, &names);
-        if is_above {
+        let error = SyntaxError::new(mark.offset, expected).suggest(&mark.name, &names);
+        if must_be_above {
             return Err(error);
         }
-        let error = script_error(error, text, pieces);
-        self.mark_references.push((mark, error));
+        let error = to_script_error(error, text, line_starts);
+        self.deferred_marks.push((mark, error));
         Ok(())
     }
 
     /// Compiles a statement and adds it to the scenario. A `cluster` statement creates the
     /// scenario.
-    fn compile(&mut self, line: usize, statement: &Statement, scope: &Scope) -> Parsed<()> {
-        let caption = caption(&self.lines, line);
+    fn compile(&mut self, line: usize, statement: &Statement, scope: &Scope) -> ParseResult<()> {
+        let caption = build_caption(&self.lines, line);
         let args = Args { statement, scope };
-        let is_cluster = statement.row.name == "cluster";
+        let is_cluster = statement.spec.name == "cluster";
         let Some(scenario) = &mut self.scenario else {
             if !is_cluster && self.invalid_cluster {
                 return Ok(());
@@ -228,9 +246,9 @@ impl Reader {
                 self.invalid_cluster = true;
                 return Err(SyntaxError::new(0, "`cluster` as the first command"));
             }
-            let setup = commands::setup(&args, &self.options)?;
+            let setup = commands::compile_setup(&args, &self.options)?;
             if self.options.nodes.is_none() {
-                commands::check(&args, &setup.config)?;
+                commands::check_config(&args, &setup.config)?;
             }
             self.nodes = Some(setup.nodes());
             self.scenario = Some(Scenario {
@@ -239,7 +257,7 @@ impl Reader {
                 caption,
                 lines: Vec::new(),
                 steps: Vec::new(),
-                remarks: Vec::new(),
+                warnings: Vec::new(),
             });
             return Ok(());
         };
@@ -247,16 +265,16 @@ impl Reader {
             let expected = "one `cluster` only, as the first command";
             return Err(SyntaxError::new(0, expected));
         }
-        if statement.row.name == "disk" && scenario.steps.is_empty() {
+        if statement.spec.name == "disk" && scenario.steps.is_empty() {
             return commands::add_disk(&args, &mut scenario.setup.config);
         }
         let command = command::compile(statement, scope)?;
-        if statement.row.name == "add-node" {
+        if statement.spec.name == "add-node" {
             self.nodes = self.nodes.map(|nodes| nodes + 1);
         }
         if let Command::Mark(name) = &command {
             if self.marks.contains(name) {
-                scope.remark(args.wrong("name", "a new name: this mark is set above"));
+                scope.warn(args.invalid("name", "a new name: this mark is set above"));
             }
             self.marks.push(name.clone());
         }
@@ -272,25 +290,25 @@ impl Reader {
     fn finish(mut self) -> Result<Scenario, Vec<ScriptError>> {
         if self.errors.len() < ERROR_LIMIT {
             self.marks.sort_unstable();
-            let unknown = self.mark_references.into_iter();
+            let unknown = self.deferred_marks.into_iter();
             let unknown = unknown.filter(|(mark, _)| self.marks.binary_search(&mark.name).is_err());
             for (mark, error) in unknown.take(ERROR_LIMIT) {
-                if mark.need == Need::Nowhere {
-                    self.remarks.push(error);
+                if mark.requirement == MarkRequirement::Optional {
+                    self.warnings.push(error);
                     continue;
                 }
-                let at = self
+                let index = self
                     .errors
                     .partition_point(|other| other.line() < error.line());
-                if self.errors.get(at).map(ScriptError::line) != Some(error.line()) {
-                    self.errors.insert(at, error);
+                if self.errors.get(index).map(ScriptError::line) != Some(error.line()) {
+                    self.errors.insert(index, error);
                 }
             }
             self.errors.truncate(ERROR_LIMIT);
         }
         match (self.errors.is_empty(), self.scenario) {
             (true, Some(mut scenario)) => {
-                (scenario.lines, scenario.remarks) = (self.lines, self.remarks);
+                (scenario.lines, scenario.warnings) = (self.lines, self.warnings);
                 Ok(scenario)
             }
             (true, None) => Err(vec![ScriptError::new(1, NO_COMMAND)]),
@@ -301,22 +319,22 @@ impl Reader {
 
 /// Returns whether a command parses without normalizing its punctuation and does not enclose a
 /// value in typographic quotes.
-fn is_meant(text: &str, nodes: Option<u64>) -> bool {
+fn parses_as_written(text: &str, nodes: Option<u64>) -> bool {
     let quotes = [" “", "=“", "(“", ",“"];
     let is_quoted = !text.contains('"') && quotes.iter().any(|quote| text.contains(quote));
-    !is_quoted && Statement::read(&mut In::new(text), &Scope::new(nodes)).is_ok()
+    !is_quoted && Statement::parse(&mut TokenStream::new(text), &Scope::new(nodes)).is_ok()
 }
 
 /// Returns the byte offset of the first ` # ` outside quotes.
-fn comment_in(text: &str) -> Option<usize> {
+fn find_trailing_comment(text: &str) -> Option<usize> {
     let mut quoted = false;
     let mut escaped = false;
-    for (at, c) in text.char_indices() {
+    for (offset, c) in text.char_indices() {
         match c {
             _ if escaped => escaped = false,
             '\\' => escaped = quoted,
             '"' => quoted = !quoted,
-            _ if !quoted && text[at..].starts_with(" # ") => return Some(at),
+            _ if !quoted && text[offset..].starts_with(TRAILING_COMMENT) => return Some(offset),
             _ => {}
         }
     }
@@ -324,39 +342,46 @@ fn comment_in(text: &str) -> Option<usize> {
 }
 
 /// Joins a line with its continuation lines, and returns where each of them starts.
-fn joined<'a>(
+fn join_continued<'a>(
     first: &str,
     line: usize,
     lines: &mut impl Iterator<Item = (&'a str, usize)>,
-) -> (String, Vec<Piece>) {
+) -> (String, Vec<LineStart>) {
     let mut text = first.trim_end().to_string();
-    let mut pieces = vec![Piece { from: 0, line }];
+    let mut line_starts = vec![LineStart { offset: 0, line }];
     while text.ends_with('\\') {
         text.pop();
         let Some((next, line)) = lines.next() else {
             break;
         };
         text.push(' ');
-        pieces.push(Piece {
-            from: text.len(),
+        line_starts.push(LineStart {
+            offset: text.len(),
             line,
         });
         text.push_str(next.trim_end());
     }
-    (text, pieces)
+    (text, line_starts)
 }
 
 /// Converts a syntax error to a script error with its line, its column and the word found there.
-fn script_error(error: SyntaxError, text: &str, pieces: &[Piece]) -> ScriptError {
-    let at = error.at.min(text.len());
-    let piece = pieces.partition_point(|piece| piece.from <= at).max(1) - 1;
-    let Piece { from, line } = pieces[piece];
-    let rest = text.get(at..).unwrap_or("");
-    let column = text.get(from..at).unwrap_or("").chars().count() + 1;
-    let found = word_at(rest);
-    if error.expected == COMMAND {
+fn to_script_error(error: SyntaxError, text: &str, line_starts: &[LineStart]) -> ScriptError {
+    let offset = error.offset.min(text.len());
+    let index = line_starts
+        .partition_point(|line| line.offset <= offset)
+        .max(1)
+        - 1;
+    let LineStart {
+        offset: start,
+        line,
+    } = line_starts[index];
+    let rest = text.get(offset..).unwrap_or("");
+    let column = text.get(start..offset).unwrap_or("").chars().count() + 1;
+    let found = first_token(rest);
+    if error.expected == EXPECTED_COMMAND {
         let word = found.unwrap_or_default();
-        return ScriptError::unknown_word(line, &word, error.similar.as_deref()).at(column);
+        return ScriptError::unknown_word(line, &word, error.similar.as_deref())
+            .with_column(column);
     }
     ScriptError::unexpected(line, column, &error.text(), found.as_deref())
 }
@@ -365,9 +390,9 @@ fn script_error(error: SyntaxError, text: &str, pieces: &[Piece]) -> ScriptError
 const FOUND_LIMIT: usize = 41;
 
 /// Returns the first word or punctuation character of `rest`.
-fn word_at(rest: &str) -> Option<String> {
+fn first_token(rest: &str) -> Option<String> {
     let rest = rest.trim_start();
-    match lex::item(&mut In::new(rest)) {
+    match lex::item(&mut TokenStream::new(rest)) {
         Some(word) => Some(word.chars().take(FOUND_LIMIT).collect()),
         None => rest.chars().next().map(String::from),
     }

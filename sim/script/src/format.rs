@@ -13,7 +13,7 @@ pub fn format(source: &str) -> Result<String, Vec<ScriptError>> {
         return Ok(source.to_string());
     }
     let mut text = String::new();
-    for line in file::scenario(source, &OpenOptions::default())?.lines {
+    for line in file::parse_scenario(source, &OpenOptions::default())?.lines {
         match line {
             Line::Blank if text.is_empty() || text.ends_with("\n\n") => continue,
             Line::Blank => {}

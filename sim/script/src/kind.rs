@@ -1,12 +1,12 @@
 //! Detects whether a script is a scenario or one of the kinds of etcd test script.
 use super::{SEPARATOR, commands};
-use datadriven::{Directive, similar};
+use datadriven::{Directive, closest_match};
 use rafttest::interaction;
 use std::iter;
 
 /// The kind of a script, which determines how it is run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum ScriptKind {
     /// A Raftglass scenario, which runs a simulated cluster.
     Scenario,
     /// An etcd interaction test, which drives complete nodes.
@@ -23,32 +23,37 @@ pub enum Kind {
 ///
 /// If the first known command belongs only to scenarios, the script is always a scenario, because
 /// scenarios share many command names with etcd's tests.
-pub fn kind_of(directives: &[Directive]) -> Kind {
-    let kinds: Vec<Kind> = directives.iter().filter_map(kind_of_command).collect();
+pub fn kind_of(directives: &[Directive]) -> ScriptKind {
+    let kinds: Vec<ScriptKind> = directives.iter().filter_map(kind_of_command).collect();
     let Some(&first) = kinds.first() else {
-        return Kind::Unknown;
+        return ScriptKind::Unknown;
     };
-    if first == Kind::Scenario {
+    if first == ScriptKind::Scenario {
         return first;
     }
-    let count = |kind: Kind| kinds.iter().filter(|other| **other == kind).count();
-    let others = [Kind::Interaction, Kind::Quorum, Kind::ConfChange];
-    others
-        .into_iter()
-        .fold(first, |best, kind| match count(kind) > count(best) {
-            true => kind,
-            false => best,
-        })
+    let count = |kind: ScriptKind| kinds.iter().filter(|other| **other == kind).count();
+    let others = [
+        ScriptKind::Interaction,
+        ScriptKind::Quorum,
+        ScriptKind::ConfChange,
+    ];
+    others.into_iter().fold(first, |best, kind| {
+        if count(kind) > count(best) {
+            kind
+        } else {
+            best
+        }
+    })
 }
 
-fn kind_of_command(directive: &Directive) -> Option<Kind> {
+fn kind_of_command(directive: &Directive) -> Option<ScriptKind> {
     match directive.command.as_str() {
-        "cluster" => Some(Kind::Scenario),
-        "committed" | "vote" => Some(Kind::Quorum),
-        "simple" | "enter-joint" | "leave-joint" => Some(Kind::ConfChange),
-        name if interaction::is_command(name) => Some(Kind::Interaction),
-        _ if adds_nodes(&directive.text) => Some(Kind::Interaction),
-        name if commands::find(name).is_some() => Some(Kind::Scenario),
+        "cluster" => Some(ScriptKind::Scenario),
+        "committed" | "vote" => Some(ScriptKind::Quorum),
+        "simple" | "enter-joint" | "leave-joint" => Some(ScriptKind::ConfChange),
+        name if interaction::is_command(name) => Some(ScriptKind::Interaction),
+        _ if is_add_nodes(&directive.text) => Some(ScriptKind::Interaction),
+        name if commands::find(name).is_some() => Some(ScriptKind::Scenario),
         _ => None,
     }
 }
@@ -62,24 +67,24 @@ pub fn is_scenario(source: &str) -> bool {
         let word = line.split_whitespace().next().unwrap_or_default();
         !line.trim_start().starts_with('#') && commands::find(word).is_some()
     };
-    let is_etcds = |line: &str| {
+    let is_etcd_syntax = |line: &str| {
         let line = line.trim();
-        line == SEPARATOR || line.starts_with("add-nodes") || adds_nodes(line)
+        line == SEPARATOR || line.starts_with("add-nodes") || is_add_nodes(line)
     };
     match first_word(source) {
         Some("cluster") => true,
-        Some(_) => source.lines().any(is_command) && !source.lines().any(is_etcds),
+        Some(_) => source.lines().any(is_command) && !source.lines().any(is_etcd_syntax),
         None => false,
     }
 }
 
 /// Returns whether a line is etcd's `add-nodes COUNT`, possibly misspelled. The count distinguishes
 /// it from the scenario command `add-node`, which has no arguments.
-fn adds_nodes(line: &str) -> bool {
+fn is_add_nodes(line: &str) -> bool {
     let mut words = line.split_whitespace();
     let name = words.next().unwrap_or_default();
     let count = words.next().unwrap_or_default();
-    count.parse::<i64>().is_ok() && similar(name, iter::once("add-nodes")).is_some()
+    count.parse::<i64>().is_ok() && closest_match(name, iter::once("add-nodes")).is_some()
 }
 
 /// Returns the first word that is not in a comment.

@@ -10,31 +10,31 @@ use winnow::stream::{Location, Stream};
 use winnow::token::{literal, take_while};
 
 /// The unparsed rest of a command, which tracks its byte offset.
-pub(super) type In<'a> = LocatingSlice<&'a str>;
+pub(super) type TokenStream<'a> = LocatingSlice<&'a str>;
 
 /// An error in a command, described by what the parser expected.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct SyntaxError {
     /// The byte offset in the command.
-    pub(super) at: usize,
+    pub(super) offset: usize,
     pub(super) expected: String,
     /// The known word to suggest, if any.
     pub(super) similar: Option<String>,
 }
 
-pub(super) type Parsed<T> = Result<T, SyntaxError>;
+pub(super) type ParseResult<T> = Result<T, SyntaxError>;
 
 impl SyntaxError {
-    pub(super) fn new(at: usize, expected: impl Into<String>) -> Self {
+    pub(super) fn new(offset: usize, expected: impl Into<String>) -> Self {
         Self {
-            at,
+            offset,
             expected: expected.into(),
             similar: None,
         }
     }
 
     /// Creates an error at the current offset of `input`.
-    pub(super) fn here(input: &In<'_>, expected: impl Into<String>) -> Self {
+    pub(super) fn here(input: &TokenStream<'_>, expected: impl Into<String>) -> Self {
         Self::new(offset(input), expected)
     }
 
@@ -45,51 +45,54 @@ impl SyntaxError {
 
     /// Adds the `known` word that is closest to `written` as a suggestion.
     pub(super) fn suggest(self, written: &str, known: &[&str]) -> Self {
-        let similar = datadriven::similar(written, known.iter().copied());
+        let similar = datadriven::closest_match(written, known.iter().copied());
         Self { similar, ..self }
     }
 }
 
 /// Returns the current byte offset in the command.
-pub(super) fn offset(input: &In<'_>) -> usize {
+pub(super) fn offset(input: &TokenStream<'_>) -> usize {
     input.current_token_start()
 }
 
 /// Consumes one or more characters that satisfy `accepts`.
-pub(super) fn token<'a>(input: &mut In<'a>, inside: &dyn Fn(char) -> bool) -> Option<&'a str> {
-    let read: Result<_, EmptyError> = take_while(1.., inside).parse_next(input);
+pub(super) fn token<'a>(
+    input: &mut TokenStream<'a>,
+    accepts: &dyn Fn(char) -> bool,
+) -> Option<&'a str> {
+    let read: Result<_, EmptyError> = take_while(1.., accepts).parse_next(input);
     read.ok()
 }
 
-pub(super) fn skip_whitespace(input: &mut In<'_>) {
+pub(super) fn skip_whitespace(input: &mut TokenStream<'_>) {
     token(input, &char::is_whitespace);
 }
 
 /// Returns whether the input is empty or continues with whitespace.
-pub(super) fn at_gap(input: &In<'_>) -> bool {
+pub(super) fn at_token_end(input: &TokenStream<'_>) -> bool {
     input.chars().next().is_none_or(char::is_whitespace)
 }
 
 /// Consumes `text` if it comes next, and returns whether it did.
-pub(super) fn take(input: &mut In<'_>, text: &'static str) -> bool {
+pub(super) fn take(input: &mut TokenStream<'_>, text: &'static str) -> bool {
     literal::<_, _, EmptyError>(text).parse_next(input).is_ok()
 }
 
 /// Consumes the text up to the next whitespace.
-pub(super) fn word<'a>(input: &mut In<'a>) -> Option<&'a str> {
+pub(super) fn word<'a>(input: &mut TokenStream<'a>) -> Option<&'a str> {
     token(input, &|c| !c.is_whitespace())
 }
 
 /// Consumes the text up to the next whitespace, comma or parenthesis.
-pub(super) fn item<'a>(input: &mut In<'a>) -> Option<&'a str> {
+pub(super) fn item<'a>(input: &mut TokenStream<'a>) -> Option<&'a str> {
     token(input, &|c| !c.is_whitespace() && !"(),".contains(c))
 }
 
 /// Parses comma-separated items and the closing `)`. The caller has consumed the `(`.
 pub(super) fn list<T>(
-    input: &mut In<'_>,
-    item: impl Fn(&mut In<'_>) -> Parsed<T>,
-) -> Parsed<Vec<T>> {
+    input: &mut TokenStream<'_>,
+    item: impl Fn(&mut TokenStream<'_>) -> ParseResult<T>,
+) -> ParseResult<Vec<T>> {
     let mut found = Vec::new();
     loop {
         skip_whitespace(input);
@@ -105,54 +108,55 @@ pub(super) fn list<T>(
 }
 
 pub(super) fn is_name(text: &str) -> bool {
-    name(&mut In::new(text)) == Some(text)
+    name(&mut TokenStream::new(text)) == Some(text)
 }
 
 /// Parses a name: a letter followed by letters, digits, `-` and `_`.
-pub(super) fn name<'a>(input: &mut In<'a>) -> Option<&'a str> {
+pub(super) fn name<'a>(input: &mut TokenStream<'a>) -> Option<&'a str> {
     let name = token(input, &|c| c.is_alphanumeric() || c == '-' || c == '_')?;
     name.starts_with(char::is_alphabetic).then_some(name)
 }
 
 /// Parses an unsigned number. `expected` describes the number in error messages.
-pub(super) fn number(input: &mut In<'_>, expected: &str) -> Parsed<u64> {
-    let at = offset(input);
+pub(super) fn number(input: &mut TokenStream<'_>, expected: &str) -> ParseResult<u64> {
+    let start = offset(input);
     match token(input, &|c| c.is_ascii_digit()).map(str::parse) {
         Some(Ok(number)) => Ok(number),
         Some(Err(_)) => Err(SyntaxError::new(
-            at,
+            start,
             format!("{expected} up to {}", u64::MAX),
         )),
-        None => Err(SyntaxError::new(at, expected)),
+        None => Err(SyntaxError::new(start, expected)),
     }
 }
 
 /// Parses a number that is part of a larger value, for which the caller reports errors.
-pub(super) fn digits(input: &mut In<'_>) -> Option<u64> {
+pub(super) fn digits(input: &mut TokenStream<'_>) -> Option<u64> {
     number(input, "").ok()
 }
 
 /// Parses a duration such as `500ms`, `0.5s` or `2m` into milliseconds. Fractions of a millisecond
 /// are rejected.
-pub(super) fn millis(input: &mut In<'_>) -> Option<u64> {
+pub(super) fn millis(input: &mut TokenStream<'_>) -> Option<u64> {
     let whole = digits(input)?;
-    let (mut part, mut parts) = (0, 1);
+    let (mut part, mut denominator) = (0, 1);
     if take(input, ".") {
         let start = offset(input);
         part = digits(input)?;
-        parts = 10_u64.checked_pow((offset(input) - start) as u32)?;
+        denominator = 10_u64.checked_pow((offset(input) - start) as u32)?;
     }
     let units = [("ms", 1), ("s", 1_000), ("m", 60_000)];
     let (_, unit) = units.into_iter().find(|(name, _)| take(input, name))?;
     let part = part.checked_mul(unit)?;
-    match part.is_multiple_of(parts) {
-        true => whole.checked_mul(unit)?.checked_add(part / parts),
-        false => None,
+    if part.is_multiple_of(denominator) {
+        whole.checked_mul(unit)?.checked_add(part / denominator)
+    } else {
+        None
     }
 }
 
 /// Parses `20ms..60ms` or a single duration into an inclusive range of milliseconds.
-pub(super) fn range(input: &mut In<'_>) -> Option<(u64, u64)> {
+pub(super) fn range(input: &mut TokenStream<'_>) -> Option<(u64, u64)> {
     let from = millis(input)?;
     let to = if take(input, "..") {
         millis(input)?
@@ -163,46 +167,48 @@ pub(super) fn range(input: &mut In<'_>) -> Option<(u64, u64)> {
 }
 
 /// Parses a node id or `leader`.
-pub(super) fn node(input: &mut In<'_>) -> Option<NodeId> {
-    match take(input, "leader") {
-        true => Some(LEADER),
+pub(super) fn node(input: &mut TokenStream<'_>) -> Option<NodeId> {
+    if take(input, "leader") {
+        Some(LEADER)
+    } else {
         // Clamp the id, because the value `LEADER` is reserved.
-        false => Some(digits(input)?.min(LEADER - 1)),
+        Some(digits(input)?.min(LEADER - 1))
     }
 }
 
 /// Parses two numbers with a separator between them, such as `1->3` or `100/10`.
 pub(super) fn pair(
-    input: &mut In<'_>,
-    part: fn(&mut In<'_>) -> Option<u64>,
-    sign: &'static str,
+    input: &mut TokenStream<'_>,
+    part: fn(&mut TokenStream<'_>) -> Option<u64>,
+    separator: &'static str,
 ) -> Option<(u64, u64)> {
-    let first = part(input).filter(|_| take(input, sign))?;
+    let first = part(input).filter(|_| take(input, separator))?;
     Some((first, part(input)?))
 }
 
 /// Parses a fraction such as `5%`, `0.5%` or `0.005` into thousandths.
-pub(super) fn share(input: &mut In<'_>) -> Option<u16> {
+pub(super) fn fraction(input: &mut TokenStream<'_>) -> Option<u16> {
     let text = item(input)?;
-    let (digits, places) = match text.strip_suffix('%') {
+    let (digits, decimals) = match text.strip_suffix('%') {
         Some(digits) => (digits, 1),
         None => (text, 3),
     };
     let (whole, part) = digits.split_once('.').unwrap_or((digits, "0"));
     let valid =
         |text: &str| (1..=6).contains(&text.len()) && text.bytes().all(|b| b.is_ascii_digit());
-    let share = format!("{whole}{part:0<places$}").parse().ok()?;
-    (valid(whole) && valid(part) && part.len() <= places && share <= 1_000).then_some(share)
+    let thousandths = format!("{whole}{part:0<decimals$}").parse().ok()?;
+    (valid(whole) && valid(part) && part.len() <= decimals && thousandths <= 1_000)
+        .then_some(thousandths)
 }
 
 /// Parses a quoted string with the escapes `\"`, `\\`, `\t`, `\r`, `\u{…}` and `\n`.
-pub(super) fn quoted(input: &mut In<'_>) -> Parsed<Arc<str>> {
+pub(super) fn quoted(input: &mut TokenStream<'_>) -> ParseResult<Arc<str>> {
     take(input, "\"");
     let mut text = String::new();
     loop {
         match input.next_token() {
             Some('"') => return Ok(text.into()),
-            Some('\\') => text.push(escaped(input)?),
+            Some('\\') => text.push(escape_sequence(input)?),
             Some(c) => text.push(c),
             None => return Err(SyntaxError::here(input, "a `\"` that ends the text")),
         }
@@ -210,9 +216,9 @@ pub(super) fn quoted(input: &mut In<'_>) -> Parsed<Arc<str>> {
 }
 
 /// Parses the rest of an escape sequence after its backslash.
-fn escaped(input: &mut In<'_>) -> Parsed<char> {
-    let at = offset(input);
-    let error = || SyntaxError::new(at, "\", \\, n, r, t or u{…} after `\\`");
+fn escape_sequence(input: &mut TokenStream<'_>) -> ParseResult<char> {
+    let start = offset(input);
+    let error = || SyntaxError::new(start, "\", \\, n, r, t or u{…} after `\\`");
     match input.next_token() {
         Some(c @ ('"' | '\\')) => Ok(c),
         Some('n') => Ok('\n'),
@@ -230,12 +236,12 @@ fn escaped(input: &mut In<'_>) -> Parsed<char> {
 
 /// Returns the byte offset of the first `repeat` placeholder such as `{n}`. The escape `\u{…}` is
 /// not a placeholder.
-pub(super) fn placeholder(text: &str) -> Option<usize> {
-    let inside = |c: char| c.is_alphanumeric() || " _+-*.".contains(c);
-    let mut braces = text.match_indices('{').map(|(at, _)| at);
-    braces.find(|at| {
-        let rest = text[at + 1..].trim_start_matches(inside);
-        rest.starts_with('}') && !text[..*at].ends_with("\\u")
+pub(super) fn find_placeholder(text: &str) -> Option<usize> {
+    let accepts = |c: char| c.is_alphanumeric() || " _+-*.".contains(c);
+    let mut braces = text.match_indices('{').map(|(start, _)| start);
+    braces.find(|start| {
+        let rest = text[start + 1..].trim_start_matches(accepts);
+        rest.starts_with('}') && !text[..*start].ends_with("\\u")
     })
 }
 
@@ -260,13 +266,14 @@ pub(super) fn quote(text: &str) -> String {
 
 /// Returns `text` unchanged if it parses back as one value and contains no `forbidden` character.
 /// Otherwise returns it in quotes.
-pub(super) fn bare(text: &str, forbidden: &str) -> String {
+pub(super) fn quote_if_needed(text: &str, forbidden: &str) -> String {
     let plain = |c: char| {
         !c.is_whitespace() && !c.is_control() && !"\"\\".contains(c) && !forbidden.contains(c)
     };
     let plain = !text.is_empty() && text != "#" && text.chars().all(plain);
-    match plain && placeholder(text).is_none() {
-        true => text.to_string(),
-        false => quote(text),
+    if plain && find_placeholder(text).is_none() {
+        text.to_string()
+    } else {
+        quote(text)
     }
 }

@@ -12,25 +12,26 @@
 //! This crate does no I/O and does not depend on lessons or the web app.
 #![forbid(unsafe_code)]
 
+mod keywords;
 mod lex;
 mod list;
 mod scope;
-mod words;
 
 mod file;
+mod spec;
 mod statement;
-mod table;
 mod value;
 
-mod act;
 mod command;
 mod commands;
 mod pattern;
 mod player;
 mod predicate;
+mod resume;
 mod run;
 mod show;
 
+mod compat;
 mod format;
 mod kind;
 pub mod library;
@@ -39,23 +40,28 @@ mod reference;
 mod rewrite;
 mod write;
 
-pub use act::act;
-pub use commands::{command as command_text, reset, settings};
-pub use datadriven::{Difference, ERROR_LIMIT, NoText, ScriptError, decode, similar};
+pub use commands::{format_input as command_text, reset, settings};
+#[allow(deprecated)]
+pub use compat::{Ask, Kind, Look, NoText, act, fresh, play_on, similar};
+pub use datadriven::{DecodeError, Difference, ERROR_LIMIT, ScriptError, closest_match, decode};
 pub use format::format;
-pub use kind::{Kind, is_scenario, kind_of};
+pub use kind::{ScriptKind, is_scenario, kind_of};
 pub use player::MARK_LIMIT;
 pub use predicate::{
     CONDITION_LIMIT, Datum, Expression, Names, Predicate, PredicateError, Terms, Type,
 };
 #[cfg(not(target_arch = "wasm32"))]
 pub use reference::reference;
+pub use resume::play_commands;
 pub use rewrite::rewrite;
-pub use run::{Allowed, AnswerKind, Ask, Caption, Expectation, Goal, Look, Print, Run};
+pub use run::{
+    Allowed, AnswerKind, Caption, Expectation, Goal, Print, Question, Run, SelectionCue,
+};
 pub use timeline::{ACTION_LIMIT, INPUT_LIMIT};
 pub use write::write;
 
 use datadriven::Form;
+use player::OnFailure;
 use raft_core::ProbeStrategy;
 use rafttest::interaction::{self, Interaction, Script};
 use timeline::Timeline;
@@ -110,7 +116,7 @@ pub fn play_until_error(
     source: &str,
     options: &OpenOptions,
 ) -> Result<(Run, Option<ScriptError>), Vec<ScriptError>> {
-    run(source, options, false)
+    play_any(source, options, OnFailure::Stop)
 }
 
 /// Works like [`play`], but records failed commands in [`Run::departures`] and continues. Use it
@@ -118,15 +124,15 @@ pub fn play_until_error(
 ///
 /// # Errors
 /// Returns at least one parse error, in which case nothing has run.
-pub fn play_on(source: &str) -> Result<Run, Vec<ScriptError>> {
-    run(source, &OpenOptions::default(), true).map(|(run, _)| run)
+pub fn play_lenient(source: &str) -> Result<Run, Vec<ScriptError>> {
+    play_any(source, &OpenOptions::default(), OnFailure::Continue).map(|(run, _)| run)
 }
 
 /// Detects whether `source` is a trace, a scenario or an etcd test script, and opens it.
-fn run(
+fn play_any(
     source: &str,
     options: &OpenOptions,
-    goes_on: bool,
+    on_failure: OnFailure,
 ) -> Result<(Run, Option<ScriptError>), Vec<ScriptError>> {
     if trace::is_trace(source) {
         let recording = Recording::open(source)?;
@@ -135,8 +141,8 @@ fn run(
         return Ok((Run { remarks, ..run }, None));
     }
     if is_scenario(source) {
-        let scenario = file::scenario(source, options)?;
-        return player::run(&scenario, goes_on).map_err(|error| vec![error]);
+        let scenario = file::parse_scenario(source, options)?;
+        return player::run(&scenario, on_failure).map_err(|error| vec![error]);
     }
     open_etcd_script(source, options)
         .map(|timeline| (Run::new(timeline), None))
@@ -146,26 +152,26 @@ fn run(
 fn open_etcd_script(source: &str, options: &OpenOptions) -> Result<Timeline, ScriptError> {
     let directives = datadriven::parse(source, Form::Loose)?;
     match kind_of(&directives) {
-        Kind::Scenario => {
+        ScriptKind::Scenario => {
             let (first, expected) = (&directives[0], "`cluster` as the first command");
             let found = Some(&*first.command);
             Err(ScriptError::unexpected(first.line, 1, expected, found))
         }
-        Kind::Interaction => {
+        ScriptKind::Interaction => {
             let script = Interaction::new(Script::from_directives(directives)?);
             let strategy = options.probe.unwrap_or_default();
             Ok(Timeline::new(Lab::Interaction(script.with_probe(strategy))))
         }
-        Kind::Quorum | Kind::ConfChange => Err(ScriptError::new(
+        ScriptKind::Quorum | ScriptKind::ConfChange => Err(ScriptError::new(
             directives[0].line,
             "this file tests a part of raft; there is no cluster in it to show",
         )),
-        Kind::Unknown => Err(unknown_command(&directives)),
+        ScriptKind::Unknown => Err(unknown_command(&directives)),
     }
 }
 
 /// Returns the timeline of a new cluster that has just elected a leader.
-pub fn fresh(nodes: u64, seed: u64, probe: ProbeStrategy) -> Result<Timeline, ScriptError> {
+pub fn fresh_cluster(nodes: u64, seed: u64, probe: ProbeStrategy) -> Result<Timeline, ScriptError> {
     let options = OpenOptions {
         probe: Some(probe),
         seed: Some(seed),
@@ -179,7 +185,7 @@ fn unknown_command(directives: &[datadriven::Directive]) -> ScriptError {
     match directives.first() {
         Some(first) => {
             let mut names = interaction::names();
-            names.extend(commands::all().map(|row| row.name));
+            names.extend(commands::all().map(|spec| spec.name));
             ScriptError::unknown_command(first, &names)
         }
         None => ScriptError::new(1, NO_COMMAND),

@@ -2,6 +2,9 @@
 use super::OpenOptions;
 use raft_core::ProbeStrategy;
 
+#[allow(deprecated)]
+pub use crate::compat::opening;
+
 /// The id of the default scenario, in which a cluster has just elected a leader.
 pub const FIRST_LIGHT: &str = "first-light";
 
@@ -74,7 +77,7 @@ scenarios! {
 }
 
 /// Returns the default options for viewing the scenario `id`.
-pub fn opening(id: &str) -> OpenOptions {
+pub fn default_options(id: &str) -> OpenOptions {
     OpenOptions {
         probe: Some(ProbeStrategy::default()),
         seed: Some(DEFAULT_SEED),

@@ -1,11 +1,11 @@
 //! Parses and formats lists of nodes, message types and other values, such as `2` or `(1,2)`.
-use super::lex::{self, In, Parsed, SyntaxError};
+use super::lex::{self, ParseResult, SyntaxError, TokenStream};
 use super::scope::Scope;
 use super::value::LEADER;
 use raft_core::{MessageType, NodeId};
 
 /// Formats no values as an empty string, one value as itself, and several values in parentheses.
-pub(super) fn list<T: ToString>(values: &[T]) -> String {
+pub(super) fn format_list<T: ToString>(values: &[T]) -> String {
     let texts: Vec<_> = values.iter().map(T::to_string).collect();
     match &texts[..] {
         [] => String::new(),
@@ -15,7 +15,7 @@ pub(super) fn list<T: ToString>(values: &[T]) -> String {
 }
 
 /// Returns the message type with this name, such as `MsgApp`.
-pub(super) fn message_type(text: &str) -> Option<MessageType> {
+pub(super) fn parse_message_type(text: &str) -> Option<MessageType> {
     MessageType::ALL
         .into_iter()
         .find(|kind| kind.to_string() == text)
@@ -24,47 +24,53 @@ pub(super) fn message_type(text: &str) -> Option<MessageType> {
 pub(super) const MESSAGE_TYPE: &str = "the type of a message, such as MsgApp";
 
 /// Parses one message type, or several in parentheses.
-pub(super) fn message_types(input: &mut In<'_>) -> Parsed<Vec<MessageType>> {
-    items(input, MESSAGE_TYPE, |at, text| {
-        message_type(text).ok_or_else(|| {
+pub(super) fn message_types(input: &mut TokenStream<'_>) -> ParseResult<Vec<MessageType>> {
+    items(input, MESSAGE_TYPE, |offset, text| {
+        parse_message_type(text).ok_or_else(|| {
             let names = MessageType::ALL.map(|kind| kind.to_string());
-            SyntaxError::new(at, MESSAGE_TYPE).suggest(text, &names.each_ref().map(String::as_str))
+            SyntaxError::new(offset, MESSAGE_TYPE)
+                .suggest(text, &names.each_ref().map(String::as_str))
         })
     })
 }
 
 /// Parses one node id, or several in parentheses. The ids are not checked against the node count,
 /// because messages are also sent to members that have no node.
-pub(super) fn node_ids(input: &mut In<'_>, expected: &str, scope: &Scope) -> Parsed<Vec<NodeId>> {
-    items(input, expected, |at, text| {
+pub(super) fn node_ids(
+    input: &mut TokenStream<'_>,
+    expected: &str,
+    scope: &Scope,
+) -> ParseResult<Vec<NodeId>> {
+    items(input, expected, |offset, text| {
         // `leader` is not allowed in the `cluster` command, where no leader exists yet.
         if text == "leader" && scope.nodes.is_some() {
             return Ok(LEADER);
         }
-        let node = node_id(text).ok_or_else(|| SyntaxError::new(at, expected))?;
+        let node = parse_node_id(text).ok_or_else(|| SyntaxError::new(offset, expected))?;
         Ok(node.min(LEADER - 1))
     })
 }
 
 /// Parses a node id that consists only of digits.
-pub(super) fn node_id(text: &str) -> Option<NodeId> {
+pub(super) fn parse_node_id(text: &str) -> Option<NodeId> {
     let digits = text.bytes().all(|byte| byte.is_ascii_digit());
     text.parse().ok().filter(|_| digits)
 }
 
 /// Parses one item, or several in parentheses. `read` receives each item's offset and text.
 pub(super) fn items<T>(
-    input: &mut In<'_>,
+    input: &mut TokenStream<'_>,
     expected: &str,
-    read: impl Fn(usize, &str) -> Parsed<T>,
-) -> Parsed<Vec<T>> {
-    let one = |input: &mut In<'_>| {
-        let at = lex::offset(input);
-        let text = lex::item(input).ok_or_else(|| SyntaxError::new(at, expected))?;
-        read(at, text)
+    read: impl Fn(usize, &str) -> ParseResult<T>,
+) -> ParseResult<Vec<T>> {
+    let one = |input: &mut TokenStream<'_>| {
+        let offset = lex::offset(input);
+        let text = lex::item(input).ok_or_else(|| SyntaxError::new(offset, expected))?;
+        read(offset, text)
     };
-    match lex::take(input, "(") {
-        true => lex::list(input, one),
-        false => Ok(vec![one(input)?]),
+    if lex::take(input, "(") {
+        lex::list(input, one)
+    } else {
+        Ok(vec![one(input)?])
     }
 }

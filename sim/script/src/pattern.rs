@@ -1,5 +1,5 @@
 //! Patterns that select in-flight messages for commands and conditions.
-use super::list::list;
+use super::list::format_list;
 use cluster::input::{Input, MessageId, MessageInput};
 use cluster::view::MessageView;
 use raft_core::{MessageType, NodeId};
@@ -14,7 +14,7 @@ pub(super) struct Pattern {
     pub(super) to: Vec<NodeId>,
     pub(super) kinds: Vec<MessageType>,
     /// Where the selection starts among the matching messages. `None` starts at the oldest.
-    pub(super) nth: Option<Place>,
+    pub(super) nth: Option<MatchPosition>,
     /// The maximum number of messages to select. It defaults to 1 with `nth`, and to all without
     /// it.
     pub(super) count: Option<u64>,
@@ -24,7 +24,7 @@ pub(super) struct Pattern {
 
 /// A position among the matching messages, in order of sending.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Place {
+pub(super) enum MatchPosition {
     /// A 1-based position.
     Nth(u64),
     Last,
@@ -40,16 +40,16 @@ impl Pattern {
     }
 
     /// Returns the ids of the selected messages, in the order in which they were sent.
-    pub(super) fn choose(&self, messages: &[MessageView]) -> Vec<MessageId> {
+    pub(super) fn select(&self, messages: &[MessageView]) -> Vec<MessageId> {
         let matching = messages.iter().filter(|message| self.matches(message));
         let ids: Vec<MessageId> = matching.map(|message| message.id).collect();
         let all = ids.len() as u64;
-        let (skip, most) = match self.nth {
+        let (skip, default_count) = match self.nth {
             None => (0, all),
-            Some(Place::Nth(nth)) => (nth.saturating_sub(1), 1),
-            Some(Place::Last) => (all.saturating_sub(self.count.unwrap_or(1)), 1),
+            Some(MatchPosition::Nth(nth)) => (nth.saturating_sub(1), 1),
+            Some(MatchPosition::Last) => (all.saturating_sub(self.count.unwrap_or(1)), 1),
         };
-        let take = self.count.unwrap_or(most);
+        let take = self.count.unwrap_or(default_count);
         ids.into_iter()
             .skip(usize::try_from(skip).unwrap_or(usize::MAX))
             .take(usize::try_from(take).unwrap_or(usize::MAX))
@@ -58,12 +58,12 @@ impl Pattern {
 
     /// Returns whether the pattern identifies a message by id or position. A command with such a
     /// pattern fails if the message does not exist.
-    pub(super) fn is_of_one(&self) -> bool {
+    pub(super) fn identifies_one_message(&self) -> bool {
         self.id.is_some() || self.nth.is_some()
     }
 
     /// Returns whether the pattern selects every message.
-    pub(super) fn is_all(&self) -> bool {
+    pub(super) fn selects_all(&self) -> bool {
         let all = Self {
             if_any: self.if_any,
             ..Self::default()
@@ -73,7 +73,7 @@ impl Pattern {
 }
 
 /// Returns the name of the command that performs `action`.
-pub(super) fn verb(action: MessageInput) -> &'static str {
+pub(super) fn command_name(action: MessageInput) -> &'static str {
     match action {
         MessageInput::Deliver => "deliver",
         MessageInput::Drop => "drop",
@@ -97,28 +97,29 @@ pub(super) fn candidates(action: MessageInput, lab: &Lab) -> Vec<MessageView> {
 
 /// Formats a message input as a command that selects the message by sender, receiver and type, and
 /// also by position if several match. Returns `None` for delays and other inputs.
-pub(super) fn message_command(input: &Input, lab: &Lab) -> Option<String> {
+pub(super) fn format_by_pattern(input: &Input, lab: &Lab) -> Option<String> {
     let (message, action) = match input {
         Input::Message(_, MessageInput::Delay { .. }) => return None,
         Input::Message(message, action) => (message, *action),
         _ => return None,
     };
-    let (name, messages) = (verb(action), candidates(action, lab));
+    let (name, messages) = (command_name(action), candidates(action, lab));
     let selected = messages.iter().find(|other| other.id == *message)?;
     let (from, to, kind) = (selected.from, selected.to, selected.kind);
     let matching = messages
         .iter()
         .filter(|other| (other.from, other.to, other.kind) == (from, to, kind));
     let ids: Vec<MessageId> = matching.map(|other| other.id).collect();
-    let place = match ids.iter().position(|id| id == message)? {
+    let position = match ids.iter().position(|id| id == message)? {
         _ if ids.len() == 1 => String::new(),
         0 => " first".to_string(),
-        at if at + 1 == ids.len() => " last".to_string(),
-        at => format!(" nth={}", at + 1),
+        index if index + 1 == ids.len() => " last".to_string(),
+        index => format!(" nth={}", index + 1),
     };
-    Some(format!("{name} from={from} to={to} type={kind}{place}"))
+    Some(format!("{name} from={from} to={to} type={kind}{position}"))
 }
 
+/// Returns whether `found` is in `allowed`, or `allowed` is empty.
 fn allows<T: PartialEq>(allowed: &[T], found: &T) -> bool {
     allowed.is_empty() || allowed.contains(found)
 }
@@ -127,9 +128,9 @@ fn allows<T: PartialEq>(allowed: &[T], found: &T) -> bool {
 impl fmt::Display for Pattern {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let parts = [
-            ("from", list(&self.from)),
-            ("to", list(&self.to)),
-            ("type", list(&self.kinds)),
+            ("from", format_list(&self.from)),
+            ("to", format_list(&self.to)),
+            ("type", format_list(&self.kinds)),
         ];
         let written: Vec<_> = parts
             .iter()

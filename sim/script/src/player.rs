@@ -4,7 +4,7 @@ use super::commands;
 use super::file::{Scenario, Step};
 use super::pattern::{self, Pattern};
 use super::predicate::{Predicate, leader};
-use super::run::{Ask, Caption, Expectation, Goal, Look, Print, Run};
+use super::run::{Caption, Expectation, Goal, Print, Question, Run, SelectionCue};
 use super::scope::Scope;
 use super::show;
 use cluster::Cluster;
@@ -21,6 +21,15 @@ use timeline::lab::Lab;
 /// Maximum number of marks in one run.
 pub const MARK_LIMIT: usize = 1_000;
 
+/// What happens when a command fails.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum OnFailure {
+    /// The run ends with the error.
+    Stop,
+    /// The error is added to [`Run::departures`] and the next command runs.
+    Continue,
+}
+
 /// Creates the cluster and runs the commands of a scenario. Returns the run, and the error that
 /// stopped it if there was one.
 ///
@@ -28,20 +37,20 @@ pub const MARK_LIMIT: usize = 1_000;
 /// Fails if the cluster configuration is invalid.
 pub(super) fn run(
     scenario: &Scenario,
-    goes_on: bool,
+    on_failure: OnFailure,
 ) -> Result<(Run, Option<ScriptError>), ScriptError> {
     let setup = &scenario.setup;
     let cluster = Cluster::new(setup.config.clone())
         .map_err(|error| ScriptError::new(scenario.line, error.to_string()))?;
     let mut player = Player::new(Timeline::new(Lab::Cluster(cluster)), scenario.line);
-    player.caption(&scenario.caption);
-    player.run.remarks.clone_from(&scenario.remarks);
+    player.record_caption(&scenario.caption);
+    player.run.remarks.clone_from(&scenario.warnings);
     if setup.extra_nodes > 0 {
-        player.remark(
+        player.warn(
             "`voters` names fewer nodes than there are: the others wait to be added".to_string(),
         );
     }
-    player.goes_on = goes_on;
+    player.on_failure = on_failure;
     let added = player.repeat(&[Input::AddNode], setup.extra_nodes);
     let failure = added.and_then(|()| player.play_all(scenario)).err();
     player.evaluate_answers_at_marks();
@@ -67,8 +76,8 @@ struct Player {
     /// Whether any node has panicked during this run.
     panicked: bool,
     /// Whether the current command failed because the cluster rejected it.
-    refused: bool,
-    goes_on: bool,
+    rejected: bool,
+    on_failure: OnFailure,
 }
 
 impl Player {
@@ -77,8 +86,8 @@ impl Player {
             run: Run::new(timeline),
             line,
             panicked: false,
-            refused: false,
-            goes_on: false,
+            rejected: false,
+            on_failure: OnFailure::Stop,
         }
     }
 
@@ -90,12 +99,14 @@ impl Player {
     /// the run, because older scripts were written when a panic did not stop the node.
     fn play(&mut self, step: &Step) -> Result<(), ScriptError> {
         self.line = step.line;
-        self.caption(&step.caption);
+        self.record_caption(&step.caption);
         let position = self.run.timeline.position();
         self.run.commands.push((step.line, position));
-        self.refused = false;
+        self.rejected = false;
         match self.execute(&step.command) {
-            Err(error) if self.goes_on || self.refused && self.panicked => {
+            Err(error)
+                if self.on_failure == OnFailure::Continue || self.rejected && self.panicked =>
+            {
                 self.run.departures.push(error);
                 Ok(())
             }
@@ -103,54 +114,54 @@ impl Player {
         }
     }
 
-    fn remark(&mut self, reason: String) {
-        let remark = self.failed(reason);
-        self.run.remarks.push(remark);
+    fn warn(&mut self, reason: String) {
+        let warning = self.error(reason);
+        self.run.remarks.push(warning);
     }
 
     /// Notes that the cluster rejected the current command, and returns the error.
-    fn refused(&mut self, reason: String) -> ScriptError {
-        self.refused = true;
-        self.failed(reason)
+    fn reject(&mut self, reason: String) -> ScriptError {
+        self.rejected = true;
+        self.error(reason)
     }
 
     fn execute(&mut self, command: &Command) -> Result<(), ScriptError> {
         let (line, position) = (self.line, self.run.timeline.position());
         match command {
-            Command::Do(inputs, times) => self.repeat(inputs, *times)?,
-            Command::All(commands) => commands.iter().try_for_each(|one| self.execute(one))?,
-            Command::NeedsLeader(statement, nodes) => {
+            Command::Inputs { inputs, times } => self.repeat(inputs, *times)?,
+            Command::Sequence(commands) => commands.iter().try_for_each(|one| self.execute(one))?,
+            Command::NeedsLeader { statement, nodes } => {
                 let leader = leader(&self.run.timeline.lab().nodes()).map(|node| node.id);
                 let leader = leader.ok_or_else(|| {
-                    self.failed(format!("`{statement}` is not possible: nobody leads"))
+                    self.error(format!("`{statement}` is not possible: nobody leads"))
                 })?;
                 let scope = Scope::new(*nodes);
-                let command = command::compile(&statement.with_leader(leader), &scope);
+                let command = command::compile(&statement.resolve_leader(leader), &scope);
                 let command =
-                    command.map_err(|error| self.failed(format!("expected {}", error.expected)))?;
+                    command.map_err(|error| self.error(format!("expected {}", error.expected)))?;
                 self.execute(&command)?;
             }
-            Command::StageTo(input, last) => self.stage_to(input, *last)?,
+            Command::StageTo { input, last } => self.stage_to(input, *last)?,
             Command::Print(expression) => {
                 let value = expression.value_at(&mut self.run.timeline, position);
                 let value = value.map_or("nothing".to_string(), |value| value.to_string());
                 self.print(format!("{expression} is {value}"));
             }
-            Command::Show(show) => self.print(show::text(show, &self.run.timeline)),
+            Command::Show(show) => self.print(show::output(show, &self.run.timeline)),
             Command::Stabilize(nodes) => self.stabilize(nodes)?,
-            Command::Messages(action, pattern) => self.messages(*action, pattern)?,
+            Command::Messages(action, pattern) => self.apply_to_messages(*action, pattern)?,
             Command::Run(ms) => self.run_for(*ms)?,
-            Command::RunUntil(condition, max_ms) => self.run_until(condition, *max_ms)?,
-            Command::Mark(name) => self.mark(name)?,
-            Command::Expect(condition, for_ms) => self.expect(condition, *for_ms)?,
-            Command::Ask(question) => self.ask(question),
+            Command::RunUntil { condition, max_ms } => self.run_until(condition, *max_ms)?,
+            Command::Mark(name) => self.add_mark(name)?,
+            Command::Expect { condition, for_ms } => self.expect(condition, *for_ms)?,
+            Command::Ask(question) => self.record_question(question),
             Command::Goal(goal) => self.run.goals.push(Goal {
                 line,
                 position,
                 condition: goal.condition.resolve_marks(&mut self.run.timeline),
                 ..*goal
             }),
-            Command::Look(look) => self.run.looks.push(Look {
+            Command::Look(look) => self.run.looks.push(SelectionCue {
                 line,
                 position,
                 ..*look
@@ -178,7 +189,7 @@ impl Player {
         }
     }
 
-    fn caption(&mut self, caption: &Caption) {
+    fn record_caption(&mut self, caption: &Caption) {
         if !caption.text.is_empty() {
             self.run.captions.push(Caption {
                 position: self.run.timeline.position(),
@@ -188,15 +199,15 @@ impl Player {
     }
 
     /// Returns an error at the line of the current command.
-    fn failed(&self, reason: impl ToString) -> ScriptError {
+    fn error(&self, reason: impl ToString) -> ScriptError {
         ScriptError::new(self.line, reason.to_string())
     }
 
     /// Applies an input to the timeline and notes whether it made a node panic.
     fn push(&mut self, input: Input) -> Result<(), ScriptError> {
-        if let Err(refusal) = self.run.timeline.push(input.clone()) {
-            let command = commands::command(&input);
-            return Err(self.refused(format!("`{command}` is not possible: {refusal}")));
+        if let Err(rejection) = self.run.timeline.push(input.clone()) {
+            let command = commands::format_input(&input);
+            return Err(self.reject(format!("`{command}` is not possible: {rejection}")));
         }
         let panicked =
             |event: &Event| matches!(event, Event::Machine(MachineEvent::Panicked { .. }));
@@ -213,13 +224,13 @@ impl Player {
         Ok(())
     }
 
-    fn mark(&mut self, name: &str) -> Result<(), ScriptError> {
+    fn add_mark(&mut self, name: &str) -> Result<(), ScriptError> {
         self.run.timeline.name_position(name);
         let position = self.run.timeline.position();
         self.run.marks.push((Arc::from(name), self.line, position));
         match self.run.timeline.names().len() {
             0..=MARK_LIMIT => Ok(()),
-            _ => Err(self.failed(format!(
+            _ => Err(self.error(format!(
                 "the scenario names more than {MARK_LIMIT} positions"
             ))),
         }
@@ -237,7 +248,7 @@ impl Player {
         let (start_ms, end_ms) = (lab.now_ms(), lab.now_ms().saturating_add(for_ms));
         let clock = lab.config().is_some_and(|config| config.clock);
         if for_ms > 0 && !clock {
-            return Err(self.failed("no time passes for `for=`: the clock is off"));
+            return Err(self.error("no time passes for `for=`: the clock is off"));
         }
         while for_ms > 0 && self.holds(&resolved) && self.is_due(end_ms) {
             self.push(Input::Next)?;
@@ -245,9 +256,9 @@ impl Player {
         let timeline = &self.run.timeline;
         if timeline.position() > position && !self.holds(&resolved) {
             let after = units::millis(timeline.lab().now_ms() - start_ms);
-            let shortfall = self.shortfall(&resolved);
-            return Err(self.failed(format!(
-                "`{condition}` holds no longer after {after}: {shortfall}"
+            let unmet = self.describe_unmet(&resolved);
+            return Err(self.error(format!(
+                "`{condition}` holds no longer after {after}: {unmet}"
             )));
         }
         if !self.holds(&resolved) {
@@ -267,14 +278,15 @@ impl Player {
     }
 
     /// Records a question. Its answer is evaluated now unless it depends on a mark.
-    fn ask(&mut self, question: &Ask) {
+    fn record_question(&mut self, question: &Question) {
         let timeline = &self.run.timeline;
-        let is_later = question.at.is_some() || question.answer.refers_to_marks();
-        let right = match is_later {
-            false => question.answer.value(timeline.lab(), timeline.names()),
-            true => None,
+        let depends_on_marks = question.at.is_some() || question.answer.refers_to_marks();
+        let right = if depends_on_marks {
+            None
+        } else {
+            question.answer.value(timeline.lab(), timeline.names())
         };
-        self.run.asks.push(Ask {
+        self.run.asks.push(Question {
             line: self.line,
             position: timeline.position(),
             right,
@@ -331,22 +343,26 @@ impl Player {
 
     /// Applies `action` to every message that `pattern` selects. An empty selection is an error if
     /// the pattern identifies a specific message, and usually a warning otherwise.
-    fn messages(&mut self, action: MessageInput, pattern: &Pattern) -> Result<(), ScriptError> {
-        let chosen = pattern.choose(&pattern::candidates(action, self.run.timeline.lab()));
-        if chosen.is_empty() && !pattern.if_any && !pattern.is_all() {
-            let verb = pattern::verb(action);
-            let place = match action {
+    fn apply_to_messages(
+        &mut self,
+        action: MessageInput,
+        pattern: &Pattern,
+    ) -> Result<(), ScriptError> {
+        let chosen = pattern.select(&pattern::candidates(action, self.run.timeline.lab()));
+        if chosen.is_empty() && !pattern.if_any && !pattern.selects_all() {
+            let verb = pattern::command_name(action);
+            let location = match action {
                 MessageInput::Hold => "in flight that is not held",
                 MessageInput::Release => "that is held",
                 _ => "in flight",
             };
             let reason = format!(
-                "nothing to {verb}: there is no such message {place}; add `if-any` where that is no mistake"
+                "nothing to {verb}: there is no such message {location}; add `if-any` where that is no mistake"
             );
-            if pattern.is_of_one() {
-                return Err(self.refused(reason));
+            if pattern.identifies_one_message() {
+                return Err(self.reject(reason));
             }
-            self.remark(reason);
+            self.warn(reason);
         }
         for message in chosen {
             self.push(Input::Message(message, action))?;
@@ -369,24 +385,24 @@ impl Player {
     }
 
     /// Formats the current value of each function call in a condition.
-    fn readings(&self, condition: &Predicate) -> String {
+    fn format_readings(&self, condition: &Predicate) -> String {
         let timeline = &self.run.timeline;
         let readings = condition.readings(timeline.lab(), timeline.names());
         let readings = readings
             .iter()
-            .map(|(question, value)| format!("{question} is {value}"));
+            .map(|(call, value)| format!("{call} is {value}"));
         readings.collect::<Vec<_>>().join(", ")
     }
 
     /// Describes which `&&` operands of a condition hold, and the current values in those that do
     /// not.
-    fn shortfall(&self, condition: &Predicate) -> String {
+    fn describe_unmet(&self, condition: &Predicate) -> String {
         let (lab, names) = (self.run.timeline.lab(), self.run.timeline.names());
         let describe = |part: Predicate| {
             if part.holds(lab, names) {
                 return format!("`{part}` holds");
             }
-            format!("`{part}` does not hold ({})", self.readings(&part))
+            format!("`{part}` does not hold ({})", self.format_readings(&part))
         };
         let parts: Vec<_> = condition.parts().into_iter().map(describe).collect();
         parts.join("; ")
@@ -402,10 +418,8 @@ impl Player {
                     Some(_) => format!("within {max_ms} ms"),
                     None => "before nothing was scheduled any more (is the clock off?)".to_string(),
                 };
-                let shortfall = self.shortfall(condition);
-                return Err(self.failed(format!(
-                    "`{condition}` was not reached {within}: {shortfall}"
-                )));
+                let unmet = self.describe_unmet(condition);
+                return Err(self.error(format!("`{condition}` was not reached {within}: {unmet}")));
             }
             self.push(Input::Next)?;
         }

@@ -8,14 +8,14 @@ mod evaluate;
 mod functions;
 mod marks;
 mod print;
-mod raw;
 mod resolve;
+mod syntax;
 
 pub use datum::{Datum, Terms, Type};
 #[cfg(not(target_arch = "wasm32"))]
 pub(super) use functions::{FIELDS, FUNCTIONS, Param};
 
-use super::lex::{self, In, Parsed};
+use super::lex::{self, ParseResult, TokenStream};
 use super::pattern::Pattern;
 use super::scope::Scope;
 use evaluate::Evaluator;
@@ -66,7 +66,7 @@ enum Expr {
     Not(Box<Expr>),
     Compare(Box<Expr>, Op, Box<Expr>),
     /// A sum of at least two signed terms.
-    Sum(Vec<(bool, Expr)>),
+    Sum(Vec<(Sign, Expr)>),
     /// A node or a list of nodes used as a condition, which holds if there is at least one node.
     Exists(Box<Expr>),
     Literal(Datum),
@@ -83,7 +83,7 @@ impl Expr {
             Self::Sum(terms) => terms.iter().map(|(_, term)| term).collect(),
             Self::Literal(_) => Vec::new(),
             Self::Call(call) => (0..call.args.len())
-                .filter_map(|at| call.expr(at))
+                .filter_map(|index| call.expr(index))
                 .collect(),
         }
     }
@@ -98,16 +98,16 @@ struct Call {
 
 impl Call {
     /// Returns the argument at `index` if it is an expression.
-    fn expr(&self, at: usize) -> Option<&Expr> {
-        match self.args.get(at)? {
+    fn expr(&self, index: usize) -> Option<&Expr> {
+        match self.args.get(index)? {
             Argument::Expr(expr) => Some(expr),
             _ => None,
         }
     }
 
     /// Returns the argument at `index` if it is a key or the name of a mark or invariant.
-    fn word(&self, at: usize) -> Option<&Arc<str>> {
-        match self.args.get(at)? {
+    fn word(&self, index: usize) -> Option<&Arc<str>> {
+        match self.args.get(index)? {
             Argument::Word(word) => Some(word),
             _ => None,
         }
@@ -124,7 +124,18 @@ enum Argument {
 
 /// A comparison operator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Op(&'static str, &'static [Ordering]);
+struct Op {
+    symbol: &'static str,
+    /// The orderings of the left side relative to the right side for which the comparison holds.
+    orderings: &'static [Ordering],
+}
+
+/// Whether a term of a sum is added or subtracted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Sign {
+    Plus,
+    Minus,
+}
 
 /// The marks reached so far with their positions, as returned by [`Timeline::names`].
 pub type Names = [(Arc<str>, usize)];
@@ -132,12 +143,12 @@ pub type Names = [(Arc<str>, usize)];
 impl Predicate {
     /// Parses and type-checks a condition. Node ids and mark names are not validated.
     pub fn parse(text: &str) -> Result<Self, PredicateError> {
-        parse_all(text, |input| Self::read(input, &Scope::default()))
+        parse_all(text, |input| Self::parse_tokens(input, &Scope::default()))
     }
 
-    pub(super) fn read(input: &mut In<'_>, scope: &Scope) -> Parsed<Self> {
-        let raw = read_raw(input)?;
-        resolve::condition(&raw, scope).map(Self)
+    pub(super) fn parse_tokens(input: &mut TokenStream<'_>, scope: &Scope) -> ParseResult<Self> {
+        let tree = parse_syntax(input)?;
+        resolve::condition(&tree, scope).map(Self)
     }
 
     /// Evaluates the condition. `names` lists the marks reached so far.
@@ -175,19 +186,19 @@ impl Predicate {
 
     /// Returns every node id that appears as a literal, including duplicates.
     pub fn nodes(&self) -> Vec<NodeId> {
-        nodes(&self.0)
+        literal_nodes(&self.0)
     }
 }
 
 impl Expression {
     /// Parses and type-checks an expression. Node ids and mark names are not validated.
     pub fn parse(text: &str) -> Result<Self, PredicateError> {
-        parse_all(text, |input| Self::read(input, &Scope::default()))
+        parse_all(text, |input| Self::parse_tokens(input, &Scope::default()))
     }
 
-    pub(super) fn read(input: &mut In<'_>, scope: &Scope) -> Parsed<Self> {
-        let raw = read_raw(input)?;
-        let (expr, kind) = resolve::expression(&raw, None, scope)?;
+    pub(super) fn parse_tokens(input: &mut TokenStream<'_>, scope: &Scope) -> ParseResult<Self> {
+        let tree = parse_syntax(input)?;
+        let (expr, kind) = resolve::expression(&tree, None, scope)?;
         Ok(Self { expr, kind })
     }
 
@@ -220,43 +231,51 @@ impl Expression {
 pub const CONDITION_LIMIT: usize = 4_096;
 
 /// Parses a syntax tree and enforces [`CONDITION_LIMIT`].
-fn read_raw(input: &mut In<'_>) -> Parsed<raw::Raw> {
-    let at = lex::offset(input);
-    let raw = raw::read(input)?;
-    match lex::offset(input) - at {
-        0..=CONDITION_LIMIT => Ok(raw),
+fn parse_syntax(input: &mut TokenStream<'_>) -> ParseResult<syntax::Syntax> {
+    let start = lex::offset(input);
+    let tree = syntax::parse(input)?;
+    match lex::offset(input) - start {
+        0..=CONDITION_LIMIT => Ok(tree),
         _ => Err(lex::SyntaxError::new(
-            at,
+            start,
             format!("a condition of at most {CONDITION_LIMIT} bytes"),
         )),
     }
 }
 
 /// Parses all of `text` with `read`, and converts the error offset to a column.
-fn parse_all<T>(text: &str, read: impl Fn(&mut In<'_>) -> Parsed<T>) -> Result<T, PredicateError> {
-    let mut input = In::new(text);
+fn parse_all<T>(
+    text: &str,
+    read: impl Fn(&mut TokenStream<'_>) -> ParseResult<T>,
+) -> Result<T, PredicateError> {
+    let mut input = TokenStream::new(text);
     lex::skip_whitespace(&mut input);
     let found = read(&mut input).and_then(|found| {
         lex::skip_whitespace(&mut input);
-        match input.is_empty() {
-            true => Ok(found),
-            false => Err(lex::SyntaxError::here(&input, "the end, && or ||")),
+        if input.is_empty() {
+            Ok(found)
+        } else {
+            Err(lex::SyntaxError::here(&input, "the end, && or ||"))
         }
     });
     found.map_err(|error| PredicateError {
-        column: text.get(..error.at).unwrap_or(text).chars().count() + 1,
+        column: text.get(..error.offset).unwrap_or(text).chars().count() + 1,
         expected: error.text(),
     })
 }
 
-fn nodes(expr: &Expr) -> Vec<NodeId> {
+fn literal_nodes(expr: &Expr) -> Vec<NodeId> {
     match expr {
         Expr::Literal(Datum::Node(node)) => vec![*node],
         Expr::Literal(Datum::Nodes(nodes)) => nodes.clone(),
         Expr::Call(call) if let [Argument::Messages(pattern)] = &call.args[..] => {
             [&pattern.from[..], &pattern.to[..]].concat()
         }
-        _ => expr.operands().into_iter().flat_map(nodes).collect(),
+        _ => expr
+            .operands()
+            .into_iter()
+            .flat_map(literal_nodes)
+            .collect(),
     }
 }
 

@@ -1,7 +1,7 @@
 //! Generates the reference of the script language from the parser's tables.
-use super::commands::GROUPS;
+use super::commands::COMMAND_GROUPS;
 use super::predicate::{FIELDS, FUNCTIONS, Param};
-use super::table::{Arg, Row};
+use super::spec::{ArgSpec, CommandSpec};
 use cluster::{invariants, rule};
 use std::fmt::Write;
 
@@ -82,17 +82,24 @@ it is started again after that time, and may come to the same end. A client that
 After such an end a command that is no longer possible is left out, with a warning.
 ";
 
+/// Maximum number of arguments for which a synopsis lists the optional ones.
+const MAX_ARGS_IN_SYNOPSIS: usize = 4;
+
 /// Generates the content of `docs/script-language.md`.
 pub fn reference() -> String {
     let mut page = format!("{INTRODUCTION}\n## Commands\n");
-    for (title, rows) in GROUPS {
+    for (title, specs) in COMMAND_GROUPS {
         let _ = write!(page, "\n### {title}\n\n");
         page.push_str("| command | does | example |\n|---|---|---|\n");
-        for row in rows {
-            let (usage, meaning, example) = (cell(&usage(row)), row.meaning, cell(row.example));
-            let _ = writeln!(page, "| `{usage}` | {meaning} | `{example}` |");
+        for spec in specs {
+            let (usage, description, example) = (
+                escape_cell(&usage(spec)),
+                spec.description,
+                escape_cell(spec.example),
+            );
+            let _ = writeln!(page, "| `{usage}` | {description} | `{example}` |");
         }
-        for (names, arguments) in optional_arguments(rows) {
+        for (names, arguments) in optional_argument_tables(specs) {
             let names = names.join("`, `");
             let _ = writeln!(page, "\n`{names}`, arguments that may be left out:\n");
             page.push_str("| argument | means | without it |\n|---|---|---|\n");
@@ -100,10 +107,10 @@ pub fn reference() -> String {
         }
     }
     let _ = write!(page, "\n{VALUES}\n{CONDITIONS}\n");
-    functions(&mut page);
+    push_function_tables(&mut page);
     let _ = write!(page, "\n{RULES}");
-    for (name, meaning) in rule::NAMES.iter().zip(rule::MEANINGS) {
-        let _ = writeln!(page, "| `{name}` | {meaning} |");
+    for (name, description) in rule::NAMES.iter().zip(rule::MEANINGS) {
+        let _ = writeln!(page, "| `{name}` | {description} |");
     }
     page.push_str(INVARIANTS);
     for invariant in &invariants::TABLE {
@@ -115,14 +122,15 @@ pub fn reference() -> String {
 }
 
 /// Returns each distinct table of optional arguments, with the names of the commands that share it.
-fn optional_arguments(rows: &[Row]) -> Vec<(Vec<&str>, String)> {
+fn optional_argument_tables(specs: &[CommandSpec]) -> Vec<(Vec<&str>, String)> {
     let mut tables: Vec<(Vec<&str>, String)> = Vec::new();
-    for row in rows {
-        let line = |arg: &Arg| {
-            let (usage, meaning, default) = (cell(&arg.usage()), arg.meaning, arg.default);
-            format!("| `{usage}` | {meaning} | {default} |\n")
+    for spec in specs {
+        let line = |arg: &ArgSpec| {
+            let (usage, description, default) =
+                (escape_cell(&arg.usage()), arg.description, arg.default);
+            format!("| `{usage}` | {description} | {default} |\n")
         };
-        let table: String = row
+        let table: String = spec
             .args
             .iter()
             .filter(|arg| arg.optional)
@@ -130,8 +138,8 @@ fn optional_arguments(rows: &[Row]) -> Vec<(Vec<&str>, String)> {
             .collect();
         match tables.iter_mut().find(|(_, other)| *other == table) {
             _ if table.is_empty() => {}
-            Some((names, _)) => names.push(row.name),
-            None => tables.push((vec![row.name], table)),
+            Some((names, _)) => names.push(spec.name),
+            None => tables.push((vec![spec.name], table)),
         }
     }
     tables
@@ -139,33 +147,34 @@ fn optional_arguments(rows: &[Row]) -> Vec<(Vec<&str>, String)> {
 
 /// Returns the synopsis of a command. A long synopsis omits the optional arguments, which have
 /// their own table.
-fn usage(row: &Row) -> String {
-    if row.name == "run" {
+fn usage(spec: &CommandSpec) -> String {
+    if spec.name == "run" {
         return "run DURATION` or `run until PREDICATE [max=DURATION]".to_string();
     }
-    let has_many = row.args.len() > 4;
-    let args = row.args.iter().map(|arg| match arg.optional {
+    let has_many = spec.args.len() > MAX_ARGS_IN_SYNOPSIS;
+    let args = spec.args.iter().map(|arg| match arg.optional {
         true if has_many => String::new(),
         true => format!(" [{}]", arg.usage()),
         false => format!(" {}", arg.usage()),
     });
     let more = if has_many { " …" } else { "" };
-    format!("{}{}{more}", row.name, args.collect::<String>())
+    format!("{}{}{more}", spec.name, args.collect::<String>())
 }
 
 /// Escapes text for a Markdown table cell.
-fn cell(text: &str) -> String {
+fn escape_cell(text: &str) -> String {
     text.replace('|', "\\|")
 }
 
 /// Appends the tables of condition functions and `Progress` fields.
-fn functions(page: &mut String) {
+fn push_function_tables(page: &mut String) {
     page.push_str("| question | gives | means | example |\n|---|---|---|---|\n");
     for function in FUNCTIONS {
         let params: Vec<_> = function.params.iter().map(param_text).collect();
-        let params = match params.is_empty() {
-            true => String::new(),
-            false => format!("({})", params.join(",")),
+        let params = if params.is_empty() {
+            String::new()
+        } else {
+            format!("({})", params.join(","))
         };
         let kind = match function.name {
             "progress" => "by its field".to_string(),
@@ -175,13 +184,13 @@ fn functions(page: &mut String) {
         let _ = writeln!(
             page,
             "| `{}{params}` | {kind} | {} | `{}` |",
-            function.name, function.meaning, function.example
+            function.name, function.description, function.example
         );
     }
     page.push_str("\n| field of `progress(LEADER,FOLLOWER)` | gives | means |\n|---|---|---|\n");
     for field in &FIELDS {
-        let (name, kind, meaning) = (field.name, field.result.expected(), field.meaning);
-        let _ = writeln!(page, "| `.{name}` | {kind} | {meaning} |");
+        let (name, kind, description) = (field.name, field.result.expected(), field.description);
+        let _ = writeln!(page, "| `.{name}` | {kind} | {description} |");
     }
 }
 

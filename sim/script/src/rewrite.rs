@@ -1,5 +1,5 @@
 //! Replaces the recorded outputs of a script with its actual outputs.
-use super::{Kind, ScriptError, is_scenario, kind_of, unknown_command};
+use super::{ScriptError, ScriptKind, is_scenario, kind_of, unknown_command};
 use datadriven::Form;
 use raft_core::ProbeStrategy;
 use rafttest::interaction::{self, Interaction, Script};
@@ -16,9 +16,9 @@ pub fn rewrite(source: &str, probe: ProbeStrategy) -> Result<String, ScriptError
         return Err(unknown_command(&directives));
     }
     let outputs = match kind_of(&directives) {
-        Kind::Quorum => suites::outputs(Suite::Quorum, &directives)?,
-        Kind::ConfChange => suites::outputs(Suite::ConfChange, &directives)?,
-        Kind::Interaction | Kind::Scenario | Kind::Unknown => {
+        ScriptKind::Quorum => suites::outputs(Suite::Quorum, &directives)?,
+        ScriptKind::ConfChange => suites::outputs(Suite::ConfChange, &directives)?,
+        ScriptKind::Interaction | ScriptKind::Scenario | ScriptKind::Unknown => {
             let script = Script::from_directives(directives.clone())?;
             interaction::outputs(&mut Interaction::new(script).with_probe(probe))?
         }

@@ -23,11 +23,11 @@ pub struct Run {
     /// Each `expect` that held, in order.
     pub expectations: Vec<Expectation>,
     /// The question of each `ask`, in order.
-    pub asks: Vec<Ask>,
+    pub asks: Vec<Question>,
     /// Each `goal`, in order.
     pub goals: Vec<Goal>,
     /// The selection of each `look`, in order.
-    pub looks: Vec<Look>,
+    pub looks: Vec<SelectionCue>,
     /// The output of the printing commands, in order.
     pub prints: Vec<Print>,
     /// Warnings about commands that had no effect or might not mean what the author intended.
@@ -56,7 +56,7 @@ impl fmt::Display for Print {
 
 /// A `look` command, which tells the web app what to select from a timeline position onward.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Look {
+pub struct SelectionCue {
     /// The 1-based line of the command.
     pub line: usize,
     /// The timeline position at which the selection starts.
@@ -127,7 +127,7 @@ pub struct Goal {
 
 /// A question that an `ask` command poses.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Ask {
+pub struct Question {
     /// The 1-based line of the command.
     pub line: usize,
     /// The timeline position at which the question is asked.
@@ -159,7 +159,7 @@ pub enum AnswerKind {
 
 impl AnswerKind {
     /// Returns whether an expression of this type can provide the answer.
-    pub(super) fn takes(&self, kind: Type) -> bool {
+    pub(super) fn accepts(&self, kind: Type) -> bool {
         match self {
             Self::Choice(_) => !matches!(kind, Type::Log | Type::Nodes),
             Self::Number => matches!(kind, Type::Number | Type::Time),
@@ -179,7 +179,7 @@ impl AnswerKind {
     }
 }
 
-impl Ask {
+impl Question {
     /// Returns whether the learner's answer is correct. `yes` and `no` mean true and false, and a
     /// node can be written as `1` or `n1`.
     pub fn is_right(&self, given: &str) -> bool {
@@ -228,9 +228,10 @@ impl Goal {
         let (mut from, mut after) = (self.position, here);
         while from + 1 < after {
             let middle = from.midpoint(after);
-            match timeline.mark_at(middle).at_ms <= since_ms {
-                true => from = middle,
-                false => after = middle,
+            if timeline.mark_at(middle).at_ms <= since_ms {
+                from = middle
+            } else {
+                after = middle
             }
         }
         let mut past = timeline.clone();
@@ -246,7 +247,7 @@ impl Goal {
 
     /// Checks the goal after a step and returns whether it is reached. `since_ms` carries the time
     /// since which the condition has held from one call to the next, and starts as `None`.
-    pub fn follow(
+    pub fn observe(
         &self,
         lab: &Lab,
         names: &[(Arc<str>, usize)],
@@ -265,9 +266,9 @@ impl Goal {
         let mut since_ms = None;
         loop {
             let position = timeline.position();
-            let passed = timeline.names().iter().filter(|(_, at)| *at <= position);
-            let names: Vec<_> = passed.cloned().collect();
-            if self.follow(timeline.lab(), &names, &mut since_ms) {
+            let reached_marks = timeline.names().iter().filter(|(_, at)| *at <= position);
+            let names: Vec<_> = reached_marks.cloned().collect();
+            if self.observe(timeline.lab(), &names, &mut since_ms) {
                 return Some(position);
             }
             if position >= timeline.len() || !timeline.step() {

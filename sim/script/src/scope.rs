@@ -1,5 +1,5 @@
 //! Tracks the nodes and marks that a command can refer to.
-use super::lex::{Parsed, SyntaxError};
+use super::lex::{ParseResult, SyntaxError};
 use super::value::LEADER;
 use raft_core::NodeId;
 use std::cell::RefCell;
@@ -13,27 +13,27 @@ pub(super) struct Scope {
     /// The marks that the command refers to.
     pub(super) marks: RefCell<Vec<MarkUse>>,
     /// Problems that are not errors, because an earlier version accepted the command.
-    pub(super) remarks: RefCell<Vec<SyntaxError>>,
+    pub(super) warnings: RefCell<Vec<SyntaxError>>,
 }
 
 /// A reference to a mark.
 #[derive(Clone, Debug)]
 pub(super) struct MarkUse {
     /// The byte offset in the command.
-    pub(super) at: usize,
+    pub(super) offset: usize,
     pub(super) name: Arc<str>,
-    pub(super) need: Need,
+    pub(super) requirement: MarkRequirement,
 }
 
 /// Where a referenced mark must be defined.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Need {
+pub(super) enum MarkRequirement {
     /// The mark must come first, because the command reads the state at the mark.
-    Above,
+    DefinedAbove,
     /// The mark can be defined anywhere in the script.
-    Anywhere,
+    DefinedAnywhere,
     /// A missing mark only causes a warning, because `reached` then evaluates to false.
-    Nowhere,
+    Optional,
 }
 
 impl Scope {
@@ -45,22 +45,32 @@ impl Scope {
     }
 
     /// Fails at `offset` if the number of nodes is known and `node` is not one of them.
-    pub(super) fn check_node(&self, at: usize, node: NodeId) -> Parsed<()> {
+    pub(super) fn check_node(&self, offset: usize, node: NodeId) -> ParseResult<()> {
         match self.nodes {
-            Some(count) if node != LEADER && !(1..=count).contains(&node) => {
-                Err(SyntaxError::new(at, format!("a node from 1 to {count}")))
-            }
+            Some(count) if node != LEADER && !(1..=count).contains(&node) => Err(SyntaxError::new(
+                offset,
+                format!("a node from 1 to {count}"),
+            )),
             _ => Ok(()),
         }
     }
 
-    pub(super) fn remark(&self, error: SyntaxError) {
-        self.remarks.borrow_mut().push(error);
+    pub(super) fn warn(&self, error: SyntaxError) {
+        self.warnings.borrow_mut().push(error);
     }
 
     /// Records a reference to a mark, which is validated after the command has been parsed.
-    pub(super) fn name_mark(&self, at: usize, name: &Arc<str>, need: Need) {
+    pub(super) fn record_mark_use(
+        &self,
+        offset: usize,
+        name: &Arc<str>,
+        requirement: MarkRequirement,
+    ) {
         let name = name.clone();
-        self.marks.borrow_mut().push(MarkUse { at, name, need });
+        self.marks.borrow_mut().push(MarkUse {
+            offset,
+            name,
+            requirement,
+        });
     }
 }

@@ -5,11 +5,15 @@ use raft_core::NodeId;
 use timeline::Timeline;
 
 /// Returns the output of a printing command at the timeline's current position.
-pub(super) fn text(show: &Show, timeline: &Timeline) -> String {
+pub(super) fn output(show: &Show, timeline: &Timeline) -> String {
     let lab = timeline.lab();
     let lines: Vec<String> = match show {
-        Show::State => lab.nodes().iter().map(state).collect(),
-        Show::Log(node) => lab.cells(*node, 1..=u64::MAX).iter().map(entry).collect(),
+        Show::State => lab.nodes().iter().map(node_line).collect(),
+        Show::Log(node) => lab
+            .cells(*node, 1..=u64::MAX)
+            .iter()
+            .map(entry_line)
+            .collect(),
         Show::Status(node) => {
             let nodes = lab.nodes();
             let node = nodes.iter().find(|other| other.id == *node);
@@ -24,13 +28,14 @@ pub(super) fn text(show: &Show, timeline: &Timeline) -> String {
             lab.messages().iter().map(line).collect()
         }
     };
-    match lines.is_empty() {
-        true => "nothing".to_string(),
-        false => lines.join("\n  "),
+    if lines.is_empty() {
+        "nothing".to_string()
+    } else {
+        lines.join("\n  ")
     }
 }
 
-fn state(node: &NodeView) -> String {
+fn node_line(node: &NodeView) -> String {
     let id: NodeId = node.id;
     if !node.up {
         return format!("{id}: down, Term:{}", node.term);
@@ -43,13 +48,14 @@ fn state(node: &NodeView) -> String {
     )
 }
 
-fn entry(cell: &CellView) -> String {
+fn entry_line(entry: &CellView) -> String {
     let CellView {
         term, index, text, ..
-    } = cell;
-    match cell.conf_change {
-        true => format!("{term}/{index} EntryConfChange {text}"),
-        false => format!("{term}/{index} EntryNormal {text:?}"),
+    } = entry;
+    if entry.conf_change {
+        format!("{term}/{index} EntryConfChange {text}")
+    } else {
+        format!("{term}/{index} EntryNormal {text:?}")
     }
 }
 

@@ -8,19 +8,19 @@ mod errors;
 mod language;
 #[path = "../../tests/recorded_errors.rs"]
 mod recorded_errors;
-mod remarks;
 mod roundtrip;
+mod warnings;
 
-fn played(source: &str) -> Run {
+fn play_ok(source: &str) -> Run {
     play(source, &OpenOptions::default()).unwrap_or_else(|errors| panic!("{source}: {}", errors[0]))
 }
 
-fn opened(source: &str) -> Timeline {
-    played(source).timeline
+fn open_ok(source: &str) -> Timeline {
+    play_ok(source).timeline
 }
 
 /// Returns the first error of a script that must fail.
-fn error(source: &str) -> String {
+fn first_error(source: &str) -> String {
     match open(source, &OpenOptions::default()) {
         Ok(_) => panic!("the script was accepted: {source}"),
         Err(error) => error.to_string(),
@@ -32,13 +32,13 @@ fn node(timeline: &Timeline, id: usize) -> NodeView {
 }
 
 /// Runs `commands` on a three-node cluster with the clock off.
-fn by_hand(commands: &str) -> Timeline {
-    opened(&format!("cluster nodes=3 seed=1 clock=off\n{commands}"))
+fn run_without_clock(commands: &str) -> Timeline {
+    open_ok(&format!("cluster nodes=3 seed=1 clock=off\n{commands}"))
 }
 
 #[test]
-fn a_scenario_runs_at_once_and_can_be_stepped_back() {
-    let mut timeline = opened("cluster nodes=3 seed=7\nrun until quiet\nmark calm\n");
+fn a_scenario_runs_immediately_and_can_be_rewound() {
+    let mut timeline = open_ok("cluster nodes=3 seed=7\nrun until quiet\nmark calm\n");
     assert_eq!(timeline.named("calm"), Some(timeline.position()));
     assert!((1..=3).all(|id| node(&timeline, id).log.applied == 1));
     timeline.seek(0);
@@ -47,7 +47,7 @@ fn a_scenario_runs_at_once_and_can_be_stepped_back() {
 
 #[test]
 fn stabilizing_some_nodes_leaves_messages_to_the_others_in_flight() {
-    let timeline = by_hand("campaign 1\nstabilize 1 2");
+    let timeline = run_without_clock("campaign 1\nstabilize 1 2");
     assert_eq!(node(&timeline, 1).role, StateType::Leader);
     assert_eq!(node(&timeline, 2).log.last, 1);
     let messages = timeline.lab().messages();
@@ -55,70 +55,70 @@ fn stabilizing_some_nodes_leaves_messages_to_the_others_in_flight() {
 }
 
 #[test]
-fn stabilizing_leaves_held_messages() {
-    let timeline = by_hand("campaign 1\nstabilize 1\nhold to=3\nstabilize");
+fn stabilizing_leaves_held_messages_in_flight() {
+    let timeline = run_without_clock("campaign 1\nstabilize 1\nhold to=3\nstabilize");
     assert_eq!(node(&timeline, 1).role, StateType::Leader);
     assert_eq!(node(&timeline, 3).vote, 0);
     let messages = timeline.lab().messages();
     assert!(messages.len() == 1 && messages[0].held, "{messages:?}");
-    let timeline = by_hand("campaign 1\nstabilize 1\nhold to=3\nrelease all\nstabilize");
+    let timeline = run_without_clock("campaign 1\nstabilize 1\nhold to=3\nrelease all\nstabilize");
     assert_eq!(node(&timeline, 3).log.last, 1);
 }
 
 #[test]
 fn dropped_messages_do_not_arrive() {
-    let timeline = by_hand("campaign 1\nstabilize 1\ndrop to=2 type=MsgVote\nstabilize");
+    let timeline = run_without_clock("campaign 1\nstabilize 1\ndrop to=2 type=MsgVote\nstabilize");
     assert_eq!(node(&timeline, 1).role, StateType::Leader);
-    let timeline = by_hand("campaign 1\nstabilize 1\ndrop all\nstabilize");
+    let timeline = run_without_clock("campaign 1\nstabilize 1\ndrop all\nstabilize");
     assert_eq!(node(&timeline, 1).role, StateType::Candidate);
 }
 
 #[test]
-fn delivered_messages_are_not_answered_yet() {
-    let timeline = by_hand("campaign 1\nstabilize 1\ndeliver from=1 to=(2,3)");
+fn delivered_messages_get_no_response_until_a_stage_runs() {
+    let timeline = run_without_clock("campaign 1\nstabilize 1\ndeliver from=1 to=(2,3)");
     assert_eq!((node(&timeline, 2).vote, node(&timeline, 3).vote), (1, 1));
     assert!(timeline.lab().messages().is_empty());
 }
 
 #[test]
 fn crashes_restarts_and_cut_links_show_in_the_state() {
-    let timeline = by_hand("crash 1\ncut 2->3");
+    let timeline = run_without_clock("crash 1\ncut 2->3");
     assert!(!node(&timeline, 1).up);
     assert_eq!(timeline.lab().cuts(), [(2, 3)]);
-    let timeline = by_hand("crash 1\nrestart 1\nisolate 2\nheal");
+    let timeline = run_without_clock("crash 1\nrestart 1\nisolate 2\nheal");
     assert!(node(&timeline, 1).up);
     assert!(timeline.lab().cuts().is_empty());
 }
 
 #[test]
 fn time_passes_only_with_the_clock() {
-    played("cluster nodes=1 seed=3\nrun 2s\nexpect now >= 1800ms && now <= 2s");
+    play_ok("cluster nodes=1 seed=3\nrun 2s\nexpect now >= 1800ms && now <= 2s");
     assert_eq!(
-        error("cluster clock=off\nrun until leader"),
+        first_error("cluster clock=off\nrun until leader"),
         "line 2: `leader` was not reached before nothing was scheduled any more (is the clock off?): `leader` does not hold (leader is 0)"
     );
-    played("cluster clock=off\nclock on\nrun until leader max=20s\nexpect count(leaders) == 1");
+    play_ok("cluster clock=off\nclock on\nrun until leader max=20s\nexpect count(leaders) == 1");
 }
 
 #[test]
 fn options_override_seed_nodes_and_strategy() {
-    let timeline = fresh(5, 99, ProbeStrategy::Decrement).unwrap();
+    let timeline = fresh_cluster(5, 99, ProbeStrategy::Decrement).unwrap();
     assert_eq!(timeline.lab().nodes().len(), 5);
     assert_eq!(
         (timeline.lab().seed(), timeline.lab().probe()),
         (99, ProbeStrategy::Decrement)
     );
-    let error = fresh(300, 1, ProbeStrategy::default())
+    let error = fresh_cluster(300, 1, ProbeStrategy::default())
         .unwrap_err()
         .to_string();
     assert!(error.contains("300"), "{error}");
-    assert!(fresh(0, 1, ProbeStrategy::default()).is_err());
+    assert!(fresh_cluster(0, 1, ProbeStrategy::default()).is_err());
 }
 
 #[test]
 fn fresh_clusters_of_every_size_elect_a_leader() {
     for nodes in 1..=9 {
-        let timeline = fresh(nodes, nodes * 31, ProbeStrategy::default()).unwrap();
+        let timeline = fresh_cluster(nodes, nodes * 31, ProbeStrategy::default()).unwrap();
         for node in timeline.lab().nodes() {
             assert!(node.log.applied >= 1, "{nodes} nodes");
         }
@@ -128,7 +128,7 @@ fn fresh_clusters_of_every_size_elect_a_leader() {
 
 #[test]
 fn an_interaction_script_is_opened_at_its_beginning() {
-    let timeline = opened("add-nodes 3 voters=(1,2,3) index=2\n\ncampaign 1\nstabilize\n");
+    let timeline = open_ok("add-nodes 3 voters=(1,2,3) index=2\n\ncampaign 1\nstabilize\n");
     assert!(timeline.lab().is_script());
     assert_eq!((timeline.position(), timeline.len()), (0, 0));
 }
@@ -136,17 +136,17 @@ fn an_interaction_script_is_opened_at_its_beginning() {
 #[test]
 fn quorum_and_confchange_scripts_are_rejected() {
     let text = "committed cfg=(1,2,3) idx=(1,2,3)\n----\n1\n";
-    assert!(error(text).starts_with("line 1: this file tests a part of raft"));
+    assert!(first_error(text).starts_with("line 1: this file tests a part of raft"));
 }
 
 #[test]
-fn act_continues_an_existing_timeline() {
-    let timeline = opened("cluster nodes=3 seed=1\nrun until leader\n");
+fn play_commands_continues_an_existing_timeline() {
+    let timeline = open_ok("cluster nodes=3 seed=1\nrun until leader\n");
     let before = timeline.len();
-    let (timeline, result) = act(timeline, "propose 1 x=1\ncrash 3\n");
+    let (timeline, result) = play_commands(timeline, "propose 1 x=1\ncrash 3\n");
     assert_eq!(result, Ok(()));
     assert_eq!(timeline.len(), before + 2);
-    let (timeline, result) = act(timeline, "crash 1\n\ncrash 9");
+    let (timeline, result) = play_commands(timeline, "crash 1\n\ncrash 9");
     let errors = result.expect_err("there is no n9");
     assert_eq!(errors[0].line(), 3);
     assert_eq!(
@@ -154,9 +154,9 @@ fn act_continues_an_existing_timeline() {
         before + 2,
         "nothing runs after a parse error"
     );
-    let (timeline, result) = act(timeline, "crash 2\ncrash 3");
+    let (timeline, result) = play_commands(timeline, "crash 2\ncrash 3");
     assert_eq!(result.expect_err("n3 is down").remove(0).line(), 2);
     assert_eq!(timeline.len(), before + 3);
-    let script = opened("add-nodes 1 voters=(1)\n----\n");
-    assert!(act(script, "crash 1").1.is_err());
+    let script = open_ok("add-nodes 1 voters=(1)\n----\n");
+    assert!(play_commands(script, "crash 1").1.is_err());
 }

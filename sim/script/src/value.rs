@@ -1,9 +1,9 @@
 //! Parses argument values and formats them canonically.
-use super::lex::{self, In, Parsed, SyntaxError};
-use super::list::{self, list};
+use super::lex::{self, ParseResult, SyntaxError, TokenStream};
+use super::list::{self, format_list};
 use super::predicate::{Expression, Predicate};
 use super::scope::Scope;
-use super::table::Kind;
+use super::spec::ArgType;
 use cluster::rule::{NAMES, Rule};
 use cluster::units;
 use raft_core::raftpb::{conf_changes_from_str, conf_changes_to_string};
@@ -23,11 +23,11 @@ pub(super) enum Value {
     Millis(u64),
     Range(u64, u64),
     Size(u64),
-    Share(u16),
-    Truth(bool),
+    Fraction(u16),
+    Bool(bool),
     Switch(bool),
-    Word(&'static str),
-    Types(Vec<MessageType>),
+    Keyword(&'static str),
+    MessageTypes(Vec<MessageType>),
     Pair(Arc<str>, Arc<str>),
     Text(Arc<str>),
     Choices(Vec<String>),
@@ -46,7 +46,7 @@ pub(super) const LEADER: NodeId = NodeId::MAX;
 
 impl Value {
     /// Returns a copy in which [`LEADER`] is replaced with a node id.
-    pub(super) fn with_leader(&self, leader: NodeId) -> Self {
+    pub(super) fn resolve_leader(&self, leader: NodeId) -> Self {
         let id = |node: &NodeId| if *node == LEADER { leader } else { *node };
         let ids = |nodes: &[NodeId]| nodes.iter().map(id).collect();
         match self {
@@ -67,105 +67,118 @@ fn node_text(node: &NodeId) -> String {
 }
 
 /// Parses a value, which must be followed by whitespace or the end of the command.
-pub(super) fn read(input: &mut In<'_>, kind: Kind, scope: &Scope) -> Parsed<Value> {
-    let at = lex::offset(input);
-    let value = read_kind(input, kind, scope)?;
-    match (lex::at_gap(input), kind) {
+pub(super) fn parse(
+    input: &mut TokenStream<'_>,
+    kind: ArgType,
+    scope: &Scope,
+) -> ParseResult<Value> {
+    let offset = lex::offset(input);
+    let value = parse_unterminated(input, kind, scope)?;
+    match (lex::at_token_end(input), kind) {
         (true, _) => Ok(value),
-        (false, Kind::Predicate | Kind::Expression) => Err(SyntaxError::here(
+        (false, ArgType::Predicate | ArgType::Expression) => Err(SyntaxError::here(
             input,
             "the end of the condition, && or ||",
         )),
-        (false, _) => Err(SyntaxError::new(at, kind.expected())),
+        (false, _) => Err(SyntaxError::new(offset, kind.expected())),
     }
 }
 
 /// Parses a value of type `kind` without checking what follows it.
-fn read_kind(input: &mut In<'_>, kind: Kind, scope: &Scope) -> Parsed<Value> {
+#[expect(
+    clippy::too_many_lines,
+    reason = "a flat match with one arm per argument type"
+)]
+fn parse_unterminated(
+    input: &mut TokenStream<'_>,
+    kind: ArgType,
+    scope: &Scope,
+) -> ParseResult<Value> {
     let expected = kind.expected();
-    let at = lex::offset(input);
-    let wrong = || SyntaxError::new(at, &*expected);
-    let one_of = |input: &mut In<'_>, words: &[&'static str]| {
-        let written = lex::item(input).ok_or_else(wrong)?;
+    let offset = lex::offset(input);
+    let invalid = || SyntaxError::new(offset, &*expected);
+    let one_of = |input: &mut TokenStream<'_>, words: &[&'static str]| {
+        let written = lex::item(input).ok_or_else(invalid)?;
         let found = words.iter().copied().find(|word| *word == written);
-        found.ok_or_else(|| wrong().suggest(written, words))
+        found.ok_or_else(|| invalid().suggest(written, words))
     };
     Ok(match kind {
-        Kind::Node => {
-            let node = lex::node(input).ok_or_else(wrong)?;
-            scope.check_node(at, node)?;
+        ArgType::Node => {
+            let node = lex::node(input).ok_or_else(invalid)?;
+            scope.check_node(offset, node)?;
             Value::Node(node)
         }
-        Kind::Nodes => Value::Nodes(list::node_ids(input, &expected, scope)?),
-        Kind::Group if !input.starts_with('(') => return Err(wrong()),
-        Kind::Group => Value::Group(list::node_ids(input, &expected, scope)?),
-        Kind::Link => {
-            let (from, to) = lex::pair(input, lex::node, "->").ok_or_else(wrong)?;
-            scope.check_node(at, from)?;
-            let end = at + node_text(&from).len() + 2;
+        ArgType::Nodes => Value::Nodes(list::node_ids(input, &expected, scope)?),
+        ArgType::Group if !input.starts_with('(') => return Err(invalid()),
+        ArgType::Group => Value::Group(list::node_ids(input, &expected, scope)?),
+        ArgType::Link => {
+            let (from, to) = lex::pair(input, lex::node, "->").ok_or_else(invalid)?;
+            scope.check_node(offset, from)?;
+            let end = offset + node_text(&from).len() + 2;
             scope.check_node(end, to)?;
             if from == to {
                 return Err(SyntaxError::new(end, "another node: a link has two ends"));
             }
             Value::Link(from, to)
         }
-        Kind::Duration => Value::Millis(lex::millis(input).ok_or_else(wrong)?),
-        Kind::Range => {
-            let (from, to) = lex::range(input).ok_or_else(wrong)?;
+        ArgType::Duration => Value::Millis(lex::millis(input).ok_or_else(invalid)?),
+        ArgType::Range => {
+            let (from, to) = lex::range(input).ok_or_else(invalid)?;
             Value::Range(from, to)
         }
-        Kind::Number(_) => Value::Number(lex::number(input, &expected)?),
-        Kind::Size if lex::take(input, "unlimited") => Value::Size(NO_LIMIT),
-        Kind::Size => Value::Size(lex::number(input, &expected)?),
-        Kind::Share => Value::Share(lex::share(input).ok_or_else(wrong)?),
-        Kind::Truth => Value::Truth(truth(input).ok_or_else(wrong)?),
-        Kind::Switch => Value::Switch(one_of(input, &["off", "on"])? == "on"),
-        Kind::Word(words) => Value::Word(one_of(input, words)?),
-        Kind::Types => Value::Types(list::message_types(input)?),
-        Kind::Pair => {
-            let key = text(input, &expected, "=")?;
+        ArgType::Number(_) => Value::Number(lex::number(input, &expected)?),
+        ArgType::Size if lex::take(input, "unlimited") => Value::Size(NO_LIMIT),
+        ArgType::Size => Value::Size(lex::number(input, &expected)?),
+        ArgType::Fraction => Value::Fraction(lex::fraction(input).ok_or_else(invalid)?),
+        ArgType::Bool => Value::Bool(parse_bool(input).ok_or_else(invalid)?),
+        ArgType::Switch => Value::Switch(one_of(input, &["off", "on"])? == "on"),
+        ArgType::Keyword(words) => Value::Keyword(one_of(input, words)?),
+        ArgType::MessageTypes => Value::MessageTypes(list::message_types(input)?),
+        ArgType::Pair => {
+            let key = parse_text(input, &expected, "=")?;
             if !lex::take(input, "=") {
-                return Err(wrong());
+                return Err(invalid());
             }
-            match lex::at_gap(input) {
-                true => Value::Pair(key, "".into()),
-                false => Value::Pair(key, text(input, &expected, "")?),
+            if lex::at_token_end(input) {
+                Value::Pair(key, "".into())
+            } else {
+                Value::Pair(key, parse_text(input, &expected, "")?)
             }
         }
-        Kind::Key | Kind::Data | Kind::Entry | Kind::Name => {
-            Value::Text(text(input, &expected, "")?)
+        ArgType::Key | ArgType::Payload | ArgType::Entry | ArgType::Name => {
+            Value::Text(parse_text(input, &expected, "")?)
         }
-        Kind::Choices => Value::Choices(list::items(input, &expected, |_, text| {
+        ArgType::Choices => Value::Choices(list::items(input, &expected, |_, text| {
             Ok(text.to_string())
         })?),
-        Kind::Snapshots if lex::take(input, "off") => Value::Snapshots(0, 0),
-        Kind::Snapshots => {
-            let (every, keep) = lex::pair(input, lex::digits, "/").ok_or_else(wrong)?;
+        ArgType::Snapshots if lex::take(input, "off") => Value::Snapshots(0, 0),
+        ArgType::Snapshots => {
+            let (every, keep) = lex::pair(input, lex::digits, "/").ok_or_else(invalid)?;
             Value::Snapshots(every, keep)
         }
-        Kind::Rules => Value::Rules(list::items(input, &expected, |at, text| {
+        ArgType::Rules => Value::Rules(list::items(input, &expected, |offset, text| {
             text.parse()
-                .map_err(|_| SyntaxError::new(at, &*expected).suggest(text, &NAMES))
+                .map_err(|_| SyntaxError::new(offset, &*expected).suggest(text, &NAMES))
         })?),
-        Kind::Change => {
-            let word = lex::word(input).ok_or_else(wrong)?;
+        ArgType::Change => {
+            let word = lex::word(input).ok_or_else(invalid)?;
             let changes = conf_changes_from_str(word).ok().filter(|_| word.len() > 1);
             match changes.as_deref() {
                 Some([change]) => Value::Change(*change),
-                _ => return Err(wrong()),
+                _ => return Err(invalid()),
             }
         }
-        Kind::Predicate => Value::Predicate(Predicate::read(input, scope)?),
-        Kind::Expression => Value::Expression(Expression::read(input, scope)?),
-        Kind::Command => match input.finish().trim() {
-            "" => return Err(wrong()),
+        ArgType::Predicate => Value::Predicate(Predicate::parse_tokens(input, scope)?),
+        ArgType::Expression => Value::Expression(Expression::parse_tokens(input, scope)?),
+        ArgType::Command => match input.finish().trim() {
+            "" => return Err(invalid()),
             text => Value::Command(text.into()),
         },
-        Kind::Nothing => Value::Flag,
+        ArgType::Flag => Value::Flag,
     })
 }
 
-fn truth(input: &mut In<'_>) -> Option<bool> {
+fn parse_bool(input: &mut TokenStream<'_>) -> Option<bool> {
     match lex::item(input)? {
         "on" => Some(true),
         "off" => Some(false),
@@ -174,16 +187,16 @@ fn truth(input: &mut In<'_>) -> Option<bool> {
 }
 
 /// Parses a quoted string, or an unquoted string up to whitespace or a character in `ends`.
-fn text(input: &mut In<'_>, expected: &str, ends: &str) -> Parsed<Arc<str>> {
+fn parse_text(input: &mut TokenStream<'_>, expected: &str, ends: &str) -> ParseResult<Arc<str>> {
     if input.starts_with('"') {
         return lex::quoted(input);
     }
-    let at = lex::offset(input);
+    let offset = lex::offset(input);
     let taken = lex::token(input, &|c| !c.is_whitespace() && !ends.contains(c));
-    let taken = taken.ok_or_else(|| SyntaxError::new(at, expected))?;
-    match lex::placeholder(taken) {
+    let taken = taken.ok_or_else(|| SyntaxError::new(offset, expected))?;
+    match lex::find_placeholder(taken) {
         Some(brace) => Err(SyntaxError::new(
-            at + brace,
+            offset + brace,
             "`{n}` in `repeat` only, or a text in quotes",
         )),
         None => Ok(taken.into()),
@@ -195,7 +208,7 @@ impl fmt::Display for Value {
         let text = match self {
             Self::Number(number) => number.to_string(),
             Self::Node(node) => node_text(node),
-            Self::Nodes(nodes) => list(&nodes.iter().map(node_text).collect::<Vec<_>>()),
+            Self::Nodes(nodes) => format_list(&nodes.iter().map(node_text).collect::<Vec<_>>()),
             Self::Group(nodes) => {
                 let ids: Vec<_> = nodes.iter().map(node_text).collect();
                 format!("({})", ids.join(","))
@@ -205,17 +218,21 @@ impl fmt::Display for Value {
             Self::Range(from, to) => units::millis_range((*from, *to)),
             Self::Size(NO_LIMIT) => "unlimited".to_string(),
             Self::Size(bytes) => bytes.to_string(),
-            Self::Share(share) => units::share(*share),
-            Self::Truth(truth) => truth.to_string(),
+            Self::Fraction(thousandths) => units::share(*thousandths),
+            Self::Bool(value) => value.to_string(),
             Self::Switch(on) => if *on { "on" } else { "off" }.to_string(),
-            Self::Word(word) => word.to_string(),
-            Self::Types(types) => list(types),
-            Self::Pair(key, value) => format!("{}={}", lex::bare(key, "="), lex::bare(value, "")),
-            Self::Text(text) => lex::bare(text, ""),
+            Self::Keyword(word) => word.to_string(),
+            Self::MessageTypes(types) => format_list(types),
+            Self::Pair(key, value) => format!(
+                "{}={}",
+                lex::quote_if_needed(key, "="),
+                lex::quote_if_needed(value, "")
+            ),
+            Self::Text(text) => lex::quote_if_needed(text, ""),
             Self::Choices(words) => format!("({})", words.join(",")),
             Self::Snapshots(0, 0) => "off".to_string(),
             Self::Snapshots(every, keep) => format!("{every}/{keep}"),
-            Self::Rules(rules) => list(rules),
+            Self::Rules(rules) => format_list(rules),
             Self::Change(change) => conf_changes_to_string(&[*change]),
             Self::Predicate(predicate) => predicate.to_string(),
             Self::Expression(expression) => expression.to_string(),

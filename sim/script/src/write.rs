@@ -11,13 +11,13 @@ use timeline::lab::Lab;
 /// string for etcd test scripts and traces.
 pub fn write(timeline: &Timeline) -> String {
     // Start from the initial configuration. Later changes to it are recorded as inputs.
-    let mut beginning = timeline.clone();
-    beginning.seek(0);
-    let Lab::Cluster(cluster) = beginning.lab() else {
+    let mut replay = timeline.clone();
+    replay.seek(0);
+    let Lab::Cluster(cluster) = replay.lab() else {
         return String::new();
     };
     let mut writer = Writer::default();
-    writer.line(commands::cluster_line(cluster.config()));
+    writer.write_line(commands::format_cluster(cluster.config()));
     let mut marks = timeline.names().to_vec();
     cluster::arrange(&mut marks, |(_, at)| *at);
     let mut marks = marks.into_iter().peekable();
@@ -28,14 +28,14 @@ pub fn write(timeline: &Timeline) -> String {
     let mut written = 0;
     for (at, input) in actions.chain([(timeline.len(), None)]) {
         while let Some((name, position)) = marks.next_if(|(_, position)| *position <= at) {
-            writer.passed(written, position, &mut beginning);
-            writer.line(format!("mark {}", lex::bare(&name, "")));
+            writer.write_scheduled_steps(written, position, &mut replay);
+            writer.write_line(format!("mark {}", lex::quote_if_needed(&name, "")));
             written = position;
         }
-        writer.passed(written, at, &mut beginning);
+        writer.write_scheduled_steps(written, at, &mut replay);
         if let Some(input) = input {
-            beginning.seek(at);
-            writer.input(input, &mut beginning);
+            replay.seek(at);
+            writer.write_input(input, &mut replay);
         }
         written = at + 1;
     }
@@ -45,18 +45,23 @@ pub fn write(timeline: &Timeline) -> String {
 /// An output line, into which following inputs can be merged.
 enum Line {
     /// A command and its repeat count.
-    Times(String, usize),
+    Repeated { command: String, times: usize },
     /// A `stage` command and the distinct stages that it completed, of which there is at least one.
-    Stages(String, Vec<HostStage>),
+    Stages {
+        command: String,
+        stages: Vec<HostStage>,
+    },
 }
 
 impl Line {
     fn text(&self) -> String {
         match self {
-            Self::Times(command, _) if command.is_empty() => String::new(),
-            Self::Times(command, 1) => format!("{command}\n"),
-            Self::Times(command, times) => format!("{command} {times}\n"),
-            Self::Stages(command, stages) => format!("{command} to={}\n", stages[stages.len() - 1]),
+            Self::Repeated { command, .. } if command.is_empty() => String::new(),
+            Self::Repeated { command, times: 1 } => format!("{command}\n"),
+            Self::Repeated { command, times } => format!("{command} {times}\n"),
+            Self::Stages { command, stages } => {
+                format!("{command} to={}\n", stages[stages.len() - 1])
+            }
         }
     }
 }
@@ -68,31 +73,31 @@ struct Writer {
 
 impl Writer {
     /// Writes `input`, which is the next input of `run`, and advances `run` by that step.
-    fn input(&mut self, input: &Input, run: &mut Timeline) {
-        let line = pattern::message_command(input, run.lab());
-        let line = line.unwrap_or_else(|| commands::command(input));
+    fn write_input(&mut self, input: &Input, run: &mut Timeline) {
+        let line = pattern::format_by_pattern(input, run.lab());
+        let line = line.unwrap_or_else(|| commands::format_input(input));
         run.step();
         match input {
             Input::Node(_, NodeInput::Stage | NodeInput::ThreadStage { .. }) => {
-                self.staged(line, run.events())
+                self.write_stage(line, run.events())
             }
             Input::Node(_, NodeInput::Tick) => match self.lines.last_mut() {
-                Some(Line::Times(last, times)) if *last == line => *times += 1,
-                _ => self.line(line),
+                Some(Line::Repeated { command, times }) if *command == line => *times += 1,
+                _ => self.write_line(line),
             },
-            _ => self.line(line),
+            _ => self.write_line(line),
         }
     }
 
     /// Writes the scheduled steps between two positions. A `run` command always finishes all steps
     /// that are due at the same time, so a `step` command covers the remainder.
-    fn passed(&mut self, from: usize, to: usize, run: &mut Timeline) {
+    fn write_scheduled_steps(&mut self, from: usize, to: usize, run: &mut Timeline) {
         if from >= to {
             return;
         }
         run.seek(to);
         let now_ms = run.lab().now_ms();
-        let whole = match run.lab().peek() {
+        let run_end = match run.lab().peek() {
             Some(next) if next <= now_ms => {
                 let now = run.marks().partition_point(|mark| mark.at_ms < now_ms);
                 now.saturating_sub(1)
@@ -100,37 +105,48 @@ impl Writer {
             _ => to,
         };
         let at_ms = |position| run.mark_at(position).at_ms;
-        let (ms, steps) = match at_ms(whole.max(from)) - at_ms(from) {
+        let (ms, steps) = match at_ms(run_end.max(from)) - at_ms(from) {
             0 => (0, to - from),
-            ms => (ms, to - whole),
+            ms => (ms, to - run_end),
         };
         if ms > 0 {
-            self.line(format!("run {}", units::millis(ms)));
+            self.write_line(format!("run {}", units::millis(ms)));
         }
         if steps > 0 {
-            self.lines.push(Line::Times("step".to_string(), steps));
+            self.lines.push(Line::Repeated {
+                command: "step".to_string(),
+                times: steps,
+            });
         }
     }
 
     /// Writes a `stage` command, merging it into the previous line if that continues the same
     /// cycle.
-    fn staged(&mut self, line: String, events: &[Event]) {
+    fn write_stage(&mut self, line: String, events: &[Event]) {
         let done = events.iter().find_map(|event| match event {
             Event::Node(NodeEvent::StageDone { stage, .. }) => Some(*stage),
             _ => None,
         });
         let Some(done) = done else {
-            return self.line(line);
+            return self.write_line(line);
         };
         match self.lines.last_mut() {
-            Some(Line::Stages(last, stages)) if *last == line && !stages.contains(&done) => {
+            Some(Line::Stages { command, stages })
+                if *command == line && !stages.contains(&done) =>
+            {
                 stages.push(done);
             }
-            _ => self.lines.push(Line::Stages(line, vec![done])),
+            _ => self.lines.push(Line::Stages {
+                command: line,
+                stages: vec![done],
+            }),
         }
     }
 
-    fn line(&mut self, line: String) {
-        self.lines.push(Line::Times(line, 1));
+    fn write_line(&mut self, line: String) {
+        self.lines.push(Line::Repeated {
+            command: line,
+            times: 1,
+        });
     }
 }

@@ -8,7 +8,7 @@ fn outcome(text: &str) -> Result<usize, String> {
     Ok(timeline.len())
 }
 
-fn check_rejected(text: &str, reason: &str) {
+fn assert_rejected(text: &str, reason: &str) {
     let error = outcome(text).expect_err(reason);
     assert!(
         error.contains(reason),
@@ -18,36 +18,36 @@ fn check_rejected(text: &str, reason: &str) {
 
 #[test]
 fn very_long_lines_are_parsed_in_one_pass() {
-    check_rejected(&format!("cluster {}", "a ".repeat(200_000)), "found `a`");
-    check_rejected(&"cluster \\\n".repeat(100_000), "found `cluster`");
-    check_rejected(
+    assert_rejected(&format!("cluster {}", "a ".repeat(200_000)), "found `a`");
+    assert_rejected(&"cluster \\\n".repeat(100_000), "found `cluster`");
+    assert_rejected(
         &format!("cluster voters=({}", "(".repeat(200_000)),
         "expected nodes such as 1 or (1,3), found `(`",
     );
     let many = "1,".repeat(200_000);
-    check_rejected(
+    assert_rejected(
         &format!("cluster\ndrop from=({many}"),
         "expected nodes such as",
     );
-    check_rejected(
+    assert_rejected(
         &format!("cluster\npropose 1 \"{}", "\\n".repeat(200_000)),
         "that ends the text",
     );
     let long = format!("cluster\npropose 1 {}", "x".repeat(2_000));
-    check_rejected(&long, "line 2, column 11: expected a command of 1 to");
+    assert_rejected(&long, "line 2, column 11: expected a command of 1 to");
 }
 
 #[test]
 fn depth_and_length_of_conditions_are_limited() {
     let expect = |condition: String| format!("cluster clock=off\nexpect {condition}");
-    check_rejected(&expect("(".repeat(200_000)), "no more than 64 levels");
-    check_rejected(&expect("!".repeat(200_000)), "no more than 64 levels");
-    check_rejected(&expect("term(".repeat(200_000)), "no more than 64 levels");
-    check_rejected(
+    assert_rejected(&expect("(".repeat(200_000)), "no more than 64 levels");
+    assert_rejected(&expect("!".repeat(200_000)), "no more than 64 levels");
+    assert_rejected(&expect("term(".repeat(200_000)), "no more than 64 levels");
+    assert_rejected(
         &expect("up(1) && ".repeat(100_000) + "up(1)"),
         "at most 4096 bytes",
     );
-    check_rejected(&expect("up(1) && ".repeat(100_000)), "expected a condition");
+    assert_rejected(&expect("up(1) && ".repeat(100_000)), "expected a condition");
     assert_eq!(outcome(&expect("!".repeat(62) + "up(1)")), Ok(0));
     let deepest = "(".repeat(63) + "up(1)" + &")".repeat(63);
     assert_eq!(outcome(&expect(deepest)), Ok(0));
@@ -72,8 +72,8 @@ fn the_number_of_errors_is_limited() {
 
 #[test]
 fn very_many_lines_are_parsed_in_one_pass() {
-    check_rejected(&"foo\n".repeat(100_000), "unknown command `foo`");
-    check_rejected(&"----\n".repeat(100_000), "unknown command `----`");
+    assert_rejected(&"foo\n".repeat(100_000), "unknown command `foo`");
+    assert_rejected(&"----\n".repeat(100_000), "unknown command `----`");
     let captions = format!("cluster\n{}", "# why\n\nheal\n".repeat(33_000));
     assert_eq!(outcome(&captions), Ok(33_000));
     let campaigns = format!("cluster nodes=3\n{}", "campaign 1\n".repeat(50_000));
@@ -82,30 +82,30 @@ fn very_many_lines_are_parsed_in_one_pass() {
 
 #[test]
 fn numbers_out_of_range_are_rejected() {
-    check_rejected("cluster nodes=999999999999", "expected 1 to 9");
-    check_rejected("cluster nodes=3 delay=99999999s", "delay");
-    check_rejected("cluster nodes=3 tick=0ms", "expected tick from 1");
-    check_rejected(
+    assert_rejected("cluster nodes=999999999999", "expected 1 to 9");
+    assert_rejected("cluster nodes=3 delay=99999999s", "delay");
+    assert_rejected("cluster nodes=3 tick=0ms", "expected tick from 1");
+    assert_rejected(
         "cluster clock=off\ntick 1 18446744073709551615",
         "the run has 200000 steps",
     );
-    check_rejected("cluster\nrun 18446744073709551616ms", "expected a duration");
-    check_rejected(
+    assert_rejected("cluster\nrun 18446744073709551616ms", "expected a duration");
+    assert_rejected(
         "cluster seed=18446744073709551616",
         "expected a number up to",
     );
-    check_rejected("cluster\ncrash 18446744073709551615", "a node from 1 to 3");
-    check_rejected("cluster\ndelay by=18446744073709551615s all", "duration");
-    check_rejected(
+    assert_rejected("cluster\ncrash 18446744073709551615", "a node from 1 to 3");
+    assert_rejected("cluster\ndelay by=18446744073709551615s all", "duration");
+    assert_rejected(
         "cluster\ndisk 1 1:a snapshot=18446744073709551615",
         "at most 4611686018427387904",
     );
     let marks: String = (0..1_001).map(|mark| format!("mark m{mark}\n")).collect();
-    check_rejected(
+    assert_rejected(
         &format!("cluster nodes=3\n{marks}"),
         "more than 1000 positions",
     );
-    check_rejected(
+    assert_rejected(
         "add-nodes 1 voters=(1) index=18446744073709551615\n\nstabilize",
         "at most 4611686018427387904",
     );
@@ -114,13 +114,13 @@ fn numbers_out_of_range_are_rejected() {
         "add-nodes 1 voters=({}) index=2\n\nstabilize",
         voters.join(",")
     );
-    check_rejected(&crowd, "at most 200 members");
+    assert_rejected(&crowd, "at most 200 members");
 }
 
 #[test]
 fn a_member_with_the_id_of_a_storage_thread_stops_the_script() {
     let script = "add-nodes 1 voters=(1,18446744073709551615) index=2\n----\n\n\
                   campaign 1\n----\n\nstabilize\n----\n";
-    let error = script::rewrite(script, Default::default()).expect_err("the script stops");
+    let error = script::rewrite(script, Default::default()).expect_err("the script should fail");
     assert_eq!(error.reason(), "node 1 sends a MsgVote to a storage thread");
 }

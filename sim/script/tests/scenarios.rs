@@ -5,9 +5,14 @@ use std::path::Path;
 
 #[test]
 fn every_scenario_is_built_in() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../scenarios");
-    for entry in folder.read_dir().expect("the folder can be read") {
-        let name = entry.expect("it has entries").file_name();
+    let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("../scenarios");
+    for entry in directory
+        .read_dir()
+        .expect("the directory should be readable")
+    {
+        let name = entry
+            .expect("the directory entry should be readable")
+            .file_name();
         if let Some(id) = name.to_string_lossy().strip_suffix(".raft") {
             assert!(library::ALL.contains(&id), "{id}");
         }

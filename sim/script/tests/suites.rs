@@ -6,15 +6,15 @@ use datadriven::{Directive, Form};
 use expect_test::expect_file;
 use raft_core::ProbeStrategy;
 use rafttest::suites::{self, Suite};
-use script::{Kind, kind_of, rewrite};
+use script::{ScriptKind, kind_of, rewrite};
 
-const SUITES: [(Suite, Kind, &str); 2] = [
-    (Suite::Quorum, Kind::Quorum, "quorum"),
-    (Suite::ConfChange, Kind::ConfChange, "confchange"),
+const SUITES: [(Suite, ScriptKind, &str); 2] = [
+    (Suite::Quorum, ScriptKind::Quorum, "quorum"),
+    (Suite::ConfChange, ScriptKind::ConfChange, "confchange"),
 ];
 
 fn directives(text: &str) -> Vec<Directive> {
-    datadriven::parse(text, Form::Strict).expect("the script can be read")
+    datadriven::parse(text, Form::Strict).expect("the script should parse")
 }
 
 fn assert_passes(suite: Suite, scripts: &[File]) {
@@ -26,23 +26,27 @@ fn assert_passes(suite: Suite, scripts: &[File]) {
 
 #[test]
 fn our_scripts_match_their_recorded_outputs() {
-    for (suite, _, folder) in SUITES {
-        let scripts = corpus::ours(folder);
-        assert!(scripts.len() >= 4, "{} {folder} scripts", scripts.len());
+    for (suite, _, directory) in SUITES {
+        let scripts = corpus::ours(directory);
+        assert!(scripts.len() >= 4, "{} {directory} scripts", scripts.len());
         assert_passes(suite, &scripts);
     }
 }
 
 #[test]
 fn etcds_scripts_match_their_recorded_outputs() {
-    for (suite, _, folder) in SUITES {
-        assert_passes(suite, &corpus::etcds(folder).unwrap_or_default());
+    for (suite, _, directory) in SUITES {
+        assert_passes(suite, &corpus::etcds(directory).unwrap_or_default());
     }
 }
 
-fn of_all_kinds() -> Vec<(Kind, File)> {
-    let kinds = SUITES.map(|(_, kind, folder)| (kind, folder, folder));
-    let all = [kinds[0], kinds[1], (Kind::Interaction, "", "interaction")];
+fn scripts_of_all_kinds() -> Vec<(ScriptKind, File)> {
+    let kinds = SUITES.map(|(_, kind, directory)| (kind, directory, directory));
+    let all = [
+        kinds[0],
+        kinds[1],
+        (ScriptKind::Interaction, "", "interaction"),
+    ];
     let files = all.into_iter().flat_map(|(kind, ours, etcds)| {
         let etcds = corpus::etcds(etcds).unwrap_or_default();
         let files = corpus::ours(ours).into_iter().chain(etcds);
@@ -53,21 +57,29 @@ fn of_all_kinds() -> Vec<(Kind, File)> {
 
 #[test]
 fn the_kind_of_a_script_follows_from_its_commands() {
-    for (kind, (path, text)) in of_all_kinds() {
+    for (kind, (path, text)) in scripts_of_all_kinds() {
         assert_eq!(kind_of(&directives(&text)), kind, "{}", path.display());
     }
-    let kind = |text: &str| kind_of(&datadriven::parse(text, Form::Loose).expect("it can be read"));
-    assert_eq!(kind("fly\ncommitted"), Kind::Quorum);
-    assert_eq!(kind("status 1\nleave-joint\nsimple"), Kind::ConfChange);
-    assert_eq!(kind("campaign 1\nvote"), Kind::Interaction);
-    assert_eq!(kind("cluster\ncampaign 1\npropose 1 x"), Kind::Scenario);
-    assert_eq!(kind("fly"), Kind::Unknown);
+    let kind = |text: &str| {
+        kind_of(&datadriven::parse(text, Form::Loose).expect("the script should parse"))
+    };
+    assert_eq!(kind("fly\ncommitted"), ScriptKind::Quorum);
+    assert_eq!(
+        kind("status 1\nleave-joint\nsimple"),
+        ScriptKind::ConfChange
+    );
+    assert_eq!(kind("campaign 1\nvote"), ScriptKind::Interaction);
+    assert_eq!(
+        kind("cluster\ncampaign 1\npropose 1 x"),
+        ScriptKind::Scenario
+    );
+    assert_eq!(kind("fly"), ScriptKind::Unknown);
 }
 
 #[test]
 fn rewriting_a_passing_script_changes_nothing() {
-    for (kind, (path, text)) in of_all_kinds() {
-        let new = rewrite(&text, ProbeStrategy::default()).expect("the script runs");
+    for (kind, (path, text)) in scripts_of_all_kinds() {
+        let new = rewrite(&text, ProbeStrategy::default()).expect("the script should run");
         let (old_blank, new_blank) = (text.trim_end(), new.trim_end());
         assert_eq!(old_blank, new_blank, "{kind:?} {}", path.display());
     }
@@ -82,7 +94,7 @@ fn rewriting_a_scenario_changes_nothing() {
 #[test]
 fn missing_outputs_are_recorded() {
     let text = "# Why.\nsimple\nv1\n----\n\n\n# And then.\nfly\n----\nold\n";
-    let new = rewrite(text, ProbeStrategy::default()).expect("the script runs");
+    let new = rewrite(text, ProbeStrategy::default()).expect("the script should run");
     let expected = "# Why.\nsimple\nv1\n----\nvoters=(1)\n1: StateProbe match=0 next=1\n\n\n# And then.\nfly\n----\n\
                     unknown command\n";
     assert_eq!(new, expected);
@@ -90,9 +102,12 @@ fn missing_outputs_are_recorded() {
 
 /// Returns the error at the first difference in a confchange script.
 fn error_at_difference(text: &str) -> String {
-    let difference = suites::judge(Suite::ConfChange, &directives(text)).expect("it can be read");
-    let error = difference.expect("it differs").error;
-    error.expect("a command is invalid").to_string()
+    let difference =
+        suites::judge(Suite::ConfChange, &directives(text)).expect("the script should parse");
+    let error = difference.expect("the output should differ").error;
+    error
+        .expect("the difference should have an error")
+        .to_string()
 }
 
 #[test]

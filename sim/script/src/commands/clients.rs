@@ -1,143 +1,166 @@
 //! Commands for client requests, proposals and membership changes.
-use super::{NODE, arg, at, named, on_node, row};
+use super::{NODE, arg, named, node_input, required, spec};
 use crate::command::{Args, Command};
-use crate::lex::Parsed;
-use crate::table::{Form, Kind, Row};
+use crate::lex::ParseResult;
+use crate::spec::{ArgSyntax, ArgType, CommandSpec};
 use crate::value::Value;
-use crate::{lex, words};
+use crate::{keywords, lex};
 use cluster::input::{NodeInput, PROPOSAL_LIMIT, ReadMode, Request};
 use raft_core::ConfChangeV2;
 
-const READS: Kind = Kind::Word(&["index", "lease", "local"]);
+const READ_MODES: ArgType = ArgType::Keyword(&["index", "lease", "local"]);
 
-pub(super) const ROWS: &[Row] = &[
-    row("put", &[NODE, at("pair", Kind::Pair)], put)
-        .means("a client sets a key through a node")
+pub(super) const COMMANDS: &[CommandSpec] = &[
+    spec("put", &[NODE, required("pair", ArgType::Pair)], compile_put)
+        .describe("a client sets a key through a node")
         .example("put 2 x=1"),
-    row(
+    spec(
         "get",
         &[
             NODE,
-            at("key", Kind::Key),
-            named("read", READS, "index").means(
+            required("key", ArgType::Key),
+            named("read", READ_MODES, "index").describe(
                 "how the answer is kept current: `index` asks a majority, `lease` trusts the \
                  lease of the leader, `local` asks nobody",
             ),
         ],
-        get,
+        compile_get,
     )
-    .means("a client reads a key through a node")
+    .describe("a client reads a key through a node")
     .example("get 2 x read=lease"),
-    row("delete", &[NODE, at("key", Kind::Key)], delete)
-        .means("a client removes a key through a node")
-        .example("delete 2 x"),
-    row(
+    spec(
+        "delete",
+        &[NODE, required("key", ArgType::Key)],
+        compile_delete,
+    )
+    .describe("a client removes a key through a node")
+    .example("delete 2 x"),
+    spec(
         "cas",
         &[
             NODE,
-            at("pair", Kind::Pair),
-            named("if", Kind::Key, "the key must not exist")
-                .means("the value that the key must have"),
+            required("pair", ArgType::Pair),
+            named("if", ArgType::Key, "the key must not exist")
+                .describe("the value that the key must have"),
         ],
-        cas,
+        compile_cas,
     )
-    .means("a client sets a key if it has the value `if` (compare-and-set)")
+    .describe("a client sets a key if it has the value `if` (compare-and-set)")
     .example("cas 2 x=2 if=1"),
-    row("propose", &[NODE, at("command", Kind::Data)], propose)
-        .means("an entry is proposed through a node, without a client that waits")
-        .example("propose 1 x=1"),
-    row(
+    spec(
+        "propose",
+        &[NODE, required("command", ArgType::Payload)],
+        compile_propose,
+    )
+    .describe("an entry is proposed through a node, without a client that waits")
+    .example("propose 1 x=1"),
+    spec(
         "propose-conf-change",
         &[
             NODE,
             arg(
                 "changes",
-                Kind::Change,
-                Form::Rest,
+                ArgType::Change,
+                ArgSyntax::Variadic,
                 Some("leaves a joint configuration"),
             )
-            .means("what changes, all at once"),
-            named("transition", Kind::Word(&words::TRANSITIONS), "auto").means(
+            .describe("what changes, all at once"),
+            named(
+                "transition",
+                ArgType::Keyword(&keywords::TRANSITIONS),
+                "auto",
+            )
+            .describe(
                 "`implicit` and `explicit` use a joint configuration, which ends by itself or \
                  by another change; `auto` uses one where it is needed",
             ),
         ],
-        propose_conf_change,
+        compile_propose_conf_change,
     )
-    .means("a change of the membership is proposed through a node")
+    .describe("a change of the membership is proposed through a node")
     .example("propose-conf-change 1 v4 l5 r1 transition=explicit"),
 ];
 
-fn put(args: &Args<'_>) -> Parsed<Command> {
+fn compile_put(args: &Args<'_>) -> ParseResult<Command> {
     let (key, value) = args.pair();
-    ask(args, Request::Put { key, value })
+    client_request(args, Request::Put { key, value })
 }
 
-fn get(args: &Args<'_>) -> Parsed<Command> {
+fn compile_get(args: &Args<'_>) -> ParseResult<Command> {
     let key = args.text("key");
-    let mode = match args.word("read") {
+    let mode = match args.keyword("read") {
         Some("lease") => ReadMode::Lease,
         Some("local") => ReadMode::Local,
         _ => ReadMode::Index,
     };
-    ask(args, Request::Get { key, mode })
+    client_request(args, Request::Get { key, mode })
 }
 
-fn delete(args: &Args<'_>) -> Parsed<Command> {
+fn compile_delete(args: &Args<'_>) -> ParseResult<Command> {
     let key = args.text("key");
-    ask(args, Request::Delete { key })
+    client_request(args, Request::Delete { key })
 }
 
-fn cas(args: &Args<'_>) -> Parsed<Command> {
+fn compile_cas(args: &Args<'_>) -> ParseResult<Command> {
     let (key, value) = args.pair();
     let request = Request::Cas {
         key,
         expected: args.has("if").then(|| args.text("if")),
         value,
     };
-    ask(args, request)
+    client_request(args, request)
 }
 
-fn ask(args: &Args<'_>, request: Request) -> Parsed<Command> {
-    on_node(args, NodeInput::Ask { request })
+fn client_request(args: &Args<'_>, request: Request) -> ParseResult<Command> {
+    node_input(args, NodeInput::Ask { request })
 }
 
-fn propose(args: &Args<'_>) -> Parsed<Command> {
+fn compile_propose(args: &Args<'_>) -> ParseResult<Command> {
     let data = args.text("command");
     match data.len() {
-        1..=PROPOSAL_LIMIT => on_node(args, NodeInput::Propose { data }),
-        _ => Err(args.wrong(
+        1..=PROPOSAL_LIMIT => node_input(args, NodeInput::Propose { data }),
+        _ => Err(args.invalid(
             "command",
             format!("a command of 1 to {PROPOSAL_LIMIT} bytes"),
         )),
     }
 }
 
-fn propose_conf_change(args: &Args<'_>) -> Parsed<Command> {
+fn compile_propose_conf_change(args: &Args<'_>) -> ParseResult<Command> {
     let mut change = ConfChangeV2 {
-        transition: words::transition_of(args.word("transition").unwrap_or("auto")),
+        transition: keywords::parse_transition(args.keyword("transition").unwrap_or("auto")),
         ..ConfChangeV2::default()
     };
     for value in args.statement.all("changes") {
-        if let Value::Change(one) = value {
-            change.changes.push(*one);
+        if let Value::Change(single) = value {
+            change.changes.push(*single);
         }
     }
-    on_node(args, NodeInput::ProposeConfChange { change })
+    node_input(args, NodeInput::ProposeConfChange { change })
 }
 
 /// Formats a client request to `node` as a script command.
-pub(super) fn request_command(node: u64, request: &Request) -> String {
-    let pair = |key: &str, value: &str| format!("{}={}", lex::bare(key, "="), lex::bare(value, ""));
+pub(super) fn format_request(node: u64, request: &Request) -> String {
+    let pair = |key: &str, value: &str| {
+        format!(
+            "{}={}",
+            lex::quote_if_needed(key, "="),
+            lex::quote_if_needed(value, "")
+        )
+    };
     match request {
         Request::Put { key, value } => format!("put {node} {}", pair(key, value)),
-        Request::Delete { key } => format!("delete {node} {}", lex::bare(key, "")),
+        Request::Delete { key } => format!("delete {node} {}", lex::quote_if_needed(key, "")),
         Request::Cas {
             key,
             expected,
             value,
         } => match expected {
-            Some(old) => format!("cas {node} {} if={}", pair(key, value), lex::bare(old, "")),
+            Some(old) => format!(
+                "cas {node} {} if={}",
+                pair(key, value),
+                lex::quote_if_needed(old, "")
+            ),
             None => format!("cas {node} {}", pair(key, value)),
         },
         Request::Get { key, mode } => {
@@ -146,7 +169,7 @@ pub(super) fn request_command(node: u64, request: &Request) -> String {
                 ReadMode::Lease => " read=lease",
                 ReadMode::Local => " read=local",
             };
-            format!("get {node} {}{mode}", lex::bare(key, ""))
+            format!("get {node} {}{mode}", lex::quote_if_needed(key, ""))
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Converts between a `ClusterConfig` and the arguments of the `cluster` command.
-use super::cluster::{CLUSTER, PROBES, count, size};
-use crate::list::list;
+use super::cluster::{CLUSTER, PROBES, saturating_u32, saturating_usize};
+use crate::list::format_list;
 use crate::statement::Statement;
 use crate::value::Value;
 use cluster::ClusterConfig;
@@ -9,15 +9,15 @@ use raft_core::ProbeStrategy;
 
 /// A reference to a configuration field, tagged with the type of its argument.
 enum Field<'a> {
-    Truth(&'a mut bool),
+    Bool(&'a mut bool),
     /// A `disable_…` field, which stores the negation of its argument.
-    Opposite(&'a mut bool),
+    Negated(&'a mut bool),
     Switch(&'a mut bool),
     Number(&'a mut u64),
     Size(&'a mut u64),
     Millis(&'a mut u64),
     Range(&'a mut (u64, u64)),
-    Share(&'a mut u16),
+    Fraction(&'a mut u16),
     Messages(&'a mut usize),
     Retries(&'a mut u32),
     Probe(&'a mut ProbeStrategy),
@@ -27,36 +27,39 @@ enum Field<'a> {
 
 /// Returns the field that the argument `name` sets, or `None` for the members and the seed.
 fn field<'a>(config: &'a mut ClusterConfig, name: &str) -> Option<Field<'a>> {
-    use Field::*;
+    use Field::{
+        Bool, Fraction, Messages, Millis, Negated, Number, Probe, Range, Retries, RulesOff, Size,
+        Snapshots, Switch,
+    };
     Some(match name {
         "tick" => Millis(&mut config.tick_ms),
         "election" => Number(&mut config.election_tick),
         "heartbeat" => Number(&mut config.heartbeat_tick),
         "delay" => Range(&mut config.delay_ms),
-        "loss" => Share(&mut config.loss),
-        "duplication" => Share(&mut config.duplication),
-        "reorder" => Truth(&mut config.reorder),
+        "loss" => Fraction(&mut config.loss),
+        "duplication" => Fraction(&mut config.duplication),
+        "reorder" => Bool(&mut config.reorder),
         "fsync" => Range(&mut config.fsync_ms),
-        "prevote" => Truth(&mut config.pre_vote),
-        "checkquorum" => Truth(&mut config.check_quorum),
-        "lease-reads" => Truth(&mut config.lease_reads),
+        "prevote" => Bool(&mut config.pre_vote),
+        "checkquorum" => Bool(&mut config.check_quorum),
+        "lease-reads" => Bool(&mut config.lease_reads),
         "probe" => Probe(&mut config.probe),
         "inflight" => Messages(&mut config.max_inflight_msgs),
         "max-size-per-msg" => Size(&mut config.max_size_per_msg),
         "client-timeout" => Millis(&mut config.client_timeout_ms),
         "client-retries" => Retries(&mut config.client_retries),
-        "async-writes" => Truth(&mut config.async_writes),
+        "async-writes" => Bool(&mut config.async_writes),
         "snapshots" => Snapshots(&mut config.snapshot_every, &mut config.snapshot_keep),
         "snapshot-ms-per-kib" => Number(&mut config.snapshot_ms_per_kib),
-        "torn-tail" => Truth(&mut config.torn_tail),
+        "torn-tail" => Bool(&mut config.torn_tail),
         "supervisor" => Millis(&mut config.supervisor_ms),
-        "report-unreachable" => Truth(&mut config.report_unreachable),
+        "report-unreachable" => Bool(&mut config.report_unreachable),
         "max-inflight-bytes" => Number(&mut config.max_inflight_bytes),
         "max-uncommitted-size" => Number(&mut config.max_uncommitted_entries_size),
         "max-committed-size" => Number(&mut config.max_committed_size_per_ready),
-        "forwarding" => Opposite(&mut config.disable_proposal_forwarding),
-        "step-down-on-removal" => Truth(&mut config.step_down_on_removal),
-        "confchange-validation" => Opposite(&mut config.disable_conf_change_validation),
+        "forwarding" => Negated(&mut config.disable_proposal_forwarding),
+        "step-down-on-removal" => Bool(&mut config.step_down_on_removal),
+        "confchange-validation" => Negated(&mut config.disable_conf_change_validation),
         "rules-off" => RulesOff(&mut config.rules),
         "clock" => Switch(&mut config.clock),
         _ => return None,
@@ -67,17 +70,17 @@ impl Field<'_> {
     /// Returns the field's current value as an argument value.
     fn value(&self) -> Value {
         match self {
-            Self::Truth(on) => Value::Truth(**on),
-            Self::Opposite(off) => Value::Truth(!**off),
+            Self::Bool(on) => Value::Bool(**on),
+            Self::Negated(off) => Value::Bool(!**off),
             Self::Switch(on) => Value::Switch(**on),
             Self::Number(number) => Value::Number(**number),
             Self::Size(bytes) => Value::Size(**bytes),
             Self::Millis(ms) => Value::Millis(**ms),
             Self::Range(range) => Value::Range(range.0, range.1),
-            Self::Share(share) => Value::Share(**share),
+            Self::Fraction(thousandths) => Value::Fraction(**thousandths),
             Self::Messages(number) => Value::Number(**number as u64),
             Self::Retries(number) => Value::Number(u64::from(**number)),
-            Self::Probe(probe) => Value::Word(PROBES[**probe as usize]),
+            Self::Probe(probe) => Value::Keyword(PROBES[**probe as usize]),
             Self::Snapshots(every, keep) => Value::Snapshots(**every, **keep),
             Self::RulesOff(rules) => Value::Rules(rules.off().collect()),
         }
@@ -85,17 +88,17 @@ impl Field<'_> {
 
     fn set(self, value: &Value) {
         match (self, value) {
-            (Self::Truth(field), Value::Truth(on)) => *field = *on,
-            (Self::Opposite(field), Value::Truth(on)) => *field = !on,
+            (Self::Bool(field), Value::Bool(on)) => *field = *on,
+            (Self::Negated(field), Value::Bool(on)) => *field = !on,
             (Self::Switch(field), Value::Switch(on)) => *field = *on,
             (Self::Number(field), Value::Number(number)) => *field = *number,
             (Self::Size(field), Value::Size(bytes)) => *field = *bytes,
             (Self::Millis(field), Value::Millis(ms)) => *field = *ms,
             (Self::Range(field), Value::Range(from, to)) => *field = (*from, *to),
-            (Self::Share(field), Value::Share(share)) => *field = *share,
-            (Self::Messages(field), Value::Number(number)) => *field = size(*number),
-            (Self::Retries(field), Value::Number(number)) => *field = count(*number),
-            (Self::Probe(field), Value::Word(word)) => *field = word.parse().unwrap_or(*field),
+            (Self::Fraction(field), Value::Fraction(thousandths)) => *field = *thousandths,
+            (Self::Messages(field), Value::Number(number)) => *field = saturating_usize(*number),
+            (Self::Retries(field), Value::Number(number)) => *field = saturating_u32(*number),
+            (Self::Probe(field), Value::Keyword(word)) => *field = word.parse().unwrap_or(*field),
             (Self::Snapshots(every, keep), Value::Snapshots(new_every, new_keep)) => {
                 (*every, *keep) = (*new_every, *new_keep);
             }
@@ -109,7 +112,7 @@ impl Field<'_> {
 }
 
 /// Copies the arguments of a `cluster` statement into `config`.
-pub(super) fn read(config: &mut ClusterConfig, statement: &Statement) {
+pub(super) fn apply_arguments(config: &mut ClusterConfig, statement: &Statement) {
     for arg in CLUSTER {
         if let (Some(field), Some(value)) = (field(config, arg.name), statement.get(arg.name)) {
             field.set(value);
@@ -133,13 +136,12 @@ pub fn reset(config: &mut ClusterConfig, setting: &str) {
 }
 
 /// Formats the `cluster` command with all non-default settings, followed by the `disk` commands.
-pub(crate) fn cluster_line(config: &ClusterConfig) -> String {
-    let members = match config.learners.is_empty() {
-        true => format!("nodes={}", config.voters.len()),
-        false => {
-            let (voters, learners) = (list(&config.voters), list(&config.learners));
-            format!("voters={voters} learners={learners}")
-        }
+pub(crate) fn format_cluster(config: &ClusterConfig) -> String {
+    let members = if config.learners.is_empty() {
+        format!("nodes={}", config.voters.len())
+    } else {
+        let (voters, learners) = (format_list(&config.voters), format_list(&config.learners));
+        format!("voters={voters} learners={learners}")
     };
     let (mut config, mut default) = (config.clone(), ClusterConfig::default());
     let settings = CLUSTER.iter().filter_map(|arg| {

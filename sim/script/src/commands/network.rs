@@ -1,63 +1,65 @@
 //! Commands that cut, restore and configure network links.
 use super::cluster::{DELAY, DUPLICATION, LOSS, REORDER, link_setting};
-use super::{AS_IT_IS, JUST_NODE, arg, at, one, optional, row};
+use super::{NODE_ONLY, UNCHANGED, arg, optional, required, single_input, spec};
 use crate::command::{Args, Command};
-use crate::lex::{Parsed, SyntaxError};
-use crate::table::{Arg, Form, Kind, Row};
+use crate::lex::{ParseResult, SyntaxError};
+use crate::spec::{ArgSpec, ArgSyntax, ArgType, CommandSpec};
 use crate::value::Value;
 use cluster::input::{Input, NetworkInput};
 use raft_core::NodeId;
 
-const LINK: &[Arg] = &[
-    at("link", Kind::Link),
+const LINK: &[ArgSpec] = &[
+    required("link", ArgType::Link),
     optional(
         "state",
-        Kind::Word(&["cut", "whole", "hold", "release"]),
-        AS_IT_IS,
+        ArgType::Keyword(&["cut", "whole", "hold", "release"]),
+        UNCHANGED,
     )
-    .means("lose all messages or let them pass; keep back what is sent, or let it fly on"),
-    DELAY.or(AS_IT_IS),
-    LOSS.or(AS_IT_IS),
-    DUPLICATION.or(AS_IT_IS),
-    REORDER.or(AS_IT_IS),
+    .describe("lose all messages or let them pass; keep back what is sent, or let it fly on"),
+    DELAY.with_default(UNCHANGED),
+    LOSS.with_default(UNCHANGED),
+    DUPLICATION.with_default(UNCHANGED),
+    REORDER.with_default(UNCHANGED),
 ];
 
-pub(super) const ROWS: &[Row] = &[
-    row(
+pub(super) const COMMANDS: &[CommandSpec] = &[
+    spec(
         "partition",
-        &[arg("groups", Kind::Group, Form::Rest, None)],
-        |args| partition(args).and_then(one),
+        &[arg("groups", ArgType::Group, ArgSyntax::Variadic, None)],
+        |args| compile_partition(args).and_then(single_input),
     )
-    .means("cuts the links between different groups, and mends those within a group")
+    .describe("cuts the links between different groups, and mends those within a group")
     .example("partition (1,2) (3,4,5)"),
-    row("isolate", JUST_NODE, |args| {
-        one(Input::Network(NetworkInput::Isolate {
+    spec("isolate", NODE_ONLY, |args| {
+        single_input(Input::Network(NetworkInput::Isolate {
             node: args.node("node"),
         }))
     })
-    .means("cuts every link of a node, in both directions")
+    .describe("cuts every link of a node, in both directions")
     .example("isolate 3"),
-    row("cut", &[at("link", Kind::Link)], |args| {
-        let (from, to) = args.two_numbers("link").unwrap_or_default();
-        one(Input::Network(NetworkInput::Cut { from, to }))
+    spec("cut", &[required("link", ArgType::Link)], |args| {
+        let (from, to) = args.number_pair("link").unwrap_or_default();
+        single_input(Input::Network(NetworkInput::Cut { from, to }))
     })
-    .means(
+    .describe(
         "cuts one direction of a link: what is sent on it is lost, and so is what is \
          still on its way when it would arrive",
     )
     .example("cut 1->3"),
-    row("link", LINK, link)
-        .means("changes one direction of a link")
+    spec("link", LINK, compile_link)
+        .describe("changes one direction of a link")
         .example("link 1->3 delay=1s loss=10%"),
-    row("heal", &[], |_| one(Input::Network(NetworkInput::Heal)))
-        .means(
-            "makes every link as it was when the cluster was made: cuts, delays and losses \
+    spec("heal", &[], |_| {
+        single_input(Input::Network(NetworkInput::Heal))
+    })
+    .describe(
+        "makes every link as it was when the cluster was made: cuts, delays and losses \
              are gone, also those of `set`; messages that were kept back fly on",
-        )
-        .example("heal"),
+    )
+    .example("heal"),
 ];
 
-fn partition(args: &Args<'_>) -> Parsed<Input> {
+fn compile_partition(args: &Args<'_>) -> ParseResult<Input> {
     let mut groups: Vec<Vec<NodeId>> = Vec::new();
     let mut all: Vec<NodeId> = Vec::new();
     for (position, value) in args.statement.all("groups").iter().enumerate() {
@@ -65,7 +67,7 @@ fn partition(args: &Args<'_>) -> Parsed<Input> {
         for node in nodes {
             if all.contains(node) {
                 return Err(SyntaxError::new(
-                    args.statement.place("groups", position),
+                    args.statement.value_offset("groups", position),
                     format!("every node in one group only, not node {node} twice"),
                 ));
             }
@@ -76,10 +78,10 @@ fn partition(args: &Args<'_>) -> Parsed<Input> {
     Ok(Input::Network(NetworkInput::Partition { groups }))
 }
 
-fn link(args: &Args<'_>) -> Parsed<Command> {
-    let (from, to) = args.two_numbers("link").unwrap_or_default();
+fn compile_link(args: &Args<'_>) -> ParseResult<Command> {
+    let (from, to) = args.number_pair("link").unwrap_or_default();
     let mut inputs = Vec::new();
-    inputs.extend(args.word("state").map(|state| match state {
+    inputs.extend(args.keyword("state").map(|state| match state {
         "cut" => Input::Network(NetworkInput::Cut { from, to }),
         "whole" => Input::Network(NetworkInput::Uncut { from, to }),
         state => Input::Network(NetworkInput::HoldLink {
@@ -89,15 +91,16 @@ fn link(args: &Args<'_>) -> Parsed<Command> {
         }),
     }));
     inputs.extend(link_setting(args).map(Input::Set));
-    match inputs.is_empty() {
-        true => Err(args
-            .incomplete("cut, whole, hold or release, or delay=, loss=, duplication= or reorder=")),
-        false => Ok(Command::Do(inputs, 1)),
+    if inputs.is_empty() {
+        Err(args
+            .incomplete("cut, whole, hold or release, or delay=, loss=, duplication= or reorder="))
+    } else {
+        Ok(Command::Inputs { inputs, times: 1 })
     }
 }
 
 /// Formats a network input as a script command.
-pub(super) fn command(input: &NetworkInput) -> String {
+pub(super) fn format_input(input: &NetworkInput) -> String {
     match input {
         NetworkInput::Cut { from, to } => format!("cut {from}->{to}"),
         NetworkInput::Uncut { from, to } => format!("link {from}->{to} whole"),

@@ -1,10 +1,10 @@
 //! Commands that advance time or repeat work: `clock`, `run`, `step`, `repeat` and `stabilize`.
-use super::{arg, at, named, one, optional, row};
+use super::{arg, named, optional, required, single_input, spec};
 use crate::command::{Args, Command};
-use crate::lex::{self, In, Parsed, SyntaxError};
+use crate::lex::{self, ParseResult, SyntaxError, TokenStream};
 use crate::scope::Scope;
+use crate::spec::{ArgSyntax, ArgType, CommandSpec};
 use crate::statement::Statement;
-use crate::table::{Form, Kind, Row};
 use crate::value::Value;
 use cluster::input::Input;
 use std::collections::BTreeSet;
@@ -19,131 +19,146 @@ const NOT_REPEATABLE: [&str; 7] = [
     "cluster", "repeat", "add-node", "mark", "ask", "goal", "look",
 ];
 
-pub(super) const ROWS: &[Row] = &[
-    row("clock", &[at("state", Kind::Switch)], |args| {
-        one(Input::SetClock {
-            on: args.switch("state"),
+pub(super) const COMMANDS: &[CommandSpec] = &[
+    spec("clock", &[required("state", ArgType::Switch)], |args| {
+        single_input(Input::SetClock {
+            on: args.is_on("state"),
         })
     })
-    .means("with the clock off nothing happens by itself")
+    .describe("with the clock off nothing happens by itself")
     .example("clock off"),
-    row(
+    spec(
         "run",
         &[
-            optional("for", Kind::Duration, "until a condition holds").means("how long"),
+            optional("for", ArgType::Duration, "until a condition holds").describe("how long"),
             arg(
                 "until",
-                Kind::Predicate,
-                Form::After,
+                ArgType::Predicate,
+                ArgSyntax::AfterKeyword,
                 Some("for a duration"),
             )
-            .means("the condition that ends it"),
-            named("max", Kind::Duration, "30s")
-                .means("with `until`: the script fails if the condition does not hold by then"),
+            .describe("the condition that ends it"),
+            named("max", ArgType::Duration, "30s")
+                .describe("with `until`: the script fails if the condition does not hold by then"),
         ],
-        run,
+        compile_run,
     )
-    .means(
+    .describe(
         "lets virtual time pass, for a duration or until a condition holds; the script \
          fails if `max` passes first",
     )
     .example("run until leader == 1 max=10s"),
-    row(
+    spec(
         "step",
-        &[optional("times", Kind::Number("a number of steps"), "1").means("how many")],
-        |args| Ok(Command::Do(vec![Input::Next], args.times())),
+        &[optional("times", ArgType::Number("a number of steps"), "1").describe("how many")],
+        |args| {
+            Ok(Command::Inputs {
+                inputs: vec![Input::Next],
+                times: args.times(),
+            })
+        },
     )
-    .means("lets the next scheduled thing happen")
+    .describe("lets the next scheduled thing happen")
     .example("step 3"),
-    row(
+    spec(
         "repeat",
         &[
-            at("times", Kind::Number("a number of times")),
-            at("do", Kind::Command),
+            required("times", ArgType::Number("a number of times")),
+            required("do", ArgType::Command),
         ],
-        repeat,
+        compile_repeat,
     )
-    .means("repeats another command; `{n}` in it becomes 1, 2, 3 and so on")
+    .describe("repeats another command; `{n}` in it becomes 1, 2, 3 and so on")
     .example("repeat 20 propose leader x{n}=1"),
-    row(
+    spec(
         "stabilize",
-        &[arg("nodes", Kind::Node, Form::Rest, Some("all")).means("the nodes that take part")],
-        stabilize,
+        &[
+            arg("nodes", ArgType::Node, ArgSyntax::Variadic, Some("all"))
+                .describe("the nodes that take part"),
+        ],
+        compile_stabilize,
     )
-    .means(
+    .describe(
         "nodes do their stages and receive their messages, in no time, until nothing is \
          left to do; messages that are kept back stay",
     )
     .example("stabilize 1 2"),
 ];
 
-fn run(args: &Args<'_>) -> Parsed<Command> {
+fn compile_run(args: &Args<'_>) -> ParseResult<Command> {
     let max = args.number("max");
     match (args.number("for"), args.predicate("until")) {
-        (Some(_), Ok(_)) => Err(args.wrong("until", "a duration or `until`, not both")),
+        (Some(_), Ok(_)) => Err(args.invalid("until", "a duration or `until`, not both")),
         (Some(_), Err(_)) if max.is_some() => {
-            Err(args.wrong("max", "a duration or `max=`, which belongs to `until`"))
+            Err(args.invalid("max", "a duration or `max=`, which belongs to `until`"))
         }
         (Some(ms), Err(_)) => Ok(Command::Run(ms)),
-        (None, Ok(until)) => Ok(Command::RunUntil(until, max.unwrap_or(DEFAULT_MAX_MS))),
+        (None, Ok(until)) => Ok(Command::RunUntil {
+            condition: until,
+            max_ms: max.unwrap_or(DEFAULT_MAX_MS),
+        }),
         (None, Err(_)) => {
             Err(args.incomplete("a duration such as 500ms or 2s, or `until` and a condition"))
         }
     }
 }
 
-fn repeat(args: &Args<'_>) -> Parsed<Command> {
+fn compile_repeat(args: &Args<'_>) -> ParseResult<Command> {
     let times = args.number("times").unwrap_or(0);
     let Some(Value::Command(text)) = args.statement.get("do") else {
         return Err(args.incomplete("a command"));
     };
     if !(1..=REPEAT_LIMIT).contains(&times) {
-        return Err(args.wrong("times", format!("1 to {REPEAT_LIMIT} times")));
+        return Err(args.invalid("times", format!("1 to {REPEAT_LIMIT} times")));
     }
     // Pad the template so that its offsets are also offsets in the whole line.
-    let place = args.statement.place("do", 0);
-    let template = format!("{:place$}{text}", "");
-    let plain = template.replace(NUMBER, "   ");
-    if let Some(at) = lex::placeholder(&plain) {
-        let expected = format!("`{NUMBER}`, the only placeholder");
-        return Err(SyntaxError::new(at, expected));
+    let start = args.statement.value_offset("do", 0);
+    let template = format!("{:start$}{text}", "");
+    let without_placeholders = template.replace(ITERATION_PLACEHOLDER, "   ");
+    if let Some(offset) = lex::find_placeholder(&without_placeholders) {
+        let expected = format!("`{ITERATION_PLACEHOLDER}`, the only placeholder");
+        return Err(SyntaxError::new(offset, expected));
     }
-    match text.contains(NUMBER) {
-        true => (1..=times)
-            .map(|n| repeated(args, &template, n))
-            .collect::<Parsed<_>>(),
-        false => repeated(args, &template, 1).map(|command| vec![command; times as usize]),
+    if text.contains(ITERATION_PLACEHOLDER) {
+        (1..=times)
+            .map(|n| compile_iteration(args, &template, n))
+            .collect::<ParseResult<_>>()
+    } else {
+        compile_iteration(args, &template, 1).map(|command| vec![command; times as usize])
     }
-    .map(Command::All)
+    .map(Command::Sequence)
 }
 
 /// The placeholder that `repeat` replaces with the iteration number.
-const NUMBER: &str = "{n}";
+const ITERATION_PLACEHOLDER: &str = "{n}";
 
 /// Compiles iteration `n` of a repeated command. Error offsets refer to the template.
-fn repeated(args: &Args<'_>, template: &str, n: u64) -> Parsed<Command> {
+fn compile_iteration(args: &Args<'_>, template: &str, n: u64) -> ParseResult<Command> {
     let n = n.to_string();
-    let text = template.replace(NUMBER, &n);
+    let text = template.replace(ITERATION_PLACEHOLDER, &n);
     let scope = Scope::new(args.scope.nodes);
-    let command = Statement::read(&mut In::new(&text), &scope).and_then(|statement| {
-        let name = statement.row.name;
-        match NOT_REPEATABLE.contains(&name) {
-            true => Err(SyntaxError::new(
+    let command = Statement::parse(&mut TokenStream::new(&text), &scope).and_then(|statement| {
+        let name = statement.spec.name;
+        if NOT_REPEATABLE.contains(&name) {
+            Err(SyntaxError::new(
                 text.len() - text.trim_start().len(),
                 format!("a command that can be repeated, not `{name}`"),
-            )),
-            false => crate::command::compile(&statement, &scope),
+            ))
+        } else {
+            crate::command::compile(&statement, &scope)
         }
     });
     for mark in scope.marks.take() {
-        let at = in_template(template, &n, mark.at);
-        args.scope.name_mark(at, &mark.name, mark.need);
+        let offset = template_offset(template, &n, mark.offset);
+        args.scope
+            .record_mark_use(offset, &mark.name, mark.requirement);
     }
     command.map_err(|error| SyntaxError {
-        at: in_template(template, &n, error.at),
-        expected: match template.contains(NUMBER) {
-            true => format!("{} in `{}`", error.expected, text.trim()),
-            false => error.expected,
+        offset: template_offset(template, &n, error.offset),
+        expected: if template.contains(ITERATION_PLACEHOLDER) {
+            format!("{} in `{}`", error.expected, text.trim())
+        } else {
+            error.expected
         },
         ..error
     })
@@ -151,22 +166,22 @@ fn repeated(args: &Args<'_>, template: &str, n: u64) -> Parsed<Command> {
 
 /// Maps an offset in the expanded text, in which `number` replaces each placeholder, back to the
 /// template.
-fn in_template(template: &str, number: &str, at: usize) -> usize {
-    let (mut written, mut filled_in) = (0, 0);
-    for part in template.split(NUMBER) {
-        if at <= filled_in + part.len() {
-            return written + (at - filled_in);
+fn template_offset(template: &str, number: &str, offset: usize) -> usize {
+    let (mut in_template, mut in_expanded) = (0, 0);
+    for part in template.split(ITERATION_PLACEHOLDER) {
+        if offset <= in_expanded + part.len() {
+            return in_template + (offset - in_expanded);
         }
-        written += part.len() + NUMBER.len();
-        filled_in += part.len() + number.len();
-        if at < filled_in {
-            return written - NUMBER.len();
+        in_template += part.len() + ITERATION_PLACEHOLDER.len();
+        in_expanded += part.len() + number.len();
+        if offset < in_expanded {
+            return in_template - ITERATION_PLACEHOLDER.len();
         }
     }
     template.len()
 }
 
-fn stabilize(args: &Args<'_>) -> Parsed<Command> {
+fn compile_stabilize(args: &Args<'_>) -> ParseResult<Command> {
     let (mut nodes, mut seen) = (args.nodes("nodes"), BTreeSet::new());
     nodes.retain(|node| seen.insert(*node));
     if nodes.is_empty() {

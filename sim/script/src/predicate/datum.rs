@@ -1,5 +1,5 @@
 //! Types and values of expressions.
-use crate::{lex, list, words};
+use crate::{keywords, lex, list};
 use cluster::units;
 use raft_core::{Index, NodeId, Term};
 use std::fmt;
@@ -34,12 +34,12 @@ pub enum Type {
 
 impl Type {
     /// Returns the keywords of an enumerated type, or an empty slice for other types.
-    pub fn words(self) -> &'static [&'static str] {
+    pub fn keywords(self) -> &'static [&'static str] {
         match self {
-            Self::Role => &words::ROLES,
-            Self::State => &words::STATES,
-            Self::Stage => &words::NEXT_STAGES,
-            Self::Durability => &words::DURABILITIES,
+            Self::Role => &keywords::ROLES,
+            Self::State => &keywords::STATES,
+            Self::Stage => &keywords::NEXT_STAGES,
+            Self::Durability => &keywords::DURABILITIES,
             _ => &[],
         }
     }
@@ -52,10 +52,10 @@ impl Type {
             Self::Node => "a node".to_string(),
             Self::Nodes => "nodes such as (1,3)".to_string(),
             Self::Time => "a time such as 500ms or 2s".to_string(),
-            Self::Role => format!("a role ({})", self.words().join(", ")),
-            Self::State => format!("a state of a Progress ({})", self.words().join(", ")),
-            Self::Stage => format!("a stage ({})", self.words().join(", ")),
-            Self::Durability => format!("a place of an entry ({})", self.words().join(", ")),
+            Self::Role => format!("a role ({})", self.keywords().join(", ")),
+            Self::State => format!("a state of a Progress ({})", self.keywords().join(", ")),
+            Self::Stage => format!("a stage ({})", self.keywords().join(", ")),
+            Self::Durability => format!("a place of an entry ({})", self.keywords().join(", ")),
             Self::Text => "a text such as \"1\"".to_string(),
             Self::Log => "a log such as log(1)".to_string(),
         }
@@ -103,7 +103,7 @@ impl Terms {
 
     /// Returns whether both logs end with the same entry and agree wherever neither is compacted.
     /// Compacted entries are committed, so they cannot differ.
-    fn same(&self, other: &Self) -> bool {
+    fn equivalent(&self, other: &Self) -> bool {
         let first = |log: &Self| log.entries.first().map_or(Index::MAX, |(index, _)| *index);
         let shared = first(self).max(first(other));
         let tail = |log: &Self| {
@@ -122,15 +122,15 @@ impl Datum {
     }
 
     /// Implements the `==` of conditions, which ignores compaction when it compares logs.
-    pub(super) fn same(&self, other: &Self) -> bool {
+    pub(super) fn equivalent(&self, other: &Self) -> bool {
         match (self, other) {
-            (Self::Log(left), Self::Log(right)) => left.same(right),
+            (Self::Log(left), Self::Log(right)) => left.equivalent(right),
             _ => self == other,
         }
     }
 
     /// Returns the numeric value of a number or a time.
-    pub(super) fn ordinal(&self) -> Option<u64> {
+    pub(super) fn as_number(&self) -> Option<u64> {
         match self {
             Self::Number(number) | Self::Time(number) => Some(*number),
             _ => None,
@@ -144,7 +144,7 @@ impl fmt::Display for Datum {
             Self::Truth(truth) => write!(f, "{truth}"),
             Self::Number(number) | Self::Node(number) => write!(f, "{number}"),
             Self::Nodes(nodes) if nodes.is_empty() => f.write_str("nobody"),
-            Self::Nodes(nodes) => f.write_str(&list::list(nodes)),
+            Self::Nodes(nodes) => f.write_str(&list::format_list(nodes)),
             Self::Time(ms) => f.write_str(&units::millis(*ms)),
             Self::Word(word) => f.write_str(word),
             Self::Text(text) => f.write_str(&lex::quote(text)),

@@ -1,7 +1,7 @@
 //! Evaluates expressions.
 use super::datum::Datum;
 use super::functions::Source;
-use super::{Call, Expr, Names, Op};
+use super::{Call, Expr, Names, Op, Sign};
 use cluster::view::{NodeView, RequestView};
 use raft_core::{NodeId, StateType};
 use std::cell::OnceCell;
@@ -52,18 +52,22 @@ impl<'a> Evaluator<'a> {
     }
 
     /// Adds up signed terms. Returns `None` if a term has no value or the result is out of range.
-    fn sum(&self, terms: &[(bool, Expr)]) -> Option<Datum> {
+    fn sum(&self, terms: &[(Sign, Expr)]) -> Option<Datum> {
         let (mut total, mut is_time) = (0_i128, false);
-        for (minus, term) in terms {
+        for (sign, term) in terms {
             let value = self.value(term)?;
-            let number = i128::from(value.ordinal()?);
-            total += if *minus { -number } else { number };
+            let number = i128::from(value.as_number()?);
+            total += match sign {
+                Sign::Plus => number,
+                Sign::Minus => -number,
+            };
             is_time = matches!(value, Datum::Time(_));
         }
         let total = u64::try_from(total).ok()?;
-        Some(match is_time {
-            true => Datum::Time(total),
-            false => Datum::Number(total),
+        Some(if is_time {
+            Datum::Time(total)
+        } else {
+            Datum::Number(total)
         })
     }
 
@@ -86,18 +90,18 @@ impl<'a> Evaluator<'a> {
     }
 
     /// Evaluates the argument at `index` of a call.
-    pub(super) fn argument(&self, call: &Call, at: usize) -> Option<Datum> {
-        self.value(call.expr(at)?)
+    pub(super) fn argument(&self, call: &Call, index: usize) -> Option<Datum> {
+        self.value(call.expr(index)?)
     }
 
     /// Returns the view of the node that the argument at `index` evaluates to.
-    pub(super) fn node(&self, call: &Call, at: usize) -> Option<&NodeView> {
-        let id = self.node_id(call, at)?;
+    pub(super) fn node(&self, call: &Call, index: usize) -> Option<&NodeView> {
+        let id = self.node_id(call, index)?;
         self.nodes().iter().find(|node| node.id == id)
     }
 
-    pub(super) fn node_id(&self, call: &Call, at: usize) -> Option<NodeId> {
-        match self.argument(call, at)? {
+    pub(super) fn node_id(&self, call: &Call, index: usize) -> Option<NodeId> {
+        match self.argument(call, index)? {
             Datum::Node(node) => Some(node),
             _ => None,
         }
@@ -121,11 +125,11 @@ impl<'a> Evaluator<'a> {
         match &call.function.source {
             Source::Node(get) => get.value(self.node(call, 0)?),
             Source::Request(get) => {
-                let number = self.argument(call, 0)?.ordinal()?;
+                let number = self.argument(call, 0)?.as_number()?;
                 let mut requests = self.requests().iter();
                 get.value(requests.find(|request| request.id.0 == number)?)
             }
-            Source::Every(condition) => {
+            Source::NodeFilter(condition) => {
                 let matching = self.nodes().iter().filter(|node| condition(node));
                 Some(Datum::Nodes(matching.map(|node| node.id).collect()))
             }
@@ -134,20 +138,20 @@ impl<'a> Evaluator<'a> {
     }
 }
 
-fn compare(left: &Datum, Op(sign, orders): Op, right: &Datum) -> bool {
-    match left.ordinal().zip(right.ordinal()) {
-        Some((left, right)) => orders.contains(&left.cmp(&right)),
+fn compare(left: &Datum, op: Op, right: &Datum) -> bool {
+    match left.as_number().zip(right.as_number()) {
+        Some((left, right)) => op.orderings.contains(&left.cmp(&right)),
         // The type checker allows only `==` and `!=` for unordered values.
-        None => left.same(right) == (sign == "=="),
+        None => left.equivalent(right) == (op.symbol == "=="),
     }
 }
 
 /// Returns the running leader with the highest term.
 pub(crate) fn leader(nodes: &[NodeView]) -> Option<&NodeView> {
-    let leaders = nodes.iter().filter(|node| leads(node));
+    let leaders = nodes.iter().filter(|node| is_running_leader(node));
     leaders.max_by_key(|node| node.term)
 }
 
-pub(super) fn leads(node: &NodeView) -> bool {
+pub(super) fn is_running_leader(node: &NodeView) -> bool {
     node.up && node.role == StateType::Leader
 }

@@ -1,16 +1,16 @@
 //! The types that describe condition functions. The parser, the evaluator and the language
 //! reference all use these descriptions.
-mod rows;
+mod table;
 mod values;
 
 use super::Call;
 use super::datum::{Datum, Type};
 use super::evaluate::Evaluator;
-use crate::table::for_reference;
-use crate::words;
+use crate::keywords;
+use crate::spec::for_reference;
 use cluster::view::{NodeView, ProgressView, RequestView};
 use raft_core::NodeId;
-pub(crate) use rows::FUNCTIONS;
+pub(crate) use table::FUNCTIONS;
 
 /// The type of a function parameter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,7 +39,7 @@ pub(crate) struct Function {
     /// The result type. For `progress` and `at`, the field or the argument determines it instead.
     pub(crate) result: Type,
     pub(super) source: Source,
-    pub(crate) meaning: &'static str,
+    pub(crate) description: &'static str,
     pub(crate) example: &'static str,
 }
 
@@ -47,45 +47,45 @@ pub(crate) struct Function {
 #[derive(Debug)]
 pub(super) enum Source {
     /// A property of the node in the first argument.
-    Node(Get<NodeView>),
+    Node(Accessor<NodeView>),
     /// A property of the client request in the first argument.
-    Request(Get<RequestView>),
+    Request(Accessor<RequestView>),
     /// The set of nodes that satisfy this filter.
-    Every(fn(&NodeView) -> bool),
+    NodeFilter(fn(&NodeView) -> bool),
     /// A computation on the whole simulator, which returns `None` if the value does not exist.
     Lab(fn(&Evaluator<'_>, &Call) -> Option<Datum>),
 }
 
 /// A typed accessor that reads a value from a view.
 #[derive(Debug)]
-pub(super) enum Get<V: 'static> {
-    Truth(fn(&V) -> bool),
+pub(super) enum Accessor<V: 'static> {
+    Bool(fn(&V) -> bool),
     Number(fn(&V) -> u64),
     Id(fn(&V) -> NodeId),
     Ids(fn(&V) -> &[NodeId]),
-    Word(Type, fn(&V) -> &'static str),
+    Keyword(Type, fn(&V) -> &'static str),
     /// An accessor of any type, which returns `None` if the value does not exist.
     Any(Type, fn(&V) -> Option<Datum>),
 }
 
-impl<V> Get<V> {
+impl<V> Accessor<V> {
     const fn kind(&self) -> Type {
         match self {
-            Self::Truth(_) => Type::Truth,
+            Self::Bool(_) => Type::Truth,
             Self::Number(_) => Type::Number,
             Self::Id(_) => Type::Node,
             Self::Ids(_) => Type::Nodes,
-            Self::Word(kind, _) | Self::Any(kind, _) => *kind,
+            Self::Keyword(kind, _) | Self::Any(kind, _) => *kind,
         }
     }
 
     pub(super) fn value(&self, view: &V) -> Option<Datum> {
         Some(match self {
-            Self::Truth(get) => Datum::Truth(get(view)),
+            Self::Bool(get) => Datum::Truth(get(view)),
             Self::Number(get) => Datum::Number(get(view)),
             Self::Id(get) => Datum::Node(get(view)),
             Self::Ids(get) => Datum::nodes(get(view)),
-            Self::Word(_, get) => Datum::Word(get(view)),
+            Self::Keyword(_, get) => Datum::Word(get(view)),
             Self::Any(_, get) => return get(view),
         })
     }
@@ -97,8 +97,8 @@ impl<V> Get<V> {
 pub(crate) struct Field {
     pub(crate) name: &'static str,
     pub(crate) result: Type,
-    get: Get<ProgressView>,
-    pub(crate) meaning: &'static str,
+    get: Accessor<ProgressView>,
+    pub(crate) description: &'static str,
 }
 
 impl PartialEq for Function {
@@ -119,42 +119,57 @@ pub(super) const PROGRESS: &str = "progress";
 /// The name of the function that evaluates an expression at a mark.
 pub(super) const AT: &str = "at";
 
-const fn field(name: &'static str, get: Get<ProgressView>) -> Field {
+const fn field(name: &'static str, get: Accessor<ProgressView>) -> Field {
     Field {
         name,
         result: get.kind(),
         get,
-        meaning: "",
+        description: "",
     }
 }
 
 impl Field {
-    const fn means(self, meaning: &'static str) -> Self {
+    const fn describe(self, description: &'static str) -> Self {
         Self {
-            meaning: for_reference(meaning),
+            description: for_reference(description),
             ..self
         }
     }
 }
 
 pub(crate) const FIELDS: [Field; 10] = [
-    field("state", Get::Word(Type::State, |it| words::state(it.state)))
-        .means("probe, replicate or snapshot"),
-    field("match", Get::Number(|it| it.matched))
-        .means("the highest index known to be in the follower's log"),
-    field("next", Get::Number(|it| it.next)).means("the index of the next entry to send"),
-    field("paused", Get::Truth(|it| it.paused)).means("the leader holds appends back"),
+    field(
+        "state",
+        Accessor::Keyword(Type::State, |progress| keywords::state(progress.state)),
+    )
+    .describe("probe, replicate or snapshot"),
+    field("match", Accessor::Number(|progress| progress.matched))
+        .describe("the highest index known to be in the follower's log"),
+    field("next", Accessor::Number(|progress| progress.next))
+        .describe("the index of the next entry to send"),
+    field("paused", Accessor::Bool(|progress| progress.paused))
+        .describe("the leader holds appends back"),
     field(
         "inflight",
-        Get::Number(|it| it.inflights.slots.len() as u64),
+        Accessor::Number(|progress| progress.inflights.slots.len() as u64),
     )
-    .means("appends under way"),
-    field("full", Get::Truth(|it| it.inflights.full))
-        .means("no further append may go out before an answer comes"),
-    field("pending-snapshot", Get::Number(|it| it.pending_snapshot))
-        .means("index of the snapshot under way; 0 when none"),
-    field("recent-active", Get::Truth(|it| it.recent_active))
-        .means("heard of since the last check of the quorum"),
-    field("rejections", Get::Number(|it| it.rejections)).means("rejections read in this term"),
-    field("is-learner", Get::Truth(|it| it.is_learner)).means("it has no vote"),
+    .describe("appends under way"),
+    field("full", Accessor::Bool(|progress| progress.inflights.full))
+        .describe("no further append may go out before an answer comes"),
+    field(
+        "pending-snapshot",
+        Accessor::Number(|progress| progress.pending_snapshot),
+    )
+    .describe("index of the snapshot under way; 0 when none"),
+    field(
+        "recent-active",
+        Accessor::Bool(|progress| progress.recent_active),
+    )
+    .describe("heard of since the last check of the quorum"),
+    field(
+        "rejections",
+        Accessor::Number(|progress| progress.rejections),
+    )
+    .describe("rejections read in this term"),
+    field("is-learner", Accessor::Bool(|progress| progress.is_learner)).describe("it has no vote"),
 ];

@@ -47,7 +47,10 @@ impl Expr {
         let here = timeline.position();
         timeline.seek(position);
         let names = timeline.names().iter();
-        let names: Vec<_> = names.filter(|(_, at)| *at <= position).cloned().collect();
+        let names: Vec<_> = names
+            .filter(|(_, mark_position)| *mark_position <= position)
+            .cloned()
+            .collect();
         let value = Evaluator::new(timeline.lab(), &names).value(self);
         timeline.seek(here);
         value

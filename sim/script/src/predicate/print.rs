@@ -1,29 +1,40 @@
 //! Formats expressions with as few parentheses as possible.
-use super::{Argument, Call, Expr, Op};
+use super::{Argument, Call, Expr, Sign};
 use crate::lex;
 use std::fmt::{self, Display, Formatter};
 
+/// How tightly an expression binds, from loosest to tightest.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Precedence {
+    Or,
+    And,
+    Comparison,
+    Sum,
+    Atom,
+}
+
 impl Expr {
-    fn precedence(&self) -> u8 {
+    fn precedence(&self) -> Precedence {
         match self {
-            Self::Or(_) => 0,
-            Self::And(_) => 1,
-            Self::Not(_) | Self::Compare(..) => 2,
+            Self::Or(_) => Precedence::Or,
+            Self::And(_) => Precedence::And,
+            Self::Not(_) | Self::Compare(..) => Precedence::Comparison,
             Self::Exists(inner) => inner.precedence(),
-            Self::Sum(_) => 3,
-            Self::Literal(_) | Self::Call(_) => 4,
+            Self::Sum(_) => Precedence::Sum,
+            Self::Literal(_) | Self::Call(_) => Precedence::Atom,
         }
     }
 }
 
 /// Displays an expression, in parentheses if it binds less tightly than the given precedence.
-struct Inside<'a>(&'a Expr, u8);
+struct Operand<'a>(&'a Expr, Precedence);
 
-impl Display for Inside<'_> {
+impl Display for Operand<'_> {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        match self.0.precedence() >= self.1 {
-            true => self.0.fmt(f),
-            false => write!(f, "({})", self.0),
+        if self.0.precedence() >= self.1 {
+            self.0.fmt(f)
+        } else {
+            write!(f, "({})", self.0)
         }
     }
 }
@@ -31,23 +42,29 @@ impl Display for Inside<'_> {
 impl Display for Expr {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Or(parts) => chain(f, " || ", parts, 1),
-            Self::And(parts) => chain(f, " && ", parts, 2),
+            Self::Or(parts) => write_joined(f, " || ", parts, Precedence::And),
+            Self::And(parts) => write_joined(f, " && ", parts, Precedence::Comparison),
             Self::Not(inner) => match **inner {
                 Self::Not(_) => write!(f, "!{inner}"),
-                _ => write!(f, "!{}", Inside(inner, 3)),
+                _ => write!(f, "!{}", Operand(inner, Precedence::Sum)),
             },
-            Self::Compare(left, Op(sign, _), right) => {
-                write!(f, "{} {sign} {}", Inside(left, 3), Inside(right, 3))
+            Self::Compare(left, op, right) => {
+                write!(
+                    f,
+                    "{} {} {}",
+                    Operand(left, Precedence::Sum),
+                    op.symbol,
+                    Operand(right, Precedence::Sum)
+                )
             }
             Self::Sum(terms) => {
-                for (at, (minus, term)) in terms.iter().enumerate() {
-                    let sign = match (at, minus) {
+                for (index, (sign, term)) in terms.iter().enumerate() {
+                    let sign = match (index, sign) {
                         (0, _) => "",
-                        (_, true) => " - ",
-                        (_, false) => " + ",
+                        (_, Sign::Minus) => " - ",
+                        (_, Sign::Plus) => " + ",
                     };
-                    write!(f, "{sign}{}", Inside(term, 4))?;
+                    write!(f, "{sign}{}", Operand(term, Precedence::Atom))?;
                 }
                 Ok(())
             }
@@ -59,10 +76,15 @@ impl Display for Expr {
 }
 
 /// Writes `parts` with `separator` between them, adding parentheses below the precedence `least`.
-fn chain(f: &mut Formatter<'_>, sign: &str, parts: &[Expr], least: u8) -> fmt::Result {
-    for (at, part) in parts.iter().enumerate() {
-        let sign = if at == 0 { "" } else { sign };
-        write!(f, "{sign}{}", Inside(part, least))?;
+fn write_joined(
+    f: &mut Formatter<'_>,
+    separator: &str,
+    parts: &[Expr],
+    least: Precedence,
+) -> fmt::Result {
+    for (index, part) in parts.iter().enumerate() {
+        let separator = if index == 0 { "" } else { separator };
+        write!(f, "{separator}{}", Operand(part, least))?;
     }
     Ok(())
 }

@@ -1,25 +1,25 @@
 //! Converts a syntax tree to a typed expression by resolving names and checking types.
 use super::datum::{Datum, Type};
 use super::functions::{AT, FIELDS, FUNCTIONS, Function, PROGRESS, Param};
-use super::raw::{Form, Raw, RawArg};
-use super::{Argument, Call, Expr, Op};
-use crate::lex::{Parsed, SyntaxError};
+use super::syntax::{Syntax, SyntaxArg, SyntaxKind};
+use super::{Argument, Call, Expr, Op, Sign};
+use crate::lex::{ParseResult, SyntaxError};
 use crate::list;
 use crate::pattern::Pattern;
-use crate::scope::{Need, Scope};
+use crate::scope::{MarkRequirement, Scope};
 use cluster::invariants;
 use std::sync::Arc;
 
 const CONDITION: &str = "a condition such as up(1) or committed(1) >= 5";
 
 /// Resolves a boolean expression. A node or a list of nodes is converted to an existence test.
-pub(super) fn condition(raw: &Raw, scope: &Scope) -> Parsed<Expr> {
-    let (expr, kind) = expression(raw, None, scope)?;
+pub(super) fn condition(syntax: &Syntax, scope: &Scope) -> ParseResult<Expr> {
+    let (expr, kind) = expression(syntax, None, scope)?;
     match kind {
         Type::Truth => Ok(expr),
         Type::Node | Type::Nodes => Ok(Expr::Exists(Box::new(expr))),
         _ => Err(SyntaxError::new(
-            raw.at,
+            syntax.offset,
             format!("{CONDITION}: a comparison with {}", kind.expected()),
         )),
     }
@@ -27,19 +27,34 @@ pub(super) fn condition(raw: &Raw, scope: &Scope) -> Parsed<Expr> {
 
 /// Resolves an expression and returns it with its type. The expected type in `hint` determines how
 /// numbers and bare names are interpreted.
-pub(super) fn expression(raw: &Raw, hint: Option<Type>, scope: &Scope) -> Parsed<(Expr, Type)> {
-    match &raw.form {
-        Form::Or(parts) => Ok((Expr::Or(parts_of(parts, true, scope)?), Type::Truth)),
-        Form::And(parts) => Ok((Expr::And(parts_of(parts, false, scope)?), Type::Truth)),
-        Form::Not(inner) => Ok((Expr::Not(Box::new(condition(inner, scope)?)), Type::Truth)),
-        Form::Compare(left, op, at, right) => compare(left, *op, *at, right, scope),
-        Form::Sum(terms) => sum(terms, scope),
-        Form::Name(name) => named(raw.at, name, hint, scope),
-        Form::Number(number) => {
+pub(super) fn expression(
+    syntax: &Syntax,
+    hint: Option<Type>,
+    scope: &Scope,
+) -> ParseResult<(Expr, Type)> {
+    match &syntax.kind {
+        SyntaxKind::Or(parts) => Ok((
+            Expr::Or(flatten_operands(parts, Connective::Or, scope)?),
+            Type::Truth,
+        )),
+        SyntaxKind::And(parts) => Ok((
+            Expr::And(flatten_operands(parts, Connective::And, scope)?),
+            Type::Truth,
+        )),
+        SyntaxKind::Not(inner) => Ok((Expr::Not(Box::new(condition(inner, scope)?)), Type::Truth)),
+        SyntaxKind::Compare {
+            left,
+            op,
+            op_offset,
+            right,
+        } => compare(left, *op, *op_offset, right, scope),
+        SyntaxKind::Sum(terms) => sum(terms, scope),
+        SyntaxKind::Name(name) => bare_name(syntax.offset, name, hint, scope),
+        SyntaxKind::Number(number) => {
             let is_node = matches!(hint, Some(Type::Node | Type::Nodes));
             // The id 0 means no node, as in `vote(2) == 0`.
             if is_node && *number != 0 {
-                scope.check_node(raw.at, *number)?;
+                scope.check_node(syntax.offset, *number)?;
             }
             Ok(match hint {
                 Some(Type::Node) => (Expr::Literal(Datum::Node(*number)), Type::Node),
@@ -47,24 +62,38 @@ pub(super) fn expression(raw: &Raw, hint: Option<Type>, scope: &Scope) -> Parsed
                 _ => (Expr::Literal(Datum::Number(*number)), Type::Number),
             })
         }
-        Form::Numbers(numbers) => {
-            let mut nodes = known(numbers, scope)?;
+        SyntaxKind::Numbers(numbers) => {
+            let mut nodes = node_ids(numbers, scope)?;
             nodes.sort_unstable();
             nodes.dedup();
             Ok((Expr::Literal(Datum::Nodes(nodes)), Type::Nodes))
         }
-        Form::Time(ms) => Ok((Expr::Literal(Datum::Time(*ms)), Type::Time)),
-        Form::Text(text) => Ok((Expr::Literal(Datum::Text(text.clone())), Type::Text)),
-        Form::Call { name, args, field } => call(raw.at, name, args, field.as_ref(), scope),
+        SyntaxKind::Time(ms) => Ok((Expr::Literal(Datum::Time(*ms)), Type::Time)),
+        SyntaxKind::Text(text) => Ok((Expr::Literal(Datum::Text(text.clone())), Type::Text)),
+        SyntaxKind::Call { name, args, field } => {
+            call(syntax.offset, name, args, field.as_ref(), scope)
+        }
     }
 }
 
+#[derive(Clone, Copy)]
+enum Connective {
+    Or,
+    And,
+}
+
 /// Resolves the operands of `||` or `&&`, flattening nested uses of the same operator.
-fn parts_of(parts: &[Raw], or: bool, scope: &Scope) -> Parsed<Vec<Expr>> {
+fn flatten_operands(
+    parts: &[Syntax],
+    connective: Connective,
+    scope: &Scope,
+) -> ParseResult<Vec<Expr>> {
     let mut found = Vec::new();
     for part in parts {
-        match (condition(part, scope)?, or) {
-            (Expr::Or(inner), true) | (Expr::And(inner), false) => found.extend(inner),
+        match (condition(part, scope)?, connective) {
+            (Expr::Or(inner), Connective::Or) | (Expr::And(inner), Connective::And) => {
+                found.extend(inner)
+            }
             (other, _) => found.push(other),
         }
     }
@@ -72,87 +101,110 @@ fn parts_of(parts: &[Raw], or: bool, scope: &Scope) -> Parsed<Vec<Expr>> {
 }
 
 /// Checks that each number is the id of an existing node, and returns the ids.
-fn known(numbers: &[(usize, u64)], scope: &Scope) -> Parsed<Vec<u64>> {
-    let node = |(at, node): &(usize, u64)| scope.check_node(*at, *node).map(|()| *node);
+fn node_ids(numbers: &[(usize, u64)], scope: &Scope) -> ParseResult<Vec<u64>> {
+    let node = |(offset, node): &(usize, u64)| scope.check_node(*offset, *node).map(|()| *node);
     numbers.iter().map(node).collect()
 }
 
 /// Resolves a sum, whose terms must all be numbers or all be times.
-fn sum(terms: &[(bool, Raw)], scope: &Scope) -> Parsed<(Expr, Type)> {
+fn sum(terms: &[(Sign, Syntax)], scope: &Scope) -> ParseResult<(Expr, Type)> {
     let (_, first) = &terms[0];
     let (expr, kind) = expression(first, None, scope)?;
     if !kind.is_ordered() {
         let expected = format!("a number or a time, not {}", kind.expected());
-        return Err(SyntaxError::new(first.at, expected));
+        return Err(SyntaxError::new(first.offset, expected));
     }
-    let mut found = vec![(false, expr)];
-    for (minus, term) in &terms[1..] {
-        found.push((*minus, of_kind(term, kind, scope)?));
+    let mut found = vec![(Sign::Plus, expr)];
+    for (sign, term) in &terms[1..] {
+        found.push((*sign, expression_of_type(term, kind, scope)?));
     }
     Ok((Expr::Sum(found), kind))
 }
 
-fn compare(left: &Raw, op: Op, op_at: usize, right: &Raw, scope: &Scope) -> Parsed<(Expr, Type)> {
-    let (a, b, kind) = sides(left, right, scope)?;
-    if !kind.is_ordered() && !matches!(op, Op("==" | "!=", _)) {
-        let what = format!("== or !=: {} has no order", kind.expected());
-        return Err(SyntaxError::new(op_at, what));
+/// Resolves a comparison. Only numbers and times support the ordering operators.
+fn compare(
+    left: &Syntax,
+    op: Op,
+    op_offset: usize,
+    right: &Syntax,
+    scope: &Scope,
+) -> ParseResult<(Expr, Type)> {
+    let (left_expr, right_expr, kind) = comparison_sides(left, right, scope)?;
+    if !kind.is_ordered() && !matches!(op.symbol, "==" | "!=") {
+        let expected = format!("== or !=: {} has no order", kind.expected());
+        return Err(SyntaxError::new(op_offset, expected));
     }
-    Ok((Expr::Compare(Box::new(a), op, Box::new(b)), Type::Truth))
+    Ok((
+        Expr::Compare(Box::new(left_expr), op, Box::new(right_expr)),
+        Type::Truth,
+    ))
 }
 
 /// Resolves both sides of a comparison and returns their common type. The side with an unambiguous
 /// type is resolved first, because a number on the other side might be a node, and a name might be
 /// a role.
-fn sides(left: &Raw, right: &Raw, scope: &Scope) -> Parsed<(Expr, Expr, Type)> {
-    let right_first = match (&left.form, &right.form) {
-        (Form::Number(_), Form::Number(_)) => false,
-        (Form::Number(_), _) | (Form::Name(_), Form::Call { .. }) => true,
+fn comparison_sides(
+    left: &Syntax,
+    right: &Syntax,
+    scope: &Scope,
+) -> ParseResult<(Expr, Expr, Type)> {
+    let right_first = match (&left.kind, &right.kind) {
+        (SyntaxKind::Number(_), SyntaxKind::Number(_)) => false,
+        (SyntaxKind::Number(_), _) | (SyntaxKind::Name(_), SyntaxKind::Call { .. }) => true,
         _ => false,
     };
     if right_first {
-        let (b, found) = expression(right, None, scope)?;
-        if matches!(left.form, Form::Number(_)) || !found.words().is_empty() {
-            return Ok((of_kind(left, found, scope)?, b, found));
+        let (right_expr, found) = expression(right, None, scope)?;
+        if matches!(left.kind, SyntaxKind::Number(_)) || !found.keywords().is_empty() {
+            return Ok((expression_of_type(left, found, scope)?, right_expr, found));
         }
         // Reuse the resolved call. Resolving it again would double the time per nesting level.
-        let (a, kind) = expression(left, None, scope)?;
-        return Ok((a, checked(right.at, (b, found), kind)?, kind));
+        let (left_expr, kind) = expression(left, None, scope)?;
+        return Ok((
+            left_expr,
+            check_type(right.offset, (right_expr, found), kind)?,
+            kind,
+        ));
     }
-    let (a, kind) = expression(left, None, scope)?;
-    Ok((a, of_kind(right, kind, scope)?, kind))
+    let (left_expr, kind) = expression(left, None, scope)?;
+    Ok((left_expr, expression_of_type(right, kind, scope)?, kind))
 }
 
 /// Resolves an expression that must have the type `kind`.
-fn of_kind(raw: &Raw, kind: Type, scope: &Scope) -> Parsed<Expr> {
-    checked(raw.at, expression(raw, Some(kind), scope)?, kind)
+fn expression_of_type(syntax: &Syntax, kind: Type, scope: &Scope) -> ParseResult<Expr> {
+    check_type(syntax.offset, expression(syntax, Some(kind), scope)?, kind)
 }
 
 /// Returns the expression if its type is `kind`, or else an error at `offset`.
-fn checked(at: usize, (expr, found): (Expr, Type), kind: Type) -> Parsed<Expr> {
+fn check_type(offset: usize, (expr, found): (Expr, Type), kind: Type) -> ParseResult<Expr> {
     if found != kind {
         let expected = format!("{}, not {}", kind.expected(), found.expected());
-        return Err(SyntaxError::new(at, expected));
+        return Err(SyntaxError::new(offset, expected));
     }
     Ok(expr)
 }
 
 /// Resolves a bare name to a keyword of the expected type, a boolean or a call without arguments.
-fn named(at: usize, name: &Arc<str>, hint: Option<Type>, scope: &Scope) -> Parsed<(Expr, Type)> {
-    if let Some(kind) = hint.filter(|kind| !kind.words().is_empty()) {
-        let word = kind.words().iter().find(|word| **word == &**name);
+fn bare_name(
+    offset: usize,
+    name: &Arc<str>,
+    hint: Option<Type>,
+    scope: &Scope,
+) -> ParseResult<(Expr, Type)> {
+    if let Some(kind) = hint.filter(|kind| !kind.keywords().is_empty()) {
+        let word = kind.keywords().iter().find(|word| **word == &**name);
         return match word {
             Some(word) => Ok((Expr::Literal(Datum::Word(word)), kind)),
-            None => Err(SyntaxError::new(at, kind.expected()).suggest(name, kind.words())),
+            None => Err(SyntaxError::new(offset, kind.expected()).suggest(name, kind.keywords())),
         };
     }
     match &**name {
         "true" | "false" => Ok((Expr::Literal(Datum::Truth(&**name == "true")), Type::Truth)),
-        _ => call(at, name, &[], None, scope),
+        _ => call(offset, name, &[], None, scope),
     }
 }
 
-fn function(at: usize, name: &str) -> Parsed<&'static Function> {
+fn find_function(offset: usize, name: &str) -> ParseResult<&'static Function> {
     if let Some(function) = FUNCTIONS.iter().find(|function| function.name == name) {
         return Ok(function);
     }
@@ -160,43 +212,50 @@ fn function(at: usize, name: &str) -> Parsed<&'static Function> {
     // Names can contain `-`, so `now-1s` is parsed as one name.
     let after_minus = |known: &&str| name.strip_prefix(known)?.strip_prefix('-')?.chars().next();
     let mut after_minus = names.iter().filter_map(after_minus);
-    Err(match after_minus.any(|c| c.is_ascii_digit()) {
-        true => SyntaxError::new(at, "blanks around `-`"),
-        false => SyntaxError::new(at, CONDITION).suggest(name, &names),
+    Err(if after_minus.any(|c| c.is_ascii_digit()) {
+        SyntaxError::new(offset, "blanks around `-`")
+    } else {
+        SyntaxError::new(offset, CONDITION).suggest(name, &names)
     })
 }
 
+/// Resolves a function call with its arguments and field, and records any mark that it uses.
 fn call(
-    at: usize,
+    offset: usize,
     name: &str,
-    args: &[RawArg],
+    args: &[SyntaxArg],
     field: Option<&(Arc<str>, usize)>,
     scope: &Scope,
-) -> Parsed<(Expr, Type)> {
-    let function = function(at, name)?;
-    let given = args;
+) -> ParseResult<(Expr, Type)> {
+    let function = find_function(offset, name)?;
+    let written_args = args;
     let mut kind = function.result;
-    let args = arguments(at, function, args, &mut kind, scope)?;
+    let args = arguments(offset, function, args, &mut kind, scope)?;
     if let (Some(Argument::Word(mark)), [Param::Mark, ..]) = (args.first(), function.params) {
-        let need = match function.name == AT {
-            true => Need::Above,
-            false => Need::Nowhere,
+        let requirement = if function.name == AT {
+            MarkRequirement::DefinedAbove
+        } else {
+            MarkRequirement::Optional
         };
-        scope.name_mark(place(&given[0]), mark, need);
+        scope.record_mark_use(arg_offset(&written_args[0]), mark, requirement);
     }
     let (field, kind) = match (field, function.name == PROGRESS) {
         (None, false) => (None, kind),
-        (Some((_, at)), false) => {
-            return Err(SyntaxError::new(*at, format!("no field after {name}(…)")));
+        (Some((_, offset)), false) => {
+            return Err(SyntaxError::new(
+                *offset,
+                format!("no field after {name}(…)"),
+            ));
         }
         (written, true) => {
             let names: Vec<_> = FIELDS.iter().map(|field| field.name).collect();
             let list = names.join(", .");
-            let (written, at) = written.map_or(("", at), |(name, at)| (&**name, *at));
+            let (written, offset) =
+                written.map_or(("", offset), |(name, offset)| (&**name, *offset));
             let found = FIELDS.iter().find(|field| field.name == written);
             let expected = format!("a field of progress(leader,follower): .{list}");
             let found =
-                found.ok_or_else(|| SyntaxError::new(at, expected).suggest(written, &names))?;
+                found.ok_or_else(|| SyntaxError::new(offset, expected).suggest(written, &names))?;
             (Some(found), found.result)
         }
     };
@@ -210,100 +269,116 @@ fn call(
 
 /// Resolves the arguments of a call. A [`Param::Any`] argument sets the result type `kind`.
 fn arguments(
-    at: usize,
+    offset: usize,
     function: &Function,
-    args: &[RawArg],
+    args: &[SyntaxArg],
     kind: &mut Type,
     scope: &Scope,
-) -> Parsed<Vec<Argument>> {
-    let error = |at| SyntaxError::new(at, format!("a use such as `{}`", function.example));
+) -> ParseResult<Vec<Argument>> {
+    let error = |offset| SyntaxError::new(offset, format!("a use such as `{}`", function.example));
     if function.params == [Param::Messages] {
         let mut pattern = Pattern::default();
         for arg in args {
-            message(&mut pattern, arg, scope)?;
+            add_message_filter(&mut pattern, arg, scope)?;
         }
         return Ok(vec![Argument::Messages(pattern)]);
     }
     let optional = function.params == [Param::Invariant];
     if args.len() != function.params.len() && !(optional && args.is_empty()) {
-        let extra = args.get(function.params.len()).map_or(at, place);
+        let extra = args.get(function.params.len()).map_or(offset, arg_offset);
         return Err(error(extra));
     }
-    let mut read = |(arg, param): (&RawArg, &Param)| match arg {
-        RawArg::Expr(raw) => argument(raw, *param, kind, scope),
-        RawArg::Named(at, ..) => Err(error(*at)),
+    let mut read = |(arg, param): (&SyntaxArg, &Param)| match arg {
+        SyntaxArg::Expr(syntax) => argument(syntax, *param, kind, scope),
+        SyntaxArg::Named { offset, .. } => Err(error(*offset)),
     };
     args.iter().zip(function.params).map(&mut read).collect()
 }
 
-fn place(arg: &RawArg) -> usize {
+fn arg_offset(arg: &SyntaxArg) -> usize {
     match arg {
-        RawArg::Expr(raw) => raw.at,
-        RawArg::Named(at, ..) => *at,
+        SyntaxArg::Expr(syntax) => syntax.offset,
+        SyntaxArg::Named { offset, .. } => *offset,
     }
 }
 
-fn argument(raw: &Raw, param: Param, kind: &mut Type, scope: &Scope) -> Parsed<Argument> {
+/// Resolves one argument against its parameter type.
+fn argument(
+    syntax: &Syntax,
+    param: Param,
+    kind: &mut Type,
+    scope: &Scope,
+) -> ParseResult<Argument> {
     match param {
         Param::Node => {
-            if let Form::Number(node) = raw.form {
-                scope.check_node(raw.at, node)?;
+            if let SyntaxKind::Number(node) = syntax.kind {
+                scope.check_node(syntax.offset, node)?;
             }
-            of_kind(raw, Type::Node, scope).map(Argument::Expr)
+            expression_of_type(syntax, Type::Node, scope).map(Argument::Expr)
         }
         Param::Any => {
-            let (expr, found) = expression(raw, None, scope)?;
+            let (expr, found) = expression(syntax, None, scope)?;
             *kind = found;
             Ok(Argument::Expr(expr))
         }
-        Param::Index | Param::Request => of_kind(raw, Type::Number, scope).map(Argument::Expr),
-        Param::Nodes => of_kind(raw, Type::Nodes, scope).map(Argument::Expr),
-        Param::Key => word(raw, "a key, in quotes if it is not a name").map(Argument::Word),
-        Param::Mark => word(raw, "a mark, in quotes if it is not a name").map(Argument::Word),
+        Param::Index | Param::Request => {
+            expression_of_type(syntax, Type::Number, scope).map(Argument::Expr)
+        }
+        Param::Nodes => expression_of_type(syntax, Type::Nodes, scope).map(Argument::Expr),
+        Param::Key => word_text(syntax, "a key, in quotes if it is not a name").map(Argument::Word),
+        Param::Mark => {
+            word_text(syntax, "a mark, in quotes if it is not a name").map(Argument::Word)
+        }
         Param::Invariant => {
             let names: Vec<_> = invariants::TABLE.iter().map(|known| known.name).collect();
             let expected = format!("an invariant: {}", names.join(", "));
-            let word = word(raw, &expected)?;
-            match names.contains(&&*word) {
-                true => Ok(Argument::Word(word)),
-                false => Err(SyntaxError::new(raw.at, expected).suggest(&word, &names)),
+            let word = word_text(syntax, &expected)?;
+            if names.contains(&&*word) {
+                Ok(Argument::Word(word))
+            } else {
+                Err(SyntaxError::new(syntax.offset, expected).suggest(&word, &names))
             }
         }
-        Param::Messages => Err(SyntaxError::new(raw.at, "from=, to= or type=")),
+        Param::Messages => Err(SyntaxError::new(syntax.offset, "from=, to= or type=")),
     }
 }
 
 /// Returns the text of a name, a string or a number.
-fn word(raw: &Raw, expected: &str) -> Parsed<Arc<str>> {
-    match &raw.form {
-        Form::Name(word) | Form::Text(word) => Ok(word.clone()),
-        Form::Number(number) => Ok(number.to_string().into()),
-        _ => Err(SyntaxError::new(raw.at, expected)),
+fn word_text(syntax: &Syntax, expected: &str) -> ParseResult<Arc<str>> {
+    match &syntax.kind {
+        SyntaxKind::Name(word) | SyntaxKind::Text(word) => Ok(word.clone()),
+        SyntaxKind::Number(number) => Ok(number.to_string().into()),
+        _ => Err(SyntaxError::new(syntax.offset, expected)),
     }
 }
 
 /// Adds a `from=`, `to=` or `type=` argument to a message pattern.
-fn message(pattern: &mut Pattern, arg: &RawArg, scope: &Scope) -> Parsed<()> {
-    let RawArg::Named(at, key, values) = arg else {
-        return Err(SyntaxError::new(place(arg), "from=, to= or type="));
+fn add_message_filter(pattern: &mut Pattern, arg: &SyntaxArg, scope: &Scope) -> ParseResult<()> {
+    let SyntaxArg::Named {
+        offset,
+        key,
+        values,
+    } = arg
+    else {
+        return Err(SyntaxError::new(arg_offset(arg), "from=, to= or type="));
     };
     let nodes = || {
-        let node = |(at, text): &(usize, String)| {
-            let expected = || SyntaxError::new(*at, "a node, or nodes such as (1,3)");
-            let node = list::node_id(text).ok_or_else(expected)?;
-            scope.check_node(*at, node).map(|()| node)
+        let node = |(offset, text): &(usize, String)| {
+            let expected = || SyntaxError::new(*offset, "a node, or nodes such as (1,3)");
+            let node = list::parse_node_id(text).ok_or_else(expected)?;
+            scope.check_node(*offset, node).map(|()| node)
         };
-        values.iter().map(node).collect::<Parsed<_>>()
+        values.iter().map(node).collect::<ParseResult<_>>()
     };
-    let kind = |(at, text): &(usize, String)| {
-        let expected = || SyntaxError::new(*at, list::MESSAGE_TYPE);
-        list::message_type(text).ok_or_else(expected)
+    let kind = |(offset, text): &(usize, String)| {
+        let expected = || SyntaxError::new(*offset, list::MESSAGE_TYPE);
+        list::parse_message_type(text).ok_or_else(expected)
     };
     match &**key {
         "from" => pattern.from = nodes()?,
         "to" => pattern.to = nodes()?,
-        "type" => pattern.kinds = values.iter().map(kind).collect::<Parsed<_>>()?,
-        _ => return Err(SyntaxError::new(*at, "from=, to= or type=")),
+        "type" => pattern.kinds = values.iter().map(kind).collect::<ParseResult<_>>()?,
+        _ => return Err(SyntaxError::new(*offset, "from=, to= or type=")),
     }
     Ok(())
 }

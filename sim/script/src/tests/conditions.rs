@@ -2,8 +2,8 @@
 use super::*;
 
 /// Runs `commands`, then asserts that all of `holds` are true and all of `fails` are false.
-fn check(commands: &str, holds: &[&str], fails: &[&str]) {
-    let timeline = by_hand(commands);
+fn assert_conditions(commands: &str, holds: &[&str], fails: &[&str]) {
+    let timeline = run_without_clock(commands);
     let (lab, names) = (timeline.lab(), timeline.names());
     let read =
         |text: &&str| Predicate::parse(text).unwrap_or_else(|error| panic!("{text}: {error}"));
@@ -22,7 +22,7 @@ fn check(commands: &str, holds: &[&str], fails: &[&str]) {
 
 #[test]
 fn every_function_reads_the_state() {
-    check(
+    assert_conditions(
         "campaign 1\nstabilize\npropose 1 x=1\nstabilize\ntick 1\nstabilize\nmark calm\ncrash 3\ncut 1->2",
         &[
             "leader",
@@ -89,7 +89,7 @@ fn every_function_reads_the_state() {
 
 #[test]
 fn and_binds_tighter_than_or_and_not_tighter_than_both() {
-    check(
+    assert_conditions(
         "",
         &[
             "true || true && false",
@@ -128,7 +128,7 @@ fn and_binds_tighter_than_or_and_not_tighter_than_both() {
 
 #[test]
 fn numbers_and_times_can_be_added() {
-    check(
+    assert_conditions(
         "campaign 1\nstabilize\npropose 1 x=1\nstabilize",
         &[
             "term(1) + 5 == 6",
@@ -147,7 +147,7 @@ fn numbers_and_times_can_be_added() {
     let long = format!("{}1 == 1", "1+".repeat(2_000));
     assert!(
         !Predicate::parse(&long)
-            .expect("it can be read")
+            .expect("the condition should parse")
             .to_string()
             .is_empty()
     );

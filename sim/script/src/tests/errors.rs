@@ -3,7 +3,7 @@ use super::*;
 use expect_test::expect_file;
 
 #[test]
-fn wrong_scripts_get_the_recorded_errors() {
+fn invalid_scripts_produce_the_recorded_errors() {
     recorded_errors::check(&expect_file!["errors.txt"], |script| {
         play(script, &OpenOptions::default())
             .err()
@@ -12,7 +12,7 @@ fn wrong_scripts_get_the_recorded_errors() {
 }
 
 #[test]
-fn what_looks_like_a_mistake_and_is_none_is_accepted() {
+fn forward_marks_quoted_braces_and_recorded_errors_are_accepted() {
     let later =
         "cluster clock=off\nexpect !reached(late)\nask a number answer=at(late,term(1))\nmark late";
     assert!(play(later, &OpenOptions::default()).is_ok());
@@ -20,12 +20,15 @@ fn what_looks_like_a_mistake_and_is_none_is_accepted() {
         "cluster clock=off\nrepeat 2 propose 1 \"\\u{a} {n} {\\\"a\\\":1}\"\npropose 1 \"x={m}\"\n";
     assert_eq!(format(braces).as_deref(), Ok(braces));
     // Like etcd, accept unknown arguments and commands if they have a recorded output.
-    opened("add-nodes 1 voters=(1) indx=2\n----\nok\n\nfly\n----\nunknown command\n");
+    open_ok("add-nodes 1 voters=(1) indx=2\n----\nok\n\nfly\n----\nunknown command\n");
 }
 
 #[test]
 fn an_empty_script_is_an_error() {
-    assert_eq!(error(""), "line 1: there is no command in this script");
+    assert_eq!(
+        first_error(""),
+        "line 1: there is no command in this script"
+    );
 }
 
 #[test]

@@ -1,20 +1,20 @@
 //! Tests for the command tables, message patterns and the results of a run.
 use super::*;
 use crate::predicate::FUNCTIONS;
-use crate::table::Kind as ValueKind;
+use crate::spec::ArgType;
 use cluster::input::{Input, LinkSettings, NodeInput, Setting};
 use cluster::rule::Rule;
 use std::collections::BTreeSet;
 
 #[test]
 fn examples_in_the_tables_are_valid_and_canonical() {
-    for row in commands::all() {
-        let text = match row.name {
-            "cluster" => format!("{}\n", row.example),
-            "disk" => format!("cluster nodes=5\n{}\n", row.example),
-            _ => format!("cluster nodes=5\nmark begun\n{}\n", row.example),
+    for spec in commands::all() {
+        let text = match spec.name {
+            "cluster" => format!("{}\n", spec.example),
+            "disk" => format!("cluster nodes=5\n{}\n", spec.example),
+            _ => format!("cluster nodes=5\nmark begun\n{}\n", spec.example),
         };
-        assert_eq!(format(&text), Ok(text.clone()), "{}", row.name);
+        assert_eq!(format(&text), Ok(text.clone()), "{}", spec.name);
     }
     for function in FUNCTIONS {
         let read = Predicate::parse(function.example);
@@ -27,12 +27,12 @@ fn examples_in_the_tables_are_valid_and_canonical() {
 #[test]
 fn names_in_the_tables_are_unique() {
     let (mut commands, mut functions) = (BTreeSet::new(), BTreeSet::new());
-    assert!(FUNCTIONS.iter().all(|row| functions.insert(row.name)));
-    for row in commands::all() {
-        assert!(commands.insert(row.name), "{}", row.name);
-        let args: BTreeSet<_> = row.args.iter().map(|arg| arg.name).collect();
-        assert_eq!(args.len(), row.args.len(), "{}", row.name);
-        let groups = row.args.iter().filter(|arg| arg.kind == ValueKind::Group);
+    assert!(FUNCTIONS.iter().all(|spec| functions.insert(spec.name)));
+    for spec in commands::all() {
+        assert!(commands.insert(spec.name), "{}", spec.name);
+        let args: BTreeSet<_> = spec.args.iter().map(|arg| arg.name).collect();
+        assert_eq!(args.len(), spec.args.len(), "{}", spec.name);
+        let groups = spec.args.iter().filter(|arg| arg.kind == ArgType::Group);
         assert!(groups.count() <= 1);
     }
 }
@@ -40,26 +40,28 @@ fn names_in_the_tables_are_unique() {
 #[test]
 fn messages_are_selected_by_position_and_count() {
     let base = "campaign 1\nstabilize 1\n";
-    let left = |command: &str| {
-        let messages = by_hand(&format!("{base}{command}")).lab().messages();
+    let remaining_receivers = |command: &str| {
+        let messages = run_without_clock(&format!("{base}{command}"))
+            .lab()
+            .messages();
         Vec::from_iter(messages.iter().map(|message| message.to))
     };
-    assert_eq!(left(""), [2, 3]);
-    assert_eq!(left("drop first"), [3]);
-    assert_eq!(left("drop last"), [2]);
-    assert_eq!(left("drop nth=2 type=MsgVote"), [2]);
-    assert_eq!(left("drop count=1"), [3]);
-    assert_eq!(left("drop nth=1 count=5"), Vec::<u64>::new());
-    assert_eq!(left("drop id=2"), [2]);
-    assert_eq!(left("drop type=MsgApp if-any"), [2, 3]);
-    assert_eq!(left("drop all\ndrop all"), Vec::<u64>::new());
-    let missing = error(&format!("cluster nodes=3 clock=off\n{base}drop nth=3"));
+    assert_eq!(remaining_receivers(""), [2, 3]);
+    assert_eq!(remaining_receivers("drop first"), [3]);
+    assert_eq!(remaining_receivers("drop last"), [2]);
+    assert_eq!(remaining_receivers("drop nth=2 type=MsgVote"), [2]);
+    assert_eq!(remaining_receivers("drop count=1"), [3]);
+    assert_eq!(remaining_receivers("drop nth=1 count=5"), Vec::<u64>::new());
+    assert_eq!(remaining_receivers("drop id=2"), [2]);
+    assert_eq!(remaining_receivers("drop type=MsgApp if-any"), [2, 3]);
+    assert_eq!(remaining_receivers("drop all\ndrop all"), Vec::<u64>::new());
+    let missing = first_error(&format!("cluster nodes=3 clock=off\n{base}drop nth=3"));
     assert!(missing.contains("no such message"), "{missing}");
 }
 
 #[test]
 fn a_run_has_captions_expectations_questions_and_goals() {
-    let run = played(
+    let run = play_ok(
         "# The cluster.\n\n# Three nodes.\ncluster nodes=3 clock=off\n# n1 asks.\ncampaign 1\nask who node answer=leader at=end\nask role choice options=(follower,candidate) answer=role(1)\nstabilize\nexpect leader == 1\nask led choice options=(yes,no) answer=leader == 1\ngoal leader == 2\nmark end\n",
     );
     let captions: Vec<_> = run
@@ -86,31 +88,31 @@ fn a_run_has_captions_expectations_questions_and_goals() {
 
 #[test]
 fn steps_and_ticks_are_repeated() {
-    let timeline = opened("cluster nodes=1 seed=1\nstep 3\ntick 1 2\n");
+    let timeline = open_ok("cluster nodes=1 seed=1\nstep 3\ntick 1 2\n");
     assert_eq!(timeline.len(), 5);
     assert_eq!(
-        error("cluster clock=off\nstep"),
+        first_error("cluster clock=off\nstep"),
         "line 2: `step` is not possible: nothing is scheduled"
     );
 }
 
 #[test]
 fn a_backslash_continues_a_command_on_the_next_line() {
-    let timeline = opened("cluster \\\n   nodes=5 \\\n  seed=9\n\n  crash \\\n  4\n");
+    let timeline = open_ok("cluster \\\n   nodes=5 \\\n  seed=9\n\n  crash \\\n  4\n");
     assert_eq!(
         (timeline.lab().nodes().len(), timeline.lab().seed()),
         (5, 9)
     );
     assert!(!node(&timeline, 4).up);
     assert_eq!(
-        error("cluster nodes=3\ncrash \\\n  one"),
+        first_error("cluster nodes=3\ncrash \\\n  one"),
         "line 3, column 3: expected the id of a node, or leader, found `one`"
     );
 }
 
 #[test]
 fn quoted_texts_may_contain_any_character() {
-    let timeline = by_hand(
+    let timeline = run_without_clock(
         "campaign 1\nstabilize\npropose 1 \"a=b \\\"c\\\" \\u{3c0}\\n\"\nstabilize\nmark \"the end\"",
     );
     assert_eq!(&*timeline.lab().nodes()[0].kv[0].1, "b \"c\" π\n");
@@ -124,16 +126,16 @@ fn an_added_node_can_be_used_from_then_on() {
 }
 
 #[test]
-fn looks_and_goals_are_recorded_and_change_nothing() {
+fn selection_cues_and_goals_are_recorded_without_changing_the_run() {
     let plain = "cluster nodes=3 clock=off\ncampaign 1\nstabilize\n";
-    let story = "cluster nodes=3 clock=off\ncampaign 1\nlook 1 follower=3 index=1\nstabilize\nlook 2\ngoal violated allow=(rules,settings)\n";
-    let run = played(story);
-    let before = played(plain);
+    let annotated = "cluster nodes=3 clock=off\ncampaign 1\nlook 1 follower=3 index=1\nstabilize\nlook 2\ngoal violated allow=(rules,settings)\n";
+    let run = play_ok(annotated);
+    let before = play_ok(plain);
     assert!(run.timeline.lab() == before.timeline.lab());
-    let place = |look: &Look| (look.line, look.position);
-    let places: Vec<_> = run.looks.iter().map(place).collect();
-    assert_eq!(places, [(3, 1), (5, run.timeline.len())]);
-    let target = |look: &Look| (look.node, look.follower, look.index);
+    let line_and_position = |look: &SelectionCue| (look.line, look.position);
+    let positions: Vec<_> = run.looks.iter().map(line_and_position).collect();
+    assert_eq!(positions, [(3, 1), (5, run.timeline.len())]);
+    let target = |look: &SelectionCue| (look.node, look.follower, look.index);
     let targets: Vec<_> = run.looks.iter().map(target).collect();
     assert_eq!(targets, [(1, Some(3), Some(1)), (2, None, None)]);
     let off = Input::Set(Setting::Rule {
@@ -151,7 +153,7 @@ fn looks_and_goals_are_recorded_and_change_nothing() {
         (" allow=(settings)", [false, true]),
         (" allow=(rules,settings)", [true, true]),
     ] {
-        let allowed = played(&format!("{plain}goal leader == 2{allow}\n")).goals[0].allowed;
+        let allowed = play_ok(&format!("{plain}goal leader == 2{allow}\n")).goals[0].allowed;
         assert_eq!(
             [allowed.permits(&off), allowed.permits(&set)],
             permitted,
@@ -165,13 +167,13 @@ fn looks_and_goals_are_recorded_and_change_nothing() {
         "look 1 index=x",
         "look",
     ] {
-        error(&format!("{plain}{invalid}\n"));
+        first_error(&format!("{plain}{invalid}\n"));
     }
 }
 
 #[test]
 fn captions_have_translations() {
-    let run = played(
+    let run = play_ok(
         "# First.\n# zh: 第一。\ncluster nodes=3\n# One line,\n# and another: this.\n# zh: 一行，\n# zh: 又一行。\n# de: Zwei.\nstep\n# zh: 只有中文。\nstep\n",
     );
     let [first, second] = &run.captions[..] else {
@@ -185,15 +187,15 @@ fn captions_have_translations() {
     assert_eq!(second.text_in("zh"), "一行，\n又一行。");
     assert_eq!(second.text_in("de"), "Zwei.");
     for id in crate::library::ALL {
-        for caption in played(crate::library::source(id).expect(id)).captions {
+        for caption in play_ok(crate::library::source(id).expect(id)).captions {
             assert_ne!(caption.text_in("zh"), &*caption.text, "{id}");
         }
     }
 }
 
 #[test]
-fn machines_that_are_no_members_wait_to_be_added() {
-    let run = played(
+fn nodes_can_start_without_being_members() {
+    let run = play_ok(
         "cluster nodes=4 voters=(1,2,3)\nrun until quiet || leader\nexpect voters(1) == (1,2,3)",
     );
     assert_eq!(run.timeline.lab().nodes().len(), 4);
@@ -201,20 +203,24 @@ fn machines_that_are_no_members_wait_to_be_added() {
 
 #[test]
 fn a_disk_may_name_only_its_learners() {
-    played("cluster\ndisk 1 learners=3\nexpect learners(1) == 3 && voters(1) == (1,2)");
+    play_ok("cluster\ndisk 1 learners=3\nexpect learners(1) == 3 && voters(1) == (1,2)");
 }
 
 #[test]
 fn settings_can_be_reset() {
-    let timeline = opened("cluster probe=decrement prevote=true");
-    let mut config = timeline.lab().config().expect("it is a cluster").clone();
+    let timeline = open_ok("cluster probe=decrement prevote=true");
+    let mut config = timeline
+        .lab()
+        .config()
+        .expect("the scenario should have a configuration")
+        .clone();
     settings().for_each(|setting| reset(&mut config, setting));
     assert_eq!(config, Default::default());
 }
 
 #[test]
 fn a_stale_lease_read_violates_linearizability() {
-    played(
+    play_ok(
         "cluster checkquorum=true lease-reads=true clock=off\ncampaign 1\nstabilize\n\
          transfer-leadership from=1 to=2\nstabilize 1\ncut 2->1\nstabilize 2 3\nput 2 x=new\nstabilize 2 3\n\
          repeat 2 get 1 x read=lease\nstabilize 1\n\
@@ -224,7 +230,7 @@ fn a_stale_lease_read_violates_linearizability() {
 
 #[test]
 fn compacted_logs_are_compared_by_their_remaining_entries() {
-    played(
+    play_ok(
         "cluster clock=off\ncampaign 1\nstabilize\nsnapshot 1\nexpect log(1) == log(2) && log(2) == log(1)\n\
          propose 1 x=1\nstabilize 1\nexpect log(1) != log(2)\nstabilize\nexpect log(1) == log(2)",
     );
@@ -232,7 +238,7 @@ fn compacted_logs_are_compared_by_their_remaining_entries() {
 
 #[test]
 fn scripts_print_repeat_and_compare_with_a_mark() {
-    let run = played(
+    let run = play_ok(
         "cluster clock=off # three nodes\ncampaign 1\nstabilize\nmark elected\n\
          repeat 3 propose leader x{n}={n}\nstabilize\nexpect last(2) == 4 && at(elected,last(2)) == 1\n\
          expect term(2) == at(elected,term(2))\nraft-log leader\nstatus leader\nraft-state\nprint kv(3,x2)\n\
@@ -254,7 +260,7 @@ fn scripts_print_repeat_and_compare_with_a_mark() {
 
 #[test]
 fn values_at_a_mark_can_be_printed_and_asked_for() {
-    let run = played(
+    let run = play_ok(
         "cluster clock=off\ncampaign 1\nstabilize\nmark m\nprint at(m,term(1))\n\
          ask before number answer=at(m,term(1))\nask after number answer=at(end,term(2))\n\
          ask when choice options=(yes,no) answer=reached(end)\ngoal term(2) > at(m,term(2))\n\
@@ -274,24 +280,24 @@ fn values_at_a_mark_can_be_printed_and_asked_for() {
 }
 
 #[test]
-fn act_knows_the_marks_of_the_timeline() {
-    let timeline = by_hand("campaign 1\nstabilize\nmark elected");
-    let (timeline, result) = act(timeline, "expect term(1) == at(elected,term(1))");
+fn play_commands_can_refer_to_existing_marks() {
+    let timeline = run_without_clock("campaign 1\nstabilize\nmark elected");
+    let (timeline, result) = play_commands(timeline, "expect term(1) == at(elected,term(1))");
     assert_eq!(result, Ok(()));
-    assert!(act(timeline, "expect reached(electd)").1.is_err());
+    assert!(play_commands(timeline, "expect reached(electd)").1.is_err());
 }
 
 #[test]
-fn an_expectation_can_last() {
-    let run = played("cluster\nrun until leader\nexpect leader for=60s\nexpect now >= 59s");
+fn an_expectation_with_a_duration_must_hold_throughout() {
+    let run = play_ok("cluster\nrun until leader\nexpect leader for=60s\nexpect now >= 59s");
     assert_eq!(run.expectations.len(), 2);
     let text = "cluster seed=1\nrun until leader\nexpect now < 5s for=1m";
-    let error = error(text);
+    let error = first_error(text);
     assert!(
         error.starts_with("line 3: `now < 5s` holds no longer after "),
         "{error}"
     );
-    assert!(super::error("cluster clock=off\nexpect up(1) for=1s").contains("the clock is off"));
+    assert!(first_error("cluster clock=off\nexpect up(1) for=1s").contains("the clock is off"));
 }
 
 #[test]
@@ -308,24 +314,24 @@ fn durations_may_have_decimals_and_minutes() {
         "1h",
         "99999999999999999999.5s",
     ] {
-        let error = error(&format!("cluster\nrun {invalid}"));
+        let error = first_error(&format!("cluster\nrun {invalid}"));
         assert!(error.contains("expected a duration"), "{invalid}: {error}");
     }
 }
 
 #[test]
-fn every_argument_that_may_be_left_out_is_explained() {
-    for row in commands::all() {
-        for arg in row.args.iter().filter(|arg| arg.optional) {
-            assert!(!arg.meaning.is_empty(), "{} {}", row.name, arg.name);
-            assert!(!arg.default.is_empty(), "{} {}", row.name, arg.name);
+fn every_optional_argument_is_documented() {
+    for spec in commands::all() {
+        for arg in spec.args.iter().filter(|arg| arg.optional) {
+            assert!(!arg.description.is_empty(), "{} {}", spec.name, arg.name);
+            assert!(!arg.default.is_empty(), "{} {}", spec.name, arg.name);
         }
     }
 }
 
 #[test]
 fn manual_steps_are_written_by_stage_and_message_type() {
-    let run = played(
+    let run = play_ok(
         "cluster nodes=3 seed=1 clock=off\ncampaign 1\nstage 1 4\ndeliver id=2\nstage 3\nclock on\nrun 1s",
     );
     let text = write(&run.timeline);
@@ -334,14 +340,14 @@ fn manual_steps_are_written_by_stage_and_message_type() {
         "cluster nodes=3 seed=1 clock=off\ncampaign 1\nstage 1 to=sent\ndeliver from=1 to=3 type=MsgVote\n\
          stage 3 to=ready-taken\nclock on\nrun 987ms\n"
     );
-    assert_eq!(played(&text).timeline.len(), run.timeline.len());
+    assert_eq!(play_ok(&text).timeline.len(), run.timeline.len());
 }
 
 #[test]
-fn a_goal_with_a_duration_has_to_hold_that_long() {
+fn a_goal_with_a_duration_must_hold_that_long() {
     let source = "cluster seed=1\ngoal leader == 1 for=2s\ncampaign 1\nrun until leader == 1\n";
     let reached = |more: &str| {
-        let mut run = played(&format!("{source}{more}"));
+        let mut run = play_ok(&format!("{source}{more}"));
         let now = run.goals[0].is_reached(&run.timeline);
         let goal = run.goals[0].clone();
         (now, goal.first_reached(&mut run.timeline).is_some())

@@ -2,7 +2,7 @@
 use super::*;
 use crate::command::{self, Args, Command};
 use crate::file::{self, Line};
-use crate::lex::In;
+use crate::lex::TokenStream;
 use crate::scope::Scope;
 use crate::statement::Statement;
 use cluster::ClusterConfig;
@@ -13,13 +13,13 @@ use proptest::prelude::*;
 use raft_core::NO_LIMIT;
 
 /// Returns the commands and captions of a scenario, without line numbers.
-fn meaning(source: &str) -> Option<(Vec<Line>, Vec<Caption>)> {
-    let mut read = file::scenario(source, &OpenOptions::default()).ok()?;
+fn commands_and_captions(source: &str) -> Option<(Vec<Line>, Vec<Caption>)> {
+    let mut read = file::parse_scenario(source, &OpenOptions::default()).ok()?;
     read.lines.retain(|line| matches!(line, Line::Command(_)));
     let captions = read.steps.into_iter().map(|step| step.caption);
     let captions = captions.chain([read.caption]);
-    let anywhere = |caption| Caption { line: 0, ..caption };
-    Some((read.lines, captions.map(anywhere).collect()))
+    let without_line = |caption| Caption { line: 0, ..caption };
+    Some((read.lines, captions.map(without_line).collect()))
 }
 
 /// Generates blank lines and comments.
@@ -62,8 +62,8 @@ fn line() -> impl Strategy<Value = String> {
     let examples: Vec<String> = commands::all()
         .skip(2)
         // The skipped `cluster` and `disk` must come first, and a mark cannot be set twice.
-        .filter(|row| row.name != "mark")
-        .map(|row| row.example.to_string())
+        .filter(|spec| spec.name != "mark")
+        .map(|spec| spec.example.to_string())
         .collect();
     prop_oneof![
         4 => prop::sample::select(examples),
@@ -91,10 +91,10 @@ fn scenario_text() -> impl Strategy<Value = String> {
 proptest! {
     #[test]
     fn formatting_keeps_the_meaning_and_is_idempotent(text in scenario_text()) {
-        let before = meaning(&text);
+        let before = commands_and_captions(&text);
         prop_assert!(before.is_some(), "{:?}", format(&text));
-        let new = format(&text).expect("it can be read");
-        prop_assert_eq!(meaning(&new), before);
+        let new = format(&text).expect("the script should parse");
+        prop_assert_eq!(commands_and_captions(&new), before);
         prop_assert_eq!(format(&new), Ok(new));
     }
 
@@ -169,10 +169,10 @@ proptest! {
     #[test]
     fn configurations_survive_printing_and_parsing(seed: u64) {
         let config = any_config(seed);
-        let line = commands::cluster_line(&config);
+        let line = commands::format_cluster(&config);
         let scope = &Scope::default();
-        let statement = &Statement::read(&mut In::new(&line), scope).expect(&line);
-        let read = commands::setup(&Args { statement, scope }, &OpenOptions::default());
+        let statement = &Statement::parse(&mut TokenStream::new(&line), scope).expect(&line);
+        let read = commands::compile_setup(&Args { statement, scope }, &OpenOptions::default());
         let read = read.expect(&line);
         prop_assert_eq!(read.config, config, "{}", line);
     }
@@ -180,7 +180,7 @@ proptest! {
 
 /// n1 has an entry that it appended while it was isolated, and the others continued without it.
 #[test]
-fn a_run_that_begins_with_logs_replaces_what_was_not_committed_and_can_be_saved() {
+fn a_run_with_initial_disks_replaces_uncommitted_entries_and_can_be_saved() {
     let source = "cluster nodes=4\n\
         disk 1 2:a=1 \"2:lost x\" term=2 vote=1 commit=6 snapshot=5 snapshot-term=1 voters=(1,2,3)\n\
         disk 2 2:a=1 3: 3+v4 term=3 vote=3 commit=8 snapshot=5 snapshot-term=1 voters=(1,2,3)\n\
@@ -189,9 +189,9 @@ fn a_run_that_begins_with_logs_replaces_what_was_not_committed_and_can_be_saved(
         run until committed(4) >= 9\nrun 1s\n\
         expect log(1) == log(2) && count(voters(1)) == 4 && kv(1,a) == \"1\" && !violated\n\
         get 1 a\nrun 1s\nexpect value(1) == \"1\" && !violated\n";
-    let mut run = opened(source);
+    let mut run = open_ok(source);
     let saved = write(&run);
-    let mut again = opened(&saved);
+    let mut again = open_ok(&saved);
     run.seek(run.len());
     again.seek(again.len());
     assert_eq!(again.lab(), run.lab(), "{saved}");
@@ -229,14 +229,20 @@ fn rare_inputs_survive_printing_and_parsing() {
         Setting::MaxSizePerMsg(NO_LIMIT),
         Setting::Supervisor(1_500),
     ];
-    let asked = requests.map(|request| Input::Node(2, NodeInput::Ask { request }));
-    let inputs = asked.into_iter().chain(settings.map(Input::Set));
+    let request_inputs = requests.map(|request| Input::Node(2, NodeInput::Ask { request }));
+    let inputs = request_inputs.into_iter().chain(settings.map(Input::Set));
     for input in inputs.chain([Input::Node(1, NodeInput::LoseDisk)]) {
-        let text = commands::command(&input);
+        let text = commands::format_input(&input);
         let scope = Scope::new(Some(3));
-        let read = Statement::read(&mut In::new(&text), &scope);
+        let read = Statement::parse(&mut TokenStream::new(&text), &scope);
         let read = read.and_then(|statement| command::compile(&statement, &scope));
         let read = read.unwrap_or_else(|error| panic!("{text}: {error:?}"));
-        assert_eq!(read, Command::Do(vec![input], 1));
+        assert_eq!(
+            read,
+            Command::Inputs {
+                inputs: vec![input],
+                times: 1
+            }
+        );
     }
 }

@@ -1,7 +1,7 @@
 //! The types with which [`commands`](super::commands) declares each command. The parser, the error
 //! messages, the formatter and the language reference all use these declarations.
 use super::command::{Args, Command};
-use super::lex::Parsed;
+use super::lex::ParseResult;
 
 /// Returns `text`, or an empty string on WebAssembly, which does not generate the language
 /// reference and so saves the space.
@@ -16,47 +16,47 @@ pub(super) const fn for_reference(text: &'static str) -> &'static str {
 /// The syntax, compiler and documentation of a command.
 #[derive(Debug)]
 #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "no reference"))]
-pub(super) struct Row {
+pub(super) struct CommandSpec {
     pub(super) name: &'static str,
-    pub(super) args: &'static [Arg],
+    pub(super) args: &'static [ArgSpec],
     /// Builds the command, or reports which arguments are inconsistent.
-    pub(super) read: fn(&Args<'_>) -> Parsed<Command>,
-    pub(super) meaning: &'static str,
+    pub(super) compile: fn(&Args<'_>) -> ParseResult<Command>,
+    pub(super) description: &'static str,
     pub(super) example: &'static str,
 }
 
 /// The syntax and documentation of an argument.
 #[derive(Clone, Copy, Debug)]
 #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "no reference"))]
-pub(super) struct Arg {
+pub(super) struct ArgSpec {
     pub(super) name: &'static str,
-    pub(super) kind: Kind,
-    pub(super) form: Form,
+    pub(super) kind: ArgType,
+    pub(super) syntax: ArgSyntax,
     pub(super) optional: bool,
     /// The description of the argument in the language reference.
-    pub(super) meaning: &'static str,
+    pub(super) description: &'static str,
     /// The description of the default in the language reference.
     pub(super) default: &'static str,
 }
 
 /// How an argument is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Form {
+pub(super) enum ArgSyntax {
     /// A single value without a name.
-    At,
+    Positional,
     /// Any number of values without a name.
-    Rest,
+    Variadic,
     /// `name=value`.
     Named,
     /// `name` alone.
     Flag,
     /// `name value`.
-    After,
+    AfterKeyword,
 }
 
 /// The type of an argument's value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Kind {
+pub(super) enum ArgType {
     Node,
     /// One node, or several in parentheses.
     Nodes,
@@ -70,18 +70,18 @@ pub(super) enum Kind {
     /// A size in bytes, or `unlimited`.
     Size,
     /// A fraction of all messages, stored in thousandths.
-    Share,
-    Truth,
+    Fraction,
+    Bool,
     /// `on` or `off`.
     Switch,
-    Word(&'static [&'static str]),
+    Keyword(&'static [&'static str]),
     /// One message type, or several in parentheses.
-    Types,
+    MessageTypes,
     /// `key=value`.
     Pair,
     Key,
     /// A command for the state machine.
-    Data,
+    Payload,
     /// A log entry with its term.
     Entry,
     /// The name of a mark or a question.
@@ -99,10 +99,10 @@ pub(super) enum Kind {
     /// Another command, which extends to the end of the line.
     Command,
     /// No value, because the argument is a flag.
-    Nothing,
+    Flag,
 }
 
-impl Kind {
+impl ArgType {
     /// Returns the phrase that describes this type in error messages.
     pub(super) fn expected(self) -> String {
         let text = match self {
@@ -112,16 +112,16 @@ impl Kind {
             Self::Link => "a link such as 1->3",
             Self::Duration => "a duration such as 500ms or 2s",
             Self::Range => "a range such as 20ms..60ms, or a duration",
-            Self::Number(what) => what,
+            Self::Number(expected) => expected,
             Self::Size => "a number of bytes, or unlimited",
-            Self::Share => "a share such as 5% or 0.05",
-            Self::Truth => "true or false",
+            Self::Fraction => "a share such as 5% or 0.05",
+            Self::Bool => "true or false",
             Self::Switch => "on or off",
-            Self::Word(words) => return one_of(words),
-            Self::Types => super::list::MESSAGE_TYPE,
+            Self::Keyword(words) => return one_of(words),
+            Self::MessageTypes => super::list::MESSAGE_TYPE,
             Self::Pair => "a key and its value, such as x=1",
             Self::Key => "a key such as x",
-            Self::Data => "a command such as x=1",
+            Self::Payload => "a command such as x=1",
             Self::Entry => "a term and a command such as 2:x=1, or 2+v4 for a change",
             Self::Name => "a name",
             Self::Choices => "choices such as (yes,no)",
@@ -133,13 +133,13 @@ impl Kind {
             Self::Predicate => "a condition such as leader == 1",
             Self::Expression => "an expression such as term(1)",
             Self::Command => "a command such as put 1 x={n}",
-            Self::Nothing => "nothing",
+            Self::Flag => "nothing",
         };
         text.to_string()
     }
 
     /// Returns the placeholder for this type in a synopsis, such as `NODE`.
-    pub(super) fn short(self) -> String {
+    pub(super) fn placeholder(self) -> String {
         let text = match self {
             Self::Node => "NODE",
             Self::Nodes => "NODES",
@@ -149,14 +149,14 @@ impl Kind {
             Self::Range => "RANGE",
             Self::Number(_) => "NUMBER",
             Self::Size => "BYTES",
-            Self::Share => "SHARE",
-            Self::Truth => "true|false",
+            Self::Fraction => "SHARE",
+            Self::Bool => "true|false",
             Self::Switch => "on|off",
-            Self::Word(words) => return words.join("|"),
-            Self::Types => "TYPES",
+            Self::Keyword(words) => return words.join("|"),
+            Self::MessageTypes => "TYPES",
             Self::Pair => "KEY=VALUE",
             Self::Key => "KEY",
-            Self::Data => "COMMAND",
+            Self::Payload => "COMMAND",
             Self::Entry => "ENTRY",
             Self::Name => "NAME",
             Self::Choices => "(WORDS)",
@@ -166,7 +166,7 @@ impl Kind {
             Self::Predicate => "PREDICATE",
             Self::Expression => "EXPRESSION",
             Self::Command => "COMMAND…",
-            Self::Nothing => "",
+            Self::Flag => "",
         };
         text.to_string()
     }
@@ -181,16 +181,16 @@ pub(super) fn one_of(words: &[&str]) -> String {
     }
 }
 
-impl Arg {
-    pub(super) const fn means(self, meaning: &'static str) -> Self {
+impl ArgSpec {
+    pub(super) const fn describe(self, description: &'static str) -> Self {
         Self {
-            meaning: for_reference(meaning),
+            description: for_reference(description),
             ..self
         }
     }
 
     /// Returns the same argument with a different description of its default.
-    pub(super) const fn or(self, default: &'static str) -> Self {
+    pub(super) const fn with_default(self, default: &'static str) -> Self {
         Self {
             default: for_reference(default),
             ..self
@@ -199,21 +199,21 @@ impl Arg {
 
     /// Returns the synopsis of the argument for the language reference and error messages.
     pub(super) fn usage(&self) -> String {
-        let value = self.kind.short();
-        match self.form {
-            Form::At => value,
-            Form::Rest => format!("{value}…"),
-            Form::Named => format!("{}={value}", self.name),
-            Form::Flag => self.name.to_string(),
-            Form::After => format!("{} {value}", self.name),
+        let value = self.kind.placeholder();
+        match self.syntax {
+            ArgSyntax::Positional => value,
+            ArgSyntax::Variadic => format!("{value}…"),
+            ArgSyntax::Named => format!("{}={value}", self.name),
+            ArgSyntax::Flag => self.name.to_string(),
+            ArgSyntax::AfterKeyword => format!("{} {value}", self.name),
         }
     }
 }
 
-impl Row {
-    pub(super) const fn means(self, meaning: &'static str) -> Self {
+impl CommandSpec {
+    pub(super) const fn describe(self, description: &'static str) -> Self {
         Self {
-            meaning: for_reference(meaning),
+            description: for_reference(description),
             ..self
         }
     }
@@ -226,7 +226,7 @@ impl Row {
     }
 
     /// Returns the index of the argument `name`.
-    pub(super) fn arg(&self, name: &str) -> Option<usize> {
+    pub(super) fn arg_index(&self, name: &str) -> Option<usize> {
         self.args.iter().position(|arg| arg.name == name)
     }
 }

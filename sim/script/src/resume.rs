@@ -1,4 +1,4 @@
-//! Runs commands on an existing timeline.
+//! Runs additional commands on an existing timeline.
 use super::{OpenOptions, file, player};
 use datadriven::ScriptError;
 use timeline::Timeline;
@@ -9,7 +9,7 @@ use timeline::Timeline;
 /// # Errors
 /// Returns all parse errors, in which case nothing has run, or the error of the first command that
 /// failed. Line numbers are 1-based and refer to `text`.
-pub fn act(timeline: Timeline, text: &str) -> (Timeline, Result<(), Vec<ScriptError>>) {
+pub fn play_commands(timeline: Timeline, text: &str) -> (Timeline, Result<(), Vec<ScriptError>>) {
     let lab = timeline.lab();
     if !lab.is_open() {
         let reason = "a script or a trace decides what happens here";
@@ -18,9 +18,12 @@ pub fn act(timeline: Timeline, text: &str) -> (Timeline, Result<(), Vec<ScriptEr
     // The parser requires `cluster` first. `shifted_up(1)` removes this line from line numbers.
     let source = format!("cluster nodes={}\n{text}", lab.nodes().len());
     let marks = timeline.names().iter().map(|(name, _)| name.clone());
-    match file::continuation(&source, &OpenOptions::default(), marks.collect()) {
+    match file::parse_continuation(&source, &OpenOptions::default(), marks.collect()) {
         Err(errors) => {
-            let errors = errors.into_iter().map(|error| error.up(1)).collect();
+            let errors = errors
+                .into_iter()
+                .map(|error| error.shifted_up(1))
+                .collect();
             (timeline, Err(errors))
         }
         Ok(scenario) if !scenario.setup.config.disks.is_empty() => {
@@ -29,7 +32,7 @@ pub fn act(timeline: Timeline, text: &str) -> (Timeline, Result<(), Vec<ScriptEr
         }
         Ok(scenario) => {
             let (timeline, failure) = player::continue_run(timeline, &scenario);
-            let failure = failure.map(|error| vec![error.up(1)]);
+            let failure = failure.map(|error| vec![error.shifted_up(1)]);
             (timeline, failure.map_or(Ok(()), Err))
         }
     }

@@ -46,7 +46,7 @@ pub(super) fn thread(thread: HostThread) -> &'static str {
     }
 }
 
-pub(super) fn thread_of(word: &str) -> HostThread {
+pub(super) fn parse_thread(word: &str) -> HostThread {
     match word {
         "apply" => HostThread::Apply,
         _ => HostThread::Append,
@@ -66,21 +66,21 @@ pub(super) fn state(state: ProgressState) -> &'static str {
 
 /// Returns the keyword for the stage that a host runs next, or `idle` for `None`.
 pub(super) fn next_stage(stage: Option<HostStage>) -> &'static str {
-    stage.map_or("idle", |stage| NEXT_STAGES[index_of(stage) + 1])
+    stage.map_or("idle", |stage| NEXT_STAGES[stage_index(stage) + 1])
 }
 
 /// Parses the name of a completed stage, such as `wal-saved`.
-pub(super) fn stage_of(done: &str) -> Option<HostStage> {
-    let at = HostStage::DONE.iter().position(|word| *word == done)?;
-    Some(HostStage::ALL[at])
+pub(super) fn parse_stage(done: &str) -> Option<HostStage> {
+    let index = HostStage::DONE.iter().position(|word| *word == done)?;
+    Some(HostStage::ALL[index])
 }
 
-fn index_of(stage: HostStage) -> usize {
+fn stage_index(stage: HostStage) -> usize {
     let index = HostStage::ALL.iter().position(|other| *other == stage);
     index.unwrap_or(0)
 }
 
-pub(super) fn transition_of(word: &str) -> ConfChangeTransition {
+pub(super) fn parse_transition(word: &str) -> ConfChangeTransition {
     match word {
         "implicit" => ConfChangeTransition::ConfChangeTransitionJointImplicit,
         "explicit" => ConfChangeTransition::ConfChangeTransitionJointExplicit,
@@ -94,9 +94,9 @@ mod tests {
 
     #[test]
     fn every_stage_has_its_keywords() {
-        for (at, stage) in HostStage::ALL.into_iter().enumerate() {
-            assert_eq!(stage_of(&stage.to_string()), Some(stage));
-            assert_eq!(next_stage(Some(stage)), NEXT_STAGES[at + 1]);
+        for (index, stage) in HostStage::ALL.into_iter().enumerate() {
+            assert_eq!(parse_stage(&stage.to_string()), Some(stage));
+            assert_eq!(next_stage(Some(stage)), NEXT_STAGES[index + 1]);
         }
     }
 }

@@ -2,8 +2,8 @@
 use super::*;
 use expect_test::expect_file;
 
-fn remarks(source: &str) -> Vec<String> {
-    let run = played(source);
+fn warnings(source: &str) -> Vec<String> {
+    let run = play_ok(source);
     run.remarks.iter().map(ScriptError::to_string).collect()
 }
 
@@ -19,43 +19,46 @@ fn commands_without_a_matching_message_have_no_effect() {
     ] {
         let start = "cluster clock=off\ncampaign 1\n";
         let rest = "stabilize\nexpect leader == 1\n";
-        let found = remarks(&format!("{start}{command}\n{rest}"));
+        let found = warnings(&format!("{start}{command}\n{rest}"));
         assert_eq!(found.len(), 1, "{command}: {found:?}");
         let expected = format!("line 3: nothing to {verb}: ");
         assert!(found[0].starts_with(&expected), "{found:?}");
-        assert!(remarks(&format!("{start}{command} if-any\n{rest}")).is_empty());
+        assert!(warnings(&format!("{start}{command} if-any\n{rest}")).is_empty());
     }
 }
 
 #[test]
-fn commands_that_mean_something_else_are_named() {
-    recorded_errors::check(&expect_file!["remarks.txt"], remarks);
+fn misleading_commands_produce_the_recorded_warnings() {
+    recorded_errors::check(&expect_file!["warnings.txt"], warnings);
 }
 
 /// Older scripts were written when an etcd panic did not stop the node.
 #[test]
-fn a_run_goes_on_after_a_panic() {
+fn a_run_continues_after_a_panic() {
     let source = "cluster nodes=1 clock=off\ncampaign 1\nstabilize\npropose-conf-change 1 r1\nstabilize\npropose 1 x=1\n";
-    let run = play(source, &OpenOptions::default()).expect("it runs to its end");
+    let run = play(source, &OpenOptions::default()).expect("the script should run to its end");
     assert!(!run.timeline.lab().nodes()[0].up);
     let departures: Vec<_> = run.departures.iter().map(ScriptError::line).collect();
     assert_eq!((departures, run.remarks), (vec![6], Vec::new()));
 
     let expects = format!("{source}expect up(1)\nrestart 1\nmark end\n");
-    let errors = play(&expects, &OpenOptions::default()).expect_err("an expectation fails");
+    let errors = play(&expects, &OpenOptions::default()).expect_err("the expectation should fail");
     assert_eq!(errors[0].line(), 7);
-    let run = play_on(&expects).expect("it can be read");
+    let run = play_lenient(&expects).expect("the script should parse");
     let departures: Vec<_> = run.departures.iter().map(ScriptError::line).collect();
     assert_eq!(departures, [6, 7]);
     assert!(run.timeline.named("end").is_some());
 
     // An interactive command must report its failure instead of being skipped silently.
-    let (_, acted) = act(
-        opened("cluster nodes=1 clock=off\ncampaign 1\nstabilize\n"),
+    let (_, result) = play_commands(
+        open_ok("cluster nodes=1 clock=off\ncampaign 1\nstabilize\n"),
         "propose-conf-change 1 r1\nstabilize\npropose 1 x=1\n",
     );
-    assert_eq!(acted.expect_err("it is refused")[0].line(), 3);
+    assert_eq!(
+        result.expect_err("the proposal should be rejected")[0].line(),
+        3
+    );
 
-    let crashed = error("cluster clock=off\ncrash 1\npropose 1 x=1\n");
+    let crashed = first_error("cluster clock=off\ncrash 1\npropose 1 x=1\n");
     assert!(crashed.contains("`propose 1 x=1` is not possible"));
 }
