@@ -11,8 +11,11 @@ use script::{Goal, Run, ScriptError};
 use std::fmt;
 use timeline::Timeline;
 
+#[allow(deprecated)]
+pub use crate::compat::{named, result};
+
 /// The prefix of the challenge id in the `view` field of a result link.
-const VIEW: &str = "challenge=";
+const VIEW_PREFIX: &str = "challenge=";
 
 /// A parsed challenge that can grade results.
 #[derive(Clone, Debug)]
@@ -26,7 +29,7 @@ pub struct Challenge {
     script: String,
     /// Earlier versions of the goal, which are also accepted. They are the `goal` commands directly
     /// after the first.
-    earlier_goals: Vec<Goal>,
+    former_goals: Vec<Goal>,
     /// The run up to the goal.
     start: Run,
 }
@@ -88,16 +91,16 @@ impl fmt::Display for Rejection {
 impl std::error::Error for Rejection {}
 
 /// Returns the id of the challenge that a result link names.
-pub fn named(link: &Link) -> Option<&str> {
-    let id = link.view.strip_prefix(VIEW)?;
+pub fn challenge_id(link: &Link) -> Option<&str> {
+    let id = link.view.strip_prefix(VIEW_PREFIX)?;
     Some(id.split(';').next().unwrap_or(id).trim()).filter(|id| !id.is_empty())
 }
 
 /// Creates the result link for the challenge `id` from a run saved as `script`.
-pub fn result(id: &str, script: String, position: usize) -> Link {
+pub fn result_link(id: &str, script: String, position: usize) -> Link {
     Link {
         position: Some(position),
-        view: format!("{VIEW}{id}"),
+        view: format!("{VIEW_PREFIX}{id}"),
         script,
         ..Link::default()
     }
@@ -109,8 +112,8 @@ impl Challenge {
     /// # Errors
     /// Fails if the script fails or has no goal.
     pub fn read(id: &str, script: &str) -> Result<Self, Vec<ScriptError>> {
-        let whole = lesson::run(script)?;
-        let mut goals = whole.goals.iter().cloned();
+        let solution = lesson::run(script)?;
+        let mut goals = solution.goals.iter().cloned();
         let Some(goal) = goals.next() else {
             let last = script.lines().count();
             return Err(vec![ScriptError::new(last, "a challenge has a goal")]);
@@ -118,9 +121,9 @@ impl Challenge {
         Ok(Self {
             id: id.to_owned(),
             script: script.to_owned(),
-            par: count_actions(&whole.timeline, goal.position, whole.timeline.len()),
-            start: lesson::run(&lesson::without_solution(script, &whole))?,
-            earlier_goals: goals
+            par: count_actions(&solution.timeline, goal.position, solution.timeline.len()),
+            start: lesson::run(&lesson::without_solution(script, &solution))?,
+            former_goals: goals
                 .filter(|other| other.position == goal.position)
                 .collect(),
             goal,
@@ -132,15 +135,15 @@ impl Challenge {
     /// # Errors
     /// Returns a [`Rejection`] if the link is not a valid attempt at this challenge.
     pub fn judge(&self, link: &Link) -> Result<Verdict, Rejection> {
-        let found = named(link).ok_or(Rejection::NoChallenge)?.to_owned();
+        let found = challenge_id(link).ok_or(Rejection::NoChallenge)?.to_owned();
         if found != self.id {
             return Err(Rejection::Other { found });
         }
         let played = lesson::run(&link.script);
         let mut run = played.map_err(|mut errors| Rejection::Run(errors.swap_remove(0)))?;
-        let seed = seed(&run).filter(|own| Some(*own) != seed(&self.start));
-        if let Some(own) = seed {
-            let other = Self::read(&self.id, &lesson::with_seed(&self.script, own));
+        let seed = seed(&run).filter(|custom_seed| Some(*custom_seed) != seed(&self.start));
+        if let Some(custom_seed) = seed {
+            let other = Self::read(&self.id, &lesson::with_seed(&self.script, custom_seed));
             let other = other.ok().filter(|other| self::seed(&other.start) == seed);
             let verdict = other.ok_or(Rejection::DifferentStart)?.judge(link)?;
             return Ok(Verdict { seed, ..verdict });
@@ -150,7 +153,7 @@ impl Challenge {
         if end < begin || run.timeline.lab() != self.start.timeline.lab() {
             return Err(Rejection::DifferentStart);
         }
-        let goals = std::iter::once(&self.goal).chain(&self.earlier_goals);
+        let goals = std::iter::once(&self.goal).chain(&self.former_goals);
         let mut goals: Vec<_> = goals.map(|goal| (goal, None)).collect();
         let mut reached = None;
         while reached.is_none() && run.timeline.position() < end {
@@ -168,7 +171,7 @@ impl Challenge {
             }
             let lab = run.timeline.lab();
             for (goal, since_ms) in &mut goals {
-                if goal.follow(lab, self.start.timeline.names(), since_ms) {
+                if goal.observe(lab, self.start.timeline.names(), since_ms) {
                     reached = Some(position + 1);
                 }
             }
@@ -203,47 +206,60 @@ mod tests {
     const SOLUTION: &str = "crash 1\nput 2 a=b\nput 2 c=d\nrun until committed(leader) >= 3\n";
 
     fn challenge() -> Challenge {
-        Challenge::read(ID, SCRIPT).expect("it can be played")
+        Challenge::read(ID, SCRIPT).expect("the challenge should run")
     }
 
     /// Runs `commands` from the start of the challenge and returns the saved script.
-    fn saved(commands: &str) -> String {
-        let start = SCRIPT.split("goal").next().expect("it has a beginning");
-        let run = lesson::run(&format!("{start}{commands}")).expect("it runs");
+    fn saved_script(commands: &str) -> String {
+        let start = SCRIPT
+            .split("goal")
+            .next()
+            .expect("`split` should yield a first part");
+        let run = lesson::run(&format!("{start}{commands}")).expect("the script should run");
         write(&run.timeline)
     }
 
     /// Encodes a script as a result link, parses the link and grades it.
-    fn judged(script: String) -> Result<Verdict, Rejection> {
-        let text = result(ID, script, 0).encode().expect("it fits");
-        challenge().judge(&Link::parse(&text).expect("it is read back"))
+    fn grade_script(script: String) -> Result<Verdict, Rejection> {
+        let text = result_link(ID, script, 0)
+            .encode()
+            .expect("the link should be within the size limits");
+        challenge().judge(&Link::parse(&text).expect("the link should parse"))
     }
 
     #[test]
     fn results_are_graded_by_their_inputs() {
         assert_eq!(challenge().par, 3);
-        let verdict = judged(saved(&format!("{SOLUTION}crash 2\n"))).expect("it counts");
+        let verdict = grade_script(saved_script(&format!("{SOLUTION}crash 2\n")))
+            .expect("the result should be accepted");
         assert!(verdict.reached.is_some());
         assert_eq!(verdict.inputs, 3, "inputs after the goal do not count");
-        let idle = judged(saved("run 2s\n")).expect("it is a run");
+        let idle = grade_script(saved_script("run 2s\n")).expect("the result should be accepted");
         assert_eq!((idle.reached, idle.inputs, idle.seed), (None, 0, None));
     }
 
     #[test]
-    fn a_start_with_another_seed_counts_and_its_seed_is_told() {
-        let run = lesson::run(&lesson::with_seed(SCRIPT, 4711)).expect("it can be played");
-        let verdict = judged(write(&run.timeline)).expect("it counts");
+    fn a_start_with_a_different_seed_is_accepted_and_its_seed_reported() {
+        let run = lesson::run(&lesson::with_seed(SCRIPT, 4711)).expect("the challenge should run");
+        let verdict = grade_script(write(&run.timeline)).expect("the result should be accepted");
         assert!(verdict.reached.is_some());
         assert_eq!(verdict.seed, Some(4711));
     }
 
     #[test]
-    fn a_goal_that_has_to_last_counts_when_it_has_lasted() {
+    fn a_goal_with_a_duration_is_reached_only_after_that_duration() {
         let script = SCRIPT.replace(">= 3\ncrash", ">= 3 for=2s\ncrash") + "run 3s\n";
-        let challenge = Challenge::read(ID, &script).expect("it can be played");
+        let challenge = Challenge::read(ID, &script).expect("the challenge should run");
         let reached = |rest: &str| {
-            let verdict = challenge.judge(&result(ID, saved(&format!("{SOLUTION}{rest}")), 0));
-            verdict.expect("it counts").reached.is_some()
+            let verdict = challenge.judge(&result_link(
+                ID,
+                saved_script(&format!("{SOLUTION}{rest}")),
+                0,
+            ));
+            verdict
+                .expect("the result should be accepted")
+                .reached
+                .is_some()
         };
         assert!(!reached("run 1s\nrestart 1\nrun 2s\n"));
         assert!(reached("run 3s\n"));
@@ -251,22 +267,22 @@ mod tests {
 
     #[test]
     fn other_starts_and_forbidden_inputs_are_rejected() {
-        let other_seed = saved(SOLUTION).replace("seed=7", "seed=5");
+        let other_seed = saved_script(SOLUTION).replace("seed=7", "seed=5");
         for script in [other_seed, "cluster nodes=3 seed=7\n".to_owned()] {
-            assert_eq!(judged(script), Err(Rejection::DifferentStart));
+            assert_eq!(grade_script(script), Err(Rejection::DifferentStart));
         }
         for forbidden in ["rule quorum-size off", "set prevote=true"] {
-            match judged(saved(&format!("{forbidden}\n{SOLUTION}"))) {
+            match grade_script(saved_script(&format!("{forbidden}\n{SOLUTION}"))) {
                 Err(Rejection::NotAllowed { command, .. }) => assert_eq!(command, forbidden),
                 other => panic!("{forbidden}: {other:?}"),
             }
         }
-        let claims = saved(SOLUTION) + "goal leader\nexpect leader == 9\n";
-        let endless = saved("") + "run 1000000s\n";
-        for script in [claims, endless, "win\n".to_owned()] {
-            assert!(matches!(judged(script), Err(Rejection::Run(_))));
+        let failing_expectation = saved_script(SOLUTION) + "goal leader\nexpect leader == 9\n";
+        let endless = saved_script("") + "run 1000000s\n";
+        for script in [failing_expectation, endless, "win\n".to_owned()] {
+            assert!(matches!(grade_script(script), Err(Rejection::Run(_))));
         }
-        let mut link = result("02-other;x", saved(SOLUTION), 0);
+        let mut link = result_link("02-other;x", saved_script(SOLUTION), 0);
         let found = "02-other".to_owned();
         assert_eq!(challenge().judge(&link), Err(Rejection::Other { found }));
         link.view.clear();
@@ -275,13 +291,16 @@ mod tests {
 
     #[test]
     fn goals_in_the_link_are_ignored() {
-        let verdict = judged(saved("run 1s\n") + "goal leader\n").expect("it is a run");
+        let verdict = grade_script(saved_script("run 1s\n") + "goal leader\n")
+            .expect("the result should be accepted");
         assert_eq!(verdict.reached, None);
     }
 
     #[test]
     fn truncated_links_are_rejected() {
-        let text = result(ID, saved("crash 2\n"), 0).encode().expect("it fits");
+        let text = result_link(ID, saved_script("crash 2\n"), 0)
+            .encode()
+            .expect("the link should be within the size limits");
         for cut in (4..text.len()).step_by(7) {
             match Link::parse(&text[..cut]) {
                 Err(LinkError::Damaged | LinkError::NoFragment | LinkError::Unknown { .. }) => {}

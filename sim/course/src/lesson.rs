@@ -11,12 +11,14 @@ mod missing;
 mod tests;
 mod text;
 
+#[allow(deprecated)]
+pub use crate::compat::{Place, missing, places};
 pub use check::{Kind, Report, check};
 pub use markdown::{Block, Inline};
-pub use missing::{Missing, missing};
+pub use missing::{Missing, unmet_condition_text};
 pub use text::{Answer, Card, Meta, SIZE_LIMIT, Text, read};
 
-use script::{Look, OpenOptions, Run, ScriptError};
+use script::{OpenOptions, Run, ScriptError, SelectionCue};
 
 /// An error or warning about a file of a lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -68,7 +70,7 @@ pub const LEAVES_OUT: &str = "leaves-out";
 
 /// The point in a script and its run that a card belongs to.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Place {
+pub struct CardAnchor {
     /// The name of the card in the lesson text.
     pub name: String,
     /// The 1-based line of the command.
@@ -76,33 +78,33 @@ pub struct Place {
     /// The timeline position at which the card is shown.
     pub position: usize,
     /// The last `look` before the card, which determines what the web app selects.
-    pub look: Option<Look>,
+    pub look: Option<SelectionCue>,
 }
 
 /// Returns the anchor of each card in script order: the marks, the questions, the goal and finally
 /// [`LEAVES_OUT`].
-pub fn places(run: &Run) -> Vec<Place> {
-    let place = |name: &str, line, position| Place {
+pub fn card_anchors(run: &Run) -> Vec<CardAnchor> {
+    let anchor = |name: &str, line, position| CardAnchor {
         name: name.to_owned(),
         line,
         position,
         look: run.looks.iter().rfind(|look| look.line < line).copied(),
     };
-    let mut places = Vec::new();
+    let mut anchors = Vec::new();
     for (name, line, position) in &run.marks {
-        places.push(place(name, *line, *position));
+        anchors.push(anchor(name, *line, *position));
     }
     for ask in &run.asks {
-        places.push(place(&ask.id, ask.line, ask.position));
+        anchors.push(anchor(&ask.id, ask.line, ask.position));
     }
     if let Some(goal) = run.goals.first() {
-        places.push(place(GOAL, goal.line, goal.position));
+        anchors.push(anchor(GOAL, goal.line, goal.position));
     }
-    cluster::arrange(&mut places, |place| place.line);
-    if let Some(last) = places.last() {
-        places.push(place(LEAVES_OUT, last.line, last.position));
+    cluster::arrange(&mut anchors, |anchor| anchor.line);
+    if let Some(last) = anchors.last() {
+        anchors.push(anchor(LEAVES_OUT, last.line, last.position));
     }
-    places
+    anchors
 }
 
 /// Returns the script up to and including its goal, without the reference solution.

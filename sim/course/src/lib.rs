@@ -5,7 +5,11 @@
 #![forbid(unsafe_code)]
 
 pub mod challenge;
-pub mod earlier;
+mod compat;
+pub mod legacy_names;
 pub mod lesson;
 pub mod link;
 pub mod poster;
+
+#[doc(hidden)]
+pub use legacy_names as earlier;

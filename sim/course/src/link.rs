@@ -9,7 +9,7 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
-use script::{Run, ScriptError, play_on};
+use script::{Run, ScriptError, play_lenient};
 use std::fmt;
 
 /// The engine version that new links record.
@@ -27,6 +27,9 @@ const PREFIX: &str = "r1.";
 
 /// The zlib compression level, from 0 to 10.
 const COMPRESSION: u8 = 9;
+
+/// Maximum number of characters of an unknown fragment that an error quotes.
+const QUOTED_FRAGMENT_LIMIT: usize = 12;
 
 /// The content of a link.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -52,7 +55,10 @@ pub enum LinkError {
         found: String,
     },
     /// The link has a newer format.
-    Newer { form: String },
+    Newer {
+        /// The format prefix of the link, such as `r2`.
+        form: String,
+    },
     /// The fragment is longer than [`LINK_LIMIT`].
     TooLong {
         /// The length of the fragment in characters.
@@ -114,33 +120,32 @@ impl Link {
         let Some(body) = fragment.strip_prefix(PREFIX) else {
             return Err(prefix_error(fragment));
         };
-        let is_valid =
-            |letter: char| letter.is_ascii_alphanumeric() || letter == '-' || letter == '_';
+        let is_valid = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
         // Every character before the first invalid one is ASCII, so bytes equal characters.
-        if let Some((at, found)) = body.char_indices().find(|(_, letter)| !is_valid(*letter)) {
+        if let Some((at, found)) = body.char_indices().find(|(_, c)| !is_valid(*c)) {
             let place = PREFIX.len() + at + 1;
             return Err(LinkError::Character { place, found });
         }
-        let packed = URL_SAFE_NO_PAD
+        let compressed = URL_SAFE_NO_PAD
             .decode(body)
             .map_err(|_| LinkError::Damaged)?;
-        let unpacked = decompress_to_vec_zlib_with_limit(&packed, TEXT_LIMIT);
-        let bytes = unpacked.map_err(|error| match error.status {
+        let decompressed = decompress_to_vec_zlib_with_limit(&compressed, TEXT_LIMIT);
+        let bytes = decompressed.map_err(|error| match error.status {
             TINFLStatus::HasMoreOutput => LinkError::TooLarge,
             _ => LinkError::Damaged,
         })?;
         let text = String::from_utf8(bytes).map_err(|_| LinkError::Damaged)?;
-        Self::unpack(&text).ok_or(LinkError::Damaged)
+        Self::from_payload(&text).ok_or(LinkError::Damaged)
     }
 
     /// Encodes the link as a URL fragment, including the `#`.
     pub fn encode(&self) -> Result<String, LinkError> {
-        let text = self.pack();
+        let text = self.to_payload();
         if text.len() > TEXT_LIMIT {
             return Err(LinkError::TooLarge);
         }
-        let packed = compress_to_vec_zlib(text.as_bytes(), COMPRESSION);
-        let link = format!("#{PREFIX}{}", URL_SAFE_NO_PAD.encode(packed));
+        let compressed = compress_to_vec_zlib(text.as_bytes(), COMPRESSION);
+        let link = format!("#{PREFIX}{}", URL_SAFE_NO_PAD.encode(compressed));
         match link.len() - 1 {
             0..=LINK_LIMIT => Ok(link),
             length => Err(LinkError::TooLong { length }),
@@ -149,7 +154,7 @@ impl Link {
 
     /// Returns the uncompressed content: one line each for the engine, the position and the view,
     /// followed by the script.
-    fn pack(&self) -> String {
+    fn to_payload(&self) -> String {
         let engine = if self.engine.is_empty() {
             ENGINE
         } else {
@@ -166,7 +171,7 @@ impl Link {
     }
 
     /// Parses the output of [`Self::to_payload`].
-    fn unpack(text: &str) -> Option<Self> {
+    fn from_payload(text: &str) -> Option<Self> {
         let mut parts = text.splitn(4, '\n');
         let (engine, position) = (parts.next()?, parts.next()?);
         let (view, script) = (parts.next()?, parts.next()?);
@@ -195,7 +200,7 @@ impl Link {
     /// # Errors
     /// Fails if the script cannot be parsed.
     pub fn open(&self) -> Result<Run, Vec<ScriptError>> {
-        let mut run = play_on(&self.script)?;
+        let mut run = play_lenient(&self.script)?;
         if let Some(position) = self.position {
             run.timeline.reach(position);
         }
@@ -207,19 +212,20 @@ impl Link {
 fn prefix_error(fragment: &str) -> LinkError {
     let form = fragment.split('.').next().unwrap_or_default();
     let number = form.strip_prefix('r').unwrap_or_default();
-    let is_form =
+    let is_version =
         !number.is_empty() && number.len() < 4 && number.bytes().all(|byte| byte.is_ascii_digit());
-    match is_form && fragment.contains('.') {
-        true => LinkError::Newer {
+    if is_version && fragment.contains('.') {
+        LinkError::Newer {
             form: form.to_string(),
-        },
-        false => LinkError::Unknown {
+        }
+    } else {
+        LinkError::Unknown {
             found: fragment
                 .chars()
-                .take(12)
-                .filter(|letter| !letter.is_control())
+                .take(QUOTED_FRAGMENT_LIMIT)
+                .filter(|c| !c.is_control())
                 .collect(),
-        },
+        }
     }
 }
 
@@ -240,22 +246,28 @@ mod tests {
     #[test]
     fn links_survive_encoding_and_parsing() {
         let script = script::library::FIRST_LIGHT_SCRIPT;
-        let text = link(script).encode().expect("it fits");
+        let text = link(script)
+            .encode()
+            .expect("the link should be within the size limits");
         assert!(text.starts_with("#r1.") && text.len() < script.len());
-        for address in [
+        for url in [
             text.clone(),
             format!("https://example.org/a/?x=1{text}"),
             format!(" {text}\n"),
         ] {
-            assert_eq!(Link::parse(&address), Ok(link(script)));
+            assert_eq!(Link::parse(&url), Ok(link(script)));
         }
-        let run = link(script).open().expect("it runs");
+        let run = link(script).open().expect("the script should run");
         assert_eq!(run.timeline.position(), 3);
     }
 
     #[test]
     fn invalid_links_are_rejected_with_a_reason() {
-        let error = |text: &str| Link::parse(text).expect_err("it is rejected").to_string();
+        let error = |text: &str| {
+            Link::parse(text)
+                .expect_err("the link should be rejected")
+                .to_string()
+        };
         assert_eq!(
             error("https://example.org"),
             "expected `#r1.…`, found no `#` with something behind it"
@@ -278,9 +290,11 @@ mod tests {
             error(&long),
             "the link has 32771 characters, at most 32768 are read"
         );
-        let whole = link("cluster nodes=3\n").encode().expect("it fits");
+        let complete = link("cluster nodes=3\n")
+            .encode()
+            .expect("the link should be within the size limits");
         assert_eq!(
-            Link::parse(&whole[..whole.len() - 3]),
+            Link::parse(&complete[..complete.len() - 3]),
             Err(LinkError::Damaged)
         );
     }
@@ -306,7 +320,7 @@ mod tests {
                 position: Some(position),
                 ..link(script)
             };
-            link.open().expect("it plays").timeline
+            link.open().expect("the link should open").timeline
         };
         assert_eq!((opened_at(0).position(), opened_at(7).position()), (0, 7));
         let beyond = opened_at(usize::MAX);
@@ -320,7 +334,12 @@ mod tests {
             engine: "0.0.1".to_string(),
             ..link("")
         };
-        let read = Link::parse(&other.encode().expect("it fits")).expect("it can be read");
+        let read = Link::parse(
+            &other
+                .encode()
+                .expect("the link should be within the size limits"),
+        )
+        .expect("the link should parse");
         assert!(!read.is_current_engine());
     }
 
@@ -333,7 +352,7 @@ mod tests {
         #[test]
         fn any_link_survives_encoding_and_parsing(script in ".{0,300}", view in "[^\n\r]{0,40}", position in proptest::option::of(0..9_999usize)) {
             let link = Link { engine: "1.2.3".to_string(), position, view, script };
-            prop_assert_eq!(Link::parse(&link.encode().expect("it fits")), Ok(link));
+            prop_assert_eq!(Link::parse(&link.encode().expect("the link should be within the size limits")), Ok(link));
         }
     }
 }

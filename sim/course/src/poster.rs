@@ -16,31 +16,60 @@ const CLASS: &str = "raftglass-poster";
 const HUES: u64 = 8;
 
 /// Maximum number of entries drawn from the tail of each log.
-const CELLS: u64 = 10;
+const MAX_ENTRIES: u64 = 10;
 
 /// Minimum number of slots per log, so that an empty log is still recognizable.
-const PLACES: u64 = 6;
+const MIN_SLOTS: u64 = 6;
 
 /// The vertical distance between the lanes of two nodes. All lengths are in pixels.
-const LANE: u64 = 62;
+const LANE_PITCH: u64 = 62;
 
-const CELL: u64 = 34;
+const ENTRY_HEIGHT: u64 = 34;
 
 /// The horizontal distance between two log slots.
-const COLUMN: u64 = 62;
+const SLOT_PITCH: u64 = 62;
 
 /// The x coordinate of the first log slot.
-const LEFT: u64 = 92;
+const LOG_LEFT: u64 = 92;
 
 /// The height of an entry that is in flight.
-const COPY: u64 = 13;
+const IN_FLIGHT_HEIGHT: u64 = 13;
 
-const EDGE: u64 = 20;
+const MARGIN: u64 = 20;
+const INDEX_ROW_HEIGHT: u64 = 16;
+const INDEX_BASELINE: u64 = MARGIN + 4;
+const LANE_HEIGHT: u64 = LANE_PITCH - 8;
+const SLOT_WIDTH: u64 = SLOT_PITCH - 4;
+const NODE_CENTER_X: u64 = MARGIN + 24;
+const NODE_RADIUS: u64 = 19;
+const CANDIDATE_RING_RADIUS: u64 = 15;
+
+/// The distance from the centre of a node down to the baseline of its name.
+const NODE_NAME_BASELINE: u64 = 5;
+
+/// The distance between an entry and the commit line below it.
+const COMMIT_LINE_GAP: u64 = 5;
+
+// Text positions, relative to the top left corner of an entry.
+const TERM_INSET: u64 = 4;
+const TERM_BASELINE: u64 = 11;
+const LABEL_BASELINE: u64 = ENTRY_HEIGHT - 8;
+const IN_FLIGHT_BASELINE: u64 = IN_FLIGHT_HEIGHT - 3;
+
+/// How far an in-flight entry from above reaches into the receiver's lane. An entry from below
+/// sticks out of the lane by the same amount.
+const IN_FLIGHT_OVERLAP: u64 = 5;
+
+/// Half the width of the arrow tip of an in-flight entry. The tip's SVG path repeats this number.
+const TIP_HALF_WIDTH: u64 = 5;
+
+/// The start of the Unicode block that has a visible symbol for each control character.
+const CONTROL_PICTURES: u32 = 0x2400;
 
 /// Appends a formatted line to a `String`, ignoring the result because this cannot fail.
-macro_rules! put {
-    ($text:expr, $($what:tt)*) => {
-        let _ = writeln!($text, $($what)*);
+macro_rules! push_line {
+    ($text:expr, $($args:tt)*) => {
+        let _ = writeln!($text, $($args)*);
     };
 }
 
@@ -53,161 +82,173 @@ pub fn svg(lab: &Lab, title: &str) -> String {
     let nodes = lab.nodes();
     // As in the web app, all logs start at the same index, so that equal indexes line up.
     let last = nodes.iter().map(|node| node.log.last).max().unwrap_or(0);
-    let first = (last + 1).saturating_sub(CELLS).max(1);
-    let places = (last + 1 - first).max(PLACES);
-    let width = LEFT + COLUMN * places + EDGE;
-    let height = 2 * EDGE + 16 + LANE * nodes.len().max(1) as u64;
+    let first = (last + 1).saturating_sub(MAX_ENTRIES).max(1);
+    let slots = (last + 1 - first).max(MIN_SLOTS);
+    let width = LOG_LEFT + SLOT_PITCH * slots + MARGIN;
+    let height = 2 * MARGIN + INDEX_ROW_HEIGHT + LANE_PITCH * nodes.len().max(1) as u64;
     let name = escape(title);
-    let mut picture = String::new();
-    put!(
-        picture,
+    let mut svg = String::new();
+    push_line!(
+        svg,
         r#"<svg xmlns="http://www.w3.org/2000/svg" class="{CLASS}" viewBox="0 0 {width} {height}" width="{width}" height="{height}" role="img" aria-label="{name}">
 <title>{name}</title>
 <style>{}</style>
 <rect class="paper" width="{width}" height="{height}"/>"#,
         style::sheet()
     );
-    for place in 0..places {
-        let x = LEFT + COLUMN * place + COLUMN / 2 - 2;
-        put!(
-            picture,
+    for slot in 0..slots {
+        let x = LOG_LEFT + SLOT_PITCH * slot + SLOT_WIDTH / 2;
+        push_line!(
+            svg,
             r#"<text class="index" x="{x}" y="{}">{}</text>"#,
-            EDGE + 4,
-            first + place
+            INDEX_BASELINE,
+            first + slot
         );
     }
     for (row, node) in (0..).zip(&nodes) {
-        let top = EDGE + 16 + LANE * row;
-        put!(
-            picture,
+        let top = MARGIN + INDEX_ROW_HEIGHT + LANE_PITCH * row;
+        push_line!(
+            svg,
             r#"<g transform="translate(0 {top})"><rect class="lane" x="{}" width="{}" height="{}" rx="8"/>"#,
-            EDGE / 2,
-            width - EDGE,
-            LANE - 8
+            MARGIN / 2,
+            width - MARGIN,
+            LANE_HEIGHT
         );
-        badge(&mut picture, node);
-        log(&mut picture, lab, node, first, places);
-        picture.push_str("</g>\n");
+        draw_node(&mut svg, node);
+        draw_log(&mut svg, lab, node, first, slots);
+        svg.push_str("</g>\n");
     }
     for message in lab.messages() {
-        copies(&mut picture, &nodes, &message, first..first + places);
+        draw_entries_in_flight(&mut svg, &nodes, &message, first..first + slots);
     }
-    picture.push_str("</svg>\n");
-    picture
+    svg.push_str("</svg>\n");
+    svg
 }
 
 /// Draws the entries of a message at the edge of the receiver's lane, each pointing at its slot.
-fn copies(picture: &mut String, nodes: &[NodeView], message: &MessageView, shown: Range<Index>) {
+fn draw_entries_in_flight(
+    svg: &mut String,
+    nodes: &[NodeView],
+    message: &MessageView,
+    shown: Range<Index>,
+) {
     let row = |id| (0..).zip(nodes).find(|(_, node)| node.id == id);
     let (Some((from, _)), Some((to, _))) = (row(message.from), row(message.to)) else {
         return;
     };
-    let lane: u64 = EDGE + 16 + LANE * to;
-    let (y, tip) = match from < to {
-        true => (lane - COPY + 5, format!("v{COPY}l-5 4l-5 -4")),
-        false => (lane + LANE - COPY - 3, "l-5 -4l-5 4".to_owned()),
+    let lane: u64 = MARGIN + INDEX_ROW_HEIGHT + LANE_PITCH * to;
+    let (y, tip) = if from < to {
+        (
+            lane - IN_FLIGHT_HEIGHT + IN_FLIGHT_OVERLAP,
+            format!("v{IN_FLIGHT_HEIGHT}l-5 4l-5 -4"),
+        )
+    } else {
+        (
+            lane + LANE_HEIGHT - (IN_FLIGHT_HEIGHT - IN_FLIGHT_OVERLAP),
+            "l-5 -4l-5 4".to_owned(),
+        )
     };
     for entry in message.text.entries() {
         if !shown.contains(&entry.index) {
             continue;
         }
-        let x = LEFT + COLUMN * (entry.index - shown.start);
-        let (middle, width) = (x + COLUMN / 2 - 2, COLUMN - 4);
-        put!(
-            picture,
-            r#"<g class="copy {}"><rect x="{x}" y="{y}" width="{width}" height="{COPY}" rx="3"/><path d="M{} {y}{tip}z"/><text x="{middle}" y="{}">{}</text></g>"#,
+        let x = LOG_LEFT + SLOT_PITCH * (entry.index - shown.start);
+        let (middle, width) = (x + SLOT_WIDTH / 2, SLOT_WIDTH);
+        push_line!(
+            svg,
+            r#"<g class="copy {}"><rect x="{x}" y="{y}" width="{width}" height="{IN_FLIGHT_HEIGHT}" rx="3"/><path d="M{} {y}{tip}z"/><text x="{middle}" y="{}">{}</text></g>"#,
             term_class(entry.term),
-            middle + 5,
-            y + COPY - 3,
-            escape(&value(&entry))
+            middle + TIP_HALF_WIDTH,
+            y + IN_FLIGHT_BASELINE,
+            escape(&entry_label(&entry))
         );
     }
 }
 
 /// Draws the disc that shows a node's name, role and term.
-fn badge(picture: &mut String, node: &NodeView) {
-    let role = role_class(node.up, node.role);
-    let (x, y) = (EDGE + 24, LANE / 2 - 4);
-    put!(
-        picture,
-        r#"<g class="{role} {}"><circle class="disc" cx="{x}" cy="{y}" r="19"/>"#,
+fn draw_node(svg: &mut String, node: &NodeView) {
+    let role = role_class(node);
+    let (x, y) = (NODE_CENTER_X, LANE_HEIGHT / 2);
+    push_line!(
+        svg,
+        r#"<g class="{role} {}"><circle class="disc" cx="{x}" cy="{y}" r="{NODE_RADIUS}"/>"#,
         term_class(node.term)
     );
     if role == "candidate" {
-        put!(
-            picture,
-            r#"<circle class="inner" cx="{x}" cy="{y}" r="15"/>"#
+        push_line!(
+            svg,
+            r#"<circle class="inner" cx="{x}" cy="{y}" r="{CANDIDATE_RING_RADIUS}"/>"#
         );
     }
-    put!(
-        picture,
+    push_line!(
+        svg,
         r#"<text class="name" x="{x}" y="{}">n{}</text></g>"#,
-        y + 5,
+        y + NODE_NAME_BASELINE,
         node.id
     );
 }
 
 /// Draws `slots` log slots starting at the index `first`, with their entries and the commit line.
-fn log(picture: &mut String, lab: &Lab, node: &NodeView, first: u64, places: u64) {
-    let y = (LANE - 8 - CELL) / 2 - 1;
-    let x = |index: u64| LEFT + COLUMN * (index - first);
-    for place in 0..places {
-        put!(
-            picture,
-            r#"<rect class="place" x="{}" y="{y}" width="{}" height="{CELL}" rx="5"/>"#,
-            x(first + place),
-            COLUMN - 4
+fn draw_log(svg: &mut String, lab: &Lab, node: &NodeView, first: u64, slots: u64) {
+    let y = (LANE_HEIGHT - ENTRY_HEIGHT) / 2 - 1;
+    let x = |index: u64| LOG_LEFT + SLOT_PITCH * (index - first);
+    for slot in 0..slots {
+        push_line!(
+            svg,
+            r#"<rect class="place" x="{}" y="{y}" width="{}" height="{ENTRY_HEIGHT}" rx="5"/>"#,
+            x(first + slot),
+            SLOT_WIDTH
         );
     }
     let from = first.max(node.log.first);
     if from <= node.log.last {
         for entry in lab.cells(node.id, from..=node.log.last) {
-            cell(picture, &entry, x(entry.index), y);
+            draw_entry(svg, &entry, x(entry.index), y);
         }
     }
     // The line also covers committed entries that were compacted and are therefore not drawn.
-    let committed = node.log.committed.min(first + places - 1);
+    let committed = node.log.committed.min(first + slots - 1);
     if committed >= first {
-        put!(
-            picture,
+        push_line!(
+            svg,
             r#"<path class="committed" d="M{} {}H{}"/>"#,
             x(first),
-            y + CELL + 5,
-            x(committed) + COLUMN - 4
+            y + ENTRY_HEIGHT + COMMIT_LINE_GAP,
+            x(committed) + SLOT_WIDTH
         );
     }
 }
 
 /// Maximum number of characters in the label of an entry.
-const VALUE: usize = 6;
+const MAX_LABEL_CHARS: usize = 6;
 
 /// Returns the text of an entry, shortened with an ellipsis if it does not fit.
-fn value(entry: &CellView) -> String {
-    let mut letters = entry.text.chars();
-    let mut value: String = letters.by_ref().take(VALUE).collect();
-    if letters.next().is_some() {
-        value.pop();
-        value.push('…');
+fn entry_label(entry: &CellView) -> String {
+    let mut chars = entry.text.chars();
+    let mut label: String = chars.by_ref().take(MAX_LABEL_CHARS).collect();
+    if chars.next().is_some() {
+        label.pop();
+        label.push('…');
     }
-    value
+    label
 }
 
-fn cell(picture: &mut String, entry: &CellView, x: u64, y: u64) {
-    let loose = match entry.durability {
+fn draw_entry(svg: &mut String, entry: &CellView, x: u64, y: u64) {
+    let durability_class = match entry.durability {
         Durability::Stored => "",
         Durability::Unstable | Durability::Written => " loose",
     };
-    put!(
-        picture,
-        r#"<g class="cell{loose} {}"><rect x="{x}" y="{y}" width="{}" height="{CELL}" rx="5"/><text class="digit" x="{}" y="{}">{}</text><text x="{}" y="{}">{}</text></g>"#,
+    push_line!(
+        svg,
+        r#"<g class="cell{durability_class} {}"><rect x="{x}" y="{y}" width="{}" height="{ENTRY_HEIGHT}" rx="5"/><text class="digit" x="{}" y="{}">{}</text><text x="{}" y="{}">{}</text></g>"#,
         term_class(entry.term),
-        COLUMN - 4,
-        x + 4,
-        y + 11,
+        SLOT_WIDTH,
+        x + TERM_INSET,
+        y + TERM_BASELINE,
         entry.term,
-        x + COLUMN / 2,
-        y + CELL - 8,
-        escape(&value(entry))
+        x + SLOT_PITCH / 2,
+        y + LABEL_BASELINE,
+        escape(&entry_label(entry))
     );
 }
 
@@ -220,8 +261,8 @@ fn term_class(term: Term) -> String {
 }
 
 /// Returns the CSS class for a node's role, or `down` if the node is not running.
-fn role_class(up: bool, role: StateType) -> &'static str {
-    match (up, role) {
+fn role_class(node: &NodeView) -> &'static str {
+    match (node.up, node.role) {
         (false, _) => "down",
         (true, StateType::Leader) => "leader",
         (true, StateType::Follower) => "follower",
@@ -232,15 +273,15 @@ fn role_class(up: bool, role: StateType) -> &'static str {
 /// Escapes text for XML. Control characters, which XML forbids, are replaced with visible symbols.
 fn escape(text: &str) -> String {
     let mut safe = String::with_capacity(text.len());
-    for letter in text.chars() {
-        match letter {
+    for c in text.chars() {
+        match c {
             '<' => safe.push_str("&lt;"),
             '>' => safe.push_str("&gt;"),
             '&' => safe.push_str("&amp;"),
             '"' => safe.push_str("&quot;"),
-            '\0'..='\x1f' => safe.extend(char::from_u32(0x2400 + letter as u32)),
+            '\0'..='\x1f' => safe.extend(char::from_u32(CONTROL_PICTURES + c as u32)),
             '\u{7f}'..='\u{9f}' | '\u{fffe}' | '\u{ffff}' => safe.push('\u{fffd}'),
-            letter => safe.push(letter),
+            c => safe.push(c),
         }
     }
     safe
@@ -255,15 +296,18 @@ mod tests {
     fn posters_show_the_nodes_and_entries_of_scenarios() {
         for id in library::ALL {
             let source = library::source(id).expect(id);
-            let run = script::play(source, &OpenOptions::default()).expect("a scenario runs");
+            let run =
+                script::play(source, &OpenOptions::default()).expect("the scenario should run");
             let lab = run.timeline.lab();
-            let picture = svg(lab, id);
+            let poster = svg(lab, id);
             for node in lab.nodes() {
-                assert!(picture.contains(&format!(">n{}</text>", node.id)));
+                assert!(poster.contains(&format!(">n{}</text>", node.id)));
             }
             let last = lab.nodes().iter().map(|node| node.log.last).max();
-            let last = last.expect("there are nodes").max(super::PLACES);
-            assert!(picture.contains(&format!(">{last}</text>")), "{id}");
+            let last = last
+                .expect("the cluster should have nodes")
+                .max(super::MIN_SLOTS);
+            assert!(poster.contains(&format!(">{last}</text>")), "{id}");
         }
     }
 
@@ -273,9 +317,9 @@ mod tests {
             "cluster nodes=1 seed=1\nrun until leader\npropose 1 a<b&\"c\nrun 500ms\n",
             &OpenOptions::default(),
         );
-        let run = run.expect("it runs");
-        let picture = svg(run.timeline.lab(), "<&>\u{1b}");
-        assert!(picture.contains("<title>&lt;&amp;&gt;␛</title>"));
-        assert!(picture.contains(">a&lt;b&amp;&quot;c</text>"), "{picture}");
+        let run = run.expect("the script should run");
+        let poster = svg(run.timeline.lab(), "<&>\u{1b}");
+        assert!(poster.contains("<title>&lt;&amp;&gt;␛</title>"));
+        assert!(poster.contains(">a&lt;b&amp;&quot;c</text>"), "{poster}");
     }
 }

@@ -4,14 +4,14 @@ use std::{fs, path::Path, process::Command};
 
 #[test]
 fn every_lesson_challenge_and_scenario_has_a_poster() {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("posters");
-    let _ = fs::remove_dir_all(&folder);
-    let program = Command::new(env!("CARGO_BIN_EXE_posters"))
-        .arg(&folder)
+    let directory = Path::new(env!("CARGO_TARGET_TMPDIR")).join("posters");
+    let _ = fs::remove_dir_all(&directory);
+    let status = Command::new(env!("CARGO_BIN_EXE_posters"))
+        .arg(&directory)
         .status();
-    assert!(program.expect("it starts").success());
+    assert!(status.expect("the binary should start").success());
     let poster = |name: &str| {
-        let file = folder.join(format!("{name}.svg"));
+        let file = directory.join(format!("{name}.svg"));
         fs::read_to_string(file).unwrap_or_else(|_| panic!("{name} has a poster"))
     };
     assert_eq!(poster("07"), poster("07-when-logs-disagree"));
@@ -19,8 +19,14 @@ fn every_lesson_challenge_and_scenario_has_a_poster() {
     assert!(poster("01-two-leaders").contains(">n3</text>"));
     assert!(poster("first-light").contains(r#"class="leader"#));
     // A visit loads a poster first, so posters must stay small.
-    for file in fs::read_dir(&folder).expect("it exists").flatten() {
-        let size = file.metadata().expect("it is a file").len();
+    for file in fs::read_dir(&directory)
+        .expect("the directory should exist")
+        .flatten()
+    {
+        let size = file
+            .metadata()
+            .expect("the poster should have metadata")
+            .len();
         assert!(size < 24_000, "{:?} has {size} bytes", file.file_name());
     }
 }

@@ -2,7 +2,7 @@
 //! directory given as the argument. The web app shows a poster while its WebAssembly module loads.
 #![forbid(unsafe_code)]
 
-use course::earlier;
+use course::legacy_names;
 use course::lesson::{self, Kind};
 use course::poster;
 use script::ScriptError;
@@ -12,11 +12,11 @@ use std::process::ExitCode;
 use std::{env, fs, io};
 
 fn main() -> ExitCode {
-    let Some(folder) = env::args_os().nth(1) else {
+    let Some(directory) = env::args_os().nth(1) else {
         eprintln!("usage: posters FOLDER");
         return ExitCode::from(2);
     };
-    match write(Path::new(&folder)) {
+    match write_posters(Path::new(&directory)) {
         Ok(()) => ExitCode::SUCCESS,
         Err(reason) => {
             eprintln!("posters: {reason}");
@@ -25,43 +25,47 @@ fn main() -> ExitCode {
     }
 }
 
-fn write(folder: &Path) -> Result<(), String> {
-    fs::create_dir_all(folder).map_err(with_path(folder))?;
-    for (name, picture) in all()? {
-        let path = folder.join(format!("{name}.svg"));
-        fs::write(&path, picture).map_err(with_path(&path))?;
+fn write_posters(directory: &Path) -> Result<(), String> {
+    fs::create_dir_all(directory).map_err(with_path(directory))?;
+    for (name, svg) in all_posters()? {
+        let path = directory.join(format!("{name}.svg"));
+        fs::write(&path, svg).map_err(with_path(&path))?;
     }
     Ok(())
 }
 
+/// Returns a function that formats an I/O error with `path` in front.
 fn with_path(path: &Path) -> impl Fn(io::Error) -> String {
     move |error| format!("{}: {error}", path.display())
 }
 
 /// Returns the name and SVG of every poster. A lesson also appears under its number and its legacy
 /// names.
-fn all() -> Result<Vec<(String, String)>, String> {
+fn all_posters() -> Result<Vec<(String, String)>, String> {
     let mut posters = Vec::new();
     for id in library::ALL {
         posters.push(((*id).to_owned(), scenario_poster(id)?));
     }
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     for (parent, kind) in [("lessons", Kind::Lesson), ("challenges", Kind::Challenge)] {
-        for (name, folder) in folders(&root.join(parent))? {
-            let path = folder.join(kind.script());
+        for (name, directory) in subdirectories(&root.join(parent))? {
+            let path = directory.join(kind.script());
             let source = fs::read_to_string(&path).map_err(with_path(&path))?;
-            let picture = lesson_poster(&name, &source)?;
+            let svg = lesson_poster(&name, &source)?;
             if let (Kind::Lesson, Some((number, _))) = (kind, name.split_once('-')) {
-                let is_own = number.parse::<u32>().is_ok() && earlier::lesson(number).is_none();
-                posters.extend(is_own.then(|| (number.to_owned(), picture.clone())));
+                let is_current_number =
+                    number.parse::<u32>().is_ok() && legacy_names::lesson(number).is_none();
+                posters.extend(is_current_number.then(|| (number.to_owned(), svg.clone())));
             }
-            for earlier in earlier::all().filter(|earlier| earlier.lessons().next() == Some(&name))
+            for legacy in
+                legacy_names::all().filter(|legacy| legacy.lessons().next() == Some(&name))
             {
-                for name in [earlier.name, &earlier.name[..2]] {
-                    posters.push((name.to_owned(), picture.clone()));
+                let number = &legacy.name[..2];
+                for name in [legacy.name, number] {
+                    posters.push((name.to_owned(), svg.clone()));
                 }
             }
-            posters.push((name, picture));
+            posters.push((name, svg));
         }
     }
     Ok(posters)
@@ -70,14 +74,14 @@ fn all() -> Result<Vec<(String, String)>, String> {
 /// Draws the state in which the web app opens a scenario.
 fn scenario_poster(id: &str) -> Result<String, String> {
     let source = library::source(id).unwrap_or_default();
-    let run = script::play(source, &library::opening(id)).map_err(join_errors(id))?;
+    let run = script::play(source, &library::default_options(id)).map_err(join_errors(id))?;
     Ok(poster::svg(run.timeline.lab(), id))
 }
 
 /// Draws the state at the first card of a lesson or challenge.
 fn lesson_poster(name: &str, source: &str) -> Result<String, String> {
     let mut run = lesson::run(source).map_err(join_errors(name))?;
-    if let Some(first) = lesson::places(&run).first() {
+    if let Some(first) = lesson::card_anchors(&run).first() {
         run.timeline.seek(first.position);
     }
     Ok(poster::svg(run.timeline.lab(), name))
@@ -91,15 +95,15 @@ fn join_errors(name: &str) -> impl Fn(Vec<ScriptError>) -> String {
 }
 
 /// Returns the name and path of each subdirectory, sorted by name.
-fn folders(parent: &Path) -> Result<Vec<(String, PathBuf)>, String> {
-    let mut folders = Vec::new();
+fn subdirectories(parent: &Path) -> Result<Vec<(String, PathBuf)>, String> {
+    let mut subdirectories = Vec::new();
     for entry in fs::read_dir(parent).map_err(with_path(parent))? {
         let entry = entry.map_err(with_path(parent))?;
         if entry.path().is_dir() {
             let name = entry.file_name().to_string_lossy().into_owned();
-            folders.push((name, entry.path()));
+            subdirectories.push((name, entry.path()));
         }
     }
-    folders.sort();
-    Ok(folders)
+    subdirectories.sort();
+    Ok(subdirectories)
 }

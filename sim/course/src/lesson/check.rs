@@ -1,10 +1,13 @@
 //! Validates the script and the texts of a lesson, and checks that they agree.
-use super::markdown::length;
+use super::markdown::word_count;
 use super::text::{Answer, Card, Text, read};
-use super::{GOAL, LEAVES_OUT, Place, Problem, places, run, without_solution};
+use super::{CardAnchor, GOAL, LEAVES_OUT, Problem, card_anchors, run, without_solution};
 use crate::challenge::count_actions;
-use script::{AnswerKind, Ask, Datum, Goal, Predicate, Run, ScriptError, command_text};
+use script::{AnswerKind, Datum, Goal, Predicate, Question, Run, ScriptError, command_text};
 use std::collections::BTreeSet;
+
+/// Maximum number of hints for a goal. A challenge must have exactly this many.
+const MAX_HINTS: usize = 3;
 
 /// Whether a directory holds a lesson or a challenge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -60,7 +63,7 @@ pub fn check(kind: Kind, script: &str, sources: &[(String, String)]) -> Report {
     match run(script) {
         Ok(run) => check_run(kind, script, &run, &mut report),
         Err(errors) => {
-            let problems = errors.iter().map(|error| in_script(kind, error));
+            let problems = errors.iter().map(|error| script_problem(kind, error));
             report.problems.extend(problems);
         }
     }
@@ -69,10 +72,10 @@ pub fn check(kind: Kind, script: &str, sources: &[(String, String)]) -> Report {
 
 /// Runs the checks that need a successful run of the script.
 fn check_run(kind: Kind, script: &str, run: &Run, report: &mut Report) {
-    let places = places(run);
-    (report.cards, report.questions) = (places.len(), run.asks.len());
+    let anchors = card_anchors(run);
+    (report.cards, report.questions) = (anchors.len(), run.asks.len());
     for remark in run.remarks.iter().chain(&run.departures) {
-        report.remarks.push(in_script(kind, remark));
+        report.remarks.push(script_problem(kind, remark));
     }
     let texts = std::mem::take(&mut report.texts);
     let mut checker = Checker {
@@ -81,16 +84,19 @@ fn check_run(kind: Kind, script: &str, run: &Run, report: &mut Report) {
         file: kind.script(),
         report,
     };
-    checker.script(script, &places);
+    checker.check_script(script, &anchors);
     for (file, text) in &texts {
         checker.file = file;
-        checker.report.words.push((file.clone(), words(text)));
-        checker.text(text, &places);
+        checker
+            .report
+            .words
+            .push((file.clone(), text_word_count(text)));
+        checker.check_text(text, &anchors);
     }
     if let Some((_, english)) = texts.iter().find(|(file, _)| file == "en.md") {
         for (file, text) in texts.iter().filter(|(file, _)| file != "en.md") {
             checker.file = file;
-            checker.translation(text, english);
+            checker.check_translation(text, english);
         }
     }
     report.texts = texts;
@@ -107,60 +113,65 @@ struct Checker<'a> {
 
 impl Checker<'_> {
     /// Reports an error in the current file. Line 0 means the whole file.
-    fn problem(&mut self, line: usize, message: impl Into<String>) {
+    fn report_problem(&mut self, line: usize, message: impl Into<String>) {
         let problem = Problem::new(self.file, line, message);
         self.report.problems.push(problem);
     }
 
     /// Checks the invariants, card names, questions and goal of the script.
-    fn script(&mut self, script: &str, places: &[Place]) {
+    fn check_script(&mut self, script: &str, anchors: &[CardAnchor]) {
         if let Some(violation) = self.run.unexpected_violation() {
             let (invariant, evidence) = (violation.invariant, &violation.evidence);
-            self.problem(0, format!("{invariant} is violated: {evidence}"));
+            self.report_problem(0, format!("{invariant} is violated: {evidence}"));
         }
         let mut names = BTreeSet::new();
-        for Place { name, line, .. } in places {
+        for CardAnchor { name, line, .. } in anchors {
             if name != LEAVES_OUT && !names.insert(name) {
-                self.problem(*line, format!("there are two cards named {name}"));
+                self.report_problem(*line, format!("there are two cards named {name}"));
             }
         }
         let asks = self.run.asks.len();
         if self.kind == Kind::Lesson && asks < 2 {
             let message = format!("a lesson asks two questions at least, this one {asks}");
-            self.problem(0, message);
+            self.report_problem(0, message);
         }
-        self.goal(script);
-        for Ask { id, line, .. } in self.run.asks.iter().filter(|ask| ask.right.is_none()) {
+        self.check_goal(script);
+        for Question { id, line, .. } in self
+            .run
+            .asks
+            .iter()
+            .filter(|question| question.right.is_none())
+        {
             let message = format!("what {id} asks for does not exist, so no answer is right");
-            self.problem(*line, message);
+            self.report_problem(*line, message);
         }
     }
 
     /// Checks that there is one goal, and that the solution is both needed and sufficient to reach
     /// it. Also records the par.
-    fn goal(&mut self, script: &str) {
+    fn check_goal(&mut self, script: &str) {
         let run = self.run;
         let [goal, others @ ..] = &run.goals[..] else {
-            return self.problem(0, "expected one goal, found 0");
+            return self.report_problem(0, "expected one goal, found 0");
         };
         if let Some(other) = others.iter().find(|other| other.position != goal.position) {
             let message = "expected one goal, or its earlier wordings right behind it";
-            self.problem(other.line, message);
+            self.report_problem(other.line, message);
         }
         if run.marks.iter().any(|(_, line, _)| *line > goal.line)
-            || run.asks.iter().any(|ask| ask.line > goal.line)
+            || run.asks.iter().any(|question| question.line > goal.line)
         {
             let message = "after the goal comes its solution, without marks and questions";
-            self.problem(goal.line, message);
+            self.report_problem(goal.line, message);
         }
         let Ok(before) = super::run(&without_solution(script, run)) else {
             return;
         };
         if goal.is_reached(&before.timeline) {
-            self.problem(goal.line, "the goal holds already where it stands");
+            self.report_problem(goal.line, "the goal holds already where it stands");
         }
         if !goal.is_reached(&run.timeline) {
-            self.problem(goal.line, "the goal does not hold after the solution");
+            self.report_problem(goal.line, "the goal does not hold after the solution");
         }
         let actions = run.timeline.inputs().actions();
         let mut solution = actions.filter(|(at, _)| *at >= goal.position);
@@ -170,96 +181,106 @@ impl Checker<'_> {
             let message = format!(
                 "the solution does `{command}`, which the goal does not allow: expected `allow=(…)`"
             );
-            self.problem(goal.line, message);
+            self.report_problem(goal.line, message);
         }
         self.report.par = count_actions(&run.timeline, goal.position, run.timeline.len());
     }
 
     /// Checks that the text has exactly one card per anchor, in script order.
-    fn text(&mut self, text: &Text, places: &[Place]) {
-        let mut wanted: Vec<&str> = places.iter().map(|place| place.name.as_str()).collect();
+    fn check_text(&mut self, text: &Text, anchors: &[CardAnchor]) {
+        let mut expected: Vec<&str> = anchors.iter().map(|anchor| anchor.name.as_str()).collect();
         // A challenge may omit the card about what it leaves out.
         if self.kind == Kind::Challenge && text.card(LEAVES_OUT).is_none() {
-            wanted.retain(|name| *name != LEAVES_OUT);
+            expected.retain(|name| *name != LEAVES_OUT);
         }
         let mut found = Vec::new();
         for Card { name, line, .. } in &text.cards {
-            if wanted.contains(&name.as_str()) {
+            if expected.contains(&name.as_str()) {
                 found.push(name.as_str());
             } else {
-                let all = wanted.join(", ");
-                self.problem(*line, format!("the script has no {name}: it has {all}"));
+                let all = expected.join(", ");
+                self.report_problem(*line, format!("the script has no {name}: it has {all}"));
             }
         }
-        for name in &wanted {
+        for name in &expected {
             match text.card(name) {
-                None => self.problem(
+                None => self.report_problem(
                     0,
                     format!("there is no card for {name}: expected `## {name}: Title`"),
                 ),
-                Some(card) => self.card(card),
+                Some(card) => self.check_card(card),
             }
         }
-        wanted.retain(|name| found.contains(name));
-        if found != wanted {
-            let order = wanted.join(", ");
+        expected.retain(|name| found.contains(name));
+        if found != expected {
+            let order = expected.join(", ");
             let message = format!("the cards stand in another order than in the script: {order}");
-            self.problem(0, message);
+            self.report_problem(0, message);
         }
     }
 
     /// Checks that a card has the sections that its kind requires.
-    fn card(&mut self, card: &Card) {
+    fn check_card(&mut self, card: &Card) {
         let (name, line) = (&card.name, card.line);
         if card.body.is_empty() {
-            self.problem(line, format!("{name} says nothing"));
+            self.report_problem(line, format!("{name} says nothing"));
         }
         if card.notes.is_empty() && name != LEAVES_OUT && self.kind == Kind::Lesson {
-            self.problem(line, format!("{name} has no notes: expected `### Notes`"));
+            self.report_problem(line, format!("{name} has no notes: expected `### Notes`"));
         }
         if name == GOAL {
-            let least = if self.kind == Kind::Lesson { 1 } else { 3 };
+            let min_hints = if self.kind == Kind::Lesson {
+                1
+            } else {
+                MAX_HINTS
+            };
             let hints = card.hints.len();
-            if !(least..=3).contains(&hints) {
-                let message = format!("the goal has {hints} hints, expected {least} to 3");
-                self.problem(line, message);
+            if !(min_hints..=MAX_HINTS).contains(&hints) {
+                let message =
+                    format!("the goal has {hints} hints, expected {min_hints} to {MAX_HINTS}");
+                self.report_problem(line, message);
             }
             if let Some(goal) = self.run.goals.first() {
-                self.missing(card, goal);
+                self.check_missing_texts(card, goal);
             }
             if card.done.is_empty() {
                 let message = "expected `### Done`: what is said when the goal is reached";
-                self.problem(line, message);
+                self.report_problem(line, message);
             }
         }
-        if let Some(ask) = self.run.asks.iter().find(|ask| *ask.id == **name) {
-            return self.answers(card, ask);
+        if let Some(question) = self.run.asks.iter().find(|question| *question.id == **name) {
+            return self.check_answers(card, question);
         }
         for answer in &card.answers {
-            self.problem(answer.line, format!("{name} is no question"));
+            self.report_problem(answer.line, format!("{name} is no question"));
         }
     }
 
     /// Checks that each condition of the goal has a text to show while it is unmet. Several
     /// conditions can share a text.
-    fn missing(&mut self, card: &Card, goal: &Goal) {
+    fn check_missing_texts(&mut self, card: &Card, goal: &Goal) {
         let parts = goal.condition.parts();
         let conditions: Vec<String> = parts.iter().map(Predicate::to_string).collect();
         for text in &card.missing {
-            if let Some(unknown) = text.conditions.iter().find(|one| !conditions.contains(one)) {
+            if let Some(unknown) = text
+                .conditions
+                .iter()
+                .find(|condition| !conditions.contains(condition))
+            {
                 let all = conditions.join("`, `");
                 let message = format!("the goal has no condition `{unknown}`: it has `{all}`");
-                self.problem(text.line, message);
+                self.report_problem(text.line, message);
             }
         }
         // Older lessons have no such texts at all, so that case is only a warning.
-        let problems = match card.missing.is_empty() {
-            true => &mut self.report.remarks,
-            false => &mut self.report.problems,
+        let problems = if card.missing.is_empty() {
+            &mut self.report.remarks
+        } else {
+            &mut self.report.problems
         };
         for condition in conditions
             .iter()
-            .filter(|one| card.while_unmet(one).is_none())
+            .filter(|condition| card.missing_text(condition).is_none())
         {
             let message =
                 format!("expected `### Missing: {condition}`: what is said while it does not hold");
@@ -268,17 +289,17 @@ impl Checker<'_> {
     }
 
     /// Checks that a question's card explains every option, or else the correct answer and `other`.
-    fn answers(&mut self, card: &Card, ask: &Ask) {
+    fn check_answers(&mut self, card: &Card, question: &Question) {
         let explanation = |given: &str| card.answers.iter().find(|answer| answer.given == given);
-        if let AnswerKind::Choice(options) = &ask.kind {
+        if let AnswerKind::Choice(options) = &question.kind {
             for option in options {
                 match explanation(option) {
                     Some(answer) if answer.label.is_none() => {
                         let message = format!("expected `### {option}: what the choice says`");
-                        self.problem(answer.line, message);
+                        self.report_problem(answer.line, message);
                     }
                     Some(_) => {}
-                    None => self.problem(
+                    None => self.report_problem(
                         card.line,
                         format!(
                             "the answer {option} has no explanation: expected `### {option}: …`"
@@ -289,34 +310,34 @@ impl Checker<'_> {
             for Answer { given, line, .. } in &card.answers {
                 if !options.contains(given) {
                     let all = options.join(", ");
-                    self.problem(*line, format!("{given} is none of the options: {all}"));
+                    self.report_problem(*line, format!("{given} is none of the options: {all}"));
                 }
             }
             return;
         }
-        let right = ask.right.as_ref().map(answer_heading);
+        let right = question.right.as_ref().map(answer_heading);
         if let Some(right) = right.filter(|right| explanation(right).is_none()) {
             let message =
                 format!("the right answer, {right}, has no explanation: expected `### {right}`");
-            self.problem(card.line, message);
+            self.report_problem(card.line, message);
         }
         if explanation("other").is_none() {
             let message = "expected `### other`: what is said to all other answers";
-            self.problem(card.line, message);
+            self.report_problem(card.line, message);
         }
     }
 
     /// Checks that a translation agrees with the English text on everything but the wording.
-    fn translation(&mut self, text: &Text, english: &Text) {
+    fn check_translation(&mut self, text: &Text, english: &Text) {
         let minutes = |text: &Text| text.meta.minutes.to_string();
-        for (name, wanted, found) in [
+        for (name, expected, found) in [
             ("minutes", &minutes(english), &minutes(text)),
             ("paper", &english.meta.paper, &text.meta.paper),
             ("functions", &english.meta.functions, &text.meta.functions),
         ] {
-            if wanted != found {
-                let message = format!("{name} is {found:?} here and {wanted:?} in en.md");
-                self.problem(1, message);
+            if expected != found {
+                let message = format!("{name} is {found:?} here and {expected:?} in en.md");
+                self.report_problem(1, message);
             }
         }
         let parts = |card: &Card| {
@@ -328,13 +349,13 @@ impl Checker<'_> {
                 && parts(card) != parts(other)
             {
                 let message = format!("{} has other answers or hints than in en.md", card.name);
-                self.problem(other.line, message);
+                self.report_problem(other.line, message);
             }
         }
     }
 }
 
-fn in_script(kind: Kind, error: &ScriptError) -> Problem {
+fn script_problem(kind: Kind, error: &ScriptError) -> Problem {
     Problem::new(kind.script(), error.line(), error.reason())
 }
 
@@ -347,10 +368,14 @@ fn answer_heading(right: &Datum) -> String {
 }
 
 /// Counts the words in the card bodies and answer explanations.
-fn words(text: &Text) -> usize {
+fn text_word_count(text: &Text) -> usize {
     let card_words = |card: &Card| {
-        let answers: usize = card.answers.iter().map(|answer| length(&answer.text)).sum();
-        length(&card.body) + answers
+        let answers: usize = card
+            .answers
+            .iter()
+            .map(|answer| word_count(&answer.text))
+            .sum();
+        word_count(&card.body) + answers
     };
     text.cards.iter().map(card_words).sum()
 }

@@ -40,14 +40,14 @@ pub enum Inline {
 
 /// Parses Markdown that starts at `line` of `file`. A block with unsupported syntax is omitted and
 /// reported in `problems`.
-pub(super) fn blocks(
+pub(super) fn parse_blocks(
     source: &str,
     (file, line): (&str, usize),
     problems: &mut Vec<Problem>,
 ) -> Vec<Block> {
     let mut blocks = Vec::new();
     let mut lines = source.lines().enumerate().peekable();
-    while let Some((at, first)) = lines.next() {
+    while let Some((line_index, first)) = lines.next() {
         if first.trim().is_empty() {
             continue;
         }
@@ -63,10 +63,10 @@ pub(super) fn blocks(
         while let Some((_, next)) = lines.next_if(continues) {
             text = text + "\n" + next;
         }
-        match block(&text) {
+        match parse_block(&text) {
             Ok(block) => blocks.push(block),
-            Err((offset, message)) => {
-                let line = line + at + text[..offset].matches('\n').count();
+            Err(MarkdownError { offset, message }) => {
+                let line = line + line_index + text[..offset].matches('\n').count();
                 problems.push(Problem::new(file, line, message));
             }
         }
@@ -77,112 +77,140 @@ pub(super) fn blocks(
 /// Delimits a code block.
 const FENCE: &str = "```";
 
-type MarkdownError = (usize, String);
+/// Unsupported syntax in a block.
+struct MarkdownError {
+    /// The byte offset in the block.
+    offset: usize,
+    message: &'static str,
+}
+
+#[derive(PartialEq)]
+enum ListKind {
+    Bulleted,
+    Numbered,
+}
 
 /// Parses a run of non-blank lines as a paragraph or a list.
-fn block(text: &str) -> Result<Block, MarkdownError> {
+fn parse_block(text: &str) -> Result<Block, MarkdownError> {
     if text.starts_with(['#', '>', '|']) || text.starts_with("---") {
-        return Err((0, "a card shows paragraphs, lists and code only".to_owned()));
+        return Err(MarkdownError {
+            offset: 0,
+            message: "a card shows paragraphs, lists and code only",
+        });
     }
-    let Some(numbered) = marker(text) else {
-        return words(text, 0).map(Block::Paragraph);
+    let Some(kind) = list_kind(text) else {
+        return parse_inlines(text, 0).map(Block::Paragraph);
     };
     let mut items: Vec<(usize, String)> = Vec::new();
     let mut start = 0;
     for line in text.split('\n') {
-        match (marker(line), items.last_mut()) {
+        match (list_kind(line), items.last_mut()) {
             (None, Some((_, item))) => *item = format!("{item}\n{}", line.trim_start()),
             _ => {
-                let (mark, item) = line.split_once(' ').unwrap_or((line, ""));
-                items.push((start + mark.len() + 1, item.to_owned()));
+                let (marker, item) = line.split_once(' ').unwrap_or((line, ""));
+                items.push((start + marker.len() + 1, item.to_owned()));
             }
         }
         start += line.len() + 1;
     }
-    let items = items.iter().map(|(start, item)| words(item, *start));
+    let items = items
+        .iter()
+        .map(|(start, item)| parse_inlines(item, *start));
     let items = items.collect::<Result<_, _>>()?;
+    let numbered = kind == ListKind::Numbered;
     Ok(Block::List { numbered, items })
 }
 
 /// Returns the kind of list if the line starts a list item (`- ` or `1. `).
-fn marker(line: &str) -> Option<bool> {
-    let (mark, _) = line.split_once(' ')?;
-    let number = mark.strip_suffix('.').unwrap_or_default();
+fn list_kind(line: &str) -> Option<ListKind> {
+    let (marker, _) = line.split_once(' ')?;
+    let number = marker.strip_suffix('.').unwrap_or_default();
     let is_number = !number.is_empty() && number.bytes().all(|digit| digit.is_ascii_digit());
-    (mark == "-" || is_number).then_some(is_number)
+    if is_number {
+        Some(ListKind::Numbered)
+    } else {
+        (marker == "-").then_some(ListKind::Bulleted)
+    }
 }
 
 /// Parses the content of a paragraph or list item. `start` is its byte offset in the block.
-fn words(text: &str, start: usize) -> Result<Vec<Inline>, MarkdownError> {
-    let mut words = Vec::new();
+fn parse_inlines(text: &str, start: usize) -> Result<Vec<Inline>, MarkdownError> {
+    let mut inlines = Vec::new();
     let mut rest = text;
     while let Some(special) = rest.find(['*', '`', '[', '<']) {
-        let (plain, marked) = rest.split_at(special);
-        let error = |message: &str| (start + text.len() - marked.len(), message.to_owned());
-        push_plain(&mut words, plain);
-        let within = |open: &str, close: &str| {
-            let (inside, after) = marked.strip_prefix(open)?.split_once(close)?;
-            let is_marked = !inside.is_empty() && !inside.starts_with(' ');
-            is_marked.then(|| (inside.replace('\n', " "), after))
+        let (plain, markup) = rest.split_at(special);
+        let error = |message| MarkdownError {
+            offset: start + text.len() - markup.len(),
+            message,
         };
-        let (word, after) = if let Some((code, after)) = within("`", "`") {
+        push_plain(&mut inlines, plain);
+        let delimited = |open: &str, close: &str| {
+            let (inside, after) = markup.strip_prefix(open)?.split_once(close)?;
+            let is_valid = !inside.is_empty() && !inside.starts_with(' ');
+            is_valid.then(|| (inside.replace('\n', " "), after))
+        };
+        let (inline, after) = if let Some((code, after)) = delimited("`", "`") {
             (Inline::Code(code), after)
-        } else if let Some((strong, after)) = within("**", "**") {
+        } else if let Some((strong, after)) = delimited("**", "**") {
             (Inline::Strong(strong), after)
-        } else if let Some((emphasis, after)) = within("*", "*") {
+        } else if let Some((emphasis, after)) = delimited("*", "*") {
             (Inline::Emphasis(emphasis), after)
-        } else if let Some((link, after)) = within("[", ")")
+        } else if let Some((link, after)) = delimited("[", ")")
             && let Some((text, to)) = link.split_once("](")
         {
             if plain.ends_with('!') {
                 return Err(error("pictures are drawn by the page itself"));
             }
-            if !may_link(to) {
+            if !is_allowed_link(to) {
                 return Err(error(
                     "a link leads to an https address or to a relative one",
                 ));
             }
             let (text, to) = (text.to_owned(), to.to_owned());
             (Inline::Link { text, to }, after)
-        } else if marked[1..].starts_with(|c: char| c.is_ascii_alphabetic() || "/!".contains(c))
-            && marked.starts_with('<')
+        } else if markup[1..].starts_with(|c: char| c.is_ascii_alphabetic() || "/!".contains(c))
+            && markup.starts_with('<')
         {
             return Err(error("raw HTML is not shown"));
         } else {
-            let (mark, after) = marked.split_at(1);
-            push_plain(&mut words, mark);
+            let (marker, after) = markup.split_at(1);
+            push_plain(&mut inlines, marker);
             rest = after;
             continue;
         };
-        words.push(word);
+        inlines.push(inline);
         rest = after;
     }
-    push_plain(&mut words, rest);
-    Ok(words)
+    push_plain(&mut inlines, rest);
+    Ok(inlines)
 }
 
 /// Appends plain text, merging it with preceding plain text.
-fn push_plain(words: &mut Vec<Inline>, text: &str) {
+fn push_plain(inlines: &mut Vec<Inline>, text: &str) {
     let text = text.replace('\n', " ");
-    match words.last_mut() {
+    match inlines.last_mut() {
         _ if text.is_empty() => {}
         Some(Inline::Text(before)) => before.push_str(&text),
-        _ => words.push(Inline::Text(text)),
+        _ => inlines.push(Inline::Text(text)),
     }
 }
 
 /// Returns whether a link target is an HTTP(S) URL or a relative URL on the same host.
-fn may_link(to: &str) -> bool {
+fn is_allowed_link(to: &str) -> bool {
     let is_absolute = to.starts_with("https://") || to.starts_with("http://");
     is_absolute || !to.contains(':') && !to.starts_with("//")
 }
 
 /// Counts the words outside code blocks. Each Chinese character counts as a word.
-pub(super) fn length(blocks: &[Block]) -> usize {
-    let count =
-        |words: &[Inline]| -> usize { words.iter().map(|word| count_words(word.text())).sum() };
+pub(super) fn word_count(blocks: &[Block]) -> usize {
+    let count = |inlines: &[Inline]| -> usize {
+        inlines
+            .iter()
+            .map(|inline| count_words(inline.text()))
+            .sum()
+    };
     let block = |block: &Block| match block {
-        Block::Paragraph(words) => count(words),
+        Block::Paragraph(inlines) => count(inlines),
         Block::List { items, .. } => items.iter().map(|item| count(item)).sum(),
         Block::Code(_) => 0,
     };
@@ -190,28 +218,28 @@ pub(super) fn length(blocks: &[Block]) -> usize {
 }
 
 fn count_words(text: &str) -> usize {
-    let wide = |c: &char| ('\u{3000}'..='\u{9fff}').contains(c);
-    let letters = text.chars().filter(wide).count();
-    let rest = text.replace(|c: char| wide(&c), " ");
-    letters + rest.split_whitespace().count()
+    let is_chinese = |c: &char| ('\u{3000}'..='\u{9fff}').contains(c);
+    let characters = text.chars().filter(is_chinese).count();
+    let rest = text.replace(|c: char| is_chinese(&c), " ");
+    characters + rest.split_whitespace().count()
 }
 
 impl Block {
     /// Returns the first link if the block is a paragraph.
     pub fn link(&self) -> Option<&Inline> {
-        let Self::Paragraph(words) = self else {
+        let Self::Paragraph(inlines) = self else {
             return None;
         };
-        words
+        inlines
             .iter()
-            .find(|word| matches!(word, Inline::Link { .. }))
+            .find(|inline| matches!(inline, Inline::Link { .. }))
     }
 
     /// Returns the text without formatting, with one line per list item.
     pub fn text(&self) -> String {
-        let plain = |words: &[Inline]| words.iter().map(Inline::text).collect::<String>();
+        let plain = |inlines: &[Inline]| inlines.iter().map(Inline::text).collect::<String>();
         match self {
-            Self::Paragraph(words) => plain(words),
+            Self::Paragraph(inlines) => plain(inlines),
             Self::List { items, .. } => items
                 .iter()
                 .map(|item| plain(item))
@@ -236,16 +264,17 @@ impl Inline {
 mod tests {
     use super::*;
 
-    fn read(source: &str) -> (Vec<Block>, Vec<Problem>) {
+    fn parse_source(source: &str) -> (Vec<Block>, Vec<Problem>) {
         let mut problems = Vec::new();
-        let blocks = blocks(source, ("en.md", 10), &mut problems);
+        let blocks = parse_blocks(source, ("en.md", 10), &mut problems);
         (blocks, problems)
     }
 
     #[test]
     fn paragraphs_lists_and_code_are_parsed() {
-        let (blocks, problems) =
-            read("One *two* **three** `four` [five](six.md).\n\n- a\n- b `c`\n\n```\ncode\n```\n");
+        let (blocks, problems) = parse_source(
+            "One *two* **three** `four` [five](six.md).\n\n- a\n- b `c`\n\n```\ncode\n```\n",
+        );
         assert_eq!(problems, []);
         let text = |text: &str| Inline::Text(text.to_owned());
         assert_eq!(
@@ -275,7 +304,7 @@ mod tests {
                 Block::Code("code\n".to_owned()),
             ]
         );
-        assert_eq!(length(&blocks), 9);
+        assert_eq!(word_count(&blocks), 9);
     }
 
     #[test]
@@ -287,14 +316,14 @@ mod tests {
             "a\n\n[x](javascript:alert(1))",
             "a\n\n[x](//elsewhere/y)",
         ] {
-            let (_, problems) = read(source);
+            let (_, problems) = parse_source(source);
             assert_eq!(problems.first().map(|p| p.line), Some(12), "{source}");
         }
     }
 
     #[test]
     fn chinese_is_counted_by_characters() {
-        let (blocks, _) = read("领导者 n1 提交 x=1。");
-        assert_eq!(length(&blocks), 8);
+        let (blocks, _) = parse_source("领导者 n1 提交 x=1。");
+        assert_eq!(word_count(&blocks), 8);
     }
 }

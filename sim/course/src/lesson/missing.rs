@@ -21,13 +21,13 @@ pub struct Missing {
 
 impl Missing {
     /// Parses the part of the heading after [`HEADING`], and validates the placeholders in `text`.
-    pub(super) fn read(heading: &str, line: usize, text: &[Block]) -> Result<Self, String> {
+    pub(super) fn parse(heading: &str, line: usize, text: &[Block]) -> Result<Self, String> {
         let condition = heading.trim_start_matches([':', '：']).trim();
         let condition =
             Predicate::parse(condition).map_err(|error| format!("{condition}: {error}"))?;
         let text: Vec<String> = text.iter().map(Block::text).collect();
         let text = text.join(" ");
-        for (_, expression) in parts(&text) {
+        for (_, expression) in split_placeholders(&text) {
             let expression = expression.unwrap_or("0");
             match Expression::parse(expression) {
                 Err(error) => return Err(format!("{{{expression}}}: {error}")),
@@ -55,7 +55,7 @@ impl Missing {
                 other => Some(other.to_string()),
             }
         };
-        let filled_in = parts(&self.text).map(|(plain, expression)| {
+        let filled_in = split_placeholders(&self.text).map(|(plain, expression)| {
             let value =
                 expression.map(|expression| value(expression).unwrap_or_else(|| "–".to_owned()));
             format!("{plain}{}", value.unwrap_or_default())
@@ -65,7 +65,7 @@ impl Missing {
 }
 
 /// Splits a text into plain parts, each with the placeholder that follows it.
-fn parts(text: &str) -> impl Iterator<Item = (&str, Option<&str>)> {
+fn split_placeholders(text: &str) -> impl Iterator<Item = (&str, Option<&str>)> {
     text.split('}').map(|part| match part.split_once('{') {
         Some((plain, expression)) => (plain, Some(expression)),
         None => (part, None),
@@ -74,10 +74,10 @@ fn parts(text: &str) -> impl Iterator<Item = (&str, Option<&str>)> {
 
 /// Returns the text for the first unmet condition of a goal. Returns `None` if all conditions hold
 /// or the card has no text for that condition.
-pub fn missing(goal: &Goal, card: &Card, timeline: &Timeline) -> Option<String> {
+pub fn unmet_condition_text(goal: &Goal, card: &Card, timeline: &Timeline) -> Option<String> {
     let conditions = goal.condition.parts();
     let unmet = conditions
         .iter()
         .find(|part| !part.holds(timeline.lab(), timeline.names()))?;
-    Some(card.while_unmet(&unmet.to_string())?.fill_in(timeline))
+    Some(card.missing_text(&unmet.to_string())?.fill_in(timeline))
 }

@@ -6,7 +6,7 @@ const SCRIPT: &str = include_str!("../../../../lessons/01-one-leader-one-log/les
 const ENGLISH: &str = include_str!("../../../../lessons/01-one-leader-one-log/en.md");
 const CHINESE: &str = include_str!("../../../../lessons/01-one-leader-one-log/zh.md");
 
-fn problems_of(kind: Kind, script: &str, english: &str, chinese: &str) -> Vec<String> {
+fn find_problems(kind: Kind, script: &str, english: &str, chinese: &str) -> Vec<String> {
     let texts = [("en.md", english), ("zh.md", chinese)];
     let texts = texts.map(|(name, text)| (name.to_owned(), text.to_owned()));
     let checked = check(kind, script, &texts);
@@ -14,13 +14,13 @@ fn problems_of(kind: Kind, script: &str, english: &str, chinese: &str) -> Vec<St
 }
 
 fn lesson_problems(script: &str, english: &str) -> Vec<String> {
-    problems_of(Kind::Lesson, script, english, CHINESE)
+    find_problems(Kind::Lesson, script, english, CHINESE)
 }
 
 #[track_caller]
 fn assert_reported(problems: &[String], file: &str, expected: &str) {
-    let is_it = |problem: &String| problem.starts_with(file) && problem.contains(expected);
-    assert!(problems.iter().any(is_it), "{expected}: {problems:#?}");
+    let is_match = |problem: &String| problem.starts_with(file) && problem.contains(expected);
+    assert!(problems.iter().any(is_match), "{expected}: {problems:#?}");
 }
 
 #[test]
@@ -29,22 +29,28 @@ fn a_valid_lesson_has_no_problems() {
 }
 
 #[test]
-fn headings_may_have_the_marks_of_other_keyboards() {
+fn headings_accept_typographic_and_full_width_punctuation() {
     let typed = CHINESE
         .replacen("---", "—-", 2)
         .replace("minutes: ", "minutes：")
         .replace("## ", "##\u{a0}");
-    let lines = typed.lines().map(|line| match line.starts_with("##") {
-        true => line.replacen(": ", "：", 1),
-        false => line.to_owned(),
+    let lines = typed.lines().map(|line| {
+        if line.starts_with("##") {
+            line.replacen(": ", "：", 1)
+        } else {
+            line.to_owned()
+        }
     });
     let typed = lines.collect::<Vec<_>>().join("\n");
     assert!(typed.contains("##\u{a0}Missing：") && typed.contains("##\u{a0}goal："));
-    assert_eq!(problems_of(Kind::Lesson, SCRIPT, ENGLISH, &typed), [""; 0]);
+    assert_eq!(
+        find_problems(Kind::Lesson, SCRIPT, ENGLISH, &typed),
+        [""; 0]
+    );
 }
 
 #[test]
-fn mistakes_in_the_text_are_reported() {
+fn errors_in_the_text_are_reported() {
     for (from, to, expected) in [
         ("minutes: 6", "minutes: six", "minutes"),
         ("watch:", "see:", "the head has no watch"),
@@ -103,14 +109,14 @@ fn mistakes_in_the_text_are_reported() {
         assert_reported(&problems, "en.md", expected);
     }
     let other = CHINESE.replacen("minutes: 6", "minutes: 7", 1);
-    let problems = problems_of(Kind::Lesson, SCRIPT, ENGLISH, &other);
+    let problems = find_problems(Kind::Lesson, SCRIPT, ENGLISH, &other);
     assert_reported(&problems, "zh.md", "minutes");
     let none = check(Kind::Lesson, SCRIPT, &[]);
     assert_eq!(none.problems[0].to_string(), "en.md: it is missing");
 }
 
 #[test]
-fn mistakes_in_the_script_are_reported() {
+fn errors_in_the_script_are_reported() {
     let mut lines = SCRIPT.lines();
     let goal = lines
         .find(|line| line.starts_with("goal "))
@@ -148,11 +154,11 @@ fn mistakes_in_the_script_are_reported() {
 #[test]
 fn solutions_with_forbidden_inputs_are_reported() {
     let script = "cluster nodes=3 seed=7\nrun until leader\nmark start\ngoal up(1) && !leader\nset prevote=true\nisolate 1\nisolate 2\nisolate 3\ncrash 2\nrun 1s\n";
-    let problems = problems_of(Kind::Challenge, script, ENGLISH, CHINESE);
+    let problems = find_problems(Kind::Challenge, script, ENGLISH, CHINESE);
     let expected = "the solution does `set prevote=true`, which the goal does not allow";
     assert_reported(&problems, "challenge.raft", expected);
     let allowed = script.replace("!leader\n", "!leader allow=(settings)\n");
-    let problems = problems_of(Kind::Challenge, &allowed, ENGLISH, CHINESE);
+    let problems = find_problems(Kind::Challenge, &allowed, ENGLISH, CHINESE);
     assert!(!problems.concat().contains("does not allow"));
 }
 
@@ -163,9 +169,9 @@ proptest! {
     }
 
     #[test]
-    fn a_damaged_lesson_is_parsed_or_rejected(at in 0..ENGLISH.len(), length in 0..200usize, put in "[-#:`*<&\\[\\]()\n a-z0-9]{0,12}") {
+    fn a_damaged_lesson_is_parsed_or_rejected(at in 0..ENGLISH.len(), length in 0..200usize, inserted in "[-#:`*<&\\[\\]()\n a-z0-9]{0,12}") {
         let (from, to) = (ENGLISH.floor_char_boundary(at), ENGLISH.floor_char_boundary(at + length));
-        let text = format!("{}{put}{}", &ENGLISH[..from], &ENGLISH[to..]);
+        let text = format!("{}{inserted}{}", &ENGLISH[..from], &ENGLISH[to..]);
         match read("en.md", &text) {
             Ok(text) => prop_assert!(!text.title.is_empty()),
             Err(problems) => prop_assert!(!problems.is_empty()),
@@ -174,16 +180,19 @@ proptest! {
 }
 
 #[test]
-fn missing_describes_the_first_unmet_condition() {
-    let text = read("en.md", ENGLISH).expect("it is right");
-    let card = text.card(GOAL).expect("it has a goal");
-    let whole = run(SCRIPT).expect("it runs");
-    let mut begun = run(&without_solution(SCRIPT, &whole)).expect("it runs");
-    let text = missing(&whole.goals[0], card, &begun.timeline);
-    assert!(text.is_some_and(|words| words.starts_with("3 of 3 nodes run")));
+fn the_first_unmet_condition_is_described() {
+    let text = read("en.md", ENGLISH).expect("the text should parse");
+    let card = text.card(GOAL).expect("the text should have a goal card");
+    let solved = run(SCRIPT).expect("the script should run");
+    let mut unsolved = run(&without_solution(SCRIPT, &solved)).expect("the script should run");
+    let text = unmet_condition_text(&solved.goals[0], card, &unsolved.timeline);
+    assert!(text.is_some_and(|text| text.starts_with("3 of 3 nodes run")));
     let crash = cluster::input::Input::Node(1, cluster::input::NodeInput::Crash);
-    begun.timeline.push(crash).expect("n1 runs");
-    let text = missing(&whole.goals[0], card, &begun.timeline);
-    assert!(text.is_some_and(|words| words.contains("committed")));
-    assert_eq!(missing(&whole.goals[0], card, &whole.timeline), None);
+    unsolved.timeline.push(crash).expect("n1 should be running");
+    let text = unmet_condition_text(&solved.goals[0], card, &unsolved.timeline);
+    assert!(text.is_some_and(|text| text.contains("committed")));
+    assert_eq!(
+        unmet_condition_text(&solved.goals[0], card, &solved.timeline),
+        None
+    );
 }

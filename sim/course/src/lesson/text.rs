@@ -1,5 +1,5 @@
 //! Parses the text of a lesson in one language: a header, a title, and a section for each card.
-use super::markdown::{Block, blocks};
+use super::markdown::{Block, parse_blocks};
 use super::missing::{self, Missing};
 use super::{GOAL, LEAVES_OUT, Problem};
 
@@ -55,7 +55,7 @@ pub struct Card {
     pub left_out: Vec<Block>,
 }
 
-/// The explanation of an answer.
+/// A `###` section that explains one answer to a question.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Answer {
     /// The answer as the script writes it, or `other` for all remaining answers.
@@ -70,7 +70,7 @@ pub struct Answer {
 
 impl Card {
     /// Returns the text to show while `condition` of the goal does not hold.
-    pub(super) fn while_unmet(&self, condition: &String) -> Option<&Missing> {
+    pub(super) fn missing_text(&self, condition: &String) -> Option<&Missing> {
         let mut texts = self.missing.iter();
         texts.find(|text| text.conditions.contains(condition))
     }
@@ -78,9 +78,9 @@ impl Card {
     /// Returns the explanation for the answer `given`, falling back to the explanation for `other`.
     pub fn answer(&self, given: &str) -> Option<&Answer> {
         let bare = given.trim().strip_prefix('n').unwrap_or(given.trim());
-        let own = |answer: &&Answer| answer.given == bare || answer.given == given.trim();
+        let is_exact = |answer: &&Answer| answer.given == bare || answer.given == given.trim();
         let other = |answer: &&Answer| answer.given == "other";
-        let found = self.answers.iter().find(own);
+        let found = self.answers.iter().find(is_exact);
         found.or_else(|| self.answers.iter().find(other))
     }
 }
@@ -103,15 +103,16 @@ pub fn read(file: &str, source: &str) -> Result<Text, Vec<Problem>> {
         problems: Vec::new(),
     };
     if source.len() > SIZE_LIMIT {
-        reader.problem(0, format!("{} bytes; at most {SIZE_LIMIT}", source.len()));
+        reader.report_problem(0, format!("{} bytes; at most {SIZE_LIMIT}", source.len()));
         return Err(reader.problems);
     }
     let source = source.replace("\r\n", "\n");
-    let body = reader.head(&source);
-    reader.sections(&source, body);
-    match reader.problems.is_empty() {
-        true => Ok(reader.text),
-        false => Err(reader.problems),
+    let header_lines = reader.parse_header(&source);
+    reader.parse_sections(&source, header_lines);
+    if reader.problems.is_empty() {
+        Ok(reader.text)
+    } else {
+        Err(reader.problems)
     }
 }
 
@@ -122,42 +123,45 @@ struct Reader<'a> {
 }
 
 impl Reader<'_> {
-    fn problem(&mut self, line: usize, message: impl Into<String>) {
+    fn report_problem(&mut self, line: usize, message: impl Into<String>) {
         self.problems.push(Problem::new(self.file, line, message));
     }
 
     /// Parses the header between the first two `---` lines, and returns the number of lines
     /// consumed.
-    fn head(&mut self, source: &str) -> usize {
+    fn parse_header(&mut self, source: &str) -> usize {
         let is_blank = |(_, line): &(usize, &str)| line.trim().is_empty();
         let mut lines = source.lines().enumerate().skip_while(is_blank);
-        if lines.next().is_none_or(|(_, line)| !is_rule(line)) {
-            self.problem(
+        if lines
+            .next()
+            .is_none_or(|(_, line)| !is_header_delimiter(line))
+        {
+            self.report_problem(
                 1,
                 "expected the head: a line ---, then minutes, paper, functions and watch, then ---",
             );
             return 0;
         }
         let mut seen: Vec<&str> = Vec::new();
-        for (at, line) in lines {
-            let number = at + 1;
-            if is_rule(line) {
+        for (index, line) in lines {
+            let number = index + 1;
+            if is_header_delimiter(line) {
                 for name in ["minutes", "paper", "functions", "watch"] {
                     if !seen.contains(&name) {
-                        self.problem(number, format!("the head has no {name}"));
+                        self.report_problem(number, format!("the head has no {name}"));
                     }
                 }
                 return number;
             }
-            let Some((name, value)) = named(line) else {
-                self.problem(number, "expected `name: value`");
+            let Some((name, value)) = split_name_value(line) else {
+                self.report_problem(number, "expected `name: value`");
                 continue;
             };
             let value = value.to_owned();
             match name {
                 "minutes" => match value.parse() {
                     Ok(minutes) if (1..=60).contains(&minutes) => self.text.meta.minutes = minutes,
-                    _ => self.problem(
+                    _ => self.report_problem(
                         number,
                         format!("minutes: expected 1 to 60, found {value:?}"),
                     ),
@@ -165,37 +169,37 @@ impl Reader<'_> {
                 "paper" => self.text.meta.paper = value,
                 "functions" => self.text.meta.functions = value,
                 "watch" => self.text.meta.watch = value,
-                other => self.problem(
+                other => self.report_problem(
                     number,
                     format!("{other:?} is unknown: expected minutes, paper, functions or watch"),
                 ),
             }
             seen.push(name);
         }
-        self.problem(1, "the head has no end: a second line ---");
+        self.report_problem(1, "the head has no end: a second line ---");
         source.lines().count()
     }
 
     /// Parses the sections that follow the first `header_lines` lines. Each starts with `# `, `## `
     /// or `### ` outside a code block.
-    fn sections(&mut self, source: &str, after: usize) {
+    fn parse_sections(&mut self, source: &str, header_lines: usize) {
         let mut section = Section::default();
-        let mut code = false;
-        for (at, line) in source.lines().enumerate().skip(after) {
-            code ^= line.trim_start().starts_with("```");
-            let heading = (!code)
+        let mut in_code_block = false;
+        for (index, line) in source.lines().enumerate().skip(header_lines) {
+            in_code_block ^= line.trim_start().starts_with("```");
+            let heading_parts = (!in_code_block)
                 .then(|| line.split_once(char::is_whitespace))
                 .flatten()
-                .filter(|(marks, _)| matches!(*marks, "#" | "##" | "###"));
-            match heading {
-                Some((marks, words)) => {
+                .filter(|(hashes, _)| matches!(*hashes, "#" | "##" | "###"));
+            match heading_parts {
+                Some((hashes, heading)) => {
                     let next = Section {
-                        level: marks.len(),
-                        words: words.trim().to_owned(),
-                        line: at + 1,
+                        level: hashes.len(),
+                        heading: heading.trim().to_owned(),
+                        line: index + 1,
                         body: String::new(),
                     };
-                    self.section(std::mem::replace(&mut section, next));
+                    self.add_section(std::mem::replace(&mut section, next));
                 }
                 None => {
                     section.body.push_str(line);
@@ -203,18 +207,21 @@ impl Reader<'_> {
                 }
             }
         }
-        self.section(section);
+        self.add_section(section);
         if self.text.title.is_empty() {
-            self.problem(after + 1, "expected the title of the lesson: `# Title`");
+            self.report_problem(
+                header_lines + 1,
+                "expected the title of the lesson: `# Title`",
+            );
         }
         if self.text.cards.is_empty() {
-            self.problem(after + 1, "expected a card: `## mark: Title`");
+            self.report_problem(header_lines + 1, "expected a card: `## mark: Title`");
         }
     }
 
     /// Adds a section as the title, as a card or as part of the last card, depending on its level.
-    fn section(&mut self, section: Section) {
-        let body = blocks(
+    fn add_section(&mut self, section: Section) {
+        let body = parse_blocks(
             &section.body,
             (self.file, section.line + 1),
             &mut self.problems,
@@ -222,10 +229,10 @@ impl Reader<'_> {
         let line = section.line;
         match section.level {
             0 if body.is_empty() => {}
-            0 => self.problem(line + 1, "expected the title of the lesson before any text"),
-            1 if !body.is_empty() => self.problem(line, "between the title and the first card there is no text"),
-            1 => self.text.title = section.words,
-            2 => match named(&section.words) {
+            0 => self.report_problem(line + 1, "expected the title of the lesson before any text"),
+            1 if !body.is_empty() => self.report_problem(line, "between the title and the first card there is no text"),
+            1 => self.text.title = section.heading,
+            2 => match split_name_value(&section.heading) {
                 Some((name, title)) => self.text.cards.push(Card {
                     name: name.to_owned(),
                     line,
@@ -233,43 +240,43 @@ impl Reader<'_> {
                     body,
                     ..Card::default()
                 }),
-                None => self.problem(line, "expected `## mark: Title`, with the name of a mark, of a question, `goal` or `leaves-out`"),
+                None => self.report_problem(line, "expected `## mark: Title`, with the name of a mark, of a question, `goal` or `leaves-out`"),
             },
-            _ => self.part(section.words, line, body),
+            _ => self.add_card_part(section.heading, line, body),
         }
     }
 
     /// Adds a `###` section to the last card.
-    fn part(&mut self, words: String, line: usize, body: Vec<Block>) {
+    fn add_card_part(&mut self, heading: String, line: usize, body: Vec<Block>) {
         let Some(card) = self.text.cards.last_mut() else {
-            return self.problem(line, "expected a card before its parts: `## mark: Title`");
+            return self.report_problem(line, "expected a card before its parts: `## mark: Title`");
         };
         if body.is_empty() {
-            return self.problem(line, format!("{words:?} has no text"));
+            return self.report_problem(line, format!("{heading:?} has no text"));
         }
-        match words.as_str() {
+        match heading.as_str() {
             "Notes" if card.notes.is_empty() => card.notes = body,
-            "Notes" => self.problem(line, "a card has notes once"),
+            "Notes" => self.report_problem(line, "a card has notes once"),
             "Hint" if card.name == GOAL => card.hints.push(body),
             "Done" if card.name == GOAL => card.done = body,
-            "Hint" | "Done" => self.problem(line, "only the goal has hints and an end"),
+            "Hint" | "Done" => self.report_problem(line, "only the goal has hints and an end"),
             "Left out" if card.name == LEAVES_OUT => card.left_out = body,
-            _ if card.name == GOAL && words.starts_with(missing::HEADING) => {
-                match Missing::read(&words[missing::HEADING.len()..], line, &body) {
+            _ if card.name == GOAL && heading.starts_with(missing::HEADING) => {
+                match Missing::parse(&heading[missing::HEADING.len()..], line, &body) {
                     Ok(missing) => card.missing.push(missing),
-                    Err(error) => self.problem(line, error),
+                    Err(error) => self.report_problem(line, error),
                 }
             }
             _ if card.name == GOAL || card.name == LEAVES_OUT => {
-                self.problem(
+                self.report_problem(
                     line,
-                    format!("{words:?} is unknown here: expected Notes, and Left out on the last card, Hint, Done or Missing at the goal"),
+                    format!("{heading:?} is unknown here: expected Notes, and Left out on the last card, Hint, Done or Missing at the goal"),
                 );
             }
             _ => {
-                let (given, label) = match named(&words) {
+                let (given, label) = match split_name_value(&heading) {
                     Some((given, label)) => (given, Some(label.to_owned())),
-                    None => (words.as_str(), None),
+                    None => (heading.as_str(), None),
                 };
                 card.answers.push(Answer {
                     given: given.to_owned(),
@@ -283,13 +290,13 @@ impl Reader<'_> {
 }
 
 /// Returns whether a line is `---`, including the dashes that word processors substitute for it.
-fn is_rule(line: &str) -> bool {
+fn is_header_delimiter(line: &str) -> bool {
     let line = line.trim();
     !line.is_empty() && line.chars().all(|c| "-–—".contains(c))
 }
 
 /// Splits `name: value` at the first ASCII or full-width colon, and trims both parts.
-fn named(line: &str) -> Option<(&str, &str)> {
+fn split_name_value(line: &str) -> Option<(&str, &str)> {
     let (name, value) = line.split_once([':', '：'])?;
     Some((name.trim(), value.trim()))
 }
@@ -299,7 +306,7 @@ fn named(line: &str) -> Option<(&str, &str)> {
 struct Section {
     /// The number of `#` characters, or 0 for text before the first heading.
     level: usize,
-    words: String,
+    heading: String,
     line: usize,
     body: String,
 }

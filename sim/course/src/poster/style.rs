@@ -46,10 +46,13 @@ pub(super) fn sheet() -> String {
 #[cfg(test)]
 mod tests {
     #[test]
-    fn every_colour_of_a_poster_is_one_of_the_page() {
+    fn every_variable_in_the_style_sheet_is_defined() {
         let sheet = super::sheet();
         for name in sheet.split("var(").skip(1) {
-            let name = name.split([',', ')']).next().expect("it has a name");
+            let name = name
+                .split([',', ')'])
+                .next()
+                .expect("the variable should have a name");
             assert!(sheet.contains(&format!("{name}: ")), "{name}");
         }
     }

@@ -1,9 +1,12 @@
 //! Maps the former names of lessons and cards to their current names. URLs, embeds and stored
 //! progress can contain the former names forever.
 
+#[allow(deprecated)]
+pub use crate::compat::Earlier;
+
 /// The former name of each renumbered lesson, with the current lessons that contain its cards. The
 /// cards are listed by their former names, in their former order.
-const LESSONS: [(&str, &[(&str, &str)]); 8] = [
+const RENUMBERED_LESSONS: [(&str, &[(&str, &str)]); 8] = [
     (
         "09-snapshots-and-compaction",
         &[(
@@ -80,7 +83,7 @@ const LESSONS: [(&str, &[(&str, &str)]); 8] = [
 ];
 
 /// Each renamed card as (current lesson, former card name, current card name).
-const CARDS: [(&str, &str, &str); 15] = [
+const RENAMED_CARDS: [(&str, &str, &str); 15] = [
     ("04-the-life-of-an-entry", "unstable", "in-memory"),
     ("04-the-life-of-an-entry", "stored", "on-disk"),
     ("04-the-life-of-an-entry", "acknowledged", "confirmed"),
@@ -100,7 +103,7 @@ const CARDS: [(&str, &str, &str); 15] = [
 
 /// A lesson as it was published before the lessons were renumbered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Earlier {
+pub struct LegacyLesson {
     /// The former name, including the number.
     pub name: &'static str,
     /// Each current lesson with the former names of the cards that moved to it.
@@ -108,23 +111,25 @@ pub struct Earlier {
 }
 
 /// Returns all renumbered lessons.
-pub fn all() -> impl Iterator<Item = Earlier> {
-    LESSONS.iter().map(|(name, parts)| Earlier { name, parts })
+pub fn all() -> impl Iterator<Item = LegacyLesson> {
+    RENUMBERED_LESSONS
+        .iter()
+        .map(|(name, parts)| LegacyLesson { name, parts })
 }
 
 /// Returns the renumbered lesson with this former name or former number, such as `11`.
-pub fn lesson(id: &str) -> Option<Earlier> {
+pub fn lesson(id: &str) -> Option<LegacyLesson> {
     all().find(|lesson| lesson.name == id || lesson.name[..2] == *id)
 }
 
 /// Returns the current name of a card in the current `lesson`, or `None` if it was not renamed.
 pub fn card(lesson: &str, name: &str) -> Option<&'static str> {
-    let mut all = CARDS.iter();
-    all.find(|(of, then, _)| *of == lesson && *then == name)
-        .map(|(.., now)| *now)
+    let mut all = RENAMED_CARDS.iter();
+    all.find(|(current_lesson, former, _)| *current_lesson == lesson && *former == name)
+        .map(|(.., current)| *current)
 }
 
-impl Earlier {
+impl LegacyLesson {
     /// Returns the current lessons that contain this lesson's cards, in card order. A lesson can
     /// occur more than once.
     pub fn lessons(self) -> impl Iterator<Item = &'static str> {

@@ -1,0 +1,60 @@
+//! Deprecated names that keep programs written against earlier releases compiling.
+#![allow(deprecated)]
+use crate::legacy_names::LegacyLesson;
+use crate::lesson::{self, Card, CardAnchor};
+use crate::{challenge, link::Link};
+use script::{Goal, Run};
+use timeline::Timeline;
+
+/// The former name of [`LegacyLesson`].
+#[deprecated(note = "renamed to `LegacyLesson`")]
+pub type Earlier = LegacyLesson;
+
+/// The former name of [`CardAnchor`].
+#[deprecated(note = "renamed to `CardAnchor`")]
+pub type Place = CardAnchor;
+
+/// The former name of [`lesson::card_anchors`].
+#[deprecated(note = "renamed to `card_anchors`")]
+pub fn places(run: &Run) -> Vec<CardAnchor> {
+    lesson::card_anchors(run)
+}
+
+/// The former name of [`lesson::unmet_condition_text`].
+#[deprecated(note = "renamed to `unmet_condition_text`")]
+pub fn missing(goal: &Goal, card: &Card, timeline: &Timeline) -> Option<String> {
+    lesson::unmet_condition_text(goal, card, timeline)
+}
+
+/// The former name of [`challenge::challenge_id`].
+#[deprecated(note = "renamed to `challenge_id`")]
+pub fn named(link: &Link) -> Option<&str> {
+    challenge::challenge_id(link)
+}
+
+/// The former name of [`challenge::result_link`].
+#[deprecated(note = "renamed to `result_link`")]
+pub fn result(id: &str, script: String, position: usize) -> Link {
+    challenge::result_link(id, script, position)
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::challenge::{named, result};
+    use crate::earlier::{self, Earlier};
+    use crate::lesson::{self, Card, Place, missing, places};
+
+    #[test]
+    fn former_names_still_work() {
+        let Earlier { name, .. } = earlier::lesson("14").unwrap();
+        assert_eq!(name, "14-handing-over");
+        assert_eq!(named(&result("id", String::new(), 0)), Some("id"));
+        let run = lesson::run("cluster\ngoal leader").unwrap();
+        let Place { line, .. } = places(&run)[0];
+        assert_eq!(line, 2);
+        assert_eq!(
+            missing(&run.goals[0], &Card::default(), &run.timeline),
+            None
+        );
+    }
+}
