@@ -1,4 +1,4 @@
-//! What one line of a trace may hold: the kinds of events, and the fields of each.
+//! Parses one trace record: its kind and the fields that belong to that kind.
 use super::What;
 use super::json::Object;
 use cluster::MAX_NODES;
@@ -9,6 +9,7 @@ use cluster::observe::message_view;
 use cluster::view::{CellView, Durability, MessageView};
 use raft_core::{ConfState, Entry, EntryType, Message, MessageType, NodeId, Payload, StateType};
 
+/// The values of the `role` field.
 pub(super) const ROLES: [StateType; 4] = [
     StateType::Follower,
     StateType::PreCandidate,
@@ -16,7 +17,7 @@ pub(super) const ROLES: [StateType; 4] = [
     StateType::Leader,
 ];
 
-/// The id of a node, limited to what a picture has room for.
+/// Parses a node id, which must be within the number of nodes that the diagram can show.
 pub(super) fn node_id(object: &Object<'_>, field: &'static str) -> Result<NodeId, String> {
     let id = object.number(field)?;
     if (1..=MAX_NODES as u64).contains(&id) {
@@ -28,7 +29,7 @@ pub(super) fn node_id(object: &Object<'_>, field: &'static str) -> Result<NodeId
     ))
 }
 
-/// All kinds of events.
+/// The values of `what` that are suggested for a misspelled record kind.
 pub(super) const KINDS: [&str; 18] = [
     "start",
     "crash",
@@ -50,6 +51,8 @@ pub(super) const KINDS: [&str; 18] = [
     "config",
 ];
 
+/// Parses the fields of a record whose `what` is `kind`. Returns `None` if the kind, or the
+/// invariant of a violation, is unknown.
 pub(super) fn parse_event(kind: &str, line: &Object<'_>) -> Result<Option<What>, String> {
     Ok(Some(match kind {
         "start" => What::Start {
@@ -127,7 +130,8 @@ pub(super) fn parse_event(kind: &str, line: &Object<'_>) -> Result<Option<What>,
     }))
 }
 
-/// Why a message was lost; without a reason it was dropped by hand.
+/// Parses the reason why a message was lost. A record without a reason means that the message was
+/// dropped manually.
 fn loss(line: &Object<'_>) -> Result<LossReason, String> {
     const REASONS: [(&str, LossReason); 6] = [
         ("cut", LossReason::Cut),
@@ -145,6 +149,7 @@ fn loss(line: &Object<'_>) -> Result<LossReason, String> {
     Ok(known.map_or(LossReason::Dropped, |(_, reason)| *reason))
 }
 
+/// Parses the `config` field of a record.
 fn config(line: &Object<'_>) -> Result<ConfState, String> {
     let config = line.required("config", "a configuration")?;
     line.part(config, "config.", |config| {
@@ -158,7 +163,7 @@ fn config(line: &Object<'_>) -> Result<ConfState, String> {
     })
 }
 
-/// A trace does not record where entries are stored, so they count as fsynced.
+/// Parses the `entries` field of a record or message.
 fn entries(object: &Object<'_>) -> Result<Vec<CellView>, String> {
     let values = object.list("entries")?;
     let mut entries = Vec::with_capacity(values.len());
@@ -169,6 +174,7 @@ fn entries(object: &Object<'_>) -> Result<Vec<CellView>, String> {
     Ok(entries)
 }
 
+/// Parses a log entry. A trace does not say where an entry is stored, so it counts as durable.
 fn entry(object: &Object<'_>) -> Result<CellView, String> {
     Ok(CellView {
         index: object.number_or("index", 0)?,
@@ -179,6 +185,7 @@ fn entry(object: &Object<'_>) -> Result<CellView, String> {
     })
 }
 
+/// Parses the `message` field of a record.
 fn message(line: &Object<'_>) -> Result<MessageView, String> {
     line.part(line.required("message", "a message")?, "message.", view)
 }
@@ -202,7 +209,8 @@ fn view(object: &Object<'_>) -> Result<MessageView, String> {
     Ok(message_view(id, &message, 0, 0))
 }
 
-/// The entries as raft's type, as far as the trace contains them.
+/// Converts entry views to `raft-core` entries. Fields that a trace does not record get their
+/// defaults.
 pub(crate) fn raft_entries(cells: &[CellView]) -> Vec<Entry> {
     let entry = |cell: &CellView| Entry {
         term: cell.term,
@@ -217,6 +225,7 @@ pub(crate) fn raft_entries(cells: &[CellView]) -> Vec<Entry> {
     cells.iter().map(entry).collect()
 }
 
+/// Converts an entry's text to its payload. Empty text becomes a nil payload, as in a no-op entry.
 pub(crate) fn payload(text: &str) -> Payload {
     match text {
         "" => Payload::nil(),

@@ -1,24 +1,30 @@
-//! Typed access to the values of a line of JSON; errors name the field.
+//! Typed access to the fields of a JSON object, with errors that name the field.
 use datadriven::similar;
 use serde_json::{Map, Value};
 use std::cell::RefCell;
 
-/// Maximum of indexes, terms, message ids and times: far beyond every run, and small enough for a page.
+/// The largest index, term, message id or time that a trace may contain. It is far beyond any real
+/// run and small enough for the web app.
 pub(super) const MAX: u64 = 1_000_000_000;
 
-/// A field that no version has, and the one that was probably meant.
+/// A field that the trace format does not define.
 pub(super) type Unknown = (String, Option<&'static str>);
 
-/// An object with its path in the line, for errors: `message.entries[0].`, or empty.
+/// A JSON object that remembers which of its fields were read.
 pub(super) struct Object<'a> {
     fields: &'a Map<String, Value>,
+    /// The prefix of field names in errors, such as `message.entries[0].`. It is empty at the top
+    /// level.
     path: &'a str,
-    /// The fields that were asked for.
+    /// The names of the fields that were looked up so far.
     asked: RefCell<Vec<&'static str>>,
+    /// Collects the unknown fields of this object and of nested objects.
     unknown: &'a RefCell<Vec<Unknown>>,
 }
 
-/// Names of the paper and of other rafts for fields that would otherwise count as empty.
+/// Field names from the Raft paper and other implementations, each with its name in the trace
+/// format. They are suggested as corrections, because the field would otherwise silently count as
+/// empty.
 const OTHER_NAMES: [(&str, &str); 10] = [
     ("command", "data"),
     ("cmd", "data"),
@@ -33,7 +39,8 @@ const OTHER_NAMES: [(&str, &str); 10] = [
 ];
 
 impl<'a> Object<'a> {
-    /// Reads a value as an object, and notes its fields that `read` does not ask for.
+    /// Parses `value` as an object with the function `read`, then adds the fields that `read` did
+    /// not look up to `unknown`.
     pub(super) fn read<T>(
         value: &'a Value,
         path: &'a str,
@@ -54,6 +61,7 @@ impl<'a> Object<'a> {
         Ok(result)
     }
 
+    /// Reports each field that was never looked up, with an absent field that it might stand for.
     fn note_unknown(&self) {
         let asked = self.asked.borrow();
         let unknown = self.fields.keys().filter(|name| !asked.contains(&&***name));
@@ -77,7 +85,8 @@ impl<'a> Object<'a> {
         }
     }
 
-    /// Reads an object that is part of this one.
+    /// Parses a nested object with the function `read`. `path` is the prefix of its field names in
+    /// errors.
     pub(super) fn part<T>(
         &self,
         value: &Value,
@@ -87,17 +96,19 @@ impl<'a> Object<'a> {
         Object::read(value, path, self.unknown, read)
     }
 
-    /// The path of a field.
+    /// Returns the full path of a field, for error messages.
     pub(super) fn name(&self, field: &str) -> String {
         format!("{}{field}", self.path)
     }
 
-    /// A field; `null` counts as missing.
+    /// Returns a field's value, or `None` if it is missing or `null`.
     pub(super) fn get(&self, field: &'static str) -> Option<&'a Value> {
         self.asked.borrow_mut().push(field);
         self.fields.get(field).filter(|value| !value.is_null())
     }
 
+    /// Returns a field's value. If it is missing, the error says that `description` was expected
+    /// and names a similar field if there is one.
     pub(super) fn required(&self, field: &'static str, what: &str) -> Result<&'a Value, String> {
         self.get(field).ok_or_else(|| {
             let asked = self.asked.borrow();
@@ -108,24 +119,26 @@ impl<'a> Object<'a> {
         })
     }
 
-    /// A required whole number.
+    /// Returns a required non-negative integer.
     pub(super) fn number(&self, field: &'static str) -> Result<u64, String> {
         let value = self.required(field, "a whole number")?;
         whole(&self.name(field), value)
     }
 
+    /// Returns a non-negative integer, or `default` if the field is missing.
     pub(super) fn number_or(&self, field: &'static str, default: u64) -> Result<u64, String> {
         self.get(field)
             .map_or(Ok(default), |value| whole(&self.name(field), value))
     }
 
-    /// A time in ms, which may be one of the calendar; parts of a millisecond are left out.
+    /// Returns an optional time in milliseconds, which can be a Unix timestamp. Fractions are
+    /// dropped.
     pub(super) fn time(&self, field: &'static str) -> Result<Option<u64>, String> {
         const END: f64 = (1_u64 << 53) as f64;
         let Some(value) = self.get(field) else {
             return Ok(None);
         };
-        // Not `parse`, whose tables would be a burden for the page.
+        // This avoids `str::parse::<f64>`, whose tables would enlarge the WebAssembly module.
         let text = || serde_json::from_str(value.as_str()?).ok();
         let ms = value.as_f64().or_else(text);
         let ms = ms.filter(|ms| (0.0..=END).contains(ms));
@@ -133,6 +146,7 @@ impl<'a> Object<'a> {
             .ok_or_else(|| expected(&self.name(field), "a time in ms", value))
     }
 
+    /// Returns a boolean, or `default` if the field is missing.
     pub(super) fn flag_or(&self, field: &'static str, default: bool) -> Result<bool, String> {
         match self.get(field) {
             None => Ok(default),
@@ -141,7 +155,7 @@ impl<'a> Object<'a> {
         }
     }
 
-    /// A required text.
+    /// Returns a required string.
     pub(super) fn text(&self, field: &'static str) -> Result<&'a str, String> {
         match self.required(field, "a text")? {
             Value::String(text) => Ok(text),
@@ -149,6 +163,7 @@ impl<'a> Object<'a> {
         }
     }
 
+    /// Returns a string, or `""` if the field is missing.
     pub(super) fn text_or_empty(&self, field: &'static str) -> Result<&'a str, String> {
         match self.get(field) {
             None => Ok(""),
@@ -156,7 +171,7 @@ impl<'a> Object<'a> {
         }
     }
 
-    /// A list, or an empty one.
+    /// Returns an array, which is empty if the field is missing.
     pub(super) fn list(&self, field: &'static str) -> Result<&'a [Value], String> {
         match self.get(field) {
             None => Ok(&[]),
@@ -165,7 +180,7 @@ impl<'a> Object<'a> {
         }
     }
 
-    /// A list of whole numbers, or an empty one.
+    /// Returns an array of non-negative integers, which is empty if the field is missing.
     pub(super) fn numbers(&self, field: &'static str) -> Result<Vec<u64>, String> {
         let name = self.name(field);
         self.list(field)?
@@ -174,7 +189,7 @@ impl<'a> Object<'a> {
             .collect()
     }
 
-    /// A required text that must be one of `all`.
+    /// Returns the item of `all` whose text equals a required string field.
     pub(super) fn word<T: Copy + ToString>(
         &self,
         field: &'static str,
@@ -194,10 +209,12 @@ impl<'a> Object<'a> {
     }
 }
 
+/// Parses an integer from 0 to [`MAX_NUMBER`], given as a number or a string. `name` is the field's
+/// path for the error.
 fn whole(name: &str, value: &Value) -> Result<u64, String> {
     let text = value.as_str().and_then(|text| text.parse().ok());
     let number = value.as_u64().or(text).or_else(|| {
-        // Some languages know one kind of numbers only: `10.0`.
+        // Languages that only have floating-point numbers write `10.0`.
         let number = value.as_f64().filter(|number| number.fract() == 0.0)?;
         (0.0..=MAX as f64)
             .contains(&number)
@@ -207,6 +224,7 @@ fn whole(name: &str, value: &Value) -> Result<u64, String> {
     number.ok_or_else(|| expected(name, &format!("a whole number from 0 to {MAX}"), value))
 }
 
+/// Formats the error for a field whose value has the wrong type or range.
 fn expected(name: &str, what: &str, found: &Value) -> String {
     format!(
         "`{name}`: expected {what}, found {}",
@@ -214,7 +232,7 @@ fn expected(name: &str, what: &str, found: &Value) -> String {
     )
 }
 
-/// Shortens a value that was found: it can be long.
+/// Truncates a long value so that it can be quoted in an error.
 fn shorten(text: &str) -> String {
     const MAX_CHARS: usize = 40;
     match text.char_indices().nth(MAX_CHARS) {
@@ -223,7 +241,7 @@ fn shorten(text: &str) -> String {
     }
 }
 
-/// `a, b or c`.
+/// Joins words as alternatives: `a, b or c`.
 fn either(words: &[String]) -> String {
     match words {
         [] => String::new(),

@@ -1,8 +1,10 @@
-//! A run as a list of records, each about one node, as any raft could write them about itself. They convert to a log
-//! for ShiViz and, with the feature `serde`, to lines of JSON (`docs/trace-format.md`); from lines of JSON they can be
-//! read again ([`read`]) and played ([`recording`]).
+//! Traces: runs as lists of records that any Raft implementation can write about its own nodes.
 //!
-//! Out of scope: running a cluster. Whatever runs one writes the records.
+//! A trace can be exported as a ShiViz log and, with the `serde` feature, as JSON Lines
+//! (`docs/trace-format.md`). JSON Lines can be parsed with [`read`] and played back with
+//! [`recording`].
+//!
+//! This crate does not run a cluster. The code that runs one produces the records.
 #![forbid(unsafe_code)]
 
 mod fields;
@@ -29,14 +31,16 @@ use std::sync::Arc;
 /// The version of the trace format.
 pub const VERSION: u32 = 1;
 
-/// A part of a run.
+/// The records of a run, or of a part of a run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Trace {
-    /// The nodes before the first record, in order of id; nodes that appear later start empty.
+    /// The nodes before the first record, ordered by id. Nodes that appear later start empty.
     pub nodes: Vec<NodeAtStart>,
+    /// The events, oldest first.
     pub records: Vec<Record>,
 }
 
+/// The state of a node before the first record of a trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(
     feature = "serde",
@@ -44,15 +48,20 @@ pub struct Trace {
     serde(rename_all = "camelCase")
 )]
 pub struct NodeAtStart {
+    /// The node's id.
     pub node: NodeId,
+    /// Whether the node's process is running.
     pub up: bool,
+    /// The node's current term.
     pub term: Term,
-    /// The node that it voted for in this term; 0 = none.
+    /// The candidate that the node voted for in this term, or 0 if it has not voted.
     pub vote: NodeId,
+    /// The node's role.
     #[cfg_attr(feature = "serde", serde(serialize_with = "cluster::serialize::text"))]
     pub role: StateType,
-    /// The last index of its log.
+    /// The last index of the node's log.
     pub last: Index,
+    /// The node's commit index.
     pub commit: Index,
 }
 
@@ -64,19 +73,20 @@ pub struct NodeAtStart {
     serde(rename_all = "camelCase")
 )]
 pub struct Record {
-    /// The step of the run; records of one step happened together.
+    /// The number of the step. Records with the same position happened together.
     pub position: usize,
-    /// Virtual time, ms.
+    /// The virtual time in milliseconds.
     pub ms: u64,
-    /// The node; 0 for events of no node.
+    /// The node's id, or 0 if the event does not belong to a node.
     pub node: NodeId,
     /// The term of the node after the event.
     pub term: Term,
+    /// What happened. In JSON, the fields of the event appear beside those of the record.
     #[cfg_attr(feature = "serde", serde(flatten))]
     pub what: What,
 }
 
-/// The event of a record.
+/// The kind of event in a record, with the fields of that kind.
 #[derive(Clone, Debug, PartialEq)]
 #[cfg_attr(
     feature = "serde",
@@ -88,16 +98,16 @@ pub struct Record {
     )
 )]
 pub enum What {
-    /// A process starts, for the first time or again.
+    /// The node's process starts or restarts.
     Start {
-        /// The commit index on its disk.
+        /// The commit index on the node's disk.
         commit: Index,
-        /// The last index on its disk.
+        /// The last log index on the node's disk.
         last: Index,
-        /// The vote on its disk, of the term of the record; 0 = none.
+        /// The vote on the node's disk for the record's term, or 0 if there is none.
         vote: NodeId,
-        /// Entries at the end of its disk that differ from the records so far: what replaced them in memory had not
-        /// reached the disk.
+        /// The entries at the end of the disk's log that differ from the records so far, because
+        /// the entries that replaced them in memory were not persisted.
         #[cfg_attr(
             feature = "serde",
             serde(
@@ -107,20 +117,24 @@ pub enum What {
         )]
         entries: Vec<CellView>,
     },
-    /// A process crashes.
+    /// The node's process crashes.
     Crash,
-    /// The node enters the term of the record.
+    /// The node updates its term to the record's term.
     Term,
     /// The node changes its role.
     Role {
+        /// The new role.
         #[cfg_attr(feature = "serde", serde(serialize_with = "cluster::serialize::text"))]
         role: StateType,
     },
     /// The node votes in its term.
-    Vote { candidate: NodeId },
+    Vote {
+        /// The node that receives the vote.
+        candidate: NodeId,
+    },
     /// Entries are appended to the log.
     Append {
-        /// In order of index.
+        /// The new entries, ordered by index.
         #[cfg_attr(feature = "serde", serde(serialize_with = "write::entries"))]
         entries: Vec<CellView>,
     },
@@ -137,47 +151,59 @@ pub enum What {
         index: Index,
     },
     /// The state machine applies an entry.
-    Apply { index: Index, data: Arc<str> },
+    Apply {
+        /// The index of the entry.
+        index: Index,
+        /// The entry's data as text. It is empty for a no-op entry.
+        data: Arc<str>,
+    },
     /// The node sends a message.
     Send {
+        /// The message, whose id links this record to its delivery or loss.
         #[cfg_attr(feature = "serde", serde(serialize_with = "write::message"))]
         message: MessageView,
     },
     /// The node receives a message.
     Receive {
+        /// The message, as it was sent.
         #[cfg_attr(feature = "serde", serde(serialize_with = "write::message"))]
         message: MessageView,
     },
     /// A message to the node is lost.
     Lose {
+        /// The message, as it was sent.
         #[cfg_attr(feature = "serde", serde(serialize_with = "write::message"))]
         message: MessageView,
+        /// Why the message was lost.
         reason: LossReason,
     },
-    /// The network duplicates a message of the node.
+    /// The network duplicates a message that the node sent.
     Duplicate {
         /// The copy.
         #[cfg_attr(feature = "serde", serde(serialize_with = "write::message"))]
         message: MessageView,
-        /// The original.
+        /// The id of the original message.
         of: MessageId,
     },
     /// The node takes a snapshot of its state machine.
     Snapshot {
-        /// The last index that it covers.
+        /// The last index that the snapshot covers.
         index: Index,
+        /// The term of the entry at `index`.
         log_term: Term,
     },
-    /// A snapshot from a leader replaces the log, in memory.
+    /// A snapshot from the leader replaces the node's log in memory.
     Restore {
-        /// The last index that it covers.
+        /// The last index that the snapshot covers.
         index: Index,
+        /// The term of the entry at `index`.
         log_term: Term,
     },
-    /// The snapshot replaces the state machine and the contents of the disk.
+    /// A snapshot from the leader replaces the node's state machine and the contents of its disk.
     Install {
-        /// The last index that it covers.
+        /// The last index that the snapshot covers.
         index: Index,
+        /// The term of the entry at `index`.
         log_term: Term,
     },
     /// Entries are removed from the start of the log.
@@ -187,10 +213,11 @@ pub enum What {
         /// The last removed index.
         last: Index,
     },
-    /// The node uses another configuration from now on.
+    /// The node switches to a new configuration.
     Config {
-        /// Index of the change.
+        /// The index of the membership change.
         index: Index,
+        /// The new voters and learners.
         #[cfg_attr(
             feature = "serde",
             serde(serialize_with = "cluster::serialize::config")
@@ -199,12 +226,15 @@ pub enum What {
     },
     /// An invariant is violated.
     Violated {
+        /// The name of the invariant, from [`cluster::invariants::TABLE`].
         invariant: &'static str,
+        /// A description of the state that violates the invariant.
         evidence: String,
     },
 }
 
 impl What {
+    /// Returns the message that is sent, received, lost or duplicated, or `None` for other kinds.
     pub fn message(&self) -> Option<&MessageView> {
         match self {
             Self::Send { message }
@@ -217,7 +247,7 @@ impl What {
 }
 
 impl Trace {
-    /// Removes heartbeats and their answers.
+    /// Removes the records of heartbeats and heartbeat responses.
     pub fn without_heartbeats(mut self) -> Self {
         let is_beat = |record: &Record| {
             let message = record.what.message();
@@ -227,7 +257,7 @@ impl Trace {
         self
     }
 
-    /// Every node at the start or in a record, in order of id.
+    /// Returns the sorted ids of all nodes in the header or in a record.
     pub fn ids(&self) -> Vec<NodeId> {
         let at_start = self.nodes.iter().map(|node| node.node);
         let later = self.records.iter().map(|record| record.node);

@@ -1,9 +1,10 @@
-//! Puts the traces of several machines together, whose clocks differ.
+//! Merges the traces of several machines whose clocks differ.
 use crate::{Record, What};
 use std::collections::{BTreeMap, VecDeque};
 
-/// The order of the records by time, in which no message arrives before it was sent. `parts` has the first record of each
-/// trace.
+/// Returns the indexes of `records` in merged order: by time, except that no message arrives before
+/// it was sent. Each trace keeps its own order. `trace_starts` holds the index of each trace's
+/// first record.
 pub(super) fn order(records: &[Record], parts: &[usize]) -> Vec<usize> {
     let key = |record: &Record| {
         let message = record.what.message()?;
@@ -17,7 +18,7 @@ pub(super) fn order(records: &[Record], parts: &[usize]) -> Vec<usize> {
             sendings.entry(key).or_default().push_back(at);
         }
     }
-    // For the end of a message: the record of its sending.
+    // For each delivery or loss, find the record that sent the message.
     let mut sending = |record: &Record| {
         let key = key(record).filter(|_| !is_sending(record))?;
         sendings.get_mut(&key)?.pop_front()

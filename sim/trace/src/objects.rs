@@ -1,17 +1,19 @@
-//! Finds the JSON objects in a text: one per line, in a list, over several lines, or behind what a logger puts before them.
+//! Finds the JSON objects in a text. They can be one per line, in an array, spread over several
+//! lines, or after a logger's prefix.
 use serde_json::{Deserializer, Value};
 
-/// An object with its line, from 1, and its text; or why it cannot be parsed.
+/// A JSON object that was found in a text.
 pub(super) type Found<'a> = (usize, &'a str, Result<Value, String>);
 
-/// The objects of a text, in order.
+/// An iterator over the JSON objects in a text.
 pub(super) struct Objects<'a> {
-    /// What is not searched yet.
+    /// The text that has not been searched yet.
     text: &'a str,
-    /// The line where that begins, from 1, and how many bytes of it are left: a list can be one long line.
+    /// The number of the line on which `text` starts, from 1.
     line: usize,
+    /// The number of bytes left on that line. It is cached because an array can be one long line.
     left: usize,
-    /// The lines with something else, in order.
+    /// The numbers of the lines that hold something other than JSON objects, in ascending order.
     pub(super) others: Vec<usize>,
 }
 
@@ -25,6 +27,7 @@ impl<'a> Objects<'a> {
         }
     }
 
+    /// Consumes and returns the next `bytes` bytes, keeping track of the line number.
     fn skip(&mut self, bytes: usize) -> &'a str {
         let (skipped, rest) = self.text.split_at(bytes);
         self.text = rest;
@@ -37,6 +40,8 @@ impl<'a> Objects<'a> {
         skipped
     }
 
+    /// Parses the object at the start of the remaining text. After a syntax error, skips the rest
+    /// of the line.
     fn parse(&mut self) -> Found<'a> {
         let (line, first) = (self.line, &self.text[..self.left]);
         let mut values = Deserializer::from_str(self.text).into_iter::<Value>();
@@ -48,7 +53,7 @@ impl<'a> Objects<'a> {
                 return (line, self.skip(end), Ok(value));
             }
         };
-        // An object that begins on a line is meant to end there, unless its brace stands alone.
+        // An object is assumed to end on the line where it starts, unless its brace is alone there.
         let error = match serde_json::from_str::<Value>(first) {
             Err(own) if first.trim_end().len() > 1 => own,
             _ => error,
@@ -80,12 +85,13 @@ impl<'a> Iterator for Objects<'a> {
     }
 }
 
-/// Where the first line of a text ends.
+/// Returns the length of a text's first line in bytes, without the line feed.
 fn end(text: &str) -> usize {
     text.find('\n').unwrap_or(text.len())
 }
 
-/// Where an object begins in a line. A line that is commented out has none.
+/// Returns the byte offset at which a JSON object starts in a line. Returns `None` if there is no
+/// object or the line is a comment.
 pub(super) fn start(line: &str) -> Option<usize> {
     let text = line.trim_start();
     if text.starts_with('#') || text.starts_with("//") {

@@ -1,5 +1,5 @@
-//! Reads lines of JSON as records: the inverse of `raftglass trace --format jsonl`, for traces that other rafts wrote.
-//! The schema is `docs/trace-format.md`.
+//! Parses a trace from JSON Lines, as written by `raftglass trace --format jsonl` or by another
+//! Raft implementation. `docs/trace-format.md` defines the format.
 use super::fields::{KINDS, ROLES, node_id, parse_event};
 use super::json::{MAX, Object};
 use super::merge::order;
@@ -12,28 +12,31 @@ use serde_json::Value;
 use std::cell::RefCell;
 use std::sync::Arc;
 
-/// What a trace begins with.
+/// An example of a trace's header line, for error messages.
 const HEAD: &str = r#"`{"trace":"raftglass","version":1,"nodes":[{"node":1},…]}`"#;
 
+/// The maximum number of records in a trace.
 pub const RECORD_LIMIT: usize = 200_000;
 
-/// A trace with its text.
+/// A parsed trace, with the source text of its records and the parser's warnings.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Source {
+    /// The header and the records.
     pub trace: Trace,
-    /// The line number of every record, from 1.
+    /// The line number of each record, from 1.
     pub lines: Vec<usize>,
-    /// The text of every record.
+    /// The source text of each record.
     pub texts: Vec<Arc<str>>,
-    /// Whether every record has a time.
+    /// Whether the trace has records and all of them have a time.
     pub timed: bool,
-    /// What is left out because this version does not know it, in order of lines.
+    /// Warnings about ignored input, such as unknown fields, ordered by line.
     pub remarks: Vec<ScriptError>,
-    /// Whether some of that is probably misspelt: then findings can be missing.
+    /// Whether an ignored name is probably a typo, in which case violations can go undetected.
     pub is_doubtful: bool,
 }
 
-/// Whether a text is meant as a trace: it begins as JSON does, or an event of a trace stands in it, and no `cluster` above.
+/// Returns whether a text looks like a trace rather than a script. It does if it starts like JSON,
+/// or if a header or record appears before any `cluster` command.
 pub fn is_trace(text: &str) -> bool {
     let text = text.trim_start_matches('\u{feff}').trim_start();
     let mut before = text
@@ -45,10 +48,10 @@ pub fn is_trace(text: &str) -> bool {
     text.starts_with(['{', '[']) || before.any(is_event)
 }
 
-/// Reads a trace.
+/// Parses a trace.
 ///
 /// # Errors
-/// What is wrong in it, the first [`ERROR_LIMIT`] errors; at least one.
+/// Returns at least one and at most [`ERROR_LIMIT`] errors if the text is not a valid trace.
 pub fn read(text: &str) -> Result<Source, Vec<ScriptError>> {
     let mut objects = Objects::new(text.trim_start_matches('\u{feff}'));
     let mut reader = Reader::default();
@@ -72,7 +75,7 @@ pub fn read(text: &str) -> Result<Source, Vec<ScriptError>> {
     reader.finish(&objects.others)
 }
 
-/// Reads the nodes in the first line.
+/// Parses a header line and returns its nodes, ordered by id.
 fn header(line: &Object<'_>) -> Result<Vec<NodeAtStart>, String> {
     let kind = line.text("trace")?;
     if kind != "raftglass" {
@@ -97,6 +100,7 @@ fn header(line: &Object<'_>) -> Result<Vec<NodeAtStart>, String> {
     Ok(nodes)
 }
 
+/// Parses one item of the header's `nodes`.
 fn node_at_start(object: &Object<'_>) -> Result<NodeAtStart, String> {
     let role = match object.get("role") {
         Some(_) => object.word("role", &ROLES)?,
@@ -113,33 +117,37 @@ fn node_at_start(object: &Object<'_>) -> Result<NodeAtStart, String> {
     })
 }
 
-/// What was read so far.
+/// Collects the records, errors and warnings of a trace while it is parsed.
 #[derive(Default)]
 struct Reader {
-    /// Those of the first line.
+    /// The nodes that the header lines declare.
     nodes: Vec<NodeAtStart>,
-    /// The number of records before each first line: there are several when traces of several machines stand together.
+    /// The number of records before each header line. There are several header lines if the traces
+    /// of several machines were concatenated.
     parts: Vec<usize>,
     records: Vec<Record>,
     lines: Vec<usize>,
     texts: Vec<Arc<str>>,
     errors: Vec<ScriptError>,
-    /// Whether a record had no time.
+    /// Whether any record lacks a time.
     untimed: bool,
-    /// What this version does not know.
+    /// The unknown fields and record kinds found so far.
     unknown: Vec<LeftOut>,
+    /// Whether an unknown name is probably a typo.
     is_doubtful: bool,
-    /// The beginning of a line of an output that was recorded in several pieces.
+    /// The start of an output line that `go test -json` or Docker split over several objects.
     piece: String,
 }
 
-/// A field or a kind of events that this version does not know.
+/// An unknown field or record kind, which the parser ignores.
 struct LeftOut {
+    /// How the warning refers to the name, such as `the event "lunch"`.
     what: String,
-    /// What was probably meant.
+    /// The known name that was probably intended.
     meant: Option<String>,
-    /// The first line with it.
+    /// The first line on which the name appears.
     line: usize,
+    /// How often the name appears.
     times: usize,
 }
 
@@ -161,7 +169,8 @@ impl LeftOut {
 }
 
 impl Reader {
-    /// Reads an object of the text. Returns whether it is part of a trace.
+    /// Parses a JSON object as a header, a record or captured output. Returns whether the object
+    /// belongs to the trace.
     fn object(&mut self, line: usize, text: &str, value: &Value) -> Result<bool, String> {
         let has = |name: &&str| value.get(name).is_some();
         let unknown = RefCell::default();
@@ -193,7 +202,8 @@ impl Reader {
         Ok(true)
     }
 
-    /// Reads what a program printed, as `go test -json` and docker record it.
+    /// Parses the program output that `go test -json` or Docker wrapped in a JSON object. Returns
+    /// whether the object belongs to the trace; an incomplete line is assumed to.
     fn output(&mut self, line: usize, value: &Value) -> Result<bool, String> {
         let mut texts = ["Output", "log"].iter().map(|name| value[name].as_str());
         let Some(text) = texts.find_map(|text| text) else {
@@ -210,9 +220,11 @@ impl Reader {
         Ok(is_trace)
     }
 
+    /// Counts an occurrence of an unknown name. At most [`ERROR_LIMIT`] different names are kept.
     fn leave_out(&mut self, line: usize, what: String, meant: Option<String>) {
         self.is_doubtful |= meant.is_some();
-        // The same field of another entry has another path.
+        // Compare only the last part of a path, so that the same field of two entries counts as one
+        // name.
         let name = |what: &str| what.rfind('.').unwrap_or(0);
         let is_same = |known: &&mut LeftOut| {
             let (known_name, name) = (&known.what[name(&known.what)..], &what[name(&what)..]);
@@ -231,7 +243,8 @@ impl Reader {
         }
     }
 
-    /// The trace, if there was no error. `others` are the lines that are no part of it.
+    /// Returns the parsed trace, or the errors if there were any. `ignored_lines` are the numbers
+    /// of the lines that do not belong to the trace.
     fn finish(mut self, others: &[usize]) -> Result<Source, Vec<ScriptError>> {
         if self.parts.is_empty() && self.records.is_empty() && self.errors.is_empty() {
             let reason = format!("expected a trace: {HEAD} and then a line for each event");
@@ -272,7 +285,7 @@ impl Reader {
         })
     }
 
-    /// Sorts the records of several traces.
+    /// Merges the records of concatenated traces into one sequence and renumbers their positions.
     fn put_together(&mut self) {
         if self.parts.len() < 2 {
             return;
@@ -294,7 +307,8 @@ impl Reader {
         self.texts = order.iter().map(|at| self.texts[*at].clone()).collect();
     }
 
-    /// Times of the calendar count from the first record.
+    /// Makes Unix timestamps relative to the first record. Fails if a time still exceeds
+    /// [`MAX_NUMBER`].
     fn begin_at_zero(&mut self) -> Result<(), ScriptError> {
         let begin = self.records.first().map_or(0, |first| first.ms);
         let begin = if begin > MAX { begin } else { 0 };
@@ -311,7 +325,7 @@ impl Reader {
         Ok(())
     }
 
-    /// Reads a record; `None` for kinds that this version does not know.
+    /// Parses a record. Returns `None` if its kind is unknown.
     fn record(&mut self, line: &Object<'_>) -> Result<Option<Record>, String> {
         let Some(what) = parse_event(line.text("what")?, line)? else {
             return Ok(None);
@@ -350,7 +364,8 @@ impl Reader {
     }
 }
 
-/// The nodes of records without a first line; not those that begin with `start`.
+/// Infers the initial nodes of a trace whose header is missing or lists none. These are all nodes
+/// that the records mention, except those that first appear in a `start` record.
 fn nodes_of(records: &[Record]) -> Vec<NodeAtStart> {
     let mut nodes: Vec<(NodeId, bool)> = Vec::new();
     let mut note = |node, is_start| {

@@ -1,9 +1,9 @@
-//! A trace of another raft as a laboratory: it plays the records one by one, in the same picture as the other
-//! laboratories, and checks the invariants as far as the trace allows.
+//! Plays a trace back like a simulator, so that the web app can draw it, and checks the invariants
+//! for which the trace has enough data.
 //!
-//! The schema is `docs/trace-format.md`, the reader is [`crate::read`]. Opening processes the whole trace once: a
-//! record that cannot be drawn gives an error with its line, and all findings are available from the start. No input
-//! can change what happened.
+//! Opening a trace processes all of it once. An impossible record is therefore reported with its
+//! line before playback, and all violations are known from the start. No input can change what
+//! happened. [`crate::read`] parses the format that `docs/trace-format.md` defines.
 mod check;
 mod flights;
 mod node;
@@ -26,23 +26,23 @@ use std::ops::RangeInclusive;
 use std::sync::Arc;
 use tape::Tape;
 
-/// Duration of a step in a trace without times, ms.
+/// The duration of a step, in milliseconds, in a trace without times.
 pub const STEP_MS: u64 = 20;
 
-/// A trace and a position in it.
+/// A trace and the current playback position in it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Recording {
     tape: Arc<Tape>,
-    /// Number of steps played so far.
+    /// The number of steps played so far.
     at: usize,
     state: State,
 }
 
 impl Recording {
-    /// Reads and checks a trace.
+    /// Parses a trace and checks its invariants.
     ///
     /// # Errors
-    /// The errors in its form, at least one, or the first record that contradicts those before it.
+    /// Returns the syntax errors, or else the first record that contradicts the records before it.
     pub fn open(text: &str) -> Result<Self, Vec<ScriptError>> {
         let tape = Tape::read(text)?;
         Ok(Self {
@@ -52,38 +52,41 @@ impl Recording {
         })
     }
 
-    /// The violated invariants in the whole trace, in order.
+    /// Returns the invariant violations in the whole trace, oldest first.
     pub fn findings(&self) -> &[Finding] {
         &self.tape.findings
     }
 
-    /// What the trace contains and this version leaves out.
+    /// Returns the parser's warnings about ignored input, such as unknown fields.
     pub fn remarks(&self) -> &[ScriptError] {
         &self.tape.source.remarks
     }
 
-    /// Whether some of that is probably misspelt, so that findings can be missing.
+    /// Returns whether an ignored name is probably a typo, in which case violations can go
+    /// undetected.
     pub fn is_doubtful(&self) -> bool {
         self.tape.source.is_doubtful
     }
 
-    /// Number of steps: records with the same position form one.
+    /// Returns the number of steps. Consecutive records with the same position form one step.
     pub fn steps(&self) -> usize {
         self.tape.steps()
     }
 
-    /// Whether every record has a time.
+    /// Returns whether every record has a time.
     pub fn is_timed(&self) -> bool {
         self.tape.source.timed
     }
 
-    /// The records of the last step: the line number of each, from 1, and its text; none at the start.
+    /// Returns the line number (from 1) and the source text of each record of the step that was
+    /// played last. The list is empty before the first step.
     pub fn last_step(&self) -> Vec<(usize, Arc<str>)> {
         let last = self.at.checked_sub(1);
         last.map_or_else(Vec::new, |step| self.tape.lines(step))
     }
 
-    /// `Lab::apply`.
+    /// Plays the next step and returns its events. Does nothing if [`check`](Self::check) rejects
+    /// the input.
     pub fn apply(&mut self, input: &Input) -> Vec<Event> {
         if self.check(input).is_err() {
             return Vec::new();
@@ -99,7 +102,8 @@ impl Recording {
         events
     }
 
-    /// `Lab::check`: a trace accepts [`Input::Next`] only.
+    /// Checks whether an input can be applied. A trace only accepts [`Input::Next`], and only until
+    /// its last step.
     pub fn check(&self, input: &Input) -> Result<(), Refusal> {
         match input {
             Input::Next if self.at >= self.tape.steps() => Err(Refusal::NothingScheduled),
@@ -108,40 +112,41 @@ impl Recording {
         }
     }
 
-    /// `Lab::now_ms`: in a trace without times, [`STEP_MS`] per step.
+    /// Returns the current time in milliseconds. In a trace without times, each step takes
+    /// [`STEP_MS`].
     pub fn now_ms(&self) -> u64 {
         self.state.now_ms
     }
 
-    /// `Lab::peek`.
+    /// Returns the time of the next step in milliseconds, or `None` at the end of the trace.
     pub fn peek(&self) -> Option<u64> {
         (self.at < self.tape.steps()).then(|| self.tape.time_of_step(self.at))
     }
 
-    /// `Lab::violations`.
+    /// Returns the invariant violations in the steps played so far.
     pub fn violations(&self) -> &[Violation] {
         self.tape.violations(self.at)
     }
 
-    /// `Lab::nodes`.
+    /// Returns a view of every node, ordered by id.
     pub fn nodes(&self) -> Vec<NodeView> {
         let nodes = self.state.nodes.iter();
         nodes.map(|(id, node)| node.view(*id)).collect()
     }
 
-    /// `Lab::cells`.
+    /// Returns the known entries of a node's log within `range`, ordered by index.
     pub fn cells(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<CellView> {
         let node = self.state.nodes.get(&node);
         node.map_or_else(Vec::new, |node| node.cells(range))
     }
 
-    /// `Lab::conf_state`.
+    /// Returns the configuration that a node uses, or `None` if the node is down or unknown.
     pub fn conf_state(&self, node: NodeId) -> Option<ConfState> {
         let node = self.state.nodes.get(&node).filter(|node| node.up)?;
         Some(node.config.clone())
     }
 
-    /// `Lab::messages`.
+    /// Returns the messages in flight, in the order in which they were sent.
     pub fn messages(&self) -> Vec<MessageView> {
         self.state.flights.views()
     }

@@ -1,4 +1,5 @@
-//! A log for ShiViz (<https://bestchai.bitbucket.io/shiviz/>): each event with the vector clock of its host.
+//! Exports a trace for ShiViz (<https://bestchai.bitbucket.io/shiviz/>), which needs each event
+//! with the vector clock of its host.
 use super::{Record, Trace, What};
 use cluster::input::MessageId;
 use cluster::view::role_name;
@@ -6,20 +7,23 @@ use raft_core::NodeId;
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-/// The expression by which ShiViz parses the log; it is the first line of the file.
+/// The regular expression with which ShiViz parses the log. It is the first line of the file.
 const PARSER: &str = r"(?<ms>\d+)ms step (?<step>\d+): (?<event>.*)\n(?<host>\S+) (?<clock>\{.*\})";
 
+/// The number of events of each node that are known to have happened before.
 type Clock = BTreeMap<NodeId, u64>;
 
-/// The log of a trace. The first line is the expression by which ShiViz parses it, the second one is empty because
-/// there is one execution. Losses are left out, because they are not events of a host.
+/// Formats a trace as a ShiViz log.
+///
+/// The first line is the regular expression that parses the log. The second line is empty because
+/// there is only one execution. Lost messages are omitted because a loss is not an event of a host.
 pub fn shiviz(trace: &Trace) -> String {
     let mut text = format!("{PARSER}\n\n");
     let mut clocks: BTreeMap<NodeId, Clock> = BTreeMap::new();
     let mut sent: BTreeMap<MessageId, Clock> = BTreeMap::new();
     for record in &trace.records {
         if let What::Duplicate { message, of } = &record.what {
-            // A copy has the clock of its original.
+            // A duplicate has the same clock as the original message.
             if let Some(clock) = sent.get(of).cloned() {
                 sent.insert(message.id, clock);
             }
@@ -52,6 +56,7 @@ pub fn shiviz(trace: &Trace) -> String {
     text
 }
 
+/// Formats a vector clock as a JSON object: `{"n1":2,"n2":1}`.
 fn vector(clock: &Clock) -> String {
     let counts: Vec<_> = clock
         .iter()
@@ -60,7 +65,7 @@ fn vector(clock: &Clock) -> String {
     format!("{{{}}}", counts.join(","))
 }
 
-/// An event in one line; `None` for records that are not events of a host.
+/// Describes a record in one line. Returns `None` for records that are not events of a host.
 fn describe(record: &Record) -> Option<String> {
     let term = record.term;
     Some(match &record.what {

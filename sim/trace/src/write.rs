@@ -1,4 +1,4 @@
-//! Writes records as lines of JSON; the schema is `docs/trace-format.md`.
+//! Writes a trace as JSON Lines. `docs/trace-format.md` defines the format.
 use super::{NodeAtStart, Trace, VERSION};
 use cluster::input::MessageId;
 use cluster::serialize::text;
@@ -16,7 +16,8 @@ struct Header<'a> {
     nodes: &'a [NodeAtStart],
 }
 
-/// A trace as lines of JSON, each with a line feed.
+/// Formats a trace as JSON Lines: the header, then one line per record. Every line ends with a line
+/// feed.
 pub fn jsonl(trace: &Trace) -> String {
     let header = Header {
         trace: "raftglass",
@@ -35,6 +36,7 @@ fn line(value: &impl Serialize) -> String {
     text.expect("plain values have a form in JSON") + "\n"
 }
 
+/// A log entry as it appears in JSON.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Entry {
@@ -54,10 +56,12 @@ fn entry(cell: &CellView) -> Entry {
     }
 }
 
+/// Serializes the `entries` field of a record.
 pub(super) fn entries<S: Serializer>(cells: &[CellView], to: S) -> Result<S::Ok, S::Error> {
     to.collect_seq(cells.iter().map(entry))
 }
 
+/// A message as it appears in JSON.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Message {
@@ -75,6 +79,7 @@ struct Message {
     reject_hint: Index,
 }
 
+/// Serializes the `message` field of a record.
 pub(super) fn message<S: Serializer>(view: &MessageView, to: S) -> Result<S::Ok, S::Error> {
     let message = Message {
         id: view.id,

@@ -1,4 +1,4 @@
-//! The invariants, as far as a trace contains the data for them.
+//! Checks the invariants for which a trace has enough data.
 use super::node::Node;
 use super::state::{Effects, State};
 use crate::{NodeAtStart, Record, What};
@@ -7,8 +7,9 @@ use cluster::invariants::{Checker, Delta, NodeState, Scene, Voters};
 use raft_core::{Entry, Index, NodeId, Payload, Term};
 use std::collections::BTreeMap;
 
-/// Names of the invariants that are checked: those of [`cluster::invariants::TABLE`] that need no disks, no Progress
-/// and no clients, and three that only a trace can violate.
+/// The names of the invariants that are checked in a trace. They are those of
+/// [`cluster::invariants::TABLE`] that need no disks, `Progress` or clients, plus three that only a
+/// trace can violate.
 pub const CHECKED: [&str; 10] = [
     "election-safety",
     "leader-append-only",
@@ -26,26 +27,30 @@ const VOTE_ONCE: &str = "vote-once";
 const TERM_NEVER_FALLS: &str = "term-never-falls";
 const APPLIED_IN_ORDER: &str = "applied-in-order";
 
-/// The checks, and what they remember.
+/// Checks the records of a trace, one step at a time.
 #[derive(Debug, Default)]
 pub(super) struct Checks {
     checker: Checker,
-    /// Effects of the current step by node, in order of appearance.
+    /// The effects of the current step on each node, in the order in which the nodes first
+    /// appeared.
     step: Vec<(NodeId, StepEffects)>,
-    /// The candidate that a node sent its vote to, by node and term.
+    /// The candidate to which a node sent its vote, by node and term.
     granted: BTreeMap<(NodeId, Term), NodeId>,
 }
 
-/// Effects of a step on one node.
+/// The combined effects of a step's records on one node.
 #[derive(Debug, Default)]
 struct StepEffects {
+    /// The first and last index of the appended entries.
     appended: Option<(Index, Index)>,
     applied: Vec<Entry>,
+    /// The index and term of an installed snapshot.
     installed: Option<(Index, Term)>,
 }
 
 impl Checks {
-    /// Starts with the nodes of the first line. The entries in their logs are unknown.
+    /// Creates a checker for a trace that starts with `nodes`. The entries already in their logs
+    /// are unknown, so they are not checked.
     pub(super) fn new(nodes: &[NodeAtStart], state: &State) -> Self {
         let mut checks = Self::default();
         let known_from = nodes.iter().map(|node| node.last).max().unwrap_or(0);
@@ -56,7 +61,8 @@ impl Checks {
         checks
     }
 
-    /// Checks an applied record by itself, without the other nodes.
+    /// Checks a record that was just applied, and saves its effects for
+    /// [`finish_step`](Self::finish_step).
     pub(super) fn record(&mut self, record: &Record, effects: Effects) -> Vec<Violation> {
         let node = record.node;
         if node == 0 || matches!(record.what, What::Lose { .. }) {
@@ -78,6 +84,8 @@ impl Checks {
         found
     }
 
+    /// Checks the invariants that concern only the record's own node: its term never decreases, it
+    /// applies entries in order, and it votes once per term.
     fn check_record(&mut self, record: &Record, effects: &Effects) -> Vec<Violation> {
         let (node, term) = (record.node, record.term);
         let mut found = Vec::new();
@@ -116,7 +124,7 @@ impl Checks {
         found
     }
 
-    /// Ends a step and checks it across the nodes.
+    /// Ends the current step and checks the invariants that compare nodes with each other.
     pub(super) fn step(&mut self, state: &State) -> Vec<Violation> {
         let mut found = Vec::new();
         for (node, total) in std::mem::take(&mut self.step) {
@@ -134,7 +142,8 @@ impl Checks {
     }
 }
 
-/// Shows the nodes of a trace to the invariant checker, without disks, configurations and Progress.
+/// Presents the nodes of a trace to the invariant checker, without disks, configurations or
+/// `Progress`.
 struct Nodes<'a>(&'a State);
 
 impl Scene for Nodes<'_> {

@@ -1,27 +1,32 @@
-//! The messages in flight, according to a trace.
+//! Tracks the messages of a trace that are in flight.
 use crate::{Record, What};
 use cluster::input::MessageId;
 use cluster::view::MessageView;
 use raft_core::NodeId;
 use std::collections::{BTreeMap, VecDeque};
 
-/// Maximum number of messages that are drawn in flight; in a trace with many more sendings than arrivals the oldest are
-/// left out.
+/// The maximum number of messages in flight. Beyond it, the oldest message whose delivery or loss
+/// is never recorded is dropped.
 const MAX_FLIGHTS: usize = 1_000;
 
-/// Connects the record of a message with the other records about it.
+/// Links a record about a message to the other records about that message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Route {
-    /// Its id, numbered in order of sending from 1.
+    /// The id of the message. Messages are renumbered from 1 in the order in which they first
+    /// appear.
     pub(super) id: MessageId,
-    /// For a sending: the record in which the message ends, if there is one. For an end: the record of its sending.
+    /// For a send, the index of the record that delivers or loses the message. For a delivery or
+    /// loss, the index of the send. `None` if the trace has no such record.
     pub(super) other: Option<usize>,
-    /// For a copy: the id of the original; otherwise its own.
+    /// For a duplicate, the id of the original message. For a send, the message's own id.
     pub(super) copy_of: MessageId,
 }
 
-/// Connects the sending and the end of every message: by id, or, without ids, equal messages in order of sending. An
-/// error contains the index of its record.
+/// Pairs each send with the delivery or loss of its message, and returns one link per record.
+/// Messages are matched by id. Without ids, equal messages are matched in the order in which they
+/// were sent.
+///
+/// Fails if a message differs from the one that was sent with the same id.
 pub(super) fn route(records: &[Record]) -> Result<Vec<Route>, (usize, String)> {
     let mut routes = vec![Route::default(); records.len()];
     let mut by_id: BTreeMap<MessageId, usize> = BTreeMap::new();
@@ -60,7 +65,7 @@ pub(super) fn route(records: &[Record]) -> Result<Vec<Route>, (usize, String)> {
                     false => by_id.get(&message.id).copied(),
                 };
                 let Some(sent) = sent.filter(|sent| routes[*sent].other.is_none()) else {
-                    // It was sent before the start of the trace, or its sending is not recorded.
+                    // The message was sent before the trace starts, or its send was not recorded.
                     routes[at].id = number();
                     continue;
                 };
@@ -84,14 +89,15 @@ pub(super) fn route(records: &[Record]) -> Result<Vec<Route>, (usize, String)> {
     Ok(routes)
 }
 
-/// The messages in flight, in order of sending.
+/// The messages in flight, in the order in which they were sent.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Flights(Vec<Flight>);
 
+/// A message in flight.
 #[derive(Clone, Debug, PartialEq)]
 struct Flight {
     view: MessageView,
-    /// Whether the trace records its end.
+    /// Whether the trace records the delivery or loss of the message.
     ends: bool,
 }
 
@@ -100,7 +106,8 @@ impl Flights {
         self.0.iter().map(|flight| flight.view.clone()).collect()
     }
 
-    /// Adds a message. Returns the one that is dropped in exchange, when too many are in flight.
+    /// Adds a message. If that exceeds [`MAX_IN_FLIGHT`], removes and returns the oldest message
+    /// whose end the trace does not record.
     pub(super) fn send(&mut self, view: MessageView, ends: bool) -> Option<MessageView> {
         self.0.push(Flight { view, ends });
         let oldest = self.0.iter().position(|flight| !flight.ends);
@@ -110,14 +117,14 @@ impl Flights {
             .map(|oldest| self.0.remove(oldest).view)
     }
 
-    /// Removes and returns a message, if it was in flight.
+    /// Removes and returns the message with this id, if it is in flight.
     pub(super) fn end(&mut self, id: MessageId) -> Option<MessageView> {
         let index = self.0.iter().position(|flight| flight.view.id == id)?;
         Some(self.0.remove(index).view)
     }
 
-    /// Removes and returns the messages of a link that were sent before the one that has just arrived, and whose end
-    /// the trace does not record.
+    /// Removes and returns the messages from `from` to `to` that were sent before message `id` and
+    /// whose end the trace does not record. The caller treats them as lost when `id` arrives.
     pub(super) fn overtaken(
         &mut self,
         from: NodeId,

@@ -1,4 +1,4 @@
-//! The state of a node, according to a trace.
+//! The state of one node, reconstructed from a trace.
 use crate::NodeAtStart;
 use cluster::event::TruncateReason;
 use cluster::kv::Kv;
@@ -9,39 +9,43 @@ use raft_core::{ConfState, Entry, EntryId, Index, NodeId, Payload, StateType, Te
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
+/// A node's state as far as the records reveal it.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Node {
     pub(super) up: bool,
     pub(super) role: StateType,
     pub(super) term: Term,
     pub(super) vote: NodeId,
-    /// The leader, as far as messages show it; 0 = none.
+    /// The leader as inferred from messages and role changes, or 0 if none is known.
     pub(super) lead: NodeId,
     pub(super) log: LogTail,
-    /// The log on disk, while a snapshot that replaced it in memory is not installed yet.
+    /// The log on disk, while a snapshot has replaced the log in memory but is not installed yet.
     disk_log: Option<LogTail>,
-    /// After a crash: the log that started with such a snapshot. It may have reached the disk.
+    /// After a crash, the log that started with a snapshot that was not installed yet. The snapshot
+    /// might have reached the disk.
     snapshot_log: Option<LogTail>,
-    /// Whether the trace contains everything that it ever held.
+    /// Whether the trace contains every entry that the node ever held.
     whole: bool,
     pub(super) committed: Index,
     pub(super) applied: Index,
-    /// The index that the state machine must apply next, where it is known.
+    /// The index that the state machine must apply next, if it is known.
     pub(super) next_apply: Option<Index>,
-    /// Index and term of its newest snapshot; (0, 0) when there is none.
+    /// The index and term of the node's newest snapshot. Both are 0 if there is none.
     pub(super) snapshot: (Index, Term),
-    /// The key-value machine, as long as everything that it applied is known, and its state in the snapshot.
+    /// The state machine, as long as every entry that it applied is known.
     kv: Option<Kv>,
+    /// The state machine as of the newest snapshot, if it is known.
     kv_in_snapshot: Option<Kv>,
     pub(super) config: ConfState,
-    /// Votes that it has received as a candidate.
+    /// The vote responses that the node has received as a candidate, by voter. `true` is a granted
+    /// vote.
     votes: BTreeMap<NodeId, bool>,
-    /// The last append that arrived: its sender, and index and term of its entries.
+    /// The last `MsgApp` that the node received. It explains a later truncation.
     append: Option<(NodeId, Vec<(Index, Term)>)>,
 }
 
 impl Node {
-    /// A node that is down, with a log up to `last` that the trace does not describe.
+    /// Creates a node that is down and whose log holds unknown entries up to index `last`.
     pub(super) fn unseen(last: Index, config: ConfState) -> Self {
         Self {
             log: unknown_up_to(last),
@@ -50,7 +54,7 @@ impl Node {
         }
     }
 
-    /// A node at the start of the trace. The entries in its log are unknown.
+    /// Creates a node from the trace's header. The entries in its log are unknown.
     pub(super) fn at_start(start: &NodeAtStart, config: ConfState) -> Self {
         let mut node = Self::unseen(start.last, config);
         (node.up, node.role, node.term) = (start.up, start.role, start.term);
@@ -64,7 +68,8 @@ impl Node {
         node
     }
 
-    /// Starts the process with the contents of its disk; `entries` are those that no record has contained so far.
+    /// Starts the node's process from the contents of its disk. `entries` are the entries on the
+    /// disk that differ from the records so far. Fails if the disk contradicts the known log.
     pub(super) fn start(
         &mut self,
         last: Index,
@@ -90,10 +95,12 @@ impl Node {
                 log.last()
             ));
         }
-        // Before the start of the log, this is another disk, or a log that the trace does not describe.
+        // If `last` is before the start of the log, the disk was replaced or the trace does not
+        // describe its log.
         self.truncate_after(last);
-        // A snapshot counts only if its index is committed on the disk (etcd's `ValidSnapshotEntries`). Otherwise an
-        // older one may count, which we do not remember.
+        // A snapshot is valid only if its index is committed on the disk (etcd's
+        // `ValidSnapshotEntries`). Otherwise an older snapshot might be used, but those are not
+        // tracked.
         if self.snapshot.0 > last.min(commit) {
             self.snapshot = (0, 0);
             self.kv_in_snapshot = None;
@@ -118,12 +125,15 @@ impl Node {
         Ok(())
     }
 
-    /// Starts with an empty state machine.
+    /// Resets the state machine to empty, or to unknown if the trace lacks some of the node's
+    /// entries.
     fn begin_machine(&mut self) {
         self.kv = self.whole.then(Kv::default);
         self.next_apply = self.whole.then_some(1);
     }
 
+    /// Stops the node's process and reverts its log to the one on disk if a snapshot was not
+    /// installed yet.
     pub(super) fn crash(&mut self) {
         self.up = false;
         self.role = StateType::Follower;
@@ -136,7 +146,7 @@ impl Node {
         self.limit_to_log();
     }
 
-    /// Enters a later term, or any term after a start.
+    /// Sets the node's term and clears its vote, its leader and the votes it received.
     pub(super) fn enter(&mut self, term: Term) {
         self.term = term;
         self.vote = 0;
@@ -144,6 +154,8 @@ impl Node {
         self.votes.clear();
     }
 
+    /// Sets the role of this node, whose id is `id`, and updates whether it sees itself as the
+    /// leader.
     pub(super) fn set_role(&mut self, id: NodeId, role: StateType) {
         if role != self.role {
             self.votes.clear();
@@ -156,7 +168,7 @@ impl Node {
         }
     }
 
-    /// Appends entries; they must continue the log.
+    /// Appends entries. Fails unless they directly follow the end of the log.
     pub(super) fn append(&mut self, entries: &[Entry]) -> Result<(), String> {
         for (at, entry) in entries.iter().enumerate() {
             let next = self.log.last() + 1;
@@ -171,14 +183,17 @@ impl Node {
         Ok(())
     }
 
-    /// Removes the end of the log. Returns the removed cells, and the reason as far as the trace shows it.
+    /// Removes the entries `first..=last` from the end of the log. Returns them with the reason, as
+    /// far as the trace reveals it. Fails if the node is running and the range is not the end of
+    /// its log.
     pub(super) fn truncate(
         &mut self,
         first: Index,
         last: Index,
     ) -> Result<(Vec<CellView>, TruncateReason), String> {
         let end = self.log.last();
-        // A crash may lose less than what was in memory.
+        // The range is not checked for a node that is down, because a crash can lose less than what
+        // was in memory.
         let before = self.log.before();
         let exists = first > before.index || (first > 0 && before.term == 0);
         if self.up && (first > last || last != end || !exists) {
@@ -196,7 +211,8 @@ impl Node {
         Ok((removed, reason))
     }
 
-    /// Limits a crashed node to its log; its next start contains the exact indexes.
+    /// Limits the commit and applied indexes of a crashed node to its last index. Its next `start`
+    /// record gives the exact values.
     fn limit_to_log(&mut self) {
         if !self.up {
             self.committed = self.committed.min(self.log.last());
@@ -204,7 +220,8 @@ impl Node {
         }
     }
 
-    /// The entry of the last append that conflicts with the log at an index.
+    /// Returns a conflict as the reason for a truncation, if the last `MsgApp` had an entry at
+    /// `index` with a different term from the log's.
     fn conflict(&self, index: Index) -> Option<TruncateReason> {
         let (leader, entries) = self.append.as_ref()?;
         let (_, new_term) = *entries.iter().find(|(at, _)| *at == index)?;
@@ -217,6 +234,8 @@ impl Node {
         })
     }
 
+    /// Removes the entries after index `last`. If `last` is before the known entries, the remaining
+    /// log is unknown.
     fn truncate_after(&mut self, last: Index) {
         if last < self.log.before().index {
             self.log = unknown_up_to(last);
@@ -225,7 +244,8 @@ impl Node {
         }
     }
 
-    /// Applies an entry with the data in the trace. Returns it if the log contains its index.
+    /// Applies `data` at `index` to the state machine. Returns the applied entry if the log
+    /// contains that index.
     pub(super) fn apply(&mut self, index: Index, data: Payload) -> Option<Entry> {
         let known = self.log.get(index).cloned();
         let entry = Entry {
@@ -248,7 +268,7 @@ impl Node {
         self.kv_in_snapshot = self.kv.clone().filter(|kv| kv.applied() == index);
     }
 
-    /// Replaces the log by a leader's snapshot, in memory. Returns the removed cells.
+    /// Replaces the log in memory with a leader's snapshot. Returns the removed entries.
     pub(super) fn restore(&mut self, index: Index, term: Term) -> Vec<CellView> {
         let removed = self.cells(self.log.first()..=self.log.last());
         let old = std::mem::replace(&mut self.log, LogTail::after(EntryId { index, term }));
@@ -256,7 +276,7 @@ impl Node {
         removed
     }
 
-    /// Replaces the state machine and the contents of the disk by the snapshot.
+    /// Replaces the state machine and the contents of the disk with a leader's snapshot.
     pub(super) fn install(&mut self, index: Index, term: Term) {
         self.disk_log = None;
         self.snapshot = (index, term);
@@ -266,7 +286,7 @@ impl Node {
         (self.kv, self.kv_in_snapshot) = (None, None);
     }
 
-    /// Removes entries from the start of the log.
+    /// Discards the entries up to index `last`. Fails if `last` is past the end of the log.
     pub(super) fn compact(&mut self, last: Index) -> Result<(), String> {
         let end = self.log.last();
         if last > end {
@@ -278,7 +298,7 @@ impl Node {
         Ok(())
     }
 
-    /// Updates what an arriving message reveals about this node.
+    /// Updates the node's leader, received votes and last `MsgApp` from a delivered message.
     pub(super) fn receive(&mut self, message: &MessageView) {
         use raft_core::MessageType::{MsgApp, MsgHeartbeat, MsgPreVoteResp, MsgSnap, MsgVoteResp};
         match message.kind {
@@ -300,7 +320,8 @@ impl Node {
         }
     }
 
-    /// Its entries within a range. A trace does not record where they are stored, so they count as fsynced.
+    /// Returns the known entries within `range`. A trace does not say where they are stored, so
+    /// they count as durable.
     pub(super) fn cells(&self, range: RangeInclusive<Index>) -> Vec<CellView> {
         let first = (*range.start()).max(self.log.first());
         let last = (*range.end()).min(self.log.last());
@@ -310,10 +331,12 @@ impl Node {
             .collect()
     }
 
+    /// Returns the view of this node, whose id is `id`. Fields that a trace does not record get
+    /// neutral values.
     pub(super) fn view(&self, id: NodeId) -> NodeView {
         let last = self.log.last_id();
         let before = self.log.before();
-        // Only candidates have any: every change of the role clears them.
+        // Only candidates have votes, because every role change clears them.
         let mut votes = self.votes.clone();
         if self.role == StateType::Candidate && self.vote == id {
             votes.insert(id, true);
@@ -358,7 +381,7 @@ impl Node {
     }
 }
 
-/// A log that ends with `last` and whose entries are unknown.
+/// Returns a log that ends at index `last` and whose entries are unknown.
 fn unknown_up_to(last: Index) -> LogTail {
     LogTail::after(EntryId {
         index: last,

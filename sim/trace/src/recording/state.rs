@@ -1,4 +1,4 @@
-//! All nodes and messages of a trace at one moment, and how a record changes them.
+//! The state of all nodes and messages at one point of a trace, and how each record changes it.
 use super::flights::{Flights, Route};
 use super::node::Node;
 use crate::fields::{payload, raft_entries};
@@ -12,6 +12,7 @@ use raft_core::{
 };
 use std::collections::BTreeMap;
 
+/// The nodes and the messages in flight after some number of records.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct State {
     pub(super) nodes: BTreeMap<NodeId, Node>,
@@ -19,35 +20,37 @@ pub(super) struct State {
     pub(super) now_ms: u64,
 }
 
-/// A record, with what the whole trace shows about its message and its time.
+/// A record with the facts about it that only a pass over the whole trace reveals.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct RecordContext<'a> {
     pub(super) record: &'a Record,
     pub(super) route: Route,
-    /// When the message of a sending ends, ms; `None` when the trace does not record it.
+    /// For a send, the time of the message's delivery or loss in milliseconds. `None` if the trace
+    /// records neither.
     pub(super) ends_ms: Option<u64>,
     /// The initial configuration of the nodes.
     pub(super) config: &'a ConfState,
 }
 
-/// Effects of a record that the invariants need.
+/// The effects of a record that the invariant checks need.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Effects {
-    /// Appended entries, both ends inclusive.
+    /// The first and last index of the appended entries.
     pub(super) appended: Option<(Index, Index)>,
     /// The entry that the state machine applied, if the log contains its index.
     pub(super) applied: Option<Entry>,
-    /// The index that it had to apply next, and the one that it applied instead.
+    /// Set if the state machine applied an entry out of order.
     pub(super) skipped: Option<(Index, Index)>,
-    /// Index and term of a snapshot that was installed.
+    /// The index and term of an installed snapshot.
     pub(super) installed: Option<(Index, Term)>,
-    /// The previous term, if the term falls.
+    /// The node's previous term, if the record's term is lower.
     pub(super) fell_from: Option<Term>,
-    /// The node that had the vote in this term before.
+    /// For a vote, the candidate that the node had already voted for in this term, or 0.
     pub(super) voted_before: NodeId,
 }
 
 impl State {
+    /// Creates the state before the first record from the trace's header.
     pub(super) fn at_start(nodes: &[NodeAtStart], config: &ConfState) -> Self {
         let node = |start: &NodeAtStart| (start.node, Node::at_start(start, config.clone()));
         Self {
@@ -56,7 +59,8 @@ impl State {
         }
     }
 
-    /// Applies a record. An error is the reason why it is impossible.
+    /// Applies a record and appends the resulting events to `events`. Fails with an explanation if
+    /// the record is impossible in this state.
     pub(super) fn apply(
         &mut self,
         context: &RecordContext<'_>,
@@ -98,7 +102,9 @@ impl State {
         Ok(effects)
     }
 
-    /// The node of a record. It has to run, except that a crash takes entries from it and the network copies its messages.
+    /// Returns the node of a record. Fails if the node is unknown or down. Only two kinds of record
+    /// are possible while it is down: a truncation caused by the crash, and the duplication of a
+    /// message.
     fn node(&mut self, record: &Record) -> Result<&mut Node, String> {
         let id = record.node;
         let may_be_down = matches!(record.what, What::Truncate { .. } | What::Duplicate { .. });
@@ -111,6 +117,7 @@ impl State {
         }
     }
 
+    /// Applies a `start` record, which adds a new node or restarts a crashed one.
     fn start(
         &mut self,
         context: &RecordContext<'_>,
@@ -141,7 +148,7 @@ impl State {
                 "n{id} is running: it has to `crash` before it starts"
             ));
         }
-        // Entries in earlier records that the disk does not have.
+        // Entries from earlier records that the disk does not have were lost in the crash.
         let kept = entries
             .first()
             .map_or(last, |first| last.min(first.index.saturating_sub(1)));
@@ -155,6 +162,8 @@ impl State {
         Ok(())
     }
 
+    /// Applies a `receive` record. Earlier messages on the same link whose end the trace does not
+    /// record count as lost.
     fn receive(
         &mut self,
         context: &RecordContext<'_>,
@@ -175,6 +184,7 @@ impl State {
         Ok(())
     }
 
+    /// Applies a `send` or `duplicate` record.
     fn send(
         &mut self,
         context: &RecordContext<'_>,
@@ -204,14 +214,15 @@ impl State {
         Ok(())
     }
 
-    /// Removes and returns a message that ends; creates it if its sending is not recorded.
+    /// Removes and returns a message that is delivered or lost. Creates its view if the trace does
+    /// not record its send.
     fn take(&mut self, context: &RecordContext<'_>, message: &MessageView) -> MessageView {
         let in_flight = self.flights.end(context.route.id);
         in_flight.unwrap_or_else(|| view(context, message, self.now_ms))
     }
 }
 
-/// Moves a node to the term of its record. Returns the term before, if it falls.
+/// Updates a node's term to the record's term. Returns the previous term if the term decreases.
 fn keep_term(state: &mut Node, record: &Record, events: &mut Vec<Event>) -> Option<Term> {
     let (node, from, to) = (record.node, state.term, record.term);
     if to != from {
@@ -223,7 +234,7 @@ fn keep_term(state: &mut Node, record: &Record, events: &mut Vec<Event>) -> Opti
     (to < from).then_some(from)
 }
 
-/// Applies a record that concerns its node alone.
+/// Applies a record that changes only its own node.
 fn change(
     state: &mut Node,
     record: &Record,
@@ -249,7 +260,7 @@ fn change(
         What::Role { role: to } => {
             let from = state.role;
             state.set_role(node, to);
-            // The election timer of a candidate can fire again.
+            // A candidate starts a new election when its election timer expires again.
             if from != to || to == StateType::Candidate {
                 events.push(Event::Node(NodeEvent::RoleChanged {
                     node,
@@ -327,13 +338,14 @@ fn change(
                 config: config.clone(),
             }));
         }
-        // `State::apply` does all that these need.
+        // `State::apply` handles these kinds itself.
         What::Term | What::Start { .. } | What::Violated { .. } => {}
         What::Send { .. } | What::Duplicate { .. } | What::Receive { .. } | What::Lose { .. } => {}
     }
     Ok(())
 }
 
+/// Replaces a node's log with a leader's snapshot and appends the resulting events.
 fn restore(state: &mut Node, node: NodeId, index: Index, term: Term, events: &mut Vec<Event>) {
     let event = RaftEvent::Restored {
         id: node,
@@ -357,19 +369,19 @@ fn truncated(node: NodeId, removed: Vec<CellView>, reason: TruncateReason) -> Ev
     })
 }
 
-/// First and last index of entries.
+/// Returns the first and last index of `entries`, or `None` if there are none.
 fn ends(entries: &[Entry]) -> Option<(Index, Index)> {
     let (first, last) = entries.first().zip(entries.last())?;
     Some((first.index, last.index))
 }
 
-/// The loss of a message whose end the trace does not record.
+/// Returns the event for a lost message whose end the trace does not record.
 fn unrecorded_loss(message: MessageView) -> Event {
     let reason = LossReason::Unrecorded;
     Event::Network(NetworkEvent::Lost { message, reason })
 }
 
-/// A message that is sent at `now_ms`.
+/// Returns the view of a message that is sent at `now_ms`, with its new id and its arrival time.
 fn view(context: &RecordContext<'_>, message: &MessageView, now_ms: u64) -> MessageView {
     let due_ms = context.ends_ms.unwrap_or(now_ms + super::STEP_MS);
     MessageView {

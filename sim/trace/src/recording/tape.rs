@@ -1,4 +1,5 @@
-//! A whole trace after one pass over it: its steps, the routes of its messages, and the findings.
+//! A trace with the results of one pass over it: its steps, the links between its message records,
+//! and its violations.
 use super::STEP_MS;
 use super::check::Checks;
 use super::flights::{Route, route};
@@ -11,34 +12,39 @@ use raft_core::ConfState;
 use std::ops::Range;
 use std::sync::Arc;
 
-/// A violation in a trace.
+/// An invariant violation and its location in a trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
-    /// The line of the trace that shows it, from 1.
+    /// The number of the line that reveals the violation, from 1.
     pub line: usize,
-    /// The step that shows it: the position of a timeline that plays the trace.
+    /// The position at which a timeline that plays the trace shows the violation.
     pub position: usize,
+    /// The invariant and the evidence.
     pub violation: Violation,
-    /// Index of the record.
+    /// The index of the record that reveals the violation.
     record: usize,
 }
 
-/// A trace, and the results of one pass over it.
+/// A parsed trace, indexed by step and checked for violations.
 #[derive(Debug, PartialEq)]
 pub(super) struct Tape {
     pub(super) source: Source,
-    /// The initial configuration of the nodes: each of them votes.
+    /// The initial configuration, in which every node of the trace is a voter.
     config: ConfState,
+    /// One link per record.
     routes: Vec<Route>,
-    /// The first record of every step, and the number of records.
+    /// The index of each step's first record, followed by the number of records.
     steps: Vec<usize>,
+    /// The state before the first record.
     pub(super) start: State,
-    /// In order of their records.
+    /// The violations with their locations, ordered by record.
     pub(super) findings: Vec<Finding>,
+    /// The violations of `findings`, in the same order, so that they can be returned as a slice.
     violations: Vec<Violation>,
 }
 
 impl Tape {
+    /// Parses, indexes and checks a trace.
     pub(super) fn read(text: &str) -> Result<Self, Vec<ScriptError>> {
         let source = crate::read(text)?;
         let config = ConfState::from_voters(source.trace.ids());
@@ -57,7 +63,7 @@ impl Tape {
         }
     }
 
-    /// Connects the records of each message, then applies and checks every record once.
+    /// Links the records of each message, then applies and checks every record once.
     fn analyze(&mut self) -> Result<(), (usize, String)> {
         self.routes = route(&self.source.trace.records)?;
         let trace = &self.source.trace;
@@ -104,16 +110,17 @@ impl Tape {
         self.steps.len() - 1
     }
 
-    /// Indexes of the records of a step, which is counted from 0.
+    /// Returns the indexes of a step's records. Steps are counted from 0.
     pub(super) fn step(&self, step: usize) -> Range<usize> {
         self.steps[step]..self.steps[step + 1]
     }
 
+    /// Returns the step that contains the record with this index.
     fn step_of(&self, record: usize) -> usize {
         self.steps.partition_point(|first| *first <= record) - 1
     }
 
-    /// When a step happens, ms.
+    /// Returns the time of a step in milliseconds.
     pub(super) fn time_of_step(&self, step: usize) -> u64 {
         match self.source.timed {
             true => self.source.trace.records[self.steps[step]].ms,
@@ -121,7 +128,7 @@ impl Tape {
         }
     }
 
-    /// Line number and text of each record of a step.
+    /// Returns the line number and the source text of each record of a step.
     pub(super) fn lines(&self, step: usize) -> Vec<(usize, Arc<str>)> {
         let records = self.step(step);
         records
@@ -129,6 +136,7 @@ impl Tape {
             .collect()
     }
 
+    /// Returns the record with this index, with everything that is needed to apply it.
     pub(super) fn context(&self, record: usize) -> RecordContext<'_> {
         let route = self.routes[record];
         let ends = route.other.filter(|other| *other > record);
@@ -140,7 +148,7 @@ impl Tape {
         }
     }
 
-    /// The violations that a record shows.
+    /// Returns an event for each violation that the record with this index reveals.
     pub(super) fn found_at(&self, record: usize) -> impl Iterator<Item = Event> + '_ {
         let from = self
             .findings
@@ -155,7 +163,7 @@ impl Tape {
         })
     }
 
-    /// The violations in the first `done` steps.
+    /// Returns the violations in the first `step_count` steps.
     pub(super) fn violations(&self, done: usize) -> &[Violation] {
         let end = self
             .findings
@@ -164,7 +172,7 @@ impl Tape {
     }
 }
 
-/// A violation that the trace itself reports.
+/// Builds the violation that a `violated` record reports.
 fn recorded_violation(invariant: &'static str, evidence: &str) -> Violation {
     let known = TABLE.iter().find(|known| known.name == invariant);
     Violation {
@@ -174,7 +182,7 @@ fn recorded_violation(invariant: &'static str, evidence: &str) -> Violation {
     }
 }
 
-/// The first record of every step, and the number of records.
+/// Returns the index of each step's first record, followed by the number of records.
 fn steps(records: &[Record]) -> Vec<usize> {
     let is_first = |at: &usize| *at == 0 || records[*at].position != records[*at - 1].position;
     let mut steps: Vec<usize> = (0..records.len()).filter(is_first).collect();

@@ -1,4 +1,4 @@
-//! Small traces written by hand.
+//! Tests that parse and play small handwritten traces.
 use super::Recording;
 use cluster::event::{Event, LabEvent, LossReason, NetworkEvent, NodeEvent};
 use cluster::input::Input;
@@ -12,16 +12,18 @@ mod recorded_errors;
 const HEAD: &str =
     r#"{"trace":"raftglass","version":1,"nodes":[{"node":1},{"node":2},{"node":3}]}"#;
 
+/// Opens a trace that consists of `header` and `lines`, and panics if it is invalid.
 fn open_with(head: &str, lines: &[&str]) -> Recording {
     let text = [&[head], lines].concat().join("\n");
     Recording::open(&text).unwrap_or_else(|errors| panic!("{}", errors[0]))
 }
 
+/// Opens a trace of three nodes with these records.
 fn open(lines: &[&str]) -> Recording {
     open_with(HEAD, lines)
 }
 
-/// Line, name and evidence of each finding.
+/// Formats each finding as its line, invariant and evidence.
 fn found(recording: &Recording) -> Vec<String> {
     let finding = |finding: &super::Finding| {
         let violation = &finding.violation;
@@ -161,8 +163,8 @@ fn what_is_not_known_is_left_out_and_named() {
     assert!(is_doubtful);
 }
 
-/// As a list, over several lines, between the output of a test, as `go test -json` records that, behind the marks of a logger, without the
-/// first line.
+/// Covers an array, objects over several lines, test output between records, a logger's prefix, a
+/// missing header, and the output of `go test -json`.
 #[test]
 fn events_are_found_wherever_they_stand() {
     let events = [
@@ -170,7 +172,7 @@ fn events_are_found_wherever_they_stand() {
         r#"{"node":2,"term":1,"what":"role","role":"StateLeader"}"#,
     ];
     let lines = [HEAD, events[0], events[1]];
-    // It records long lines in pieces.
+    // `go test -json` splits long lines into pieces.
     let pieces = lines.iter().flat_map(|line| {
         let (begin, end) = line.split_at(4);
         [begin.to_owned(), format!("{end}\n")]
@@ -214,7 +216,7 @@ fn events_are_found_wherever_they_stand() {
     ));
 }
 
-/// Each machine writes a file, and their clocks differ.
+/// Each machine writes its own file, and their clocks differ.
 #[test]
 fn traces_of_several_machines_are_put_together() {
     let head = |node| format!(r#"{{"trace":"raftglass","version":1,"nodes":[{{"node":{node}}}]}}"#);
@@ -276,7 +278,7 @@ fn a_finding_is_reported_in_the_step_that_shows_it() {
     assert_eq!(recording.findings()[0].position, 2);
 }
 
-/// Many rafts do not record what the network loses.
+/// Many Raft implementations do not record which messages the network loses.
 #[test]
 fn a_message_without_a_recorded_end_is_lost_when_a_later_one_arrives() {
     let send = |index: u64| {
