@@ -1,36 +1,37 @@
-//! Alternative futures.
+//! Branches: alternative continuations of a run that were set aside.
 use super::Inputs;
 use cluster::input::Input;
 use std::sync::Arc;
 
-/// A future that the current line no longer has.
+/// A continuation of the run that forks off the current branch.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Branch {
-    /// Its name: `main`, `b1`, `b2`…
+    /// The name of the branch: `main`, `b1`, `b2` and so on.
     pub name: Arc<str>,
-    /// The last position that it shares with the current line.
+    /// The last position that this branch shares with the current branch.
     pub at: usize,
-    /// The reader's position when it was set aside; may be beyond `at`.
+    /// The timeline's position when this branch was set aside. It can be later than `at`.
     pub left_at: usize,
-    /// Named positions after `at`.
+    /// The named positions after `at`.
     pub(super) names: Vec<(Arc<str>, usize)>,
-    /// The inputs after `at`; never empty.
+    /// The inputs after `at`. The list is never empty.
     pub(super) inputs: Inputs,
 }
 
 impl Branch {
-    /// Number of inputs after the shared past; at least 1.
+    /// Returns the number of inputs after the fork, which is at least 1.
     #[allow(clippy::len_without_is_empty)]
     pub fn len(&self) -> usize {
         self.inputs.len()
     }
 
-    /// Its first input other than [`Input::Next`].
+    /// Returns the first input after the fork that is not [`Input::Next`].
     pub fn first_action(&self) -> Option<&Input> {
         self.inputs.actions().next().map(|(_, input)| input)
     }
 
-    /// Moves the fork back to `at`, if it is later, by copying the part of `line` between.
+    /// Moves the fork back to position `at` by copying the inputs and names in between from the
+    /// current branch. Does nothing if the fork is already at or before `at`.
     pub(super) fn fork_at(&mut self, at: usize, line: &Inputs, names: &[(Arc<str>, usize)]) {
         if self.at <= at {
             return;

@@ -1,26 +1,32 @@
-//! Copies of the laboratory at earlier positions. A seek replays the steps since the nearest one, so their distance
-//! bounds its duration; clones share most of their memory.
+//! Copies of the simulator at earlier positions.
+//!
+//! A seek replays the steps since the nearest checkpoint, so the distance between checkpoints
+//! bounds the duration of a seek. The copies share most of their memory.
 use crate::lab::Lab;
 use cluster::event::Event;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// Steps between two checkpoints: a few milliseconds of replay in a browser.
+/// The initial number of steps between two checkpoints. Replaying them takes a few milliseconds in
+/// a browser.
 const GAP: usize = 400;
-/// A step with this many events, such as a restart that applies a whole log, is slow to replay and gets its own
-/// checkpoint.
+/// A step with at least this many events gets its own checkpoint, because it is slow to replay. An
+/// example is a restart that applies a whole log.
 const MANY_EVENTS: usize = 1_000;
-/// Maximum number of checkpoints. Past it every other one is dropped, and new ones are twice as far apart.
+/// The maximum number of checkpoints. When it is exceeded, every other checkpoint is dropped and
+/// the gap doubles.
 const LIMIT: usize = 512;
 
-/// Checkpoints by position; there is always one at 0.
+/// The checkpoints of a run. There is always a checkpoint at position 0.
 #[derive(Clone, Debug)]
 pub(crate) struct Checkpoints {
     kept: BTreeMap<usize, Arc<Lab>>,
+    /// The number of steps between new checkpoints.
     gap: usize,
 }
 
 impl Checkpoints {
+    /// Creates the checkpoints of a run that starts with `origin`.
     pub(crate) fn new(origin: Lab) -> Self {
         Self {
             kept: cluster::gather([(0, Arc::new(origin))]),
@@ -33,14 +39,15 @@ impl Checkpoints {
         self.gap = steps;
     }
 
-    /// The latest checkpoint at or before `position`, and where it is.
+    /// Returns the position and the state of the latest checkpoint at or before `position`.
     pub(crate) fn nearest(&self, position: usize) -> (usize, &Lab) {
         let nearest = self.kept.range(..=position).next_back();
         let (at, lab) = nearest.expect("there is always a checkpoint at 0");
         (*at, lab)
     }
 
-    /// Adds a checkpoint after a new step with these events, if one is due.
+    /// Saves `lab` as a checkpoint if one is due. `events` are those of the new step that led to
+    /// `position`.
     pub(crate) fn extend(&mut self, position: usize, events: &[Event], lab: &Lab) {
         let (last, _) = self.nearest(position);
         if position - last < self.gap && events.len() < MANY_EVENTS {
@@ -57,7 +64,7 @@ impl Checkpoints {
         }
     }
 
-    /// Removes everything after `position`.
+    /// Removes the checkpoints after `position`.
     pub(crate) fn truncate(&mut self, position: usize) {
         self.kept.split_off(&(position + 1));
     }
@@ -69,6 +76,7 @@ mod tests {
     use cluster::event::NetworkEvent;
     use cluster::{Cluster, ClusterConfig};
 
+    /// Returns the checkpoints of a run of `len` steps without events.
     fn grown(len: usize) -> Checkpoints {
         let cluster = Cluster::new(ClusterConfig::default()).expect("the defaults are valid");
         let lab = Lab::Cluster(cluster);
@@ -77,6 +85,7 @@ mod tests {
         checkpoints
     }
 
+    /// Returns the largest number of steps that a seek to a position up to `len` must replay.
     fn widest_gap(checkpoints: &Checkpoints, len: usize) -> usize {
         let distance = |position| position - checkpoints.nearest(position).0;
         (0..=len).map(distance).max().unwrap_or(0)

@@ -1,5 +1,5 @@
-//! The data of the painted strip: the role of every node over time, and every message from its sender to its receiver;
-//! for the whole recorded line, without replay.
+//! An index of node roles, messages and client requests over the whole recorded run. The web app
+//! draws the timeline from it without replaying any step.
 use crate::lab::Lab;
 use crate::marks::partition_point;
 use crate::requests::{RequestSpan, RequestSpans};
@@ -12,53 +12,65 @@ use raft_core::{MessageType, NodeId, StateType, Term};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// A period of a node in one state; it ends where the next one starts.
+/// A period in which a node's role, term and process state stay the same. It ends where the node's
+/// next span starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Span {
-    /// First position, inclusive.
+    /// The first position of the span.
     pub from: usize,
-    /// Its role; Follower while it is down.
+    /// The node's role. A node that is down counts as a follower.
     pub role: StateType,
-    /// Its term; the term on the disk while it is down.
+    /// The node's term. While the node is down, this is the term on its disk.
     pub term: Term,
+    /// Whether the node's process is running.
     pub up: bool,
 }
 
-/// How a message ended.
+/// How the transmission of a message ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
+    /// The message reached its receiver.
     Delivered,
+    /// The message was lost for this reason.
     Lost(LossReason),
 }
 
-/// A message that was sent.
+/// The transmission of one message, from the step that sent it to its delivery or loss.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Flight {
+    /// The id that the network gave the message.
     pub id: MessageId,
+    /// The Raft message type.
     pub kind: MessageType,
+    /// The sender.
     pub from: NodeId,
+    /// The receiver.
     pub to: NodeId,
+    /// Whether the message is a rejection.
     pub reject: bool,
-    /// Position of the step that sent it.
+    /// The position of the step that sent the message.
     pub sent: usize,
-    /// Position of the step in which it ended, and how; `None` while it is in flight.
+    /// The position at which the message was delivered or lost, and which of the two happened.
+    /// `None` if the message is still in flight at the end of the recorded run.
     pub end: Option<(usize, Fate)>,
 }
 
-/// The messages of a line, in order of sending.
+/// The messages of a run, in the order in which they were sent.
 #[derive(Clone, Copy, Debug)]
 pub struct Flights<'a>(&'a Vector<Flight>);
 
 impl<'a> Flights<'a> {
+    /// Returns the number of messages.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
+    /// Returns whether no message was sent.
     pub fn is_empty(&self) -> bool {
         self.0.len() == 0
     }
 
-    /// The messages within a range of indexes, in order; missing ones are left out.
+    /// Iterates over the messages with these indexes. Indexes past the end are ignored.
     pub fn range(
         &self,
         indexes: Range<usize>,
@@ -67,30 +79,32 @@ impl<'a> Flights<'a> {
         (indexes.start..indexes.end.min(flights.len())).map(|index| flights[index])
     }
 
+    /// Iterates over all messages.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = Flight> + use<'a> {
         self.range(0..self.len())
     }
 
-    /// Index of the first message that does not satisfy `before`; those that do come first.
+    /// Returns the index of the first message for which `before` is false. All messages for which
+    /// it is true must come first.
     pub fn partition_point(&self, before: impl Fn(&Flight) -> bool) -> usize {
         partition_point(self.0, before)
     }
 }
 
-/// Roles, messages and requests over a whole line.
+/// The node roles, messages and client requests of the whole recorded run.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Chronicle {
-    /// Periods per node, in order of time; never empty for a node that exists.
+    /// The spans of each node, oldest first. No list is empty.
     spans: BTreeMap<NodeId, Vec<Span>>,
-    /// Messages in order of sending.
+    /// All messages, in the order in which they were sent.
     flights: Vector<Flight>,
-    /// Indexes in `flights` of the messages that are still in flight.
+    /// The index in `flights` of each message that is still in flight.
     open: BTreeMap<MessageId, usize>,
     asked: RequestSpans,
 }
 
 impl Chronicle {
-    /// The chronicle of a line that starts with `lab`.
+    /// Creates the chronicle of a run that starts with `lab`.
     pub(super) fn new(lab: &Lab) -> Self {
         let mut chronicle = Self::default();
         for node in lab.nodes() {
@@ -103,22 +117,22 @@ impl Chronicle {
         chronicle
     }
 
-    /// All nodes, in order of id.
+    /// Iterates over the ids of all nodes, in ascending order.
     pub fn nodes(&self) -> impl Iterator<Item = NodeId> + '_ {
         self.spans.keys().copied()
     }
 
-    /// The periods of a node, in order; empty for an unknown node.
+    /// Returns the spans of a node, oldest first. The slice is empty for an unknown node.
     pub fn spans(&self, node: NodeId) -> &[Span] {
         self.spans.get(&node).map_or(&[], Vec::as_slice)
     }
 
-    /// All messages that were sent, in order of sending.
+    /// Returns all messages, in the order in which they were sent.
     pub fn flights(&self) -> Flights<'_> {
         Flights(&self.flights)
     }
 
-    /// Client requests, in order of sending.
+    /// Iterates over the client requests, in the order in which they were sent.
     pub fn asked(&self) -> impl DoubleEndedIterator<Item = RequestSpan> + '_ {
         self.asked.iter()
     }
@@ -164,7 +178,8 @@ impl Chronicle {
         }
     }
 
-    /// Removes everything after `position`.
+    /// Discards everything that happened after `position`. Messages that ended later are in flight
+    /// again.
     pub(super) fn truncate(&mut self, position: usize) {
         self.asked.truncate(position);
         self.spans.retain(|_, spans| {
@@ -183,7 +198,8 @@ impl Chronicle {
         }
     }
 
-    /// The period of a node that starts at a position; a new one is a copy of the last. A step has at most one.
+    /// Returns the node's span that starts at position `from`. If there is none yet, appends a copy
+    /// of the node's last span, so a step starts at most one span per node.
     fn span_from(&mut self, from: usize, node: NodeId) -> &mut Span {
         let first = Span {
             from,
@@ -197,6 +213,7 @@ impl Chronicle {
         spans.push_mut(Span { from, ..last })
     }
 
+    /// Records that `message` was sent in the step that led to `position`.
     fn sent(&mut self, position: usize, message: &MessageView) {
         self.open.insert(message.id, self.flights.len());
         self.flights.push_back(Flight {
@@ -210,6 +227,8 @@ impl Chronicle {
         });
     }
 
+    /// Records the delivery or loss of `message`. A message that is not in flight counts as sent in
+    /// the same step.
     fn ended(&mut self, position: usize, message: &MessageView, fate: Fate) {
         if !self.open.contains_key(&message.id) {
             self.sent(position, message);

@@ -1,22 +1,23 @@
-//! The first difference between two runs.
+//! Compares two runs.
 use crate::timeline::Timeline;
 use cluster::event::Event;
 
 /// The first difference between two runs.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FirstDifference {
-    /// The first position at which the laboratories, or the events of the step to it, differ.
+    /// The first position at which the simulator states or the events of the step differ.
     pub position: usize,
-    /// Events of the step on the left; empty at 0.
+    /// The events of that step in the left run. The list is empty at position 0.
     pub left: Vec<Event>,
-    /// Events of the step on the right.
+    /// The events of that step in the right run. The list is empty at position 0.
     pub right: Vec<Event>,
 }
 
-/// The first difference between two lines, of one timeline or of two; `None` when they are equal, or one is a prefix of
-/// the other.
+/// Returns the first difference between the current branches of two timelines, or `None` if they
+/// are equal or one is a prefix of the other.
 ///
-/// As long as both have the same start and the same inputs they are equal, so only the rest is compared.
+/// Runs with the same initial state are equal for as long as their inputs are, so the comparison
+/// skips the common prefix of the inputs.
 pub fn runs(left: &Timeline, right: &Timeline) -> Option<FirstDifference> {
     let (mut left, mut right) = (left.clone(), right.clone());
     left.seek(0);

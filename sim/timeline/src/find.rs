@@ -1,10 +1,10 @@
-//! Finds the next or previous step in which something of a kind happened.
+//! Finds the next or previous step with an event that matches a filter.
 use super::mark::kinds_of_all;
 use super::{Kinds, Timeline};
 use cluster::event::{Event, NetworkEvent};
 use raft_core::MessageType;
 
-/// What to search for.
+/// The kind of event that [`Timeline::find`] searches for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// A node becomes leader.
@@ -15,31 +15,37 @@ pub enum Kind {
     Rejection,
     /// Entries are removed from a log.
     Truncation,
+    /// A node's process crashes or panics.
     Crash,
+    /// A node's process restarts.
     Restart,
-    /// A snapshot is taken, sent, arrives, is lost, or is installed.
+    /// A snapshot is taken, sent, delivered, lost or installed.
     Snapshot,
-    /// The configuration of a node changes, or a machine is added.
+    /// The configuration of a node changes, or a node is added.
     Membership,
-    /// A link is cut or restored, or a message dropped.
+    /// A fault is injected or removed: see [`EventKinds::FAULT`].
     Fault,
-    /// A client's request or proposal.
+    /// A client sends a request or a proposal, or a request ends.
     Client,
+    /// An invariant is violated.
     Violation,
-    /// A message of a type is sent, arrives or is lost.
+    /// A message of this type is sent, delivered or lost.
     Message(MessageType),
 }
 
+/// The direction in which [`Timeline::find`] searches.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Direction {
-    /// At later positions: first in the record, then in at most `SEARCH_LIMIT` new steps.
+    /// Searches the later recorded steps, then at most [`SEARCH_LIMIT`](crate::SEARCH_LIMIT) new
+    /// steps.
     Next,
-    /// At earlier positions.
+    /// Searches the earlier steps.
     Previous,
 }
 
 impl Kind {
-    /// The kinds of marks that match; `None` if marks do not show it.
+    /// Returns the event kinds that match this filter. Returns `None` for
+    /// [`Message`](Self::Message), because step summaries do not record message types.
     pub fn kinds(self) -> Option<Kinds> {
         Some(match self {
             Self::Election => Kinds::ELECTION,
@@ -59,14 +65,14 @@ impl Kind {
 }
 
 impl Timeline {
-    /// Goes to the next or previous position at which something of a kind happened. `false` when there is none; then
-    /// nothing changes.
+    /// Seeks to the next or previous step with an event that matches `filter`. Returns `false` and
+    /// changes nothing if there is no such step.
     pub fn find(&mut self, kind: Kind, direction: Direction) -> bool {
         if let Some(found) = self.find_recorded(kind, direction) {
             self.seek(found);
             return true;
         }
-        // New steps have no mark until they are recorded, so their events are searched.
+        // New steps have no summary until they are recorded, so their events are searched.
         let is_of_kind = |events: &[Event]| match kind.kinds() {
             Some(kinds) => kinds_of_all(events).intersects(kinds),
             None => events.iter().any(|event| is_about(event, kind)),
@@ -74,7 +80,7 @@ impl Timeline {
         direction == Direction::Next && self.search(is_of_kind)
     }
 
-    /// The nearest recorded position.
+    /// Returns the position of the nearest recorded step that matches `filter`.
     fn find_recorded(&self, kind: Kind, direction: Direction) -> Option<usize> {
         let (here, end) = (self.position(), self.len());
         let Some(kinds) = kind.kinds() else {
@@ -87,6 +93,8 @@ impl Timeline {
         }
     }
 
+    /// Returns the nearest recorded position at which a message that matches `filter` was sent,
+    /// delivered or lost.
     fn find_recorded_message(&self, kind: Kind, direction: Direction) -> Option<usize> {
         let here = self.position();
         let flights = self.chronicle().flights();
@@ -106,7 +114,7 @@ impl Timeline {
     }
 }
 
-/// Whether an event is about a message of the kind.
+/// Returns whether `event` sends, duplicates, delivers or loses a message that matches `filter`.
 fn is_about(event: &Event, kind: Kind) -> bool {
     match event {
         Event::Network(NetworkEvent::Sent { message })

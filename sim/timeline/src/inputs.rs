@@ -1,27 +1,30 @@
-//! A list of inputs. Nearly all of a run is [`Input::Next`], so only the others are kept.
+//! A compact list of inputs. Nearly all inputs of a run are [`Input::Next`], so only the others,
+//! the *actions*, are stored.
 use crate::marks::partition_point;
 use cluster::input::Input;
 use cluster::log_tail::truncate;
 use imbl::Vector;
 
-/// Inputs in order. Equal lists are equal values.
+/// A list of inputs. Two values are equal if they hold the same inputs in the same order.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Inputs {
     len: usize,
-    /// Inputs other than [`Input::Next`], with their indexes, in order.
+    /// The inputs other than [`Input::Next`] with their indexes, in ascending order.
     others: Vector<(usize, Input)>,
 }
 
 impl Inputs {
+    /// Returns the number of inputs, including [`Input::Next`].
     pub fn len(&self) -> usize {
         self.len
     }
 
+    /// Returns whether the list has no inputs.
     pub fn is_empty(&self) -> bool {
         self.len == 0
     }
 
-    /// The input at an index, from 0.
+    /// Returns the input at index `at`, or `None` if the index is past the end.
     pub fn get(&self, at: usize) -> Option<Input> {
         if at >= self.len {
             return None;
@@ -33,16 +36,17 @@ impl Inputs {
         }
     }
 
+    /// Iterates over all inputs, including [`Input::Next`].
     pub fn iter(&self) -> impl Iterator<Item = Input> + '_ {
         (0..self.len).filter_map(|at| self.get(at))
     }
 
-    /// Inputs other than [`Input::Next`], each with its index, in order.
+    /// Iterates over the inputs other than [`Input::Next`], each with its index.
     pub fn actions(&self) -> impl ExactSizeIterator<Item = (usize, &Input)> + DoubleEndedIterator {
         self.others.iter().map(|(index, input)| (*index, input))
     }
 
-    /// Number of inputs at the start that are the same in both lists.
+    /// Returns the number of leading inputs that are the same in both lists.
     pub fn common_prefix(&self, other: &Self) -> usize {
         let (own, its) = (self.others.iter(), other.others.iter());
         let shortest = self.len.min(other.len);
@@ -55,6 +59,7 @@ impl Inputs {
         shortest.min(next(self)).min(next(other))
     }
 
+    /// Appends an input.
     pub fn push(&mut self, input: Input) {
         if input != Input::Next {
             self.others.push_back((self.len, input));
@@ -62,7 +67,7 @@ impl Inputs {
         self.len += 1;
     }
 
-    /// Removes and returns everything from `at` on.
+    /// Removes and returns the inputs from index `at` on.
     pub(super) fn split_off(&mut self, at: usize) -> Self {
         let cut = partition_point(&self.others, |(index, _)| *index < at);
         let others = self.others.iter().skip(cut);
@@ -77,7 +82,7 @@ impl Inputs {
         tail
     }
 
-    /// The inputs from `from` up to but not including `to`, followed by `tail`.
+    /// Returns a new list with the inputs in `from..to`, followed by `tail`.
     pub(super) fn joined(&self, from: usize, to: usize, tail: &Self) -> Self {
         assert!(
             from <= to && to <= self.len,

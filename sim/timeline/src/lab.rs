@@ -1,5 +1,5 @@
-//! The laboratory: everything that can be driven by [`Input`]s, stepped through and viewed. It is the common interface
-//! of staged hosts under a virtual clock, of etcd's interaction scripts, and of traces of other rafts.
+//! The simulator interface: anything that accepts [`Input`]s and whose state can be inspected. It
+//! is implemented by a simulated cluster, an etcd test script and a recorded trace.
 use cluster::event::{Event, Violation};
 use cluster::input::{Input, Refusal};
 use cluster::invariants;
@@ -13,18 +13,19 @@ use std::ops::RangeInclusive;
 use std::sync::Arc;
 use trace::recording::{self, Recording};
 
-/// One of the three kinds of laboratory. A plain value: clones are independent, and equal labs behave alike forever.
+/// A simulator of one of three kinds. It is a plain value: clones are independent, and equal values
+/// react to the same inputs in the same way.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Lab {
-    /// Staged hosts with disks, a network with delays, and a virtual clock.
+    /// A simulated cluster with disks, a network with delays, and a virtual clock.
     Cluster(Cluster),
-    /// A script of etcd's test suite, run in micro-steps.
+    /// An etcd test script, run in small steps.
     Interaction(Interaction),
-    /// A trace, record by record.
+    /// A trace, played back step by step.
     Recording(Recording),
 }
 
-/// Asks whichever laboratory it is.
+/// Evaluates the same expression for whichever variant of [`Lab`] is present.
 macro_rules! each {
     ($self:ident, $lab:ident => $answer:expr) => {
         match $self {
@@ -36,84 +37,88 @@ macro_rules! each {
 }
 
 impl Lab {
-    /// Applies an input and returns its events. Total: an input that cannot be applied changes nothing and gives an
-    /// empty list; [`check`](Self::check) returns the reason.
+    /// Applies an input and returns the resulting events. An input that cannot be applied changes
+    /// nothing and returns no events; [`check`](Self::check) reports the reason.
     pub fn apply(&mut self, input: &Input) -> Vec<Event> {
         each!(self, lab => lab.apply(input))
     }
 
-    /// Whether an input can be applied now.
+    /// Checks whether an input can be applied now, and returns the reason if it cannot.
     pub fn check(&self, input: &Input) -> Result<(), Refusal> {
         each!(self, lab => lab.check(input))
     }
 
-    /// Virtual time, ms since the beginning.
+    /// Returns the virtual time since the start of the run, in milliseconds.
     pub fn now_ms(&self) -> u64 {
         each!(self, lab => lab.now_ms())
     }
 
-    /// Virtual time of the next scheduled work, ms; `None` when nothing is scheduled.
+    /// Returns the virtual time of the next scheduled work in milliseconds, or `None` if nothing is
+    /// scheduled.
     pub fn peek(&self) -> Option<u64> {
         each!(self, lab => lab.peek())
     }
 
-    /// Every node, in order of id.
+    /// Returns a view of every node, ordered by id.
     pub fn nodes(&self) -> Vec<NodeView> {
         each!(self, lab => lab.nodes())
     }
 
-    /// The entries of a node's log within `range`, in order; missing ones are left out.
+    /// Returns the entries that a node's log holds within `range`, ordered by index.
     pub fn cells(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<CellView> {
         each!(self, lab => lab.cells(node, range))
     }
 
-    /// The configuration that a node uses; `None` while its process is down.
+    /// Returns the configuration that a node uses, or `None` while its process is down.
     pub fn conf_state(&self, node: NodeId) -> Option<ConfState> {
         each!(self, lab => lab.conf_state(node))
     }
 
-    /// Messages in flight, in order of sending.
+    /// Returns the messages in flight, in the order in which they were sent.
     pub fn messages(&self) -> Vec<MessageView> {
         each!(self, lab => lab.messages())
     }
 
-    /// The directed links that are cut, as (from, to), in order.
+    /// Returns the directed links that are cut, as sorted `(from, to)` pairs.
     pub fn cuts(&self) -> Vec<(NodeId, NodeId)> {
         self.cluster().map_or_else(Vec::new, Cluster::cuts)
     }
 
-    /// Every directed link, in order; none in a script.
+    /// Returns every directed link in sorted order. Only a cluster has links.
     pub fn links(&self) -> Vec<LinkView> {
         self.cluster().map_or_else(Vec::new, Cluster::links)
     }
 
-    /// Everything that healing would undo; nothing in a script.
+    /// Returns the faults that healing the network would remove. Only a cluster has faults.
     pub fn network_faults(&self) -> Vec<NetworkFault> {
         self.cluster()
             .map_or_else(Vec::new, Cluster::network_faults)
     }
 
-    /// Open client requests, oldest first.
+    /// Returns the client requests that have not finished, oldest first.
     pub fn open_requests(&self) -> Vec<RequestView> {
         self.cluster().map_or_else(Vec::new, Cluster::open_requests)
     }
 
+    /// Returns the number of client requests that have finished.
     pub fn finished_request_count(&self) -> usize {
         self.cluster().map_or(0, Cluster::finished_request_count)
     }
 
-    /// The requests that finished most recently, at most `last` of them, in order of their end.
+    /// Returns at most `last` of the most recently finished requests, in the order in which they
+    /// finished.
     pub fn finished_requests(&self, last: usize) -> Vec<RequestView> {
         let finished = |cluster: &Cluster| cluster.finished_requests(last);
         self.cluster().map_or_else(Vec::new, finished)
     }
 
-    /// Number of answers that were not checked for linearizability; see `cluster::linearizability`.
+    /// Returns the number of responses that were not checked for linearizability; see
+    /// `cluster::linearizability`.
     pub fn unchecked_answers(&self) -> u64 {
         self.cluster().map_or(0, Cluster::unchecked_answers)
     }
 
-    /// The strategy by which leaders look for the last matching entry.
+    /// Returns the strategy that leaders use to find the last entry that matches a follower's log.
     pub fn probe(&self) -> ProbeStrategy {
         match self {
             Self::Cluster(cluster) => cluster.probe(),
@@ -122,49 +127,54 @@ impl Lab {
         }
     }
 
-    /// The rules in force; with any of them off, this is a modified raft. A script of etcd's has all.
+    /// Returns which Raft rules are enabled. An etcd test script and a trace report all of them as
+    /// enabled.
     pub fn rules(&self) -> Rules {
         self.cluster().map(Cluster::rules).unwrap_or_default()
     }
 
-    /// The configuration of the cluster, including later changes; `None` for a script of etcd's.
+    /// Returns the cluster's settings, including later changes, or `None` if this is not a cluster.
     pub fn config(&self) -> Option<&ClusterConfig> {
         self.cluster().map(|cluster| cluster.config())
     }
 
-    /// Client timeout, ms (0 = forever), and number of retries; `None` for a script of etcd's.
+    /// Returns the client timeout in milliseconds (0 means none) and the number of retries, or
+    /// `None` if this is not a cluster.
     pub fn retry_policy(&self) -> Option<(u64, u32)> {
         self.cluster().map(|cluster| cluster.retry_policy())
     }
 
+    /// Returns the cluster's random seed, or 0 if this is not a cluster.
     pub fn seed(&self) -> u64 {
         self.cluster().map_or(0, Cluster::seed)
     }
 
-    /// The violated invariants so far, in order.
+    /// Returns the invariant violations so far, oldest first.
     pub fn violations(&self) -> &[Violation] {
         each!(self, lab => lab.violations())
     }
 
-    /// The highest committed index; `None` where it is not tracked.
+    /// Returns the highest index that any node has committed, or `None` if this is not a cluster.
     pub fn committed(&self) -> Option<Index> {
         self.cluster()
             .map(|cluster| cluster.checker().ledger().committed())
     }
 
-    /// The entry that was committed first at an index: its term and its data.
+    /// Returns the term and the data of the first entry that was committed at `index`. Returns
+    /// `None` if no such entry is known or this is not a cluster.
     pub fn chosen(&self, index: Index) -> Option<(Term, Arc<str>)> {
         let chosen = self.cluster()?.checker().ledger().chosen(index)?;
         Some((chosen.term, text_of(&chosen.data)))
     }
 
-    /// Nodes whose disk was replaced by an empty one, in order.
+    /// Returns the nodes whose disk was replaced by an empty one, ordered by id.
     pub fn nodes_without_disk(&self) -> Vec<NodeId> {
         let replaced = |cluster: &Cluster| cluster.checker().nodes_without_disk().collect();
         self.cluster().map_or_else(Vec::new, replaced)
     }
 
-    /// Names of the checked invariants; none in a script of etcd's, which is judged by its recorded output.
+    /// Returns the names of the invariants that are checked. An etcd test script has none, because
+    /// it is compared with its expected output instead.
     pub fn checked(&self) -> Vec<&'static str> {
         match self {
             Self::Cluster(_) => invariants::TABLE.iter().map(|entry| entry.name).collect(),
@@ -173,7 +183,7 @@ impl Lab {
         }
     }
 
-    /// The cluster, unless a script of etcd's or a trace decides what happens.
+    /// Returns the cluster, or `None` for an etcd test script or a trace.
     pub fn cluster(&self) -> Option<&Cluster> {
         match self {
             Self::Cluster(cluster) => Some(cluster),
@@ -181,12 +191,13 @@ impl Lab {
         }
     }
 
-    /// Whether inputs from outside decide what happens next, and not a script of etcd's or a trace.
+    /// Returns whether the user's inputs decide what happens next. An etcd test script and a trace
+    /// can only be played.
     pub fn is_open(&self) -> bool {
         self.cluster().is_some()
     }
 
-    /// The trace, if this is one.
+    /// Returns the recording, or `None` if this is not a trace.
     pub fn recording(&self) -> Option<&Recording> {
         match self {
             Self::Recording(recording) => Some(recording),
@@ -194,7 +205,7 @@ impl Lab {
         }
     }
 
-    /// Whether a script of etcd's decides what happens next.
+    /// Returns whether this is an etcd test script.
     pub fn is_script(&self) -> bool {
         matches!(self, Self::Interaction(_))
     }

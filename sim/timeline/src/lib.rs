@@ -1,7 +1,8 @@
-//! Time travel: a run that can be stepped through in both directions, searched, forked and compared. [`Lab`](lab::Lab)
-//! is the common interface of everything that can be run: a cluster, an etcd script, a trace.
+//! Time travel through a run. A [`Timeline`] can be stepped in both directions, searched, forked
+//! and compared. [`Lab`](lab::Lab) is the common interface of everything that can be run: a
+//! cluster, an etcd test script or a trace.
 //!
-//! Out of scope: how these handle an input, and the text of scripts.
+//! Other crates define how these three handle an input and how scripts are parsed.
 #![forbid(unsafe_code)]
 
 pub mod diff;

@@ -1,4 +1,4 @@
-//! One mark per step: enough to draw the whole run and to navigate it, without replay.
+//! Summarizes each step, so that the whole run can be drawn and navigated without replaying it.
 use cluster::event::{
     ClientEvent, Event, LabEvent, LogEvent, LossReason, MachineEvent, NetworkEvent, NodeEvent,
 };
@@ -107,24 +107,25 @@ impl BitOrAssign for Kinds {
     }
 }
 
-/// The steps at which a longer move ends.
+/// The kind of step at which [`Timeline::step_until`](crate::Timeline::step_until) and
+/// [`Timeline::back_until`](crate::Timeline::back_until) stop.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Stop {
-    /// At every input.
+    /// Every step.
     Input,
-    /// At every step that is not quiet.
+    /// A step that is not [quiet](EventKinds::QUIET).
     #[default]
     Event,
-    /// Where a message was delivered or lost, heartbeats included.
+    /// A step in which a message, even a heartbeat, was delivered or lost.
     Message,
-    /// Where a host finished a stage.
+    /// A step in which a host finished a stage.
     Stage,
-    /// Where something relevant happened: see [`Kinds::INTERESTING`].
+    /// A step with any of the kinds in [`EventKinds::INTERESTING`].
     Interesting,
 }
 
 impl Stop {
-    /// Whether to stop at a step with this mark.
+    /// Returns whether to stop at the step with this summary.
     pub fn at(self, mark: &StepMark) -> bool {
         let kinds = mark.kinds;
         match self {
@@ -137,20 +138,21 @@ impl Stop {
     }
 }
 
-/// The summary of a step.
+/// The time, the main node and the event kinds of one step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StepMark {
-    /// Virtual time after the step, ms.
+    /// The virtual time after the step, in milliseconds.
     pub at_ms: u64,
-    /// The main node of the step; 0 = none.
+    /// The node of the step's first event that concerns a node, or 0 if there is none.
     pub node: NodeId,
+    /// The kinds of the step's events.
     pub kinds: Kinds,
-    /// Number of steps that are not quiet, up to and including this one.
+    /// The number of steps that are not quiet, up to and including this one.
     pub ordinal: usize,
 }
 
 impl StepMark {
-    /// The mark of position 0.
+    /// Returns the summary of position 0, where nothing has happened yet.
     pub(super) fn origin(at_ms: u64) -> Self {
         Self {
             at_ms,
@@ -160,7 +162,7 @@ impl StepMark {
         }
     }
 
-    /// The mark of a step, from its events; `previous` is the ordinal of the step before.
+    /// Summarizes the step in which `input` caused `events`.
     pub(super) fn of(input: &Input, events: &[Event], at_ms: u64, previous: usize) -> Self {
         let mut kinds = kinds_of_all(events);
         let by_itself = matches!(input, Input::Next | Input::Node(_, NodeInput::Tick));
@@ -177,12 +179,12 @@ impl StepMark {
         }
     }
 
-    /// Whether a heartbeat or its answer arrived and changed nothing.
+    /// Returns whether a heartbeat or a heartbeat response was delivered and changed nothing.
     pub(super) fn is_idle_heartbeat(&self) -> bool {
         self.kinds.contains(Kinds::QUIET | Kinds::DELIVERED)
     }
 
-    /// Turns a quiet step into one to stop at.
+    /// Turns a quiet step into one at which [`Stop::Event`] stops.
     pub(super) fn make_event(&mut self) {
         assert!(self.kinds.contains(Kinds::QUIET), "{self:?} is an event");
         self.kinds = self.kinds.without(Kinds::QUIET);
@@ -190,19 +192,20 @@ impl StepMark {
     }
 }
 
+/// Returns the union of the kinds of a step's events.
 pub(super) fn kinds_of_all(events: &[Event]) -> Kinds {
     let mut kinds = Kinds::default();
     for event in events {
         kinds |= classify(event).1;
     }
-    // A process that starts logs its configuration, but that is not a new one.
+    // A starting process logs its configuration, but that is not a configuration change.
     match kinds.contains(Kinds::RESTART) {
         true => kinds.without(Kinds::CONFIG),
         false => kinds,
     }
 }
 
-/// The main node of an event (0 = none), and its kinds.
+/// Returns the node that an event mainly concerns (0 if there is none) and the event's kinds.
 fn classify(event: &Event) -> (NodeId, Kinds) {
     match event {
         Event::Node(event) => of_node(event),
@@ -320,7 +323,8 @@ fn of_lab(event: &LabEvent) -> Kinds {
     }
 }
 
-/// Whether a step with only such events is not worth a stop.
+/// Returns whether an event is routine, such as a tick or heartbeat traffic. A step with only such
+/// events is not worth stopping at.
 fn is_quiet(event: &Event) -> bool {
     match event {
         Event::Node(NodeEvent::Ticked { .. }) => true,
@@ -344,7 +348,7 @@ fn is_quiet(event: &Event) -> bool {
     }
 }
 
-/// Whether only `recent_active` changed.
+/// Returns whether two `Progress` values are equal apart from `recent_active`.
 fn only_recent_active_changed(before: &ProgressView, after: &ProgressView) -> bool {
     let same = ProgressView {
         recent_active: after.recent_active,

@@ -1,45 +1,49 @@
-//! The marks of a run, one for each position.
+//! The list of step summaries of a run.
 use crate::StepMark;
 use cluster::log_tail::truncate;
 use imbl::Vector;
 use std::cmp::Ordering;
 use std::ops::Range;
 
-/// One mark per position; never empty.
+/// One summary per position of a run. The list is never empty, because it includes position 0.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Marks(Vector<StepMark>);
 
 impl Marks {
+    /// Creates a list that holds only the summary of position 0.
     pub(crate) fn new(origin: StepMark) -> Self {
         Self(Vector::unit(origin))
     }
 
-    /// Number of marks: one more than inputs.
+    /// Returns the number of summaries, which is one more than the number of inputs.
     #[allow(clippy::len_without_is_empty)]
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// The mark of a position; for positions after the record, the last mark.
+    /// Returns the summary at `position`, or the last summary if `position` is past the end.
     pub fn at(&self, position: usize) -> StepMark {
         self.0[position.min(self.len() - 1)]
     }
 
+    /// Returns the summary of the last recorded position.
     pub fn last(&self) -> StepMark {
         self.at(self.len() - 1)
     }
 
-    /// The marks of a range of positions, in order; positions after the record are left out.
+    /// Iterates over the summaries at these positions. Positions past the end are ignored.
     pub fn range(&self, positions: Range<usize>) -> impl DoubleEndedIterator<Item = StepMark> {
         let positions = positions.start..positions.end.min(self.len());
         positions.map(|position| self.0[position])
     }
 
+    /// Iterates over all summaries, starting at position 0.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = StepMark> {
         self.0.iter().copied()
     }
 
-    /// The first position whose mark does not satisfy `before`; those that do come first.
+    /// Returns the first position for whose summary `before` is false. All summaries for which it
+    /// is true must come first.
     pub fn partition_point(&self, before: impl Fn(&StepMark) -> bool) -> usize {
         partition_point(&self.0, before)
     }
@@ -53,7 +57,8 @@ impl Marks {
     }
 }
 
-/// Index of the first item that does not satisfy `before`; those that do come first.
+/// Returns the index of the first item for which `before` is false, like
+/// [`slice::partition_point`].
 pub(crate) fn partition_point<T: Clone>(items: &Vector<T>, before: impl Fn(&T) -> bool) -> usize {
     let found = items.binary_search_by(|item| match before(item) {
         true => Ordering::Less,

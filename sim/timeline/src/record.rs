@@ -11,8 +11,8 @@ use std::ops::RangeInclusive;
 use trace::{NodeAtStart, Record, Trace, What};
 
 impl Timeline {
-    /// Records what happened after position `from` up to position `to` of the recorded line; positions after its end
-    /// mean its end. Leaves the timeline at `to`.
+    /// Returns a trace of the steps after position `from` up to and including position `to`.
+    /// Positions past the end of the recorded run count as its end. Leaves the timeline at `to`.
     pub fn trace(&mut self, from: usize, to: usize) -> Trace {
         self.seek(from);
         let nodes = nodes(self.lab());
@@ -33,6 +33,7 @@ impl Timeline {
     }
 }
 
+/// Returns the state of every node, for the header of a trace.
 fn nodes(lab: &Lab) -> Vec<NodeAtStart> {
     let nodes = lab.nodes();
     let at_start = nodes.iter().map(|node| NodeAtStart {
@@ -47,8 +48,10 @@ fn nodes(lab: &Lab) -> Vec<NodeAtStart> {
     at_start.collect()
 }
 
+/// Builds the records of a trace step by step.
 #[derive(Default)]
 struct Collector {
+    /// The current term of each node.
     terms: BTreeMap<NodeId, Term>,
     /// The log of each node, according to the records so far.
     logs: BTreeMap<NodeId, RecordedLog>,
@@ -56,6 +59,7 @@ struct Collector {
 }
 
 impl Collector {
+    /// Appends the records of the step that led to the timeline's current position.
     fn step(&mut self, timeline: &Timeline) {
         let (position, ms) = (timeline.position(), timeline.lab().now_ms());
         for (at, event) in timeline.events().iter().enumerate() {
@@ -89,12 +93,14 @@ impl Collector {
     }
 }
 
-/// The terms of a log, according to the records. The disk may still hold entries that were replaced in memory.
+/// The term of each entry in a node's log, according to the records so far. The node's disk can
+/// still hold entries that were replaced in memory.
 #[derive(Default)]
 struct RecordedLog(BTreeMap<Index, Term>);
 
 impl RecordedLog {
-    /// Applies a record. A start gets the entries that no record has contained so far.
+    /// Updates the log with a record. For a `Start` record, also fills in the entries on the node's
+    /// disk that differ from the records so far.
     fn follow(&mut self, node: NodeId, what: &mut What, lab: &Lab) {
         match what {
             What::Append { entries } => self.put(entries),
@@ -119,8 +125,10 @@ impl RecordedLog {
     }
 }
 
-/// The record of an event, and its node; `None` for events that no raft could record. `later` are the events after it
-/// in the step, and `lab` is the state after the step.
+/// Converts an event to a node id and a record kind. Returns `None` for events that the trace
+/// format does not cover.
+///
+/// `later` holds the remaining events of the step, and `lab` is the state after the step.
 fn record_of(event: &Event, later: &[Event], lab: &Lab) -> Option<(NodeId, What)> {
     let start = |node: NodeId, commit, last| {
         let view = lab.nodes().into_iter().find(|view| view.id == node);
@@ -146,7 +154,7 @@ fn record_of(event: &Event, later: &[Event], lab: &Lab) -> Option<(NodeId, What)
             let entries = appended(node, first..=last, later, lab);
             (node, What::Append { entries })
         }
-        // The record of the restored snapshot implies these.
+        // The `Restore` record of the snapshot already implies this truncation.
         Event::Log(LogEvent::Truncated {
             reason: TruncateReason::Snapshot { .. },
             ..
@@ -210,7 +218,8 @@ fn record_of(event: &Event, later: &[Event], lab: &Lab) -> Option<(NodeId, What)
     })
 }
 
-/// The node that acted. A forwarded `MsgTransferLeader` keeps the transferee in `from`, so `from` is not the sender.
+/// Returns the node that finished a stage in this step. This identifies the sender of a forwarded
+/// `MsgTransferLeader`, whose `from` field holds the transferee.
 fn acting_node(events: &[Event]) -> Option<NodeId> {
     events.iter().find_map(|event| match event {
         Event::Node(NodeEvent::StageDone { node, .. }) => Some(*node),
@@ -218,7 +227,8 @@ fn acting_node(events: &[Event]) -> Option<NodeId> {
     })
 }
 
-/// Appended entries: as they are in the log now, or as they were when the same step removed them again.
+/// Returns the entries that a node appended in `range`. They are read from its log, or from a
+/// truncation in `later` if the same step removed them again.
 fn appended(
     node: NodeId,
     range: RangeInclusive<Index>,
@@ -235,7 +245,8 @@ fn appended(
     let now = lab.cells(node, range.clone());
     for cell in gone.flatten().cloned().chain(now) {
         if range.contains(&cell.index) {
-            // The first one removed is the one that was appended.
+            // If an index occurs several times, the entry that was removed first is the appended
+            // one.
             cells.entry(cell.index).or_insert(cell);
         }
     }

@@ -1,4 +1,4 @@
-//! Client requests over a whole line: in which steps they started and ended, and how.
+//! Tracks when each client request of a run started and ended, and with which result.
 use crate::marks::partition_point;
 use cluster::event::{ClientEvent, Event};
 use cluster::input::RequestId;
@@ -7,34 +7,38 @@ use imbl::Vector;
 use raft_core::NodeId;
 use std::collections::BTreeMap;
 
+/// How a client request ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RequestFate {
+    /// The client received a valid response.
     Answered,
-    /// A read returned another value than the newest committed one.
+    /// A read returned a value other than the newest committed one.
     Stale,
-    /// It certainly had no effect.
+    /// The request failed and certainly had no effect.
     Failed,
-    /// It ended without an answer.
+    /// The client received no response, so it does not know whether the request took effect.
     Unknown,
 }
 
-/// The span of a line in which a request was open.
+/// The range of positions in which a client request was in progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RequestSpan {
+    /// The id that the cluster gave the request.
     pub id: RequestId,
-    /// The node that it was first sent to.
+    /// The node that the request was first sent to.
     pub node: NodeId,
-    /// Position of the step in which it was sent.
+    /// The position of the step in which the request was sent.
     pub from: usize,
-    /// Position of the step in which it ended, and how; `None` while it is open.
+    /// The position at which the request ended, and its result. `None` if the request is still in
+    /// progress at the end of the recorded run.
     pub end: Option<(usize, RequestFate)>,
 }
 
-/// The requests of a line, in order of sending.
+/// The client requests of a run, in the order in which they were sent.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct RequestSpans {
     spans: Vector<RequestSpan>,
-    /// Indexes in `spans` of the open requests.
+    /// The index in `spans` of each request that is still in progress.
     open: BTreeMap<RequestId, usize>,
 }
 
@@ -67,7 +71,8 @@ impl RequestSpans {
         }
     }
 
-    /// Removes everything after `position`.
+    /// Discards everything that happened after `position`. Requests that ended later are in
+    /// progress again.
     pub(crate) fn truncate(&mut self, position: usize) {
         let kept = partition_point(&self.spans, |span| span.from <= position);
         truncate(&mut self.spans, kept);

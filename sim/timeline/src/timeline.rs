@@ -1,8 +1,9 @@
-//! Time travel: a laboratory, the inputs that led to its state, and checkpoints to return to.
+//! A simulator, the inputs that led to its state, and the checkpoints for seeking.
 //!
-//! A position is the number of inputs applied since the start. A seek restores the nearest checkpoint at or before the
-//! position and applies the inputs between; because a [`Lab`] is deterministic, `seek(t)` equals a run of the first `t`
-//! inputs. Acting in the past starts a new line; the old future stays as a [`Branch`].
+//! A position is the number of inputs applied since the start. A seek restores the nearest
+//! checkpoint at or before the target and replays the inputs in between. Because a [`Lab`] is
+//! deterministic, `seek(t)` gives the same state as running the first `t` inputs. A new input at an
+//! earlier position starts a new branch, and the inputs that followed are kept as a [`Branch`].
 use crate::checkpoints::Checkpoints;
 use crate::lab::Lab;
 use crate::{Branch, Chronicle, Inputs, Kinds, Marks, StepMark, Stop};
@@ -10,46 +11,49 @@ use cluster::event::Event;
 use cluster::input::{Input, Refusal};
 use std::sync::Arc;
 
-/// Maximum number of inputs of a run: an hour and a half of three nodes, which a page can open again in seconds.
+/// The maximum number of inputs in a run. That is an hour and a half of a three-node cluster, which
+/// the web app can reopen in seconds.
 pub const INPUT_LIMIT: usize = 1_000_000;
 
-/// Maximum number of inputs other than [`Input::Next`]: what a script does in no time can fill the memory.
+/// The maximum number of inputs other than [`Input::Next`]. Without it, a script could fill the
+/// memory while no virtual time passes.
 pub const ACTION_LIMIT: usize = 200_000;
 
-/// Maximum number of new steps that [`Timeline::step_until`] makes after the recorded ones.
+/// The maximum number of new steps that a forward search runs after the recorded ones.
 pub const SEARCH_LIMIT: usize = 2_000;
 
-/// An idle cluster only exchanges heartbeats. One that arrives this long after the last event, in virtual time, counts
-/// as an event itself, so that no step jumps far ahead: etcd's default heartbeat interval, ms.
+/// A heartbeat that arrives this many virtual milliseconds after the last step that was not quiet
+/// is not quiet either. An idle cluster only exchanges heartbeats, so stepping would otherwise jump
+/// far ahead. The value is etcd's default heartbeat interval.
 const IDLE_MS: u64 = 100;
 
 /// A run that can be stepped through in both directions.
 #[derive(Clone, Debug)]
 pub struct Timeline {
-    /// The laboratory at `position`.
+    /// The simulator's state at `position`.
     lab: Lab,
-    /// Inputs applied to reach `lab`.
+    /// The number of inputs applied to reach `lab`.
     position: usize,
-    /// Events of the step that led to `position`; empty at 0.
+    /// The events of the step that led to `position`. The list is empty at position 0.
     events: Vec<Event>,
-    /// The recorded inputs of the current line; input `i` leads from position `i` to `i + 1`.
+    /// The recorded inputs of the current branch. Input `i` leads from position `i` to `i + 1`.
     inputs: Inputs,
-    /// One mark per position, `marks[0]` for the start; always one more than there are inputs.
+    /// One summary per position, starting at 0, so there is one more summary than there are inputs.
     marks: Marks,
     checkpoints: Checkpoints,
     chronicle: Chronicle,
-    /// The name of the current line.
+    /// The name of the current branch.
     line: Arc<str>,
-    /// Number of lines that were ever named.
+    /// The number of branches created so far, including `main`. It numbers the next branch.
     lines: usize,
-    /// Alternative futures, oldest first; each leaves the current line at its `at`.
+    /// The other branches, oldest first. Each forks off the current branch at its `at`.
     branches: Vec<Branch>,
-    /// Named positions of the current line, in order of naming.
+    /// The named positions of the current branch, in the order in which they were named.
     names: Vec<(Arc<str>, usize)>,
 }
 
 impl Timeline {
-    /// A timeline that starts with `lab` at position 0.
+    /// Creates a timeline that starts with `lab` at position 0.
     pub fn new(lab: Lab) -> Self {
         Self {
             position: 0,
@@ -66,71 +70,76 @@ impl Timeline {
         }
     }
 
-    /// The laboratory at the current position.
+    /// Returns the simulator at the current position.
     pub fn lab(&self) -> &Lab {
         &self.lab
     }
 
-    /// Number of applied inputs: 0 at the start, `len()` at the end of the record.
+    /// Returns the number of applied inputs, from 0 at the start to [`len`](Self::len) at the end.
     pub fn position(&self) -> usize {
         self.position
     }
 
-    /// Number of inputs recorded on the current line.
+    /// Returns the number of inputs recorded on the current branch.
     pub fn len(&self) -> usize {
         self.inputs.len()
     }
 
+    /// Returns whether the current branch has no recorded inputs.
     pub fn is_empty(&self) -> bool {
         self.inputs.is_empty()
     }
 
-    /// Events of the step that led to the current position; empty at 0.
+    /// Returns the events of the step that led to the current position. There are none at position
+    /// 0.
     pub fn events(&self) -> &[Event] {
         &self.events
     }
 
-    /// The input that led to the current position; `None` at 0.
+    /// Returns the input that led to the current position, or `None` at position 0.
     pub fn last_input(&self) -> Option<Input> {
         self.inputs.get(self.position.checked_sub(1)?)
     }
 
-    /// The mark of a position; for positions after the record, the last mark.
+    /// Returns the summary of the step that led to `position`, or the last summary if `position` is
+    /// past the end.
     pub fn mark_at(&self, position: usize) -> StepMark {
         self.marks.at(position)
     }
 
-    /// The marks of all recorded positions: `marks().at(p)` belongs to position `p`, so there is one more than inputs.
+    /// Returns the summaries of all recorded positions, indexed by position.
     pub fn marks(&self) -> &Marks {
         &self.marks
     }
 
-    /// Roles and messages over the whole recorded line.
+    /// Returns the node roles, messages and client requests of the whole current branch.
     pub fn chronicle(&self) -> &Chronicle {
         &self.chronicle
     }
 
-    /// The name of the current line: `main`, or `b1`, `b2`… for lines that were started by acting in the past.
+    /// Returns the name of the current branch: `main`, or `b1`, `b2` and so on for branches that
+    /// were forked later.
     pub fn line(&self) -> &Arc<str> {
         &self.line
     }
 
-    /// Alternative futures, oldest first.
+    /// Returns the branches other than the current one, oldest first.
     pub fn branches(&self) -> &[Branch] {
         &self.branches
     }
 
-    /// Named positions of the current line, in order of naming.
+    /// Returns the named positions of the current branch, in the order in which they were named.
     pub fn names(&self) -> &[(Arc<str>, usize)] {
         &self.names
     }
 
-    /// Names the current position; a name that is used again moves.
+    /// Names the current position. If the name is already in use, it moves here.
     pub fn name_position(&mut self, name: &str) {
         self.names.retain(|(other, _)| &**other != name);
         self.names.push((Arc::from(name), self.position));
     }
 
+    /// Returns the position with this name on the current branch.
     pub fn named(&self, name: &str) -> Option<usize> {
         self.names
             .iter()
@@ -138,12 +147,13 @@ impl Timeline {
             .map(|(_, at)| *at)
     }
 
-    /// The recorded inputs of the current line.
+    /// Returns the recorded inputs of the current branch.
     pub fn inputs(&self) -> &Inputs {
         &self.inputs
     }
 
-    /// A copy that is switched to another branch, as by [`switch`](Self::switch).
+    /// Returns a copy of the timeline that is [switched](Self::switch) to the branch with this
+    /// index, or `None` if there is no such branch.
     pub fn on_branch(&self, branch: usize) -> Option<Self> {
         let mut other = self.clone();
         other.switch(branch).then_some(other)
@@ -154,8 +164,14 @@ impl Timeline {
         self.checkpoints.set_gap(steps);
     }
 
-    /// Applies an input at the current position. In the past this forks: the old future becomes a branch, unless the
-    /// input is the one that was recorded next.
+    /// Applies an input at the current position.
+    ///
+    /// Before the end of the recorded run, this starts a new branch unless the input equals the one
+    /// that was recorded next.
+    ///
+    /// # Errors
+    /// Fails if the simulator rejects the input, or if the run has reached [`INPUT_LIMIT`] or
+    /// [`ACTION_LIMIT`].
     pub fn push(&mut self, input: Input) -> Result<(), Refusal> {
         self.lab.check(&input)?;
         if self.position < self.inputs.len() {
@@ -176,7 +192,8 @@ impl Timeline {
         Ok(())
     }
 
-    /// Steps one input forward: the recorded one, else [`Input::Next`]. `false` when nothing is scheduled.
+    /// Applies the next recorded input, or [`Input::Next`] at the end of the recorded run. Returns
+    /// `false` if nothing is scheduled or the run is full.
     pub fn step(&mut self) -> bool {
         if self.position < self.inputs.len() {
             self.replay_one();
@@ -185,7 +202,7 @@ impl Timeline {
         self.push(Input::Next).is_ok()
     }
 
-    /// Steps one input back. `false` at the start.
+    /// Goes back by one input. Returns `false` at position 0.
     pub fn back(&mut self) -> bool {
         let Some(target) = self.position.checked_sub(1) else {
             return false;
@@ -194,13 +211,14 @@ impl Timeline {
         true
     }
 
-    /// Goes to a position of the current line; past its end, to the end.
+    /// Goes to a position on the current branch, or to its end if `position` is past the end.
     pub fn seek(&mut self, position: usize) {
         let target = position.min(self.inputs.len());
         if target == self.position {
             return;
         }
-        // The last input is always applied for its events, so the checkpoint has to be before the target.
+        // The last input is replayed to get its events, so the checkpoint must be before the
+        // target.
         let (at, lab) = self.checkpoints.nearest(target.saturating_sub(1));
         if self.position >= target || self.position < at {
             (self.lab, self.position) = (lab.clone(), at);
@@ -211,8 +229,8 @@ impl Timeline {
         }
     }
 
-    /// Goes to a position, as [`seek`](Self::seek) does. A script of etcd's or a trace is first played until that
-    /// position is recorded.
+    /// Seeks to a position. An etcd test script or a trace is first played until that position is
+    /// recorded.
     pub fn reach(&mut self, position: usize) {
         if !self.lab.is_open() {
             self.seek(self.len());
@@ -221,9 +239,11 @@ impl Timeline {
         self.seek(position);
     }
 
-    /// Steps forward to the next position that matches `stop`: first through the record, then through at most
-    /// [`SEARCH_LIMIT`] new steps. `false` when there is none. The new steps are then discarded, unless nothing more is
-    /// scheduled: then the timeline stays at the end.
+    /// Goes forward to the next step that matches `stop`. Searches the recorded steps, then at most
+    /// [`SEARCH_LIMIT`] new steps.
+    ///
+    /// Returns `false` if no step matches. The position is then restored and the new steps are
+    /// discarded, unless nothing more is scheduled, in which case the timeline stays at the end.
     pub fn step_until(&mut self, stop: Stop) -> bool {
         let start = self.position;
         let recorded = (self.position + 1..self.marks.len()).find(|&p| stop.at(&self.marks.at(p)));
@@ -246,8 +266,8 @@ impl Timeline {
         false
     }
 
-    /// Makes new steps after the recorded ones until the events of one match, at most [`SEARCH_LIMIT`]. `false` when
-    /// none does; then nothing changes.
+    /// Runs at most [`SEARCH_LIMIT`] new steps after the recorded ones, until `matches` accepts a
+    /// step's events. Returns `false` and changes nothing if it accepts none.
     pub fn search(&mut self, matches: impl Fn(&[Event]) -> bool) -> bool {
         let (start, end) = (self.position, self.inputs.len());
         self.seek(end);
@@ -264,8 +284,8 @@ impl Timeline {
         false
     }
 
-    /// Sets the recorded future aside as a branch, so that the run continues by itself from here. `false` at the end of
-    /// the record.
+    /// Sets the recorded inputs after the current position aside as a branch, so that the run
+    /// continues from here without them. Returns `false` if there are no such inputs.
     pub fn part(&mut self) -> bool {
         let has_future = self.position < self.inputs.len();
         if has_future {
@@ -274,7 +294,8 @@ impl Timeline {
         has_future
     }
 
-    /// Steps back to the previous position that matches `stop`, or else to the start. `false` at the start.
+    /// Goes back to the previous step that matches `stop`, or to position 0 if there is none.
+    /// Returns `false` if the timeline is already at position 0.
     pub fn back_until(&mut self, stop: Stop) -> bool {
         if self.position == 0 {
             return false;
@@ -284,8 +305,11 @@ impl Timeline {
         true
     }
 
-    /// Switches to a branch; the current future becomes a branch in turn. Goes to the last position that both lines
-    /// share, or to where that branch was left if that is later. `false` when there is no such branch.
+    /// Switches to the branch with this index in [`branches`](Self::branches) and sets the current
+    /// branch aside. Returns `false` if there is no such branch.
+    ///
+    /// The new position is the fork, or the position at which that branch was left if that is
+    /// later.
     pub fn switch(&mut self, branch: usize) -> bool {
         if branch >= self.branches.len() {
             return false;
@@ -313,7 +337,7 @@ impl Timeline {
         self.position += 1;
     }
 
-    /// Applies a new input at the end of the line.
+    /// Applies a new input at the end of the current branch and records it.
     fn record(&mut self, input: Input) {
         assert_eq!(
             self.position,
@@ -334,14 +358,14 @@ impl Timeline {
             .extend(self.position, &self.events, &self.lab);
     }
 
-    /// Virtual time of the last recorded step that is not quiet, ms.
+    /// Returns the virtual time, in milliseconds, of the last recorded step that is not quiet.
     fn last_event_ms(&self) -> u64 {
         let is_event = |mark: &StepMark| !mark.kinds.contains(Kinds::QUIET);
         let last = self.marks.iter().rfind(is_event);
         last.map_or(0, |mark| mark.at_ms)
     }
 
-    /// Sets the future aside and names a new line.
+    /// Sets the inputs after the current position aside and gives the current branch a new name.
     fn fork(&mut self) {
         let at = self.position;
         self.set_aside(at, at);
@@ -349,8 +373,8 @@ impl Timeline {
         self.lines += 1;
     }
 
-    /// Turns the line after `at` into a branch. Branches that fork off later get the part up to their fork, so that
-    /// every branch leaves the current line at its `at`.
+    /// Moves the inputs after position `at` into a new [`Branch`]. Branches that fork off later get
+    /// a copy of the inputs up to their fork, so that every branch still forks off the current one.
     fn set_aside(&mut self, at: usize, left_at: usize) {
         for branch in &mut self.branches {
             branch.fork_at(at, &self.inputs, &self.names);
@@ -370,7 +394,8 @@ impl Timeline {
         self.cut(at);
     }
 
-    /// Removes the record after `end`; the current position must not be after it.
+    /// Discards the recorded steps after position `end`. The current position must not be after
+    /// `end`.
     fn cut(&mut self, end: usize) {
         drop(self.inputs.split_off(end));
         self.marks.truncate(end + 1);

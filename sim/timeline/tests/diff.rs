@@ -1,9 +1,9 @@
-//! The first difference between two runs, checked against a naive comparison.
+//! Checks the first difference between two runs against a naive comparison.
 use crate::support::*;
 use proptest::prelude::*;
 use timeline::{Timeline, diff};
 
-/// The first position at which two runs differ, by walking through all of both.
+/// Returns the first position at which two runs differ, by comparing every step.
 fn naive(left: &Timeline, right: &Timeline) -> Option<usize> {
     let (mut left, mut right) = (left.clone(), right.clone());
     left.seek(0);

@@ -1,11 +1,11 @@
-//! Finding the next and the previous step of a kind.
+//! Tests finding the next and the previous step that matches a filter.
 use crate::support::*;
 use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent};
 use cluster::input::{Input, NodeInput};
 use raft_core::MessageType;
 use timeline::{Direction, Kind, Kinds};
 
-/// Whether the events of a step match a kind.
+/// Returns whether any of a step's events matches `filter`.
 fn is_of(kind: Kind, events: &[Event]) -> bool {
     events.iter().any(|event| match (kind, event) {
         (Kind::Election, Event::Node(NodeEvent::RoleChanged { to, .. })) => {

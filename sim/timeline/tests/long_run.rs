@@ -1,9 +1,10 @@
-//! Seeking in a run with many checkpoints.
+//! Tests seeking in a run with many checkpoints.
 use crate::support::*;
 use cluster::input::{Input, NodeInput};
 use cluster::prng::Prng;
 
-/// Long enough for many checkpoints, and for a restart whose one stage applies more than a thousand entries.
+/// The run is long enough for many checkpoints, and for a restart that applies more than a thousand
+/// entries in one stage.
 #[test]
 fn seeking_in_a_long_run_restores_the_recorded_states() {
     let mut timeline = unstarted(4);

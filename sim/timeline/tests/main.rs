@@ -1,4 +1,4 @@
-//! Stepping through runs in both directions.
+//! Integration tests for stepping through runs in both directions.
 mod diff;
 mod find;
 mod long_run;

@@ -1,11 +1,11 @@
-//! Time travel: marks, stops, branches, the chronicle.
+//! Tests step summaries, stops, branches and the chronicle.
 use crate::support::*;
 use cluster::event::{Event, LogEvent, LossReason, NetworkEvent, NodeEvent};
 use cluster::input::{Input, MessageInput, NetworkInput, NodeInput};
 use cluster::view::NodeView;
 use timeline::{Fate, Kinds, StepMark, Stop, Timeline};
 
-/// A timeline of a cluster that has elected a leader, and that leader.
+/// Returns the timeline of an idle cluster that has elected a leader, and the leader's id.
 fn calm_timeline() -> (Timeline, u64) {
     let mut timeline = unstarted(1);
     let is_calm = |node: &NodeView| node.log.applied == 1 && node.host.stage.is_none();
@@ -16,6 +16,7 @@ fn calm_timeline() -> (Timeline, u64) {
     (timeline, leader)
 }
 
+/// Pushes an input that the test expects to be accepted.
 #[track_caller]
 fn act(timeline: &mut Timeline, input: Input) {
     timeline.push(input).expect("it is possible");
@@ -33,7 +34,7 @@ fn isolation(node: u64) -> Input {
     Input::Network(NetworkInput::Isolate { node })
 }
 
-/// Drops an append that is on its way to a node, or else makes a step.
+/// Drops a `MsgApp` that is in flight to node `to`, or runs one step if there is none.
 fn lose_appends(timeline: &mut Timeline, to: u64) {
     let mut messages = timeline.lab().messages().into_iter();
     match messages.find(|m| m.to == to && m.kind == raft_core::MessageType::MsgApp) {
@@ -89,7 +90,7 @@ fn a_heartbeat_that_commits_is_not_quiet() {
     let (mut timeline, leader) = calm_timeline();
     let behind = leader % 3 + 1;
     act(&mut timeline, proposal(leader, "x=1"));
-    // The follower acknowledges the entry, but never gets the append that carries the new commit index.
+    // The follower acknowledges the entry but never gets the `MsgApp` with the new commit index.
     let appended = |t: &Timeline| t.lab().nodes()[behind as usize - 1].log.last == 2;
     while !appended(&timeline) {
         timeline.step();
@@ -307,7 +308,7 @@ fn a_heartbeat_answer_that_triggers_an_append_is_not_quiet() {
     let (mut timeline, leader) = calm_timeline();
     let behind = leader % 3 + 1;
     act(&mut timeline, proposal(leader, "x=1"));
-    // Every append to the follower is lost, so that only a heartbeat answer makes the leader try again.
+    // Every `MsgApp` to the follower is lost, so only a heartbeat response makes the leader retry.
     let resumed = |event: &Event| matches!(event, Event::Log(LogEvent::Resumed { leader: l, follower }) if (*l, *follower) == (leader, behind));
     for _ in 0..2_000 {
         lose_appends(&mut timeline, behind);

@@ -1,8 +1,9 @@
-//! Traces of runs, and their logs for ShiViz.
+//! Tests the export of runs as traces and as ShiViz logs.
 use crate::support::opened;
 use std::collections::BTreeMap;
 use trace::{Record, Trace, shiviz};
 
+/// Runs a script and returns the trace of the whole run.
 fn trace(script: &str) -> Trace {
     opened(script).trace(0, usize::MAX)
 }
