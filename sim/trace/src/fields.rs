@@ -1,5 +1,5 @@
 //! Parses one trace record: its kind and the fields that belong to that kind.
-use super::What;
+use super::RecordKind;
 use super::json::Object;
 use cluster::MAX_NODES;
 use cluster::event::LossReason;
@@ -18,19 +18,19 @@ pub(super) const ROLES: [StateType; 4] = [
 ];
 
 /// Parses a node id, which must be within the number of nodes that the diagram can show.
-pub(super) fn node_id(object: &Object<'_>, field: &'static str) -> Result<NodeId, String> {
-    let id = object.number(field)?;
+pub(super) fn parse_node_id(object: &Object<'_>, field: &'static str) -> Result<NodeId, String> {
+    let id = object.integer(field)?;
     if (1..=MAX_NODES as u64).contains(&id) {
         return Ok(id);
     }
     Err(format!(
         "`{}`: expected the id of a node, from 1 to {MAX_NODES}, found {id}",
-        object.name(field)
+        object.field_path(field)
     ))
 }
 
 /// The values of `what` that are suggested for a misspelled record kind.
-pub(super) const KINDS: [&str; 18] = [
+pub(super) const RECORD_KINDS: [&str; 18] = [
     "start",
     "crash",
     "term",
@@ -53,77 +53,80 @@ pub(super) const KINDS: [&str; 18] = [
 
 /// Parses the fields of a record whose `what` is `kind`. Returns `None` if the kind, or the
 /// invariant of a violation, is unknown.
-pub(super) fn parse_event(kind: &str, line: &Object<'_>) -> Result<Option<What>, String> {
+pub(super) fn parse_record_kind(
+    kind: &str,
+    line: &Object<'_>,
+) -> Result<Option<RecordKind>, String> {
     Ok(Some(match kind {
-        "start" => What::Start {
-            commit: line.number("commit")?,
-            last: line.number("last")?,
-            vote: line.number_or("vote", 0)?,
-            entries: entries(line)?,
+        "start" => RecordKind::Start {
+            commit: line.integer("commit")?,
+            last: line.integer("last")?,
+            vote: line.integer_or("vote", 0)?,
+            entries: parse_entries(line)?,
         },
-        "crash" => What::Crash,
-        "term" => What::Term,
-        "role" => What::Role {
-            role: line.word("role", &ROLES)?,
+        "crash" => RecordKind::Crash,
+        "term" => RecordKind::Term,
+        "role" => RecordKind::Role {
+            role: line.one_of("role", &ROLES)?,
         },
-        "vote" => What::Vote {
-            candidate: node_id(line, "candidate")?,
+        "vote" => RecordKind::Vote {
+            candidate: parse_node_id(line, "candidate")?,
         },
-        "append" => What::Append {
-            entries: entries(line)?,
+        "append" => RecordKind::Append {
+            entries: parse_entries(line)?,
         },
-        "truncate" => What::Truncate {
-            first: line.number("first")?,
-            last: line.number("last")?,
+        "truncate" => RecordKind::Truncate {
+            first: line.integer("first")?,
+            last: line.integer("last")?,
         },
-        "commit" => What::Commit {
-            index: line.number("index")?,
+        "commit" => RecordKind::Commit {
+            index: line.integer("index")?,
         },
-        "apply" => What::Apply {
-            index: line.number("index")?,
-            data: line.text_or_empty("data")?.into(),
+        "apply" => RecordKind::Apply {
+            index: line.integer("index")?,
+            data: line.string_or_empty("data")?.into(),
         },
-        "send" => What::Send {
-            message: message(line)?,
+        "send" => RecordKind::Send {
+            message: parse_message_field(line)?,
         },
-        "receive" => What::Receive {
-            message: message(line)?,
+        "receive" => RecordKind::Receive {
+            message: parse_message_field(line)?,
         },
-        "lose" => What::Lose {
-            message: message(line)?,
-            reason: loss(line)?,
+        "lose" => RecordKind::Lose {
+            message: parse_message_field(line)?,
+            reason: parse_loss_reason(line)?,
         },
-        "duplicate" => What::Duplicate {
-            message: message(line)?,
-            of: MessageId(line.number("of")?),
+        "duplicate" => RecordKind::Duplicate {
+            message: parse_message_field(line)?,
+            of: MessageId(line.integer("of")?),
         },
-        "snapshot" => What::Snapshot {
-            index: line.number("index")?,
-            log_term: line.number("logTerm")?,
+        "snapshot" => RecordKind::Snapshot {
+            index: line.integer("index")?,
+            log_term: line.integer("logTerm")?,
         },
-        "restore" => What::Restore {
-            index: line.number("index")?,
-            log_term: line.number("logTerm")?,
+        "restore" => RecordKind::Restore {
+            index: line.integer("index")?,
+            log_term: line.integer("logTerm")?,
         },
-        "install" => What::Install {
-            index: line.number("index")?,
-            log_term: line.number("logTerm")?,
+        "install" => RecordKind::Install {
+            index: line.integer("index")?,
+            log_term: line.integer("logTerm")?,
         },
-        "compact" => What::Compact {
-            first: line.number("first")?,
-            last: line.number("last")?,
+        "compact" => RecordKind::Compact {
+            first: line.integer("first")?,
+            last: line.integer("last")?,
         },
-        "config" => What::Config {
-            index: line.number("index")?,
-            config: config(line)?,
+        "config" => RecordKind::Config {
+            index: line.integer("index")?,
+            config: parse_config(line)?,
         },
         "violated" => {
-            let name = line.text("invariant")?;
+            let name = line.string("invariant")?;
             let known = invariants::TABLE.iter().find(|known| known.name == name);
             let Some(known) = known else { return Ok(None) };
-            What::Violated {
+            RecordKind::Violated {
                 invariant: known.name,
-                evidence: line.text_or_empty("evidence")?.to_string(),
+                evidence: line.string_or_empty("evidence")?.to_string(),
             }
         }
         _ => return Ok(None),
@@ -132,7 +135,7 @@ pub(super) fn parse_event(kind: &str, line: &Object<'_>) -> Result<Option<What>,
 
 /// Parses the reason why a message was lost. A record without a reason means that the message was
 /// dropped manually.
-fn loss(line: &Object<'_>) -> Result<LossReason, String> {
+fn parse_loss_reason(line: &Object<'_>) -> Result<LossReason, String> {
     const REASONS: [(&str, LossReason); 6] = [
         ("cut", LossReason::Cut),
         ("down", LossReason::Down),
@@ -144,65 +147,70 @@ fn loss(line: &Object<'_>) -> Result<LossReason, String> {
     if line.get("reason").is_none() {
         return Ok(LossReason::Dropped);
     }
-    let word = line.word("reason", &REASONS.map(|(word, _)| word))?;
+    let word = line.one_of("reason", &REASONS.map(|(word, _)| word))?;
     let known = REASONS.iter().find(|(known, _)| *known == word);
     Ok(known.map_or(LossReason::Dropped, |(_, reason)| *reason))
 }
 
 /// Parses the `config` field of a record.
-fn config(line: &Object<'_>) -> Result<ConfState, String> {
+fn parse_config(line: &Object<'_>) -> Result<ConfState, String> {
     let config = line.required("config", "a configuration")?;
-    line.part(config, "config.", |config| {
+    line.read_nested(config, "config.", |config| {
         Ok(ConfState {
-            voters: config.numbers("voters")?,
-            learners: config.numbers("learners")?,
-            voters_outgoing: config.numbers("votersOutgoing")?,
-            learners_next: config.numbers("learnersNext")?,
-            auto_leave: config.flag_or("autoLeave", false)?,
+            voters: config.integers("voters")?,
+            learners: config.integers("learners")?,
+            voters_outgoing: config.integers("votersOutgoing")?,
+            learners_next: config.integers("learnersNext")?,
+            auto_leave: config.bool_or("autoLeave", false)?,
         })
     })
 }
 
 /// Parses the `entries` field of a record or message.
-fn entries(object: &Object<'_>) -> Result<Vec<CellView>, String> {
-    let values = object.list("entries")?;
+fn parse_entries(object: &Object<'_>) -> Result<Vec<CellView>, String> {
+    let values = object.array("entries")?;
     let mut entries = Vec::with_capacity(values.len());
     for (at, value) in values.iter().enumerate() {
-        let path = object.name(&format!("entries[{at}]."));
-        entries.push(object.part(value, &path, entry)?);
+        let path = object.field_path(&format!("entries[{at}]."));
+        entries.push(object.read_nested(value, &path, parse_entry)?);
     }
     Ok(entries)
 }
 
 /// Parses a log entry. A trace does not say where an entry is stored, so it counts as durable.
-fn entry(object: &Object<'_>) -> Result<CellView, String> {
+fn parse_entry(object: &Object<'_>) -> Result<CellView, String> {
     Ok(CellView {
-        index: object.number_or("index", 0)?,
-        term: object.number_or("term", 0)?,
+        index: object.integer_or("index", 0)?,
+        term: object.integer_or("term", 0)?,
         durability: Durability::Stored,
-        text: object.text_or_empty("data")?.into(),
-        conf_change: object.flag_or("confChange", false)?,
+        text: object.string_or_empty("data")?.into(),
+        conf_change: object.bool_or("confChange", false)?,
     })
 }
 
 /// Parses the `message` field of a record.
-fn message(line: &Object<'_>) -> Result<MessageView, String> {
-    line.part(line.required("message", "a message")?, "message.", view)
+fn parse_message_field(line: &Object<'_>) -> Result<MessageView, String> {
+    line.read_nested(
+        line.required("message", "a message")?,
+        "message.",
+        parse_message,
+    )
 }
 
-fn view(object: &Object<'_>) -> Result<MessageView, String> {
-    let number = |field: &'static str| object.number_or(field, 0);
+/// Parses a message object. Only `type`, `from`, `to` and `term` are required.
+fn parse_message(object: &Object<'_>) -> Result<MessageView, String> {
+    let number = |field: &'static str| object.integer_or(field, 0);
     let id = MessageId(number("id")?);
     let message = Message {
-        msg_type: object.word("type", &MessageType::ALL)?,
-        from: node_id(object, "from")?,
-        to: node_id(object, "to")?,
-        term: object.number("term")?,
+        msg_type: object.one_of("type", &MessageType::ALL)?,
+        from: parse_node_id(object, "from")?,
+        to: parse_node_id(object, "to")?,
+        term: object.integer("term")?,
         index: number("index")?,
         log_term: number("logTerm")?,
         commit: number("commit")?,
-        entries: raft_entries(&entries(object)?).into(),
-        reject: object.flag_or("reject", false)?,
+        entries: to_raft_entries(&parse_entries(object)?).into(),
+        reject: object.bool_or("reject", false)?,
         reject_hint: number("rejectHint")?,
         ..Message::default()
     };
@@ -211,22 +219,22 @@ fn view(object: &Object<'_>) -> Result<MessageView, String> {
 
 /// Converts entry views to `raft-core` entries. Fields that a trace does not record get their
 /// defaults.
-pub(crate) fn raft_entries(cells: &[CellView]) -> Vec<Entry> {
-    let entry = |cell: &CellView| Entry {
-        term: cell.term,
-        index: cell.index,
-        entry_type: match cell.conf_change {
+pub(crate) fn to_raft_entries(entries: &[CellView]) -> Vec<Entry> {
+    let entry = |view: &CellView| Entry {
+        term: view.term,
+        index: view.index,
+        entry_type: match view.conf_change {
             true => EntryType::EntryConfChangeV2,
             false => EntryType::EntryNormal,
         },
-        data: payload(&cell.text),
+        data: to_payload(&view.text),
         ..Entry::default()
     };
-    cells.iter().map(entry).collect()
+    entries.iter().map(entry).collect()
 }
 
 /// Converts an entry's text to its payload. Empty text becomes a nil payload, as in a no-op entry.
-pub(crate) fn payload(text: &str) -> Payload {
+pub(crate) fn to_payload(text: &str) -> Payload {
     match text {
         "" => Payload::nil(),
         text => Payload::from(text),

@@ -5,10 +5,15 @@ use std::cell::RefCell;
 
 /// The largest index, term, message id or time that a trace may contain. It is far beyond any real
 /// run and small enough for the web app.
-pub(super) const MAX: u64 = 1_000_000_000;
+pub(super) const MAX_NUMBER: u64 = 1_000_000_000;
 
 /// A field that the trace format does not define.
-pub(super) type Unknown = (String, Option<&'static str>);
+pub(super) struct UnknownField {
+    /// The full path of the field.
+    pub(super) path: String,
+    /// The known field that was probably intended.
+    pub(super) suggestion: Option<&'static str>,
+}
 
 /// A JSON object that remembers which of its fields were read.
 pub(super) struct Object<'a> {
@@ -17,15 +22,15 @@ pub(super) struct Object<'a> {
     /// level.
     path: &'a str,
     /// The names of the fields that were looked up so far.
-    asked: RefCell<Vec<&'static str>>,
+    looked_up: RefCell<Vec<&'static str>>,
     /// Collects the unknown fields of this object and of nested objects.
-    unknown: &'a RefCell<Vec<Unknown>>,
+    unknown: &'a RefCell<Vec<UnknownField>>,
 }
 
 /// Field names from the Raft paper and other implementations, each with its name in the trace
 /// format. They are suggested as corrections, because the field would otherwise silently count as
 /// empty.
-const OTHER_NAMES: [(&str, &str); 10] = [
+const FOREIGN_FIELD_NAMES: [(&str, &str); 10] = [
     ("command", "data"),
     ("cmd", "data"),
     ("value", "data"),
@@ -44,50 +49,54 @@ impl<'a> Object<'a> {
     pub(super) fn read<T>(
         value: &'a Value,
         path: &'a str,
-        unknown: &'a RefCell<Vec<Unknown>>,
+        unknown: &'a RefCell<Vec<UnknownField>>,
         read: impl FnOnce(&Self) -> Result<T, String>,
     ) -> Result<T, String> {
         let Value::Object(fields) = value else {
-            return Err(expected(path.trim_end_matches('.'), "an object", value));
+            return Err(type_error(path.trim_end_matches('.'), "an object", value));
         };
         let object = Self {
             fields,
             path,
-            asked: RefCell::default(),
+            looked_up: RefCell::default(),
             unknown,
         };
         let result = read(&object)?;
-        object.note_unknown();
+        object.report_unknown_fields();
         Ok(result)
     }
 
     /// Reports each field that was never looked up, with an absent field that it might stand for.
-    fn note_unknown(&self) {
-        let asked = self.asked.borrow();
-        let unknown = self.fields.keys().filter(|name| !asked.contains(&&***name));
+    fn report_unknown_fields(&self) {
+        let looked_up = self.looked_up.borrow();
+        let unknown = self
+            .fields
+            .keys()
+            .filter(|name| !looked_up.contains(&&***name));
         for name in unknown {
             let absent = || {
-                asked
+                looked_up
                     .iter()
                     .filter(|name| !self.fields.contains_key(**name))
             };
-            let other = OTHER_NAMES.iter().find(|(other, _)| other == name);
-            let meant = match other {
-                Some((_, meant)) => absent().find(|name| *name == meant),
+            let other = FOREIGN_FIELD_NAMES.iter().find(|(other, _)| other == name);
+            let suggestion = match other {
+                Some((_, suggestion)) => absent().find(|name| *name == suggestion),
                 None => {
-                    let near = similar(name, absent().copied());
-                    absent().find(|name| near.as_deref() == Some(**name))
+                    let similar_name = similar(name, absent().copied());
+                    absent().find(|name| similar_name.as_deref() == Some(**name))
                 }
             };
-            self.unknown
-                .borrow_mut()
-                .push((self.name(name), meant.copied()));
+            self.unknown.borrow_mut().push(UnknownField {
+                path: self.field_path(name),
+                suggestion: suggestion.copied(),
+            });
         }
     }
 
     /// Parses a nested object with the function `read`. `path` is the prefix of its field names in
     /// errors.
-    pub(super) fn part<T>(
+    pub(super) fn read_nested<T>(
         &self,
         value: &Value,
         path: &str,
@@ -97,112 +106,122 @@ impl<'a> Object<'a> {
     }
 
     /// Returns the full path of a field, for error messages.
-    pub(super) fn name(&self, field: &str) -> String {
+    pub(super) fn field_path(&self, field: &str) -> String {
         format!("{}{field}", self.path)
     }
 
     /// Returns a field's value, or `None` if it is missing or `null`.
     pub(super) fn get(&self, field: &'static str) -> Option<&'a Value> {
-        self.asked.borrow_mut().push(field);
+        self.looked_up.borrow_mut().push(field);
         self.fields.get(field).filter(|value| !value.is_null())
     }
 
     /// Returns a field's value. If it is missing, the error says that `description` was expected
     /// and names a similar field if there is one.
-    pub(super) fn required(&self, field: &'static str, what: &str) -> Result<&'a Value, String> {
+    pub(super) fn required(
+        &self,
+        field: &'static str,
+        description: &str,
+    ) -> Result<&'a Value, String> {
         self.get(field).ok_or_else(|| {
-            let asked = self.asked.borrow();
+            let looked_up = self.looked_up.borrow();
             let others = self.fields.keys().map(|name| &**name);
-            let near = similar(field, others.filter(|name| !asked.contains(name)));
-            let missing = format!("`{}` is missing: expected {what}", self.name(field));
-            near.map_or(missing.clone(), |near| format!("{missing}, found `{near}`"))
+            let similar_name = similar(field, others.filter(|name| !looked_up.contains(name)));
+            let missing = format!(
+                "`{}` is missing: expected {description}",
+                self.field_path(field)
+            );
+            similar_name.map_or(missing.clone(), |similar_name| {
+                format!("{missing}, found `{similar_name}`")
+            })
         })
     }
 
     /// Returns a required non-negative integer.
-    pub(super) fn number(&self, field: &'static str) -> Result<u64, String> {
+    pub(super) fn integer(&self, field: &'static str) -> Result<u64, String> {
         let value = self.required(field, "a whole number")?;
-        whole(&self.name(field), value)
+        parse_integer(&self.field_path(field), value)
     }
 
     /// Returns a non-negative integer, or `default` if the field is missing.
-    pub(super) fn number_or(&self, field: &'static str, default: u64) -> Result<u64, String> {
-        self.get(field)
-            .map_or(Ok(default), |value| whole(&self.name(field), value))
+    pub(super) fn integer_or(&self, field: &'static str, default: u64) -> Result<u64, String> {
+        self.get(field).map_or(Ok(default), |value| {
+            parse_integer(&self.field_path(field), value)
+        })
     }
 
     /// Returns an optional time in milliseconds, which can be a Unix timestamp. Fractions are
     /// dropped.
-    pub(super) fn time(&self, field: &'static str) -> Result<Option<u64>, String> {
-        const END: f64 = (1_u64 << 53) as f64;
+    pub(super) fn time_ms(&self, field: &'static str) -> Result<Option<u64>, String> {
+        const MAX_EXACT_INTEGER: f64 = (1_u64 << 53) as f64;
         let Some(value) = self.get(field) else {
             return Ok(None);
         };
         // This avoids `str::parse::<f64>`, whose tables would enlarge the WebAssembly module.
         let text = || serde_json::from_str(value.as_str()?).ok();
         let ms = value.as_f64().or_else(text);
-        let ms = ms.filter(|ms| (0.0..=END).contains(ms));
+        let ms = ms.filter(|ms| (0.0..=MAX_EXACT_INTEGER).contains(ms));
         ms.map(|ms| Some(ms as u64))
-            .ok_or_else(|| expected(&self.name(field), "a time in ms", value))
+            .ok_or_else(|| type_error(&self.field_path(field), "a time in ms", value))
     }
 
     /// Returns a boolean, or `default` if the field is missing.
-    pub(super) fn flag_or(&self, field: &'static str, default: bool) -> Result<bool, String> {
+    pub(super) fn bool_or(&self, field: &'static str, default: bool) -> Result<bool, String> {
         match self.get(field) {
             None => Ok(default),
             Some(Value::Bool(value)) => Ok(*value),
-            Some(other) => Err(expected(&self.name(field), "true or false", other)),
+            Some(other) => Err(type_error(&self.field_path(field), "true or false", other)),
         }
     }
 
     /// Returns a required string.
-    pub(super) fn text(&self, field: &'static str) -> Result<&'a str, String> {
+    pub(super) fn string(&self, field: &'static str) -> Result<&'a str, String> {
         match self.required(field, "a text")? {
             Value::String(text) => Ok(text),
-            other => Err(expected(&self.name(field), "a text", other)),
+            other => Err(type_error(&self.field_path(field), "a text", other)),
         }
     }
 
     /// Returns a string, or `""` if the field is missing.
-    pub(super) fn text_or_empty(&self, field: &'static str) -> Result<&'a str, String> {
+    pub(super) fn string_or_empty(&self, field: &'static str) -> Result<&'a str, String> {
         match self.get(field) {
             None => Ok(""),
-            Some(_) => self.text(field),
+            Some(_) => self.string(field),
         }
     }
 
     /// Returns an array, which is empty if the field is missing.
-    pub(super) fn list(&self, field: &'static str) -> Result<&'a [Value], String> {
+    pub(super) fn array(&self, field: &'static str) -> Result<&'a [Value], String> {
         match self.get(field) {
             None => Ok(&[]),
             Some(Value::Array(values)) => Ok(values),
-            Some(other) => Err(expected(&self.name(field), "a list", other)),
+            Some(other) => Err(type_error(&self.field_path(field), "a list", other)),
         }
     }
 
     /// Returns an array of non-negative integers, which is empty if the field is missing.
-    pub(super) fn numbers(&self, field: &'static str) -> Result<Vec<u64>, String> {
-        let name = self.name(field);
-        self.list(field)?
+    pub(super) fn integers(&self, field: &'static str) -> Result<Vec<u64>, String> {
+        let name = self.field_path(field);
+        self.array(field)?
             .iter()
-            .map(|value| whole(&name, value))
+            .map(|value| parse_integer(&name, value))
             .collect()
     }
 
     /// Returns the item of `all` whose text equals a required string field.
-    pub(super) fn word<T: Copy + ToString>(
+    pub(super) fn one_of<T: Copy + ToString>(
         &self,
         field: &'static str,
         all: &[T],
     ) -> Result<T, String> {
-        let found = self.text(field)?;
+        let found = self.string(field)?;
         let known = all.iter().find(|word| word.to_string() == found);
         known.copied().ok_or_else(|| {
             let words: Vec<_> = all.iter().map(ToString::to_string).collect();
             format!(
                 "`{}`: expected {}, found \"{}\"",
-                self.name(field),
-                either(&words),
+                self.field_path(field),
+                join_with_or(&words),
                 shorten(found)
             )
         })
@@ -211,23 +230,29 @@ impl<'a> Object<'a> {
 
 /// Parses an integer from 0 to [`MAX_NUMBER`], given as a number or a string. `name` is the field's
 /// path for the error.
-fn whole(name: &str, value: &Value) -> Result<u64, String> {
+fn parse_integer(name: &str, value: &Value) -> Result<u64, String> {
     let text = value.as_str().and_then(|text| text.parse().ok());
     let number = value.as_u64().or(text).or_else(|| {
         // Languages that only have floating-point numbers write `10.0`.
         let number = value.as_f64().filter(|number| number.fract() == 0.0)?;
-        (0.0..=MAX as f64)
+        (0.0..=MAX_NUMBER as f64)
             .contains(&number)
             .then_some(number as u64)
     });
-    let number = number.filter(|number| *number <= MAX);
-    number.ok_or_else(|| expected(name, &format!("a whole number from 0 to {MAX}"), value))
+    let number = number.filter(|number| *number <= MAX_NUMBER);
+    number.ok_or_else(|| {
+        type_error(
+            name,
+            &format!("a whole number from 0 to {MAX_NUMBER}"),
+            value,
+        )
+    })
 }
 
 /// Formats the error for a field whose value has the wrong type or range.
-fn expected(name: &str, what: &str, found: &Value) -> String {
+fn type_error(name: &str, description: &str, found: &Value) -> String {
     format!(
-        "`{name}`: expected {what}, found {}",
+        "`{name}`: expected {description}, found {}",
         shorten(&found.to_string())
     )
 }
@@ -242,7 +267,7 @@ fn shorten(text: &str) -> String {
 }
 
 /// Joins words as alternatives: `a, b or c`.
-fn either(words: &[String]) -> String {
+fn join_with_or(words: &[String]) -> String {
     match words {
         [] => String::new(),
         [one] => one.clone(),

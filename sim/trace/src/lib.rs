@@ -7,6 +7,7 @@
 //! This crate does not run a cluster. The code that runs one produces the records.
 #![forbid(unsafe_code)]
 
+mod compat;
 mod fields;
 mod json;
 mod merge;
@@ -17,7 +18,9 @@ mod shiviz;
 #[cfg(feature = "serde")]
 mod write;
 
-pub use read::{RECORD_LIMIT, Source, is_trace, read};
+#[allow(deprecated)]
+pub use compat::{Source, What};
+pub use read::{ParsedTrace, RECORD_LIMIT, is_trace, read};
 pub use shiviz::shiviz;
 #[cfg(feature = "serde")]
 pub use write::jsonl;
@@ -83,7 +86,7 @@ pub struct Record {
     pub term: Term,
     /// What happened. In JSON, the fields of the event appear beside those of the record.
     #[cfg_attr(feature = "serde", serde(flatten))]
-    pub what: What,
+    pub what: RecordKind,
 }
 
 /// The kind of event in a record, with the fields of that kind.
@@ -97,7 +100,7 @@ pub struct Record {
         rename_all_fields = "camelCase"
     )
 )]
-pub enum What {
+pub enum RecordKind {
     /// The node's process starts or restarts.
     Start {
         /// The commit index on the node's disk.
@@ -233,7 +236,7 @@ pub enum What {
     },
 }
 
-impl What {
+impl RecordKind {
     /// Returns the message that is sent, received, lost or duplicated, or `None` for other kinds.
     pub fn message(&self) -> Option<&MessageView> {
         match self {
@@ -249,16 +252,16 @@ impl What {
 impl Trace {
     /// Removes the records of heartbeats and heartbeat responses.
     pub fn without_heartbeats(mut self) -> Self {
-        let is_beat = |record: &Record| {
+        let is_heartbeat = |record: &Record| {
             let message = record.what.message();
             message.is_some_and(|message| message.kind.is_heartbeat())
         };
-        self.records.retain(|record| !is_beat(record));
+        self.records.retain(|record| !is_heartbeat(record));
         self
     }
 
     /// Returns the sorted ids of all nodes in the header or in a record.
-    pub fn ids(&self) -> Vec<NodeId> {
+    pub fn node_ids(&self) -> Vec<NodeId> {
         let at_start = self.nodes.iter().map(|node| node.node);
         let later = self.records.iter().map(|record| record.node);
         let mut ids: Vec<_> = at_start.chain(later).filter(|node| *node != 0).collect();

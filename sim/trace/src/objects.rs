@@ -3,7 +3,14 @@
 use serde_json::{Deserializer, Value};
 
 /// A JSON object that was found in a text.
-pub(super) type Found<'a> = (usize, &'a str, Result<Value, String>);
+pub(super) struct FoundObject<'a> {
+    /// The line, from 1, on which the object starts or has its syntax error.
+    pub(super) line: usize,
+    /// The source text of the object.
+    pub(super) text: &'a str,
+    /// The parsed object, or a description of its syntax error.
+    pub(super) value: Result<Value, String>,
+}
 
 /// An iterator over the JSON objects in a text.
 pub(super) struct Objects<'a> {
@@ -12,9 +19,9 @@ pub(super) struct Objects<'a> {
     /// The number of the line on which `text` starts, from 1.
     line: usize,
     /// The number of bytes left on that line. It is cached because an array can be one long line.
-    left: usize,
+    line_len: usize,
     /// The numbers of the lines that hold something other than JSON objects, in ascending order.
-    pub(super) others: Vec<usize>,
+    pub(super) ignored_lines: Vec<usize>,
 }
 
 impl<'a> Objects<'a> {
@@ -22,8 +29,8 @@ impl<'a> Objects<'a> {
         Self {
             text,
             line: 1,
-            left: end(text),
-            others: Vec::new(),
+            line_len: first_line_len(text),
+            ignored_lines: Vec::new(),
         }
     }
 
@@ -31,53 +38,61 @@ impl<'a> Objects<'a> {
     fn skip(&mut self, bytes: usize) -> &'a str {
         let (skipped, rest) = self.text.split_at(bytes);
         self.text = rest;
-        if bytes > self.left {
+        if bytes > self.line_len {
             self.line += skipped.matches('\n').count();
-            self.left = end(rest);
+            self.line_len = first_line_len(rest);
         } else {
-            self.left -= bytes;
+            self.line_len -= bytes;
         }
         skipped
     }
 
     /// Parses the object at the start of the remaining text. After a syntax error, skips the rest
     /// of the line.
-    fn parse(&mut self) -> Found<'a> {
-        let (line, first) = (self.line, &self.text[..self.left]);
+    fn parse(&mut self) -> FoundObject<'a> {
+        let (line, first_line) = (self.line, &self.text[..self.line_len]);
         let mut values = Deserializer::from_str(self.text).into_iter::<Value>();
         let error = match values.next() {
             Some(Err(error)) => error,
             value => {
                 let end = values.byte_offset();
                 let value = value.and_then(Result::ok).unwrap_or_default();
-                return (line, self.skip(end), Ok(value));
+                return FoundObject {
+                    line,
+                    text: self.skip(end),
+                    value: Ok(value),
+                };
             }
         };
         // An object is assumed to end on the line where it starts, unless its brace is alone there.
-        let error = match serde_json::from_str::<Value>(first) {
-            Err(own) if first.trim_end().len() > 1 => own,
+        let error = match serde_json::from_str::<Value>(first_line) {
+            Err(line_error) if first_line.trim_end().len() > 1 => line_error,
             _ => error,
         };
         let reason = error.to_string();
         let reason = &reason[..reason.rfind(" at line ").unwrap_or(reason.len())];
         let reason = format!("no JSON: {reason}, at character {}", error.column());
-        (line + error.line() - 1, self.skip(first.len()), Err(reason))
+        FoundObject {
+            line: line + error.line() - 1,
+            text: self.skip(first_line.len()),
+            value: Err(reason),
+        }
     }
 }
 
 impl<'a> Iterator for Objects<'a> {
-    type Item = Found<'a>;
+    type Item = FoundObject<'a>;
 
-    fn next(&mut self) -> Option<Found<'a>> {
+    fn next(&mut self) -> Option<FoundObject<'a>> {
         while !self.text.is_empty() {
-            let line = &self.text[..self.left];
-            if let Some(start) = start(line) {
+            let line = &self.text[..self.line_len];
+            if let Some(start) = find_object_start(line) {
                 self.skip(start);
                 return Some(self.parse());
             }
-            let is_mark = |c: char| c.is_whitespace() || "[],".contains(c);
-            if !line.chars().all(is_mark) {
-                self.others.push(self.line);
+            let is_separator = |c: char| c.is_whitespace() || "[],".contains(c);
+            if !line.chars().all(is_separator) {
+                self.ignored_lines.push(self.line);
             }
             self.skip((line.len() + 1).min(self.text.len()));
         }
@@ -86,20 +101,22 @@ impl<'a> Iterator for Objects<'a> {
 }
 
 /// Returns the length of a text's first line in bytes, without the line feed.
-fn end(text: &str) -> usize {
+fn first_line_len(text: &str) -> usize {
     text.find('\n').unwrap_or(text.len())
 }
 
 /// Returns the byte offset at which a JSON object starts in a line. Returns `None` if there is no
 /// object or the line is a comment.
-pub(super) fn start(line: &str) -> Option<usize> {
+pub(super) fn find_object_start(line: &str) -> Option<usize> {
     let text = line.trim_start();
     if text.starts_with('#') || text.starts_with("//") {
         return None;
     }
-    let begins = |(at, _): &(usize, &str)| {
+    let starts_object = |(at, _): &(usize, &str)| {
         let inside = line[at + 1..].trim_start();
         line[..*at].trim().is_empty() || inside.is_empty() || inside.starts_with(['"', '}'])
     };
-    line.match_indices('{').find(begins).map(|(at, _)| at)
+    line.match_indices('{')
+        .find(starts_object)
+        .map(|(at, _)| at)
 }

@@ -1,10 +1,10 @@
 //! Parses a trace from JSON Lines, as written by `raftglass trace --format jsonl` or by another
 //! Raft implementation. `docs/trace-format.md` defines the format.
-use super::fields::{KINDS, ROLES, node_id, parse_event};
-use super::json::{MAX, Object};
-use super::merge::order;
-use super::objects::{Objects, start};
-use super::{NodeAtStart, Record, Trace, VERSION, What};
+use super::fields::{RECORD_KINDS, ROLES, parse_node_id, parse_record_kind};
+use super::json::{MAX_NUMBER, Object, UnknownField};
+use super::merge::merged_order;
+use super::objects::{FoundObject, Objects, find_object_start};
+use super::{NodeAtStart, Record, RecordKind, Trace, VERSION};
 use cluster::arrange;
 use datadriven::{ERROR_LIMIT, ScriptError, similar, suggest};
 use raft_core::{NodeId, StateType};
@@ -13,14 +13,14 @@ use std::cell::RefCell;
 use std::sync::Arc;
 
 /// An example of a trace's header line, for error messages.
-const HEAD: &str = r#"`{"trace":"raftglass","version":1,"nodes":[{"node":1},…]}`"#;
+const HEADER_EXAMPLE: &str = r#"`{"trace":"raftglass","version":1,"nodes":[{"node":1},…]}`"#;
 
 /// The maximum number of records in a trace.
 pub const RECORD_LIMIT: usize = 200_000;
 
 /// A parsed trace, with the source text of its records and the parser's warnings.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Source {
+pub struct ParsedTrace {
     /// The header and the records.
     pub trace: Trace,
     /// The line number of each record, from 1.
@@ -43,8 +43,9 @@ pub fn is_trace(text: &str) -> bool {
         .lines()
         .take_while(|line| !line.starts_with("cluster "));
     let names = [r#""trace""#, r#""what""#, r#"\"what\""#];
-    let is_event =
-        |line: &str| start(line).is_some() && names.iter().any(|name| line.contains(name));
+    let is_event = |line: &str| {
+        find_object_start(line).is_some() && names.iter().any(|name| line.contains(name))
+    };
     text.starts_with(['{', '[']) || before.any(is_event)
 }
 
@@ -52,36 +53,36 @@ pub fn is_trace(text: &str) -> bool {
 ///
 /// # Errors
 /// Returns at least one and at most [`ERROR_LIMIT`] errors if the text is not a valid trace.
-pub fn read(text: &str) -> Result<Source, Vec<ScriptError>> {
+pub fn read(text: &str) -> Result<ParsedTrace, Vec<ScriptError>> {
     let mut objects = Objects::new(text.trim_start_matches('\u{feff}'));
     let mut reader = Reader::default();
-    while let Some((number, text, value)) = objects.next() {
+    while let Some(FoundObject { line, text, value }) = objects.next() {
         if reader.lines.len() == RECORD_LIMIT {
             let reason =
                 format!("a trace has at most {RECORD_LIMIT} events; it may begin and end anywhere");
-            reader.errors.push(ScriptError::new(number, reason));
+            reader.errors.push(ScriptError::new(line, reason));
             break;
         }
         if reader.errors.len() >= ERROR_LIMIT {
             break;
         }
-        let object = value.and_then(|value| reader.object(number, text, &value));
-        match object {
+        let belongs_to_trace = value.and_then(|value| reader.read_object(line, text, &value));
+        match belongs_to_trace {
             Ok(true) => {}
-            Ok(false) => objects.others.push(number),
-            Err(reason) => reader.errors.push(ScriptError::new(number, reason)),
+            Ok(false) => objects.ignored_lines.push(line),
+            Err(reason) => reader.errors.push(ScriptError::new(line, reason)),
         }
     }
-    reader.finish(&objects.others)
+    reader.finish(&objects.ignored_lines)
 }
 
 /// Parses a header line and returns its nodes, ordered by id.
-fn header(line: &Object<'_>) -> Result<Vec<NodeAtStart>, String> {
-    let kind = line.text("trace")?;
+fn parse_header(line: &Object<'_>) -> Result<Vec<NodeAtStart>, String> {
+    let kind = line.string("trace")?;
     if kind != "raftglass" {
         return Err(format!("`trace`: expected \"raftglass\", found \"{kind}\""));
     }
-    let version = line.number("version")?;
+    let version = line.integer("version")?;
     if version != u64::from(VERSION) {
         return Err(format!(
             "`version`: this is version {version} of the format, and {VERSION} can be read"
@@ -89,31 +90,31 @@ fn header(line: &Object<'_>) -> Result<Vec<NodeAtStart>, String> {
     }
     line.required("nodes", "the nodes before the first record")?;
     let mut nodes = Vec::new();
-    for (at, value) in line.list("nodes")?.iter().enumerate() {
+    for (at, value) in line.array("nodes")?.iter().enumerate() {
         let path = format!("nodes[{at}].");
-        nodes.push(line.part(value, &path, node_at_start)?);
+        nodes.push(line.read_nested(value, &path, parse_node_at_start)?);
     }
     cluster::arrange(&mut nodes, |node| node.node);
-    if let Some(twice) = nodes.windows(2).find(|pair| pair[0].node == pair[1].node) {
-        return Err(format!("`nodes`: n{} is there twice", twice[0].node));
+    if let Some(duplicate) = nodes.windows(2).find(|pair| pair[0].node == pair[1].node) {
+        return Err(format!("`nodes`: n{} is there twice", duplicate[0].node));
     }
     Ok(nodes)
 }
 
 /// Parses one item of the header's `nodes`.
-fn node_at_start(object: &Object<'_>) -> Result<NodeAtStart, String> {
+fn parse_node_at_start(object: &Object<'_>) -> Result<NodeAtStart, String> {
     let role = match object.get("role") {
-        Some(_) => object.word("role", &ROLES)?,
+        Some(_) => object.one_of("role", &ROLES)?,
         None => StateType::Follower,
     };
     Ok(NodeAtStart {
-        node: node_id(object, "node")?,
-        up: object.flag_or("up", true)?,
-        term: object.number_or("term", 0)?,
-        vote: object.number_or("vote", 0)?,
+        node: parse_node_id(object, "node")?,
+        up: object.bool_or("up", true)?,
+        term: object.integer_or("term", 0)?,
+        vote: object.integer_or("vote", 0)?,
         role,
-        last: object.number_or("last", 0)?,
-        commit: object.number_or("commit", 0)?,
+        last: object.integer_or("last", 0)?,
+        commit: object.integer_or("commit", 0)?,
     })
 }
 
@@ -124,46 +125,46 @@ struct Reader {
     nodes: Vec<NodeAtStart>,
     /// The number of records before each header line. There are several header lines if the traces
     /// of several machines were concatenated.
-    parts: Vec<usize>,
+    trace_starts: Vec<usize>,
     records: Vec<Record>,
     lines: Vec<usize>,
     texts: Vec<Arc<str>>,
     errors: Vec<ScriptError>,
     /// Whether any record lacks a time.
-    untimed: bool,
+    has_untimed_record: bool,
     /// The unknown fields and record kinds found so far.
-    unknown: Vec<LeftOut>,
+    unknown: Vec<UnknownName>,
     /// Whether an unknown name is probably a typo.
-    is_doubtful: bool,
+    has_likely_typos: bool,
     /// The start of an output line that `go test -json` or Docker split over several objects.
-    piece: String,
+    partial_line: String,
 }
 
 /// An unknown field or record kind, which the parser ignores.
-struct LeftOut {
+struct UnknownName {
     /// How the warning refers to the name, such as `the event "lunch"`.
-    what: String,
+    description: String,
     /// The known name that was probably intended.
-    meant: Option<String>,
+    suggestion: Option<String>,
     /// The first line on which the name appears.
     line: usize,
     /// How often the name appears.
-    times: usize,
+    count: usize,
 }
 
-impl LeftOut {
-    fn remark(&self) -> ScriptError {
+impl UnknownName {
+    fn warning(&self) -> ScriptError {
         let text = suggest(
-            &format!("{} is not known", self.what),
-            self.meant.as_deref(),
+            &format!("{} is not known", self.description),
+            self.suggestion.as_deref(),
         );
-        let times = match self.times {
+        let count = match self.count {
             1 => String::new(),
-            times => format!(", {times} times"),
+            count => format!(", {count} times"),
         };
         ScriptError::new(
             self.line,
-            format!("{text}: left out and not checked{times}"),
+            format!("{text}: left out and not checked{count}"),
         )
     }
 }
@@ -171,109 +172,113 @@ impl LeftOut {
 impl Reader {
     /// Parses a JSON object as a header, a record or captured output. Returns whether the object
     /// belongs to the trace.
-    fn object(&mut self, line: usize, text: &str, value: &Value) -> Result<bool, String> {
+    fn read_object(&mut self, line: usize, text: &str, value: &Value) -> Result<bool, String> {
         let has = |name: &&str| value.get(name).is_some();
         let unknown = RefCell::default();
         if has(&"trace") {
-            let nodes = Object::read(value, "", &unknown, header)?;
+            let nodes = Object::read(value, "", &unknown, parse_header)?;
             let is_new =
                 |node: &NodeAtStart| self.nodes.iter().all(|known| known.node != node.node);
             let new: Vec<_> = nodes.into_iter().filter(is_new).collect();
             self.nodes.extend(new);
-            self.parts.push(self.records.len());
+            self.trace_starts.push(self.records.len());
         } else if !["what", "node"].iter().any(has) {
-            return self.output(line, value);
+            return self.read_captured_output(line, value);
         } else if let Some(record) =
-            Object::read(value, "", &unknown, |object| self.record(object))?
+            Object::read(value, "", &unknown, |object| self.parse_record(object))?
         {
             self.lines.push(line);
             self.texts.push(Arc::from(text));
             self.records.push(record);
         } else {
             let kind = value["what"].as_str().unwrap_or_default();
-            let meant = similar(&kind.to_ascii_lowercase(), KINDS.into_iter());
-            self.is_doubtful |= !kind.starts_with(|c: char| c.is_ascii_alphabetic());
-            self.leave_out(line, format!("the event {kind:?}"), meant);
+            let suggestion = similar(&kind.to_ascii_lowercase(), RECORD_KINDS.into_iter());
+            self.has_likely_typos |= !kind.starts_with(|c: char| c.is_ascii_alphabetic());
+            self.note_unknown_name(line, format!("the event {kind:?}"), suggestion);
             return Ok(true);
         }
-        for (name, meant) in unknown.into_inner() {
-            self.leave_out(line, format!("`{name}`"), meant.map(str::to_owned));
+        for UnknownField { path, suggestion } in unknown.into_inner() {
+            self.note_unknown_name(line, format!("`{path}`"), suggestion.map(str::to_owned));
         }
         Ok(true)
     }
 
     /// Parses the program output that `go test -json` or Docker wrapped in a JSON object. Returns
     /// whether the object belongs to the trace; an incomplete line is assumed to.
-    fn output(&mut self, line: usize, value: &Value) -> Result<bool, String> {
+    fn read_captured_output(&mut self, line: usize, value: &Value) -> Result<bool, String> {
         let mut texts = ["Output", "log"].iter().map(|name| value[name].as_str());
         let Some(text) = texts.find_map(|text| text) else {
             return Ok(false);
         };
-        self.piece.push_str(text);
+        self.partial_line.push_str(text);
         if !text.ends_with('\n') {
             return Ok(true);
         }
         let mut is_trace = false;
-        for (_, text, value) in Objects::new(&std::mem::take(&mut self.piece)) {
-            is_trace |= self.object(line, text, &value?)?;
+        for FoundObject { text, value, .. } in Objects::new(&std::mem::take(&mut self.partial_line))
+        {
+            is_trace |= self.read_object(line, text, &value?)?;
         }
         Ok(is_trace)
     }
 
     /// Counts an occurrence of an unknown name. At most [`ERROR_LIMIT`] different names are kept.
-    fn leave_out(&mut self, line: usize, what: String, meant: Option<String>) {
-        self.is_doubtful |= meant.is_some();
+    fn note_unknown_name(&mut self, line: usize, description: String, suggestion: Option<String>) {
+        self.has_likely_typos |= suggestion.is_some();
         // Compare only the last part of a path, so that the same field of two entries counts as one
         // name.
-        let name = |what: &str| what.rfind('.').unwrap_or(0);
-        let is_same = |known: &&mut LeftOut| {
-            let (known_name, name) = (&known.what[name(&known.what)..], &what[name(&what)..]);
-            known.meant == meant && known_name.trim_matches('`') == name.trim_matches('`')
+        let field_start = |description: &str| description.rfind('.').unwrap_or(0);
+        let is_same = |known: &&mut UnknownName| {
+            let known_name = &known.description[field_start(&known.description)..];
+            let name = &description[field_start(&description)..];
+            known.suggestion == suggestion && known_name.trim_matches('`') == name.trim_matches('`')
         };
         let is_full = self.unknown.len() == ERROR_LIMIT;
         match self.unknown.iter_mut().find(is_same) {
-            Some(known) => known.times += 1,
+            Some(known) => known.count += 1,
             None if is_full => {}
-            None => self.unknown.push(LeftOut {
-                what,
-                meant,
+            None => self.unknown.push(UnknownName {
+                description,
+                suggestion,
                 line,
-                times: 1,
+                count: 1,
             }),
         }
     }
 
     /// Returns the parsed trace, or the errors if there were any. `ignored_lines` are the numbers
     /// of the lines that do not belong to the trace.
-    fn finish(mut self, others: &[usize]) -> Result<Source, Vec<ScriptError>> {
-        if self.parts.is_empty() && self.records.is_empty() && self.errors.is_empty() {
-            let reason = format!("expected a trace: {HEAD} and then a line for each event");
+    fn finish(mut self, ignored_lines: &[usize]) -> Result<ParsedTrace, Vec<ScriptError>> {
+        if self.trace_starts.is_empty() && self.records.is_empty() && self.errors.is_empty() {
+            let reason =
+                format!("expected a trace: {HEADER_EXAMPLE} and then a line for each event");
             self.errors.push(ScriptError::new(1, reason));
         }
         if !self.errors.is_empty() {
             return Err(self.errors);
         }
-        self.put_together();
-        self.begin_at_zero().map_err(|error| vec![error])?;
-        let mut remarks: Vec<_> = self.unknown.iter().map(LeftOut::remark).collect();
-        if let Some((first, more)) = others.split_first() {
+        self.merge_traces();
+        self.make_times_relative().map_err(|error| vec![error])?;
+        let mut remarks: Vec<_> = self.unknown.iter().map(UnknownName::warning).collect();
+        if let Some((first, more)) = ignored_lines.split_first() {
             let reason = match more.len() {
                 0 => "this is no event, and left out".to_owned(),
                 more => format!("this is no event, and left out, as {more} more"),
             };
             remarks.push(ScriptError::new(*first, reason));
         }
-        if self.parts.is_empty() {
-            let reason = format!("{HEAD} is missing: every node begins with an empty log");
+        if self.trace_starts.is_empty() {
+            let reason =
+                format!("{HEADER_EXAMPLE} is missing: every node begins with an empty log");
             remarks.push(ScriptError::new(1, reason));
         }
         if self.nodes.is_empty() {
-            self.nodes = nodes_of(&self.records);
+            self.nodes = infer_initial_nodes(&self.records);
         }
         arrange(&mut self.nodes, |node| node.node);
         arrange(&mut remarks, ScriptError::line);
-        Ok(Source {
-            timed: !self.untimed && !self.records.is_empty(),
+        Ok(ParsedTrace {
+            timed: !self.has_untimed_record && !self.records.is_empty(),
             trace: Trace {
                 nodes: self.nodes,
                 records: self.records,
@@ -281,17 +286,17 @@ impl Reader {
             lines: self.lines,
             texts: self.texts,
             remarks,
-            is_doubtful: self.is_doubtful,
+            is_doubtful: self.has_likely_typos,
         })
     }
 
     /// Merges the records of concatenated traces into one sequence and renumbers their positions.
-    fn put_together(&mut self) {
-        if self.parts.len() < 2 {
+    fn merge_traces(&mut self) {
+        if self.trace_starts.len() < 2 {
             return;
         }
-        self.parts[0] = 0;
-        let order = order(&self.records, &self.parts);
+        self.trace_starts[0] = 0;
+        let order = merged_order(&self.records, &self.trace_starts);
         let sorted = order.iter().map(|at| self.records[*at].clone());
         let mut last_ms = 0;
         let sorted = sorted.zip(1..).map(|(record, position)| {
@@ -309,14 +314,14 @@ impl Reader {
 
     /// Makes Unix timestamps relative to the first record. Fails if a time still exceeds
     /// [`MAX_NUMBER`].
-    fn begin_at_zero(&mut self) -> Result<(), ScriptError> {
-        let begin = self.records.first().map_or(0, |first| first.ms);
-        let begin = if begin > MAX { begin } else { 0 };
+    fn make_times_relative(&mut self) -> Result<(), ScriptError> {
+        let origin_ms = self.records.first().map_or(0, |first| first.ms);
+        let origin_ms = if origin_ms > MAX_NUMBER { origin_ms } else { 0 };
         for (record, line) in self.records.iter_mut().zip(&self.lines) {
-            record.ms -= begin;
-            if record.ms > MAX {
+            record.ms -= origin_ms;
+            if record.ms > MAX_NUMBER {
                 let reason = format!(
-                    "`ms`: expected at most {MAX} ms since the first event, found {}",
+                    "`ms`: expected at most {MAX_NUMBER} ms since the first event, found {}",
                     record.ms
                 );
                 return Err(ScriptError::new(*line, reason));
@@ -326,29 +331,29 @@ impl Reader {
     }
 
     /// Parses a record. Returns `None` if its kind is unknown.
-    fn record(&mut self, line: &Object<'_>) -> Result<Option<Record>, String> {
-        let Some(what) = parse_event(line.text("what")?, line)? else {
+    fn parse_record(&mut self, line: &Object<'_>) -> Result<Option<Record>, String> {
+        let Some(what) = parse_record_kind(line.string("what")?, line)? else {
             return Ok(None);
         };
-        let without_node = matches!(what, What::Violated { .. });
+        let without_node = matches!(what, RecordKind::Violated { .. });
         let node = match without_node {
-            true => line.number_or("node", 0)?,
-            false => node_id(line, "node")?,
+            true => line.integer_or("node", 0)?,
+            false => parse_node_id(line, "node")?,
         };
         let term = match without_node {
-            true => line.number_or("term", 0)?,
-            false => line.number("term")?,
+            true => line.integer_or("term", 0)?,
+            false => line.integer("term")?,
         };
-        let part = self.parts.last().map_or(0, |first| *first);
-        let last = self.records[part..].last();
+        let trace_start = self.trace_starts.last().map_or(0, |first| *first);
+        let last = self.records[trace_start..].last();
         let (last_ms, last_position) = last.map_or((0, 0), |last| (last.ms, last.position));
-        let time = line.time("ms")?;
-        self.untimed |= time.is_none();
+        let time = line.time_ms("ms")?;
+        self.has_untimed_record |= time.is_none();
         let ms = time.unwrap_or(last_ms);
         if ms < last_ms {
             return Err(format!("`ms`: time falls from {last_ms} to {ms}"));
         }
-        let position = line.number_or("position", last_position as u64 + 1)? as usize;
+        let position = line.integer_or("position", last_position as u64 + 1)? as usize;
         if position < last_position {
             return Err(format!(
                 "`position`: it falls from {last_position} to {position}"
@@ -366,7 +371,7 @@ impl Reader {
 
 /// Infers the initial nodes of a trace whose header is missing or lists none. These are all nodes
 /// that the records mention, except those that first appear in a `start` record.
-fn nodes_of(records: &[Record]) -> Vec<NodeAtStart> {
+fn infer_initial_nodes(records: &[Record]) -> Vec<NodeAtStart> {
     let mut nodes: Vec<(NodeId, bool)> = Vec::new();
     let mut note = |node, is_start| {
         if node > 0 && nodes.iter().all(|(known, _)| *known != node) {
@@ -374,14 +379,14 @@ fn nodes_of(records: &[Record]) -> Vec<NodeAtStart> {
         }
     };
     for record in records {
-        note(record.node, matches!(record.what, What::Start { .. }));
+        note(record.node, matches!(record.what, RecordKind::Start { .. }));
         if let Some(message) = record.what.message() {
             note(message.from, false);
             note(message.to, false);
         }
     }
     let nodes = nodes.into_iter().filter(|(_, is_start)| !is_start);
-    let fresh = |(node, _)| NodeAtStart {
+    let empty_node = |(node, _)| NodeAtStart {
         node,
         up: true,
         term: 0,
@@ -390,5 +395,5 @@ fn nodes_of(records: &[Record]) -> Vec<NodeAtStart> {
         last: 0,
         commit: 0,
     };
-    nodes.map(fresh).collect()
+    nodes.map(empty_node).collect()
 }

@@ -5,26 +5,28 @@
 //! line before playback, and all violations are known from the start. No input can change what
 //! happened. [`crate::read`] parses the format that `docs/trace-format.md` defines.
 mod check;
-mod flights;
+mod in_flight;
+mod indexed_trace;
 mod node;
 mod state;
-mod tape;
 
 #[cfg(test)]
 mod tests;
 
-pub use check::CHECKED;
-pub use tape::Finding;
+#[allow(deprecated)]
+pub use crate::compat::CHECKED;
+pub use check::CHECKED_INVARIANTS;
+pub use indexed_trace::Finding;
 
 use cluster::event::{Event, Violation};
 use cluster::input::{Input, Refusal};
 use cluster::view::{CellView, MessageView, NodeView};
 use datadriven::ScriptError;
+use indexed_trace::IndexedTrace;
 use raft_core::{ConfState, Index, NodeId};
 use state::State;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
-use tape::Tape;
 
 /// The duration of a step, in milliseconds, in a trace without times.
 pub const STEP_MS: u64 = 20;
@@ -32,9 +34,9 @@ pub const STEP_MS: u64 = 20;
 /// A trace and the current playback position in it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Recording {
-    tape: Arc<Tape>,
+    trace: Arc<IndexedTrace>,
     /// The number of steps played so far.
-    at: usize,
+    position: usize,
     state: State,
 }
 
@@ -44,45 +46,45 @@ impl Recording {
     /// # Errors
     /// Returns the syntax errors, or else the first record that contradicts the records before it.
     pub fn open(text: &str) -> Result<Self, Vec<ScriptError>> {
-        let tape = Tape::read(text)?;
+        let trace = IndexedTrace::read(text)?;
         Ok(Self {
-            state: tape.start.clone(),
-            tape: Arc::new(tape),
-            at: 0,
+            state: trace.initial_state.clone(),
+            trace: Arc::new(trace),
+            position: 0,
         })
     }
 
     /// Returns the invariant violations in the whole trace, oldest first.
     pub fn findings(&self) -> &[Finding] {
-        &self.tape.findings
+        &self.trace.findings
     }
 
     /// Returns the parser's warnings about ignored input, such as unknown fields.
-    pub fn remarks(&self) -> &[ScriptError] {
-        &self.tape.source.remarks
+    pub fn warnings(&self) -> &[ScriptError] {
+        &self.trace.parsed.remarks
     }
 
     /// Returns whether an ignored name is probably a typo, in which case violations can go
     /// undetected.
-    pub fn is_doubtful(&self) -> bool {
-        self.tape.source.is_doubtful
+    pub fn has_likely_typos(&self) -> bool {
+        self.trace.parsed.is_doubtful
     }
 
     /// Returns the number of steps. Consecutive records with the same position form one step.
     pub fn steps(&self) -> usize {
-        self.tape.steps()
+        self.trace.step_count()
     }
 
     /// Returns whether every record has a time.
     pub fn is_timed(&self) -> bool {
-        self.tape.source.timed
+        self.trace.parsed.timed
     }
 
     /// Returns the line number (from 1) and the source text of each record of the step that was
     /// played last. The list is empty before the first step.
     pub fn last_step(&self) -> Vec<(usize, Arc<str>)> {
-        let last = self.at.checked_sub(1);
-        last.map_or_else(Vec::new, |step| self.tape.lines(step))
+        let last = self.position.checked_sub(1);
+        last.map_or_else(Vec::new, |step| self.trace.step_lines(step))
     }
 
     /// Plays the next step and returns its events. Does nothing if [`check`](Self::check) rejects
@@ -91,14 +93,14 @@ impl Recording {
         if self.check(input).is_err() {
             return Vec::new();
         }
-        self.state.now_ms = self.tape.time_of_step(self.at);
+        self.state.now_ms = self.trace.step_time_ms(self.position);
         let mut events = Vec::new();
-        for record in self.tape.step(self.at) {
+        for record in self.trace.step_records(self.position) {
             // `open` has verified that every record can be applied.
-            let _ = self.state.apply(&self.tape.context(record), &mut events);
-            events.extend(self.tape.found_at(record));
+            let _ = self.state.apply(&self.trace.context(record), &mut events);
+            events.extend(self.trace.violation_events_at(record));
         }
-        self.at += 1;
+        self.position += 1;
         events
     }
 
@@ -106,7 +108,9 @@ impl Recording {
     /// its last step.
     pub fn check(&self, input: &Input) -> Result<(), Refusal> {
         match input {
-            Input::Next if self.at >= self.tape.steps() => Err(Refusal::NothingScheduled),
+            Input::Next if self.position >= self.trace.step_count() => {
+                Err(Refusal::NothingScheduled)
+            }
             Input::Next => Ok(()),
             _ => Err(Refusal::TraceIsOver),
         }
@@ -120,12 +124,12 @@ impl Recording {
 
     /// Returns the time of the next step in milliseconds, or `None` at the end of the trace.
     pub fn peek(&self) -> Option<u64> {
-        (self.at < self.tape.steps()).then(|| self.tape.time_of_step(self.at))
+        (self.position < self.trace.step_count()).then(|| self.trace.step_time_ms(self.position))
     }
 
     /// Returns the invariant violations in the steps played so far.
     pub fn violations(&self) -> &[Violation] {
-        self.tape.violations(self.at)
+        self.trace.violations(self.position)
     }
 
     /// Returns a view of every node, ordered by id.
@@ -135,9 +139,9 @@ impl Recording {
     }
 
     /// Returns the known entries of a node's log within `range`, ordered by index.
-    pub fn cells(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<CellView> {
+    pub fn entries(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<CellView> {
         let node = self.state.nodes.get(&node);
-        node.map_or_else(Vec::new, |node| node.cells(range))
+        node.map_or_else(Vec::new, |node| node.entries(range))
     }
 
     /// Returns the configuration that a node uses, or `None` if the node is down or unknown.
@@ -148,6 +152,6 @@ impl Recording {
 
     /// Returns the messages in flight, in the order in which they were sent.
     pub fn messages(&self) -> Vec<MessageView> {
-        self.state.flights.views()
+        self.state.in_flight.views()
     }
 }

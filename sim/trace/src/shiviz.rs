@@ -1,6 +1,6 @@
 //! Exports a trace for ShiViz (<https://bestchai.bitbucket.io/shiviz/>), which needs each event
 //! with the vector clock of its host.
-use super::{Record, Trace, What};
+use super::{Record, RecordKind, Trace};
 use cluster::input::MessageId;
 use cluster::view::role_name;
 use raft_core::NodeId;
@@ -8,21 +8,22 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 
 /// The regular expression with which ShiViz parses the log. It is the first line of the file.
-const PARSER: &str = r"(?<ms>\d+)ms step (?<step>\d+): (?<event>.*)\n(?<host>\S+) (?<clock>\{.*\})";
+const PARSER_REGEX: &str =
+    r"(?<ms>\d+)ms step (?<step>\d+): (?<event>.*)\n(?<host>\S+) (?<clock>\{.*\})";
 
 /// The number of events of each node that are known to have happened before.
-type Clock = BTreeMap<NodeId, u64>;
+type VectorClock = BTreeMap<NodeId, u64>;
 
 /// Formats a trace as a ShiViz log.
 ///
 /// The first line is the regular expression that parses the log. The second line is empty because
 /// there is only one execution. Lost messages are omitted because a loss is not an event of a host.
 pub fn shiviz(trace: &Trace) -> String {
-    let mut text = format!("{PARSER}\n\n");
-    let mut clocks: BTreeMap<NodeId, Clock> = BTreeMap::new();
-    let mut sent: BTreeMap<MessageId, Clock> = BTreeMap::new();
+    let mut text = format!("{PARSER_REGEX}\n\n");
+    let mut clocks: BTreeMap<NodeId, VectorClock> = BTreeMap::new();
+    let mut sent: BTreeMap<MessageId, VectorClock> = BTreeMap::new();
     for record in &trace.records {
-        if let What::Duplicate { message, of } = &record.what {
+        if let RecordKind::Duplicate { message, of } = &record.what {
             // A duplicate has the same clock as the original message.
             if let Some(clock) = sent.get(of).cloned() {
                 sent.insert(message.id, clock);
@@ -33,14 +34,14 @@ pub fn shiviz(trace: &Trace) -> String {
             continue;
         };
         let clock = clocks.entry(record.node).or_default();
-        if let What::Receive { message } = &record.what {
+        if let RecordKind::Receive { message } = &record.what {
             for (node, count) in sent.get(&message.id).into_iter().flatten() {
                 let known = clock.entry(*node).or_default();
                 *known = (*known).max(*count);
             }
         }
         *clock.entry(record.node).or_default() += 1;
-        if let What::Send { message } = &record.what {
+        if let RecordKind::Send { message } = &record.what {
             sent.insert(message.id, clock.clone());
         }
         // Writing to a string cannot fail.
@@ -50,14 +51,14 @@ pub fn shiviz(trace: &Trace) -> String {
             record.ms,
             record.position,
             record.node,
-            vector(clock)
+            format_clock(clock)
         );
     }
     text
 }
 
 /// Formats a vector clock as a JSON object: `{"n1":2,"n2":1}`.
-fn vector(clock: &Clock) -> String {
+fn format_clock(clock: &VectorClock) -> String {
     let counts: Vec<_> = clock
         .iter()
         .map(|(node, count)| format!("\"n{node}\":{count}"))
@@ -69,38 +70,44 @@ fn vector(clock: &Clock) -> String {
 fn describe(record: &Record) -> Option<String> {
     let term = record.term;
     Some(match &record.what {
-        What::Start { commit, last, .. } => {
+        RecordKind::Start { commit, last, .. } => {
             format!("starts at term {term}, commit {commit}, last {last}")
         }
-        What::Crash => "crashes".to_string(),
-        What::Term => format!("enters term {term}"),
-        What::Role { role } => format!("is {} at term {term}", role_name(*role)),
-        What::Vote { candidate } => format!("votes for n{candidate} at term {term}"),
-        What::Append { entries } => {
+        RecordKind::Crash => "crashes".to_string(),
+        RecordKind::Term => format!("enters term {term}"),
+        RecordKind::Role { role } => format!("is {} at term {term}", role_name(*role)),
+        RecordKind::Vote { candidate } => format!("votes for n{candidate} at term {term}"),
+        RecordKind::Append { entries } => {
             let ids: Vec<_> = entries
                 .iter()
                 .map(|entry| format!("{}/{}", entry.index, entry.term))
                 .collect();
             format!("appends {}", ids.join(" "))
         }
-        What::Truncate { first, last } => format!("loses entries {first} to {last}"),
-        What::Commit { index } => format!("commits up to {index}"),
-        What::Apply { index, data } => format!("applies {index} {data:?}"),
-        What::Send { message } => format!("sends {}", message.text),
-        What::Receive { message } => format!("receives {}", message.text),
-        What::Snapshot { index, log_term } => format!("takes a snapshot at {index}/{log_term}"),
-        What::Restore { index, log_term } => {
+        RecordKind::Truncate { first, last } => format!("loses entries {first} to {last}"),
+        RecordKind::Commit { index } => format!("commits up to {index}"),
+        RecordKind::Apply { index, data } => format!("applies {index} {data:?}"),
+        RecordKind::Send { message } => format!("sends {}", message.text),
+        RecordKind::Receive { message } => format!("receives {}", message.text),
+        RecordKind::Snapshot { index, log_term } => {
+            format!("takes a snapshot at {index}/{log_term}")
+        }
+        RecordKind::Restore { index, log_term } => {
             format!("takes a snapshot at {index}/{log_term} in place of its log")
         }
-        What::Install { index, log_term } => format!("installs a snapshot at {index}/{log_term}"),
-        What::Compact { first, last } => format!("compacts entries {first} to {last}"),
-        What::Config { index, config } => {
+        RecordKind::Install { index, log_term } => {
+            format!("installs a snapshot at {index}/{log_term}")
+        }
+        RecordKind::Compact { first, last } => format!("compacts entries {first} to {last}"),
+        RecordKind::Config { index, config } => {
             format!(
                 "uses the configuration of {index}: voters {:?}",
                 config.voters
             )
         }
-        What::Lose { .. } | What::Duplicate { .. } | What::Violated { .. } => return None,
+        RecordKind::Lose { .. } | RecordKind::Duplicate { .. } | RecordKind::Violated { .. } => {
+            return None;
+        }
     })
     .map(|text| text.replace('\n', " "))
 }

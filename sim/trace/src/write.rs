@@ -24,22 +24,22 @@ pub fn jsonl(trace: &Trace) -> String {
         version: VERSION,
         nodes: &trace.nodes,
     };
-    let lines = [line(&header)];
+    let lines = [to_json_line(&header)];
     lines
         .into_iter()
-        .chain(trace.records.iter().map(line))
+        .chain(trace.records.iter().map(to_json_line))
         .collect()
 }
 
-fn line(value: &impl Serialize) -> String {
+fn to_json_line(value: &impl Serialize) -> String {
     let text = serde_json::to_string(value);
-    text.expect("plain values have a form in JSON") + "\n"
+    text.expect("headers and records can always be serialized") + "\n"
 }
 
 /// A log entry as it appears in JSON.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Entry {
+struct JsonEntry {
     index: Index,
     term: Term,
     data: Arc<str>,
@@ -47,24 +47,24 @@ struct Entry {
     conf_change: bool,
 }
 
-fn entry(cell: &CellView) -> Entry {
-    Entry {
-        index: cell.index,
-        term: cell.term,
-        data: cell.text.clone(),
-        conf_change: cell.conf_change,
+fn to_json_entry(view: &CellView) -> JsonEntry {
+    JsonEntry {
+        index: view.index,
+        term: view.term,
+        data: view.text.clone(),
+        conf_change: view.conf_change,
     }
 }
 
 /// Serializes the `entries` field of a record.
-pub(super) fn entries<S: Serializer>(cells: &[CellView], to: S) -> Result<S::Ok, S::Error> {
-    to.collect_seq(cells.iter().map(entry))
+pub(super) fn entries<S: Serializer>(views: &[CellView], serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_seq(views.iter().map(to_json_entry))
 }
 
 /// A message as it appears in JSON.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Message {
+struct JsonMessage {
     id: MessageId,
     #[serde(rename = "type", serialize_with = "text")]
     kind: MessageType,
@@ -74,14 +74,14 @@ struct Message {
     index: Index,
     log_term: Term,
     commit: Index,
-    entries: Vec<Entry>,
+    entries: Vec<JsonEntry>,
     reject: bool,
     reject_hint: Index,
 }
 
 /// Serializes the `message` field of a record.
-pub(super) fn message<S: Serializer>(view: &MessageView, to: S) -> Result<S::Ok, S::Error> {
-    let message = Message {
+pub(super) fn message<S: Serializer>(view: &MessageView, serializer: S) -> Result<S::Ok, S::Error> {
+    let message = JsonMessage {
         id: view.id,
         kind: view.kind,
         from: view.from,
@@ -90,9 +90,9 @@ pub(super) fn message<S: Serializer>(view: &MessageView, to: S) -> Result<S::Ok,
         index: view.index,
         log_term: view.log_term,
         commit: view.commit,
-        entries: view.text.entries().iter().map(entry).collect(),
+        entries: view.text.entries().iter().map(to_json_entry).collect(),
         reject: view.reject,
         reject_hint: view.reject_hint,
     };
-    message.serialize(to)
+    message.serialize(serializer)
 }

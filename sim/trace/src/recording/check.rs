@@ -1,7 +1,7 @@
 //! Checks the invariants for which a trace has enough data.
 use super::node::Node;
-use super::state::{Effects, State};
-use crate::{NodeAtStart, Record, What};
+use super::state::{Effects, OutOfOrderApply, State};
+use crate::{NodeAtStart, Record, RecordKind};
 use cluster::event::Violation;
 use cluster::invariants::{Checker, Delta, NodeState, Scene, Voters};
 use raft_core::{Entry, Index, NodeId, Payload, Term};
@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 /// The names of the invariants that are checked in a trace. They are those of
 /// [`cluster::invariants::TABLE`] that need no disks, `Progress` or clients, plus three that only a
 /// trace can violate.
-pub const CHECKED: [&str; 10] = [
+pub const CHECKED_INVARIANTS: [&str; 10] = [
     "election-safety",
     "leader-append-only",
     "log-matching",
@@ -29,7 +29,7 @@ const APPLIED_IN_ORDER: &str = "applied-in-order";
 
 /// Checks the records of a trace, one step at a time.
 #[derive(Debug, Default)]
-pub(super) struct Checks {
+pub(super) struct TraceChecker {
     checker: Checker,
     /// The effects of the current step on each node, in the order in which the nodes first
     /// appeared.
@@ -48,7 +48,7 @@ struct StepEffects {
     installed: Option<(Index, Term)>,
 }
 
-impl Checks {
+impl TraceChecker {
     /// Creates a checker for a trace that starts with `nodes`. The entries already in their logs
     /// are unknown, so they are not checked.
     pub(super) fn new(nodes: &[NodeAtStart], state: &State) -> Self {
@@ -56,19 +56,19 @@ impl Checks {
         let known_from = nodes.iter().map(|node| node.last).max().unwrap_or(0);
         checks.checker.start_after(known_from);
         for node in nodes {
-            checks.checker.follow(&Nodes(state), node.node);
+            checks.checker.follow(&CheckerView(state), node.node);
         }
         checks
     }
 
     /// Checks a record that was just applied, and saves its effects for
     /// [`finish_step`](Self::finish_step).
-    pub(super) fn record(&mut self, record: &Record, effects: Effects) -> Vec<Violation> {
+    pub(super) fn check_record(&mut self, record: &Record, effects: Effects) -> Vec<Violation> {
         let node = record.node;
-        if node == 0 || matches!(record.what, What::Lose { .. }) {
+        if node == 0 || matches!(record.what, RecordKind::Lose { .. }) {
             return Vec::new();
         }
-        let found = self.check_record(record, &effects);
+        let found = self.check_single_node(record, &effects);
         let existing = self.step.iter().position(|(id, _)| *id == node);
         let index = existing.unwrap_or_else(|| {
             self.step.push((node, StepEffects::default()));
@@ -86,7 +86,7 @@ impl Checks {
 
     /// Checks the invariants that concern only the record's own node: its term never decreases, it
     /// applies entries in order, and it votes once per term.
-    fn check_record(&mut self, record: &Record, effects: &Effects) -> Vec<Violation> {
+    fn check_single_node(&mut self, record: &Record, effects: &Effects) -> Vec<Violation> {
         let (node, term) = (record.node, record.term);
         let mut found = Vec::new();
         let mut report = |invariant: &'static str, section: &'static str, evidence: String| {
@@ -96,17 +96,17 @@ impl Checks {
                 evidence,
             });
         };
-        if let Some(before) = effects.fell_from {
+        if let Some(before) = effects.term_fell_from {
             let evidence = format!("the term of n{node} falls from {before} to {term}");
             report(TERM_NEVER_FALLS, "5.1", evidence);
         }
-        if let Some((expected, index)) = effects.skipped {
+        if let Some(OutOfOrderApply { expected, index }) = effects.out_of_order_apply {
             let evidence = format!("n{node} applies {index}, where {expected} is next");
             report(APPLIED_IN_ORDER, "5.3", evidence);
         }
         let vote = match &record.what {
-            What::Vote { candidate } => Some((effects.voted_before, *candidate)),
-            What::Send { message }
+            RecordKind::Vote { candidate } => Some((effects.previous_vote, *candidate)),
+            RecordKind::Send { message }
                 if !message.reject && message.kind == raft_core::MessageType::MsgVoteResp =>
             {
                 let previous = self.granted.insert((node, message.term), message.to);
@@ -125,7 +125,7 @@ impl Checks {
     }
 
     /// Ends the current step and checks the invariants that compare nodes with each other.
-    pub(super) fn step(&mut self, state: &State) -> Vec<Violation> {
+    pub(super) fn finish_step(&mut self, state: &State) -> Vec<Violation> {
         let mut found = Vec::new();
         for (node, total) in std::mem::take(&mut self.step) {
             let delta = Delta {
@@ -136,7 +136,7 @@ impl Checks {
                 progress_changed: false,
                 unexplained: &[],
             };
-            found.extend(self.checker.check(&Nodes(state), &delta));
+            found.extend(self.checker.check(&CheckerView(state), &delta));
         }
         found
     }
@@ -144,20 +144,20 @@ impl Checks {
 
 /// Presents the nodes of a trace to the invariant checker, without disks, configurations or
 /// `Progress`.
-struct Nodes<'a>(&'a State);
+struct CheckerView<'a>(&'a State);
 
-impl Scene for Nodes<'_> {
+impl Scene for CheckerView<'_> {
     fn node_count(&self) -> u64 {
         self.0.nodes.keys().next_back().copied().unwrap_or(0)
     }
 
     fn state(&self, node: NodeId) -> NodeState {
-        let unseen;
+        let unknown_node;
         let node = match self.0.nodes.get(&node) {
             Some(node) => node,
             None => {
-                unseen = Node::default();
-                &unseen
+                unknown_node = Node::default();
+                &unknown_node
             }
         };
         let last = node.log.last_id();

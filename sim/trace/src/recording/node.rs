@@ -25,7 +25,7 @@ pub(super) struct Node {
     /// might have reached the disk.
     snapshot_log: Option<LogTail>,
     /// Whether the trace contains every entry that the node ever held.
-    whole: bool,
+    has_full_history: bool,
     pub(super) committed: Index,
     pub(super) applied: Index,
     /// The index that the state machine must apply next, if it is known.
@@ -41,14 +41,21 @@ pub(super) struct Node {
     /// vote.
     votes: BTreeMap<NodeId, bool>,
     /// The last `MsgApp` that the node received. It explains a later truncation.
-    append: Option<(NodeId, Vec<(Index, Term)>)>,
+    last_append: Option<ReceivedAppend>,
+}
+
+/// The sender and the entries of a `MsgApp` that a node received.
+#[derive(Clone, Debug, PartialEq)]
+struct ReceivedAppend {
+    leader: NodeId,
+    entries: Vec<EntryId>,
 }
 
 impl Node {
     /// Creates a node that is down and whose log holds unknown entries up to index `last`.
-    pub(super) fn unseen(last: Index, config: ConfState) -> Self {
+    pub(super) fn with_unknown_log(last: Index, config: ConfState) -> Self {
         Self {
-            log: unknown_up_to(last),
+            log: unknown_log_up_to(last),
             config,
             ..Self::default()
         }
@@ -56,15 +63,15 @@ impl Node {
 
     /// Creates a node from the trace's header. The entries in its log are unknown.
     pub(super) fn at_start(start: &NodeAtStart, config: ConfState) -> Self {
-        let mut node = Self::unseen(start.last, config);
+        let mut node = Self::with_unknown_log(start.last, config);
         (node.up, node.role, node.term) = (start.up, start.role, start.term);
         node.vote = start.vote;
         (node.committed, node.applied) = (start.commit, start.commit);
         if start.role == StateType::Leader {
             node.lead = start.node;
         }
-        node.whole = (start.last, start.commit) == (0, 0);
-        node.begin_machine();
+        node.has_full_history = (start.last, start.commit) == (0, 0);
+        node.reset_state_machine();
         node
     }
 
@@ -104,19 +111,19 @@ impl Node {
         if self.snapshot.0 > last.min(commit) {
             self.snapshot = (0, 0);
             self.kv_in_snapshot = None;
-            self.whole = false;
+            self.has_full_history = false;
         }
-        self.whole |= (last, commit) == (0, 0);
+        self.has_full_history |= (last, commit) == (0, 0);
         self.up = true;
         self.role = StateType::Follower;
         self.lead = 0;
         self.committed = commit;
         self.votes.clear();
-        self.append = None;
+        self.last_append = None;
         let (index, _) = self.snapshot;
         self.applied = index;
         match index {
-            0 => self.begin_machine(),
+            0 => self.reset_state_machine(),
             _ => {
                 self.next_apply = None;
                 self.kv = self.kv_in_snapshot.clone();
@@ -127,9 +134,9 @@ impl Node {
 
     /// Resets the state machine to empty, or to unknown if the trace lacks some of the node's
     /// entries.
-    fn begin_machine(&mut self) {
-        self.kv = self.whole.then(Kv::default);
-        self.next_apply = self.whole.then_some(1);
+    fn reset_state_machine(&mut self) {
+        self.kv = self.has_full_history.then(Kv::default);
+        self.next_apply = self.has_full_history.then_some(1);
     }
 
     /// Stops the node's process and reverts its log to the one on disk if a snapshot was not
@@ -139,15 +146,15 @@ impl Node {
         self.role = StateType::Follower;
         self.lead = 0;
         self.votes.clear();
-        self.append = None;
+        self.last_append = None;
         if let Some(disk_log) = self.disk_log.take() {
             self.snapshot_log = Some(std::mem::replace(&mut self.log, disk_log));
         }
-        self.limit_to_log();
+        self.clamp_indexes_to_log();
     }
 
     /// Sets the node's term and clears its vote, its leader and the votes it received.
-    pub(super) fn enter(&mut self, term: Term) {
+    pub(super) fn set_term(&mut self, term: Term) {
         self.term = term;
         self.vote = 0;
         self.lead = 0;
@@ -201,19 +208,21 @@ impl Node {
                 "`first`, `last`: expected a range that ends with {end}, as its log does, found {first} to {last}"
             ));
         }
-        let removed = self.cells(first..=last);
+        let removed = self.entries(first..=last);
         let reason = match self.up {
             false => TruncateReason::Crash,
-            true => self.conflict(first).unwrap_or(TruncateReason::Unrecorded),
+            true => self
+                .conflict_at(first)
+                .unwrap_or(TruncateReason::Unrecorded),
         };
         self.truncate_after(first.saturating_sub(1));
-        self.limit_to_log();
+        self.clamp_indexes_to_log();
         Ok((removed, reason))
     }
 
     /// Limits the commit and applied indexes of a crashed node to its last index. Its next `start`
     /// record gives the exact values.
-    fn limit_to_log(&mut self) {
+    fn clamp_indexes_to_log(&mut self) {
         if !self.up {
             self.committed = self.committed.min(self.log.last());
             self.applied = self.applied.min(self.log.last());
@@ -222,9 +231,9 @@ impl Node {
 
     /// Returns a conflict as the reason for a truncation, if the last `MsgApp` had an entry at
     /// `index` with a different term from the log's.
-    fn conflict(&self, index: Index) -> Option<TruncateReason> {
-        let (leader, entries) = self.append.as_ref()?;
-        let (_, new_term) = *entries.iter().find(|(at, _)| *at == index)?;
+    fn conflict_at(&self, index: Index) -> Option<TruncateReason> {
+        let ReceivedAppend { leader, entries } = self.last_append.as_ref()?;
+        let new_term = entries.iter().find(|id| id.index == index)?.term;
         let old_term = self.log.term(index)?;
         (old_term != new_term).then_some(TruncateReason::Conflict {
             leader: *leader,
@@ -238,7 +247,7 @@ impl Node {
     /// log is unknown.
     fn truncate_after(&mut self, last: Index) {
         if last < self.log.before().index {
-            self.log = unknown_up_to(last);
+            self.log = unknown_log_up_to(last);
         } else if last < self.log.last() {
             self.log.cut(last);
         }
@@ -270,7 +279,7 @@ impl Node {
 
     /// Replaces the log in memory with a leader's snapshot. Returns the removed entries.
     pub(super) fn restore(&mut self, index: Index, term: Term) -> Vec<CellView> {
-        let removed = self.cells(self.log.first()..=self.log.last());
+        let removed = self.entries(self.log.first()..=self.log.last());
         let old = std::mem::replace(&mut self.log, LogTail::after(EntryId { index, term }));
         self.disk_log.get_or_insert(old);
         removed
@@ -315,14 +324,20 @@ impl Node {
         }
         if message.kind == MsgApp {
             let entries = message.text.entries();
-            let entries = entries.iter().map(|entry| (entry.index, entry.term));
-            self.append = Some((message.from, entries.collect()));
+            let ids = entries.iter().map(|entry| EntryId {
+                index: entry.index,
+                term: entry.term,
+            });
+            self.last_append = Some(ReceivedAppend {
+                leader: message.from,
+                entries: ids.collect(),
+            });
         }
     }
 
     /// Returns the known entries within `range`. A trace does not say where they are stored, so
     /// they count as durable.
-    pub(super) fn cells(&self, range: RangeInclusive<Index>) -> Vec<CellView> {
+    pub(super) fn entries(&self, range: RangeInclusive<Index>) -> Vec<CellView> {
         let first = (*range.start()).max(self.log.first());
         let last = (*range.end()).min(self.log.last());
         let entries = (first..=last).filter_map(|index| self.log.get(index));
@@ -382,7 +397,7 @@ impl Node {
 }
 
 /// Returns a log that ends at index `last` and whose entries are unknown.
-fn unknown_up_to(last: Index) -> LogTail {
+fn unknown_log_up_to(last: Index) -> LogTail {
     LogTail::after(EntryId {
         index: last,
         term: 0,

@@ -1,8 +1,8 @@
 //! The state of all nodes and messages at one point of a trace, and how each record changes it.
-use super::flights::{Flights, Route};
+use super::in_flight::{InFlightMessage, InFlightMessages, MessageLink};
 use super::node::Node;
-use crate::fields::{payload, raft_entries};
-use crate::{NodeAtStart, Record, What};
+use crate::fields::{to_payload, to_raft_entries};
+use crate::{NodeAtStart, Record, RecordKind};
 use cluster::event::{
     Event, LogEvent, LossReason, MachineEvent, NetworkEvent, NodeEvent, TruncateReason, Was,
 };
@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct State {
     pub(super) nodes: BTreeMap<NodeId, Node>,
-    pub(super) flights: Flights,
+    pub(super) in_flight: InFlightMessages,
     pub(super) now_ms: u64,
 }
 
@@ -24,10 +24,10 @@ pub(super) struct State {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct RecordContext<'a> {
     pub(super) record: &'a Record,
-    pub(super) route: Route,
+    pub(super) link: MessageLink,
     /// For a send, the time of the message's delivery or loss in milliseconds. `None` if the trace
     /// records neither.
-    pub(super) ends_ms: Option<u64>,
+    pub(super) end_ms: Option<u64>,
     /// The initial configuration of the nodes.
     pub(super) config: &'a ConfState,
 }
@@ -40,13 +40,29 @@ pub(super) struct Effects {
     /// The entry that the state machine applied, if the log contains its index.
     pub(super) applied: Option<Entry>,
     /// Set if the state machine applied an entry out of order.
-    pub(super) skipped: Option<(Index, Index)>,
+    pub(super) out_of_order_apply: Option<OutOfOrderApply>,
     /// The index and term of an installed snapshot.
     pub(super) installed: Option<(Index, Term)>,
     /// The node's previous term, if the record's term is lower.
-    pub(super) fell_from: Option<Term>,
+    pub(super) term_fell_from: Option<Term>,
     /// For a vote, the candidate that the node had already voted for in this term, or 0.
-    pub(super) voted_before: NodeId,
+    pub(super) previous_vote: NodeId,
+}
+
+/// An entry that was applied when a different index was next.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct OutOfOrderApply {
+    /// The index that should have been applied.
+    pub(super) expected: Index,
+    /// The index that was applied instead.
+    pub(super) index: Index,
+}
+
+/// A record that contradicts the records before it.
+pub(super) struct RecordError {
+    /// The index of the record.
+    pub(super) record: usize,
+    pub(super) reason: String,
 }
 
 impl State {
@@ -69,34 +85,34 @@ impl State {
         let record = context.record;
         let mut effects = Effects::default();
         match &record.what {
-            What::Violated { .. } => {}
-            What::Start {
+            RecordKind::Violated { .. } => {}
+            RecordKind::Start {
                 commit,
                 last,
                 vote,
                 entries,
             } => {
-                let entries = raft_entries(entries);
+                let entries = to_raft_entries(entries);
                 self.start(context, (*last, *commit), &entries, events)?;
-                self.node(record)?.vote = *vote;
-                effects.appended = ends(&entries);
+                self.node_for_record(record)?.vote = *vote;
+                effects.appended = index_range(&entries);
             }
-            What::Lose { message, reason } => {
-                let (message, reason) = (self.take(context, message), *reason);
+            RecordKind::Lose { message, reason } => {
+                let (message, reason) = (self.take_message(context, message), *reason);
                 events.push(Event::Network(NetworkEvent::Lost { message, reason }));
             }
-            What::Receive { message } => {
+            RecordKind::Receive { message } => {
                 self.receive(context, message, events)?;
-                effects.fell_from = keep_term(self.node(record)?, record, events);
+                effects.term_fell_from = update_term(self.node_for_record(record)?, record, events);
             }
-            What::Send { message } | What::Duplicate { message, .. } => {
-                effects.fell_from = keep_term(self.node(record)?, record, events);
+            RecordKind::Send { message } | RecordKind::Duplicate { message, .. } => {
+                effects.term_fell_from = update_term(self.node_for_record(record)?, record, events);
                 self.send(context, message, events)?;
             }
             _ => {
-                let state = self.node(record)?;
-                effects.fell_from = keep_term(state, record, events);
-                change(state, record, events, &mut effects)?;
+                let state = self.node_for_record(record)?;
+                effects.term_fell_from = update_term(state, record, events);
+                apply_to_node(state, record, events, &mut effects)?;
             }
         }
         Ok(effects)
@@ -105,9 +121,12 @@ impl State {
     /// Returns the node of a record. Fails if the node is unknown or down. Only two kinds of record
     /// are possible while it is down: a truncation caused by the crash, and the duplication of a
     /// message.
-    fn node(&mut self, record: &Record) -> Result<&mut Node, String> {
+    fn node_for_record(&mut self, record: &Record) -> Result<&mut Node, String> {
         let id = record.node;
-        let may_be_down = matches!(record.what, What::Truncate { .. } | What::Duplicate { .. });
+        let may_be_down = matches!(
+            record.what,
+            RecordKind::Truncate { .. } | RecordKind::Duplicate { .. }
+        );
         match self.nodes.get_mut(&id) {
             Some(node) if node.up || may_be_down => Ok(node),
             Some(_) => Err(format!("n{id} is down: it has to `start` before this")),
@@ -133,9 +152,9 @@ impl State {
             last,
         });
         let Some(node) = self.nodes.get_mut(&id) else {
-            let mut node = Node::unseen(last, context.config.clone());
+            let mut node = Node::with_unknown_log(last, context.config.clone());
             node.start(last, commit, entries)?;
-            node.enter(term);
+            node.set_term(term);
             self.nodes.insert(id, node);
             events.push(Event::Machine(MachineEvent::NodeAdded { node: id }));
             if (last, commit, term) != (0, 0, 0) {
@@ -152,12 +171,12 @@ impl State {
         let kept = entries
             .first()
             .map_or(last, |first| last.min(first.index.saturating_sub(1)));
-        let removed = node.cells(kept.saturating_add(1)..=node.log.last());
+        let removed = node.entries(kept.saturating_add(1)..=node.log.last());
         if !removed.is_empty() {
-            events.push(truncated(id, removed, TruncateReason::Crash));
+            events.push(truncation_event(id, removed, TruncateReason::Crash));
         }
         node.start(last, commit, entries)?;
-        node.enter(term);
+        node.set_term(term);
         events.push(restarted);
         Ok(())
     }
@@ -170,15 +189,15 @@ impl State {
         message: &MessageView,
         events: &mut Vec<Event>,
     ) -> Result<(), String> {
-        self.node(context.record)?.receive(message);
+        self.node_for_record(context.record)?.receive(message);
         if message.to != context.record.node {
             return Err(format!(
                 "`message.to`: expected {}, the node that receives it, found {}",
                 context.record.node, message.to
             ));
         }
-        let view = self.take(context, message);
-        let lost = self.flights.overtaken(view.from, view.to, view.id);
+        let view = self.take_message(context, message);
+        let lost = self.in_flight.remove_overtaken(view.from, view.to, view.id);
         events.extend(lost.into_iter().map(unrecorded_loss));
         events.push(Event::Network(NetworkEvent::Delivered { message: view }));
         Ok(())
@@ -199,34 +218,36 @@ impl State {
                 context.record.node, message.from
             ));
         }
-        let message = view(context, message, self.now_ms);
-        let ends = context.ends_ms.is_some();
-        let gone = self.flights.send(message.clone(), ends);
+        let message = message_in_flight(context, message, self.now_ms);
+        let evicted = self.in_flight.insert(InFlightMessage {
+            view: message.clone(),
+            has_recorded_end: context.end_ms.is_some(),
+        });
         events.push(Event::Network(match context.record.what {
-            What::Duplicate { .. } => NetworkEvent::Duplicated {
+            RecordKind::Duplicate { .. } => NetworkEvent::Duplicated {
                 message,
-                of: context.route.copy_of,
+                of: context.link.copy_of,
                 chance: false,
             },
             _ => NetworkEvent::Sent { message },
         }));
-        events.extend(gone.map(unrecorded_loss));
+        events.extend(evicted.map(unrecorded_loss));
         Ok(())
     }
 
     /// Removes and returns a message that is delivered or lost. Creates its view if the trace does
     /// not record its send.
-    fn take(&mut self, context: &RecordContext<'_>, message: &MessageView) -> MessageView {
-        let in_flight = self.flights.end(context.route.id);
-        in_flight.unwrap_or_else(|| view(context, message, self.now_ms))
+    fn take_message(&mut self, context: &RecordContext<'_>, message: &MessageView) -> MessageView {
+        let in_flight = self.in_flight.remove(context.link.id);
+        in_flight.unwrap_or_else(|| message_in_flight(context, message, self.now_ms))
     }
 }
 
 /// Updates a node's term to the record's term. Returns the previous term if the term decreases.
-fn keep_term(state: &mut Node, record: &Record, events: &mut Vec<Event>) -> Option<Term> {
+fn update_term(state: &mut Node, record: &Record, events: &mut Vec<Event>) -> Option<Term> {
     let (node, from, to) = (record.node, state.term, record.term);
     if to != from {
-        state.enter(to);
+        state.set_term(to);
     }
     if to > from {
         events.push(Event::Node(NodeEvent::TermChanged { node, from, to }));
@@ -235,7 +256,8 @@ fn keep_term(state: &mut Node, record: &Record, events: &mut Vec<Event>) -> Opti
 }
 
 /// Applies a record that changes only its own node.
-fn change(
+#[expect(clippy::too_many_lines, reason = "one flat arm per kind of record")]
+fn apply_to_node(
     state: &mut Node,
     record: &Record,
     events: &mut Vec<Event>,
@@ -243,7 +265,7 @@ fn change(
 ) -> Result<(), String> {
     let Record { node, term, .. } = *record;
     match record.what {
-        What::Crash => {
+        RecordKind::Crash => {
             let was = Was {
                 role: state.role,
                 term,
@@ -257,7 +279,7 @@ fn change(
                 outbox_lost: 0,
             }));
         }
-        What::Role { role: to } => {
+        RecordKind::Role { role: to } => {
             let from = state.role;
             state.set_role(node, to);
             // A candidate starts a new election when its election timer expires again.
@@ -270,41 +292,42 @@ fn change(
                 }));
             }
         }
-        What::Vote { candidate } => {
-            effects.voted_before = std::mem::replace(&mut state.vote, candidate);
+        RecordKind::Vote { candidate } => {
+            effects.previous_vote = std::mem::replace(&mut state.vote, candidate);
             events.push(Event::Node(NodeEvent::VoteCast {
                 node,
                 term,
                 candidate,
             }));
         }
-        What::Append { ref entries } => {
-            let entries = raft_entries(entries);
+        RecordKind::Append { ref entries } => {
+            let entries = to_raft_entries(entries);
             state.append(&entries)?;
-            effects.appended = ends(&entries);
+            effects.appended = index_range(&entries);
             if let Some((first, last)) = effects.appended {
                 events.push(Event::Log(LogEvent::Appended { node, first, last }));
             }
         }
-        What::Truncate { first, last } => {
+        RecordKind::Truncate { first, last } => {
             let (removed, reason) = state.truncate(first, last)?;
-            events.push(truncated(node, removed, reason));
+            events.push(truncation_event(node, removed, reason));
         }
-        What::Commit { index: to } => {
+        RecordKind::Commit { index: to } => {
             let from = std::mem::replace(&mut state.committed, to);
             if to > from {
                 events.push(Event::Log(LogEvent::Committed { node, from, to }));
             }
         }
-        What::Apply { index, ref data } => {
-            let payload = payload(data);
+        RecordKind::Apply { index, ref data } => {
+            let payload = to_payload(data);
             let text = EntryText::new(payload.clone());
             let skipped = state.next_apply.filter(|expected| *expected != index);
-            effects.skipped = skipped.map(|expected| (expected, index));
+            effects.out_of_order_apply =
+                skipped.map(|expected| OutOfOrderApply { expected, index });
             effects.applied = state.apply(index, payload);
             events.push(Event::Log(LogEvent::Applied { node, index, text }));
         }
-        What::Snapshot { index, log_term } => {
+        RecordKind::Snapshot { index, log_term } => {
             state.take_snapshot(index, log_term);
             events.push(Event::Log(LogEvent::SnapshotTaken {
                 node,
@@ -313,10 +336,12 @@ fn change(
                 bytes: 0,
             }));
         }
-        What::Restore { index, log_term } => restore(state, node, index, log_term, events),
-        What::Install { index, log_term } => {
+        RecordKind::Restore { index, log_term } => {
+            restore_snapshot(state, node, index, log_term, events)
+        }
+        RecordKind::Install { index, log_term } => {
             if state.log.before().index < index {
-                restore(state, node, index, log_term, events);
+                restore_snapshot(state, node, index, log_term, events);
             }
             state.install(index, log_term);
             effects.installed = Some((index, log_term));
@@ -326,11 +351,11 @@ fn change(
                 term: log_term,
             }));
         }
-        What::Compact { first, last } => {
+        RecordKind::Compact { first, last } => {
             state.compact(last)?;
             events.push(Event::Log(LogEvent::Compacted { node, first, last }));
         }
-        What::Config { index, ref config } => {
+        RecordKind::Config { index, ref config } => {
             state.config = config.clone();
             events.push(Event::Log(LogEvent::ConfChanged {
                 node,
@@ -339,14 +364,23 @@ fn change(
             }));
         }
         // `State::apply` handles these kinds itself.
-        What::Term | What::Start { .. } | What::Violated { .. } => {}
-        What::Send { .. } | What::Duplicate { .. } | What::Receive { .. } | What::Lose { .. } => {}
+        RecordKind::Term | RecordKind::Start { .. } | RecordKind::Violated { .. } => {}
+        RecordKind::Send { .. }
+        | RecordKind::Duplicate { .. }
+        | RecordKind::Receive { .. }
+        | RecordKind::Lose { .. } => {}
     }
     Ok(())
 }
 
 /// Replaces a node's log with a leader's snapshot and appends the resulting events.
-fn restore(state: &mut Node, node: NodeId, index: Index, term: Term, events: &mut Vec<Event>) {
+fn restore_snapshot(
+    state: &mut Node,
+    node: NodeId,
+    index: Index,
+    term: Term,
+    events: &mut Vec<Event>,
+) {
     let event = RaftEvent::Restored {
         id: node,
         commit: state.committed,
@@ -357,11 +391,11 @@ fn restore(state: &mut Node, node: NodeId, index: Index, term: Term, events: &mu
     let removed = state.restore(index, term);
     if !removed.is_empty() {
         let reason = TruncateReason::Snapshot { index, term };
-        events.push(truncated(node, removed, reason));
+        events.push(truncation_event(node, removed, reason));
     }
 }
 
-fn truncated(node: NodeId, removed: Vec<CellView>, reason: TruncateReason) -> Event {
+fn truncation_event(node: NodeId, removed: Vec<CellView>, reason: TruncateReason) -> Event {
     Event::Log(LogEvent::Truncated {
         node,
         removed,
@@ -370,7 +404,7 @@ fn truncated(node: NodeId, removed: Vec<CellView>, reason: TruncateReason) -> Ev
 }
 
 /// Returns the first and last index of `entries`, or `None` if there are none.
-fn ends(entries: &[Entry]) -> Option<(Index, Index)> {
+fn index_range(entries: &[Entry]) -> Option<(Index, Index)> {
     let (first, last) = entries.first().zip(entries.last())?;
     Some((first.index, last.index))
 }
@@ -382,10 +416,14 @@ fn unrecorded_loss(message: MessageView) -> Event {
 }
 
 /// Returns the view of a message that is sent at `now_ms`, with its new id and its arrival time.
-fn view(context: &RecordContext<'_>, message: &MessageView, now_ms: u64) -> MessageView {
-    let due_ms = context.ends_ms.unwrap_or(now_ms + super::STEP_MS);
+fn message_in_flight(
+    context: &RecordContext<'_>,
+    message: &MessageView,
+    now_ms: u64,
+) -> MessageView {
+    let due_ms = context.end_ms.unwrap_or(now_ms + super::STEP_MS);
     MessageView {
-        id: context.route.id,
+        id: context.link.id,
         sent_ms: now_ms,
         due_ms: due_ms.max(now_ms),
         ..message.clone()

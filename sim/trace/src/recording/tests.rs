@@ -9,22 +9,22 @@ use serde_json::json;
 #[path = "../../../tests/recorded_errors.rs"]
 mod recorded_errors;
 
-const HEAD: &str =
+const HEADER: &str =
     r#"{"trace":"raftglass","version":1,"nodes":[{"node":1},{"node":2},{"node":3}]}"#;
 
 /// Opens a trace that consists of `header` and `lines`, and panics if it is invalid.
-fn open_with(head: &str, lines: &[&str]) -> Recording {
-    let text = [&[head], lines].concat().join("\n");
+fn open_with_header(header: &str, lines: &[&str]) -> Recording {
+    let text = [&[header], lines].concat().join("\n");
     Recording::open(&text).unwrap_or_else(|errors| panic!("{}", errors[0]))
 }
 
 /// Opens a trace of three nodes with these records.
 fn open(lines: &[&str]) -> Recording {
-    open_with(HEAD, lines)
+    open_with_header(HEADER, lines)
 }
 
 /// Formats each finding as its line, invariant and evidence.
-fn found(recording: &Recording) -> Vec<String> {
+fn findings(recording: &Recording) -> Vec<String> {
     let finding = |finding: &super::Finding| {
         let violation = &finding.violation;
         format!(
@@ -50,7 +50,7 @@ fn a_minimal_trace_can_be_played() {
         r#"{"node":1,"term":1,"what":"commit","index":1}"#,
         r#"{"node":1,"term":1,"what":"apply","index":1}"#,
     ]);
-    assert_eq!(found(&recording), [] as [&str; 0]);
+    assert_eq!(findings(&recording), [] as [&str; 0]);
     assert_eq!(recording.steps(), 11);
     assert!(!recording.is_timed());
     let mut events = Vec::new();
@@ -80,21 +80,21 @@ fn a_minimal_trace_can_be_played() {
         (2, 1, 1)
     );
     assert_eq!((nodes[1].term, nodes[1].vote), (1, 1));
-    assert_eq!(&*recording.cells(1, 1..=9)[1].text, "x=1");
+    assert_eq!(&*recording.entries(1, 1..=9)[1].text, "x=1");
     assert_eq!(recording.now_ms(), 11 * super::STEP_MS);
     assert_eq!(nodes[2].config.voters, [1, 2, 3]);
 }
 
 #[test]
-fn wrong_records_get_the_recorded_errors() {
+fn invalid_records_produce_the_expected_errors() {
     recorded_errors::check(&expect_file!["errors.txt"], |records| {
-        let opened = Recording::open(&format!("{HEAD}\n{records}"));
+        let opened = Recording::open(&format!("{HEADER}\n{records}"));
         opened.err().unwrap_or_default()
     });
 }
 
 #[test]
-fn errors_in_the_first_line_are_reported() {
+fn header_errors_are_reported() {
     let cases = [
         (
             r#"{"level":"info","msg":"ready"}"#,
@@ -124,15 +124,15 @@ fn errors_in_the_first_line_are_reported() {
 }
 
 #[test]
-fn what_is_not_known_is_left_out_and_named() {
-    let head = r#"{"trace":"raftglass","version":1,"nodes":[{"node":1}],"by":{"team":[0]}}"#;
-    let remarks = |lines: &[&str]| {
-        let recording = open_with(head, lines);
-        let remarks = recording.remarks().iter().map(ToString::to_string);
-        (remarks.collect::<Vec<_>>(), recording.is_doubtful())
+fn unknown_fields_and_kinds_are_ignored_with_a_warning() {
+    let header = r#"{"trace":"raftglass","version":1,"nodes":[{"node":1}],"by":{"team":[0]}}"#;
+    let warnings = |lines: &[&str]| {
+        let recording = open_with_header(header, lines);
+        let warnings = recording.warnings().iter().map(ToString::to_string);
+        (warnings.collect::<Vec<_>>(), recording.has_likely_typos())
     };
     let by = "line 1: `by` is not known: left out and not checked";
-    let (found, is_doubtful) = remarks(&[
+    let (found, has_likely_typos) = warnings(&[
         r#"{"what":"lunch","node":"all"}"#,
         r#"{"node":1,"term":1,"what":"term","why":{"deep":[1,2]}}"#,
         r#"{"what":"lunch","node":"all"}"#,
@@ -147,9 +147,9 @@ fn what_is_not_known_is_left_out_and_named() {
             "line 5: this is no event, and left out",
         ]
     );
-    assert!(!is_doubtful);
-    assert!(remarks(&[r#"{"node":1,"term":1,"what":"ｒｏｌｅ"}"#]).1);
-    let (found, is_doubtful) = remarks(&[
+    assert!(!has_likely_typos);
+    assert!(warnings(&[r#"{"node":1,"term":1,"what":"ｒｏｌｅ"}"#]).1);
+    let (found, has_likely_typos) = warnings(&[
         r#"{"node":1,"term":1,"what":"Role","role":"StateLeader"}"#,
         r#"{"node":1,"term":1,"what":"append","entries":[{"index":1,"term":1,"command":"x=1"}]}"#,
     ]);
@@ -160,18 +160,18 @@ fn what_is_not_known_is_left_out_and_named() {
             "line 3: `entries[0].command` is not known (did you mean `data`?): left out and not checked",
         ]
     );
-    assert!(is_doubtful);
+    assert!(has_likely_typos);
 }
 
 /// Covers an array, objects over several lines, test output between records, a logger's prefix, a
 /// missing header, and the output of `go test -json`.
 #[test]
-fn events_are_found_wherever_they_stand() {
+fn records_are_found_in_every_supported_layout() {
     let events = [
         r#"{"node":1,"term":1,"what":"role","role":"StateLeader"}"#,
         r#"{"node":2,"term":1,"what":"role","role":"StateLeader"}"#,
     ];
-    let lines = [HEAD, events[0], events[1]];
+    let lines = [HEADER, events[0], events[1]];
     // `go test -json` splits long lines into pieces.
     let pieces = lines.iter().flat_map(|line| {
         let (begin, end) = line.split_at(4);
@@ -203,14 +203,14 @@ fn events_are_found_wherever_they_stand() {
         assert!(crate::is_trace(&text), "{text}");
         let recording =
             Recording::open(&text).unwrap_or_else(|errors| panic!("{text}: {}", errors[0]));
-        let found = found(&recording);
+        let found = findings(&recording);
         assert!(
             found.len() == 1 && found[0].contains("election-safety"),
             "{text}: {found:?}"
         );
     }
     let commented = open(&[&format!("# {}", events[0]), &format!("// {}", events[0])]);
-    assert_eq!((commented.steps(), commented.remarks().len()), (0, 1));
+    assert_eq!((commented.steps(), commented.warnings().len()), (0, 1));
     assert!(!crate::is_trace(
         "cluster nodes=3\npropose leader {\"what\":1}"
     ));
@@ -218,19 +218,21 @@ fn events_are_found_wherever_they_stand() {
 
 /// Each machine writes its own file, and their clocks differ.
 #[test]
-fn traces_of_several_machines_are_put_together() {
-    let head = |node| format!(r#"{{"trace":"raftglass","version":1,"nodes":[{{"node":{node}}}]}}"#);
+fn traces_of_several_machines_are_merged() {
+    let header =
+        |node| format!(r#"{{"trace":"raftglass","version":1,"nodes":[{{"node":{node}}}]}}"#);
     let message = r#""message":{"type":"MsgVote","from":1,"to":2,"term":1}"#;
     let traces = [
-        head(1),
+        header(1),
         r#"{"node":1,"term":1,"ms":1766448000050,"what":"role","role":"StateCandidate"}"#
             .to_owned(),
         format!(r#"{{"node":1,"term":1,"ms":1766448000060,"what":"send",{message}}}"#),
-        head(2),
+        header(2),
         format!(r#"{{"node":2,"term":1,"ms":1766448000010,"what":"receive",{message}}}"#),
         r#"{"node":2,"term":1,"ms":1766448000070,"what":"vote","candidate":1}"#.to_owned(),
     ];
-    let mut recording = Recording::open(&traces.join("\n")).expect("it can be read");
+    let mut recording =
+        Recording::open(&traces.join("\n")).expect("the concatenated traces are valid");
     let mut lines = Vec::new();
     while recording.check(&Input::Next).is_ok() {
         recording.apply(&Input::Next);
@@ -241,7 +243,7 @@ fn traces_of_several_machines_are_put_together() {
 }
 
 #[test]
-fn times_of_the_calendar_count_from_the_first_record() {
+fn unix_timestamps_become_relative_to_the_first_record() {
     let mut recording = open(&[
         r#"{"node":1,"term":1,"ms":1766448000000.5,"what":"term"}"#,
         r#"{"node":"1","term":2.0,"ms":"1766448000020","what":"term"}"#,
@@ -256,7 +258,7 @@ fn times_of_the_calendar_count_from_the_first_record() {
 #[test]
 fn violations_in_a_trace_are_detected() {
     recorded_errors::check(&expect_file!["findings.txt"], |records| {
-        found(&open(&[records]))
+        findings(&open(&[records]))
     });
 }
 
@@ -308,9 +310,9 @@ fn a_message_without_a_recorded_end_is_lost_when_a_later_one_arrives() {
 
 #[test]
 fn a_trace_can_start_in_the_middle_of_a_run() {
-    let head = r#"{"trace":"raftglass","version":1,"nodes":[{"node":1,"term":4,"role":"StateLeader","last":7,"commit":6},{"node":2,"term":4,"last":5,"commit":5}]}"#;
-    let recording = open_with(
-        head,
+    let header = r#"{"trace":"raftglass","version":1,"nodes":[{"node":1,"term":4,"role":"StateLeader","last":7,"commit":6},{"node":2,"term":4,"last":5,"commit":5}]}"#;
+    let recording = open_with_header(
+        header,
         &[
             r#"{"node":2,"term":4,"what":"append","entries":[{"index":6,"term":3,"data":"a"},{"index":7,"term":4,"data":"b"}]}"#,
             r#"{"node":2,"term":4,"what":"commit","index":6}"#,
@@ -320,7 +322,7 @@ fn a_trace_can_start_in_the_middle_of_a_run() {
         ],
     );
     assert_eq!(
-        found(&recording),
+        findings(&recording),
         ["6 election-safety: n2 leads term 4, which n1 led already"]
     );
     assert_eq!(recording.nodes()[0].log.first, 8);
@@ -328,9 +330,9 @@ fn a_trace_can_start_in_the_middle_of_a_run() {
 
 #[test]
 fn large_indexes_are_cheap() {
-    let head = r#"{"trace":"raftglass","version":1,"nodes":[{"node":1,"last":1000000000,"commit":1000000000}]}"#;
-    let recording = open_with(
-        head,
+    let header = r#"{"trace":"raftglass","version":1,"nodes":[{"node":1,"last":1000000000,"commit":1000000000}]}"#;
+    let recording = open_with_header(
+        header,
         &[r#"{"node":1,"term":1,"what":"truncate","first":5,"last":1000000000}"#],
     );
     assert_eq!(recording.nodes()[0].log.last, 1_000_000_000);

@@ -1,10 +1,10 @@
 //! A trace with the results of one pass over it: its steps, the links between its message records,
 //! and its violations.
 use super::STEP_MS;
-use super::check::Checks;
-use super::flights::{Route, route};
-use super::state::{RecordContext, State};
-use crate::{Record, Source, What};
+use super::check::TraceChecker;
+use super::in_flight::{MessageLink, link_messages};
+use super::state::{RecordContext, RecordError, State};
+use crate::{ParsedTrace, Record, RecordKind};
 use cluster::event::{Event, LabEvent, Violation};
 use cluster::invariants::{TABLE, keep_new};
 use datadriven::ScriptError;
@@ -27,77 +27,82 @@ pub struct Finding {
 
 /// A parsed trace, indexed by step and checked for violations.
 #[derive(Debug, PartialEq)]
-pub(super) struct Tape {
-    pub(super) source: Source,
+pub(super) struct IndexedTrace {
+    pub(super) parsed: ParsedTrace,
     /// The initial configuration, in which every node of the trace is a voter.
     config: ConfState,
     /// One link per record.
-    routes: Vec<Route>,
+    links: Vec<MessageLink>,
     /// The index of each step's first record, followed by the number of records.
-    steps: Vec<usize>,
+    step_starts: Vec<usize>,
     /// The state before the first record.
-    pub(super) start: State,
+    pub(super) initial_state: State,
     /// The violations with their locations, ordered by record.
     pub(super) findings: Vec<Finding>,
     /// The violations of `findings`, in the same order, so that they can be returned as a slice.
     violations: Vec<Violation>,
 }
 
-impl Tape {
+impl IndexedTrace {
     /// Parses, indexes and checks a trace.
     pub(super) fn read(text: &str) -> Result<Self, Vec<ScriptError>> {
-        let source = crate::read(text)?;
-        let config = ConfState::from_voters(source.trace.ids());
-        let mut tape = Self {
-            steps: steps(&source.trace.records),
-            start: State::at_start(&source.trace.nodes, &config),
+        let parsed = crate::read(text)?;
+        let config = ConfState::from_voters(parsed.trace.node_ids());
+        let mut indexed = Self {
+            step_starts: find_step_starts(&parsed.trace.records),
+            initial_state: State::at_start(&parsed.trace.nodes, &config),
             config,
-            routes: Vec::new(),
+            links: Vec::new(),
             findings: Vec::new(),
             violations: Vec::new(),
-            source,
+            parsed,
         };
-        match tape.analyze() {
-            Ok(()) => Ok(tape),
-            Err((record, reason)) => Err(vec![ScriptError::new(tape.source.lines[record], reason)]),
+        match indexed.analyze() {
+            Ok(()) => Ok(indexed),
+            Err(RecordError { record, reason }) => {
+                Err(vec![ScriptError::new(indexed.parsed.lines[record], reason)])
+            }
         }
     }
 
     /// Links the records of each message, then applies and checks every record once.
-    fn analyze(&mut self) -> Result<(), (usize, String)> {
-        self.routes = route(&self.source.trace.records)?;
-        let trace = &self.source.trace;
-        let mut state = self.start.clone();
-        let mut checks = Checks::new(&trace.nodes, &state);
+    fn analyze(&mut self) -> Result<(), RecordError> {
+        self.links = link_messages(&self.parsed.trace.records)?;
+        let trace = &self.parsed.trace;
+        let mut state = self.initial_state.clone();
+        let mut checker = TraceChecker::new(&trace.nodes, &state);
         let mut found: Vec<(usize, Vec<Violation>)> = Vec::new();
         let mut events = Vec::new();
-        for step in 0..self.steps() {
-            state.now_ms = self.time_of_step(step);
-            let range = self.step(step);
-            for at in range.clone() {
-                let record = &trace.records[at];
+        for step in 0..self.step_count() {
+            state.now_ms = self.step_time_ms(step);
+            let range = self.step_records(step);
+            for index in range.clone() {
+                let record = &trace.records[index];
                 let effects = state
-                    .apply(&self.context(at), &mut events)
-                    .map_err(|reason| (at, reason))?;
+                    .apply(&self.context(index), &mut events)
+                    .map_err(|reason| RecordError {
+                        record: index,
+                        reason,
+                    })?;
                 events.clear();
-                found.push((at, checks.record(record, effects)));
-                if let What::Violated {
+                found.push((index, checker.check_record(record, effects)));
+                if let RecordKind::Violated {
                     invariant,
                     evidence,
                 } = &record.what
                 {
-                    found.push((at, vec![recorded_violation(invariant, evidence)]));
+                    found.push((index, vec![recorded_violation(invariant, evidence)]));
                 }
             }
             if let Some(last) = range.last() {
-                found.push((last, checks.step(&state)));
+                found.push((last, checker.finish_step(&state)));
             }
         }
         for (record, violations) in found {
             for violation in keep_new(&mut self.violations, violations) {
                 self.findings.push(Finding {
-                    line: self.source.lines[record],
-                    position: self.step_of(record) + 1,
+                    line: self.parsed.lines[record],
+                    position: self.step_containing(record) + 1,
                     violation,
                     record,
                 });
@@ -106,50 +111,50 @@ impl Tape {
         Ok(())
     }
 
-    pub(super) fn steps(&self) -> usize {
-        self.steps.len() - 1
+    pub(super) fn step_count(&self) -> usize {
+        self.step_starts.len() - 1
     }
 
     /// Returns the indexes of a step's records. Steps are counted from 0.
-    pub(super) fn step(&self, step: usize) -> Range<usize> {
-        self.steps[step]..self.steps[step + 1]
+    pub(super) fn step_records(&self, step: usize) -> Range<usize> {
+        self.step_starts[step]..self.step_starts[step + 1]
     }
 
     /// Returns the step that contains the record with this index.
-    fn step_of(&self, record: usize) -> usize {
-        self.steps.partition_point(|first| *first <= record) - 1
+    fn step_containing(&self, record: usize) -> usize {
+        self.step_starts.partition_point(|first| *first <= record) - 1
     }
 
     /// Returns the time of a step in milliseconds.
-    pub(super) fn time_of_step(&self, step: usize) -> u64 {
-        match self.source.timed {
-            true => self.source.trace.records[self.steps[step]].ms,
+    pub(super) fn step_time_ms(&self, step: usize) -> u64 {
+        match self.parsed.timed {
+            true => self.parsed.trace.records[self.step_starts[step]].ms,
             false => (step as u64 + 1) * STEP_MS,
         }
     }
 
     /// Returns the line number and the source text of each record of a step.
-    pub(super) fn lines(&self, step: usize) -> Vec<(usize, Arc<str>)> {
-        let records = self.step(step);
+    pub(super) fn step_lines(&self, step: usize) -> Vec<(usize, Arc<str>)> {
+        let records = self.step_records(step);
         records
-            .map(|at| (self.source.lines[at], self.source.texts[at].clone()))
+            .map(|index| (self.parsed.lines[index], self.parsed.texts[index].clone()))
             .collect()
     }
 
     /// Returns the record with this index, with everything that is needed to apply it.
     pub(super) fn context(&self, record: usize) -> RecordContext<'_> {
-        let route = self.routes[record];
-        let ends = route.other.filter(|other| *other > record);
+        let link = self.links[record];
+        let end_record = link.counterpart.filter(|other| *other > record);
         RecordContext {
-            record: &self.source.trace.records[record],
-            route,
-            ends_ms: ends.map(|end| self.time_of_step(self.step_of(end))),
+            record: &self.parsed.trace.records[record],
+            link,
+            end_ms: end_record.map(|end| self.step_time_ms(self.step_containing(end))),
             config: &self.config,
         }
     }
 
     /// Returns an event for each violation that the record with this index reveals.
-    pub(super) fn found_at(&self, record: usize) -> impl Iterator<Item = Event> + '_ {
+    pub(super) fn violation_events_at(&self, record: usize) -> impl Iterator<Item = Event> + '_ {
         let from = self
             .findings
             .partition_point(|finding| finding.record < record);
@@ -164,10 +169,10 @@ impl Tape {
     }
 
     /// Returns the violations in the first `step_count` steps.
-    pub(super) fn violations(&self, done: usize) -> &[Violation] {
+    pub(super) fn violations(&self, step_count: usize) -> &[Violation] {
         let end = self
             .findings
-            .partition_point(|finding| finding.position <= done);
+            .partition_point(|finding| finding.position <= step_count);
         &self.violations[..end]
     }
 }
@@ -183,9 +188,10 @@ fn recorded_violation(invariant: &'static str, evidence: &str) -> Violation {
 }
 
 /// Returns the index of each step's first record, followed by the number of records.
-fn steps(records: &[Record]) -> Vec<usize> {
-    let is_first = |at: &usize| *at == 0 || records[*at].position != records[*at - 1].position;
-    let mut steps: Vec<usize> = (0..records.len()).filter(is_first).collect();
-    steps.push(records.len());
-    steps
+fn find_step_starts(records: &[Record]) -> Vec<usize> {
+    let is_first =
+        |index: &usize| *index == 0 || records[*index].position != records[*index - 1].position;
+    let mut step_starts: Vec<usize> = (0..records.len()).filter(is_first).collect();
+    step_starts.push(records.len());
+    step_starts
 }

@@ -1,5 +1,6 @@
 //! Tracks the messages of a trace that are in flight.
-use crate::{Record, What};
+use super::state::RecordError;
+use crate::{Record, RecordKind};
 use cluster::input::MessageId;
 use cluster::view::MessageView;
 use raft_core::NodeId;
@@ -7,17 +8,17 @@ use std::collections::{BTreeMap, VecDeque};
 
 /// The maximum number of messages in flight. Beyond it, the oldest message whose delivery or loss
 /// is never recorded is dropped.
-const MAX_FLIGHTS: usize = 1_000;
+const MAX_IN_FLIGHT: usize = 1_000;
 
 /// Links a record about a message to the other records about that message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Route {
+pub(super) struct MessageLink {
     /// The id of the message. Messages are renumbered from 1 in the order in which they first
     /// appear.
     pub(super) id: MessageId,
     /// For a send, the index of the record that delivers or loses the message. For a delivery or
     /// loss, the index of the send. `None` if the trace has no such record.
-    pub(super) other: Option<usize>,
+    pub(super) counterpart: Option<usize>,
     /// For a duplicate, the id of the original message. For a send, the message's own id.
     pub(super) copy_of: MessageId,
 }
@@ -27,23 +28,23 @@ pub(super) struct Route {
 /// were sent.
 ///
 /// Fails if a message differs from the one that was sent with the same id.
-pub(super) fn route(records: &[Record]) -> Result<Vec<Route>, (usize, String)> {
-    let mut routes = vec![Route::default(); records.len()];
+pub(super) fn link_messages(records: &[Record]) -> Result<Vec<MessageLink>, RecordError> {
+    let mut links = vec![MessageLink::default(); records.len()];
     let mut by_id: BTreeMap<MessageId, usize> = BTreeMap::new();
     let mut by_content: BTreeMap<String, VecDeque<usize>> = BTreeMap::new();
-    let mut numbers = 0;
-    let mut number = || {
-        numbers += 1;
-        MessageId(numbers)
+    let mut last_id = 0;
+    let mut next_id = || {
+        last_id += 1;
+        MessageId(last_id)
     };
-    for (at, record) in records.iter().enumerate() {
+    for (index, record) in records.iter().enumerate() {
         match &record.what {
-            What::Send { message } | What::Duplicate { message, .. } => {
-                let id = number();
-                routes[at].id = id;
-                routes[at].copy_of = match &record.what {
-                    What::Duplicate { of, .. } => {
-                        by_id.get(of).map_or(id, |first| routes[*first].id)
+            RecordKind::Send { message } | RecordKind::Duplicate { message, .. } => {
+                let id = next_id();
+                links[index].id = id;
+                links[index].copy_of = match &record.what {
+                    RecordKind::Duplicate { of, .. } => {
+                        by_id.get(of).map_or(id, |first| links[*first].id)
                     }
                     _ => id,
                 };
@@ -51,89 +52,95 @@ pub(super) fn route(records: &[Record]) -> Result<Vec<Route>, (usize, String)> {
                     true => by_content
                         .entry(message.text.to_string())
                         .or_default()
-                        .push_back(at),
+                        .push_back(index),
                     false => {
-                        by_id.insert(message.id, at);
+                        by_id.insert(message.id, index);
                     }
                 }
             }
-            What::Receive { message } | What::Lose { message, .. } => {
+            RecordKind::Receive { message } | RecordKind::Lose { message, .. } => {
                 let sent = match message.id.is_none() {
                     true => by_content
                         .get_mut(&message.text.to_string())
                         .and_then(VecDeque::pop_front),
                     false => by_id.get(&message.id).copied(),
                 };
-                let Some(sent) = sent.filter(|sent| routes[*sent].other.is_none()) else {
+                let Some(sent) = sent.filter(|sent| links[*sent].counterpart.is_none()) else {
                     // The message was sent before the trace starts, or its send was not recorded.
-                    routes[at].id = number();
+                    links[index].id = next_id();
                     continue;
                 };
                 let first = records[sent].what.message();
                 if first.is_some_and(|first| first.text != message.text) {
-                    return Err((
-                        at,
-                        format!(
+                    return Err(RecordError {
+                        record: index,
+                        reason: format!(
                             "`message`: the message with the id {} is another one than when it was sent",
                             message.id.0
                         ),
-                    ));
+                    });
                 }
-                routes[at].id = routes[sent].id;
-                routes[at].other = Some(sent);
-                routes[sent].other = Some(at);
+                links[index].id = links[sent].id;
+                links[index].counterpart = Some(sent);
+                links[sent].counterpart = Some(index);
             }
             _ => {}
         }
     }
-    Ok(routes)
+    Ok(links)
 }
 
 /// The messages in flight, in the order in which they were sent.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(super) struct Flights(Vec<Flight>);
+pub(super) struct InFlightMessages(Vec<InFlightMessage>);
 
 /// A message in flight.
 #[derive(Clone, Debug, PartialEq)]
-struct Flight {
-    view: MessageView,
+pub(super) struct InFlightMessage {
+    pub(super) view: MessageView,
     /// Whether the trace records the delivery or loss of the message.
-    ends: bool,
+    pub(super) has_recorded_end: bool,
 }
 
-impl Flights {
+impl InFlightMessages {
     pub(super) fn views(&self) -> Vec<MessageView> {
         self.0.iter().map(|flight| flight.view.clone()).collect()
     }
 
     /// Adds a message. If that exceeds [`MAX_IN_FLIGHT`], removes and returns the oldest message
     /// whose end the trace does not record.
-    pub(super) fn send(&mut self, view: MessageView, ends: bool) -> Option<MessageView> {
-        self.0.push(Flight { view, ends });
-        let oldest = self.0.iter().position(|flight| !flight.ends);
-        let too_many = self.0.len() > MAX_FLIGHTS;
+    pub(super) fn insert(&mut self, message: InFlightMessage) -> Option<MessageView> {
+        self.0.push(message);
+        let oldest = self.0.iter().position(|flight| !flight.has_recorded_end);
+        let too_many = self.0.len() > MAX_IN_FLIGHT;
         oldest
             .filter(|_| too_many)
             .map(|oldest| self.0.remove(oldest).view)
     }
 
     /// Removes and returns the message with this id, if it is in flight.
-    pub(super) fn end(&mut self, id: MessageId) -> Option<MessageView> {
+    pub(super) fn remove(&mut self, id: MessageId) -> Option<MessageView> {
         let index = self.0.iter().position(|flight| flight.view.id == id)?;
         Some(self.0.remove(index).view)
     }
 
     /// Removes and returns the messages from `from` to `to` that were sent before message `id` and
     /// whose end the trace does not record. The caller treats them as lost when `id` arrives.
-    pub(super) fn overtaken(
+    pub(super) fn remove_overtaken(
         &mut self,
         from: NodeId,
         to: NodeId,
         id: MessageId,
     ) -> Vec<MessageView> {
-        let overtaken = self.0.extract_if(.., |Flight { view, ends }| {
-            !*ends && (view.from, view.to) == (from, to) && view.id < id
-        });
+        let overtaken = self.0.extract_if(
+            ..,
+            |InFlightMessage {
+                 view,
+                 has_recorded_end,
+             }| {
+                !*has_recorded_end && (view.from, view.to) == (from, to) && view.id < id
+            },
+        );
         overtaken.map(|flight| flight.view).collect()
     }
 }

@@ -1,0 +1,67 @@
+//! Deprecated names of public items that were renamed.
+#![allow(deprecated)]
+
+use crate::recording::{CHECKED_INVARIANTS, Recording};
+use crate::{ParsedTrace, Trace};
+use cluster::view::CellView;
+use datadriven::ScriptError;
+use raft_core::{Index, NodeId};
+use std::ops::RangeInclusive;
+
+#[deprecated(note = "renamed to `RecordKind`")]
+pub use crate::RecordKind as What;
+
+/// The former name of [`ParsedTrace`].
+#[deprecated(note = "renamed to `ParsedTrace`")]
+pub type Source = ParsedTrace;
+
+/// The former name of [`CHECKED_INVARIANTS`].
+#[deprecated(note = "renamed to `CHECKED_INVARIANTS`")]
+pub const CHECKED: [&str; 10] = CHECKED_INVARIANTS;
+
+impl Trace {
+    /// The former name of [`node_ids`](Self::node_ids).
+    #[deprecated(note = "renamed to `node_ids`")]
+    pub fn ids(&self) -> Vec<NodeId> {
+        self.node_ids()
+    }
+}
+
+impl Recording {
+    /// The former name of [`warnings`](Self::warnings).
+    #[deprecated(note = "renamed to `warnings`")]
+    pub fn remarks(&self) -> &[ScriptError] {
+        self.warnings()
+    }
+
+    /// The former name of [`has_likely_typos`](Self::has_likely_typos).
+    #[deprecated(note = "renamed to `has_likely_typos`")]
+    pub fn is_doubtful(&self) -> bool {
+        self.has_likely_typos()
+    }
+
+    /// The former name of [`entries`](Self::entries).
+    #[deprecated(note = "renamed to `entries`")]
+    pub fn cells(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<CellView> {
+        self.entries(node, range)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::What::Crash;
+    use crate::recording::{CHECKED, Recording};
+
+    #[test]
+    fn deprecated_names_still_work() {
+        let text = r#"{"node":1,"term":0,"what":"crash"}"#;
+        let source: crate::Source = crate::read(text).expect("the trace is valid");
+        assert_eq!(source.trace.records[0].what, Crash);
+        assert_eq!(source.trace.ids(), [1]);
+        let recording = Recording::open(text).expect("the trace is valid");
+        assert_eq!(recording.remarks().len(), 1, "the header is missing");
+        assert!(!recording.is_doubtful());
+        assert_eq!(recording.cells(1, 1..=9), []);
+        assert!(CHECKED.contains(&"vote-once"));
+    }
+}
