@@ -32,7 +32,12 @@ impl Branch {
 
     /// Moves the fork back to position `at` by copying the inputs and names in between from the
     /// current branch. Does nothing if the fork is already at or before `at`.
-    pub(super) fn fork_at(&mut self, at: usize, line: &Inputs, names: &[(Arc<str>, usize)]) {
+    pub(super) fn move_fork_back(
+        &mut self,
+        at: usize,
+        current_inputs: &Inputs,
+        names: &[(Arc<str>, usize)],
+    ) {
         if self.at <= at {
             return;
         }
@@ -40,7 +45,7 @@ impl Branch {
             .iter()
             .filter(|(_, position)| (at + 1..=self.at).contains(position));
         self.names.extend(shared.cloned());
-        self.inputs = line.joined(at, self.at, &self.inputs);
+        self.inputs = current_inputs.slice_and_append(at, self.at, &self.inputs);
         self.at = at;
     }
 }

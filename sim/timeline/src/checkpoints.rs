@@ -9,18 +9,18 @@ use std::sync::Arc;
 
 /// The initial number of steps between two checkpoints. Replaying them takes a few milliseconds in
 /// a browser.
-const GAP: usize = 400;
+const INITIAL_GAP: usize = 400;
 /// A step with at least this many events gets its own checkpoint, because it is slow to replay. An
 /// example is a restart that applies a whole log.
 const MANY_EVENTS: usize = 1_000;
 /// The maximum number of checkpoints. When it is exceeded, every other checkpoint is dropped and
 /// the gap doubles.
-const LIMIT: usize = 512;
+const MAX_CHECKPOINTS: usize = 512;
 
 /// The checkpoints of a run. There is always a checkpoint at position 0.
 #[derive(Clone, Debug)]
 pub(crate) struct Checkpoints {
-    kept: BTreeMap<usize, Arc<Lab>>,
+    by_position: BTreeMap<usize, Arc<Lab>>,
     /// The number of steps between new checkpoints.
     gap: usize,
 }
@@ -29,8 +29,8 @@ impl Checkpoints {
     /// Creates the checkpoints of a run that starts with `origin`.
     pub(crate) fn new(origin: Lab) -> Self {
         Self {
-            kept: cluster::gather([(0, Arc::new(origin))]),
-            gap: GAP,
+            by_position: cluster::gather([(0, Arc::new(origin))]),
+            gap: INITIAL_GAP,
         }
     }
 
@@ -41,23 +41,23 @@ impl Checkpoints {
 
     /// Returns the position and the state of the latest checkpoint at or before `position`.
     pub(crate) fn nearest(&self, position: usize) -> (usize, &Lab) {
-        let nearest = self.kept.range(..=position).next_back();
+        let nearest = self.by_position.range(..=position).next_back();
         let (at, lab) = nearest.expect("there is always a checkpoint at 0");
         (*at, lab)
     }
 
     /// Saves `lab` as a checkpoint if one is due. `events` are those of the new step that led to
     /// `position`.
-    pub(crate) fn extend(&mut self, position: usize, events: &[Event], lab: &Lab) {
+    pub(crate) fn save_if_due(&mut self, position: usize, events: &[Event], lab: &Lab) {
         let (last, _) = self.nearest(position);
         if position - last < self.gap && events.len() < MANY_EVENTS {
             return;
         }
-        self.kept.insert(position, Arc::new(lab.clone()));
-        if self.kept.len() > LIMIT {
+        self.by_position.insert(position, Arc::new(lab.clone()));
+        if self.by_position.len() > MAX_CHECKPOINTS {
             self.gap *= 2;
             let mut index = 0;
-            self.kept.retain(|_, _| {
+            self.by_position.retain(|_, _| {
                 index += 1;
                 index % 2 == 1
             });
@@ -66,7 +66,7 @@ impl Checkpoints {
 
     /// Removes the checkpoints after `position`.
     pub(crate) fn truncate(&mut self, position: usize) {
-        self.kept.split_off(&(position + 1));
+        self.by_position.split_off(&(position + 1));
     }
 }
 
@@ -77,11 +77,11 @@ mod tests {
     use cluster::{Cluster, ClusterConfig};
 
     /// Returns the checkpoints of a run of `len` steps without events.
-    fn grown(len: usize) -> Checkpoints {
+    fn checkpoints_after(len: usize) -> Checkpoints {
         let cluster = Cluster::new(ClusterConfig::default()).expect("the defaults are valid");
         let lab = Lab::Cluster(cluster);
         let mut checkpoints = Checkpoints::new(lab.clone());
-        (1..=len).for_each(|position| checkpoints.extend(position, &[], &lab));
+        (1..=len).for_each(|position| checkpoints.save_if_due(position, &[], &lab));
         checkpoints
     }
 
@@ -93,22 +93,22 @@ mod tests {
 
     #[test]
     fn no_seek_replays_more_steps_than_the_gap() {
-        assert!(widest_gap(&grown(200_000), 200_000) < GAP);
+        assert!(widest_gap(&checkpoints_after(200_000), 200_000) < INITIAL_GAP);
     }
 
     #[test]
     fn a_long_run_has_few_checkpoints_far_apart() {
-        let checkpoints = grown(1_000_000);
-        assert!(checkpoints.kept.len() <= LIMIT);
-        assert!(widest_gap(&checkpoints, 1_000_000) <= 2 * 1_000_000 / (LIMIT / 2));
+        let checkpoints = checkpoints_after(1_000_000);
+        assert!(checkpoints.by_position.len() <= MAX_CHECKPOINTS);
+        assert!(widest_gap(&checkpoints, 1_000_000) <= 2 * 1_000_000 / (MAX_CHECKPOINTS / 2));
         assert_eq!(checkpoints.nearest(0).0, 0);
     }
 
     #[test]
     fn a_step_with_many_events_is_not_replayed_for_later_ones() {
-        let mut checkpoints = grown(1);
+        let mut checkpoints = checkpoints_after(1);
         let lab = checkpoints.nearest(0).1.clone();
-        checkpoints.extend(
+        checkpoints.save_if_due(
             2,
             &vec![Event::Network(NetworkEvent::Healed); MANY_EVENTS],
             &lab,
@@ -117,10 +117,10 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_left_beyond_a_fork() {
-        let mut checkpoints = grown(5 * GAP);
-        checkpoints.truncate(3 * GAP - 1);
-        assert_eq!(checkpoints.nearest(usize::MAX).0, 2 * GAP);
+    fn truncating_removes_later_checkpoints() {
+        let mut checkpoints = checkpoints_after(5 * INITIAL_GAP);
+        checkpoints.truncate(3 * INITIAL_GAP - 1);
+        assert_eq!(checkpoints.nearest(usize::MAX).0, 2 * INITIAL_GAP);
         checkpoints.truncate(0);
         assert_eq!(checkpoints.nearest(usize::MAX).0, 0);
     }

@@ -1,8 +1,8 @@
 //! An index of node roles, messages and client requests over the whole recorded run. The web app
 //! draws the timeline from it without replaying any step.
 use crate::lab::Lab;
-use crate::marks::partition_point;
 use crate::requests::{RequestSpan, RequestSpans};
+use crate::step_summaries::partition_point;
 use cluster::event::{Event, LossReason, MachineEvent, NetworkEvent, NodeEvent};
 use cluster::input::MessageId;
 use cluster::log_tail::truncate;
@@ -28,7 +28,7 @@ pub struct Span {
 
 /// How the transmission of a message ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fate {
+pub enum MessageOutcome {
     /// The message reached its receiver.
     Delivered,
     /// The message was lost for this reason.
@@ -52,7 +52,7 @@ pub struct Flight {
     pub sent: usize,
     /// The position at which the message was delivered or lost, and which of the two happened.
     /// `None` if the message is still in flight at the end of the recorded run.
-    pub end: Option<(usize, Fate)>,
+    pub end: Option<(usize, MessageOutcome)>,
 }
 
 /// The messages of a run, in the order in which they were sent.
@@ -99,8 +99,8 @@ pub struct Chronicle {
     /// All messages, in the order in which they were sent.
     flights: Vector<Flight>,
     /// The index in `flights` of each message that is still in flight.
-    open: BTreeMap<MessageId, usize>,
-    asked: RequestSpans,
+    in_flight: BTreeMap<MessageId, usize>,
+    requests: RequestSpans,
 }
 
 impl Chronicle {
@@ -108,11 +108,11 @@ impl Chronicle {
     pub(super) fn new(lab: &Lab) -> Self {
         let mut chronicle = Self::default();
         for node in lab.nodes() {
-            let span = chronicle.span_from(0, node.id);
+            let span = chronicle.span_starting_at(0, node.id);
             (span.role, span.term, span.up) = (node.role, node.term, node.up);
         }
         for message in lab.messages() {
-            chronicle.sent(0, &message);
+            chronicle.record_send(0, &message);
         }
         chronicle
     }
@@ -133,45 +133,45 @@ impl Chronicle {
     }
 
     /// Iterates over the client requests, in the order in which they were sent.
-    pub fn asked(&self) -> impl DoubleEndedIterator<Item = RequestSpan> + '_ {
-        self.asked.iter()
+    pub fn requests(&self) -> impl DoubleEndedIterator<Item = RequestSpan> + '_ {
+        self.requests.iter()
     }
 
     /// Records the events of the step that led to `position`.
     pub(super) fn record(&mut self, position: usize, events: &[Event]) {
         for event in events {
-            self.asked.record(position, event);
+            self.requests.record(position, event);
             match event {
                 Event::Node(NodeEvent::TermChanged { node, to, .. }) => {
-                    self.span_from(position, *node).term = *to;
+                    self.span_starting_at(position, *node).term = *to;
                 }
                 Event::Node(NodeEvent::RoleChanged { node, term, to, .. }) => {
-                    let span = self.span_from(position, *node);
+                    let span = self.span_starting_at(position, *node);
                     (span.role, span.term) = (*to, *term);
                 }
                 Event::Machine(MachineEvent::Crashed { node, .. }) => {
-                    let span = self.span_from(position, *node);
+                    let span = self.span_starting_at(position, *node);
                     (span.up, span.role) = (false, StateType::Follower);
                 }
                 Event::Machine(MachineEvent::NodeAdded { node }) => {
-                    self.span_from(position, *node);
+                    self.span_starting_at(position, *node);
                 }
                 Event::Machine(MachineEvent::DiskLost { node }) => {
-                    self.span_from(position, *node).term = 0;
+                    self.span_starting_at(position, *node).term = 0;
                 }
                 Event::Machine(MachineEvent::Restarted { node, term, .. }) => {
-                    let span = self.span_from(position, *node);
+                    let span = self.span_starting_at(position, *node);
                     (span.up, span.term) = (true, *term);
                 }
                 Event::Network(NetworkEvent::Sent { message })
                 | Event::Network(NetworkEvent::Duplicated { message, .. }) => {
-                    self.sent(position, message);
+                    self.record_send(position, message);
                 }
                 Event::Network(NetworkEvent::Delivered { message }) => {
-                    self.ended(position, message, Fate::Delivered)
+                    self.record_end(position, message, MessageOutcome::Delivered)
                 }
                 Event::Network(NetworkEvent::Lost { message, reason }) => {
-                    self.ended(position, message, Fate::Lost(*reason));
+                    self.record_end(position, message, MessageOutcome::Lost(*reason));
                 }
                 _ => {}
             }
@@ -181,26 +181,26 @@ impl Chronicle {
     /// Discards everything that happened after `position`. Messages that ended later are in flight
     /// again.
     pub(super) fn truncate(&mut self, position: usize) {
-        self.asked.truncate(position);
+        self.requests.truncate(position);
         self.spans.retain(|_, spans| {
             spans.retain(|span| span.from <= position);
             !spans.is_empty()
         });
         let kept = partition_point(&self.flights, |flight| flight.sent <= position);
         truncate(&mut self.flights, kept);
-        self.open.retain(|_, index| *index < kept);
+        self.in_flight.retain(|_, index| *index < kept);
         for index in 0..kept {
             let Flight { id, end, .. } = self.flights[index];
             if end.is_some_and(|(end, _)| end > position) {
                 self.flights[index].end = None;
-                self.open.insert(id, index);
+                self.in_flight.insert(id, index);
             }
         }
     }
 
     /// Returns the node's span that starts at position `from`. If there is none yet, appends a copy
     /// of the node's last span, so a step starts at most one span per node.
-    fn span_from(&mut self, from: usize, node: NodeId) -> &mut Span {
+    fn span_starting_at(&mut self, from: usize, node: NodeId) -> &mut Span {
         let first = Span {
             from,
             role: StateType::Follower,
@@ -214,8 +214,8 @@ impl Chronicle {
     }
 
     /// Records that `message` was sent in the step that led to `position`.
-    fn sent(&mut self, position: usize, message: &MessageView) {
-        self.open.insert(message.id, self.flights.len());
+    fn record_send(&mut self, position: usize, message: &MessageView) {
+        self.in_flight.insert(message.id, self.flights.len());
         self.flights.push_back(Flight {
             id: message.id,
             kind: message.kind,
@@ -229,13 +229,13 @@ impl Chronicle {
 
     /// Records the delivery or loss of `message`. A message that is not in flight counts as sent in
     /// the same step.
-    fn ended(&mut self, position: usize, message: &MessageView, fate: Fate) {
-        if !self.open.contains_key(&message.id) {
-            self.sent(position, message);
+    fn record_end(&mut self, position: usize, message: &MessageView, outcome: MessageOutcome) {
+        if !self.in_flight.contains_key(&message.id) {
+            self.record_send(position, message);
         }
-        let index = self.open.remove(&message.id);
+        let index = self.in_flight.remove(&message.id);
         if let Some(flight) = index.and_then(|index| self.flights.get_mut(index)) {
-            flight.end = Some((position, fate));
+            flight.end = Some((position, outcome));
         }
     }
 }

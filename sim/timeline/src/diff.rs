@@ -2,6 +2,9 @@
 use crate::timeline::Timeline;
 use cluster::event::Event;
 
+#[allow(deprecated)]
+pub use crate::compat::runs;
+
 /// The first difference between two runs.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FirstDifference {
@@ -18,7 +21,7 @@ pub struct FirstDifference {
 ///
 /// Runs with the same initial state are equal for as long as their inputs are, so the comparison
 /// skips the common prefix of the inputs.
-pub fn runs(left: &Timeline, right: &Timeline) -> Option<FirstDifference> {
+pub fn first_difference(left: &Timeline, right: &Timeline) -> Option<FirstDifference> {
     let (mut left, mut right) = (left.clone(), right.clone());
     left.seek(0);
     right.seek(0);

@@ -1,12 +1,12 @@
 //! Finds the next or previous step with an event that matches a filter.
-use super::mark::kinds_of_all;
-use super::{Kinds, Timeline};
+use super::step_summary::step_event_kinds;
+use super::{EventKinds, Timeline};
 use cluster::event::{Event, NetworkEvent};
 use raft_core::MessageType;
 
 /// The kind of event that [`Timeline::find`] searches for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum EventFilter {
     /// A node becomes leader.
     Election,
     /// The commit index of a node rises.
@@ -43,22 +43,22 @@ pub enum Direction {
     Previous,
 }
 
-impl Kind {
+impl EventFilter {
     /// Returns the event kinds that match this filter. Returns `None` for
     /// [`Message`](Self::Message), because step summaries do not record message types.
-    pub fn kinds(self) -> Option<Kinds> {
+    pub fn kinds(self) -> Option<EventKinds> {
         Some(match self {
-            Self::Election => Kinds::ELECTION,
-            Self::Commit => Kinds::COMMIT,
-            Self::Rejection => Kinds::REJECT,
-            Self::Truncation => Kinds::TRUNCATE,
-            Self::Crash => Kinds::CRASH,
-            Self::Restart => Kinds::RESTART,
-            Self::Snapshot => Kinds::SNAPSHOT | Kinds::TRANSFER,
-            Self::Membership => Kinds::MEMBERS | Kinds::CONFIG,
-            Self::Fault => Kinds::FAULT,
-            Self::Client => Kinds::CLIENT,
-            Self::Violation => Kinds::VIOLATION,
+            Self::Election => EventKinds::ELECTION,
+            Self::Commit => EventKinds::COMMIT,
+            Self::Rejection => EventKinds::REJECT,
+            Self::Truncation => EventKinds::TRUNCATE,
+            Self::Crash => EventKinds::CRASH,
+            Self::Restart => EventKinds::RESTART,
+            Self::Snapshot => EventKinds::SNAPSHOT | EventKinds::TRANSFER,
+            Self::Membership => EventKinds::MEMBERS | EventKinds::CONFIG,
+            Self::Fault => EventKinds::FAULT,
+            Self::Client => EventKinds::CLIENT,
+            Self::Violation => EventKinds::VIOLATION,
             Self::Message(_) => return None,
         })
     }
@@ -67,41 +67,43 @@ impl Kind {
 impl Timeline {
     /// Seeks to the next or previous step with an event that matches `filter`. Returns `false` and
     /// changes nothing if there is no such step.
-    pub fn find(&mut self, kind: Kind, direction: Direction) -> bool {
-        if let Some(found) = self.find_recorded(kind, direction) {
+    pub fn find(&mut self, filter: EventFilter, direction: Direction) -> bool {
+        if let Some(found) = self.find_recorded(filter, direction) {
             self.seek(found);
             return true;
         }
         // New steps have no summary until they are recorded, so their events are searched.
-        let is_of_kind = |events: &[Event]| match kind.kinds() {
-            Some(kinds) => kinds_of_all(events).intersects(kinds),
-            None => events.iter().any(|event| is_about(event, kind)),
+        let step_matches = |events: &[Event]| match filter.kinds() {
+            Some(kinds) => step_event_kinds(events).intersects(kinds),
+            None => events
+                .iter()
+                .any(|event| is_matching_message(event, filter)),
         };
-        direction == Direction::Next && self.search(is_of_kind)
+        direction == Direction::Next && self.search(step_matches)
     }
 
     /// Returns the position of the nearest recorded step that matches `filter`.
-    fn find_recorded(&self, kind: Kind, direction: Direction) -> Option<usize> {
+    fn find_recorded(&self, filter: EventFilter, direction: Direction) -> Option<usize> {
         let (here, end) = (self.position(), self.len());
-        let Some(kinds) = kind.kinds() else {
-            return self.find_recorded_message(kind, direction);
+        let Some(kinds) = filter.kinds() else {
+            return self.find_recorded_message(filter, direction);
         };
-        let has = |position: &usize| self.mark_at(*position).kinds.intersects(kinds);
+        let step_matches = |position: &usize| self.summary_at(*position).kinds.intersects(kinds);
         match direction {
-            Direction::Next => (here + 1..=end).find(has),
-            Direction::Previous => (1..here).rfind(has),
+            Direction::Next => (here + 1..=end).find(step_matches),
+            Direction::Previous => (1..here).rfind(step_matches),
         }
     }
 
     /// Returns the nearest recorded position at which a message that matches `filter` was sent,
     /// delivered or lost.
-    fn find_recorded_message(&self, kind: Kind, direction: Direction) -> Option<usize> {
+    fn find_recorded_message(&self, filter: EventFilter, direction: Direction) -> Option<usize> {
         let here = self.position();
         let flights = self.chronicle().flights();
-        let of_kind = flights
+        let matching = flights
             .iter()
-            .filter(|flight| kind == Kind::Message(flight.kind));
-        let positions = of_kind.flat_map(|flight| {
+            .filter(|flight| filter == EventFilter::Message(flight.kind));
+        let positions = matching.flat_map(|flight| {
             let end = flight.end.map(|(position, _)| position);
             std::iter::once(flight.sent).chain(end)
         });
@@ -115,12 +117,14 @@ impl Timeline {
 }
 
 /// Returns whether `event` sends, duplicates, delivers or loses a message that matches `filter`.
-fn is_about(event: &Event, kind: Kind) -> bool {
+fn is_matching_message(event: &Event, filter: EventFilter) -> bool {
     match event {
         Event::Network(NetworkEvent::Sent { message })
         | Event::Network(NetworkEvent::Duplicated { message, .. })
         | Event::Network(NetworkEvent::Delivered { message })
-        | Event::Network(NetworkEvent::Lost { message, .. }) => kind == Kind::Message(message.kind),
+        | Event::Network(NetworkEvent::Lost { message, .. }) => {
+            filter == EventFilter::Message(message.kind)
+        }
         _ => false,
     }
 }

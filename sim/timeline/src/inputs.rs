@@ -1,6 +1,6 @@
 //! A compact list of inputs. Nearly all inputs of a run are [`Input::Next`], so only the others,
 //! the *actions*, are stored.
-use crate::marks::partition_point;
+use crate::step_summaries::partition_point;
 use cluster::input::Input;
 use cluster::log_tail::truncate;
 use imbl::Vector;
@@ -10,7 +10,7 @@ use imbl::Vector;
 pub struct Inputs {
     len: usize,
     /// The inputs other than [`Input::Next`] with their indexes, in ascending order.
-    others: Vector<(usize, Input)>,
+    actions: Vector<(usize, Input)>,
 }
 
 impl Inputs {
@@ -29,8 +29,8 @@ impl Inputs {
         if at >= self.len {
             return None;
         }
-        let found = partition_point(&self.others, |(index, _)| *index < at);
-        match self.others.get(found) {
+        let found = partition_point(&self.actions, |(index, _)| *index < at);
+        match self.actions.get(found) {
             Some((index, input)) if *index == at => Some(input.clone()),
             _ => Some(Input::Next),
         }
@@ -43,16 +43,16 @@ impl Inputs {
 
     /// Iterates over the inputs other than [`Input::Next`], each with its index.
     pub fn actions(&self) -> impl ExactSizeIterator<Item = (usize, &Input)> + DoubleEndedIterator {
-        self.others.iter().map(|(index, input)| (*index, input))
+        self.actions.iter().map(|(index, input)| (*index, input))
     }
 
     /// Returns the number of leading inputs that are the same in both lists.
     pub fn common_prefix(&self, other: &Self) -> usize {
-        let (own, its) = (self.others.iter(), other.others.iter());
+        let (own, theirs) = (self.actions.iter(), other.actions.iter());
         let shortest = self.len.min(other.len);
-        let same = own.zip(its).take_while(|(a, b)| a == b).count();
+        let same = own.zip(theirs).take_while(|(a, b)| a == b).count();
         let next = |list: &Self| {
-            list.others
+            list.actions
                 .get(same)
                 .map_or(usize::MAX, |(index, _)| *index)
         };
@@ -62,28 +62,28 @@ impl Inputs {
     /// Appends an input.
     pub fn push(&mut self, input: Input) {
         if input != Input::Next {
-            self.others.push_back((self.len, input));
+            self.actions.push_back((self.len, input));
         }
         self.len += 1;
     }
 
     /// Removes and returns the inputs from index `at` on.
     pub(super) fn split_off(&mut self, at: usize) -> Self {
-        let cut = partition_point(&self.others, |(index, _)| *index < at);
-        let others = self.others.iter().skip(cut);
+        let cut = partition_point(&self.actions, |(index, _)| *index < at);
+        let actions = self.actions.iter().skip(cut);
         let tail = Self {
             len: self.len.saturating_sub(at),
-            others: others
+            actions: actions
                 .map(|(index, input)| (index - at, input.clone()))
                 .collect(),
         };
-        truncate(&mut self.others, cut);
+        truncate(&mut self.actions, cut);
         self.len = self.len.min(at);
         tail
     }
 
     /// Returns a new list with the inputs in `from..to`, followed by `tail`.
-    pub(super) fn joined(&self, from: usize, to: usize, tail: &Self) -> Self {
+    pub(super) fn slice_and_append(&self, from: usize, to: usize, tail: &Self) -> Self {
         assert!(
             from <= to && to <= self.len,
             "{from}..{to} of {} inputs",
@@ -93,13 +93,13 @@ impl Inputs {
         let own = self.actions().skip_while(|(index, _)| *index < from);
         let own = own.take_while(|(index, _)| *index < to);
         let own = own.map(|(index, input)| (index - from, input.clone()));
-        let behind = tail
+        let appended = tail
             .actions()
             .map(|(index, input)| (index + shift, input.clone()));
-        let others = own.chain(behind).collect();
+        let actions = own.chain(appended).collect();
         Self {
             len: shift + tail.len,
-            others,
+            actions,
         }
     }
 }
@@ -113,7 +113,7 @@ mod tests {
         Input::Node(node, NodeInput::Crash)
     }
 
-    fn list(inputs: &[Input]) -> Inputs {
+    fn list_of(inputs: &[Input]) -> Inputs {
         let mut all = Inputs::default();
         inputs.iter().cloned().for_each(|input| all.push(input));
         all
@@ -121,32 +121,39 @@ mod tests {
 
     #[test]
     fn a_list_returns_the_inputs_that_were_pushed() {
-        let given = [Input::Next, crash(1), Input::Next, Input::Next, crash(2)];
-        assert_eq!(list(&given).iter().collect::<Vec<_>>(), given);
-        assert_eq!(list(&given).get(5), None);
+        let inputs = [Input::Next, crash(1), Input::Next, Input::Next, crash(2)];
+        assert_eq!(list_of(&inputs).iter().collect::<Vec<_>>(), inputs);
+        assert_eq!(list_of(&inputs).get(5), None);
     }
 
     #[test]
-    fn lists_share_their_beginning() {
-        let given = [Input::Next, crash(1), Input::Next, crash(2), Input::Next];
-        for at in 0..given.len() {
-            let mut other = given.to_vec();
+    fn the_common_prefix_ends_at_the_first_difference() {
+        let inputs = [Input::Next, crash(1), Input::Next, crash(2), Input::Next];
+        for at in 0..inputs.len() {
+            let mut other = inputs.to_vec();
             other[at] = crash(9);
-            assert_eq!(list(&given).common_prefix(&list(&other)), at);
-            assert_eq!(list(&given).common_prefix(&list(&given[..at])), at);
+            assert_eq!(list_of(&inputs).common_prefix(&list_of(&other)), at);
+            assert_eq!(list_of(&inputs).common_prefix(&list_of(&inputs[..at])), at);
         }
-        assert_eq!(list(&given).common_prefix(&list(&given)), given.len());
+        assert_eq!(
+            list_of(&inputs).common_prefix(&list_of(&inputs)),
+            inputs.len()
+        );
     }
 
     #[test]
     fn a_split_list_can_be_joined_again() {
-        let given = [Input::Next, crash(1), Input::Next, crash(2), Input::Next];
-        for at in 0..=given.len() {
-            let mut head = list(&given);
+        let inputs = [Input::Next, crash(1), Input::Next, crash(2), Input::Next];
+        for at in 0..=inputs.len() {
+            let mut head = list_of(&inputs);
             let tail = head.split_off(at);
-            assert_eq!(head, list(&given[..at]), "head at {at}");
-            assert_eq!(tail, list(&given[at..]), "tail at {at}");
-            assert_eq!(head.joined(0, at, &tail), list(&given), "joined at {at}");
+            assert_eq!(head, list_of(&inputs[..at]), "head at {at}");
+            assert_eq!(tail, list_of(&inputs[at..]), "tail at {at}");
+            assert_eq!(
+                head.slice_and_append(0, at, &tail),
+                list_of(&inputs),
+                "joined at {at}"
+            );
         }
     }
 }

@@ -26,12 +26,12 @@ pub enum Lab {
 }
 
 /// Evaluates the same expression for whichever variant of [`Lab`] is present.
-macro_rules! each {
-    ($self:ident, $lab:ident => $answer:expr) => {
+macro_rules! dispatch {
+    ($self:ident, $lab:ident => $expression:expr) => {
         match $self {
-            Self::Cluster($lab) => $answer,
-            Self::Interaction($lab) => $answer,
-            Self::Recording($lab) => $answer,
+            Self::Cluster($lab) => $expression,
+            Self::Interaction($lab) => $expression,
+            Self::Recording($lab) => $expression,
         }
     };
 }
@@ -40,43 +40,47 @@ impl Lab {
     /// Applies an input and returns the resulting events. An input that cannot be applied changes
     /// nothing and returns no events; [`check`](Self::check) reports the reason.
     pub fn apply(&mut self, input: &Input) -> Vec<Event> {
-        each!(self, lab => lab.apply(input))
+        dispatch!(self, lab => lab.apply(input))
     }
 
     /// Checks whether an input can be applied now, and returns the reason if it cannot.
     pub fn check(&self, input: &Input) -> Result<(), Refusal> {
-        each!(self, lab => lab.check(input))
+        dispatch!(self, lab => lab.check(input))
     }
 
     /// Returns the virtual time since the start of the run, in milliseconds.
     pub fn now_ms(&self) -> u64 {
-        each!(self, lab => lab.now_ms())
+        dispatch!(self, lab => lab.now_ms())
     }
 
     /// Returns the virtual time of the next scheduled work in milliseconds, or `None` if nothing is
     /// scheduled.
     pub fn peek(&self) -> Option<u64> {
-        each!(self, lab => lab.peek())
+        dispatch!(self, lab => lab.peek())
     }
 
     /// Returns a view of every node, ordered by id.
     pub fn nodes(&self) -> Vec<NodeView> {
-        each!(self, lab => lab.nodes())
+        dispatch!(self, lab => lab.nodes())
     }
 
     /// Returns the entries that a node's log holds within `range`, ordered by index.
-    pub fn cells(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<CellView> {
-        each!(self, lab => lab.cells(node, range))
+    pub fn entries(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<CellView> {
+        match self {
+            Self::Cluster(cluster) => cluster.cells(node, range),
+            Self::Interaction(script) => script.cells(node, range),
+            Self::Recording(recording) => recording.entries(node, range),
+        }
     }
 
     /// Returns the configuration that a node uses, or `None` while its process is down.
     pub fn conf_state(&self, node: NodeId) -> Option<ConfState> {
-        each!(self, lab => lab.conf_state(node))
+        dispatch!(self, lab => lab.conf_state(node))
     }
 
     /// Returns the messages in flight, in the order in which they were sent.
     pub fn messages(&self) -> Vec<MessageView> {
-        each!(self, lab => lab.messages())
+        dispatch!(self, lab => lab.messages())
     }
 
     /// Returns the directed links that are cut, as sorted `(from, to)` pairs.
@@ -151,7 +155,7 @@ impl Lab {
 
     /// Returns the invariant violations so far, oldest first.
     pub fn violations(&self) -> &[Violation] {
-        each!(self, lab => lab.violations())
+        dispatch!(self, lab => lab.violations())
     }
 
     /// Returns the highest index that any node has committed, or `None` if this is not a cluster.
@@ -162,9 +166,9 @@ impl Lab {
 
     /// Returns the term and the data of the first entry that was committed at `index`. Returns
     /// `None` if no such entry is known or this is not a cluster.
-    pub fn chosen(&self, index: Index) -> Option<(Term, Arc<str>)> {
-        let chosen = self.cluster()?.checker().ledger().chosen(index)?;
-        Some((chosen.term, text_of(&chosen.data)))
+    pub fn committed_entry(&self, index: Index) -> Option<(Term, Arc<str>)> {
+        let entry = self.cluster()?.checker().ledger().chosen(index)?;
+        Some((entry.term, text_of(&entry.data)))
     }
 
     /// Returns the nodes whose disk was replaced by an empty one, ordered by id.
@@ -175,11 +179,11 @@ impl Lab {
 
     /// Returns the names of the invariants that are checked. An etcd test script has none, because
     /// it is compared with its expected output instead.
-    pub fn checked(&self) -> Vec<&'static str> {
+    pub fn checked_invariants(&self) -> Vec<&'static str> {
         match self {
             Self::Cluster(_) => invariants::TABLE.iter().map(|entry| entry.name).collect(),
             Self::Interaction(_) => Vec::new(),
-            Self::Recording(_) => recording::CHECKED.to_vec(),
+            Self::Recording(_) => recording::CHECKED_INVARIANTS.to_vec(),
         }
     }
 
@@ -193,7 +197,7 @@ impl Lab {
 
     /// Returns whether the user's inputs decide what happens next. An etcd test script and a trace
     /// can only be played.
-    pub fn is_open(&self) -> bool {
+    pub fn is_interactive(&self) -> bool {
         self.cluster().is_some()
     }
 

@@ -1,5 +1,5 @@
 //! Tracks when each client request of a run started and ended, and with which result.
-use crate::marks::partition_point;
+use crate::step_summaries::partition_point;
 use cluster::event::{ClientEvent, Event};
 use cluster::input::RequestId;
 use cluster::log_tail::truncate;
@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 
 /// How a client request ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RequestFate {
+pub enum RequestResult {
     /// The client received a valid response.
     Answered,
     /// A read returned a value other than the newest committed one.
@@ -31,7 +31,7 @@ pub struct RequestSpan {
     pub from: usize,
     /// The position at which the request ended, and its result. `None` if the request is still in
     /// progress at the end of the recorded run.
-    pub end: Option<(usize, RequestFate)>,
+    pub end: Option<(usize, RequestResult)>,
 }
 
 /// The client requests of a run, in the order in which they were sent.
@@ -39,16 +39,16 @@ pub struct RequestSpan {
 pub(crate) struct RequestSpans {
     spans: Vector<RequestSpan>,
     /// The index in `spans` of each request that is still in progress.
-    open: BTreeMap<RequestId, usize>,
+    in_progress: BTreeMap<RequestId, usize>,
 }
 
 impl RequestSpans {
     /// Records an event of the step that led to `position`.
     pub(crate) fn record(&mut self, position: usize, event: &Event) {
         let Event::Client(event) = event else { return };
-        let (request, fate) = match event {
+        let (request, result) = match event {
             ClientEvent::RequestSent { request, node, .. } => {
-                self.open.insert(*request, self.spans.len());
+                self.in_progress.insert(*request, self.spans.len());
                 self.spans.push_back(RequestSpan {
                     id: *request,
                     node: *node,
@@ -59,15 +59,15 @@ impl RequestSpans {
             }
             ClientEvent::RequestRetried { .. } => return,
             ClientEvent::RequestAnswered { request, stale, .. } => match stale {
-                Some(_) => (request, RequestFate::Stale),
-                None => (request, RequestFate::Answered),
+                Some(_) => (request, RequestResult::Stale),
+                None => (request, RequestResult::Answered),
             },
-            ClientEvent::RequestFailed { request, .. } => (request, RequestFate::Failed),
-            ClientEvent::RequestUnknown { request, .. } => (request, RequestFate::Unknown),
+            ClientEvent::RequestFailed { request, .. } => (request, RequestResult::Failed),
+            ClientEvent::RequestUnknown { request, .. } => (request, RequestResult::Unknown),
         };
-        let index = self.open.remove(request);
+        let index = self.in_progress.remove(request);
         if let Some(span) = index.and_then(|index| self.spans.get_mut(index)) {
-            span.end = Some((position, fate));
+            span.end = Some((position, result));
         }
     }
 
@@ -76,12 +76,12 @@ impl RequestSpans {
     pub(crate) fn truncate(&mut self, position: usize) {
         let kept = partition_point(&self.spans, |span| span.from <= position);
         truncate(&mut self.spans, kept);
-        self.open.retain(|_, index| *index < kept);
+        self.in_progress.retain(|_, index| *index < kept);
         for index in 0..kept {
             let RequestSpan { id, end, .. } = self.spans[index];
             if end.is_some_and(|(end, _)| end > position) {
                 self.spans[index].end = None;
-                self.open.insert(id, index);
+                self.in_progress.insert(id, index);
             }
         }
     }

@@ -1,5 +1,5 @@
 //! The list of step summaries of a run.
-use crate::StepMark;
+use crate::StepSummary;
 use cluster::log_tail::truncate;
 use imbl::Vector;
 use std::cmp::Ordering;
@@ -7,11 +7,11 @@ use std::ops::Range;
 
 /// One summary per position of a run. The list is never empty, because it includes position 0.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Marks(Vector<StepMark>);
+pub struct StepSummaries(Vector<StepSummary>);
 
-impl Marks {
+impl StepSummaries {
     /// Creates a list that holds only the summary of position 0.
-    pub(crate) fn new(origin: StepMark) -> Self {
+    pub(crate) fn new(origin: StepSummary) -> Self {
         Self(Vector::unit(origin))
     }
 
@@ -22,34 +22,34 @@ impl Marks {
     }
 
     /// Returns the summary at `position`, or the last summary if `position` is past the end.
-    pub fn at(&self, position: usize) -> StepMark {
+    pub fn at(&self, position: usize) -> StepSummary {
         self.0[position.min(self.len() - 1)]
     }
 
     /// Returns the summary of the last recorded position.
-    pub fn last(&self) -> StepMark {
+    pub fn last(&self) -> StepSummary {
         self.at(self.len() - 1)
     }
 
     /// Iterates over the summaries at these positions. Positions past the end are ignored.
-    pub fn range(&self, positions: Range<usize>) -> impl DoubleEndedIterator<Item = StepMark> {
+    pub fn range(&self, positions: Range<usize>) -> impl DoubleEndedIterator<Item = StepSummary> {
         let positions = positions.start..positions.end.min(self.len());
         positions.map(|position| self.0[position])
     }
 
     /// Iterates over all summaries, starting at position 0.
-    pub fn iter(&self) -> impl DoubleEndedIterator<Item = StepMark> {
+    pub fn iter(&self) -> impl DoubleEndedIterator<Item = StepSummary> {
         self.0.iter().copied()
     }
 
     /// Returns the first position for whose summary `before` is false. All summaries for which it
     /// is true must come first.
-    pub fn partition_point(&self, before: impl Fn(&StepMark) -> bool) -> usize {
+    pub fn partition_point(&self, before: impl Fn(&StepSummary) -> bool) -> usize {
         partition_point(&self.0, before)
     }
 
-    pub(crate) fn push(&mut self, mark: StepMark) {
-        self.0.push_back(mark);
+    pub(crate) fn push(&mut self, summary: StepSummary) {
+        self.0.push_back(summary);
     }
 
     pub(crate) fn truncate(&mut self, len: usize) {

@@ -9,12 +9,12 @@ use std::ops::{BitOr, BitOrAssign};
 
 /// The kinds of events in a step: a set.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Kinds(
+pub struct EventKinds(
     /// One bit per kind, as named by the constants.
     pub u32,
 );
 
-impl Kinds {
+impl EventKinds {
     /// Nothing worth stopping at: a tick that changed nothing, or heartbeat traffic only.
     pub const QUIET: Self = Self(1);
     pub const TICK: Self = Self(1 << 1);
@@ -93,7 +93,7 @@ impl Kinds {
     }
 }
 
-impl BitOr for Kinds {
+impl BitOr for EventKinds {
     type Output = Self;
 
     fn bitor(self, other: Self) -> Self {
@@ -101,7 +101,7 @@ impl BitOr for Kinds {
     }
 }
 
-impl BitOrAssign for Kinds {
+impl BitOrAssign for EventKinds {
     fn bitor_assign(&mut self, other: Self) {
         self.0 |= other.0;
     }
@@ -126,199 +126,214 @@ pub enum Stop {
 
 impl Stop {
     /// Returns whether to stop at the step with this summary.
-    pub fn at(self, mark: &StepMark) -> bool {
-        let kinds = mark.kinds;
+    pub fn matches(self, summary: &StepSummary) -> bool {
+        let kinds = summary.kinds;
         match self {
             Self::Input => true,
-            Self::Event => !kinds.contains(Kinds::QUIET),
-            Self::Message => kinds.intersects(Kinds::DELIVERED | Kinds::LOST),
-            Self::Stage => kinds.contains(Kinds::STAGE),
-            Self::Interesting => kinds.intersects(Kinds::INTERESTING),
+            Self::Event => !kinds.contains(EventKinds::QUIET),
+            Self::Message => kinds.intersects(EventKinds::DELIVERED | EventKinds::LOST),
+            Self::Stage => kinds.contains(EventKinds::STAGE),
+            Self::Interesting => kinds.intersects(EventKinds::INTERESTING),
         }
     }
 }
 
 /// The time, the main node and the event kinds of one step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct StepMark {
+pub struct StepSummary {
     /// The virtual time after the step, in milliseconds.
     pub at_ms: u64,
     /// The node of the step's first event that concerns a node, or 0 if there is none.
     pub node: NodeId,
     /// The kinds of the step's events.
-    pub kinds: Kinds,
+    pub kinds: EventKinds,
     /// The number of steps that are not quiet, up to and including this one.
     pub ordinal: usize,
 }
 
-impl StepMark {
+impl StepSummary {
     /// Returns the summary of position 0, where nothing has happened yet.
     pub(super) fn origin(at_ms: u64) -> Self {
         Self {
             at_ms,
             node: 0,
-            kinds: Kinds::QUIET,
+            kinds: EventKinds::QUIET,
             ordinal: 0,
         }
     }
 
     /// Summarizes the step in which `input` caused `events`.
-    pub(super) fn of(input: &Input, events: &[Event], at_ms: u64, previous: usize) -> Self {
-        let mut kinds = kinds_of_all(events);
-        let by_itself = matches!(input, Input::Next | Input::Node(_, NodeInput::Tick));
-        let quiet = by_itself && events.iter().all(is_quiet);
+    pub(super) fn new(
+        input: &Input,
+        events: &[Event],
+        at_ms: u64,
+        previous_ordinal: usize,
+    ) -> Self {
+        let mut kinds = step_event_kinds(events);
+        let is_automatic = matches!(input, Input::Next | Input::Node(_, NodeInput::Tick));
+        let quiet = is_automatic && events.iter().all(is_quiet);
         if quiet {
-            kinds |= Kinds::QUIET;
+            kinds |= EventKinds::QUIET;
         }
         let mut nodes = events.iter().map(|event| classify(event).0);
         Self {
             at_ms,
             node: nodes.find(|node| *node != 0).unwrap_or(0),
             kinds,
-            ordinal: previous + usize::from(!quiet),
+            ordinal: previous_ordinal + usize::from(!quiet),
         }
     }
 
     /// Returns whether a heartbeat or a heartbeat response was delivered and changed nothing.
     pub(super) fn is_idle_heartbeat(&self) -> bool {
-        self.kinds.contains(Kinds::QUIET | Kinds::DELIVERED)
+        self.kinds
+            .contains(EventKinds::QUIET | EventKinds::DELIVERED)
     }
 
     /// Turns a quiet step into one at which [`Stop::Event`] stops.
-    pub(super) fn make_event(&mut self) {
-        assert!(self.kinds.contains(Kinds::QUIET), "{self:?} is an event");
-        self.kinds = self.kinds.without(Kinds::QUIET);
+    pub(super) fn clear_quiet(&mut self) {
+        assert!(
+            self.kinds.contains(EventKinds::QUIET),
+            "{self:?} is an event"
+        );
+        self.kinds = self.kinds.without(EventKinds::QUIET);
         self.ordinal += 1;
     }
 }
 
 /// Returns the union of the kinds of a step's events.
-pub(super) fn kinds_of_all(events: &[Event]) -> Kinds {
-    let mut kinds = Kinds::default();
+pub(super) fn step_event_kinds(events: &[Event]) -> EventKinds {
+    let mut kinds = EventKinds::default();
     for event in events {
         kinds |= classify(event).1;
     }
     // A starting process logs its configuration, but that is not a configuration change.
-    match kinds.contains(Kinds::RESTART) {
-        true => kinds.without(Kinds::CONFIG),
+    match kinds.contains(EventKinds::RESTART) {
+        true => kinds.without(EventKinds::CONFIG),
         false => kinds,
     }
 }
 
 /// Returns the node that an event mainly concerns (0 if there is none) and the event's kinds.
-fn classify(event: &Event) -> (NodeId, Kinds) {
+fn classify(event: &Event) -> (NodeId, EventKinds) {
     match event {
-        Event::Node(event) => of_node(event),
-        Event::Log(event) => of_log(event),
-        Event::Machine(event) => of_machine(event),
-        Event::Network(event) => of_network(event),
+        Event::Node(event) => classify_node_event(event),
+        Event::Log(event) => classify_log_event(event),
+        Event::Machine(event) => classify_machine_event(event),
+        Event::Network(event) => classify_network_event(event),
         Event::Client(
             ClientEvent::RequestSent { node, .. }
             | ClientEvent::RequestRetried { node, .. }
             | ClientEvent::RequestAnswered { node, .. }
             | ClientEvent::RequestFailed { node, .. }
             | ClientEvent::RequestUnknown { node, .. },
-        ) => (*node, Kinds::CLIENT),
-        Event::Lab(event) => (0, of_lab(event)),
+        ) => (*node, EventKinds::CLIENT),
+        Event::Lab(event) => (0, classify_lab_event(event)),
     }
 }
 
-fn of_node(event: &NodeEvent) -> (NodeId, Kinds) {
+fn classify_node_event(event: &NodeEvent) -> (NodeId, EventKinds) {
     use NodeEvent::*;
     match *event {
-        Ticked { node } => (node, Kinds::TICK),
+        Ticked { node } => (node, EventKinds::TICK),
         Raft { node, ref event } => match event {
-            RaftEvent::SwitchedConfig { .. } => (node, Kinds::CONFIG),
-            RaftEvent::RestoredSnapshot { .. } => (node, Kinds::TRANSFER),
-            _ => (node, Kinds::default()),
+            RaftEvent::SwitchedConfig { .. } => (node, EventKinds::CONFIG),
+            RaftEvent::RestoredSnapshot { .. } => (node, EventKinds::TRANSFER),
+            _ => (node, EventKinds::default()),
         },
         RoleChanged { node, to, .. } => match to {
-            StateType::Leader => (node, Kinds::ROLE | Kinds::ELECTION),
-            _ => (node, Kinds::ROLE),
+            StateType::Leader => (node, EventKinds::ROLE | EventKinds::ELECTION),
+            _ => (node, EventKinds::ROLE),
         },
-        Proposed { node, .. } | ProposalDropped { node, .. } => (node, Kinds::CLIENT),
-        TransferAsked { node, .. } | ForgetAsked { node } => (node, Kinds::CLIENT),
-        StageDone { node, .. } => (node, Kinds::STAGE),
-        SnapshotReported { node, .. } => (node, Kinds::SNAPSHOT),
-        VoteCast { node, .. } | TermChanged { node, .. } => (node, Kinds::default()),
-        UnreachableReported { node, .. } => (node, Kinds::default()),
+        Proposed { node, .. } | ProposalDropped { node, .. } => (node, EventKinds::CLIENT),
+        TransferAsked { node, .. } | ForgetAsked { node } => (node, EventKinds::CLIENT),
+        StageDone { node, .. } => (node, EventKinds::STAGE),
+        SnapshotReported { node, .. } => (node, EventKinds::SNAPSHOT),
+        VoteCast { node, .. } | TermChanged { node, .. } => (node, EventKinds::default()),
+        UnreachableReported { node, .. } => (node, EventKinds::default()),
     }
 }
 
-fn of_log(event: &LogEvent) -> (NodeId, Kinds) {
+fn classify_log_event(event: &LogEvent) -> (NodeId, EventKinds) {
     use LogEvent::*;
     match *event {
-        Appended { node, .. } | Compacted { node, .. } => (node, Kinds::default()),
-        Truncated { node, .. } => (node, Kinds::TRUNCATE),
-        Committed { node, .. } => (node, Kinds::COMMIT),
-        Applied { node, .. } => (node, Kinds::APPLY),
-        AppRejected { follower, .. } => (follower, Kinds::REJECT),
-        RejectHandled { leader, .. } => (leader, Kinds::REJECT),
+        Appended { node, .. } | Compacted { node, .. } => (node, EventKinds::default()),
+        Truncated { node, .. } => (node, EventKinds::TRUNCATE),
+        Committed { node, .. } => (node, EventKinds::COMMIT),
+        Applied { node, .. } => (node, EventKinds::APPLY),
+        AppRejected { follower, .. } => (follower, EventKinds::REJECT),
+        RejectHandled { leader, .. } => (leader, EventKinds::REJECT),
         ProgressChanged {
             leader,
             ref before,
             ref after,
             ..
-        } if before.state != after.state => (leader, Kinds::PROGRESS | Kinds::STATE),
-        ProgressChanged { leader, .. } | Resumed { leader, .. } => (leader, Kinds::PROGRESS),
-        ConfChangeProposed { node, .. } | ConfChangeDropped { node, .. } => (node, Kinds::CLIENT),
-        ConfChanged { node, .. } => (node, Kinds::MEMBERS),
-        SnapshotTaken { node, .. } | SnapshotInstalled { node, .. } => (node, Kinds::SNAPSHOT),
+        } if before.state != after.state => (leader, EventKinds::PROGRESS | EventKinds::STATE),
+        ProgressChanged { leader, .. } | Resumed { leader, .. } => (leader, EventKinds::PROGRESS),
+        ConfChangeProposed { node, .. } | ConfChangeDropped { node, .. } => {
+            (node, EventKinds::CLIENT)
+        }
+        ConfChanged { node, .. } => (node, EventKinds::MEMBERS),
+        SnapshotTaken { node, .. } | SnapshotInstalled { node, .. } => (node, EventKinds::SNAPSHOT),
     }
 }
 
-fn of_machine(event: &MachineEvent) -> (NodeId, Kinds) {
+fn classify_machine_event(event: &MachineEvent) -> (NodeId, EventKinds) {
     use MachineEvent::*;
     match *event {
-        Crashed { node, .. } | Panicked { node, .. } => (node, Kinds::CRASH),
-        Restarted { node, .. } => (node, Kinds::RESTART),
-        NodeAdded { node } => (node, Kinds::MEMBERS),
-        CrashArmed { node, .. } => (node, Kinds::FAULT),
-        ProcessPaused { node } | ProcessResumed { node, .. } => (node, Kinds::FAULT),
-        DiskLost { node } | DiskStalled { node, .. } | TornTailCut { node } => (node, Kinds::FAULT),
+        Crashed { node, .. } | Panicked { node, .. } => (node, EventKinds::CRASH),
+        Restarted { node, .. } => (node, EventKinds::RESTART),
+        NodeAdded { node } => (node, EventKinds::MEMBERS),
+        CrashArmed { node, .. } => (node, EventKinds::FAULT),
+        ProcessPaused { node } | ProcessResumed { node, .. } => (node, EventKinds::FAULT),
+        DiskLost { node } | DiskStalled { node, .. } | TornTailCut { node } => {
+            (node, EventKinds::FAULT)
+        }
     }
 }
 
-fn of_network(event: &NetworkEvent) -> (NodeId, Kinds) {
+fn classify_network_event(event: &NetworkEvent) -> (NodeId, EventKinds) {
     use NetworkEvent::*;
-    let of_type = |message: &MessageView| match message.kind {
-        MessageType::MsgSnap => Kinds::TRANSFER,
-        other if other.is_heartbeat() => Kinds::HEARTBEAT,
-        _ => Kinds::default(),
+    let kinds_for_message = |message: &MessageView| match message.kind {
+        MessageType::MsgSnap => EventKinds::TRANSFER,
+        other if other.is_heartbeat() => EventKinds::HEARTBEAT,
+        _ => EventKinds::default(),
     };
-    let at_sender = |message: &MessageView, kinds| (message.from, of_type(message) | kinds);
-    let at_receiver = |message: &MessageView, kinds| (message.to, of_type(message) | kinds);
+    let at_sender =
+        |message: &MessageView, kinds| (message.from, kinds_for_message(message) | kinds);
+    let at_receiver =
+        |message: &MessageView, kinds| (message.to, kinds_for_message(message) | kinds);
     match event {
         Duplicated {
             message, chance, ..
-        } if !chance => at_sender(message, Kinds::SENT | Kinds::FAULT),
-        Sent { message } | Duplicated { message, .. } => at_sender(message, Kinds::SENT),
+        } if !chance => at_sender(message, EventKinds::SENT | EventKinds::FAULT),
+        Sent { message } | Duplicated { message, .. } => at_sender(message, EventKinds::SENT),
         Held { message } | Released { message } | Delayed { message, .. } => {
-            at_sender(message, Kinds::FAULT)
+            at_sender(message, EventKinds::FAULT)
         }
-        Queued { message } => at_receiver(message, Kinds::default()),
-        Delivered { message } => at_receiver(message, Kinds::DELIVERED),
+        Queued { message } => at_receiver(message, EventKinds::default()),
+        Delivered { message } => at_receiver(message, EventKinds::DELIVERED),
         Lost { message, reason } => match reason {
-            LossReason::Dropped => at_receiver(message, Kinds::LOST | Kinds::FAULT),
-            _ => at_receiver(message, Kinds::LOST),
+            LossReason::Dropped => at_receiver(message, EventKinds::LOST | EventKinds::FAULT),
+            _ => at_receiver(message, EventKinds::LOST),
         },
         LinkCut { from, .. } | LinkRestored { from, .. } | LinkHeld { from, .. } => {
-            (*from, Kinds::FAULT)
+            (*from, EventKinds::FAULT)
         }
-        LinkSet { link, .. } => (link.map_or(0, |(from, _)| from), Kinds::FAULT),
-        Isolated { node } => (*node, Kinds::FAULT),
-        Partitioned { .. } | Healed => (0, Kinds::FAULT),
+        LinkSet { link, .. } => (link.map_or(0, |(from, _)| from), EventKinds::FAULT),
+        Isolated { node } => (*node, EventKinds::FAULT),
+        Partitioned { .. } | Healed => (0, EventKinds::FAULT),
     }
 }
 
-fn of_lab(event: &LabEvent) -> Kinds {
+fn classify_lab_event(event: &LabEvent) -> EventKinds {
     use LabEvent::*;
     match event {
-        RuleSet { .. } => Kinds::FAULT,
-        ScriptCommand { .. } | ScriptOutput { .. } => Kinds::SCRIPT,
-        Violated { .. } => Kinds::VIOLATION,
+        RuleSet { .. } => EventKinds::FAULT,
+        ScriptCommand { .. } | ScriptOutput { .. } => EventKinds::SCRIPT,
+        Violated { .. } => EventKinds::VIOLATION,
         ProbeSet { .. } | ClockSet { .. } | ClientSet { .. } | SettingChanged { .. } => {
-            Kinds::default()
+            EventKinds::default()
         }
     }
 }

@@ -6,7 +6,7 @@
 //! earlier position starts a new branch, and the inputs that followed are kept as a [`Branch`].
 use crate::checkpoints::Checkpoints;
 use crate::lab::Lab;
-use crate::{Branch, Chronicle, Inputs, Kinds, Marks, StepMark, Stop};
+use crate::{Branch, Chronicle, EventKinds, Inputs, StepSummaries, StepSummary, Stop};
 use cluster::event::Event;
 use cluster::input::{Input, Refusal};
 use std::sync::Arc;
@@ -39,13 +39,13 @@ pub struct Timeline {
     /// The recorded inputs of the current branch. Input `i` leads from position `i` to `i + 1`.
     inputs: Inputs,
     /// One summary per position, starting at 0, so there is one more summary than there are inputs.
-    marks: Marks,
+    summaries: StepSummaries,
     checkpoints: Checkpoints,
     chronicle: Chronicle,
     /// The name of the current branch.
-    line: Arc<str>,
+    branch_name: Arc<str>,
     /// The number of branches created so far, including `main`. It numbers the next branch.
-    lines: usize,
+    branch_count: usize,
     /// The other branches, oldest first. Each forks off the current branch at its `at`.
     branches: Vec<Branch>,
     /// The named positions of the current branch, in the order in which they were named.
@@ -59,11 +59,11 @@ impl Timeline {
             position: 0,
             events: Vec::new(),
             inputs: Inputs::default(),
-            marks: Marks::new(StepMark::origin(lab.now_ms())),
+            summaries: StepSummaries::new(StepSummary::origin(lab.now_ms())),
             checkpoints: Checkpoints::new(lab.clone()),
             chronicle: Chronicle::new(&lab),
-            line: Arc::from("main"),
-            lines: 1,
+            branch_name: Arc::from("main"),
+            branch_count: 1,
             branches: Vec::new(),
             names: Vec::new(),
             lab,
@@ -103,13 +103,13 @@ impl Timeline {
 
     /// Returns the summary of the step that led to `position`, or the last summary if `position` is
     /// past the end.
-    pub fn mark_at(&self, position: usize) -> StepMark {
-        self.marks.at(position)
+    pub fn summary_at(&self, position: usize) -> StepSummary {
+        self.summaries.at(position)
     }
 
     /// Returns the summaries of all recorded positions, indexed by position.
-    pub fn marks(&self) -> &Marks {
-        &self.marks
+    pub fn summaries(&self) -> &StepSummaries {
+        &self.summaries
     }
 
     /// Returns the node roles, messages and client requests of the whole current branch.
@@ -119,8 +119,8 @@ impl Timeline {
 
     /// Returns the name of the current branch: `main`, or `b1`, `b2` and so on for branches that
     /// were forked later.
-    pub fn line(&self) -> &Arc<str> {
-        &self.line
+    pub fn branch_name(&self) -> &Arc<str> {
+        &self.branch_name
     }
 
     /// Returns the branches other than the current one, oldest first.
@@ -231,8 +231,8 @@ impl Timeline {
 
     /// Seeks to a position. An etcd test script or a trace is first played until that position is
     /// recorded.
-    pub fn reach(&mut self, position: usize) {
-        if !self.lab.is_open() {
+    pub fn play_to(&mut self, position: usize) {
+        if !self.lab.is_interactive() {
             self.seek(self.len());
             while self.len() < position && self.step() {}
         }
@@ -246,7 +246,8 @@ impl Timeline {
     /// discarded, unless nothing more is scheduled, in which case the timeline stays at the end.
     pub fn step_until(&mut self, stop: Stop) -> bool {
         let start = self.position;
-        let recorded = (self.position + 1..self.marks.len()).find(|&p| stop.at(&self.marks.at(p)));
+        let recorded = (self.position + 1..self.summaries.len())
+            .find(|&position| stop.matches(&self.summaries.at(position)));
         if let Some(found) = recorded {
             self.seek(found);
             return true;
@@ -257,12 +258,12 @@ impl Timeline {
             if !self.step() {
                 return false;
             }
-            if stop.at(&self.marks.at(self.position)) {
+            if stop.matches(&self.summaries.at(self.position)) {
                 return true;
             }
         }
         self.seek(start);
-        self.cut(end);
+        self.truncate(end);
         false
     }
 
@@ -280,13 +281,13 @@ impl Timeline {
             }
         }
         self.seek(start);
-        self.cut(end);
+        self.truncate(end);
         false
     }
 
     /// Sets the recorded inputs after the current position aside as a branch, so that the run
     /// continues from here without them. Returns `false` if there are no such inputs.
-    pub fn part(&mut self) -> bool {
+    pub fn branch_off(&mut self) -> bool {
         let has_future = self.position < self.inputs.len();
         if has_future {
             self.fork();
@@ -300,7 +301,8 @@ impl Timeline {
         if self.position == 0 {
             return false;
         }
-        let found = (1..self.position).rfind(|&p| stop.at(&self.marks.at(p)));
+        let found =
+            (1..self.position).rfind(|&position| stop.matches(&self.summaries.at(position)));
         self.seek(found.unwrap_or(0));
         true
     }
@@ -314,16 +316,16 @@ impl Timeline {
         if branch >= self.branches.len() {
             return false;
         }
-        let taken = self.branches.remove(branch);
+        let target = self.branches.remove(branch);
         let left_at = self.position;
-        self.seek(taken.at);
-        self.set_aside(taken.at, left_at);
-        self.line = taken.name.clone();
-        for input in taken.inputs.iter() {
+        self.seek(target.at);
+        self.set_aside(target.at, left_at);
+        self.branch_name = target.name.clone();
+        for input in target.inputs.iter() {
             self.record(input);
         }
-        self.names.extend(taken.names);
-        self.seek(taken.left_at.max(taken.at));
+        self.names.extend(target.names);
+        self.seek(target.left_at.max(target.at));
         true
     }
 
@@ -332,7 +334,7 @@ impl Timeline {
         let input = self
             .inputs
             .get(self.position)
-            .expect("the position is within the record");
+            .expect("the position is within the recorded run");
         self.events = self.lab.apply(&input);
         self.position += 1;
     }
@@ -342,63 +344,63 @@ impl Timeline {
         assert_eq!(
             self.position,
             self.inputs.len(),
-            "new inputs are appended to the line"
+            "new inputs are appended at the end of the branch"
         );
         self.events = self.lab.apply(&input);
         self.position += 1;
-        let previous = self.marks.at(self.position - 1).ordinal;
-        let mut mark = StepMark::of(&input, &self.events, self.lab.now_ms(), previous);
-        if mark.is_idle_heartbeat() && mark.at_ms - self.last_event_ms() >= IDLE_MS {
-            mark.make_event();
+        let previous = self.summaries.at(self.position - 1).ordinal;
+        let mut summary = StepSummary::new(&input, &self.events, self.lab.now_ms(), previous);
+        if summary.is_idle_heartbeat() && summary.at_ms - self.last_non_quiet_ms() >= IDLE_MS {
+            summary.clear_quiet();
         }
-        self.marks.push(mark);
+        self.summaries.push(summary);
         self.chronicle.record(self.position, &self.events);
         self.inputs.push(input);
         self.checkpoints
-            .extend(self.position, &self.events, &self.lab);
+            .save_if_due(self.position, &self.events, &self.lab);
     }
 
     /// Returns the virtual time, in milliseconds, of the last recorded step that is not quiet.
-    fn last_event_ms(&self) -> u64 {
-        let is_event = |mark: &StepMark| !mark.kinds.contains(Kinds::QUIET);
-        let last = self.marks.iter().rfind(is_event);
-        last.map_or(0, |mark| mark.at_ms)
+    fn last_non_quiet_ms(&self) -> u64 {
+        let is_event = |summary: &StepSummary| !summary.kinds.contains(EventKinds::QUIET);
+        let last = self.summaries.iter().rfind(is_event);
+        last.map_or(0, |summary| summary.at_ms)
     }
 
     /// Sets the inputs after the current position aside and gives the current branch a new name.
     fn fork(&mut self) {
         let at = self.position;
         self.set_aside(at, at);
-        self.line = Arc::from(format!("b{}", self.lines));
-        self.lines += 1;
+        self.branch_name = Arc::from(format!("b{}", self.branch_count));
+        self.branch_count += 1;
     }
 
     /// Moves the inputs after position `at` into a new [`Branch`]. Branches that fork off later get
     /// a copy of the inputs up to their fork, so that every branch still forks off the current one.
     fn set_aside(&mut self, at: usize, left_at: usize) {
         for branch in &mut self.branches {
-            branch.fork_at(at, &self.inputs, &self.names);
+            branch.move_fork_back(at, &self.inputs, &self.names);
         }
         let later = self.names.extract_if(.., |(_, position)| *position > at);
         let names = later.collect();
         let inputs = self.inputs.split_off(at);
         if !inputs.is_empty() {
             self.branches.push(Branch {
-                name: self.line.clone(),
+                name: self.branch_name.clone(),
                 at,
                 left_at,
                 names,
                 inputs,
             });
         }
-        self.cut(at);
+        self.truncate(at);
     }
 
     /// Discards the recorded steps after position `end`. The current position must not be after
     /// `end`.
-    fn cut(&mut self, end: usize) {
+    fn truncate(&mut self, end: usize) {
         drop(self.inputs.split_off(end));
-        self.marks.truncate(end + 1);
+        self.summaries.truncate(end + 1);
         self.checkpoints.truncate(end);
         self.chronicle.truncate(end);
     }

@@ -8,23 +8,23 @@ use cluster::view::CellView;
 use raft_core::{Index, MessageType, NodeId, RaftEvent, Term};
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
-use trace::{NodeAtStart, Record, Trace, What};
+use trace::{NodeAtStart, Record, RecordKind, Trace};
 
 impl Timeline {
     /// Returns a trace of the steps after position `from` up to and including position `to`.
     /// Positions past the end of the recorded run count as its end. Leaves the timeline at `to`.
     pub fn trace(&mut self, from: usize, to: usize) -> Trace {
         self.seek(from);
-        let nodes = nodes(self.lab());
-        let mut collector = Collector::default();
+        let nodes = nodes_at_start(self.lab());
+        let mut collector = RecordCollector::default();
         for NodeAtStart { node, term, .. } in &nodes {
             collector.terms.insert(*node, *term);
             let log = collector.logs.entry(*node).or_default();
-            log.put(&self.lab().cells(*node, 1..=Index::MAX));
+            log.insert_entries(&self.lab().entries(*node, 1..=Index::MAX));
         }
         let to = to.min(self.len());
         while self.position() < to && self.step() {
-            collector.step(self);
+            collector.collect_step(self);
         }
         Trace {
             nodes,
@@ -34,7 +34,7 @@ impl Timeline {
 }
 
 /// Returns the state of every node, for the header of a trace.
-fn nodes(lab: &Lab) -> Vec<NodeAtStart> {
+fn nodes_at_start(lab: &Lab) -> Vec<NodeAtStart> {
     let nodes = lab.nodes();
     let at_start = nodes.iter().map(|node| NodeAtStart {
         node: node.id,
@@ -50,7 +50,7 @@ fn nodes(lab: &Lab) -> Vec<NodeAtStart> {
 
 /// Builds the records of a trace step by step.
 #[derive(Default)]
-struct Collector {
+struct RecordCollector {
     /// The current term of each node.
     terms: BTreeMap<NodeId, Term>,
     /// The log of each node, according to the records so far.
@@ -58,9 +58,9 @@ struct Collector {
     records: Vec<Record>,
 }
 
-impl Collector {
+impl RecordCollector {
     /// Appends the records of the step that led to the timeline's current position.
-    fn step(&mut self, timeline: &Timeline) {
+    fn collect_step(&mut self, timeline: &Timeline) {
         let (position, ms) = (timeline.position(), timeline.lab().now_ms());
         for (at, event) in timeline.events().iter().enumerate() {
             if let Event::Node(NodeEvent::TermChanged { node, to: term, .. })
@@ -70,10 +70,10 @@ impl Collector {
                 self.terms.insert(*node, *term);
             }
             let later = &timeline.events()[at + 1..];
-            let Some((mut node, mut what)) = record_of(event, later, timeline.lab()) else {
+            let Some((mut node, mut what)) = to_record_kind(event, later, timeline.lab()) else {
                 continue;
             };
-            if let What::Send { message } = &what
+            if let RecordKind::Send { message } = &what
                 && message.kind == MessageType::MsgTransferLeader
             {
                 node = acting_node(timeline.events()).unwrap_or(node);
@@ -81,7 +81,7 @@ impl Collector {
             self.logs
                 .entry(node)
                 .or_default()
-                .follow(node, &mut what, timeline.lab());
+                .apply(node, &mut what, timeline.lab());
             self.records.push(Record {
                 position,
                 ms,
@@ -101,17 +101,17 @@ struct RecordedLog(BTreeMap<Index, Term>);
 impl RecordedLog {
     /// Updates the log with a record. For a `Start` record, also fills in the entries on the node's
     /// disk that differ from the records so far.
-    fn follow(&mut self, node: NodeId, what: &mut What, lab: &Lab) {
+    fn apply(&mut self, node: NodeId, what: &mut RecordKind, lab: &Lab) {
         match what {
-            What::Append { entries } => self.put(entries),
-            What::Truncate { first, .. } => drop(self.0.split_off(first)),
-            What::Restore { .. } => self.0.clear(),
-            What::Start { last, entries, .. } => {
-                let cells = lab.cells(node, 1..=*last);
-                let is_new = |cell: &CellView| self.0.get(&cell.index) != Some(&cell.term);
-                if let Some(from) = cells.iter().position(is_new) {
-                    *entries = cells[from..].to_vec();
-                    self.put(entries);
+            RecordKind::Append { entries } => self.insert_entries(entries),
+            RecordKind::Truncate { first, .. } => drop(self.0.split_off(first)),
+            RecordKind::Restore { .. } => self.0.clear(),
+            RecordKind::Start { last, entries, .. } => {
+                let on_disk = lab.entries(node, 1..=*last);
+                let is_new = |entry: &CellView| self.0.get(&entry.index) != Some(&entry.term);
+                if let Some(from) = on_disk.iter().position(is_new) {
+                    *entries = on_disk[from..].to_vec();
+                    self.insert_entries(entries);
                 }
                 self.0.split_off(&(*last + 1));
             }
@@ -119,7 +119,7 @@ impl RecordedLog {
         }
     }
 
-    fn put(&mut self, entries: &[CellView]) {
+    fn insert_entries(&mut self, entries: &[CellView]) {
         let terms = entries.iter().map(|entry| (entry.index, entry.term));
         self.0.extend(terms);
     }
@@ -129,10 +129,10 @@ impl RecordedLog {
 /// format does not cover.
 ///
 /// `later` holds the remaining events of the step, and `lab` is the state after the step.
-fn record_of(event: &Event, later: &[Event], lab: &Lab) -> Option<(NodeId, What)> {
+fn to_record_kind(event: &Event, later: &[Event], lab: &Lab) -> Option<(NodeId, RecordKind)> {
     let start = |node: NodeId, commit, last| {
         let view = lab.nodes().into_iter().find(|view| view.id == node);
-        What::Start {
+        RecordKind::Start {
             commit,
             last,
             vote: view.map_or(0, |view| view.vote),
@@ -144,15 +144,17 @@ fn record_of(event: &Event, later: &[Event], lab: &Lab) -> Option<(NodeId, What)
             node, commit, last, ..
         }) => (node, start(node, commit, last)),
         Event::Machine(MachineEvent::NodeAdded { node }) => (node, start(node, 0, 0)),
-        Event::Machine(MachineEvent::Crashed { node, .. }) => (node, What::Crash),
-        Event::Node(NodeEvent::TermChanged { node, .. }) => (node, What::Term),
-        Event::Node(NodeEvent::RoleChanged { node, to: role, .. }) => (node, What::Role { role }),
+        Event::Machine(MachineEvent::Crashed { node, .. }) => (node, RecordKind::Crash),
+        Event::Node(NodeEvent::TermChanged { node, .. }) => (node, RecordKind::Term),
+        Event::Node(NodeEvent::RoleChanged { node, to: role, .. }) => {
+            (node, RecordKind::Role { role })
+        }
         Event::Node(NodeEvent::VoteCast {
             node, candidate, ..
-        }) => (node, What::Vote { candidate }),
+        }) => (node, RecordKind::Vote { candidate }),
         Event::Log(LogEvent::Appended { node, first, last }) => {
-            let entries = appended(node, first..=last, later, lab);
-            (node, What::Append { entries })
+            let entries = appended_entries(node, first..=last, later, lab);
+            (node, RecordKind::Append { entries })
         }
         // The `Restore` record of the snapshot already implies this truncation.
         Event::Log(LogEvent::Truncated {
@@ -161,58 +163,60 @@ fn record_of(event: &Event, later: &[Event], lab: &Lab) -> Option<(NodeId, What)
         }) => return None,
         Event::Log(LogEvent::Truncated { node, removed, .. }) => {
             let (first, last) = (removed.first()?.index, removed.last()?.index);
-            (node, What::Truncate { first, last })
+            (node, RecordKind::Truncate { first, last })
         }
         Event::Log(LogEvent::Committed {
             node, to: index, ..
-        }) => (node, What::Commit { index }),
+        }) => (node, RecordKind::Commit { index }),
         Event::Log(LogEvent::Applied { node, index, text }) => {
             let data = text.to_string().into();
-            (node, What::Apply { index, data })
+            (node, RecordKind::Apply { index, data })
         }
         Event::Log(LogEvent::Compacted { node, first, last }) => {
-            (node, What::Compact { first, last })
+            (node, RecordKind::Compact { first, last })
         }
         Event::Log(LogEvent::SnapshotTaken {
             node,
             index,
             term: log_term,
             ..
-        }) => (node, What::Snapshot { index, log_term }),
+        }) => (node, RecordKind::Snapshot { index, log_term }),
         Event::Node(NodeEvent::Raft {
             node,
             event: RaftEvent::Restored { snapshot, .. },
         }) => {
             let (index, log_term) = (snapshot.index, snapshot.term);
-            (node, What::Restore { index, log_term })
+            (node, RecordKind::Restore { index, log_term })
         }
         Event::Log(LogEvent::SnapshotInstalled {
             node,
             index,
             term: log_term,
-        }) => (node, What::Install { index, log_term }),
+        }) => (node, RecordKind::Install { index, log_term }),
         Event::Log(LogEvent::ConfChanged {
             node,
             index,
             config,
-        }) => (node, What::Config { index, config }),
+        }) => (node, RecordKind::Config { index, config }),
         Event::Lab(LabEvent::Violated { violation }) => {
             let (invariant, evidence) = (violation.invariant, violation.evidence);
-            let what = What::Violated {
+            let what = RecordKind::Violated {
                 invariant,
                 evidence,
             };
             (0, what)
         }
-        Event::Network(NetworkEvent::Sent { message }) => (message.from, What::Send { message }),
+        Event::Network(NetworkEvent::Sent { message }) => {
+            (message.from, RecordKind::Send { message })
+        }
         Event::Network(NetworkEvent::Delivered { message }) => {
-            (message.to, What::Receive { message })
+            (message.to, RecordKind::Receive { message })
         }
         Event::Network(NetworkEvent::Lost { message, reason }) => {
-            (message.to, What::Lose { message, reason })
+            (message.to, RecordKind::Lose { message, reason })
         }
         Event::Network(NetworkEvent::Duplicated { message, of, .. }) => {
-            (message.from, What::Duplicate { message, of })
+            (message.from, RecordKind::Duplicate { message, of })
         }
         _ => return None,
     })
@@ -229,26 +233,26 @@ fn acting_node(events: &[Event]) -> Option<NodeId> {
 
 /// Returns the entries that a node appended in `range`. They are read from its log, or from a
 /// truncation in `later` if the same step removed them again.
-fn appended(
+fn appended_entries(
     node: NodeId,
     range: RangeInclusive<Index>,
     later: &[Event],
     lab: &Lab,
 ) -> Vec<CellView> {
-    let gone = later.iter().filter_map(|event| match event {
+    let removed_later = later.iter().filter_map(|event| match event {
         Event::Log(LogEvent::Truncated {
             node: at, removed, ..
         }) if *at == node => Some(removed),
         _ => None,
     });
-    let mut cells: BTreeMap<Index, CellView> = BTreeMap::new();
-    let now = lab.cells(node, range.clone());
-    for cell in gone.flatten().cloned().chain(now) {
-        if range.contains(&cell.index) {
+    let mut by_index: BTreeMap<Index, CellView> = BTreeMap::new();
+    let now = lab.entries(node, range.clone());
+    for entry in removed_later.flatten().cloned().chain(now) {
+        if range.contains(&entry.index) {
             // If an index occurs several times, the entry that was removed first is the appended
             // one.
-            cells.entry(cell.index).or_insert(cell);
+            by_index.entry(entry.index).or_insert(entry);
         }
     }
-    cells.into_values().collect()
+    by_index.into_values().collect()
 }
