@@ -1,111 +1,11 @@
 //! Summarizes each step, so that the whole run can be drawn and navigated without replaying it.
+use crate::EventKinds;
 use cluster::event::{
     ClientEvent, Event, LabEvent, LogEvent, LossReason, MachineEvent, NetworkEvent, NodeEvent,
 };
 use cluster::input::{Input, NodeInput};
 use cluster::view::{MessageView, ProgressView};
 use raft_core::{LogLevel, MessageType, NodeId, RaftEvent, StateType};
-use std::ops::{BitOr, BitOrAssign};
-
-/// The kinds of events in a step: a set.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct EventKinds(
-    /// One bit per kind, as named by the constants.
-    pub u32,
-);
-
-impl EventKinds {
-    /// Nothing worth stopping at: a tick that changed nothing, or heartbeat traffic only.
-    pub const QUIET: Self = Self(1);
-    pub const TICK: Self = Self(1 << 1);
-    /// A heartbeat or its answer was sent, delivered or lost.
-    pub const HEARTBEAT: Self = Self(1 << 2);
-    /// A message left a node.
-    pub const SENT: Self = Self(1 << 3);
-    pub const DELIVERED: Self = Self(1 << 4);
-    /// A host finished a stage.
-    pub const STAGE: Self = Self(1 << 5);
-    /// A node changed its role.
-    pub const ROLE: Self = Self(1 << 6);
-    /// The commit index of a node rose.
-    pub const COMMIT: Self = Self(1 << 7);
-    /// A key-value machine applied entries.
-    pub const APPLY: Self = Self(1 << 8);
-    /// An append was rejected, or a leader processed a rejection.
-    pub const REJECT: Self = Self(1 << 9);
-    /// Entries were removed from a log.
-    pub const TRUNCATE: Self = Self(1 << 10);
-    /// A leader's Progress of a follower changed.
-    pub const PROGRESS: Self = Self(1 << 11);
-    pub const CRASH: Self = Self(1 << 12);
-    /// A process started.
-    pub const RESTART: Self = Self(1 << 13);
-    /// A link was cut or restored, or a message dropped.
-    pub const FAULT: Self = Self(1 << 14);
-    /// A client's request or proposal.
-    pub const CLIENT: Self = Self(1 << 15);
-    pub const VIOLATION: Self = Self(1 << 16);
-    /// A command of a script began or ended.
-    pub const SCRIPT: Self = Self(1 << 17);
-    pub const LOST: Self = Self(1 << 18);
-    /// A leader's Progress of a follower changed its state: Probe, Replicate or Snapshot.
-    pub const STATE: Self = Self(1 << 19);
-    /// A node uses another configuration, or a machine was added.
-    pub const MEMBERS: Self = Self(1 << 20);
-    /// A snapshot was taken, installed, or its transfer ended.
-    pub const SNAPSHOT: Self = Self(1 << 21);
-
-    /// A node became leader.
-    pub const ELECTION: Self = Self(1 << 22);
-    /// A message with a snapshot was sent, arrived or was lost, or raft restored one.
-    pub const TRANSFER: Self = Self(1 << 23);
-    /// A raft switched to another configuration.
-    pub const CONFIG: Self = Self(1 << 24);
-
-    /// What [`Stop::Interesting`] stops at.
-    pub const INTERESTING: Self = Self(
-        Self::ROLE.0
-            | Self::COMMIT.0
-            | Self::REJECT.0
-            | Self::TRUNCATE.0
-            | Self::STATE.0
-            | Self::CRASH.0
-            | Self::RESTART.0
-            | Self::FAULT.0
-            | Self::MEMBERS.0
-            | Self::SNAPSHOT.0
-            | Self::CLIENT.0
-            | Self::VIOLATION.0,
-    );
-
-    /// Whether all of `kinds` are in the set.
-    pub fn contains(self, kinds: Self) -> bool {
-        self.0 & kinds.0 == kinds.0
-    }
-
-    fn without(self, kinds: Self) -> Self {
-        Self(self.0 & !kinds.0)
-    }
-
-    /// Whether any of `kinds` is in the set.
-    pub fn intersects(self, kinds: Self) -> bool {
-        self.0 & kinds.0 != 0
-    }
-}
-
-impl BitOr for EventKinds {
-    type Output = Self;
-
-    fn bitor(self, other: Self) -> Self {
-        Self(self.0 | other.0)
-    }
-}
-
-impl BitOrAssign for EventKinds {
-    fn bitor_assign(&mut self, other: Self) {
-        self.0 |= other.0;
-    }
-}
 
 /// The kind of step at which [`Timeline::step_until`](crate::Timeline::step_until) and
 /// [`Timeline::back_until`](crate::Timeline::back_until) stop.
@@ -196,22 +96,22 @@ impl StepSummary {
             self.kinds.contains(EventKinds::QUIET),
             "{self:?} is an event"
         );
-        self.kinds = self.kinds.without(EventKinds::QUIET);
+        self.kinds.remove(EventKinds::QUIET);
         self.ordinal += 1;
     }
 }
 
 /// Returns the union of the kinds of a step's events.
 pub(super) fn step_event_kinds(events: &[Event]) -> EventKinds {
-    let mut kinds = EventKinds::default();
+    let mut kinds = EventKinds::empty();
     for event in events {
         kinds |= classify(event).1;
     }
     // A starting process logs its configuration, but that is not a configuration change.
-    match kinds.contains(EventKinds::RESTART) {
-        true => kinds.without(EventKinds::CONFIG),
-        false => kinds,
+    if kinds.contains(EventKinds::RESTART) {
+        kinds.remove(EventKinds::CONFIG);
     }
+    kinds
 }
 
 /// Returns the node that an event mainly concerns (0 if there is none) and the event's kinds.
@@ -239,7 +139,7 @@ fn classify_node_event(event: &NodeEvent) -> (NodeId, EventKinds) {
         Raft { node, ref event } => match event {
             RaftEvent::SwitchedConfig { .. } => (node, EventKinds::CONFIG),
             RaftEvent::RestoredSnapshot { .. } => (node, EventKinds::TRANSFER),
-            _ => (node, EventKinds::default()),
+            _ => (node, EventKinds::empty()),
         },
         RoleChanged { node, to, .. } => match to {
             StateType::Leader => (node, EventKinds::ROLE | EventKinds::ELECTION),
@@ -249,15 +149,15 @@ fn classify_node_event(event: &NodeEvent) -> (NodeId, EventKinds) {
         TransferAsked { node, .. } | ForgetAsked { node } => (node, EventKinds::CLIENT),
         StageDone { node, .. } => (node, EventKinds::STAGE),
         SnapshotReported { node, .. } => (node, EventKinds::SNAPSHOT),
-        VoteCast { node, .. } | TermChanged { node, .. } => (node, EventKinds::default()),
-        UnreachableReported { node, .. } => (node, EventKinds::default()),
+        VoteCast { node, .. } | TermChanged { node, .. } => (node, EventKinds::empty()),
+        UnreachableReported { node, .. } => (node, EventKinds::empty()),
     }
 }
 
 fn classify_log_event(event: &LogEvent) -> (NodeId, EventKinds) {
     use LogEvent::*;
     match *event {
-        Appended { node, .. } | Compacted { node, .. } => (node, EventKinds::default()),
+        Appended { node, .. } | Compacted { node, .. } => (node, EventKinds::empty()),
         Truncated { node, .. } => (node, EventKinds::TRUNCATE),
         Committed { node, .. } => (node, EventKinds::COMMIT),
         Applied { node, .. } => (node, EventKinds::APPLY),
@@ -297,7 +197,7 @@ fn classify_network_event(event: &NetworkEvent) -> (NodeId, EventKinds) {
     let kinds_for_message = |message: &MessageView| match message.kind {
         MessageType::MsgSnap => EventKinds::TRANSFER,
         other if other.is_heartbeat() => EventKinds::HEARTBEAT,
-        _ => EventKinds::default(),
+        _ => EventKinds::empty(),
     };
     let at_sender =
         |message: &MessageView, kinds| (message.from, kinds_for_message(message) | kinds);
@@ -311,7 +211,7 @@ fn classify_network_event(event: &NetworkEvent) -> (NodeId, EventKinds) {
         Held { message } | Released { message } | Delayed { message, .. } => {
             at_sender(message, EventKinds::FAULT)
         }
-        Queued { message } => at_receiver(message, EventKinds::default()),
+        Queued { message } => at_receiver(message, EventKinds::empty()),
         Delivered { message } => at_receiver(message, EventKinds::DELIVERED),
         Lost { message, reason } => match reason {
             LossReason::Dropped => at_receiver(message, EventKinds::LOST | EventKinds::FAULT),
@@ -333,7 +233,7 @@ fn classify_lab_event(event: &LabEvent) -> EventKinds {
         ScriptCommand { .. } | ScriptOutput { .. } => EventKinds::SCRIPT,
         Violated { .. } => EventKinds::VIOLATION,
         ProbeSet { .. } | ClockSet { .. } | ClientSet { .. } | SettingChanged { .. } => {
-            EventKinds::default()
+            EventKinds::empty()
         }
     }
 }
