@@ -1,4 +1,4 @@
-//! What a sentence is about: the values of its placeholders, before they are put into words.
+//! The values of a sentence's placeholders, before they are formatted in a language.
 use crate::moment::Moment;
 use crate::narration;
 use crate::setting::setting_text;
@@ -11,25 +11,26 @@ use cluster::view::CellView;
 use raft_core::{Index, NodeId};
 use std::fmt::Display;
 
+/// The value of one placeholder.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Arg {
-    /// As it stands, in every language.
+    /// Text that is the same in every language.
     Text(String),
-    /// The key of a text.
+    /// A text from the locale file.
     Word(String),
     Node(NodeId),
     Nodes(Vec<NodeId>),
-    /// The sides of a divided network.
+    /// The groups of a network partition.
     Groups(Vec<Vec<NodeId>>),
-    /// One entry by its value, several by their indexes.
+    /// Log entries. A single entry is shown by its data, and several by their index range.
     Entries(Vec<CellView>),
-    /// From the first to the last, where the entries are no longer at hand.
+    /// The first and last index of entries whose contents are not available.
     Indexes(Index, Index),
-    /// How many voters decide, and how many of the old ones while the members change.
+    /// The quorum size, and in a joint configuration also that of the outgoing voters.
     Needed(usize, Option<usize>),
     Setting(Box<Setting>),
     Reply(Reply),
-    /// One of the step's events, as its own sentence tells it.
+    /// An event of the step, shown as its own description.
     Event(Box<Event>),
 }
 
@@ -42,10 +43,13 @@ impl Arg {
         Arg::Entries(vec![entry.clone()])
     }
 
+    /// Refers to the entry at `index` in a node's log.
     pub(crate) fn at(step: &Moment, node: NodeId, index: Index) -> Self {
         Arg::range(step, node, (index, index))
     }
 
+    /// Refers to a range of a node's log: by its entries if the node has all of them, and otherwise
+    /// by their indexes.
     pub(crate) fn range(step: &Moment, node: NodeId, (first, last): (Index, Index)) -> Self {
         let entries = step.lab.cells(node, first..=last);
         match first + entries.len() as Index > last {
@@ -54,11 +58,13 @@ impl Arg {
         }
     }
 
-    /// Whether a client proposed it.
+    /// Returns whether an entry holds a client's data, as opposed to a no-op or a membership
+    /// change.
     pub(crate) fn is_value(entry: &CellView) -> bool {
         !entry.text.is_empty() && !entry.conf_change
     }
 
+    /// Formats the value in a language and for a level of detail.
     pub(crate) fn text(&self, locale: Locale, depth: Depth) -> String {
         match self {
             Arg::Text(text) => text.clone(),
@@ -92,6 +98,7 @@ impl Arg {
     }
 }
 
+/// Lets [`typed_args`] accept both an [`Arg`] and any displayable value.
 pub(crate) trait IntoArg {
     fn into_arg(self) -> Arg;
 }
@@ -108,7 +115,8 @@ impl IntoArg for Arg {
     }
 }
 
-/// Arguments of a sentence: `facts![node = words::node(3), term]`.
+/// Builds the arguments of a sentence: `typed_args![node = Node(3), term]`. A bare name is short
+/// for `name = name`.
 macro_rules! facts {
     (@value $name:ident) => { $name.into_arg() };
     (@value $name:ident $value:expr) => { ($value).into_arg() };

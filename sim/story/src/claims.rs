@@ -1,5 +1,7 @@
-//! What each sentence claims beyond its event, and whether that holds. A claim names placeholders, so it is about what stands in the
-//! sentence, in every language.
+//! The claims that each sentence makes beyond its event.
+//!
+//! A sentence is used only if all its claims hold. Claims refer to placeholders, so they cover the
+//! values in the sentence in every language.
 
 use crate::arg::Arg;
 use crate::moment::Moment;
@@ -12,38 +14,50 @@ use raft_core::Rule::{
 };
 use raft_core::StateType;
 
-/// The placeholder of a node, or of several.
+/// The name of a placeholder whose value is a node or a list of nodes.
 type Who = &'static str;
 
-/// Those about entries mean all that stand in `%{value}`, each with its term.
+/// A statement about the cluster after a step. "The entries" are all those in the placeholder
+/// `%{value}`, each identified by its index and term.
 pub(crate) enum Claim {
+    /// The entries are committed.
     Committed,
-    /// Not one of them is committed.
+    /// None of the entries is committed.
     Uncommitted,
-    /// Others were committed in their places.
+    /// Different entries were committed at the indexes of the entries.
     Replaced,
-    /// No node and no message has any of them.
+    /// No node and no message has any of the entries.
     Gone,
+    /// The nodes have the entries.
     InLog(Who),
+    /// The nodes have the entries only in memory.
     OnlyInMemory(Who),
+    /// The nodes have written the entries but not fsynced them.
     Written(Who),
+    /// The nodes have persisted the entries.
     OnDisk(Who),
-    /// On the disks of a majority, as this node counts.
+    /// A quorum of this node's configuration has persisted the entries.
     OnMajority(Who),
+    /// The entries are from this node's current term.
     OfTermOf(Who),
-    /// Another node led the term in which they were taken.
+    /// The entries are from a term whose leader was a different node.
     InheritedBy(Who),
+    /// The node's process is running.
     Runs(Who),
+    /// The node considers itself the leader.
     Leads(Who),
-    /// The first would get a message of the second.
+    /// A message from the node `from` would be delivered to the node `to`.
     Hears(Who, Who),
-    /// It sends heartbeats, and no member's link is cut.
+    /// This leader is not paused, and none of its links to the members is cut.
     HeardByAll(Who),
+    /// A quorum of voters could respond to this node.
     ReachesMajority(Who),
-    /// Some voter reaches a majority.
+    /// Some voter can reach a quorum.
     CanElect,
     SomeLinkIsCut,
+    /// The rule is enabled.
     InForce(Rule),
+    /// Raft's guarantees hold: see [`StepContext::guarantees_hold`].
     Guarantees,
     Not(&'static Claim),
 }
@@ -113,20 +127,21 @@ fn claims(key: &str) -> &'static [Claim] {
     }
 }
 
-/// What a sentence is about, at its moment.
+/// Evaluates claims against a step and the arguments of a sentence.
 pub(crate) struct Subject<'a> {
     pub step: &'a Moment<'a>,
     pub args: &'a [(&'static str, Arg)],
 }
 
 impl Subject<'_> {
-    /// Whether all claims of a sentence hold.
+    /// Returns whether all claims of a sentence hold.
     pub fn confirms(&self, key: &str) -> bool {
         let mut claims = claims(key).iter();
         claims.all(|claim| self.holds(claim) == Some(true))
     }
 
-    /// `None` if there is no such node or entry: then neither the claim nor its opposite may be said.
+    /// Returns whether a claim holds, or `None` if the node or entry that it refers to is missing
+    /// or ambiguous. In that case, neither the claim nor its negation holds.
     fn holds(&self, claim: &Claim) -> Option<bool> {
         let step = self.step;
         let each = |test: &dyn Fn(&CellView) -> bool| match self.arg("value")? {
@@ -184,6 +199,7 @@ impl Subject<'_> {
         found.map(|(_, arg)| arg)
     }
 
+    /// Returns the nodes in a placeholder, or `None` unless it names at least one and all exist.
     fn nodes(&self, who: Who) -> Option<Vec<&NodeView>> {
         let ids = match self.arg(who)? {
             Arg::Node(id) => std::slice::from_ref(id),
@@ -194,7 +210,8 @@ impl Subject<'_> {
     }
 }
 
-/// Two leaders of one term can give different entries the same index and term. Which one is meant is not known then.
+/// Returns whether another entry with the same index and term has different data. Two leaders in
+/// one term can cause this, and it is then unclear which entry a sentence means.
 fn has_double(step: &Moment, entry: &CellView) -> bool {
     let nodes = step.nodes.iter();
     let mut others = nodes.filter_map(|node| step.cell(node.id, entry.index));
@@ -202,6 +219,7 @@ fn has_double(step: &Moment, entry: &CellView) -> bool {
         && others.any(|other| other.term == entry.term && other.text != entry.text)
 }
 
+/// Returns whether no log, no message in flight and no inbox has `entry`.
 fn is_gone(step: &Moment, entry: &CellView) -> bool {
     let flying = step.lab.messages();
     let waiting = step.nodes.iter().flat_map(|node| &node.host.inbox);

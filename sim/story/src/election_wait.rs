@@ -1,10 +1,11 @@
-//! Detects when the nodes only wait for an election timeout.
+//! Detects when the cluster is only waiting for an election timeout.
 
 use cluster::view::{HostStage, NodeView, TimersView};
 use raft_core::{MessageType, StateType};
 use timeline::lab::Lab;
 
-/// Virtual ms until the next node campaigns; `None` while anything else is in progress, or if every node hears from a leader.
+/// Returns the virtual milliseconds until the next node starts an election. Returns `None` while
+/// anything else is in progress, or if every voter hears from a leader.
 pub fn ms_until_election(lab: &Lab) -> Option<u64> {
     let is_heartbeat = |kind| {
         matches!(
@@ -26,7 +27,8 @@ pub fn ms_until_election(lab: &Lab) -> Option<u64> {
     next_candidate(lab, &nodes).map(|(_, ms)| ms)
 }
 
-/// The node that campaigns next if nothing else happens, and in how many virtual ms.
+/// Returns the virtual milliseconds until the first election timer expires among the running voters
+/// that do not hear from a leader.
 pub fn next_candidate(lab: &Lab, nodes: &[NodeView]) -> Option<(u64, u64)> {
     let cuts = lab.cuts();
     let is_running = |node: &&NodeView| node.up && !node.paused;
@@ -44,7 +46,7 @@ pub fn next_candidate(lab: &Lab, nodes: &[NodeView]) -> Option<(u64, u64)> {
     left.filter(|(_, ms)| *ms > 0).min_by_key(|(_, ms)| *ms)
 }
 
-/// Virtual ms until the election timeout.
+/// Returns the virtual milliseconds until a node's election timer expires.
 fn remaining_ms(timers: &TimersView) -> u64 {
     let timeout = timers.randomized_election_timeout;
     timeout.saturating_sub(timers.election_elapsed) * timers.tick_ms

@@ -1,7 +1,10 @@
-//! What happened in a step of a run: which sentence, about what, and why. [`tell`] chooses it and knows no language; [`texts`] has the
-//! words. Everything that speaks, or stops where there is news, asks here: the page, the speaker's window, `raftglass tell`.
+//! The narration of a run: what happened in a step, why, and what to try next.
 //!
-//! Nothing here knows a browser or the state of a page.
+//! [`describe_step`] chooses the sentences without regard to language, and [`i18n`] provides their
+//! text. The web app, the speaker window and `raftglass tell` all use this crate, both for the
+//! narration and to decide which steps to stop at.
+//!
+//! This crate does not depend on a browser or on the web app's state.
 
 mod arg;
 mod claims;

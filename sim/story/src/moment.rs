@@ -1,4 +1,5 @@
-//! A step with the cluster after it, and what sentences need to know of it: who leads, who reaches whom, who has an entry.
+//! The facts about a step that sentences depend on: its events, the leaders, which nodes can reach
+//! each other, and which nodes hold an entry.
 
 use crate::words::Depth;
 use cluster::event::{Event, NodeEvent};
@@ -9,7 +10,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use timeline::lab::Lab;
 
-/// Running nodes with certain roles, latest term first.
+/// Returns the running nodes whose role satisfies `has_role`, highest term first.
 pub fn latest(nodes: &[NodeView], has_role: fn(StateType) -> bool) -> Vec<&NodeView> {
     let is_one = |node: &&NodeView| node.up && has_role(node.role);
     let mut found: Vec<_> = nodes.iter().filter(is_one).collect();
@@ -17,26 +18,33 @@ pub fn latest(nodes: &[NodeView], has_role: fn(StateType) -> bool) -> Vec<&NodeV
     found
 }
 
-/// Some of the voters; while the members change, of the old and the new ones together.
+/// The number of voters in some set of nodes, compared with the quorum.
 #[derive(Clone, Copy)]
 pub(crate) struct Count {
+    /// The number of voters in the set.
     pub have: usize,
+    /// The number of all voters. In a joint configuration, this counts both halves.
     pub all: usize,
+    /// The quorum size of the incoming voters.
     pub needed: usize,
+    /// The quorum size of the outgoing voters, in a joint configuration.
     pub needed_of_old: Option<usize>,
+    /// Whether the set is a quorum. In a joint configuration, it must be one in both halves.
     pub is_enough: bool,
 }
 
-/// Whose votes a node counts.
+/// Returns the voters in a node's configuration, including the outgoing voters of a joint one.
 pub(crate) fn voters(node: &NodeView) -> BTreeSet<NodeId> {
     let config = &node.config;
     cluster::gather(config.voters.iter().chain(&config.voters_outgoing).copied())
 }
 
+/// A step's events and the simulator's state after the step.
 pub(crate) struct Moment<'a> {
     pub lab: &'a Lab,
     pub events: &'a [Event],
     pub nodes: Vec<NodeView>,
+    /// The directed links that are cut, as `(from, to)` pairs.
     pub cuts: Vec<(NodeId, NodeId)>,
     pub depth: Depth,
 }
@@ -52,6 +60,7 @@ impl<'a> Moment<'a> {
         }
     }
 
+    /// Returns the first result that `test` gives for an event of the step.
     pub fn find<T>(&self, test: impl FnMut(&'a Event) -> Option<T>) -> Option<T> {
         self.events.iter().find_map(test)
     }
@@ -60,7 +69,7 @@ impl<'a> Moment<'a> {
         self.events.iter().any(test)
     }
 
-    /// What raft itself says about this step.
+    /// Iterates over the log events that `raft-core` emitted in this step.
     pub fn raft_events(&self) -> impl Iterator<Item = &RaftEvent> {
         self.events.iter().filter_map(|event| match event {
             Event::Node(NodeEvent::Raft { event, .. }) => Some(event),
@@ -68,7 +77,8 @@ impl<'a> Moment<'a> {
         })
     }
 
-    /// The votes of an election that is decided in this step; a trace does not say.
+    /// Returns the number of granted votes in the step's last vote tally, or `None` if the step has
+    /// no tally. A trace never has one.
     pub fn granted(&self) -> Option<usize> {
         let tallies = self.raft_events().filter_map(|event| match event {
             RaftEvent::VoteTally { granted, .. } => Some(*granted),
@@ -86,12 +96,13 @@ impl<'a> Moment<'a> {
         nodes.map(|node| node.id).collect()
     }
 
-    /// Running leaders, latest term first.
+    /// Returns the running leaders, highest term first.
     pub fn leaders(&self) -> Vec<&NodeView> {
         latest(&self.nodes, |role| role == StateType::Leader)
     }
 
-    /// Who knows the members best: the latest leader, or else the node that has applied most.
+    /// Returns the node with the most current view of the membership: the leader with the highest
+    /// term, or else the node that has applied the most entries. Running nodes are preferred.
     pub fn best_informed(&self) -> Option<&NodeView> {
         let nodes = self.nodes.iter().rev();
         let furthest = nodes.max_by_key(|node| (node.up, node.log.machine));
@@ -102,7 +113,7 @@ impl<'a> Moment<'a> {
         self.lab.rules().holds(Rule::Raft(rule))
     }
 
-    /// How many of these voters decide.
+    /// Returns how many of `voters` form a quorum under the enabled rules.
     pub fn needed(&self, voters: &[NodeId]) -> usize {
         match self.is_in_force(raft_core::Rule::QuorumSize) {
             true => voters.len() / 2 + 1,
@@ -110,7 +121,7 @@ impl<'a> Moment<'a> {
         }
     }
 
-    /// Nodes as `by` counts them.
+    /// Counts the voters among `nodes`, according to the configuration of `observer`.
     pub fn count(&self, by: &NodeView, nodes: &[NodeId]) -> Count {
         let decide = |voters: &[NodeId]| {
             voters.iter().filter(|id| nodes.contains(id)).count() >= self.needed(voters)
@@ -126,12 +137,12 @@ impl<'a> Moment<'a> {
         }
     }
 
-    /// Whether a message would arrive, as things are.
+    /// Returns whether `to` is running and the link from `from` to it is up.
     pub fn hears(&self, to: &NodeView, from: NodeId) -> bool {
         to.up && !self.cuts.contains(&(from, to.id))
     }
 
-    /// The voters that would answer a node, itself included.
+    /// Counts the voters that could respond to `node`, including the node itself.
     pub fn reach(&self, node: &NodeView) -> Count {
         let answers = |other: &NodeView| {
             !other.paused && self.hears(other, node.id) && self.hears(node, other.id)
@@ -139,6 +150,7 @@ impl<'a> Moment<'a> {
         self.count(node, &self.those(&answers))
     }
 
+    /// Returns the entry at `index` in a node's log.
     pub fn cell(&self, node: NodeId, index: Index) -> Option<CellView> {
         self.lab.cells(node, index..=index).pop()
     }
@@ -147,7 +159,9 @@ impl<'a> Moment<'a> {
         self.cell(node, index).map(|cell| cell.term)
     }
 
-    /// How safe a node's copy of an entry is, if it has one. A snapshot has only what was committed.
+    /// Returns the durability of a node's copy of `entry`, or `None` if the node has no copy. An
+    /// entry that the node's snapshot covers counts as durable, unless another was committed in its
+    /// place.
     pub fn copy(&self, node: &NodeView, entry: &CellView) -> Option<Durability> {
         match self.cell(node.id, entry.index) {
             Some(own) => (own.term == entry.term).then_some(own.durability),
@@ -156,25 +170,26 @@ impl<'a> Moment<'a> {
         }
     }
 
-    /// The nodes that have an entry on disk.
+    /// Returns the nodes that have persisted `entry`.
     pub fn holders(&self, entry: &CellView) -> Vec<NodeId> {
         self.those(&|node| self.copy(node, entry) == Some(Durability::Stored))
     }
 
-    /// Whether another entry was committed in its place.
+    /// Returns whether a different entry was committed at the index of `entry`.
     pub fn is_replaced(&self, entry: &CellView) -> bool {
         let chosen = self.lab.chosen(entry.index);
         chosen.is_some_and(|(term, _)| term != entry.term)
     }
 
-    /// Whether an entry is committed, also before any node knows it.
+    /// Returns whether `entry` is committed, even if no node knows that yet.
     pub fn is_committed(&self, entry: &CellView) -> bool {
         if let Some((term, _)) = self.lab.chosen(entry.index) {
             return term == entry.term;
         }
         let has_it = |node: &NodeView| self.copy(node, entry).is_some();
         let knows = |node: &NodeView| node.log.committed >= entry.index && has_it(node);
-        // Nodes that have moved on may have taken it from a later leader, and then it does not count (paper, Figure 8).
+        // A node in a later term might have received the entry from a later leader, and such a copy
+        // does not count towards the quorum (Raft paper, Figure 8).
         let mut in_its_term = self.holders(entry);
         in_its_term.retain(|id| self.node(*id).is_some_and(|node| node.term == entry.term));
         let counts = |leader: &&NodeView| {
@@ -183,7 +198,8 @@ impl<'a> Moment<'a> {
         self.nodes.iter().any(knows) || self.keeps_guarantees() && self.leaders().iter().any(counts)
     }
 
-    /// Whether the guarantees of Raft hold: no rule was off, no disk was lost, and no invariant was violated.
+    /// Returns whether Raft's guarantees hold: no rule was ever disabled, no disk was lost, and no
+    /// invariant was violated.
     pub fn keeps_guarantees(&self) -> bool {
         let lab = self.lab;
         let was_modified = lab.cluster().is_some_and(cluster::Cluster::was_modified);

@@ -1,6 +1,8 @@
-//! Describes each event in a sentence in the present tense, with its fields and its source.
+//! Describes individual events for the detail view. Each event gets a present-tense sentence, its
+//! fields, and references to the Raft paper and to `raft-core`.
 
-/// Arguments for [`Sentence::of`]: the ids of nodes, then after a semicolon what [`args`](crate::args) takes.
+/// Builds the arguments of [`EventDescription::new`]. The names before the semicolon are references
+/// to node ids. The rest uses the syntax of [`args`](crate::args).
 macro_rules! about {
     ($($node:ident),* $(; $($rest:tt)*)?) => {
         [
@@ -27,25 +29,30 @@ use crate::texts::Locale;
 use crate::words::Field;
 use cluster::event::{Event, LogEvent};
 
-/// The source of a rule.
+/// Where the behaviour behind an event is specified and implemented.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Source {
-    /// The section of the Raft paper, or empty.
+    /// The section of the Raft paper, or `""` if there is none.
     pub section: &'static str,
-    /// The responsible function of `raft-core`, or empty.
+    /// The responsible function in `raft-core`, or `""` if there is none.
     pub function: &'static str,
 }
 
+/// The description of one event in one language.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Sentence {
+    /// The sentence, without markup.
     pub text: String,
-    /// The importance among the events of a step: the greatest weight is the headline. Below [`DETAIL`] only at etcd's level of detail.
+    /// The importance of the event within its step, from 1 to 100. Events below
+    /// [`DETAIL_THRESHOLD`] are shown only in the etcd view.
     pub weight: u8,
+    /// The values that are listed with the sentence, such as a message's `Term`.
     pub fields: Vec<Field>,
+    /// References to the Raft paper and to `raft-core`, if there are any.
     pub source: Option<Source>,
 }
 
-/// Sentences below this weight are details of the implementation.
+/// The weight below which an event is an implementation detail.
 pub const DETAIL: u8 = 30;
 
 impl Sentence {
@@ -73,6 +80,7 @@ impl Sentence {
     }
 }
 
+/// Describes one event.
 pub fn sentence(locale: Locale, event: &Event) -> Sentence {
     match event {
         Event::Node(event) => node::sentence(locale, event),
@@ -84,7 +92,8 @@ pub fn sentence(locale: Locale, event: &Event) -> Sentence {
     }
 }
 
-/// Whether another event of the step says the same: applying a membership change has its own sentence.
+/// Returns whether `event` applies a membership change, which another of the step's `events`
+/// describes already.
 fn is_redundant(event: &Event, events: &[Event]) -> bool {
     let Event::Log(LogEvent::Applied { index: applied, .. }) = event else {
         return false;
@@ -94,12 +103,13 @@ fn is_redundant(event: &Event, events: &[Event]) -> bool {
     })
 }
 
-/// The sentences of a step: the most important first, the others in order.
+/// Describes the events of a step. The most important event comes first, and the others keep their
+/// order.
 pub fn step(locale: Locale, events: &[Event]) -> Vec<Sentence> {
     let sentences = events.iter().filter(|event| !is_redundant(event, events));
     let mut sentences: Vec<Sentence> = sentences.map(|event| sentence(locale, event)).collect();
     let weights = sentences.iter().map(|sentence| sentence.weight).enumerate();
-    // Reversed, because the last of equal weights wins.
+    // Reversed, because `max_by_key` returns the last of equal weights and the first is wanted.
     if let Some((headline, _)) = weights.rev().max_by_key(|(_, weight)| *weight) {
         sentences[..=headline].rotate_right(1);
     }

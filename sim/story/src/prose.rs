@@ -1,32 +1,38 @@
-//! Markup in the texts of the locale files: `**subject**`, `` `value` ``, `[key]`, `‹details›` that only etcd's level of detail shows, and
-//! `«guarantees»` that only an unmodified raft keeps. It is parsed before placeholders are filled, so that values are never taken for
+//! Parses the markup in locale texts.
+//!
+//! The markup is `**subject**`,
+//! `` `value` ``, `[key]`, `‹details›` for the etcd view only, and `«guarantees»` for unmodified
+//! Raft only. It is parsed before placeholders are filled, so that values are never mistaken for
 //! markup.
 
 use crate::texts::Locale;
 
-/// A part of a text.
+/// A run of text with one style.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Piece {
+    /// Text without a style.
     Plain(String),
     /// The subject of the sentence.
     Strong(String),
-    /// A value as typed.
+    /// A value as the user typed it.
     Code(String),
+    /// The name of a keyboard key.
     Key(String),
 }
 
+/// A text as a sequence of styled segments.
 pub type Prose = Vec<Piece>;
 
-/// Which optional parts are shown.
+/// Selects which optional parts of a text are shown.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Shown {
-    /// `‹details›`.
+    /// Whether to show `‹details›`, which only the etcd view does.
     pub details: bool,
-    /// `«guarantees»`.
+    /// Whether to show `«guarantees»`, which only hold for unmodified Raft.
     pub guarantees: bool,
 }
 
-/// The separator between two sentences.
+/// Returns the language's separator between two sentences.
 pub fn space(locale: Locale) -> Piece {
     Piece::Plain(locale.text("word.space").into_owned())
 }
@@ -83,6 +89,7 @@ fn value(locale: Locale, text: String, is_first: bool) -> Piece {
     }
 }
 
+/// Concatenates the segments without their styles.
 pub fn plain(pieces: &[Piece]) -> String {
     let text = |piece: &Piece| match piece {
         Piece::Plain(text) | Piece::Strong(text) | Piece::Code(text) | Piece::Key(text) => {

@@ -1,9 +1,9 @@
-//! Settings in words.
+//! Formats cluster settings for display.
 use crate::texts::Locale;
 use cluster::input::Setting;
 use raft_core::ProbeStrategy;
 
-/// A changed setting as text: `PreVote: on`.
+/// Formats a setting with its value, such as `PreVote: on`.
 pub fn setting_text(locale: Locale, setting: &Setting) -> String {
     let text = |key: &str| locale.text(key).into_owned();
     let switch = |on: &bool| text(if *on { "setting.on" } else { "setting.off" });
@@ -35,6 +35,7 @@ pub fn setting_text(locale: Locale, setting: &Setting) -> String {
     format!("{}: {value}", text(&format!("setting.{name}")))
 }
 
+/// Returns the key of a probe strategy's display name.
 pub fn probe_key(probe: ProbeStrategy) -> &'static str {
     match probe {
         ProbeStrategy::Decrement => "probe.decrement",

@@ -1,20 +1,24 @@
-//! Languages. Every visible text has a key in `locales/`, and no text is in the code. A page fetches only the file of its language.
+//! Languages and their texts.
+//!
+//! Every visible text has a key in `web/locales/`, and the code contains no text. The web app
+//! fetches only the file of its language.
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
+/// The texts of one language, by key.
 type Texts = BTreeMap<String, String>;
 
 /// Tag, native name, and the texts once they are loaded.
 type Language = (&'static str, &'static str, OnceLock<Texts>);
 
-/// The languages, English first. To add one, add a file and a line here.
+/// The languages, English first. To add a language, add its locale file and an item here.
 static LANGUAGES: [Language; 2] = [
     ("en", "English", OnceLock::new()),
     ("zh", "中文", OnceLock::new()),
 ];
 
-/// A language of the page, by its tag.
+/// A language of the user interface, identified by its tag.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Locale(&'static str);
 
@@ -25,32 +29,35 @@ impl Default for Locale {
 }
 
 impl Locale {
+    /// English, the default language.
     pub const EN: Self = Self("en");
+    /// Simplified Chinese.
     pub const ZH: Self = Self("zh");
-    /// A pseudo-locale for layout tests: English with every text doubled. No picker offers it.
+    /// A pseudo-locale for layout tests: English with every text doubled. The language picker does
+    /// not offer it.
     pub const PSEUDO: Self = Self("qps");
 
-    /// Every language, in the order of the picker.
+    /// Iterates over the languages in the order of the language picker.
     pub fn all() -> impl Iterator<Item = Locale> {
         LANGUAGES.iter().map(|(tag, ..)| Self(tag))
     }
 
-    /// The tag in options, storage and file names.
+    /// Returns the tag that options, storage and file names use, such as `zh`.
     pub fn tag(self) -> &'static str {
         self.0
     }
 
-    /// The native name.
+    /// Returns the language's name in that language.
     pub fn name(self) -> String {
         self.language().1.to_owned()
     }
 
-    /// The value for the `lang` attribute.
+    /// Returns the value for the HTML `lang` attribute.
     pub fn lang(self) -> String {
         self.text("language.tag").into_owned()
     }
 
-    /// The language for a tag such as `zh-CN`.
+    /// Returns the language for a tag such as `zh-CN`, or `None` if it is not supported.
     pub fn from_tag(tag: &str) -> Option<Self> {
         let primary = tag
             .split(['-', '_'])
@@ -77,21 +84,25 @@ impl Locale {
         }
     }
 
+    /// Returns the language that provides this locale's texts. For the pseudo-locale, that is
+    /// English.
     fn language(self) -> &'static Language {
         let own = LANGUAGES.iter().find(|(tag, ..)| *tag == self.0);
         own.unwrap_or(&LANGUAGES[0])
     }
 
-    /// The file with its texts.
+    /// Returns the path of the locale file, relative to the root of the site.
     pub fn file(self) -> String {
         format!("locales/{}.json", self.language().0)
     }
 
+    /// Returns whether the language's texts have been loaded.
     pub fn is_loaded(self) -> bool {
         self.language().2.get().is_some()
     }
 
-    /// Parses and keeps the texts of its file; `false` if that fails.
+    /// Parses `json`, the contents of the locale file, and keeps its texts unless some are loaded
+    /// already. Returns `false` if the JSON is invalid.
     pub fn load(self, file: &str) -> bool {
         let texts = serde_json::from_str(file);
         texts.is_ok_and(|texts| {
@@ -100,7 +111,8 @@ impl Locale {
         })
     }
 
-    /// All texts by their keys.
+    /// Returns all texts by key. The map is empty until they are loaded; with the `texts` feature,
+    /// they are loaded on first use.
     pub fn texts(self) -> &'static BTreeMap<String, String> {
         static NONE: Texts = BTreeMap::new();
         #[cfg(any(test, feature = "texts"))]
@@ -118,6 +130,8 @@ impl Locale {
         self.fill_text(&self.text(key), args)
     }
 
+    /// Replaces each `%{name}` in `text` with its value from `args`. Values are not searched for
+    /// placeholders.
     pub fn fill_text(self, text: &str, args: &[(&str, String)]) -> String {
         let mut parts = text.split("%{");
         let mut filled = parts.next().unwrap_or_default().to_owned();
@@ -132,7 +146,8 @@ impl Locale {
     }
 }
 
-/// Arguments for [`Locale::fill`]: `args![node = 3, term]`.
+/// Builds the arguments for [`Locale::format`](crate::i18n::Locale::format):
+/// `args![node = 3, term]`. A bare name is short for `name = name`.
 #[macro_export]
 macro_rules! args {
     (@value $name:ident) => { $name.to_string() };

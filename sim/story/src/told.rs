@@ -1,4 +1,7 @@
-//! The sentences for a step: the headline, why, and what to try; and which headlines are worth a stop.
+//! Chooses the headline of a step, with its reasons and a suggestion for what to try next.
+//!
+//! The rules in the submodules each propose a [`Draft`]. The first draft whose headline's claims
+//! hold is used.
 
 mod clients;
 mod commits;
@@ -22,9 +25,10 @@ use crate::words::Depth;
 use cluster::event::Event;
 use timeline::lab::Lab;
 
+/// A rule that drafts a headline for one event of a step, or returns `None` if it does not apply.
 type Teller = fn(&Moment, &Event) -> Option<Draft>;
 
-/// In order of importance: the first headline that holds is said.
+/// The rules for events, most important first.
 const TELLERS: &[Teller] = &[
     violations::violated,
     faults::machine,
@@ -51,7 +55,8 @@ const TELLERS: &[Teller] = &[
     repair::next_moved,
 ];
 
-/// An entry on its way to the disks. While two nodes lead, that is the news instead.
+/// The rules for routine replication, which rank below [`HEADLINE_RULES`]. They are skipped while
+/// there are two leaders, because that matters more.
 const LESSER_TELLERS: &[Teller] = &[
     entries::progress,
     entries::confirmed,
@@ -61,7 +66,7 @@ const LESSER_TELLERS: &[Teller] = &[
     entries::lost,
 ];
 
-/// What is said of a step: its events, and the laboratory after them.
+/// Describes the step that produced `events` and left the simulator in the state `lab`.
 pub fn tell(lab: &Lab, events: &[Event], depth: Depth) -> Told {
     let step = &Moment::new(lab, events, depth);
     let has_one_leader = step.leaders().len() < 2;

@@ -1,18 +1,21 @@
-//! Words that many sentences need.
+//! Formats the values that many sentences contain, such as node names, index ranges and times.
 use crate::args;
 use crate::texts::Locale;
 use cluster::view::HostStage;
 use raft_core::MessageType;
 use raft_core::ProgressState;
 
+/// A labelled value that is shown with an event or a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Field {
-    /// In etcd's words if it has one.
+    /// The label, which is etcd's name for the value if etcd has one.
     pub name: String,
+    /// The formatted value.
     pub value: String,
 }
 
 impl Field {
+    /// Creates a field from a label and any displayable value.
     pub fn new(name: impl Into<String>, value: impl ToString) -> Self {
         Field {
             name: name.into(),
@@ -21,23 +24,23 @@ impl Field {
     }
 }
 
-/// The name of a node: `n1`.
+/// Formats a node id: `n1`.
 pub fn node(id: u64) -> String {
     format!("n{id}")
 }
 
-/// `n1`, or a dash for id 0.
+/// Formats a node id like [`node`], but id 0 (no node) as a dash.
 pub fn node_or_none(id: u64) -> String {
     if id == 0 { "–".to_owned() } else { node(id) }
 }
 
-/// `n1, n2, n3`.
+/// Formats a list of node ids with the language's separator: `n1, n2, n3`.
 pub fn nodes(locale: Locale, ids: &[u64]) -> String {
     let names: Vec<String> = ids.iter().copied().map(node).collect();
     names.join(&locale.text("word.list"))
 }
 
-/// `entry 5` or `entries 5–7`.
+/// Formats an inclusive range of log indexes: `entry 5` or `entries 5–7`.
 pub fn entries(locale: Locale, first: u64, last: u64) -> String {
     if first == last {
         locale.fill("word.entry", args![index = first])
@@ -46,7 +49,7 @@ pub fn entries(locale: Locale, first: u64, last: u64) -> String {
     }
 }
 
-/// `5` or `5–7`.
+/// Formats an inclusive range of numbers: `5` or `5–7`.
 pub fn range(range: (u64, u64)) -> String {
     if range.0 == range.1 {
         range.0.to_string()
@@ -55,18 +58,21 @@ pub fn range(range: (u64, u64)) -> String {
     }
 }
 
-/// The level of detail.
+/// The level of detail, which also selects the vocabulary.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Depth {
-    /// What the paper has: roles, terms, logs, commit.
+    /// The Paper view, which shows only what the Raft paper has: roles, terms, logs and commits.
     Paper,
+    /// The etcd view, which adds the details of etcd's implementation and uses its names.
     #[default]
     Etcd,
 }
 
 impl Depth {
+    /// All levels, from least to most detailed.
     pub const ALL: [Depth; 2] = [Depth::Paper, Depth::Etcd];
 
+    /// Returns the level's name in options and stored preferences.
     pub fn as_str(self) -> &'static str {
         match self {
             Depth::Paper => "paper",
@@ -75,7 +81,8 @@ impl Depth {
     }
 }
 
-/// The name of a message: etcd's, or that of the paper, which has one name for a request and its reply.
+/// Returns the name of a message type. The Paper view uses the paper's name where there is one,
+/// which is the same for a request and its response.
 pub fn message(depth: Depth, kind: MessageType) -> String {
     match (depth, kind) {
         (Depth::Paper, MessageType::MsgApp | MessageType::MsgAppResp) => "AppendEntries".to_owned(),
@@ -88,9 +95,9 @@ pub fn message(depth: Depth, kind: MessageType) -> String {
     }
 }
 
-/// A text with etcd's names of messages, with their names at a level of detail.
+/// Replaces etcd's names of message types in `text` with their names at `depth`.
 pub fn with_messages(depth: Depth, text: &str) -> String {
-    // Longer names first: `MsgAppResp` begins with `MsgApp`.
+    // Longer names come first, because `MsgAppResp` starts with `MsgApp`.
     let kinds = [
         MessageType::MsgAppResp,
         MessageType::MsgApp,
@@ -105,7 +112,7 @@ pub fn with_messages(depth: Depth, text: &str) -> String {
     })
 }
 
-/// The short name of a host stage.
+/// Returns the short label of a host stage.
 pub fn stage(stage: HostStage) -> &'static str {
     match stage {
         HostStage::TakeReady => "Ready",
@@ -125,12 +132,12 @@ pub fn stage(stage: HostStage) -> &'static str {
     }
 }
 
-/// Virtual time: `1.250 s`.
+/// Formats a virtual time given in milliseconds: `1.250 s`.
 pub fn time(ms: u64) -> String {
     format!("{}.{:03} s", ms / 1000, ms % 1000)
 }
 
-/// The state of a Progress, in etcd's words.
+/// Returns etcd's name for the state of a `Progress`.
 pub fn progress_state(state: ProgressState) -> &'static str {
     match state {
         ProgressState::Probe => "Probe",

@@ -1,4 +1,4 @@
-//! What each sentence claims, compared with the [`World`].
+//! Judges whether a sentence is true by comparing its English arguments with the [`Oracle`].
 
 use crate::world::{Entry, World, voters};
 use cluster::event::{ClientEvent, Event, NetworkEvent, NodeEvent};
@@ -6,16 +6,20 @@ use cluster::input::{Input, NodeInput};
 use cluster::view::{Durability, MessageView, NodeView};
 use raft_core::{MessageType, NodeId, RaftEvent, StateType};
 
+/// The arguments of a step's sentences, with everything needed to judge them.
 pub struct Said<'a> {
     pub world: &'a World,
+    /// The input that caused the step.
     pub input: &'a Input,
+    /// The English text of each placeholder.
     pub args: &'a [(&'static str, String)],
 }
 
-/// A claim about the future.
+/// A statement about the future, which is checked at the end of the run.
 pub enum Promise {
-    /// One of these entries stays at its index.
+    /// At least one of these entries is never replaced by another committed entry.
     Stays(Vec<Entry>),
+    /// No entry with this data is ever committed.
     Never(String),
 }
 
@@ -35,11 +39,12 @@ impl Promise {
     }
 }
 
+/// Parses a node name such as `n1`. Returns 0 for any other text.
 fn id(text: &str) -> NodeId {
     text.trim_start_matches('n').parse().unwrap_or(0)
 }
 
-/// The votes that a node has, with the one that is just being counted.
+/// Counts the votes that `node` has received, plus `pending` votes that it has yet to count.
 fn granted(node: &NodeView, more: u64) -> u64 {
     voters(&node.config, |id| node.votes.contains(&(id, true))).len() as u64 + more
 }
@@ -67,25 +72,27 @@ impl Said<'_> {
         self.world.node(self.id(name))
     }
 
-    /// A node before the step.
+    /// Returns the state, before the step, of the node in the placeholder `name`.
     fn earlier(&self, name: &str) -> Option<&NodeView> {
         self.world.earlier(self.id(name))
     }
 
-    /// Whether a node reaches enough voters, and how many.
+    /// Returns whether the node in the placeholder `name` reaches a quorum, and how many voters it
+    /// reaches.
     fn reaches(&self, name: &str) -> Option<(bool, u64)> {
         let node = self.node(name)?;
         let reached = voters(&node.config, |id| self.world.answers(node, id));
         Some((self.world.reaches_enough(node), reached.len() as u64))
     }
 
-    /// Whether a client's request of this step passes a test.
+    /// Returns whether a client sent a request in this step whose text satisfies `test`.
     fn asked(&self, test: impl Fn(&str) -> bool) -> bool {
         self.world.events.iter().any(|event| {
             matches!(event, Event::Client(ClientEvent::RequestSent { text, .. }) if test(text))
         })
     }
 
+    /// Returns what a sentence predicts, if anything.
     pub fn promise(&self, key: &str) -> Option<Promise> {
         match key {
             "told.committed" => Some(Promise::Stays(self.world.named(self.arg("value")))),
@@ -94,7 +101,7 @@ impl Said<'_> {
         }
     }
 
-    /// Whether a sentence is true; `None` if there is nothing to compare it with.
+    /// Returns whether a sentence is true, or `None` if the oracle cannot judge it.
     pub fn is_true(&self, key: &str) -> Option<bool> {
         let world = self.world;
         let value = self.arg("value");
@@ -108,12 +115,13 @@ impl Said<'_> {
                 .any(|node| !node.is_learner && world.reaches_enough(node))
         };
         let have = self.number("have");
-        // A crash after a stage: the process was no longer as it was before the step.
+        // After a crash that follows a stage, the state before the step is not the state at the
+        // crash.
         let by_hand = matches!(self.input, Input::Node(_, NodeInput::Crash));
         Some(match key {
             "told.crash_led" | "told.crash_kept" if !by_hand => return None,
             "told.crash_loses" | "told.crash_copy" => !value.is_empty(),
-            // Neither another node nor a message has any of it.
+            // No other node and no message has any of the lost entries.
             "told.crash_loses_why" => {
                 let flies = |message: &MessageView| {
                     let mut entries = message.text.entries().into_iter();
@@ -145,7 +153,7 @@ impl Said<'_> {
                     .any(|entry| held(entry) && world.is_committed(*entry))
             }
             "told.restarted_empty" => self.node("node")?.log.last == 0,
-            // That side can go on, and only its voters are counted.
+            // The named side can make progress, and only its voters are counted.
             "told.split_why" => {
                 let side = voters(world.config(), |id| self.ids("side").contains(&id));
                 let works = |id| {
@@ -181,7 +189,7 @@ impl Said<'_> {
                 self.node("node")?.log.machine >= answered?
             }
             "told.gave_up_replaced" => !world.committed.values().any(|(_, text)| **text == *value),
-            // It may still be done: some nodes have it, and nobody has applied it.
+            // The request can still take effect: some nodes have it, and none has applied it.
             "told.gave_up_held" => {
                 let applied = |entry: &Entry| {
                     let mut running = world.nodes.iter().filter(|node| node.up);
@@ -202,7 +210,7 @@ impl Said<'_> {
             // A read adds nothing to the log.
             "told.forwards_why" => !self.asked(|text| text.starts_with("get ")),
             "told.refused_leaderless" => self.node("node")?.lead == 0,
-            // Asking again cannot do it twice.
+            // A retry cannot apply the request twice.
             "told.refused_told" => {
                 ["del ", "cas ", "get "]
                     .iter()
@@ -278,7 +286,7 @@ impl Said<'_> {
                 let leader = self.id("leader");
                 leader > 0 && world.delivered().next().is_none_or(|m| m.from == leader)
             }
-            // With asynchronous writes they do not wait.
+            // With asynchronous writes, messages do not wait for the disk.
             "told.ready_why" => self.node("node")?.host.threads.is_empty(),
             "told.on_disk" | "told.on_disk_follower" => named()
                 .iter()
@@ -290,7 +298,7 @@ impl Said<'_> {
             "told.count_disks" => {
                 named().is_empty() || named().iter().any(|entry| world.holders(*entry) == have)
             }
-            // The leader has not committed it, and still waits for disks.
+            // The leader has not committed the entry and still waits for disks.
             "told.on_disk_leader" => {
                 let leader = world.node(self.id("node"))?;
                 let waits = |entry: &Entry| {
@@ -299,7 +307,7 @@ impl Said<'_> {
                 };
                 named().is_empty() || named().iter().any(waits)
             }
-            // Everybody gets the same.
+            // Every follower gets the same entries.
             "told.sends" => {
                 let mut sent = world.events.iter().filter_map(|event| match event {
                     Event::Network(NetworkEvent::Sent { message }) => message
@@ -368,7 +376,7 @@ impl Said<'_> {
                 let row = rows.find(|row| row.follower == self.id("node"))?;
                 row.next == self.number("next") || !row.inflights.slots.is_empty()
             }
-            // Who does not lead passes the change on.
+            // A node that is not the leader forwards the change instead.
             "told.change" => self.earlier("leader")?.role == StateType::Leader,
             "told.quiet" | "told.quiet_running" => {
                 let leader = self.node("leader")?;
@@ -389,7 +397,7 @@ impl Said<'_> {
                 let log = world.leader()?.log;
                 world.holders((log.last, log.last_term)) == have
             }
-            // No other leader can.
+            // No leader with a higher term exists that could commit instead.
             "told.stuck" => {
                 self.node("leader")?.term >= world.leader()?.term
                     && self.reaches("leader")? == (false, have)

@@ -1,4 +1,4 @@
-//! Every sentence of random runs is compared with an oracle that shares no code with the story.
+//! Checks the narration of random and shipped runs against an oracle that shares no logic with it.
 
 mod claims;
 mod runs;
@@ -17,7 +17,7 @@ use story::words::Depth;
 use timeline::lab::Lab;
 use world::World;
 
-/// The false sentences: how many of each, and the first.
+/// The sentences that were found to be false.
 #[derive(Default)]
 struct Found(BTreeMap<&'static str, (u64, String)>);
 
@@ -26,7 +26,8 @@ impl Found {
         self.0.entry(key).or_insert((0, example)).0 += 1;
     }
 
-    /// Plays a run and checks what is said after each input.
+    /// Plays a run and judges the sentences after each input. Returns the oracle at the end of the
+    /// run.
     fn check(&mut self, name: &str, lab: Lab, inputs: &[Input], depth: Depth) -> World {
         let mut world = World::new(lab);
         let mut promises = Vec::new();
@@ -64,15 +65,17 @@ impl Found {
     }
 }
 
+/// Reads a number from the environment variable `name`.
 fn number(name: &str, default: u64) -> u64 {
     let value = env::var(name).ok().and_then(|text| text.parse().ok());
     value.unwrap_or(default)
 }
 
-/// Seeds of what is rare: two entries with one id, a commit without a majority, a write that is overtaken, a gap in a log.
+/// Seeds that produce rare situations: two entries with the same index and term, a commit without a
+/// majority, an overtaken write, and a gap in a log.
 const RARE: [u64; 4] = [1_496, 3_563, 3_587, 12_365];
 
-/// `RUNS`, `FROM` and `WILD=1` choose others.
+/// The environment variables `RUNS`, `FROM` and `WILD=1` select other runs.
 #[test]
 fn sentences_of_random_runs_are_true() {
     let (from, runs) = (number("FROM", 0), number("RUNS", 60));

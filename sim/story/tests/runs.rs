@@ -1,5 +1,4 @@
-//! Random runs: the clicks of a person, or with `wild` everything that scripts can do. In every third run rules are switched off and
-//! disks are lost.
+//! Generates random runs. Every third run also disables rules and loses disks.
 
 use cluster::input::{Input, NetworkInput, NodeInput, ReadMode, Request, Setting};
 use cluster::prng::Prng;
@@ -7,7 +6,7 @@ use cluster::rule::Rule;
 use cluster::{Cluster, ClusterConfig};
 use raft_core::StateType;
 
-/// What a person does on the page, on a cluster with its default settings; see `node/actions.rs` and `commands.rs`.
+/// Returns a random input that a user could trigger in the web app.
 fn click(rng: &mut Prng, cluster: &Cluster) -> Input {
     let views = cluster.nodes();
     let nodes = views.len() as u64;
@@ -64,7 +63,7 @@ fn click(rng: &mut Prng, cluster: &Cluster) -> Input {
     choice.unwrap_or(Input::Next)
 }
 
-/// Takes away something that Raft counts on.
+/// Returns an input that breaks one of Raft's assumptions: it toggles a rule or loses a disk.
 fn sabotage(rng: &mut Prng, cluster: &Cluster) -> Input {
     let down = cluster.nodes().into_iter().find(|node| !node.up);
     let rule = Rule::ALL[rng.below(Rule::ALL.len() as u64) as usize];
@@ -75,7 +74,7 @@ fn sabotage(rng: &mut Prng, cluster: &Cluster) -> Input {
     }
 }
 
-/// Makes the value of a proposal unique, so that it names one entry.
+/// Makes the value of a proposal unique, so that the value identifies one entry.
 fn name(input: &mut Input, serial: usize) {
     match input {
         Input::Node(_, NodeInput::Propose { data }) => *data = format!("x={serial}").into(),
@@ -91,6 +90,7 @@ fn name(input: &mut Input, serial: usize) {
     }
 }
 
+/// Returns a cluster configuration and at least `length` inputs for it.
 pub fn inputs(seed: u64, wild: bool, length: usize) -> (ClusterConfig, Vec<Input>) {
     let sizes = [3, 5, 3, 5, 3, 4, 3, 5, 1, 2];
     let config = match wild {
@@ -119,7 +119,7 @@ pub fn inputs(seed: u64, wild: bool, length: usize) -> (ClusterConfig, Vec<Input
         name(&mut input, list.len());
         let events = cluster.apply(&input);
         sent = swarm::last_sent(&events, sent);
-        // Only what has an effect, as a person's clicks do.
+        // Keep only inputs that have an effect, like a user's clicks.
         if !events.is_empty() || input == Input::Next {
             list.push(input);
         }

@@ -1,4 +1,5 @@
-//! Follows all logs and disks by itself, and knows what is committed before any node does. Nothing in it is taken from the story.
+//! An oracle that tracks every log and disk independently of the narration, and knows that an entry
+//! is committed before any node does.
 
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::input::Input;
@@ -10,32 +11,36 @@ use std::mem;
 use std::sync::Arc;
 use timeline::lab::Lab;
 
+/// The index and term that identify an entry.
 pub type Entry = (Index, Term);
 
-/// The old and the new voters that pass a test.
+/// Returns the incoming and outgoing voters that satisfy `test`.
 pub fn voters(config: &ConfState, test: impl Fn(NodeId) -> bool) -> BTreeSet<NodeId> {
     let all = config.voters.iter().chain(&config.voters_outgoing);
     all.copied().filter(|id| test(*id)).collect()
 }
 
+/// A simulator, and the facts about its run that sentences are judged by.
 pub struct World {
     pub lab: Lab,
     /// The events of the last step.
     pub events: Vec<Event>,
     pub nodes: Vec<NodeView>,
+    /// The nodes before the last step.
     before: Vec<NodeView>,
     logs: BTreeMap<NodeId, Vec<CellView>>,
-    /// What was in the logs that the last step changed.
+    /// The previous contents of the logs that the last step changed.
     replaced: Vec<CellView>,
-    /// The term of each entry, and that in which the node took it.
+    /// When each node received each of its entries.
     taken: BTreeMap<(NodeId, Index), (Term, Term)>,
     /// The leader of each term, and its configuration.
     pub leaders: BTreeMap<Term, (NodeId, ConfState)>,
-    /// What is committed, whether or not anybody knows it.
+    /// The term and data of each committed entry, whether or not a node knows that it is committed.
     pub committed: BTreeMap<Index, (Term, Arc<str>)>,
-    /// How many entries the laboratory knew to be committed first: 0 while all rules of Raft hold.
+    /// The number of commits that the simulator saw but the oracle missed. It is 0 while all of
+    /// Raft's rules hold.
     pub gaps: u64,
-    /// Whether all rules were in force so far, and no disk was lost.
+    /// Whether no rule has been disabled and no disk has been lost so far.
     pub is_raft: bool,
 }
 
@@ -71,11 +76,12 @@ impl World {
         self.nodes.iter().find(|node| node.id == id)
     }
 
-    /// A node before the last step.
+    /// Returns a node's state before the last step.
     pub fn earlier(&self, id: NodeId) -> Option<&NodeView> {
         self.before.iter().find(|node| node.id == id)
     }
 
+    /// Returns the running leader with the highest term.
     pub fn leader(&self) -> Option<&NodeView> {
         let leaders = self
             .nodes
@@ -84,14 +90,15 @@ impl World {
         leaders.rev().max_by_key(|node| node.term)
     }
 
-    /// The configuration of the newest leader, or else of the first node among those that applied most.
+    /// Returns the configuration of the newest leader, or else of the first node among those that
+    /// applied the most entries.
     pub fn config(&self) -> &ConfState {
         let nodes = self.nodes.iter();
         let furthest = nodes.min_by_key(|node| (!node.up, Reverse(node.log.machine)));
         &self.leader().or(furthest).expect("there are nodes").config
     }
 
-    /// Whether the voters that pass a test are enough, by the rules in force.
+    /// Returns whether the voters that satisfy `test` form a quorum under the enabled rules.
     pub fn decide(&self, config: &ConfState, test: impl Fn(NodeId) -> bool) -> bool {
         let rules = self.lab.rules().raft();
         let enough = |voters: &[NodeId]| {
@@ -103,7 +110,7 @@ impl World {
         enough(&config.voters) && (old.is_empty() || !rules.holds(Rule::JointQuorum) || enough(old))
     }
 
-    /// Whether the second would answer the first.
+    /// Returns whether `other` could respond to a message from `node`.
     pub fn answers(&self, node: &NodeView, other: NodeId) -> bool {
         let cuts = self.lab.cuts();
         let is_cut = cuts.contains(&(node.id, other)) || cuts.contains(&(other, node.id));
@@ -121,7 +128,7 @@ impl World {
             .find(|cell| cell.index == index)
     }
 
-    /// The entry in a node's log, if it is there with this term.
+    /// Returns the entry if the node's log has it with this index and term.
     pub fn entry(&self, node: NodeId, (index, term): Entry) -> Option<&CellView> {
         self.cell(node, index).filter(|cell| cell.term == term)
     }
@@ -131,17 +138,19 @@ impl World {
         covers && self.cell(node, entry.0).is_none() && self.is_committed(entry)
     }
 
+    /// Returns whether a node has the entry in its log or its snapshot.
     pub fn has(&self, node: NodeId, entry: Entry) -> bool {
         self.entry(node, entry).is_some() || self.in_snapshot(node, entry)
     }
 
+    /// Returns whether a node has persisted the entry in its log or its snapshot.
     pub fn stored(&self, node: NodeId, entry: Entry) -> bool {
         let cell = self.entry(node, entry);
         cell.is_some_and(|cell| cell.durability == Durability::Stored)
             || self.in_snapshot(node, entry)
     }
 
-    /// How many voters have an entry on disk.
+    /// Counts the voters that have persisted an entry.
     pub fn holders(&self, entry: Entry) -> u64 {
         voters(self.config(), |id| self.stored(id, entry)).len() as u64
     }
@@ -153,7 +162,8 @@ impl World {
 
     pub fn is_committed(&self, (index, term): Entry) -> bool {
         if !self.is_raft {
-            // Nothing is certain then: committed is what a node first took to be.
+            // Without Raft's guarantees, the committed entry is the one that a node first
+            // committed.
             return self.lab.chosen(index).is_some_and(|first| first.0 == term);
         }
         self.committed
@@ -168,7 +178,7 @@ impl World {
         })
     }
 
-    /// What the last step took out of a log.
+    /// Returns the entries that the last step truncated.
     pub fn removed(&self) -> &[CellView] {
         let removed = self.events.iter().find_map(|event| match event {
             Event::Log(LogEvent::Truncated { removed, .. }) => Some(&removed[..]),
@@ -177,7 +187,7 @@ impl World {
         removed.unwrap_or_default()
     }
 
-    /// The entries that a value in a sentence can mean.
+    /// Returns the entries that the English text of a `%{value}` placeholder can refer to.
     pub fn named(&self, value: &str) -> Vec<Entry> {
         let range = value
             .strip_prefix("entries ")
@@ -202,6 +212,7 @@ impl World {
         found
     }
 
+    /// Updates the leaders, the logs and the committed entries after a step.
     fn follow(&mut self) {
         for node in &self.nodes {
             if node.up && node.role == StateType::Leader {
@@ -230,12 +241,14 @@ impl World {
         self.commit();
     }
 
+    /// Copies a node's log and notes in which term the node received each new entry.
     fn read_log(&mut self, node: NodeId, term: Term, last: Index) {
         let cells = self.lab.cells(node, 1..=Index::MAX);
         for cell in &cells {
             let known = self.taken.get(&(node, cell.index));
             if known.is_none_or(|(term, _)| *term != cell.term) {
-                // A process that goes on takes several messages at once, of several terms.
+                // A process that resumes handles several messages at once, possibly from different
+                // terms.
                 let brought = |message: &&MessageView| {
                     let mut entries = message.text.entries().into_iter();
                     (message.to, message.kind) == (node, MessageType::MsgApp)
@@ -252,7 +265,8 @@ impl World {
             .extend(self.logs.insert(node, cells).unwrap_or_default());
     }
 
-    /// The last entry of a term that a node has on disk and took from the leader of that term.
+    /// Returns the last index that a node has persisted from the leader of `term`, among the
+    /// entries of that term.
     fn reach(&self, node: NodeId, term: Term) -> Index {
         let counts = |cell: &&CellView| {
             cell.durability == Durability::Stored
@@ -263,7 +277,8 @@ impl World {
         last.map_or(0, |cell| cell.index)
     }
 
-    /// An entry is committed once a majority has it on disk, taken from the leader of its own term; and all before it.
+    /// Records the newly committed entries. An entry is committed, with all entries before it, once
+    /// a majority has persisted it from the leader of its own term.
     fn commit(&mut self) {
         let known = self.committed.keys().next_back().copied().unwrap_or(0);
         let mut newest = (known, None);

@@ -1,4 +1,4 @@
-//! Requests of clients and their outcomes.
+//! Describes client requests and their outcomes.
 use super::Sentence;
 use crate::texts::Locale;
 use crate::words::Field;
@@ -71,6 +71,7 @@ pub(super) fn sentence(locale: Locale, event: &ClientEvent) -> Sentence {
     sentence.fields(fields).from("8", "")
 }
 
+/// Formats the state machine's reply to a request: the value that was read, or a short phrase.
 pub fn reply_text(locale: Locale, reply: &Reply) -> String {
     let key = match reply {
         Reply::Value(Some(value)) => return value.to_string(),

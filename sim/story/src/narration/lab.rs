@@ -1,4 +1,4 @@
-//! Settings, scripts, violated invariants.
+//! Describes simulator events: changed settings, script commands and violated invariants.
 use super::Sentence;
 use crate::setting::{probe_key, setting_text};
 use crate::texts::Locale;

@@ -1,4 +1,5 @@
-//! Logs: appended, rejected, truncated, committed, applied, compacted; membership changes; changes of a Progress.
+//! Describes changes to logs and to a leader's `Progress`, including membership changes and
+//! snapshots.
 use super::Sentence;
 use crate::args;
 use crate::texts::Locale;
@@ -215,6 +216,7 @@ fn progress_changed(
         .from("", function)
 }
 
+/// Returns the `raft-core` function that moves a `Progress` into `state`.
 fn became(state: ProgressState) -> &'static str {
     match state {
         ProgressState::Probe => "Progress::become_probe",
@@ -223,6 +225,7 @@ fn became(state: ProgressState) -> &'static str {
     }
 }
 
+/// Formats a value that might have changed: `3 → 5`, or `5` if it is unchanged.
 fn arrow(before: u64, after: u64) -> String {
     if before == after {
         after.to_string()
@@ -246,7 +249,7 @@ fn changed(locale: Locale, node: &u64, index: &u64, config: &ConfState) -> Sente
     Sentence::of(locale, 83, key, args).from("6", "RawNode::try_apply_conf_change")
 }
 
-/// A membership change in etcd's notation.
+/// Formats a membership change in etcd's notation. An empty change leaves the joint configuration.
 fn change_text(locale: Locale, change: &ConfChangeV2) -> String {
     match change.changes[..] {
         [] => locale.text("machine.change_leave").into_owned(),

@@ -1,4 +1,4 @@
-//! Processes, disks and machines.
+//! Describes events of a node's process and disk, such as crashes, pauses and restarts.
 use super::Sentence;
 use crate::texts::Locale;
 use crate::words::stage as stage_name;

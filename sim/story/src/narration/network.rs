@@ -1,4 +1,4 @@
-//! Messages and links.
+//! Describes events of messages and links.
 use super::Sentence;
 use crate::args;
 use crate::texts::Locale;
@@ -73,7 +73,7 @@ pub(super) fn sentence(locale: Locale, event: &NetworkEvent) -> Sentence {
     }
 }
 
-/// The relevant fields of a message.
+/// Returns the fields of a message that are worth showing, under etcd's names.
 pub fn message_fields(message: &MessageView) -> Vec<Field> {
     let mut fields = vec![Field::new("Term", message.term)];
     if message.index > 0 || message.log_term > 0 {
@@ -106,6 +106,7 @@ fn lost(reason: LossReason) -> &'static str {
     }
 }
 
+/// Lists the link settings that are set, separated by commas.
 fn link_settings(locale: Locale, settings: &LinkSettings) -> String {
     let share = |key, share: u16| locale.fill(key, args![share]);
     let delay = |(low, high): (u64, u64)| locale.fill("event.part_delay", args![low, high]);

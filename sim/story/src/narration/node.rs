@@ -1,4 +1,4 @@
-//! Roles, terms, votes, proposals, and the stages of a host.
+//! Describes changes of role and term, votes, proposals and host stages.
 use super::Sentence;
 use crate::texts::Locale;
 use crate::words::{Field, entries, range, stage};
@@ -64,7 +64,6 @@ pub(super) fn sentence(locale: Locale, event: &NodeEvent) -> Sentence {
     }
 }
 
-/// Weight, text, section and function of a change of roles.
 fn role(from: StateType, to: StateType) -> (u8, &'static str, &'static str, &'static str) {
     use StateType::{Candidate, Follower, Leader, PreCandidate};
     match (from, to) {

@@ -1,8 +1,9 @@
-//! What single sentences say. The tests of the story read the sentences of all scenarios.
+//! Tests the descriptions of individual events.
 use super::*;
 use cluster::event::{LabEvent, MachineEvent, NodeEvent, Violation};
 use raft_core::{ProbeStrategy, ProgressState};
 
+/// Describes a leader that handles a rejection with `strategy`.
 fn handled(strategy: ProbeStrategy) -> Sentence {
     let event = Event::Log(LogEvent::RejectHandled {
         leader: 1,
@@ -21,6 +22,7 @@ fn handled(strategy: ProbeStrategy) -> Sentence {
     sentence(Locale::EN, &event)
 }
 
+/// Returns the sentence for a follower that rejects a `MsgApp`.
 fn rejected(follower_term: Option<u64>, hint_term: u64) -> String {
     let event = Event::Log(LogEvent::AppRejected {
         follower: 4,

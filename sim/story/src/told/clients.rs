@@ -1,10 +1,11 @@
-//! Clients: proposals, requests, answers.
+//! Headline rules for proposals, client requests and their responses.
 
 use super::*;
 use cluster::event::{ClientEvent, LogEvent, NetworkEvent, NodeEvent, RetryReason};
 use cluster::kv::Reply;
 use raft_core::{MessageType, NodeId, StateType};
 
+/// Describes a response to a client: a stale read, a read, a failed compare-and-swap or a write.
 pub(super) fn answered(step: &Moment, event: &Event) -> Option<Draft> {
     let Event::Client(ClientEvent::RequestAnswered {
         node,
@@ -47,6 +48,7 @@ pub(super) fn answered(step: &Moment, event: &Event) -> Option<Draft> {
     })
 }
 
+/// Describes a request that is retried, is rejected, or ends without a response.
 pub(super) fn ended(step: &Moment, event: &Event) -> Option<Draft> {
     match event {
         Event::Client(ClientEvent::RequestUnknown { text, .. }) => Some(gave_up(step, text)),
@@ -73,10 +75,12 @@ pub(super) fn ended(step: &Moment, event: &Event) -> Option<Draft> {
     }
 }
 
+/// Describes a client that gives up on the request `text`, and what became of the request's entry.
 fn gave_up(step: &Moment, text: &str) -> Draft {
     let logs = step.nodes.iter();
     let entries = logs.flat_map(|node| step.lab.cells(node.id, node.log.first..=node.log.last));
-    // A client that asked again may have left several entries: the one that came furthest tells its fate.
+    // A client that retried can leave several entries. The one that got furthest decides the
+    // outcome.
     let entry = entries
         .filter(|entry| *entry.text == *text)
         .max_by_key(|entry| (step.is_committed(entry), !step.is_replaced(entry)));
@@ -92,6 +96,8 @@ fn gave_up(step: &Moment, text: &str) -> Draft {
     ])
 }
 
+/// Describes a proposal or request that reaches a node, which appends, forwards or rejects it or
+/// starts a read.
 pub(super) fn asked(step: &Moment, event: &Event) -> Option<Draft> {
     let (node, value) = match event {
         Event::Node(NodeEvent::Proposed { node, data }) => (*node, data),
@@ -135,12 +141,13 @@ pub(super) fn asked(step: &Moment, event: &Event) -> Option<Draft> {
     })
 }
 
+/// Describes a proposal that `node` drops, and why.
 fn refused(step: &Moment, node: NodeId, value: &str) -> Draft {
     let view = step.node(node);
     let is_leader = view.is_some_and(|view| view.role == StateType::Leader);
     let transferee = view.map_or(0, |view| view.lead_transferee);
     let args = facts![node = Node(node), value, peer = Node(transferee)];
-    // A forwarded proposal: the client hears nothing.
+    // If the proposal was forwarded, the client is not notified.
     let is_forwarded = step.any(|event| match event {
         Event::Network(NetworkEvent::Delivered { message }) => {
             message.to == node && message.kind == MessageType::MsgProp

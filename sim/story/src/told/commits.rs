@@ -1,11 +1,11 @@
-//! Sentences about entries that are committed, known to be, and applied.
+//! Headline rules for entries that become committed, are known to be committed, or are applied.
 
 use super::*;
 use cluster::event::{LogEvent, NodeEvent};
 use cluster::view::HostStage;
 use raft_core::StateType;
 
-/// An fsync completes the majority.
+/// Describes the fsync that makes an entry durable on a quorum, before the leader knows it.
 pub(super) fn on_majority(step: &Moment, event: &Event) -> Option<Draft> {
     let Event::Node(NodeEvent::StageDone {
         node,
@@ -28,7 +28,8 @@ pub(super) fn on_majority(step: &Moment, event: &Event) -> Option<Draft> {
     let args = facts![value, leader = Node(leader.id), old, term];
     let draft = |headline| Draft::new(headline, args).count(count);
     Some(match old < term {
-        // Whether it was committed depends on the members that its own leader counted.
+        // Whether a membership change is committed depends on the configuration its own leader
+        // used.
         true if entry.conf_change => return None,
         true => draft("told.committed")
             .otherwise("told.older_unchecked")
@@ -41,7 +42,7 @@ pub(super) fn on_majority(step: &Moment, event: &Event) -> Option<Draft> {
     })
 }
 
-/// A leader's first commit settles the last value that it took over.
+/// Describes a leader's commit that includes a value from an earlier term.
 pub(super) fn survived(step: &Moment, event: &Event) -> Option<Draft> {
     let Event::Log(LogEvent::Committed { node, from, to }) = event else {
         return None;
@@ -54,6 +55,7 @@ pub(super) fn survived(step: &Moment, event: &Event) -> Option<Draft> {
     Some(Draft::new("told.survived", args).why("told.survived_why"))
 }
 
+/// Describes a leader or follower whose commit index advances.
 pub(super) fn known(step: &Moment, event: &Event) -> Option<Draft> {
     let Event::Log(LogEvent::Committed { node, from, to }) = event else {
         return None;
@@ -80,6 +82,7 @@ pub(super) fn known(step: &Moment, event: &Event) -> Option<Draft> {
     Some(draft.why("told.knows_why"))
 }
 
+/// Describes a node that applies an entry with data to its state machine.
 pub(super) fn applied(_: &Moment, event: &Event) -> Option<Draft> {
     let Event::Log(LogEvent::Applied { node, text, .. }) = event else {
         return None;

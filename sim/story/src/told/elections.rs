@@ -1,10 +1,11 @@
-//! Elections: campaigns, votes, refusals, and their reasons.
+//! Headline rules for elections: campaigns, and votes that are granted or denied.
 
 use super::*;
 use cluster::event::{NetworkEvent, NodeEvent};
 use cluster::view::{MessageView, NodeView};
 use raft_core::{MessageType, NodeId, RaftEvent, StateType, Term};
 
+/// Describes a node that starts an election or a pre-vote, or votes for another node.
 pub(super) fn stands_or_votes(step: &Moment, event: &Event) -> Option<Draft> {
     match *event {
         Event::Node(NodeEvent::RoleChanged {
@@ -34,6 +35,7 @@ pub(super) fn stands_or_votes(step: &Moment, event: &Event) -> Option<Draft> {
     }
 }
 
+/// Returns the leader whose `MsgTimeoutNow` was delivered in this step.
 fn handed_over_by(step: &Moment) -> Option<NodeId> {
     step.find(|event| match event {
         Event::Network(NetworkEvent::Delivered { message }) => {
@@ -43,7 +45,8 @@ fn handed_over_by(step: &Moment) -> Option<NodeId> {
     })
 }
 
-/// Why a node stands for election: the headline and its reason.
+/// Returns the headline and the reason for a node that becomes a candidate after having the role
+/// `from`.
 fn cause(step: &Moment, node: &NodeView, from: StateType) -> (&'static str, &'static str) {
     let ticked = Event::Node(NodeEvent::Ticked { node: node.id });
     match from {
@@ -56,6 +59,7 @@ fn cause(step: &Moment, node: &NodeView, from: StateType) -> (&'static str, &'st
     }
 }
 
+/// Builds the draft for a node that starts an election or a pre-vote in `term`.
 fn stands(step: &Moment, node: &NodeView, term: Term, headline: &'static str) -> Draft {
     let others = voters(node).into_iter().filter(|id| *id != node.id);
     let args = facts![
@@ -74,19 +78,22 @@ fn stands(step: &Moment, node: &NodeView, term: Term, headline: &'static str) ->
         .next("told.play_next")
 }
 
-/// The votes with which a node wins in this step.
+/// Counts the votes with which `node` wins an election or pre-vote in this step. Without a tally,
+/// assumes exactly a quorum.
 pub(super) fn tally(step: &Moment, node: &NodeView) -> Count {
     let count = step.count(node, &[]);
     let have = step.granted().unwrap_or(count.needed);
     Count { have, ..count }
 }
 
+/// Describes how many votes a candidate has so far.
 pub(super) fn counts(step: &Moment, node: &NodeView) -> Draft {
     let votes = step.those(&|voter| node.votes.contains(&(voter.id, true)));
     Draft::new("told.counts", facts![node = Node(node.id)]).count(step.count(node, &votes))
 }
 
-/// A request for a vote that gets no new one, or an answer that arrived.
+/// Describes a delivered vote request that does not lead to a new vote, or a vote response that
+/// reaches a candidate.
 pub(super) fn answers(step: &Moment, event: &Event) -> Option<Draft> {
     let Event::Network(NetworkEvent::Delivered { message }) = event else {
         return None;
@@ -102,6 +109,7 @@ pub(super) fn answers(step: &Moment, event: &Event) -> Option<Draft> {
     }
 }
 
+/// Describes how the node `to` responds to a vote or pre-vote request, and why.
 fn decides(step: &Moment, to: &NodeView, request: &MessageView) -> Draft {
     let (behind, own, theirs) = match request.log_term == to.log.last_term {
         true => ("told.refuses_short", to.log.last, request.index),
@@ -135,7 +143,7 @@ fn decides(step: &Moment, to: &NodeView, request: &MessageView) -> Draft {
     decision.otherwise("told.refuses")
 }
 
-/// A node follows the leader of a new term.
+/// Describes a node that starts to follow a leader.
 pub(super) fn follows(step: &Moment, event: &Event) -> Option<Draft> {
     let (Event::Node(NodeEvent::RoleChanged {
         node,

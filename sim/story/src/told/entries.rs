@@ -1,10 +1,12 @@
-//! Sentences about an entry on its way to the disks.
+//! Headline rules for the replication of an entry, from the leader's memory to the followers'
+//! disks.
 
 use super::*;
 use cluster::event::{LogEvent, LossReason, NetworkEvent, NodeEvent};
 use cluster::view::HostStage;
 use raft_core::{MessageType, NodeId, ProgressState};
 
+/// Describes a node that takes entries from a `Ready`, writes them to its WAL, or fsyncs them.
 pub(super) fn stage(step: &Moment, event: &Event) -> Option<Draft> {
     let Event::Node(NodeEvent::StageDone { node, stage, work }) = event else {
         return None;
@@ -34,6 +36,7 @@ pub(super) fn stage(step: &Moment, event: &Event) -> Option<Draft> {
     })
 }
 
+/// Describes a leader that sends entries to followers.
 pub(super) fn sent(step: &Moment, event: &Event) -> Option<Draft> {
     let append = |event: &Event| match event {
         Event::Network(NetworkEvent::Sent { message }) if message.kind == MessageType::MsgApp => {
@@ -53,6 +56,7 @@ pub(super) fn sent(step: &Moment, event: &Event) -> Option<Draft> {
     Some(Draft::new(headline, args).forward("told.forward"))
 }
 
+/// Describes a node that appends entries to its log in memory.
 pub(super) fn arrived(step: &Moment, event: &Event) -> Option<Draft> {
     let Event::Log(LogEvent::Appended { node, first, last }) = event else {
         return None;
@@ -62,6 +66,7 @@ pub(super) fn arrived(step: &Moment, event: &Event) -> Option<Draft> {
     Some(draft.why("told.in_memory_why").forward("told.forward"))
 }
 
+/// Describes a leader whose `Match` for a follower advances.
 pub(super) fn confirmed(step: &Moment, event: &Event) -> Option<Draft> {
     let Event::Log(LogEvent::ProgressChanged {
         leader,
@@ -85,6 +90,8 @@ pub(super) fn confirmed(step: &Moment, event: &Event) -> Option<Draft> {
     Some(draft.why_if(view.log.committed < after.matched, "told.confirmed_why"))
 }
 
+/// Describes a `Progress` that switches between Probe and Replicate, or whose `Inflights` fill up.
+/// Only the etcd view shows these.
 pub(super) fn progress(step: &Moment, event: &Event) -> Option<Draft> {
     let Event::Log(LogEvent::ProgressChanged {
         leader,
@@ -123,6 +130,7 @@ pub(super) fn progress(step: &Moment, event: &Event) -> Option<Draft> {
     }
 }
 
+/// Describes a lost message. A lost heartbeat counts only if it was dropped manually.
 pub(super) fn lost(_: &Moment, event: &Event) -> Option<Draft> {
     let Event::Network(NetworkEvent::Lost { message, reason }) = event else {
         return None;
@@ -147,7 +155,7 @@ pub(super) fn lost(_: &Moment, event: &Event) -> Option<Draft> {
     Some(Draft::new("told.lost", args).why(reason))
 }
 
-/// The word for a message in a sentence.
+/// Returns the noun for a message type in a sentence.
 fn kind(kind: MessageType) -> &'static str {
     match kind {
         MessageType::MsgApp => "told.message_append",

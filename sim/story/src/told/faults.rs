@@ -1,4 +1,5 @@
-//! Sentences about what a person does to the cluster: crashes, restarts, disks, links, settings, rules.
+//! Headline rules for what the user does to the cluster: crashes, restarts, disk and network
+//! faults, and changes to settings and rules.
 
 use super::*;
 use cluster::event::{
@@ -7,6 +8,7 @@ use cluster::event::{
 use cluster::view::NodeView;
 use raft_core::{NodeId, StateType};
 
+/// Describes a node that crashes, panics, restarts, pauses or resumes, or whose disk fails.
 pub(super) fn machine(step: &Moment, event: &Event) -> Option<Draft> {
     let Event::Machine(event) = event else {
         return None;
@@ -37,6 +39,7 @@ pub(super) fn machine(step: &Moment, event: &Event) -> Option<Draft> {
     })
 }
 
+/// Describes a partition, an isolated node, or links that are cut or restored.
 pub(super) fn network(step: &Moment, event: &Event) -> Option<Draft> {
     let Event::Network(event) = event else {
         return None;
@@ -60,6 +63,7 @@ pub(super) fn network(step: &Moment, event: &Event) -> Option<Draft> {
     })
 }
 
+/// Describes a changed setting or a disabled rule.
 pub(super) fn setting(_: &Moment, event: &Event) -> Option<Draft> {
     match event {
         Event::Lab(LabEvent::SettingChanged { setting, effect }) => {
@@ -82,7 +86,7 @@ pub(super) fn setting(_: &Moment, event: &Event) -> Option<Draft> {
     }
 }
 
-/// Inputs about which the sentence of their event says enough.
+/// Uses the event's own description as the headline, for inputs that need no explanation.
 pub(super) fn plain(_: &Moment, event: &Event) -> Option<Draft> {
     let is_plain = matches!(
         event,
@@ -105,6 +109,7 @@ pub(super) fn plain(_: &Moment, event: &Event) -> Option<Draft> {
     Some(Draft::new("told.plain", facts![text]))
 }
 
+/// Describes a crash and what the node loses in it.
 fn crashed(step: &Moment, node: &NodeView, was: &Was) -> Draft {
     let lost = step.find(|event| match event {
         Event::Log(LogEvent::Truncated {
@@ -133,6 +138,7 @@ fn crashed(step: &Moment, node: &NodeView, was: &Was) -> Draft {
         .why_of(&["told.crash_copy_why", "told.crash_partly"])
 }
 
+/// Describes a restart and what the node recovers from its disk.
 fn restarted(step: &Moment, node: &NodeView) -> Draft {
     let last = node.log.last;
     let known = step.lab.committed().unwrap_or(0).min(last);
@@ -148,6 +154,7 @@ fn restarted(step: &Moment, node: &NodeView) -> Draft {
     })
 }
 
+/// Describes a partition into `groups`, and which group, if any, can still commit.
 fn split(step: &Moment, groups: &[Vec<NodeId>]) -> Option<Draft> {
     let informed = step.best_informed()?;
     let works = |node: &NodeView| node.up && !node.paused && !node.host.disk_stalled;
@@ -172,6 +179,7 @@ fn split(step: &Moment, groups: &[Vec<NodeId>]) -> Option<Draft> {
     })
 }
 
+/// Describes a node that is cut off from all others.
 fn isolated(step: &Moment, node: &NodeView) -> Draft {
     let args = facts![node = Node(node.id), term = node.term];
     let draft = Draft::new("told.leader_cut", args)
@@ -188,6 +196,7 @@ fn isolated(step: &Moment, node: &NodeView) -> Draft {
     }
 }
 
+/// Describes a healed network, and warns of a leader that is about to learn of a higher term.
 fn healed(step: &Moment) -> Draft {
     let leaders = step.leaders();
     let term = |node: &&NodeView| node.term;

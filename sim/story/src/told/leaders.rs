@@ -1,9 +1,10 @@
-//! Changes of leadership.
+//! Headline rules for changes of leadership.
 
 use super::*;
 use cluster::event::{NetworkEvent, NodeEvent};
 use raft_core::{MessageType, RaftEvent, StateType};
 
+/// Describes a node that wins an election. If an old leader is still running, prefers to say that.
 pub(super) fn elected(step: &Moment, event: &Event) -> Option<Draft> {
     let Event::Node(NodeEvent::RoleChanged {
         node,
@@ -25,6 +26,7 @@ pub(super) fn elected(step: &Moment, event: &Event) -> Option<Draft> {
     Some(draft)
 }
 
+/// Describes two running nodes that both consider themselves leader.
 pub(super) fn two_lead(step: &Moment) -> Option<Draft> {
     let [new, old, ..] = step.leaders()[..] else {
         return None;
@@ -38,6 +40,7 @@ pub(super) fn two_lead(step: &Moment) -> Option<Draft> {
     Some(draft)
 }
 
+/// Describes a leader that steps down, and why.
 pub(super) fn steps_down(step: &Moment, event: &Event) -> Option<Draft> {
     let Event::Node(NodeEvent::RoleChanged {
         node,
@@ -78,6 +81,7 @@ pub(super) fn steps_down(step: &Moment, event: &Event) -> Option<Draft> {
     })
 }
 
+/// Describes the start of a leadership transfer.
 pub(super) fn hands_over(step: &Moment, event: &Event) -> Option<Draft> {
     let Event::Node(NodeEvent::TransferAsked { node, to }) = *event else {
         return None;

@@ -1,9 +1,10 @@
-//! Snapshots and membership changes.
+//! Headline rules for snapshots and membership changes.
 
 use super::*;
 use cluster::event::{LogEvent, NodeEvent};
 use raft_core::{ConfChangeV2, NodeId, ProgressState, StateType, conf_changes_to_string};
 
+/// Describes a snapshot that is needed, installed, taken or lost.
 pub(super) fn snapshots(step: &Moment, event: &Event) -> Option<Draft> {
     match event {
         Event::Log(LogEvent::ProgressChanged {
@@ -39,7 +40,8 @@ pub(super) fn snapshots(step: &Moment, event: &Event) -> Option<Draft> {
     }
 }
 
-/// A leader replaces a change that it cannot accept by an empty entry, without an error.
+/// Describes a membership change that the leader `id` silently replaced with a no-op entry. Returns
+/// `None` if the node is not the leader or accepted the change.
 fn refused(step: &Moment, id: NodeId, change: &ConfChangeV2) -> Option<Draft> {
     let node = step.node(id)?;
     let is_change = step.cell(id, node.log.last)?.conf_change;
@@ -57,6 +59,7 @@ fn refused(step: &Moment, id: NodeId, change: &ConfChangeV2) -> Option<Draft> {
     Some(draft.why("told.change_untold"))
 }
 
+/// Describes a membership change that is proposed or applied.
 pub(super) fn changes(step: &Moment, event: &Event) -> Option<Draft> {
     match event {
         Event::Log(LogEvent::ConfChangeProposed { node, change }) => {

@@ -1,13 +1,14 @@
-//! Sentences about the state of the cluster, when no event is worth a headline.
+//! Headline rules that describe the state of the cluster when no event is worth a headline.
 
 use super::*;
 use crate::moment::latest;
 use cluster::view::NodeView;
 use raft_core::StateType;
 
+/// A rule that drafts a headline from the cluster's state, or returns `None` if it does not apply.
 pub(super) type Teller = fn(&Moment) -> Option<Draft>;
 
-/// In order of importance.
+/// The state rules, most important first. The last rule always applies.
 pub(super) const TELLERS: &[Teller] = &[
     recorded,
     stalled_disks,
@@ -19,6 +20,7 @@ pub(super) const TELLERS: &[Teller] = &[
     leaderless,
 ];
 
+/// Describes an etcd test script or a trace, which the user can only play.
 fn recorded(step: &Moment) -> Option<Draft> {
     match step.lab {
         Lab::Cluster(_) => None,
@@ -27,7 +29,7 @@ fn recorded(step: &Moment) -> Option<Draft> {
     }
 }
 
-/// Disks that do not answer leave too few voters to decide anything.
+/// Describes stalled disks that leave too few voters for a quorum.
 fn stalled_disks(step: &Moment) -> Option<Draft> {
     let stalls = |node: &NodeView| node.up && node.host.disk_stalled;
     let stalled = step.those(&stalls);
@@ -40,7 +42,7 @@ fn stalled_disks(step: &Moment) -> Option<Draft> {
     })
 }
 
-/// A candidate that can win waits for votes.
+/// Describes a candidate that can win and is waiting for votes.
 fn election(step: &Moment) -> Option<Draft> {
     let candidate = *latest(&step.nodes, |role| role == StateType::Candidate).first()?;
     let is_newest = step.leaders().iter().all(|one| one.term < candidate.term);
@@ -48,6 +50,7 @@ fn election(step: &Moment) -> Option<Draft> {
     can_win.then(|| elections::counts(step, candidate).forward("told.votes_next"))
 }
 
+/// Describes a leader that cannot reach a quorum. The headline's claim checks that condition.
 fn stuck(step: &Moment) -> Option<Draft> {
     let leader = *step.leaders().first()?;
     let value = Arg::at(step, leader.id, leader.log.last);
@@ -56,6 +59,7 @@ fn stuck(step: &Moment) -> Option<Draft> {
     Some(draft.next("told.stuck_next").next("told.play_next"))
 }
 
+/// Describes a cluster with a leader: idle, replicating an entry, or waiting for a follower.
 fn led(step: &Moment) -> Option<Draft> {
     let leader = *step.leaders().first()?;
     let log = leader.log;
@@ -88,6 +92,7 @@ fn led(step: &Moment) -> Option<Draft> {
     })
 }
 
+/// Describes a cluster in which too few voters are running to elect a leader.
 fn too_few(step: &Moment) -> Option<Draft> {
     let running = step.count(step.best_informed()?, &step.those(&|node| node.up));
     let down = step.nodes.iter().find(|node| !node.up)?;
@@ -95,6 +100,7 @@ fn too_few(step: &Moment) -> Option<Draft> {
     (!running.is_enough).then(|| draft.why("told.too_few_why").next("told.restart_next"))
 }
 
+/// Describes a cluster without a leader.
 fn leaderless(_: &Moment) -> Option<Draft> {
     let draft = Draft::new("told.nobody", &[]).why("told.nobody_why");
     Some(draft.next("told.play_next").next("told.stuck_next"))

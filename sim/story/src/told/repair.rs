@@ -1,9 +1,11 @@
-//! Log repair: an append is refused, and the leader searches for the index up to which both logs agree.
+//! Headline rules for log repair: a follower rejects a `MsgApp`, and the leader searches for the
+//! last index at which both logs match.
 
 use super::*;
 use cluster::event::{LogEvent, TruncateReason};
 use raft_core::{ProbeStrategy, ProgressState};
 
+/// Describes a follower that truncates entries that conflict with the leader's.
 pub(super) fn replaced(_: &Moment, event: &Event) -> Option<Draft> {
     let Event::Log(LogEvent::Truncated {
         node,
@@ -24,6 +26,7 @@ pub(super) fn replaced(_: &Moment, event: &Event) -> Option<Draft> {
     Some(draft.otherwise("told.drops_unchecked").why_of(&why))
 }
 
+/// Describes a follower that rejects a `MsgApp`.
 pub(super) fn refused(step: &Moment, event: &Event) -> Option<Draft> {
     let Event::Log(LogEvent::AppRejected {
         follower,
@@ -59,6 +62,7 @@ pub(super) fn refused(step: &Moment, event: &Event) -> Option<Draft> {
     )
 }
 
+/// Describes a leader that lowers a follower's `Next` after a rejection.
 pub(super) fn next_moved(_: &Moment, event: &Event) -> Option<Draft> {
     let Event::Log(LogEvent::RejectHandled {
         leader,

@@ -1,5 +1,5 @@
-//! A violated invariant: what a person lost by it, and why it was possible. This only happens with a rule off, a disk replaced, or in the
-//! trace of another raft.
+//! Headline rules for violated invariants: what went wrong and what made it possible. A violation
+//! needs a disabled rule, a lost disk, or a trace of another Raft implementation.
 
 use super::*;
 use cluster::event::{ClientEvent, LabEvent, LogEvent};
@@ -7,6 +7,7 @@ use cluster::rule::Rule;
 use cluster::view::{CellView, Durability, RequestOutcome};
 use raft_core::{Index, NodeId};
 
+/// Describes a violated invariant, with details for the invariants that have their own sentence.
 pub(super) fn violated(step: &Moment, event: &Event) -> Option<Draft> {
     let Event::Lab(LabEvent::Violated { violation }) = event else {
         return None;
@@ -27,7 +28,7 @@ pub(super) fn violated(step: &Moment, event: &Event) -> Option<Draft> {
     Some(with_cause(step, draft).next("told.broken_next"))
 }
 
-/// Names the cause if there is exactly one.
+/// Adds the cause as a reason if there is exactly one: a disabled rule or a lost disk.
 fn with_cause(step: &Moment, draft: Draft) -> Draft {
     let off: Vec<Rule> = step.lab.rules().off().collect();
     match (&off[..], &step.lab.nodes_without_disk()[..]) {
@@ -41,7 +42,7 @@ fn with_cause(step: &Moment, draft: Draft) -> Draft {
     }
 }
 
-/// A committed entry for a sentence.
+/// Refers to a committed entry by its data, or by its index if it has no data.
 fn value_or_index(text: &str, index: Index) -> Arg {
     match text {
         "" => Arg::Indexes(index, index),
@@ -49,7 +50,7 @@ fn value_or_index(text: &str, index: Index) -> Arg {
     }
 }
 
-/// A committed entry was replaced on a node.
+/// Describes a node that commits or applies a different entry from the one first committed there.
 fn replaced(step: &Moment) -> Option<Draft> {
     let differs = |node: NodeId, index: Index| {
         let (term, text) = step.lab.chosen(index)?;
@@ -80,6 +81,7 @@ fn replaced(step: &Moment) -> Option<Draft> {
     })
 }
 
+/// Describes two leaders in the same term.
 fn two_leaders(step: &Moment) -> Option<Draft> {
     let leaders = step.leaders();
     let pair = leaders
@@ -93,6 +95,7 @@ fn two_leaders(step: &Moment) -> Option<Draft> {
     Some(Draft::new("told.same_term", args).why("told.same_term_why"))
 }
 
+/// Describes a committed entry that is durable on no more than half of the voters.
 fn too_few_disks(step: &Moment) -> Option<Draft> {
     let index = step.lab.committed()?;
     let (term, text) = step.lab.chosen(index)?;
@@ -109,6 +112,7 @@ fn too_few_disks(step: &Moment) -> Option<Draft> {
     (2 * disks.have <= disks.all).then(|| draft.why("told.too_few_disks_why"))
 }
 
+/// Describes a leader whose log lacks a committed entry.
 fn incomplete_leader(step: &Moment) -> Option<Draft> {
     let leaders = step.leaders();
     let leader = leaders.first()?;
@@ -123,7 +127,7 @@ fn incomplete_leader(step: &Moment) -> Option<Draft> {
     Some(Draft::new("told.leads_without", args).why("told.leads_without_why"))
 }
 
-/// Two logs have entries of the same term at an index, but differ there or before.
+/// Describes two logs that have the same term at an index but differ at or just before it.
 fn log_mismatch(step: &Moment) -> Option<Draft> {
     let (node, first, last) = step.find(|event| match event {
         Event::Log(LogEvent::Appended { node, first, last }) => Some((*node, *first, *last)),
@@ -142,6 +146,7 @@ fn log_mismatch(step: &Moment) -> Option<Draft> {
     Some(Draft::new("told.same_place", args).why("told.same_place_why"))
 }
 
+/// Describes a leader whose `Match` for a follower names an entry that the follower lacks.
 fn wrong_match(step: &Moment) -> Option<Draft> {
     let leaders = step.leaders();
     let (leader, row) = leaders.iter().find_map(|leader| {
@@ -161,7 +166,7 @@ fn wrong_match(step: &Moment) -> Option<Draft> {
     Some(Draft::new("told.believes", args).why("told.believes_why"))
 }
 
-/// A client received an outdated value.
+/// Describes a client that read a stale value.
 fn stale_read(step: &Moment) -> Option<Draft> {
     let (node, text, reply) = step.find(|event| match event {
         Event::Client(ClientEvent::RequestAnswered {
