@@ -1,15 +1,18 @@
 //! The values of a sentence's placeholders, before they are formatted in a language.
-use crate::moment::Moment;
+use crate::format::{self, Depth};
+use crate::i18n::Locale;
 use crate::narration;
 use crate::setting::setting_text;
-use crate::texts::Locale;
-use crate::words::{self, Depth};
+use crate::step_context::StepContext;
 use cluster::event::Event;
 use cluster::input::Setting;
 use cluster::kv::Reply;
 use cluster::view::CellView;
 use raft_core::{Index, NodeId};
 use std::fmt::Display;
+
+/// The number of characters of an entry's data that a sentence shows.
+const MAX_VALUE_CHARS: usize = 40;
 
 /// The value of one placeholder.
 #[derive(Clone, Debug, PartialEq)]
@@ -27,7 +30,10 @@ pub(crate) enum Arg {
     /// The first and last index of entries whose contents are not available.
     Indexes(Index, Index),
     /// The quorum size, and in a joint configuration also that of the outgoing voters.
-    Needed(usize, Option<usize>),
+    QuorumSize {
+        incoming: usize,
+        outgoing: Option<usize>,
+    },
     Setting(Box<Setting>),
     Reply(Reply),
     /// An event of the step, shown as its own description.
@@ -44,14 +50,18 @@ impl Arg {
     }
 
     /// Refers to the entry at `index` in a node's log.
-    pub(crate) fn at(step: &Moment, node: NodeId, index: Index) -> Self {
-        Arg::range(step, node, (index, index))
+    pub(crate) fn entry_at(step: &StepContext, node: NodeId, index: Index) -> Self {
+        Arg::entry_range(step, node, (index, index))
     }
 
     /// Refers to a range of a node's log: by its entries if the node has all of them, and otherwise
     /// by their indexes.
-    pub(crate) fn range(step: &Moment, node: NodeId, (first, last): (Index, Index)) -> Self {
-        let entries = step.lab.cells(node, first..=last);
+    pub(crate) fn entry_range(
+        step: &StepContext,
+        node: NodeId,
+        (first, last): (Index, Index),
+    ) -> Self {
+        let entries = step.lab.entries(node, first..=last);
         match first + entries.len() as Index > last {
             true => Arg::Entries(entries),
             false => Arg::Indexes(first, last),
@@ -60,7 +70,7 @@ impl Arg {
 
     /// Returns whether an entry holds a client's data, as opposed to a no-op or a membership
     /// change.
-    pub(crate) fn is_value(entry: &CellView) -> bool {
+    pub(crate) fn has_client_data(entry: &CellView) -> bool {
         !entry.text.is_empty() && !entry.conf_change
     }
 
@@ -69,30 +79,36 @@ impl Arg {
         match self {
             Arg::Text(text) => text.clone(),
             Arg::Word(key) => locale.text(key).into_owned(),
-            Arg::Node(id) => words::node_or_none(*id),
-            Arg::Nodes(ids) => words::nodes(locale, ids),
+            Arg::Node(id) => format::node_or_none(*id),
+            Arg::Nodes(ids) => format::nodes(locale, ids),
             Arg::Groups(groups) => {
-                let groups = groups.iter().map(|group| words::nodes(locale, group));
+                let groups = groups.iter().map(|group| format::nodes(locale, group));
                 groups.collect::<Vec<_>>().join(" | ")
             }
             Arg::Entries(entries) => match &entries[..] {
                 [] => String::new(),
-                [first, .., last] => words::entries(locale, first.index, last.index),
-                [one] if Arg::is_value(one) => one.text.chars().take(40).collect(),
-                [one] if one.conf_change => locale.text("told.the_change").into_owned(),
-                [one] if one.index == 1 => locale.text("told.the_empty").into_owned(),
-                [one] => locale.fill("told.the_empty_of", crate::args![term = one.term]),
+                [first, .., last] => format::entries(locale, first.index, last.index),
+                [entry] if Arg::has_client_data(entry) => {
+                    entry.text.chars().take(MAX_VALUE_CHARS).collect()
+                }
+                [entry] if entry.conf_change => locale.text("told.the_change").into_owned(),
+                [entry] if entry.index == 1 => locale.text("told.the_empty").into_owned(),
+                [entry] => locale.fill("told.the_empty_of", crate::args![term = entry.term]),
             },
-            Arg::Indexes(first, last) => words::entries(locale, *first, *last),
-            Arg::Needed(voters, None) => voters.to_string(),
-            Arg::Needed(new, Some(old)) => {
-                locale.fill("told.needed_of_both", crate::args![new, old])
-            }
+            Arg::Indexes(first, last) => format::entries(locale, *first, *last),
+            Arg::QuorumSize {
+                incoming,
+                outgoing: None,
+            } => incoming.to_string(),
+            Arg::QuorumSize {
+                incoming: new,
+                outgoing: Some(old),
+            } => locale.fill("told.needed_of_both", crate::args![new, old]),
             Arg::Setting(setting) => setting_text(locale, setting),
             Arg::Reply(reply) => narration::reply_text(locale, reply),
             Arg::Event(event) => {
-                let sentence = narration::sentence(locale, event);
-                words::with_messages(depth, &sentence.text)
+                let description = narration::describe_event(locale, event);
+                format::rename_message_types(depth, &description.text)
             }
         }
     }
@@ -117,11 +133,11 @@ impl IntoArg for Arg {
 
 /// Builds the arguments of a sentence: `typed_args![node = Node(3), term]`. A bare name is short
 /// for `name = name`.
-macro_rules! facts {
+macro_rules! typed_args {
     (@value $name:ident) => { $name.into_arg() };
     (@value $name:ident $value:expr) => { ($value).into_arg() };
     ($($name:ident $(= $value:expr)?),* $(,)?) => {
-        &[$((stringify!($name), $crate::arg::facts!(@value $name $($value)?))),*][..]
+        &[$((stringify!($name), $crate::arg::typed_args!(@value $name $($value)?))),*][..]
     };
 }
-pub(crate) use facts;
+pub(crate) use typed_args;

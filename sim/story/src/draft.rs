@@ -1,22 +1,30 @@
 //! The candidate sentences for a step, before their claims are checked.
 
-use crate::arg::{Arg, IntoArg, facts};
-use crate::moment::Count;
+use crate::arg::{Arg, IntoArg, typed_args};
+use crate::step_context::VoterCount;
 
 /// A headline with its candidate reasons and suggestions.
 #[derive(Default)]
 pub(crate) struct Draft {
     pub headline: &'static str,
     /// One list of alternatives per reason. The first alternative whose claims hold is used.
-    pub why: Vec<Vec<&'static str>>,
+    pub reasons: Vec<Vec<&'static str>>,
     /// Alternatives for what the user could try next. The first applicable one is used.
-    pub next: Vec<(&'static str, bool)>,
+    pub suggestions: Vec<Suggestion>,
     /// The placeholder values, which all sentences of the draft share.
     pub args: Vec<(&'static str, Arg)>,
     /// Whether the headline reports a violated invariant.
-    pub bad: bool,
+    pub is_violation: bool,
     /// A draft that is used instead of this one if its headline's claims hold.
     pub preferred: Option<Box<Draft>>,
+}
+
+/// A sentence that proposes something for the user to do.
+#[derive(Clone, Copy)]
+pub(crate) struct Suggestion {
+    pub sentence: &'static str,
+    /// Whether it only proposes to step forward, which also works in a trace or an etcd test script.
+    pub steps_forward: bool,
 }
 
 impl Draft {
@@ -30,49 +38,58 @@ impl Draft {
 
     /// Starts a fallback draft with the same arguments, which is used if the claims of the current
     /// headline do not hold. Later calls change only the fallback.
-    pub fn otherwise(self, headline: &'static str) -> Self {
-        let mut other = Draft::new(headline, &self.args);
-        other.preferred = Some(Box::new(self));
-        other
+    pub fn fall_back_to(self, headline: &'static str) -> Self {
+        let mut fallback = Draft::new(headline, &self.args);
+        fallback.preferred = Some(Box::new(self));
+        fallback
     }
 
     /// Adds a reason, which is used if its claims hold.
-    pub fn why(self, key: &'static str) -> Self {
-        self.why_of(&[key])
+    pub fn reason(self, key: &'static str) -> Self {
+        self.first_reason(&[key])
     }
 
     /// Adds one reason: the first of `alternatives` whose claims hold.
-    pub fn why_of(mut self, keys: &[&'static str]) -> Self {
-        self.why.push(keys.to_vec());
+    pub fn first_reason(mut self, alternatives: &[&'static str]) -> Self {
+        self.reasons.push(alternatives.to_vec());
         self
     }
 
     /// Adds a reason only if `condition` is true.
-    pub fn why_if(self, condition: bool, key: &'static str) -> Self {
-        if condition { self.why(key) } else { self }
+    pub fn reason_if(self, condition: bool, key: &'static str) -> Self {
+        if condition { self.reason(key) } else { self }
     }
 
     /// Adds a suggestion for something that the user could do.
-    pub fn next(mut self, key: &'static str) -> Self {
-        self.next.push((key, false));
+    pub fn suggest(mut self, key: &'static str) -> Self {
+        self.suggestions.push(Suggestion {
+            sentence: key,
+            steps_forward: false,
+        });
         self
     }
 
     /// Adds a suggestion to step forward.
-    pub fn forward(mut self, key: &'static str) -> Self {
-        self.next.push((key, true));
+    pub fn suggest_step(mut self, key: &'static str) -> Self {
+        self.suggestions.push(Suggestion {
+            sentence: key,
+            steps_forward: true,
+        });
         self
     }
 
     /// Adds arguments, which take precedence over earlier ones with the same name.
-    pub fn with(mut self, args: &[(&'static str, Arg)]) -> Self {
+    pub fn with_args(mut self, args: &[(&'static str, Arg)]) -> Self {
         self.args = [args, &self.args].concat();
         self
     }
 
     /// Adds the arguments `have`, `all` and `needed` from a voter count.
-    pub fn count(self, count: Count) -> Self {
-        let needed = Arg::Needed(count.needed, count.needed_of_old);
-        self.with(facts![have = count.have, all = count.all, needed])
+    pub fn with_count(self, count: VoterCount) -> Self {
+        let needed = Arg::QuorumSize {
+            incoming: count.needed,
+            outgoing: count.needed_outgoing,
+        };
+        self.with_args(typed_args![have = count.have, all = count.all, needed])
     }
 }

@@ -24,12 +24,12 @@ pub fn ms_until_election(lab: &Lab) -> Option<u64> {
     if nodes.iter().any(is_busy) || in_flight.any(|message| !is_heartbeat(message.kind)) {
         return None;
     }
-    next_candidate(lab, &nodes).map(|(_, ms)| ms)
+    ms_until_first_timeout(lab, &nodes)
 }
 
 /// Returns the virtual milliseconds until the first election timer expires among the running voters
 /// that do not hear from a leader.
-pub fn next_candidate(lab: &Lab, nodes: &[NodeView]) -> Option<(u64, u64)> {
+fn ms_until_first_timeout(lab: &Lab, nodes: &[NodeView]) -> Option<u64> {
     let cuts = lab.cuts();
     let is_running = |node: &&NodeView| node.up && !node.paused;
     let hears_leader = |node: &NodeView| {
@@ -42,8 +42,8 @@ pub fn next_candidate(lab: &Lab, nodes: &[NodeView]) -> Option<(u64, u64)> {
     let waiting = nodes.iter().filter(is_running);
     let waiting = waiting.filter(|node| node.role != StateType::Leader && !hears_leader(node));
     let voters = waiting.filter(|node| node.config.voters.contains(&node.id));
-    let left = voters.map(|node| (node.id, remaining_ms(&node.timers)));
-    left.filter(|(_, ms)| *ms > 0).min_by_key(|(_, ms)| *ms)
+    let remaining = voters.map(|node| remaining_ms(&node.timers));
+    remaining.filter(|ms| *ms > 0).min()
 }
 
 /// Returns the virtual milliseconds until a node's election timer expires.

@@ -8,17 +8,22 @@
 
 mod arg;
 mod claims;
+mod compat;
 mod draft;
 mod election_wait;
-mod moment;
+pub mod format;
+mod headline;
+pub mod i18n;
 pub mod narration;
-pub mod prose;
+pub mod rich_text;
 mod setting;
-pub mod texts;
-mod told;
-pub mod words;
+mod step_context;
 
+#[allow(deprecated)]
+pub use compat::{News, latest};
+#[doc(hidden)]
+pub use compat::{prose, texts, words};
 pub use election_wait::ms_until_election;
-pub use moment::latest;
+pub use headline::{NotableHeadline, Told, tell};
 pub use setting::{probe_key, setting_text};
-pub use told::{News, Told, tell};
+pub use step_context::running_nodes_by_term;

@@ -3,10 +3,10 @@
 
 /// Builds the arguments of [`EventDescription::new`]. The names before the semicolon are references
 /// to node ids. The rest uses the syntax of [`args`](crate::args).
-macro_rules! about {
+macro_rules! node_args {
     ($($node:ident),* $(; $($rest:tt)*)?) => {
         [
-            $crate::args![$($node = $crate::words::node(*$node)),*],
+            $crate::args![$($node = $crate::format::node(*$node)),*],
             $($crate::args![$($rest)*])?
         ]
         .concat()
@@ -22,11 +22,13 @@ mod node;
 #[cfg(test)]
 mod tests;
 
+#[allow(deprecated)]
+pub use crate::compat::{DETAIL, Sentence, sentence, step};
 pub use client::reply_text;
 pub use network::message_fields;
 
-use crate::texts::Locale;
-use crate::words::Field;
+use crate::format::Field;
+use crate::i18n::Locale;
 use cluster::event::{Event, LogEvent};
 
 /// Where the behaviour behind an event is specified and implemented.
@@ -40,7 +42,7 @@ pub struct Source {
 
 /// The description of one event in one language.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Sentence {
+pub struct EventDescription {
     /// The sentence, without markup.
     pub text: String,
     /// The importance of the event within its step, from 1 to 100. Events below
@@ -53,11 +55,12 @@ pub struct Sentence {
 }
 
 /// The weight below which an event is an implementation detail.
-pub const DETAIL: u8 = 30;
+pub const DETAIL_THRESHOLD: u8 = 30;
 
-impl Sentence {
-    fn of(locale: Locale, weight: u8, key: &str, args: Vec<(&'static str, String)>) -> Self {
-        Sentence {
+impl EventDescription {
+    /// Creates a description from the text of `key`, without fields or a source.
+    fn new(locale: Locale, weight: u8, key: &str, args: Vec<(&'static str, String)>) -> Self {
+        EventDescription {
             text: locale.fill(key, &args),
             weight,
             fields: Vec::new(),
@@ -65,30 +68,30 @@ impl Sentence {
         }
     }
 
-    fn from(self, section: &'static str, function: &'static str) -> Self {
+    fn with_source(self, section: &'static str, function: &'static str) -> Self {
         let source = Some(Source { section, function });
-        Sentence { source, ..self }
+        EventDescription { source, ..self }
     }
 
-    fn field(mut self, name: impl Into<String>, value: impl ToString) -> Self {
+    fn with_field(mut self, name: impl Into<String>, value: impl ToString) -> Self {
         self.fields.push(Field::new(name, value));
         self
     }
 
-    fn fields(self, fields: Vec<Field>) -> Self {
-        Sentence { fields, ..self }
+    fn with_fields(self, fields: Vec<Field>) -> Self {
+        EventDescription { fields, ..self }
     }
 }
 
 /// Describes one event.
-pub fn sentence(locale: Locale, event: &Event) -> Sentence {
+pub fn describe_event(locale: Locale, event: &Event) -> EventDescription {
     match event {
-        Event::Node(event) => node::sentence(locale, event),
-        Event::Log(event) => log::sentence(locale, event),
-        Event::Machine(event) => machine::sentence(locale, event),
-        Event::Network(event) => network::sentence(locale, event),
-        Event::Client(event) => client::sentence(locale, event),
-        Event::Lab(event) => lab::sentence(locale, event),
+        Event::Node(event) => node::describe(locale, event),
+        Event::Log(event) => log::describe(locale, event),
+        Event::Machine(event) => machine::describe(locale, event),
+        Event::Network(event) => network::describe(locale, event),
+        Event::Client(event) => client::describe(locale, event),
+        Event::Lab(event) => lab::describe(locale, event),
     }
 }
 
@@ -105,13 +108,18 @@ fn is_redundant(event: &Event, events: &[Event]) -> bool {
 
 /// Describes the events of a step. The most important event comes first, and the others keep their
 /// order.
-pub fn step(locale: Locale, events: &[Event]) -> Vec<Sentence> {
-    let sentences = events.iter().filter(|event| !is_redundant(event, events));
-    let mut sentences: Vec<Sentence> = sentences.map(|event| sentence(locale, event)).collect();
-    let weights = sentences.iter().map(|sentence| sentence.weight).enumerate();
+pub fn describe_events(locale: Locale, events: &[Event]) -> Vec<EventDescription> {
+    let descriptions = events.iter().filter(|event| !is_redundant(event, events));
+    let mut descriptions: Vec<EventDescription> = descriptions
+        .map(|event| describe_event(locale, event))
+        .collect();
+    let weights = descriptions
+        .iter()
+        .map(|description| description.weight)
+        .enumerate();
     // Reversed, because `max_by_key` returns the last of equal weights and the first is wanted.
     if let Some((headline, _)) = weights.rev().max_by_key(|(_, weight)| *weight) {
-        sentences[..=headline].rotate_right(1);
+        descriptions[..=headline].rotate_right(1);
     }
-    sentences
+    descriptions
 }

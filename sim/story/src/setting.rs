@@ -1,5 +1,5 @@
 //! Formats cluster settings for display.
-use crate::texts::Locale;
+use crate::i18n::Locale;
 use cluster::input::Setting;
 use raft_core::ProbeStrategy;
 

@@ -1,47 +1,61 @@
 //! Checks the narration of random and shipped runs against an oracle that shares no logic with it.
 
-mod claims;
-mod runs;
-mod world;
+mod judge;
+mod oracle;
+mod random_runs;
 
-use claims::Said;
 use cluster::Cluster;
 use cluster::input::Input;
+use judge::Judge;
+use oracle::Oracle;
+use random_runs::InputMix;
 use std::collections::BTreeMap;
 use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
-use story::prose::plain;
-use story::texts::Locale;
-use story::words::Depth;
+use story::format::Depth;
+use story::i18n::Locale;
+use story::rich_text::plain;
 use timeline::lab::Lab;
-use world::World;
+use walkdir::WalkDir;
 
 /// The sentences that were found to be false.
 #[derive(Default)]
-struct Found(BTreeMap<&'static str, (u64, String)>);
+struct FalseSentences(BTreeMap<&'static str, Occurrences>);
 
-impl Found {
+/// How often a sentence was false, and where it was first false.
+#[derive(Debug)]
+struct Occurrences {
+    count: u64,
+    #[expect(dead_code, reason = "printed through `Debug` when the test fails")]
+    first_example: String,
+}
+
+impl FalseSentences {
     fn add(&mut self, key: &'static str, example: String) {
-        self.0.entry(key).or_insert((0, example)).0 += 1;
+        let first = Occurrences {
+            count: 0,
+            first_example: example,
+        };
+        self.0.entry(key).or_insert(first).count += 1;
     }
 
     /// Plays a run and judges the sentences after each input. Returns the oracle at the end of the
     /// run.
-    fn check(&mut self, name: &str, lab: Lab, inputs: &[Input], depth: Depth) -> World {
-        let mut world = World::new(lab);
-        let mut promises = Vec::new();
+    fn check(&mut self, name: &str, lab: Lab, inputs: &[Input], depth: Depth) -> Oracle {
+        let mut oracle = Oracle::new(lab);
+        let mut predictions = Vec::new();
         for (position, input) in (1..).zip(inputs) {
-            world.apply(input);
-            let told = story::tell(&world.lab, &world.events, depth);
+            oracle.apply(input);
+            let told = story::tell(&oracle.lab, &oracle.events, depth);
             let args = &told.values(Locale::EN);
-            let said = Said {
-                world: &world,
+            let judge = Judge {
+                oracle: &oracle,
                 input,
                 args,
             };
             for key in [told.headline].iter().chain(&told.why).chain(&told.next) {
-                if said.is_true(key) == Some(false) {
+                if judge.is_true(key) == Some(false) {
                     let headline = told.text(Locale::EN);
                     let reasons = plain(&told.reasons(Locale::EN));
                     self.add(
@@ -49,78 +63,89 @@ impl Found {
                         format!("{name} input {position}: {headline} {reasons}"),
                     );
                 }
-                promises.extend(said.promise(key).map(|promise| (position, *key, promise)));
+                predictions.extend(
+                    judge
+                        .prediction(key)
+                        .map(|prediction| (position, *key, prediction)),
+                );
             }
         }
-        for (position, key, promise) in promises {
-            if world.is_raft && !promise.is_kept(&world) {
+        for (position, key, prediction) in predictions {
+            if oracle.is_unmodified && !prediction.came_true(&oracle) {
                 self.add(key, format!("{name} input {position}: refuted later"));
             }
         }
-        world
+        oracle
     }
 
-    fn expect_nothing(&self) {
+    fn assert_none(&self) {
         assert!(self.0.is_empty(), "false sentences: {:#?}", self.0);
     }
 }
 
 /// Reads a number from the environment variable `name`.
-fn number(name: &str, default: u64) -> u64 {
+fn env_number(name: &str, default: u64) -> u64 {
     let value = env::var(name).ok().and_then(|text| text.parse().ok());
     value.unwrap_or(default)
 }
 
 /// Seeds that produce rare situations: two entries with the same index and term, a commit without a
 /// majority, an overtaken write, and a gap in a log.
-const RARE: [u64; 4] = [1_496, 3_563, 3_587, 12_365];
+const RARE_SEEDS: [u64; 4] = [1_496, 3_563, 3_587, 12_365];
 
 /// The environment variables `RUNS`, `FROM` and `WILD=1` select other runs.
 #[test]
 fn sentences_of_random_runs_are_true() {
-    let (from, runs) = (number("FROM", 0), number("RUNS", 60));
-    let mut found = Found::default();
-    for seed in (from..from + runs).chain(RARE) {
-        let wild = number("WILD", seed % 2) == 1;
+    let (from, runs) = (env_number("FROM", 0), env_number("RUNS", 60));
+    let mut false_sentences = FalseSentences::default();
+    for seed in (from..from + runs).chain(RARE_SEEDS) {
+        let mix = match env_number("WILD", seed % 2) {
+            1 => InputMix::Everything,
+            _ => InputMix::UserClicks,
+        };
         let depth = Depth::ALL[(seed % 4 / 2) as usize];
-        let (config, inputs) = runs::inputs(seed, wild, 1_500);
+        let (config, inputs) = random_runs::generate(seed, mix, 1_500);
         let cluster = Cluster::new(config).expect("the configuration is valid");
         let lab = Lab::Cluster(cluster);
-        let world = found.check(&format!("seed {seed}"), lab, &inputs, depth);
-        assert!(world.gaps == 0 || !world.is_raft, "seed {seed}");
+        let oracle = false_sentences.check(&format!("seed {seed}"), lab, &inputs, depth);
+        assert!(
+            oracle.missed_commits == 0 || !oracle.is_unmodified,
+            "seed {seed}"
+        );
     }
-    found.expect_nothing();
+    false_sentences.assert_none();
 }
 
-fn scripts(folder: &Path, found: &mut Vec<PathBuf>) {
-    let entries = fs::read_dir(folder).expect("a folder of scripts can be read");
-    for path in entries.flatten().map(|entry| entry.path()) {
-        match path.is_dir() {
-            true => scripts(&path, found),
-            false if path.extension().is_some_and(|end| end == "raft") => found.push(path),
-            false => {}
-        }
-    }
+/// Returns the paths of all `.raft` files below `directory`.
+fn scripts_in(directory: &Path) -> Vec<PathBuf> {
+    let entries = WalkDir::new(directory).into_iter();
+    let paths = entries.map(|entry| entry.expect("the directory is readable").into_path());
+    paths
+        .filter(|path| {
+            path.extension()
+                .is_some_and(|extension| extension == "raft")
+        })
+        .collect()
 }
 
 #[test]
-fn sentences_of_everything_that_is_shipped_are_true() {
+fn sentences_of_shipped_scripts_are_true() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-    let mut files = Vec::new();
-    for folder in ["lessons", "challenges", "sim/scenarios"] {
-        scripts(&root.join(folder), &mut files);
-    }
-    let mut found = Found::default();
+    let directories = ["lessons", "challenges", "sim/scenarios"];
+    let files = directories
+        .iter()
+        .flat_map(|name| scripts_in(&root.join(name)));
+    let mut false_sentences = FalseSentences::default();
     for path in files {
-        let source = fs::read_to_string(&path).expect("a script can be read");
+        let source = fs::read_to_string(&path).expect("the script is readable");
         let run = script::play(&source, &script::OpenOptions::default());
-        let mut timeline = run.expect("what is shipped can be played").timeline;
+        let mut timeline = run.expect("every shipped script parses").timeline;
         let inputs: Vec<Input> = timeline.inputs().iter().collect();
         timeline.seek(0);
-        if timeline.lab().is_open() {
+        if timeline.lab().is_interactive() {
             let name = path.display().to_string();
-            found.check(&name, timeline.lab().clone(), &inputs, Depth::Etcd);
+            false_sentences.check(&name, timeline.lab().clone(), &inputs, Depth::Etcd);
         }
     }
-    found.expect_nothing();
+    false_sentences.assert_none();
 }

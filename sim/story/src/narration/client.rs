@@ -1,12 +1,12 @@
 //! Describes client requests and their outcomes.
-use super::Sentence;
-use crate::texts::Locale;
-use crate::words::Field;
+use super::EventDescription;
+use crate::format::Field;
+use crate::i18n::Locale;
 use cluster::event::{ClientEvent, RetryReason, UnknownReason};
 use cluster::kv::Reply;
 use cluster::view::Stale;
 
-pub(super) fn sentence(locale: Locale, event: &ClientEvent) -> Sentence {
+pub(super) fn describe(locale: Locale, event: &ClientEvent) -> EventDescription {
     let (weight, key) = match event {
         ClientEvent::RequestSent { .. } => (85, "event.request_sent"),
         ClientEvent::RequestRetried { reason, .. } => match reason {
@@ -50,7 +50,7 @@ pub(super) fn sentence(locale: Locale, event: &ClientEvent) -> Sentence {
         text,
         ..
     }) = event;
-    let mut args = about![node; text, request = request.0];
+    let mut args = node_args![node; text, request = request.0];
     let mut fields = Vec::new();
     if let ClientEvent::RequestAnswered {
         reply,
@@ -59,16 +59,16 @@ pub(super) fn sentence(locale: Locale, event: &ClientEvent) -> Sentence {
         ..
     } = event
     {
-        args.extend(about![; reply = reply_text(locale, reply), index]);
+        args.extend(node_args![; reply = reply_text(locale, reply), index]);
         fields.push(Field::new("Index", index));
         if let Some(Stale { newest, committed }) = stale {
             let newest = reply_text(locale, &Reply::Value(newest.clone()));
-            args.extend(about![; newest, committed]);
+            args.extend(node_args![; newest, committed]);
             fields.push(Field::new("Commit", committed));
         }
     }
-    let sentence = Sentence::of(locale, weight, key, args);
-    sentence.fields(fields).from("8", "")
+    let description = EventDescription::new(locale, weight, key, args);
+    description.with_fields(fields).with_source("8", "")
 }
 
 /// Formats the state machine's reply to a request: the value that was read, or a short phrase.

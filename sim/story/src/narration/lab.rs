@@ -1,11 +1,11 @@
 //! Describes simulator events: changed settings, script commands and violated invariants.
-use super::Sentence;
+use super::EventDescription;
+use crate::i18n::Locale;
 use crate::setting::{probe_key, setting_text};
-use crate::texts::Locale;
 use cluster::event::{LabEvent, SettingEffect};
 
-pub(super) fn sentence(locale: Locale, event: &LabEvent) -> Sentence {
-    let say = |weight, key: &str, args| Sentence::of(locale, weight, key, args);
+pub(super) fn describe(locale: Locale, event: &LabEvent) -> EventDescription {
+    let build = |weight, key: &str, args| EventDescription::new(locale, weight, key, args);
     match event {
         LabEvent::SettingChanged { setting, effect } => {
             let when = locale.text(match effect {
@@ -14,20 +14,20 @@ pub(super) fn sentence(locale: Locale, event: &LabEvent) -> Sentence {
                 SettingEffect::NextStart => "machine.effect_next_start",
             });
             let setting = setting_text(locale, setting);
-            say(90, "machine.setting", about![; setting, when])
+            build(90, "machine.setting", node_args![; setting, when])
         }
         LabEvent::ClientSet {
             timeout_ms: ms,
             retries: count,
-        } => say(90, "event.client_set", about![; ms, count]),
+        } => build(90, "event.client_set", node_args![; ms, count]),
         LabEvent::ProbeSet { strategy } => {
             let strategy = locale.text(probe_key(*strategy));
-            say(90, "event.probe_set", about![; strategy])
+            build(90, "event.probe_set", node_args![; strategy])
         }
-        LabEvent::RuleSet { rule, on: true } => say(94, "event.rule_on", about![; rule]),
-        LabEvent::RuleSet { rule, .. } => say(94, "event.rule_off", about![; rule]),
-        LabEvent::ClockSet { on: true } => say(60, "event.clock_on", Vec::new()),
-        LabEvent::ClockSet { .. } => say(60, "event.clock_off", Vec::new()),
+        LabEvent::RuleSet { rule, on: true } => build(94, "event.rule_on", node_args![; rule]),
+        LabEvent::RuleSet { rule, .. } => build(94, "event.rule_off", node_args![; rule]),
+        LabEvent::ClockSet { on: true } => build(60, "event.clock_on", Vec::new()),
+        LabEvent::ClockSet { .. } => build(60, "event.clock_off", Vec::new()),
         LabEvent::ScriptCommand {
             line,
             text,
@@ -37,16 +37,16 @@ pub(super) fn sentence(locale: Locale, event: &LabEvent) -> Sentence {
                 true => "event.script_command",
                 false => "event.script_caption",
             };
-            say(48, key, about![; line, text, caption])
+            build(48, key, node_args![; line, text, caption])
         }
         LabEvent::ScriptOutput { line, matches, .. } => match matches {
-            true => say(31, "event.script_matches", about![; line]),
-            false => say(97, "event.script_differs", about![; line]),
+            true => build(31, "event.script_matches", node_args![; line]),
+            false => build(97, "event.script_differs", node_args![; line]),
         },
         LabEvent::Violated { violation } => {
             let invariant = locale.text(&format!("check.{}", violation.invariant));
-            let args = about![; invariant, evidence = violation.evidence];
-            say(100, "event.violated", args).from(violation.section, "")
+            let args = node_args![; invariant, evidence = violation.evidence];
+            build(100, "event.violated", args).with_source(violation.section, "")
         }
     }
 }

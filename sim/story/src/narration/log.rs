@@ -1,33 +1,33 @@
 //! Describes changes to logs and to a leader's `Progress`, including membership changes and
 //! snapshots.
-use super::Sentence;
+use super::EventDescription;
 use crate::args;
-use crate::texts::Locale;
-use crate::words::{entries, nodes, progress_state};
+use crate::format::{entries, nodes, progress_state};
+use crate::i18n::Locale;
 use cluster::event::{LogEvent, TruncateReason};
 use cluster::view::{CellView, ProgressView};
 use raft_core::{ConfChangeV2, ConfState, ProbeStrategy, ProgressState, conf_changes_to_string};
 
-pub(super) fn sentence(locale: Locale, event: &LogEvent) -> Sentence {
-    let say = |weight, key: &str, args| Sentence::of(locale, weight, key, args);
+pub(super) fn describe(locale: Locale, event: &LogEvent) -> EventDescription {
+    let build = |weight, key: &str, args| EventDescription::new(locale, weight, key, args);
     let proposed = |weight, key: &str, node: &u64, change: &ConfChangeV2| {
-        say(
+        build(
             weight,
             key,
-            about![node; change = change_text(locale, change)],
+            node_args![node; change = change_text(locale, change)],
         )
-        .from("6", "RawNode::propose_conf_change")
+        .with_source("6", "RawNode::propose_conf_change")
     };
     match event {
         LogEvent::Appended { node, first, last } => {
-            let args = about![node; entries = entries(locale, *first, *last)];
-            say(55, "event.appended", args).from("5.3", "RaftLog::append")
+            let args = node_args![node; entries = entries(locale, *first, *last)];
+            build(55, "event.appended", args).with_source("5.3", "RaftLog::append")
         }
         LogEvent::Truncated {
             node,
             removed,
             reason,
-        } => truncated(locale, node, removed, reason),
+        } => describe_truncation(locale, node, removed, reason),
         LogEvent::AppRejected {
             follower,
             leader,
@@ -48,13 +48,13 @@ pub(super) fn sentence(locale: Locale, event: &LogEvent) -> Sentence {
             };
             let follower_term = follower_term.unwrap_or(0);
             let args =
-                about![follower, leader; index, leader_term, follower_term, hint = hint_text];
-            say(78, key, args)
-                .field("Index", index)
-                .field(locale.text("field.prev_term"), leader_term)
-                .field("RejectHint", hint)
-                .field(locale.text("field.hint_term"), hint_term)
-                .from("5.3", "Raft::handle_append_entries")
+                node_args![follower, leader; index, leader_term, follower_term, hint = hint_text];
+            build(78, key, args)
+                .with_field("Index", index)
+                .with_field(locale.text("field.prev_term"), leader_term)
+                .with_field("RejectHint", hint)
+                .with_field(locale.text("field.hint_term"), hint_term)
+                .with_source("5.3", "Raft::handle_append_entries")
         }
         LogEvent::RejectHandled {
             leader,
@@ -84,25 +84,25 @@ pub(super) fn sentence(locale: Locale, event: &LogEvent) -> Sentence {
                 _ => "Progress::maybe_decr_to",
             };
             let (after_hint, matched) = (hint.saturating_add(1), after.saturating_sub(1));
-            let mut args = about![leader, follower; rejected, before, after, matched];
-            args.extend(about![; hint, after_hint, hint_term, search]);
-            say(if *stale { 44 } else { 77 }, key, args)
-                .field("Next", format!("{before} → {after}"))
-                .field("RejectHint", hint)
-                .field(locale.text("field.hint_term"), hint_term)
-                .field(locale.text("field.rejections"), rejections)
-                .from("5.3", function)
+            let mut args = node_args![leader, follower; rejected, before, after, matched];
+            args.extend(node_args![; hint, after_hint, hint_term, search]);
+            build(if *stale { 44 } else { 77 }, key, args)
+                .with_field("Next", format!("{before} → {after}"))
+                .with_field("RejectHint", hint)
+                .with_field(locale.text("field.hint_term"), hint_term)
+                .with_field(locale.text("field.rejections"), rejections)
+                .with_source("5.3", function)
         }
         LogEvent::Resumed { leader, follower } => {
-            say(33, "event.resumed", about![leader, follower])
-                .from("", "Raft::handle_heartbeat_response")
+            build(33, "event.resumed", node_args![leader, follower])
+                .with_source("", "Raft::handle_heartbeat_response")
         }
         LogEvent::ProgressChanged {
             leader,
             follower,
             before,
             after,
-        } => progress_changed(locale, leader, follower, before, after),
+        } => describe_progress_change(locale, leader, follower, before, after),
         LogEvent::Committed {
             node,
             from,
@@ -112,15 +112,15 @@ pub(super) fn sentence(locale: Locale, event: &LogEvent) -> Sentence {
                 true => "event.committed_one",
                 false => "event.committed",
             };
-            let args = about![node; first = from + 1, last];
-            say(68, key, args).from("5.3, 5.4.2", "RaftLog::commit_to")
+            let args = node_args![node; first = from + 1, last];
+            build(68, key, args).with_source("5.3, 5.4.2", "RaftLog::commit_to")
         }
         LogEvent::Applied { node, index, text } => {
             let key = match text.is_empty() {
                 true => "event.applied_empty",
                 false => "event.applied",
             };
-            say(66, key, about![node; index, text]).from("5.3", "RaftLog::applied_to")
+            build(66, key, node_args![node; index, text]).with_source("5.3", "RaftLog::applied_to")
         }
         LogEvent::ConfChangeProposed { node, change } => {
             proposed(86, "machine.change_proposed", node, change)
@@ -132,40 +132,43 @@ pub(super) fn sentence(locale: Locale, event: &LogEvent) -> Sentence {
             node,
             index,
             config,
-        } => changed(locale, node, index, config),
+        } => describe_new_config(locale, node, index, config),
         LogEvent::SnapshotTaken {
             node,
             index,
             term,
             bytes,
-        } => say(
+        } => build(
             66,
             "machine.snapshot_taken",
-            about![node; index, term, bytes],
+            node_args![node; index, term, bytes],
         )
-        .from("7", ""),
-        LogEvent::SnapshotInstalled { node, index, term } => {
-            say(78, "machine.snapshot_installed", about![node; index, term]).from("7", "")
-        }
+        .with_source("7", ""),
+        LogEvent::SnapshotInstalled { node, index, term } => build(
+            78,
+            "machine.snapshot_installed",
+            node_args![node; index, term],
+        )
+        .with_source("7", ""),
         LogEvent::Compacted { node, first, last } => {
-            let args = about![node; entries = entries(locale, *first, *last)];
-            say(65, "machine.compacted", args).from("7", "")
+            let args = node_args![node; entries = entries(locale, *first, *last)];
+            build(65, "machine.compacted", args).with_source("7", "")
         }
     }
 }
 
-fn truncated(
+fn describe_truncation(
     locale: Locale,
     node: &u64,
     removed: &[CellView],
     reason: &TruncateReason,
-) -> Sentence {
-    let index = |cell: Option<&CellView>| cell.map_or(0, |cell| cell.index);
+) -> EventDescription {
+    let index = |entry: Option<&CellView>| entry.map_or(0, |entry| entry.index);
     let entries = entries(locale, index(removed.first()), index(removed.last()));
-    let mut args = about![node; entries];
-    let mut say = |weight, key: &str, more| {
+    let mut args = node_args![node; entries];
+    let mut build = |weight, key: &str, more| {
         args.extend(more);
-        Sentence::of(locale, weight, key, std::mem::take(&mut args))
+        EventDescription::new(locale, weight, key, std::mem::take(&mut args))
     };
     match reason {
         TruncateReason::Conflict {
@@ -173,26 +176,29 @@ fn truncated(
             index,
             old_term: old,
             new_term: new,
-        } => say(76, "event.truncated", about![leader; index, old, new])
-            .from("5.3", "Unstable::truncate_and_append"),
-        TruncateReason::Crash => say(90, "event.truncated_by_crash", Vec::new()),
+        } => build(76, "event.truncated", node_args![leader; index, old, new])
+            .with_source("5.3", "Unstable::truncate_and_append"),
+        TruncateReason::Crash => build(90, "event.truncated_by_crash", Vec::new()),
         TruncateReason::Snapshot { index, .. } => {
-            say(77, "machine.truncated_by_snapshot", about![; index]).from("7", "RaftLog::restore")
+            build(77, "machine.truncated_by_snapshot", node_args![; index])
+                .with_source("7", "RaftLog::restore")
         }
-        TruncateReason::Unrecorded => say(76, "event.truncated_untold", Vec::new()),
-        TruncateReason::DiskLost => say(90, "machine.truncated_by_disk_loss", Vec::new()),
+        TruncateReason::Unrecorded => build(76, "event.truncated_untold", Vec::new()),
+        TruncateReason::DiskLost => build(90, "machine.truncated_by_disk_loss", Vec::new()),
     }
 }
 
-fn progress_changed(
+fn describe_progress_change(
     locale: Locale,
     leader: &u64,
     follower: &u64,
     before: &ProgressView,
     after: &ProgressView,
-) -> Sentence {
+) -> EventDescription {
     let (weight, key, function) = match () {
-        () if before.state != after.state => (70, "event.progress_state", became(after.state)),
+        () if before.state != after.state => {
+            (70, "event.progress_state", transition_function(after.state))
+        }
         () if before.matched != after.matched => {
             (45, "event.progress_match", "Progress::maybe_update")
         }
@@ -202,22 +208,24 @@ fn progress_changed(
         () => (32, "event.progress_resumed", "Progress::is_paused"),
     };
     let (from, to) = (progress_state(before.state), progress_state(after.state));
-    let mut args = about![leader, follower; from, to, match_from = before.matched];
-    args.extend(about![; match_to = after.matched, next_from = before.next, next_to = after.next]);
+    let mut args = node_args![leader, follower; from, to, match_from = before.matched];
+    args.extend(
+        node_args![; match_to = after.matched, next_from = before.next, next_to = after.next],
+    );
     let inflights = &after.inflights;
-    Sentence::of(locale, weight, key, args)
-        .field("State", to)
-        .field("Match", arrow(before.matched, after.matched))
-        .field("Next", arrow(before.next, after.next))
-        .field(
+    EventDescription::new(locale, weight, key, args)
+        .with_field("State", to)
+        .with_field("Match", format_change(before.matched, after.matched))
+        .with_field("Next", format_change(before.next, after.next))
+        .with_field(
             "Inflights",
             format!("{}/{}", inflights.slots.len(), inflights.limit),
         )
-        .from("", function)
+        .with_source("", function)
 }
 
 /// Returns the `raft-core` function that moves a `Progress` into `state`.
-fn became(state: ProgressState) -> &'static str {
+fn transition_function(state: ProgressState) -> &'static str {
     match state {
         ProgressState::Probe => "Progress::become_probe",
         ProgressState::Replicate => "Progress::become_replicate",
@@ -226,7 +234,7 @@ fn became(state: ProgressState) -> &'static str {
 }
 
 /// Formats a value that might have changed: `3 → 5`, or `5` if it is unchanged.
-fn arrow(before: u64, after: u64) -> String {
+fn format_change(before: u64, after: u64) -> String {
     if before == after {
         after.to_string()
     } else {
@@ -234,7 +242,12 @@ fn arrow(before: u64, after: u64) -> String {
     }
 }
 
-fn changed(locale: Locale, node: &u64, index: &u64, config: &ConfState) -> Sentence {
+fn describe_new_config(
+    locale: Locale,
+    node: &u64,
+    index: &u64,
+    config: &ConfState,
+) -> EventDescription {
     let key = match (
         config.voters_outgoing.is_empty(),
         config.learners.is_empty(),
@@ -245,8 +258,8 @@ fn changed(locale: Locale, node: &u64, index: &u64, config: &ConfState) -> Sente
     };
     let [voters, learners, outgoing] =
         [&config.voters, &config.learners, &config.voters_outgoing].map(|ids| nodes(locale, ids));
-    let args = about![node; index, voters, learners, outgoing];
-    Sentence::of(locale, 83, key, args).from("6", "RawNode::try_apply_conf_change")
+    let args = node_args![node; index, voters, learners, outgoing];
+    EventDescription::new(locale, 83, key, args).with_source("6", "RawNode::try_apply_conf_change")
 }
 
 /// Formats a membership change in etcd's notation. An empty change leaves the joint configuration.

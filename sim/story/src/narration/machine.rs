@@ -1,50 +1,50 @@
 //! Describes events of a node's process and disk, such as crashes, pauses and restarts.
-use super::Sentence;
-use crate::texts::Locale;
-use crate::words::stage as stage_name;
+use super::EventDescription;
+use crate::format::stage as stage_name;
+use crate::i18n::Locale;
 use cluster::event::MachineEvent;
 
-pub(super) fn sentence(locale: Locale, event: &MachineEvent) -> Sentence {
-    let say = |weight, key: &str, args| Sentence::of(locale, weight, key, args);
+pub(super) fn describe(locale: Locale, event: &MachineEvent) -> EventDescription {
+    let build = |weight, key: &str, args| EventDescription::new(locale, weight, key, args);
     match event {
         MachineEvent::Panicked { node, reason } => {
-            say(96, "machine.panicked", about![node; reason])
+            build(96, "machine.panicked", node_args![node; reason])
         }
         MachineEvent::Crashed {
             node,
             outbox_lost: count,
             ..
         } => match count {
-            0 => say(95, "event.crashed", about![node]),
-            _ => say(95, "event.crashed_outbox", about![node; count]),
+            0 => build(95, "event.crashed", node_args![node]),
+            _ => build(95, "event.crashed_outbox", node_args![node; count]),
         },
         MachineEvent::Restarted {
             node,
             term,
             commit,
             last,
-        } => say(95, "event.restarted", about![node; term, commit, last])
-            .field("Term", term)
-            .field("Commit", commit)
-            .field("Last", last)
-            .from("5.2, Figure 2", "RawNode::new"),
-        MachineEvent::TornTailCut { node } => say(93, "machine.torn_tail_cut", about![node]),
+        } => build(95, "event.restarted", node_args![node; term, commit, last])
+            .with_field("Term", term)
+            .with_field("Commit", commit)
+            .with_field("Last", last)
+            .with_source("5.2, Figure 2", "RawNode::new"),
+        MachineEvent::TornTailCut { node } => build(93, "machine.torn_tail_cut", node_args![node]),
         MachineEvent::CrashArmed { node, stage, on } => {
             let key = match on {
                 true => "machine.crash_armed",
                 false => "machine.crash_disarmed",
             };
-            say(91, key, about![node; stage = stage_name(*stage)])
+            build(91, key, node_args![node; stage = stage_name(*stage)])
         }
-        MachineEvent::ProcessPaused { node } => say(94, "machine.paused", about![node]),
+        MachineEvent::ProcessPaused { node } => build(94, "machine.paused", node_args![node]),
         MachineEvent::ProcessResumed { node, waiting } => {
-            say(94, "machine.resumed", about![node; count = waiting])
+            build(94, "machine.resumed", node_args![node; count = waiting])
         }
-        MachineEvent::DiskLost { node } => say(96, "machine.disk_lost", about![node]),
+        MachineEvent::DiskLost { node } => build(96, "machine.disk_lost", node_args![node]),
         MachineEvent::DiskStalled { node, on } => match on {
-            true => say(94, "machine.disk_stalled", about![node]),
-            false => say(94, "machine.disk_answers", about![node]),
+            true => build(94, "machine.disk_stalled", node_args![node]),
+            false => build(94, "machine.disk_answers", node_args![node]),
         },
-        MachineEvent::NodeAdded { node } => say(92, "machine.node_added", about![node]),
+        MachineEvent::NodeAdded { node } => build(92, "machine.node_added", node_args![node]),
     }
 }

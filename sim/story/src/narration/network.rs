@@ -1,59 +1,63 @@
 //! Describes events of messages and links.
-use super::Sentence;
+use super::EventDescription;
 use crate::args;
-use crate::texts::Locale;
-use crate::words::{Field, node, range};
+use crate::format::{Field, node, range};
+use crate::i18n::Locale;
 use cluster::event::{LossReason, NetworkEvent};
 use cluster::input::LinkSettings;
 use cluster::view::MessageView;
 
-pub(super) fn sentence(locale: Locale, event: &NetworkEvent) -> Sentence {
-    let say = |weight, key: &str, args| Sentence::of(locale, weight, key, args);
+pub(super) fn describe(locale: Locale, event: &NetworkEvent) -> EventDescription {
+    let build = |weight, key: &str, args| EventDescription::new(locale, weight, key, args);
     let message = |weight, key: &str, message: &MessageView| {
         let MessageView { from, to, .. } = message;
         let ms = match event {
             NetworkEvent::Delayed { ms, .. } => *ms,
             _ => 0,
         };
-        let args = about![from, to; kind = format!("{:?}", message.kind), ms];
-        say(weight, key, args).fields(message_fields(message))
+        let args = node_args![from, to; kind = format!("{:?}", message.kind), ms];
+        build(weight, key, args).with_fields(message_fields(message))
     };
     match event {
-        NetworkEvent::Sent { message: it } => message(20, "event.sent", it).from("", "Raft::send"),
-        NetworkEvent::Delivered { message: it } => {
-            message(35, "event.delivered", it).from("", "RawNode::step")
+        NetworkEvent::Sent { message: view } => {
+            message(20, "event.sent", view).with_source("", "Raft::send")
+        }
+        NetworkEvent::Delivered { message: view } => {
+            message(35, "event.delivered", view).with_source("", "RawNode::step")
         }
         NetworkEvent::Lost {
-            message: it,
+            message: view,
             reason,
-        } => message(58, lost(*reason), it),
-        NetworkEvent::Queued { message: it } => message(36, "machine.queued", it),
-        NetworkEvent::Held { message: it } => message(87, "event.held", it),
-        NetworkEvent::Released { message: it } => message(85, "event.released", it),
-        NetworkEvent::Delayed { message: it, .. } => message(87, "event.delayed", it),
+        } => message(58, loss_key(*reason), view),
+        NetworkEvent::Queued { message: view } => message(36, "machine.queued", view),
+        NetworkEvent::Held { message: view } => message(87, "event.held", view),
+        NetworkEvent::Released { message: view } => message(85, "event.released", view),
+        NetworkEvent::Delayed { message: view, .. } => message(87, "event.delayed", view),
         NetworkEvent::Duplicated {
-            message: it,
+            message: view,
             chance,
             ..
         } => match chance {
-            true => message(57, "event.duplicated_chance", it),
-            false => message(87, "event.duplicated", it),
+            true => message(57, "event.duplicated_chance", view),
+            false => message(87, "event.duplicated", view),
         },
-        NetworkEvent::LinkCut { from, to } => say(91, "event.link_cut", about![from, to]),
-        NetworkEvent::LinkRestored { from, to } => say(91, "event.link_restored", about![from, to]),
+        NetworkEvent::LinkCut { from, to } => build(91, "event.link_cut", node_args![from, to]),
+        NetworkEvent::LinkRestored { from, to } => {
+            build(91, "event.link_restored", node_args![from, to])
+        }
         NetworkEvent::LinkHeld { from, to, on } => {
             let key = if *on {
                 "event.link_held"
             } else {
                 "event.link_released"
             };
-            say(91, key, about![from, to])
+            build(91, key, node_args![from, to])
         }
         NetworkEvent::LinkSet { link, settings } => {
-            let what = link_settings(locale, settings);
+            let what = format_link_settings(locale, settings);
             match link {
-                None => say(91, "event.links_set", about![; what]),
-                Some((from, to)) => say(91, "event.link_set", about![from, to; what]),
+                None => build(91, "event.links_set", node_args![; what]),
+                Some((from, to)) => build(91, "event.link_set", node_args![from, to; what]),
             }
         }
         NetworkEvent::Partitioned { groups } => {
@@ -62,14 +66,14 @@ pub(super) fn sentence(locale: Locale, event: &NetworkEvent) -> Sentence {
                 format!("{{{}}}", names.join(", "))
             };
             let groups: Vec<_> = groups.iter().map(names).collect();
-            say(
+            build(
                 92,
                 "event.partitioned",
-                about![; groups = groups.join(" | ")],
+                node_args![; groups = groups.join(" | ")],
             )
         }
-        NetworkEvent::Isolated { node } => say(92, "event.isolated", about![node]),
-        NetworkEvent::Healed => say(92, "event.healed", Vec::new()),
+        NetworkEvent::Isolated { node } => build(92, "event.isolated", node_args![node]),
+        NetworkEvent::Healed => build(92, "event.healed", Vec::new()),
     }
 }
 
@@ -95,7 +99,7 @@ pub fn message_fields(message: &MessageView) -> Vec<Field> {
     fields
 }
 
-fn lost(reason: LossReason) -> &'static str {
+fn loss_key(reason: LossReason) -> &'static str {
     match reason {
         LossReason::Cut => "event.lost_cut",
         LossReason::Down => "event.lost_down",
@@ -107,7 +111,7 @@ fn lost(reason: LossReason) -> &'static str {
 }
 
 /// Lists the link settings that are set, separated by commas.
-fn link_settings(locale: Locale, settings: &LinkSettings) -> String {
+fn format_link_settings(locale: Locale, settings: &LinkSettings) -> String {
     let share = |key, share: u16| locale.fill(key, args![share]);
     let delay = |(low, high): (u64, u64)| locale.fill("event.part_delay", args![low, high]);
     let order = |reorders| match reorders {

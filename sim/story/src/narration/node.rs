@@ -1,33 +1,32 @@
 //! Describes changes of role and term, votes, proposals and host stages.
-use super::Sentence;
-use crate::texts::Locale;
-use crate::words::{Field, entries, range, stage};
+use super::EventDescription;
+use crate::format::{Field, entries, range, stage};
+use crate::i18n::Locale;
 use cluster::event::{NodeEvent, StageWork};
 use cluster::view::HostStage;
 use raft_core::StateType;
 
-pub(super) fn sentence(locale: Locale, event: &NodeEvent) -> Sentence {
-    let say = |weight, key: &str, args| Sentence::of(locale, weight, key, args);
+pub(super) fn describe(locale: Locale, event: &NodeEvent) -> EventDescription {
+    let build = |weight, key: &str, args| EventDescription::new(locale, weight, key, args);
     match event {
-        NodeEvent::Ticked { node } => say(1, "event.ticked", about![node]),
-        NodeEvent::Raft { node, event: line } => say(5, "event.raft", about![node; line]),
+        NodeEvent::Ticked { node } => build(1, "event.ticked", node_args![node]),
+        NodeEvent::Raft { node, event: line } => build(5, "event.raft", node_args![node; line]),
         NodeEvent::Proposed { node, data } => {
-            say(86, "event.proposed", about![node; data]).from("8", "RawNode::propose")
+            build(86, "event.proposed", node_args![node; data]).with_source("8", "RawNode::propose")
         }
         NodeEvent::ProposalDropped { node, data } => {
-            say(88, "event.proposal_dropped", about![node; data]).from("8", "Raft::step")
+            build(88, "event.proposal_dropped", node_args![node; data])
+                .with_source("8", "Raft::step")
         }
         NodeEvent::RoleChanged {
             node,
             term,
             from,
             to,
-        } => {
-            let (weight, key, section, function) = role(*from, *to);
-            say(weight, key, about![node; term]).from(section, function)
-        }
+        } => describe_role_change(locale, node, *term, *from, *to),
         NodeEvent::TermChanged { node, from, to } => {
-            say(50, "event.term_changed", about![node; from, to]).from("5.1", "Raft::step")
+            build(50, "event.term_changed", node_args![node; from, to])
+                .with_source("5.1", "Raft::step")
         }
         NodeEvent::VoteCast {
             node,
@@ -38,17 +37,20 @@ pub(super) fn sentence(locale: Locale, event: &NodeEvent) -> Sentence {
                 true => "event.votes_for_itself",
                 false => "event.votes",
             };
-            say(60, key, about![node, candidate; term]).from("5.2, 5.4.1", "Raft::step")
+            build(60, key, node_args![node, candidate; term])
+                .with_source("5.2, 5.4.1", "Raft::step")
         }
-        NodeEvent::StageDone { node, stage, work } => stage_done(locale, node, *stage, work),
-        NodeEvent::TransferAsked { node, to } => say(85, "machine.transfer", about![node, to])
-            .from("3.10 (thesis)", "RawNode::transfer_leader"),
+        NodeEvent::StageDone { node, stage, work } => describe_stage(locale, node, *stage, work),
+        NodeEvent::TransferAsked { node, to } => {
+            build(85, "machine.transfer", node_args![node, to])
+                .with_source("3.10 (thesis)", "RawNode::transfer_leader")
+        }
         NodeEvent::ForgetAsked { node } => {
-            say(85, "machine.forget", about![node]).from("", "RawNode::forget_leader")
+            build(85, "machine.forget", node_args![node]).with_source("", "RawNode::forget_leader")
         }
         NodeEvent::UnreachableReported { node, peer } => {
-            say(45, "machine.unreachable", about![node, peer])
-                .from("", "RawNode::report_unreachable")
+            build(45, "machine.unreachable", node_args![node, peer])
+                .with_source("", "RawNode::report_unreachable")
         }
         NodeEvent::SnapshotReported {
             node,
@@ -59,37 +61,46 @@ pub(super) fn sentence(locale: Locale, event: &NodeEvent) -> Sentence {
                 true => "machine.snapshot_arrived",
                 false => "machine.snapshot_failed",
             };
-            say(57, key, about![node, peer]).from("7", "RawNode::report_snapshot")
+            build(57, key, node_args![node, peer]).with_source("7", "RawNode::report_snapshot")
         }
     }
 }
 
-fn role(from: StateType, to: StateType) -> (u8, &'static str, &'static str, &'static str) {
+fn describe_role_change(
+    locale: Locale,
+    node: &u64,
+    term: u64,
+    from: StateType,
+    to: StateType,
+) -> EventDescription {
     use StateType::{Candidate, Follower, Leader, PreCandidate};
+    let build =
+        |weight, key: &str| EventDescription::new(locale, weight, key, node_args![node; term]);
     match (from, to) {
-        (_, Leader) => (84, "event.becomes_leader", "5.2", "Raft::become_leader"),
-        (_, Candidate) => (
-            80,
-            "event.becomes_candidate",
-            "5.2",
-            "Raft::become_candidate",
-        ),
-        (_, PreCandidate) => {
-            let function = "Raft::become_pre_candidate";
-            (79, "event.becomes_pre_candidate", "9.6 (thesis)", function)
+        (_, Leader) => build(84, "event.becomes_leader").with_source("5.2", "Raft::become_leader"),
+        (_, Candidate) => {
+            build(80, "event.becomes_candidate").with_source("5.2", "Raft::become_candidate")
         }
-        (Leader, Follower) => (82, "event.steps_down", "5.1", "Raft::become_follower"),
-        (_, Follower) => (
-            62,
-            "event.becomes_follower",
-            "5.1, 5.2",
-            "Raft::become_follower",
-        ),
+        (_, PreCandidate) => build(79, "event.becomes_pre_candidate")
+            .with_source("9.6 (thesis)", "Raft::become_pre_candidate"),
+        (Leader, Follower) => {
+            build(82, "event.steps_down").with_source("5.1", "Raft::become_follower")
+        }
+        (_, Follower) => {
+            build(62, "event.becomes_follower").with_source("5.1, 5.2", "Raft::become_follower")
+        }
     }
 }
 
-fn stage_done(locale: Locale, node: &u64, done: HostStage, work: &StageWork) -> Sentence {
-    let (key, plain, function) = match done {
+/// Describes a finished host stage. Most stages have a second sentence for when `work` has no
+/// entries.
+fn describe_stage(
+    locale: Locale,
+    node: &u64,
+    done: HostStage,
+    work: &StageWork,
+) -> EventDescription {
+    let (key, key_without_entries, function) = match done {
         HostStage::TakeReady => ("event.take_ready", "event.take_ready", "RawNode::ready"),
         HostStage::WalSave => ("event.wal_save", "event.wal_save_state", ""),
         HostStage::WalSync => ("event.wal_sync", "event.wal_sync_state", ""),
@@ -112,14 +123,19 @@ fn stage_done(locale: Locale, node: &u64, done: HostStage, work: &StageWork) -> 
     let covered = work
         .entries
         .map(|(first, last)| entries(locale, first, last));
-    let key = if covered.is_some() { key } else { plain };
+    let key = if covered.is_some() {
+        key
+    } else {
+        key_without_entries
+    };
     let weight = if covered.is_some() && done != HostStage::TakeReady {
         46
     } else {
         40
     };
     let index = work.snapshot.unwrap_or(0);
-    let args = about![node; entries = covered.unwrap_or_default(), count = work.messages, index];
+    let args =
+        node_args![node; entries = covered.unwrap_or_default(), count = work.messages, index];
     let mut fields = vec![Field::new("stage", stage(done))];
     fields.extend(
         work.entries
@@ -131,10 +147,10 @@ fn stage_done(locale: Locale, node: &u64, done: HostStage, work: &StageWork) -> 
     if work.messages > 0 {
         fields.push(Field::new("Messages", work.messages));
     }
-    let sentence = Sentence::of(locale, weight, key, args).fields(fields);
+    let description = EventDescription::new(locale, weight, key, args).with_fields(fields);
     if function.is_empty() {
-        sentence
+        description
     } else {
-        sentence.from("", function)
+        description.with_source("", function)
     }
 }

@@ -4,7 +4,7 @@ use cluster::event::{LabEvent, MachineEvent, NodeEvent, Violation};
 use raft_core::{ProbeStrategy, ProgressState};
 
 /// Describes a leader that handles a rejection with `strategy`.
-fn handled(strategy: ProbeStrategy) -> Sentence {
+fn describe_handled_rejection(strategy: ProbeStrategy) -> EventDescription {
     let event = Event::Log(LogEvent::RejectHandled {
         leader: 1,
         follower: 4,
@@ -19,11 +19,11 @@ fn handled(strategy: ProbeStrategy) -> Sentence {
         rejections: 2,
         stale: false,
     });
-    sentence(Locale::EN, &event)
+    describe_event(Locale::EN, &event)
 }
 
 /// Returns the sentence for a follower that rejects a `MsgApp`.
-fn rejected(follower_term: Option<u64>, hint_term: u64) -> String {
+fn rejection_text(follower_term: Option<u64>, hint_term: u64) -> String {
     let event = Event::Log(LogEvent::AppRejected {
         follower: 4,
         leader: 1,
@@ -33,21 +33,21 @@ fn rejected(follower_term: Option<u64>, hint_term: u64) -> String {
         hint: 8,
         hint_term,
     });
-    sentence(Locale::EN, &event).text
+    describe_event(Locale::EN, &event).text
 }
 
 #[test]
 fn a_rejection_names_both_terms_and_the_hint() {
     assert_eq!(
-        rejected(Some(3), 3),
+        rejection_text(Some(3), 3),
         "n4 rejects n1's append at 8: its entry there has term 3, not 6. It hints at 8 (term 3)."
     );
 }
 
 #[test]
-fn a_rejection_of_a_short_log_says_that_it_ends_before() {
+fn a_rejection_says_when_the_log_is_too_short() {
     assert_eq!(
-        rejected(None, 0),
+        rejection_text(None, 0),
         "n4 rejects n1's append at 8: its log ends before. It hints at 8."
     );
 }
@@ -62,7 +62,7 @@ fn each_strategy_has_its_own_sentence() {
         ),
         (ProbeStrategy::TermHint, "with term 3 or less: that is 3"),
     ] {
-        let text = handled(strategy).text;
+        let text = describe_handled_rejection(strategy).text;
         assert!(
             text.contains(part) && text.contains("from 9 to 4"),
             "{text}"
@@ -73,7 +73,7 @@ fn each_strategy_has_its_own_sentence() {
 #[test]
 fn only_a_term_hint_names_the_search_by_term() {
     for strategy in ProbeStrategy::ALL {
-        let function = handled(strategy)
+        let function = describe_handled_rejection(strategy)
             .source
             .map_or("", |source| source.function);
         assert!(
@@ -98,17 +98,20 @@ fn a_violation_is_the_headline_and_the_others_keep_their_order() {
         Event::Lab(LabEvent::Violated { violation }),
         Event::Lab(LabEvent::ClockSet { on: true }),
     ];
-    let sentences = step(Locale::EN, &events);
-    let weights: Vec<u8> = sentences.iter().map(|sentence| sentence.weight).collect();
+    let descriptions = describe_events(Locale::EN, &events);
+    let weights: Vec<u8> = descriptions
+        .iter()
+        .map(|description| description.weight)
+        .collect();
     assert_eq!(weights, [100, 1, 96, 60]);
     assert_eq!(
-        sentences[0].source.map(|source| source.section),
+        descriptions[0].source.map(|source| source.section),
         Some("5.3")
     );
 }
 
 #[test]
-fn an_applied_change_of_members_has_one_sentence() {
+fn an_applied_membership_change_has_one_description() {
     let (node, index) = (1, 2);
     let events = [
         Event::Log(LogEvent::Applied {
@@ -122,5 +125,5 @@ fn an_applied_change_of_members_has_one_sentence() {
             config: Default::default(),
         }),
     ];
-    assert_eq!(step(Locale::EN, &events).len(), 1);
+    assert_eq!(describe_events(Locale::EN, &events).len(), 1);
 }

@@ -6,7 +6,7 @@ use cluster::event::{LogEvent, TruncateReason};
 use raft_core::{ProbeStrategy, ProgressState};
 
 /// Describes a follower that truncates entries that conflict with the leader's.
-pub(super) fn replaced(_: &Moment, event: &Event) -> Option<Draft> {
+pub(super) fn conflict_truncated(_: &StepContext, event: &Event) -> Option<Draft> {
     let Event::Log(LogEvent::Truncated {
         node,
         removed,
@@ -15,19 +15,23 @@ pub(super) fn replaced(_: &Moment, event: &Event) -> Option<Draft> {
     else {
         return None;
     };
-    let (value, harmless) = match removed.len() {
+    let (value, uncommitted_reason) = match removed.len() {
         0 => (Arg::Indexes(*index, *index), "told.drops_why"),
         1 => (Arg::Entries(removed.clone()), "told.drops_why"),
         _ => (Arg::Entries(removed.clone()), "told.drops_all_why"),
     };
-    let args = facts![node = Node(*node), value, leader = Node(*leader), index];
-    let why = [harmless, "told.drops_committed_why"];
-    let draft = Draft::new("told.drops", args).why_of(&why);
-    Some(draft.otherwise("told.drops_unchecked").why_of(&why))
+    let args = typed_args![node = Node(*node), value, leader = Node(*leader), index];
+    let why = [uncommitted_reason, "told.drops_committed_why"];
+    let draft = Draft::new("told.drops", args).first_reason(&why);
+    Some(
+        draft
+            .fall_back_to("told.drops_unchecked")
+            .first_reason(&why),
+    )
 }
 
 /// Describes a follower that rejects a `MsgApp`.
-pub(super) fn refused(step: &Moment, event: &Event) -> Option<Draft> {
+pub(super) fn append_rejected(step: &StepContext, event: &Event) -> Option<Draft> {
     let Event::Log(LogEvent::AppRejected {
         follower,
         leader,
@@ -40,7 +44,7 @@ pub(super) fn refused(step: &Moment, event: &Event) -> Option<Draft> {
     else {
         return None;
     };
-    let args = facts![
+    let args = typed_args![
         node = Node(*follower),
         leader = Node(*leader),
         index,
@@ -52,18 +56,18 @@ pub(super) fn refused(step: &Moment, event: &Event) -> Option<Draft> {
     ];
     let draft = match follower_term {
         Some(_) => Draft::new("told.refuses_append", args),
-        None => Draft::new("told.too_short", args).why("told.too_short_why"),
+        None => Draft::new("told.too_short", args).reason("told.too_short_why"),
     };
     let hinted = *hint_term > 0;
     Some(
         draft
-            .why_if(hinted, "told.hint")
-            .forward("told.refuses_next"),
+            .reason_if(hinted, "told.hint")
+            .suggest_step("told.refuses_next"),
     )
 }
 
 /// Describes a leader that lowers a follower's `Next` after a rejection.
-pub(super) fn next_moved(_: &Moment, event: &Event) -> Option<Draft> {
+pub(super) fn next_lowered(_: &StepContext, event: &Event) -> Option<Draft> {
     let Event::Log(LogEvent::RejectHandled {
         leader,
         follower,
@@ -80,7 +84,7 @@ pub(super) fn next_moved(_: &Moment, event: &Event) -> Option<Draft> {
     else {
         return None;
     };
-    let args = facts![
+    let args = typed_args![
         leader = Node(*leader),
         node = Node(*follower),
         next = next_after,
@@ -92,16 +96,16 @@ pub(super) fn next_moved(_: &Moment, event: &Event) -> Option<Draft> {
     let by_one = next_before.saturating_sub(*next_after) == 1;
     let draft = match () {
         () if *state == ProgressState::Replicate => {
-            Draft::new("told.back_sure", args).why("told.back_sure_why")
+            Draft::new("told.back_sure", args).reason("told.back_sure_why")
         }
         () if *strategy == ProbeStrategy::Decrement => {
-            Draft::new("told.back_one", args).why("told.back_one_paper")
+            Draft::new("told.back_one", args).reason("told.back_one_paper")
         }
         () if by_one => Draft::new("told.back_one", args),
         () if search < hint && *search > 0 => {
-            Draft::new("told.back", args).why("told.back_searched")
+            Draft::new("told.back", args).reason("told.back_searched")
         }
-        () => Draft::new("told.back", args).why("told.back_hint"),
+        () => Draft::new("told.back", args).reason("told.back_hint"),
     };
-    Some(draft.forward("told.back_next"))
+    Some(draft.suggest_step("told.back_next"))
 }

@@ -4,107 +4,112 @@
 //! hold is used.
 
 mod clients;
+mod cluster_state;
 mod commits;
 mod elections;
-mod entries;
 mod faults;
 mod leaders;
-mod members;
-mod quiet;
+mod membership;
 mod repair;
+mod replication;
 mod violations;
 
 use crate::arg::Arg::{self, Node, Nodes};
-use crate::arg::{IntoArg, facts};
-use crate::claims::Subject;
+use crate::arg::{IntoArg, typed_args};
+use crate::claims::ClaimChecker;
 use crate::draft::Draft;
-use crate::moment::{Count, Moment, voters};
-use crate::prose::{self, Prose, Shown};
-use crate::texts::Locale;
-use crate::words::Depth;
+use crate::format::Depth;
+use crate::i18n::Locale;
+use crate::rich_text::{self, OptionalParts, RichText};
+use crate::step_context::{StepContext, VoterCount, voters};
 use cluster::event::Event;
 use timeline::lab::Lab;
 
 /// A rule that drafts a headline for one event of a step, or returns `None` if it does not apply.
-type Teller = fn(&Moment, &Event) -> Option<Draft>;
+type HeadlineRule = fn(&StepContext, &Event) -> Option<Draft>;
 
 /// The rules for events, most important first.
-const TELLERS: &[Teller] = &[
-    violations::violated,
-    faults::machine,
-    faults::network,
-    faults::setting,
-    faults::plain,
-    clients::answered,
-    clients::ended,
-    clients::asked,
-    leaders::elected,
-    leaders::steps_down,
-    leaders::hands_over,
-    repair::replaced,
-    commits::on_majority,
-    commits::survived,
-    commits::known,
-    commits::applied,
-    elections::stands_or_votes,
-    elections::answers,
-    elections::follows,
-    members::snapshots,
-    members::changes,
-    repair::refused,
-    repair::next_moved,
+const HEADLINE_RULES: &[HeadlineRule] = &[
+    violations::invariant_violated,
+    faults::node_fault,
+    faults::network_fault,
+    faults::setting_changed,
+    faults::self_explanatory_input,
+    clients::response_received,
+    clients::request_retried_or_failed,
+    clients::request_received,
+    leaders::leader_elected,
+    leaders::leader_steps_down,
+    leaders::transfer_started,
+    repair::conflict_truncated,
+    commits::durable_on_quorum,
+    commits::inherited_entry_committed,
+    commits::commit_index_advanced,
+    commits::entry_applied,
+    elections::campaign_or_vote,
+    elections::vote_message_delivered,
+    elections::starts_following,
+    membership::snapshot_event,
+    membership::membership_change,
+    repair::append_rejected,
+    repair::next_lowered,
 ];
 
 /// The rules for routine replication, which rank below [`HEADLINE_RULES`]. They are skipped while
 /// there are two leaders, because that matters more.
-const LESSER_TELLERS: &[Teller] = &[
-    entries::progress,
-    entries::confirmed,
-    entries::stage,
-    entries::sent,
-    entries::arrived,
-    entries::lost,
+const REPLICATION_RULES: &[HeadlineRule] = &[
+    replication::progress_changed,
+    replication::entry_acknowledged,
+    replication::storage_stage_done,
+    replication::entries_sent,
+    replication::entries_appended,
+    replication::message_lost,
 ];
 
 /// Describes the step that produced `events` and left the simulator in the state `lab`.
 pub fn tell(lab: &Lab, events: &[Event], depth: Depth) -> Told {
-    let step = &Moment::new(lab, events, depth);
+    let step = &StepContext::new(lab, events, depth);
     let has_one_leader = step.leaders().len() < 2;
-    let lesser = if has_one_leader { LESSER_TELLERS } else { &[] };
-    let of_event = |teller: &Teller| step.find(|event| confirm(step, teller(step, event)?, true));
-    let of_state = |teller: &quiet::Teller| confirm(step, teller(step)?, false);
-    let told = TELLERS.iter().chain(lesser).find_map(of_event);
-    told.or_else(|| quiet::TELLERS.iter().find_map(of_state))
+    let lesser = if has_one_leader {
+        REPLICATION_RULES
+    } else {
+        &[]
+    };
+    let of_event =
+        |rule: &HeadlineRule| step.find_event(|event| confirm(step, rule(step, event)?, true));
+    let of_state = |rule: &cluster_state::StateRule| confirm(step, rule(step)?, false);
+    let told = HEADLINE_RULES.iter().chain(lesser).find_map(of_event);
+    told.or_else(|| cluster_state::STATE_RULES.iter().find_map(of_state))
         .expect("somebody leads, or nobody does")
 }
 
 /// The only way to a [`Told`]: it keeps those sentences of a draft whose claims hold.
-fn confirm(step: &Moment, draft: Draft, is_event: bool) -> Option<Told> {
+fn confirm(step: &StepContext, draft: Draft, is_event: bool) -> Option<Told> {
     if let Some(preferred) = draft.preferred
         && let Some(told) = confirm(step, *preferred, is_event)
     {
         return Some(told);
     }
     let args = &draft.args;
-    let holds = |key: &&str| Subject { step, args }.confirms(key);
+    let holds = |key: &&str| ClaimChecker { step, args }.all_claims_hold(key);
     let headline = Some(draft.headline).filter(holds)?;
-    let why = draft.why.into_iter();
+    let why = draft.reasons.into_iter();
     // In a trace or a script of etcd's one can only move in time.
-    let can_act = step.lab.is_open() || draft.bad;
-    let mut next = draft.next.into_iter();
-    let next = next.find(|(key, forward)| (*forward || can_act) && holds(key));
+    let can_act = step.lab.is_interactive() || draft.is_violation;
+    let mut next = draft.suggestions.into_iter();
+    let next = next.find(|next| (next.steps_forward || can_act) && holds(&next.sentence));
     Some(Told {
         headline,
         why: why
             .filter_map(|keys| keys.into_iter().find(holds))
             .collect(),
-        next: next.map(|(key, _)| key),
-        forward: next.is_some_and(|(_, forward)| forward),
-        bad: draft.bad,
+        next: next.map(|next| next.sentence),
+        forward: next.is_some_and(|next| next.steps_forward),
+        bad: draft.is_violation,
         is_event,
         args: draft.args,
         depth: step.depth,
-        guarantees: step.keeps_guarantees(),
+        guarantees: step.guarantees_hold(),
     })
 }
 
@@ -128,17 +133,17 @@ pub struct Told {
 
 impl Told {
     /// One of the texts in a language.
-    pub fn prose(&self, locale: Locale, key: &str) -> Prose {
-        let shown = Shown {
+    pub fn prose(&self, locale: Locale, key: &str) -> RichText {
+        let shown = OptionalParts {
             details: self.depth == Depth::Etcd,
             guarantees: self.guarantees,
         };
-        prose::prose(locale, shown, key, &self.values(locale))
+        rich_text::prose(locale, shown, key, &self.values(locale))
     }
 
     /// The headline without markup.
     pub fn text(&self, locale: Locale) -> String {
-        prose::plain(&self.prose(locale, self.headline))
+        rich_text::plain(&self.prose(locale, self.headline))
     }
 
     /// The values of all placeholders in a language.
@@ -149,11 +154,11 @@ impl Told {
     }
 
     /// All reasons in a language.
-    pub fn reasons(&self, locale: Locale) -> Prose {
-        let mut pieces = Prose::new();
+    pub fn reasons(&self, locale: Locale) -> RichText {
+        let mut pieces = RichText::new();
         for key in &self.why {
             if !pieces.is_empty() {
-                pieces.push(prose::space(locale));
+                pieces.push(rich_text::space(locale));
             }
             pieces.extend(self.prose(locale, key));
         }
@@ -166,9 +171,9 @@ impl Told {
     }
 
     /// The headline if it is worth a stop; `None` for one that only shows the state of the cluster, and for small stages.
-    pub fn news(&self) -> Option<News> {
+    pub fn news(&self) -> Option<NotableHeadline> {
         let is_routine = ROUTINE.contains(&self.headline);
-        (self.is_event && !DETAILS.contains(&self.headline)).then(|| News {
+        (self.is_event && !DETAILS.contains(&self.headline)).then(|| NotableHeadline {
             headline: self.headline,
             args: (!is_routine).then(|| self.args.clone()),
         })
@@ -177,12 +182,12 @@ impl Told {
 
 /// A headline that is worth a stop. Two are equal if they say the same; routine is the same for all nodes.
 #[derive(Clone, Debug, PartialEq)]
-pub struct News {
+pub struct NotableHeadline {
     headline: &'static str,
     args: Option<Vec<(&'static str, Arg)>>,
 }
 
-impl News {
+impl NotableHeadline {
     pub fn is_routine(&self) -> bool {
         self.args.is_none()
     }

@@ -8,14 +8,14 @@ use cluster::view::{CellView, Durability, RequestOutcome};
 use raft_core::{Index, NodeId};
 
 /// Describes a violated invariant, with details for the invariants that have their own sentence.
-pub(super) fn violated(step: &Moment, event: &Event) -> Option<Draft> {
+pub(super) fn invariant_violated(step: &StepContext, event: &Event) -> Option<Draft> {
     let Event::Lab(LabEvent::Violated { violation }) = event else {
         return None;
     };
     let draft = match violation.invariant {
-        "state-machine-safety" => replaced(step),
-        "election-safety" => two_leaders(step),
-        "committed-is-durable" => too_few_disks(step),
+        "state-machine-safety" => committed_entry_replaced(step),
+        "election-safety" => two_leaders_in_one_term(step),
+        "committed-is-durable" => commit_not_durable(step),
         "leader-completeness" => incomplete_leader(step),
         "log-matching" => log_mismatch(step),
         "match-is-held" => wrong_match(step),
@@ -23,21 +23,21 @@ pub(super) fn violated(step: &Moment, event: &Event) -> Option<Draft> {
         _ => None,
     };
     let rule = Arg::word(format!("check.{}", violation.invariant));
-    let mut draft = draft.unwrap_or_else(|| Draft::new("told.broken", facts![rule]));
-    draft.bad = true;
-    Some(with_cause(step, draft).next("told.broken_next"))
+    let mut draft = draft.unwrap_or_else(|| Draft::new("told.broken", typed_args![rule]));
+    draft.is_violation = true;
+    Some(with_cause(step, draft).suggest("told.broken_next"))
 }
 
 /// Adds the cause as a reason if there is exactly one: a disabled rule or a lost disk.
-fn with_cause(step: &Moment, draft: Draft) -> Draft {
-    let off: Vec<Rule> = step.lab.rules().off().collect();
-    match (&off[..], &step.lab.nodes_without_disk()[..]) {
+fn with_cause(step: &StepContext, draft: Draft) -> Draft {
+    let disabled: Vec<Rule> = step.lab.rules().off().collect();
+    match (&disabled[..], &step.lab.nodes_without_disk()[..]) {
         ([rule], []) => draft
-            .with(facts![cause = rule.name()])
-            .why("told.broken_cause"),
+            .with_args(typed_args![cause = rule.name()])
+            .reason("told.broken_cause"),
         ([], [node]) => draft
-            .with(facts![cause = Node(*node)])
-            .why("told.broken_disk"),
+            .with_args(typed_args![cause = Node(*node)])
+            .reason("told.broken_disk"),
         _ => draft,
     }
 }
@@ -51,14 +51,14 @@ fn value_or_index(text: &str, index: Index) -> Arg {
 }
 
 /// Describes a node that commits or applies a different entry from the one first committed there.
-fn replaced(step: &Moment) -> Option<Draft> {
+fn committed_entry_replaced(step: &StepContext) -> Option<Draft> {
     let differs = |node: NodeId, index: Index| {
-        let (term, text) = step.lab.chosen(index)?;
-        let other = step.cell(node, index)?;
+        let (term, text) = step.lab.committed_entry(index)?;
+        let other = step.entry_at(node, index)?;
         let same = other.term == term && other.text == text;
         (!same).then_some((node, index, text))
     };
-    let (node, index, text) = step.find(|event| match event {
+    let (node, index, text) = step.find_event(|event| match event {
         Event::Log(LogEvent::Committed { node, from, to }) => {
             (from + 1..=*to).find_map(|index| differs(*node, index))
         }
@@ -66,7 +66,11 @@ fn replaced(step: &Moment) -> Option<Draft> {
         _ => None,
     })?;
     let value = value_or_index(&text, index);
-    let args = facts![node = Node(node), value, other = Arg::at(step, node, index)];
+    let args = typed_args![
+        node = Node(node),
+        value,
+        other = Arg::entry_at(step, node, index)
+    ];
     let was_answered = step
         .lab
         .finished_requests(usize::MAX)
@@ -82,23 +86,23 @@ fn replaced(step: &Moment) -> Option<Draft> {
 }
 
 /// Describes two leaders in the same term.
-fn two_leaders(step: &Moment) -> Option<Draft> {
+fn two_leaders_in_one_term(step: &StepContext) -> Option<Draft> {
     let leaders = step.leaders();
     let pair = leaders
         .windows(2)
         .find(|pair| pair[0].term == pair[1].term)?;
-    let args = facts![
+    let args = typed_args![
         a = Node(pair[0].id),
         b = Node(pair[1].id),
         term = pair[0].term
     ];
-    Some(Draft::new("told.same_term", args).why("told.same_term_why"))
+    Some(Draft::new("told.same_term", args).reason("told.same_term_why"))
 }
 
 /// Describes a committed entry that is durable on no more than half of the voters.
-fn too_few_disks(step: &Moment) -> Option<Draft> {
+fn commit_not_durable(step: &StepContext) -> Option<Draft> {
     let index = step.lab.committed()?;
-    let (term, text) = step.lab.chosen(index)?;
+    let (term, text) = step.lab.committed_entry(index)?;
     let value = value_or_index(&text, index);
     let entry = CellView {
         index,
@@ -107,68 +111,68 @@ fn too_few_disks(step: &Moment) -> Option<Draft> {
         durability: Durability::Stored,
         conf_change: false,
     };
-    let disks = step.count(step.best_informed()?, &step.holders(&entry));
-    let draft = Draft::new("told.too_few_disks", facts![value]).count(disks);
-    (2 * disks.have <= disks.all).then(|| draft.why("told.too_few_disks_why"))
+    let disks = step.count_voters(step.best_informed_node()?, &step.durable_holders(&entry));
+    let draft = Draft::new("told.too_few_disks", typed_args![value]).with_count(disks);
+    (2 * disks.have <= disks.all).then(|| draft.reason("told.too_few_disks_why"))
 }
 
 /// Describes a leader whose log lacks a committed entry.
-fn incomplete_leader(step: &Moment) -> Option<Draft> {
+fn incomplete_leader(step: &StepContext) -> Option<Draft> {
     let leaders = step.leaders();
     let leader = leaders.first()?;
     let lacks = |index: &Index| {
-        let chosen = step.lab.chosen(*index).map(|(term, _)| term);
-        chosen.is_some() && chosen != step.term_at(leader.id, *index)
+        let committed = step.lab.committed_entry(*index).map(|(term, _)| term);
+        committed.is_some() && committed != step.term_at(leader.id, *index)
     };
     let index = (leader.log.first..=step.lab.committed()?).find(lacks)?;
-    let (_, text) = step.lab.chosen(index)?;
+    let (_, text) = step.lab.committed_entry(index)?;
     let value = value_or_index(&text, index);
-    let args = facts![node = Node(leader.id), term = leader.term, value];
-    Some(Draft::new("told.leads_without", args).why("told.leads_without_why"))
+    let args = typed_args![node = Node(leader.id), term = leader.term, value];
+    Some(Draft::new("told.leads_without", args).reason("told.leads_without_why"))
 }
 
 /// Describes two logs that have the same term at an index but differ at or just before it.
-fn log_mismatch(step: &Moment) -> Option<Draft> {
-    let (node, first, last) = step.find(|event| match event {
+fn log_mismatch(step: &StepContext) -> Option<Draft> {
+    let (node, first, last) = step.find_event(|event| match event {
         Event::Log(LogEvent::Appended { node, first, last }) => Some((*node, *first, *last)),
         _ => None,
     })?;
-    let differ = |other: NodeId, index: Index| {
-        let (own, theirs) = (step.cell(node, index)?, step.cell(other, index)?);
+    let mismatch = |other: NodeId, index: Index| {
+        let (own, theirs) = (step.entry_at(node, index)?, step.entry_at(other, index)?);
         let before = |id| step.term_at(id, index.saturating_sub(1));
-        let is_other = own.text != theirs.text || before(node)? != before(other)?;
-        (own.term == theirs.term && is_other).then_some((other, index))
+        let differs = own.text != theirs.text || before(node)? != before(other)?;
+        (own.term == theirs.term && differs).then_some((other, index))
     };
     let mut others = step.nodes.iter();
     let (other, index) =
-        others.find_map(|other| (first..=last).find_map(|index| differ(other.id, index)))?;
-    let args = facts![a = Node(node), b = Node(other), index];
-    Some(Draft::new("told.same_place", args).why("told.same_place_why"))
+        others.find_map(|other| (first..=last).find_map(|index| mismatch(other.id, index)))?;
+    let args = typed_args![a = Node(node), b = Node(other), index];
+    Some(Draft::new("told.same_place", args).reason("told.same_place_why"))
 }
 
 /// Describes a leader whose `Match` for a follower names an entry that the follower lacks.
-fn wrong_match(step: &Moment) -> Option<Draft> {
+fn wrong_match(step: &StepContext) -> Option<Draft> {
     let leaders = step.leaders();
     let (leader, row) = leaders.iter().find_map(|leader| {
         let lacks = |row: &&cluster::view::ProgressView| {
             let matched = step
                 .node(row.follower)
-                .zip(step.cell(leader.id, row.matched));
-            matched.is_some_and(|(node, entry)| step.copy(node, &entry).is_none())
+                .zip(step.entry_at(leader.id, row.matched));
+            matched.is_some_and(|(node, entry)| step.durability_on(node, &entry).is_none())
         };
         Some((leader, leader.progress.iter().find(lacks)?))
     })?;
-    let args = facts![
+    let args = typed_args![
         leader = Node(leader.id),
         node = Node(row.follower),
         matched = row.matched
     ];
-    Some(Draft::new("told.believes", args).why("told.believes_why"))
+    Some(Draft::new("told.believes", args).reason("told.believes_why"))
 }
 
 /// Describes a client that read a stale value.
-fn stale_read(step: &Moment) -> Option<Draft> {
-    let (node, text, reply) = step.find(|event| match event {
+fn stale_read(step: &StepContext) -> Option<Draft> {
+    let (node, text, reply) = step.find_event(|event| match event {
         Event::Client(ClientEvent::RequestAnswered {
             node,
             text,
@@ -179,6 +183,6 @@ fn stale_read(step: &Moment) -> Option<Draft> {
         _ => None,
     })?;
     let reply = Arg::Reply(reply.clone());
-    let args = facts![node = Node(node), value = text, reply];
-    Some(Draft::new("told.read_old", args).why("told.read_old_why"))
+    let args = typed_args![node = Node(node), value = text, reply];
+    Some(Draft::new("told.read_old", args).reason("told.read_old_why"))
 }

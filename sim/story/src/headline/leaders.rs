@@ -5,7 +5,7 @@ use cluster::event::{NetworkEvent, NodeEvent};
 use raft_core::{MessageType, RaftEvent, StateType};
 
 /// Describes a node that wins an election. If an old leader is still running, prefers to say that.
-pub(super) fn elected(step: &Moment, event: &Event) -> Option<Draft> {
+pub(super) fn leader_elected(step: &StepContext, event: &Event) -> Option<Draft> {
     let Event::Node(NodeEvent::RoleChanged {
         node,
         term,
@@ -16,24 +16,24 @@ pub(super) fn elected(step: &Moment, event: &Event) -> Option<Draft> {
         return None;
     };
     let view = step.node(node)?;
-    let before_its_own = step.cell(node, view.log.last.saturating_sub(1));
-    let value = Arg::Entries(Vec::from_iter(before_its_own.filter(Arg::is_value)));
-    let mut draft = Draft::new("told.elected", facts![node = Node(node), term, value])
-        .count(elections::tally(step, view))
-        .why_of(&["told.elected_with", "told.elected_why"])
-        .forward("told.elected_next");
-    draft.preferred = two_lead(step).map(Box::new);
+    let before_noop = step.entry_at(node, view.log.last.saturating_sub(1));
+    let value = Arg::Entries(Vec::from_iter(before_noop.filter(Arg::has_client_data)));
+    let mut draft = Draft::new("told.elected", typed_args![node = Node(node), term, value])
+        .with_count(elections::winning_votes(step, view))
+        .first_reason(&["told.elected_with", "told.elected_why"])
+        .suggest_step("told.elected_next");
+    draft.preferred = two_leaders(step).map(Box::new);
     Some(draft)
 }
 
 /// Describes two running nodes that both consider themselves leader.
-pub(super) fn two_lead(step: &Moment) -> Option<Draft> {
+pub(super) fn two_leaders(step: &StepContext) -> Option<Draft> {
     let [new, old, ..] = step.leaders()[..] else {
         return None;
     };
-    let args = facts![old = Node(old.id), new = Node(new.id), term = new.term];
-    let draft = Draft::new("told.two_lead", args).why("told.two_lead_why");
-    let draft = draft.next(match old.log.last > old.log.committed {
+    let args = typed_args![old = Node(old.id), new = Node(new.id), term = new.term];
+    let draft = Draft::new("told.two_lead", args).reason("told.two_lead_why");
+    let draft = draft.suggest(match old.log.last > old.log.committed {
         true => "told.heal_next",
         false => "told.two_lead_next",
     });
@@ -41,7 +41,7 @@ pub(super) fn two_lead(step: &Moment) -> Option<Draft> {
 }
 
 /// Describes a leader that steps down, and why.
-pub(super) fn steps_down(step: &Moment, event: &Event) -> Option<Draft> {
+pub(super) fn leader_steps_down(step: &StepContext, event: &Event) -> Option<Draft> {
     let Event::Node(NodeEvent::RoleChanged {
         node,
         term,
@@ -51,29 +51,29 @@ pub(super) fn steps_down(step: &Moment, event: &Event) -> Option<Draft> {
     else {
         return None;
     };
-    let received = step.find(|event| match event {
+    let received = step.find_event(|event| match event {
         Event::Network(NetworkEvent::Delivered { message }) if message.to == node => Some(message),
         _ => None,
     });
-    let args = facts![node = Node(node)];
+    let args = typed_args![node = Node(node)];
     let mut reasons = step.raft_events();
     if reasons.any(|reason| matches!(reason, RaftEvent::SteppedDown { .. })) {
-        let draft = Draft::new("told.no_quorum", args).why("told.no_quorum_why");
-        return Some(draft.count(step.count(step.node(node)?, &[])));
+        let draft = Draft::new("told.no_quorum", args).reason("told.no_quorum_why");
+        return Some(draft.with_count(step.count_voters(step.node(node)?, &[])));
     }
     let Some(message) = received.filter(|message| message.term >= term) else {
         return Some(Draft::new("told.stops_leading", args));
     };
-    let args = facts![old = Node(node), from = Node(message.from), term];
+    let args = typed_args![old = Node(node), from = Node(message.from), term];
     Some(match message.kind {
         MessageType::MsgVote | MessageType::MsgPreVote => {
-            Draft::new("told.deposed_vote", args).why("told.deposed_vote_why")
+            Draft::new("told.deposed_vote", args).reason("told.deposed_vote_why")
         }
         MessageType::MsgApp | MessageType::MsgHeartbeat | MessageType::MsgSnap => {
-            let dropped = step.find(|event| repair::replaced(step, event));
+            let dropped = step.find_event(|event| repair::conflict_truncated(step, event));
             let draft = Draft::new("told.deposed", args);
             match dropped {
-                Some(dropped) => draft.with(&dropped.args).why("told.deposed_drops"),
+                Some(dropped) => draft.with_args(&dropped.args).reason("told.deposed_drops"),
                 None => draft,
             }
         }
@@ -82,22 +82,22 @@ pub(super) fn steps_down(step: &Moment, event: &Event) -> Option<Draft> {
 }
 
 /// Describes the start of a leadership transfer.
-pub(super) fn hands_over(step: &Moment, event: &Event) -> Option<Draft> {
+pub(super) fn transfer_started(step: &StepContext, event: &Event) -> Option<Draft> {
     let Event::Node(NodeEvent::TransferAsked { node, to }) = *event else {
         return None;
     };
     let leader = step.node(node).filter(|node| node.lead_transferee == to)?;
     let progress = leader.progress.iter().find(|row| row.follower == to);
-    let complete = progress.is_some_and(|row| row.matched == leader.log.last);
-    let args = facts![
+    let is_up_to_date = progress.is_some_and(|row| row.matched == leader.log.last);
+    let args = typed_args![
         leader = Node(node),
         peer = Node(to),
         next = progress.map_or(0, |row| row.matched + 1)
     ];
-    Some(match complete {
+    Some(match is_up_to_date {
         true => Draft::new("told.hands_over", args)
-            .why("told.hands_over_why")
-            .forward("told.hands_over_next"),
-        false => Draft::new("told.prepares", args).why("told.prepares_why"),
+            .reason("told.hands_over_why")
+            .suggest_step("told.hands_over_next"),
+        false => Draft::new("told.prepares", args).reason("told.prepares_why"),
     })
 }

@@ -9,13 +9,27 @@ use std::sync::OnceLock;
 /// The texts of one language, by key.
 type Texts = BTreeMap<String, String>;
 
-/// Tag, native name, and the texts once they are loaded.
-type Language = (&'static str, &'static str, OnceLock<Texts>);
+/// A supported language.
+struct Language {
+    tag: &'static str,
+    /// The name of the language in that language.
+    name: &'static str,
+    /// The texts, once they are loaded.
+    texts: OnceLock<Texts>,
+}
 
 /// The languages, English first. To add a language, add its locale file and an item here.
 static LANGUAGES: [Language; 2] = [
-    ("en", "English", OnceLock::new()),
-    ("zh", "中文", OnceLock::new()),
+    Language {
+        tag: "en",
+        name: "English",
+        texts: OnceLock::new(),
+    },
+    Language {
+        tag: "zh",
+        name: "中文",
+        texts: OnceLock::new(),
+    },
 ];
 
 /// A language of the user interface, identified by its tag.
@@ -39,7 +53,7 @@ impl Locale {
 
     /// Iterates over the languages in the order of the language picker.
     pub fn all() -> impl Iterator<Item = Locale> {
-        LANGUAGES.iter().map(|(tag, ..)| Self(tag))
+        LANGUAGES.iter().map(|language| Self(language.tag))
     }
 
     /// Returns the tag that options, storage and file names use, such as `zh`.
@@ -49,7 +63,7 @@ impl Locale {
 
     /// Returns the language's name in that language.
     pub fn name(self) -> String {
-        self.language().1.to_owned()
+        self.language().name.to_owned()
     }
 
     /// Returns the value for the HTML `lang` attribute.
@@ -87,26 +101,26 @@ impl Locale {
     /// Returns the language that provides this locale's texts. For the pseudo-locale, that is
     /// English.
     fn language(self) -> &'static Language {
-        let own = LANGUAGES.iter().find(|(tag, ..)| *tag == self.0);
+        let own = LANGUAGES.iter().find(|language| language.tag == self.0);
         own.unwrap_or(&LANGUAGES[0])
     }
 
     /// Returns the path of the locale file, relative to the root of the site.
     pub fn file(self) -> String {
-        format!("locales/{}.json", self.language().0)
+        format!("locales/{}.json", self.language().tag)
     }
 
     /// Returns whether the language's texts have been loaded.
     pub fn is_loaded(self) -> bool {
-        self.language().2.get().is_some()
+        self.language().texts.get().is_some()
     }
 
     /// Parses `json`, the contents of the locale file, and keeps its texts unless some are loaded
     /// already. Returns `false` if the JSON is invalid.
-    pub fn load(self, file: &str) -> bool {
-        let texts = serde_json::from_str(file);
+    pub fn load(self, json: &str) -> bool {
+        let texts = serde_json::from_str(json);
         texts.is_ok_and(|texts| {
-            self.language().2.get_or_init(|| texts);
+            self.language().texts.get_or_init(|| texts);
             true
         })
     }
@@ -117,12 +131,12 @@ impl Locale {
         static NONE: Texts = BTreeMap::new();
         #[cfg(any(test, feature = "texts"))]
         if !self.is_loaded() {
-            self.load(match self.language().0 {
+            self.load(match self.language().tag {
                 "zh" => include_str!("../../../web/locales/zh.json"),
                 _ => include_str!("../../../web/locales/en.json"),
             });
         }
-        self.language().2.get().unwrap_or(&NONE)
+        self.language().texts.get().unwrap_or(&NONE)
     }
 
     /// The text of a key with its placeholders `%{name}` filled in. Values are not searched for placeholders.

@@ -1,7 +1,7 @@
 //! The facts about a step that sentences depend on: its events, the leaders, which nodes can reach
 //! each other, and which nodes hold an entry.
 
-use crate::words::Depth;
+use crate::format::Depth;
 use cluster::event::{Event, NodeEvent};
 use cluster::rule::Rule;
 use cluster::view::{CellView, Durability, NodeView};
@@ -11,16 +11,19 @@ use std::collections::BTreeSet;
 use timeline::lab::Lab;
 
 /// Returns the running nodes whose role satisfies `has_role`, highest term first.
-pub fn latest(nodes: &[NodeView], has_role: fn(StateType) -> bool) -> Vec<&NodeView> {
-    let is_one = |node: &&NodeView| node.up && has_role(node.role);
-    let mut found: Vec<_> = nodes.iter().filter(is_one).collect();
+pub fn running_nodes_by_term(
+    nodes: &[NodeView],
+    has_role: fn(StateType) -> bool,
+) -> Vec<&NodeView> {
+    let matches = |node: &&NodeView| node.up && has_role(node.role);
+    let mut found: Vec<_> = nodes.iter().filter(matches).collect();
     cluster::arrange(&mut found, |node| Reverse(node.term));
     found
 }
 
 /// The number of voters in some set of nodes, compared with the quorum.
 #[derive(Clone, Copy)]
-pub(crate) struct Count {
+pub(crate) struct VoterCount {
     /// The number of voters in the set.
     pub have: usize,
     /// The number of all voters. In a joint configuration, this counts both halves.
@@ -28,9 +31,9 @@ pub(crate) struct Count {
     /// The quorum size of the incoming voters.
     pub needed: usize,
     /// The quorum size of the outgoing voters, in a joint configuration.
-    pub needed_of_old: Option<usize>,
+    pub needed_outgoing: Option<usize>,
     /// Whether the set is a quorum. In a joint configuration, it must be one in both halves.
-    pub is_enough: bool,
+    pub is_quorum: bool,
 }
 
 /// Returns the voters in a node's configuration, including the outgoing voters of a joint one.
@@ -40,7 +43,7 @@ pub(crate) fn voters(node: &NodeView) -> BTreeSet<NodeId> {
 }
 
 /// A step's events and the simulator's state after the step.
-pub(crate) struct Moment<'a> {
+pub(crate) struct StepContext<'a> {
     pub lab: &'a Lab,
     pub events: &'a [Event],
     pub nodes: Vec<NodeView>,
@@ -49,9 +52,9 @@ pub(crate) struct Moment<'a> {
     pub depth: Depth,
 }
 
-impl<'a> Moment<'a> {
+impl<'a> StepContext<'a> {
     pub fn new(lab: &'a Lab, events: &'a [Event], depth: Depth) -> Self {
-        Moment {
+        StepContext {
             lab,
             events,
             nodes: lab.nodes(),
@@ -61,11 +64,11 @@ impl<'a> Moment<'a> {
     }
 
     /// Returns the first result that `test` gives for an event of the step.
-    pub fn find<T>(&self, test: impl FnMut(&'a Event) -> Option<T>) -> Option<T> {
+    pub fn find_event<T>(&self, test: impl FnMut(&'a Event) -> Option<T>) -> Option<T> {
         self.events.iter().find_map(test)
     }
 
-    pub fn any(&self, test: impl FnMut(&Event) -> bool) -> bool {
+    pub fn any_event(&self, test: impl FnMut(&Event) -> bool) -> bool {
         self.events.iter().any(test)
     }
 
@@ -79,7 +82,7 @@ impl<'a> Moment<'a> {
 
     /// Returns the number of granted votes in the step's last vote tally, or `None` if the step has
     /// no tally. A trace never has one.
-    pub fn granted(&self) -> Option<usize> {
+    pub fn granted_votes(&self) -> Option<usize> {
         let tallies = self.raft_events().filter_map(|event| match event {
             RaftEvent::VoteTally { granted, .. } => Some(*granted),
             _ => None,
@@ -91,79 +94,83 @@ impl<'a> Moment<'a> {
         self.nodes.iter().find(|node| node.id == id)
     }
 
-    pub fn those(&self, test: &dyn Fn(&NodeView) -> bool) -> Vec<NodeId> {
+    pub fn node_ids_where(&self, test: &dyn Fn(&NodeView) -> bool) -> Vec<NodeId> {
         let nodes = self.nodes.iter().filter(|node| test(node));
         nodes.map(|node| node.id).collect()
     }
 
     /// Returns the running leaders, highest term first.
     pub fn leaders(&self) -> Vec<&NodeView> {
-        latest(&self.nodes, |role| role == StateType::Leader)
+        running_nodes_by_term(&self.nodes, |role| role == StateType::Leader)
     }
 
     /// Returns the node with the most current view of the membership: the leader with the highest
     /// term, or else the node that has applied the most entries. Running nodes are preferred.
-    pub fn best_informed(&self) -> Option<&NodeView> {
+    pub fn best_informed_node(&self) -> Option<&NodeView> {
         let nodes = self.nodes.iter().rev();
         let furthest = nodes.max_by_key(|node| (node.up, node.log.machine));
         self.leaders().first().copied().or(furthest)
     }
 
-    pub fn is_in_force(&self, rule: raft_core::Rule) -> bool {
+    pub fn is_rule_enabled(&self, rule: raft_core::Rule) -> bool {
         self.lab.rules().holds(Rule::Raft(rule))
     }
 
     /// Returns how many of `voters` form a quorum under the enabled rules.
-    pub fn needed(&self, voters: &[NodeId]) -> usize {
-        match self.is_in_force(raft_core::Rule::QuorumSize) {
+    pub fn quorum_size(&self, voters: &[NodeId]) -> usize {
+        match self.is_rule_enabled(raft_core::Rule::QuorumSize) {
             true => voters.len() / 2 + 1,
             false => (voters.len() / 2).max(1),
         }
     }
 
     /// Counts the voters among `nodes`, according to the configuration of `observer`.
-    pub fn count(&self, by: &NodeView, nodes: &[NodeId]) -> Count {
-        let decide = |voters: &[NodeId]| {
-            voters.iter().filter(|id| nodes.contains(id)).count() >= self.needed(voters)
+    pub fn count_voters(&self, observer: &NodeView, nodes: &[NodeId]) -> VoterCount {
+        let has_quorum = |voters: &[NodeId]| {
+            voters.iter().filter(|id| nodes.contains(id)).count() >= self.quorum_size(voters)
         };
-        let (all, new, old) = (voters(by), &by.config.voters, &by.config.voters_outgoing);
-        let is_joint = !old.is_empty() && self.is_in_force(raft_core::Rule::JointQuorum);
-        Count {
+        let (all, new, old) = (
+            voters(observer),
+            &observer.config.voters,
+            &observer.config.voters_outgoing,
+        );
+        let is_joint = !old.is_empty() && self.is_rule_enabled(raft_core::Rule::JointQuorum);
+        VoterCount {
             have: nodes.iter().filter(|id| all.contains(id)).count(),
             all: all.len(),
-            needed: self.needed(new),
-            needed_of_old: is_joint.then(|| self.needed(old)),
-            is_enough: decide(new) && (!is_joint || decide(old)),
+            needed: self.quorum_size(new),
+            needed_outgoing: is_joint.then(|| self.quorum_size(old)),
+            is_quorum: has_quorum(new) && (!is_joint || has_quorum(old)),
         }
     }
 
     /// Returns whether `to` is running and the link from `from` to it is up.
-    pub fn hears(&self, to: &NodeView, from: NodeId) -> bool {
+    pub fn can_receive(&self, to: &NodeView, from: NodeId) -> bool {
         to.up && !self.cuts.contains(&(from, to.id))
     }
 
     /// Counts the voters that could respond to `node`, including the node itself.
-    pub fn reach(&self, node: &NodeView) -> Count {
-        let answers = |other: &NodeView| {
-            !other.paused && self.hears(other, node.id) && self.hears(node, other.id)
+    pub fn reachable_voters(&self, node: &NodeView) -> VoterCount {
+        let responds = |other: &NodeView| {
+            !other.paused && self.can_receive(other, node.id) && self.can_receive(node, other.id)
         };
-        self.count(node, &self.those(&answers))
+        self.count_voters(node, &self.node_ids_where(&responds))
     }
 
     /// Returns the entry at `index` in a node's log.
-    pub fn cell(&self, node: NodeId, index: Index) -> Option<CellView> {
-        self.lab.cells(node, index..=index).pop()
+    pub fn entry_at(&self, node: NodeId, index: Index) -> Option<CellView> {
+        self.lab.entries(node, index..=index).pop()
     }
 
     pub fn term_at(&self, node: NodeId, index: Index) -> Option<Term> {
-        self.cell(node, index).map(|cell| cell.term)
+        self.entry_at(node, index).map(|entry| entry.term)
     }
 
     /// Returns the durability of a node's copy of `entry`, or `None` if the node has no copy. An
     /// entry that the node's snapshot covers counts as durable, unless another was committed in its
     /// place.
-    pub fn copy(&self, node: &NodeView, entry: &CellView) -> Option<Durability> {
-        match self.cell(node.id, entry.index) {
+    pub fn durability_on(&self, node: &NodeView, entry: &CellView) -> Option<Durability> {
+        match self.entry_at(node.id, entry.index) {
             Some(own) => (own.term == entry.term).then_some(own.durability),
             None if node.log.snapshot.0 < entry.index || self.is_replaced(entry) => None,
             None => Some(Durability::Stored),
@@ -171,36 +178,37 @@ impl<'a> Moment<'a> {
     }
 
     /// Returns the nodes that have persisted `entry`.
-    pub fn holders(&self, entry: &CellView) -> Vec<NodeId> {
-        self.those(&|node| self.copy(node, entry) == Some(Durability::Stored))
+    pub fn durable_holders(&self, entry: &CellView) -> Vec<NodeId> {
+        self.node_ids_where(&|node| self.durability_on(node, entry) == Some(Durability::Stored))
     }
 
     /// Returns whether a different entry was committed at the index of `entry`.
     pub fn is_replaced(&self, entry: &CellView) -> bool {
-        let chosen = self.lab.chosen(entry.index);
-        chosen.is_some_and(|(term, _)| term != entry.term)
+        let committed = self.lab.committed_entry(entry.index);
+        committed.is_some_and(|(term, _)| term != entry.term)
     }
 
     /// Returns whether `entry` is committed, even if no node knows that yet.
     pub fn is_committed(&self, entry: &CellView) -> bool {
-        if let Some((term, _)) = self.lab.chosen(entry.index) {
+        if let Some((term, _)) = self.lab.committed_entry(entry.index) {
             return term == entry.term;
         }
-        let has_it = |node: &NodeView| self.copy(node, entry).is_some();
-        let knows = |node: &NodeView| node.log.committed >= entry.index && has_it(node);
+        let has_entry = |node: &NodeView| self.durability_on(node, entry).is_some();
+        let knows = |node: &NodeView| node.log.committed >= entry.index && has_entry(node);
         // A node in a later term might have received the entry from a later leader, and such a copy
         // does not count towards the quorum (Raft paper, Figure 8).
-        let mut in_its_term = self.holders(entry);
-        in_its_term.retain(|id| self.node(*id).is_some_and(|node| node.term == entry.term));
-        let counts = |leader: &&NodeView| {
-            leader.term == entry.term && self.count(leader, &in_its_term).is_enough
+        let mut holders_in_term = self.durable_holders(entry);
+        holders_in_term.retain(|id| self.node(*id).is_some_and(|node| node.term == entry.term));
+        let has_quorum_in_term = |leader: &&NodeView| {
+            leader.term == entry.term && self.count_voters(leader, &holders_in_term).is_quorum
         };
-        self.nodes.iter().any(knows) || self.keeps_guarantees() && self.leaders().iter().any(counts)
+        self.nodes.iter().any(knows)
+            || self.guarantees_hold() && self.leaders().iter().any(has_quorum_in_term)
     }
 
     /// Returns whether Raft's guarantees hold: no rule was ever disabled, no disk was lost, and no
     /// invariant was violated.
-    pub fn keeps_guarantees(&self) -> bool {
+    pub fn guarantees_hold(&self) -> bool {
         let lab = self.lab;
         let was_modified = lab.cluster().is_some_and(cluster::Cluster::was_modified);
         !was_modified && lab.nodes_without_disk().is_empty() && lab.violations().is_empty()

@@ -12,7 +12,7 @@ use std::sync::Arc;
 use timeline::lab::Lab;
 
 /// The index and term that identify an entry.
-pub type Entry = (Index, Term);
+pub type EntryId = (Index, Term);
 
 /// Returns the incoming and outgoing voters that satisfy `test`.
 pub fn voters(config: &ConfState, test: impl Fn(NodeId) -> bool) -> BTreeSet<NodeId> {
@@ -20,8 +20,15 @@ pub fn voters(config: &ConfState, test: impl Fn(NodeId) -> bool) -> BTreeSet<Nod
     all.copied().filter(|id| test(*id)).collect()
 }
 
+/// The term of an entry, and the term in which a node received it.
+#[derive(PartialEq)]
+struct Receipt {
+    entry_term: Term,
+    received_in: Term,
+}
+
 /// A simulator, and the facts about its run that sentences are judged by.
-pub struct World {
+pub struct Oracle {
     pub lab: Lab,
     /// The events of the last step.
     pub events: Vec<Event>,
@@ -32,44 +39,45 @@ pub struct World {
     /// The previous contents of the logs that the last step changed.
     replaced: Vec<CellView>,
     /// When each node received each of its entries.
-    taken: BTreeMap<(NodeId, Index), (Term, Term)>,
+    receipts: BTreeMap<(NodeId, Index), Receipt>,
     /// The leader of each term, and its configuration.
     pub leaders: BTreeMap<Term, (NodeId, ConfState)>,
     /// The term and data of each committed entry, whether or not a node knows that it is committed.
     pub committed: BTreeMap<Index, (Term, Arc<str>)>,
     /// The number of commits that the simulator saw but the oracle missed. It is 0 while all of
     /// Raft's rules hold.
-    pub gaps: u64,
+    pub missed_commits: u64,
     /// Whether no rule has been disabled and no disk has been lost so far.
-    pub is_raft: bool,
+    pub is_unmodified: bool,
 }
 
-impl World {
+impl Oracle {
     pub fn new(lab: Lab) -> Self {
-        let mut world = World {
+        let mut oracle = Oracle {
             events: Vec::new(),
             nodes: lab.nodes(),
             before: Vec::new(),
             lab,
             logs: BTreeMap::new(),
             replaced: Vec::new(),
-            taken: BTreeMap::new(),
+            receipts: BTreeMap::new(),
             leaders: BTreeMap::new(),
             committed: BTreeMap::new(),
-            gaps: 0,
-            is_raft: true,
+            missed_commits: 0,
+            is_unmodified: true,
         };
-        world.follow();
-        world.before = world.nodes.clone();
-        world
+        oracle.update();
+        oracle.before = oracle.nodes.clone();
+        oracle
     }
 
     pub fn apply(&mut self, input: &Input) {
         self.events = self.lab.apply(input);
         self.before = mem::replace(&mut self.nodes, self.lab.nodes());
         self.replaced.clear();
-        self.is_raft &= self.lab.rules().all_hold() && self.lab.nodes_without_disk().is_empty();
-        self.follow();
+        self.is_unmodified &=
+            self.lab.rules().all_hold() && self.lab.nodes_without_disk().is_empty();
+        self.update();
     }
 
     pub fn node(&self, id: NodeId) -> Option<&NodeView> {
@@ -77,7 +85,7 @@ impl World {
     }
 
     /// Returns a node's state before the last step.
-    pub fn earlier(&self, id: NodeId) -> Option<&NodeView> {
+    pub fn node_before(&self, id: NodeId) -> Option<&NodeView> {
         self.before.iter().find(|node| node.id == id)
     }
 
@@ -95,11 +103,15 @@ impl World {
     pub fn config(&self) -> &ConfState {
         let nodes = self.nodes.iter();
         let furthest = nodes.min_by_key(|node| (!node.up, Reverse(node.log.machine)));
-        &self.leader().or(furthest).expect("there are nodes").config
+        &self
+            .leader()
+            .or(furthest)
+            .expect("a cluster has at least one node")
+            .config
     }
 
     /// Returns whether the voters that satisfy `test` form a quorum under the enabled rules.
-    pub fn decide(&self, config: &ConfState, test: impl Fn(NodeId) -> bool) -> bool {
+    pub fn is_quorum(&self, config: &ConfState, test: impl Fn(NodeId) -> bool) -> bool {
         let rules = self.lab.rules().raft();
         let enough = |voters: &[NodeId]| {
             let yes = voters.iter().filter(|id| test(**id)).count();
@@ -111,60 +123,67 @@ impl World {
     }
 
     /// Returns whether `other` could respond to a message from `node`.
-    pub fn answers(&self, node: &NodeView, other: NodeId) -> bool {
+    pub fn can_respond(&self, node: &NodeView, other: NodeId) -> bool {
         let cuts = self.lab.cuts();
         let is_cut = cuts.contains(&(node.id, other)) || cuts.contains(&(other, node.id));
-        node.up && !is_cut && self.node(other).is_some_and(|one| one.up && !one.paused)
+        node.up
+            && !is_cut
+            && self
+                .node(other)
+                .is_some_and(|other| other.up && !other.paused)
     }
 
-    pub fn reaches_enough(&self, node: &NodeView) -> bool {
-        self.decide(&node.config, |id| self.answers(node, id))
+    pub fn reaches_quorum(&self, node: &NodeView) -> bool {
+        self.is_quorum(&node.config, |id| self.can_respond(node, id))
     }
 
-    pub fn cell(&self, node: NodeId, index: Index) -> Option<&CellView> {
+    pub fn entry_at(&self, node: NodeId, index: Index) -> Option<&CellView> {
         self.logs
             .get(&node)?
             .iter()
-            .find(|cell| cell.index == index)
+            .find(|view| view.index == index)
     }
 
     /// Returns the entry if the node's log has it with this index and term.
-    pub fn entry(&self, node: NodeId, (index, term): Entry) -> Option<&CellView> {
-        self.cell(node, index).filter(|cell| cell.term == term)
+    pub fn entry(&self, node: NodeId, (index, term): EntryId) -> Option<&CellView> {
+        self.entry_at(node, index).filter(|view| view.term == term)
     }
 
-    fn in_snapshot(&self, node: NodeId, entry: Entry) -> bool {
+    fn in_snapshot(&self, node: NodeId, entry: EntryId) -> bool {
         let covers = self.node(node).is_some_and(|n| n.log.snapshot.0 >= entry.0);
-        covers && self.cell(node, entry.0).is_none() && self.is_committed(entry)
+        covers && self.entry_at(node, entry.0).is_none() && self.is_committed(entry)
     }
 
     /// Returns whether a node has the entry in its log or its snapshot.
-    pub fn has(&self, node: NodeId, entry: Entry) -> bool {
+    pub fn has(&self, node: NodeId, entry: EntryId) -> bool {
         self.entry(node, entry).is_some() || self.in_snapshot(node, entry)
     }
 
     /// Returns whether a node has persisted the entry in its log or its snapshot.
-    pub fn stored(&self, node: NodeId, entry: Entry) -> bool {
-        let cell = self.entry(node, entry);
-        cell.is_some_and(|cell| cell.durability == Durability::Stored)
+    pub fn has_persisted(&self, node: NodeId, entry: EntryId) -> bool {
+        let view = self.entry(node, entry);
+        view.is_some_and(|view| view.durability == Durability::Stored)
             || self.in_snapshot(node, entry)
     }
 
     /// Counts the voters that have persisted an entry.
-    pub fn holders(&self, entry: Entry) -> u64 {
-        voters(self.config(), |id| self.stored(id, entry)).len() as u64
+    pub fn durable_voter_count(&self, entry: EntryId) -> u64 {
+        voters(self.config(), |id| self.has_persisted(id, entry)).len() as u64
     }
 
     pub fn has_text(&self, node: NodeId, text: &str) -> bool {
         let log = self.logs.get(&node);
-        log.is_some_and(|log| log.iter().any(|cell| &*cell.text == text))
+        log.is_some_and(|log| log.iter().any(|view| &*view.text == text))
     }
 
-    pub fn is_committed(&self, (index, term): Entry) -> bool {
-        if !self.is_raft {
+    pub fn is_committed(&self, (index, term): EntryId) -> bool {
+        if !self.is_unmodified {
             // Without Raft's guarantees, the committed entry is the one that a node first
             // committed.
-            return self.lab.chosen(index).is_some_and(|first| first.0 == term);
+            return self
+                .lab
+                .committed_entry(index)
+                .is_some_and(|first| first.0 == term);
         }
         self.committed
             .get(&index)
@@ -188,32 +207,32 @@ impl World {
     }
 
     /// Returns the entries that the English text of a `%{value}` placeholder can refer to.
-    pub fn named(&self, value: &str) -> Vec<Entry> {
+    pub fn entries_named(&self, value: &str) -> Vec<EntryId> {
         let range = value
             .strip_prefix("entries ")
             .or(value.strip_prefix("entry "));
         let last = range.and_then(|range| range.rsplit('–').next()?.parse().ok());
-        let is_meant = |cell: &&CellView| match value {
-            _ if range.is_some() => last == Some(cell.index),
-            "the change" => cell.conf_change,
-            "the empty entry" => cell.text.is_empty() && !cell.conf_change,
+        let matches_value = |view: &&CellView| match value {
+            _ if range.is_some() => last == Some(view.index),
+            "the change" => view.conf_change,
+            "the empty entry" => view.text.is_empty() && !view.conf_change,
             _ => match value.strip_prefix("the empty entry of term ") {
                 Some(term) => {
-                    cell.text.is_empty() && !cell.conf_change && term == cell.term.to_string()
+                    view.text.is_empty() && !view.conf_change && term == view.term.to_string()
                 }
-                None => cell.text.chars().take(40).eq(value.chars()),
+                None => view.text.chars().take(40).eq(value.chars()),
             },
         };
-        let cells = self.logs.values().flatten().chain(&self.replaced);
-        let cells = cells.chain(self.removed()).filter(is_meant);
-        let mut found: Vec<Entry> = cells.map(|cell| (cell.index, cell.term)).collect();
+        let views = self.logs.values().flatten().chain(&self.replaced);
+        let views = views.chain(self.removed()).filter(matches_value);
+        let mut found: Vec<EntryId> = views.map(|view| (view.index, view.term)).collect();
         found.sort_unstable();
         found.dedup();
         found
     }
 
     /// Updates the leaders, the logs and the committed entries after a step.
-    fn follow(&mut self) {
+    fn update(&mut self) {
         for node in &self.nodes {
             if node.up && node.role == StateType::Leader {
                 self.leaders
@@ -231,62 +250,73 @@ impl World {
         }
         for at in 0..self.nodes.len() {
             let node = &self.nodes[at];
-            let same = self.earlier(node.id).is_some_and(|old| {
+            let same = self.node_before(node.id).is_some_and(|old| {
                 (&old.log, old.up, &old.host) == (&node.log, node.up, &node.host)
             });
             if !same {
                 self.read_log(node.id, node.term, node.log.last);
             }
         }
-        self.commit();
+        self.update_committed();
     }
 
     /// Copies a node's log and notes in which term the node received each new entry.
     fn read_log(&mut self, node: NodeId, term: Term, last: Index) {
-        let cells = self.lab.cells(node, 1..=Index::MAX);
-        for cell in &cells {
-            let known = self.taken.get(&(node, cell.index));
-            if known.is_none_or(|(term, _)| *term != cell.term) {
+        let views = self.lab.entries(node, 1..=Index::MAX);
+        for view in &views {
+            let known = self.receipts.get(&(node, view.index));
+            if known.is_none_or(|receipt| receipt.entry_term != view.term) {
                 // A process that resumes handles several messages at once, possibly from different
                 // terms.
-                let brought = |message: &&MessageView| {
+                let carries_entry = |message: &&MessageView| {
                     let mut entries = message.text.entries().into_iter();
                     (message.to, message.kind) == (node, MessageType::MsgApp)
-                        && entries.any(|e| (e.index, e.term) == (cell.index, cell.term))
+                        && entries.any(|e| (e.index, e.term) == (view.index, view.term))
                 };
-                let sent_in = self.delivered().filter(brought).last().map(|m| m.term);
-                let taken = (cell.term, sent_in.unwrap_or(term));
-                self.taken.insert((node, cell.index), taken);
+                let sent_in = self
+                    .delivered()
+                    .filter(carries_entry)
+                    .last()
+                    .map(|m| m.term);
+                let receipt = Receipt {
+                    entry_term: view.term,
+                    received_in: sent_in.unwrap_or(term),
+                };
+                self.receipts.insert((node, view.index), receipt);
             }
         }
-        self.taken
+        self.receipts
             .retain(|(id, index), _| *id != node || *index <= last);
         self.replaced
-            .extend(self.logs.insert(node, cells).unwrap_or_default());
+            .extend(self.logs.insert(node, views).unwrap_or_default());
     }
 
     /// Returns the last index that a node has persisted from the leader of `term`, among the
     /// entries of that term.
-    fn reach(&self, node: NodeId, term: Term) -> Index {
-        let counts = |cell: &&CellView| {
-            cell.durability == Durability::Stored
-                && self.taken.get(&(node, cell.index)) == Some(&(term, term))
+    fn last_durable_in_term(&self, node: NodeId, term: Term) -> Index {
+        let counts = |view: &&CellView| {
+            view.durability == Durability::Stored
+                && self.receipts.get(&(node, view.index))
+                    == Some(&Receipt {
+                        entry_term: term,
+                        received_in: term,
+                    })
         };
         let log = self.logs.get(&node);
         let last = log.and_then(|log| log.iter().rev().find(counts));
-        last.map_or(0, |cell| cell.index)
+        last.map_or(0, |view| view.index)
     }
 
     /// Records the newly committed entries. An entry is committed, with all entries before it, once
     /// a majority has persisted it from the leader of its own term.
-    fn commit(&mut self) {
+    fn update_committed(&mut self) {
         let known = self.committed.keys().next_back().copied().unwrap_or(0);
         let mut newest = (known, None);
         for (term, (_, config)) in &self.leaders {
             let majority = |voters: &[NodeId]| {
                 let mut reached: Vec<_> = voters
                     .iter()
-                    .map(|id| (self.reach(*id, *term), *id))
+                    .map(|id| (self.last_durable_in_term(*id, *term), *id))
                     .collect();
                 reached.sort_unstable();
                 reached.get(voters.len().saturating_sub(1) / 2).copied()
@@ -299,19 +329,19 @@ impl World {
             }
         }
         let log = newest.1.and_then(|holder| self.logs.get(&holder));
-        for cell in log
+        for view in log
             .into_iter()
             .flatten()
-            .filter(|cell| cell.index <= newest.0)
+            .filter(|view| view.index <= newest.0)
         {
-            let chosen = || (cell.term, cell.text.clone());
-            self.committed.entry(cell.index).or_insert_with(chosen);
+            let chosen = || (view.term, view.text.clone());
+            self.committed.entry(view.index).or_insert_with(chosen);
         }
         for index in known + 1..=self.lab.committed().unwrap_or(0) {
-            if let Some((term, text)) = self.lab.chosen(index)
+            if let Some((term, text)) = self.lab.committed_entry(index)
                 && !self.is_committed((index, term))
             {
-                self.gaps += 1;
+                self.missed_commits += 1;
                 self.committed.insert(index, (term, text));
             }
         }

@@ -6,8 +6,17 @@ use cluster::rule::Rule;
 use cluster::{Cluster, ClusterConfig};
 use raft_core::StateType;
 
+/// The inputs that a random run draws from.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum InputMix {
+    /// The inputs that a user can trigger in the web app, on a cluster with default settings.
+    UserClicks,
+    /// Every input that a script can give, on a cluster with random settings.
+    Everything,
+}
+
 /// Returns a random input that a user could trigger in the web app.
-fn click(rng: &mut Prng, cluster: &Cluster) -> Input {
+fn random_click(rng: &mut Prng, cluster: &Cluster) -> Input {
     let views = cluster.nodes();
     let nodes = views.len() as u64;
     let node = 1 + rng.below(nodes);
@@ -75,7 +84,7 @@ fn sabotage(rng: &mut Prng, cluster: &Cluster) -> Input {
 }
 
 /// Makes the value of a proposal unique, so that the value identifies one entry.
-fn name(input: &mut Input, serial: usize) {
+fn make_value_unique(input: &mut Input, serial: usize) {
     match input {
         Input::Node(_, NodeInput::Propose { data }) => *data = format!("x={serial}").into(),
         Input::Node(
@@ -91,38 +100,42 @@ fn name(input: &mut Input, serial: usize) {
 }
 
 /// Returns a cluster configuration and at least `length` inputs for it.
-pub fn inputs(seed: u64, wild: bool, length: usize) -> (ClusterConfig, Vec<Input>) {
+pub fn generate(seed: u64, mix: InputMix, length: usize) -> (ClusterConfig, Vec<Input>) {
     let sizes = [3, 5, 3, 5, 3, 4, 3, 5, 1, 2];
-    let config = match wild {
-        true => swarm::machines_config(&mut Prng::stream(seed, 77), seed),
-        false => ClusterConfig::with_nodes(sizes[(seed % 10) as usize], seed),
+    let config = match mix {
+        InputMix::Everything => swarm::machines_config(&mut Prng::stream(seed, 77), seed),
+        InputMix::UserClicks => ClusterConfig::with_nodes(sizes[(seed % 10) as usize], seed),
     };
     let mut rng = Prng::stream(seed, 78);
     let mut cluster = Cluster::new(config.clone()).expect("the configuration is valid");
-    let calm = 10 + rng.below(60);
+    let clicks_per_thousand = 10 + rng.below(60);
     let mut sent = 0;
-    let mut list = Vec::new();
-    while list.len() < length {
-        if wild && rng.below(300) == 0 {
+    let mut inputs = Vec::new();
+    while inputs.len() < length {
+        if mix == InputMix::Everything && rng.below(300) == 0 {
             for input in swarm::recovery(&cluster) {
                 cluster.apply(&input);
-                list.push(input);
+                inputs.push(input);
             }
         }
-        let mut input = match wild {
+        let mut input = match mix {
             _ if seed % 3 == 2 && rng.below(200) == 0 => sabotage(&mut rng, &cluster),
-            true if rng.below(100) < 4 => swarm::random_machine_input(&mut rng, &cluster),
-            true => swarm::random_input(&mut rng, cluster.node_count(), sent, 92),
-            false if rng.below(1000) < calm => click(&mut rng, &cluster),
-            false => Input::Next,
+            InputMix::Everything if rng.below(100) < 4 => {
+                swarm::random_machine_input(&mut rng, &cluster)
+            }
+            InputMix::Everything => swarm::random_input(&mut rng, cluster.node_count(), sent, 92),
+            InputMix::UserClicks if rng.below(1000) < clicks_per_thousand => {
+                random_click(&mut rng, &cluster)
+            }
+            InputMix::UserClicks => Input::Next,
         };
-        name(&mut input, list.len());
+        make_value_unique(&mut input, inputs.len());
         let events = cluster.apply(&input);
         sent = swarm::last_sent(&events, sent);
         // Keep only inputs that have an effect, like a user's clicks.
         if !events.is_empty() || input == Input::Next {
-            list.push(input);
+            inputs.push(input);
         }
     }
-    (config, list)
+    (config, inputs)
 }

@@ -5,7 +5,7 @@ use cluster::event::{LogEvent, NodeEvent};
 use raft_core::{ConfChangeV2, NodeId, ProgressState, StateType, conf_changes_to_string};
 
 /// Describes a snapshot that is needed, installed, taken or lost.
-pub(super) fn snapshots(step: &Moment, event: &Event) -> Option<Draft> {
+pub(super) fn snapshot_event(step: &StepContext, event: &Event) -> Option<Draft> {
     match event {
         Event::Log(LogEvent::ProgressChanged {
             leader,
@@ -13,28 +13,31 @@ pub(super) fn snapshots(step: &Moment, event: &Event) -> Option<Draft> {
             before,
             after,
         }) if after.state == ProgressState::Snapshot && before.state != after.state => {
-            let args = facts![leader = Node(*leader), node = Node(*follower)];
-            Some(Draft::new("told.needs_snapshot", args).why("told.needs_snapshot_why"))
+            let args = typed_args![leader = Node(*leader), node = Node(*follower)];
+            Some(Draft::new("told.needs_snapshot", args).reason("told.needs_snapshot_why"))
         }
         Event::Log(LogEvent::SnapshotInstalled { node, index, .. }) => {
-            let args = facts![node = Node(*node), index];
-            Some(Draft::new("told.installed", args).why("told.installed_why"))
+            let args = typed_args![node = Node(*node), index];
+            Some(Draft::new("told.installed", args).reason("told.installed_why"))
         }
         Event::Log(LogEvent::SnapshotTaken { node, index, .. }) => {
-            let compacted_to = step.find(|event| match event {
+            let compacted_to = step.find_event(|event| match event {
                 Event::Log(LogEvent::Compacted { last, .. }) => Some(*last),
                 _ => None,
             });
-            let args = facts![node = Node(*node), index, last = compacted_to.unwrap_or(0)];
-            Some(Draft::new("told.snapshot", args).why_if(compacted_to.is_some(), "told.compacted"))
+            let args = typed_args![node = Node(*node), index, last = compacted_to.unwrap_or(0)];
+            Some(
+                Draft::new("told.snapshot", args)
+                    .reason_if(compacted_to.is_some(), "told.compacted"),
+            )
         }
         Event::Node(NodeEvent::SnapshotReported {
             node,
             peer,
             arrived: false,
         }) => {
-            let args = facts![leader = Node(*node), node = Node(*peer)];
-            Some(Draft::new("told.snapshot_lost", args).why("told.snapshot_lost_why"))
+            let args = typed_args![leader = Node(*node), node = Node(*peer)];
+            Some(Draft::new("told.snapshot_lost", args).reason("told.snapshot_lost_why"))
         }
         _ => None,
     }
@@ -42,9 +45,9 @@ pub(super) fn snapshots(step: &Moment, event: &Event) -> Option<Draft> {
 
 /// Describes a membership change that the leader `id` silently replaced with a no-op entry. Returns
 /// `None` if the node is not the leader or accepted the change.
-fn refused(step: &Moment, id: NodeId, change: &ConfChangeV2) -> Option<Draft> {
+fn change_rejected(step: &StepContext, id: NodeId, change: &ConfChangeV2) -> Option<Draft> {
     let node = step.node(id)?;
-    let is_change = step.cell(id, node.log.last)?.conf_change;
+    let is_change = step.entry_at(id, node.log.last)?.conf_change;
     if node.role != StateType::Leader || is_change {
         return None;
     }
@@ -54,16 +57,16 @@ fn refused(step: &Moment, id: NodeId, change: &ConfChangeV2) -> Option<Draft> {
         (false, true) => "told.still_joint",
         _ => "told.change_pending",
     };
-    let args = facts![leader = Node(id), pending = node.pending_conf_index];
-    let draft = Draft::new("told.change_refused", args).why(why);
-    Some(draft.why("told.change_untold"))
+    let args = typed_args![leader = Node(id), pending = node.pending_conf_index];
+    let draft = Draft::new("told.change_refused", args).reason(why);
+    Some(draft.reason("told.change_untold"))
 }
 
 /// Describes a membership change that is proposed or applied.
-pub(super) fn changes(step: &Moment, event: &Event) -> Option<Draft> {
+pub(super) fn membership_change(step: &StepContext, event: &Event) -> Option<Draft> {
     match event {
         Event::Log(LogEvent::ConfChangeProposed { node, change }) => {
-            if let Some(draft) = refused(step, *node, change) {
+            if let Some(draft) = change_rejected(step, *node, change) {
                 return Some(draft);
             }
             let view = step.node(*node)?;
@@ -73,23 +76,24 @@ pub(super) fn changes(step: &Moment, event: &Event) -> Option<Draft> {
                 _ => Arg::Text(conf_changes_to_string(&change.changes)),
             };
             if view.role != StateType::Leader {
-                let args = facts![node = Node(*node), value = change, leader = Node(view.lead)];
+                let args =
+                    typed_args![node = Node(*node), value = change, leader = Node(view.lead)];
                 return Some(Draft::new("told.forwards", args));
             }
-            let args = facts![leader = Node(*node), index, change];
-            Some(Draft::new("told.change", args).why("told.change_why"))
+            let args = typed_args![leader = Node(*node), index, change];
+            Some(Draft::new("told.change", args).reason("told.change_why"))
         }
         Event::Log(LogEvent::ConfChanged { node, config, .. }) => {
-            let args = facts![
+            let args = typed_args![
                 node = Node(*node),
                 voters = Nodes(config.voters.to_vec()),
                 old_voters = Nodes(config.voters_outgoing.to_vec()),
-                needed = step.needed(&config.voters),
-                needed_old = step.needed(&config.voters_outgoing)
+                needed = step.quorum_size(&config.voters),
+                needed_old = step.quorum_size(&config.voters_outgoing)
             ];
             Some(match config.voters_outgoing.is_empty() {
-                true => Draft::new("told.voters", args).why("told.voters_why"),
-                false => Draft::new("told.joint", args).why("told.joint_why"),
+                true => Draft::new("told.voters", args).reason("told.voters_why"),
+                false => Draft::new("told.joint", args).reason("told.joint_why"),
             })
         }
         _ => None,

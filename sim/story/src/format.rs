@@ -1,9 +1,11 @@
 //! Formats the values that many sentences contain, such as node names, index ranges and times.
 use crate::args;
-use crate::texts::Locale;
+use crate::i18n::Locale;
 use cluster::view::HostStage;
-use raft_core::MessageType;
-use raft_core::ProgressState;
+use raft_core::{MessageType, ProgressState};
+
+#[allow(deprecated)]
+pub use crate::compat::with_messages;
 
 /// A labelled value that is shown with an event or a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -96,7 +98,7 @@ pub fn message(depth: Depth, kind: MessageType) -> String {
 }
 
 /// Replaces etcd's names of message types in `text` with their names at `depth`.
-pub fn with_messages(depth: Depth, text: &str) -> String {
+pub fn rename_message_types(depth: Depth, text: &str) -> String {
     // Longer names come first, because `MsgAppResp` starts with `MsgApp`.
     let kinds = [
         MessageType::MsgAppResp,
@@ -151,11 +153,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn messages_have_the_names_of_the_level_of_detail() {
+    fn message_names_follow_the_level_of_detail() {
         let text = "MsgAppResp from n1, MsgPreVote from n2";
-        assert_eq!(with_messages(Depth::Etcd, text), text);
+        assert_eq!(rename_message_types(Depth::Etcd, text), text);
         assert_eq!(
-            with_messages(Depth::Paper, text),
+            rename_message_types(Depth::Paper, text),
             "AppendEntries from n1, MsgPreVote from n2"
         );
     }

@@ -5,11 +5,14 @@
 //! Raft only. It is parsed before placeholders are filled, so that values are never mistaken for
 //! markup.
 
-use crate::texts::Locale;
+use crate::i18n::Locale;
+
+#[allow(deprecated)]
+pub use crate::compat::{Piece, Prose, Shown};
 
 /// A run of text with one style.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Piece {
+pub enum Segment {
     /// Text without a style.
     Plain(String),
     /// The subject of the sentence.
@@ -21,11 +24,11 @@ pub enum Piece {
 }
 
 /// A text as a sequence of styled segments.
-pub type Prose = Vec<Piece>;
+pub type RichText = Vec<Segment>;
 
 /// Selects which optional parts of a text are shown.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Shown {
+pub struct OptionalParts {
     /// Whether to show `‹details›`, which only the etcd view does.
     pub details: bool,
     /// Whether to show `«guarantees»`, which only hold for unmodified Raft.
@@ -33,18 +36,18 @@ pub struct Shown {
 }
 
 /// Returns the language's separator between two sentences.
-pub fn space(locale: Locale) -> Piece {
-    Piece::Plain(locale.text("word.space").into_owned())
+pub fn space(locale: Locale) -> Segment {
+    Segment::Plain(locale.text("word.space").into_owned())
 }
 
 /// The text of a key with its placeholders filled in.
-pub fn prose(locale: Locale, shown: Shown, key: &str, args: &[(&str, String)]) -> Prose {
+pub fn prose(locale: Locale, parts: OptionalParts, key: &str, args: &[(&str, String)]) -> RichText {
     let text = locale.text(key);
-    let mut pieces = Vec::new();
+    let mut segments = Vec::new();
     let mut rest = &*text;
     while let Some(at) = rest.find(['*', '`', '[', '‹', '«']) {
         let (before, marked) = rest.split_at(at);
-        pieces.push(Piece::Plain(locale.fill_text(before, args)));
+        segments.push(Segment::Plain(locale.fill_text(before, args)));
         let (open, close): (&str, &str) = match marked.chars().next() {
             Some('*') => ("**", "**"),
             Some('`') => ("`", "`"),
@@ -55,26 +58,26 @@ pub fn prose(locale: Locale, shown: Shown, key: &str, args: &[(&str, String)]) -
         let inner = marked.strip_prefix(open).unwrap_or_default();
         let (inner, after) = inner.split_once(close).unwrap_or((inner, ""));
         let filled = locale.fill_text(inner, args);
-        let is_first = pieces
+        let is_first = segments
             .iter()
-            .all(|piece| *piece == Piece::Plain(String::new()));
+            .all(|segment| *segment == Segment::Plain(String::new()));
         match open {
-            "**" => pieces.push(Piece::Strong(filled)),
-            "`" => pieces.push(value(locale, filled, is_first)),
-            "[" => pieces.push(Piece::Key(filled)),
-            "«" if shown.guarantees => pieces.push(Piece::Plain(filled)),
-            "‹" if shown.details => pieces.push(Piece::Plain(filled)),
+            "**" => segments.push(Segment::Strong(filled)),
+            "`" => segments.push(value(locale, filled, is_first)),
+            "[" => segments.push(Segment::Key(filled)),
+            "«" if parts.guarantees => segments.push(Segment::Plain(filled)),
+            "‹" if parts.details => segments.push(Segment::Plain(filled)),
             _ => {}
         }
         rest = after;
     }
-    pieces.push(Piece::Plain(locale.fill_text(rest, args)));
-    pieces.retain(|piece| *piece != Piece::Plain(String::new()));
-    pieces
+    segments.push(Segment::Plain(locale.fill_text(rest, args)));
+    segments.retain(|segment| *segment != Segment::Plain(String::new()));
+    segments
 }
 
 /// A value as typed, or the words for an entry without one.
-fn value(locale: Locale, text: String, is_first: bool) -> Piece {
+fn value(locale: Locale, text: String, is_first: bool) -> Segment {
     let is_words = |key: &&str| text.contains(&*locale.text(key));
     match ["told.the_empty", "told.the_change"].iter().any(is_words) {
         true if is_first => {
@@ -82,21 +85,21 @@ fn value(locale: Locale, text: String, is_first: bool) -> Piece {
             if let Some(first) = text.get_mut(..1) {
                 first.make_ascii_uppercase();
             }
-            Piece::Plain(text)
+            Segment::Plain(text)
         }
-        true => Piece::Plain(text),
-        false => Piece::Code(text),
+        true => Segment::Plain(text),
+        false => Segment::Code(text),
     }
 }
 
 /// Concatenates the segments without their styles.
-pub fn plain(pieces: &[Piece]) -> String {
-    let text = |piece: &Piece| match piece {
-        Piece::Plain(text) | Piece::Strong(text) | Piece::Code(text) | Piece::Key(text) => {
+pub fn plain(segments: &[Segment]) -> String {
+    let text = |segment: &Segment| match segment {
+        Segment::Plain(text) | Segment::Strong(text) | Segment::Code(text) | Segment::Key(text) => {
             text.clone()
         }
     };
-    pieces.iter().map(text).collect()
+    segments.iter().map(text).collect()
 }
 
 #[cfg(test)]
@@ -107,12 +110,12 @@ mod tests {
     #[test]
     fn markup_in_a_text_is_parsed_and_in_a_value_is_not() {
         let args = args![node = "n1", value = "**x**=[1]", index = 2];
-        let pieces = prose(Locale::EN, Shown::default(), "told.takes", args);
-        assert_eq!(pieces[0], Piece::Strong("n1".to_owned()));
+        let segments = prose(Locale::EN, OptionalParts::default(), "told.takes", args);
+        assert_eq!(segments[0], Segment::Strong("n1".to_owned()));
         assert!(
-            pieces.contains(&Piece::Code("**x**=[1]".to_owned())),
-            "{pieces:?}"
+            segments.contains(&Segment::Code("**x**=[1]".to_owned())),
+            "{segments:?}"
         );
-        assert_eq!(plain(&pieces), "n1 takes **x**=[1] as entry 2.");
+        assert_eq!(plain(&segments), "n1 takes **x**=[1] as entry 2.");
     }
 }

@@ -1,14 +1,14 @@
 //! Judges whether a sentence is true by comparing its English arguments with the [`Oracle`].
 
-use crate::world::{Entry, World, voters};
+use crate::oracle::{EntryId, Oracle, voters};
 use cluster::event::{ClientEvent, Event, NetworkEvent, NodeEvent};
 use cluster::input::{Input, NodeInput};
 use cluster::view::{Durability, MessageView, NodeView};
 use raft_core::{MessageType, NodeId, RaftEvent, StateType};
 
 /// The arguments of a step's sentences, with everything needed to judge them.
-pub struct Said<'a> {
-    pub world: &'a World,
+pub struct Judge<'a> {
+    pub oracle: &'a Oracle,
     /// The input that caused the step.
     pub input: &'a Input,
     /// The English text of each placeholder.
@@ -16,23 +16,25 @@ pub struct Said<'a> {
 }
 
 /// A statement about the future, which is checked at the end of the run.
-pub enum Promise {
+pub enum Prediction {
     /// At least one of these entries is never replaced by another committed entry.
-    Stays(Vec<Entry>),
+    StaysCommitted(Vec<EntryId>),
     /// No entry with this data is ever committed.
-    Never(String),
+    NeverCommitted(String),
 }
 
-impl Promise {
-    pub fn is_kept(&self, world: &World) -> bool {
-        let chosen = |index| world.lab.chosen(index);
+impl Prediction {
+    pub fn came_true(&self, oracle: &Oracle) -> bool {
+        let committed = |index| oracle.lab.committed_entry(index);
         match self {
-            Promise::Stays(entries) => {
-                let mut terms = entries.iter().map(|(index, term)| (chosen(*index), term));
+            Prediction::StaysCommitted(entries) => {
+                let mut terms = entries
+                    .iter()
+                    .map(|(index, term)| (committed(*index), term));
                 entries.is_empty() || terms.any(|(now, term)| now.is_none_or(|now| now.0 == *term))
             }
-            Promise::Never(text) => {
-                let mut all = (1..=world.lab.committed().unwrap_or(0)).filter_map(chosen);
+            Prediction::NeverCommitted(text) => {
+                let mut all = (1..=oracle.lab.committed().unwrap_or(0)).filter_map(committed);
                 all.all(|(_, done)| *done != **text)
             }
         }
@@ -40,16 +42,16 @@ impl Promise {
 }
 
 /// Parses a node name such as `n1`. Returns 0 for any other text.
-fn id(text: &str) -> NodeId {
+fn parse_node_id(text: &str) -> NodeId {
     text.trim_start_matches('n').parse().unwrap_or(0)
 }
 
 /// Counts the votes that `node` has received, plus `pending` votes that it has yet to count.
-fn granted(node: &NodeView, more: u64) -> u64 {
-    voters(&node.config, |id| node.votes.contains(&(id, true))).len() as u64 + more
+fn granted_votes(node: &NodeView, pending: u64) -> u64 {
+    voters(&node.config, |id| node.votes.contains(&(id, true))).len() as u64 + pending
 }
 
-impl Said<'_> {
+impl Judge<'_> {
     fn arg(&self, name: &str) -> &str {
         let found = self.args.iter().find(|(key, _)| *key == name);
         found.map_or("", |(_, value)| value)
@@ -60,256 +62,274 @@ impl Said<'_> {
     }
 
     fn id(&self, name: &str) -> NodeId {
-        id(self.arg(name))
+        parse_node_id(self.arg(name))
     }
 
     fn ids(&self, name: &str) -> Vec<NodeId> {
-        let ids = self.arg(name).split(", ").map(id);
+        let ids = self.arg(name).split(", ").map(parse_node_id);
         ids.filter(|id| *id > 0).collect()
     }
 
     fn node(&self, name: &str) -> Option<&NodeView> {
-        self.world.node(self.id(name))
+        self.oracle.node(self.id(name))
     }
 
     /// Returns the state, before the step, of the node in the placeholder `name`.
-    fn earlier(&self, name: &str) -> Option<&NodeView> {
-        self.world.earlier(self.id(name))
+    fn node_before(&self, name: &str) -> Option<&NodeView> {
+        self.oracle.node_before(self.id(name))
     }
 
     /// Returns whether the node in the placeholder `name` reaches a quorum, and how many voters it
     /// reaches.
-    fn reaches(&self, name: &str) -> Option<(bool, u64)> {
+    fn reachability(&self, name: &str) -> Option<(bool, u64)> {
         let node = self.node(name)?;
-        let reached = voters(&node.config, |id| self.world.answers(node, id));
-        Some((self.world.reaches_enough(node), reached.len() as u64))
+        let reached = voters(&node.config, |id| self.oracle.can_respond(node, id));
+        Some((self.oracle.reaches_quorum(node), reached.len() as u64))
     }
 
     /// Returns whether a client sent a request in this step whose text satisfies `test`.
-    fn asked(&self, test: impl Fn(&str) -> bool) -> bool {
-        self.world.events.iter().any(|event| {
+    fn request_matches(&self, test: impl Fn(&str) -> bool) -> bool {
+        self.oracle.events.iter().any(|event| {
             matches!(event, Event::Client(ClientEvent::RequestSent { text, .. }) if test(text))
         })
     }
 
     /// Returns what a sentence predicts, if anything.
-    pub fn promise(&self, key: &str) -> Option<Promise> {
+    pub fn prediction(&self, key: &str) -> Option<Prediction> {
         match key {
-            "told.committed" => Some(Promise::Stays(self.world.named(self.arg("value")))),
-            "told.gave_up_replaced" => Some(Promise::Never(self.arg("value").to_owned())),
+            "told.committed" => Some(Prediction::StaysCommitted(
+                self.oracle.entries_named(self.arg("value")),
+            )),
+            "told.gave_up_replaced" => {
+                Some(Prediction::NeverCommitted(self.arg("value").to_owned()))
+            }
             _ => None,
         }
     }
 
     /// Returns whether a sentence is true, or `None` if the oracle cannot judge it.
     pub fn is_true(&self, key: &str) -> Option<bool> {
-        let world = self.world;
+        let oracle = self.oracle;
         let value = self.arg("value");
-        let named = || world.named(value);
-        let removed = || world.removed().iter().map(|cell| (cell.index, cell.term));
-        let is_committed = |entry: &Entry| world.is_committed(*entry);
+        let named = || oracle.entries_named(value);
+        let removed = || oracle.removed().iter().map(|view| (view.index, view.term));
+        let is_committed = |entry: &EntryId| oracle.is_committed(*entry);
         let can_elect = || {
-            world
+            oracle
                 .nodes
                 .iter()
-                .any(|node| !node.is_learner && world.reaches_enough(node))
+                .any(|node| !node.is_learner && oracle.reaches_quorum(node))
         };
         let have = self.number("have");
         // After a crash that follows a stage, the state before the step is not the state at the
         // crash.
-        let by_hand = matches!(self.input, Input::Node(_, NodeInput::Crash));
+        let is_manual = matches!(self.input, Input::Node(_, NodeInput::Crash));
         Some(match key {
-            "told.crash_led" | "told.crash_kept" if !by_hand => return None,
+            "told.crash_led" | "told.crash_kept" if !is_manual => return None,
             "told.crash_loses" | "told.crash_copy" => !value.is_empty(),
             // No other node and no message has any of the lost entries.
             "told.crash_loses_why" => {
-                let flies = |message: &MessageView| {
+                let carries_lost_entry = |message: &MessageView| {
                     let mut entries = message.text.entries().into_iter();
                     entries.any(|entry| removed().any(|lost| lost == (entry.index, entry.term)))
                 };
                 let has_any = |node: &NodeView| {
-                    node.host.inbox.iter().any(flies)
+                    node.host.inbox.iter().any(carries_lost_entry)
                         || node.id != self.id("node")
-                            && removed().any(|lost| world.entry(node.id, lost).is_some())
+                            && removed().any(|lost| oracle.entry(node.id, lost).is_some())
                 };
-                !world.nodes.iter().any(has_any) && !world.lab.messages().iter().any(flies)
+                !oracle.nodes.iter().any(has_any)
+                    && !oracle.lab.messages().iter().any(carries_lost_entry)
             }
             "told.crash_copy_why" => {
                 let others = self.ids("others");
                 others
                     .iter()
-                    .all(|id| removed().all(|lost| world.has(*id, lost)))
+                    .all(|id| removed().all(|lost| oracle.has(*id, lost)))
             }
-            "told.crash_led" => self.earlier("node")?.role == StateType::Leader,
+            "told.crash_led" => self.node_before("node")?.role == StateType::Leader,
             "told.crash_kept" => {
-                let (disk, memory) = (self.node("node")?, self.earlier("node")?);
+                let (disk, memory) = (self.node("node")?, self.node_before("node")?);
                 (disk.term, disk.vote) == (memory.term, memory.vote)
             }
             "told.restarted_forgot" | "told.elected_with" => {
                 let node = self.node("node")?.id;
-                let held = |entry: &Entry| world.entry(node, *entry).is_some();
+                let held = |entry: &EntryId| oracle.entry(node, *entry).is_some();
                 named()
                     .iter()
-                    .any(|entry| held(entry) && world.is_committed(*entry))
+                    .any(|entry| held(entry) && oracle.is_committed(*entry))
             }
             "told.restarted_empty" => self.node("node")?.log.last == 0,
             // The named side can make progress, and only its voters are counted.
             "told.split_why" => {
-                let side = voters(world.config(), |id| self.ids("side").contains(&id));
+                let side = voters(oracle.config(), |id| self.ids("side").contains(&id));
                 let works = |id| {
-                    let node = world.node(id).filter(|_| side.contains(&id));
+                    let node = oracle.node(id).filter(|_| side.contains(&id));
                     node.is_some_and(|node| node.up && !node.host.disk_stalled)
                 };
-                side.len() as u64 == have && world.decide(world.config(), works)
+                side.len() as u64 == have && oracle.is_quorum(oracle.config(), works)
             }
-            "told.leader_cut_why" => !world.reaches_enough(self.node("node")?),
-            "told.isolated_why" => self.reaches("leader")? == (true, have),
+            "told.leader_cut_why" => !oracle.reaches_quorum(self.node("node")?),
+            "told.isolated_why" => self.reachability("leader")? == (true, have),
             "told.cannot_win" | "told.takes_alone_why" | "told.read_asked_alone" => {
-                self.reaches("node")? == (false, have)
+                self.reachability("node")? == (false, have)
             }
-            "told.votes_next" => self.reaches("node")?.0,
+            "told.votes_next" => self.reachability("node")?.0,
             "told.crash_led_next" | "told.play_next" => can_elect(),
             "told.too_few" => !can_elect(),
-            "told.nobody" => world.leader().is_none(),
-            "told.leads" => world.leader()?.term == self.number("term"),
+            "told.nobody" => oracle.leader().is_none(),
+            "told.leads" => oracle.leader()?.term == self.number("term"),
             "told.restart_next" => {
                 let restart = Input::Node(self.id("node"), NodeInput::Restart);
-                world.lab.check(&restart).is_ok()
+                oracle.lab.check(&restart).is_ok()
             }
-            "told.heal_next" => !world.lab.network_faults().is_empty(),
+            "told.heal_next" => !oracle.lab.network_faults().is_empty(),
             "told.link_cut_why" => self.node("from")?.up && self.node("to")?.up,
-            "told.healed" => world.lab.cuts().is_empty(),
+            "told.healed" => oracle.lab.cuts().is_empty(),
             "told.healed_term" => self.node("node")?.term > self.node("leader")?.term,
             "told.healed_two" => self.node("old")?.role == StateType::Leader,
             "told.done_why" => {
-                let answered = world.events.iter().find_map(|event| match event {
+                let answered = oracle.events.iter().find_map(|event| match event {
                     Event::Client(ClientEvent::RequestAnswered { index, .. }) => Some(*index),
                     _ => None,
                 });
                 self.node("node")?.log.machine >= answered?
             }
-            "told.gave_up_replaced" => !world.committed.values().any(|(_, text)| **text == *value),
+            "told.gave_up_replaced" => !oracle.committed.values().any(|(_, text)| **text == *value),
             // The request can still take effect: some nodes have it, and none has applied it.
             "told.gave_up_held" => {
-                let applied = |entry: &Entry| {
-                    let mut running = world.nodes.iter().filter(|node| node.up);
-                    world.is_committed(*entry) && running.any(|node| node.log.machine >= entry.0)
+                let applied = |entry: &EntryId| {
+                    let mut running = oracle.nodes.iter().filter(|node| node.up);
+                    oracle.is_committed(*entry) && running.any(|node| node.log.machine >= entry.0)
                 };
                 let holders = self.ids("holders");
-                !named().iter().any(applied) && holders.iter().all(|id| world.has_text(*id, value))
+                !named().iter().any(applied) && holders.iter().all(|id| oracle.has_text(*id, value))
             }
             "told.takes" => {
-                let cell = world.cell(self.id("node"), self.number("index"))?;
-                cell.text.chars().take(40).eq(value.chars().take(40))
+                let view = oracle.entry_at(self.id("node"), self.number("index"))?;
+                view.text.chars().take(40).eq(value.chars().take(40))
             }
             "told.takes_why" => {
-                let cell = world.cell(self.id("node"), self.number("index"))?;
-                cell.durability != Durability::Stored
+                let view = oracle.entry_at(self.id("node"), self.number("index"))?;
+                view.durability != Durability::Stored
             }
             "told.forwards" => self.node("node")?.lead == self.id("leader"),
             // A read adds nothing to the log.
-            "told.forwards_why" => !self.asked(|text| text.starts_with("get ")),
+            "told.forwards_why" => !self.request_matches(|text| text.starts_with("get ")),
             "told.refused_leaderless" => self.node("node")?.lead == 0,
             // A retry cannot apply the request twice.
             "told.refused_told" => {
                 ["del ", "cas ", "get "]
                     .iter()
                     .any(|verb| value.starts_with(verb))
-                    || !world
+                    || !oracle
                         .nodes
                         .iter()
-                        .any(|node| world.has_text(node.id, value))
+                        .any(|node| oracle.has_text(node.id, value))
             }
             "told.elected" | "told.stands_pre" => {
-                let is_yes = world.delivered().all(|answer| !answer.reject);
-                have == granted(self.earlier("node")?, is_yes.into())
+                let is_granted = oracle.delivered().all(|answer| !answer.reject);
+                have == granted_votes(self.node_before("node")?, is_granted.into())
             }
-            "told.counts" => have == granted(self.node("node")?, 0),
+            "told.counts" => have == granted_votes(self.node("node")?, 0),
             "told.two_lead_why" => self.node("old")?.term < self.node("new")?.term,
             "told.deposed" => {
                 let (from, term) = (self.id("from"), self.number("term"));
-                world.delivered().any(|m| m.from == from && m.term >= term)
+                oracle.delivered().any(|m| m.from == from && m.term >= term)
             }
             "told.deposed_vote" => {
                 let asked = (self.id("from"), self.number("term"));
                 let votes = [MessageType::MsgVote, MessageType::MsgPreVote];
-                world
+                oracle
                     .delivered()
                     .any(|m| (m.from, m.term) == asked && votes.contains(&m.kind))
             }
-            "told.no_quorum" => world.events.iter().any(|event| {
+            "told.no_quorum" => oracle.events.iter().any(|event| {
                 let Event::Node(NodeEvent::Raft { event, .. }) = event else {
                     return false;
                 };
                 matches!(event, RaftEvent::SteppedDown { .. })
             }),
             "told.hands_over" | "told.prepares" => {
-                self.earlier("leader")?.role == StateType::Leader
+                self.node_before("leader")?.role == StateType::Leader
                     && self.node("leader")?.lead_transferee == self.id("peer")
             }
             "told.drops" => {
                 let (index, term) = removed().find(|(index, _)| *index == self.number("index"))?;
-                let sent = world.delivered().filter(|m| m.from == self.id("leader"));
+                let sent = oracle.delivered().filter(|m| m.from == self.id("leader"));
                 let mut sent = sent.flat_map(|message| message.text.entries());
                 sent.any(|entry| entry.index == index && entry.term != term)
             }
             "told.drops_committed_why" => removed().any(|entry| is_committed(&entry)),
             "told.survived" => named().iter().any(|entry| {
                 let leader = self.id("leader");
-                let is_inherited = world.leaders.get(&entry.1).is_some_and(|by| by.0 != leader);
-                is_committed(entry) && world.has(leader, *entry) && (is_inherited || !world.is_raft)
+                let is_inherited = oracle
+                    .leaders
+                    .get(&entry.1)
+                    .is_some_and(|by| by.0 != leader);
+                is_committed(entry)
+                    && oracle.has(leader, *entry)
+                    && (is_inherited || !oracle.is_unmodified)
             }),
             "told.knows_all_why" => {
                 let leader = self.node("leader")?;
-                world.cell(leader.id, self.number("last"))?.term == leader.term
+                oracle.entry_at(leader.id, self.number("last"))?.term == leader.term
             }
             "told.older_why" => self.number("old") < self.node("leader")?.term,
             "told.in_memory" => {
                 let node = self.id("node");
-                let is_new = |entry: &Entry| world.has(node, *entry) && !world.stored(node, *entry);
+                let is_new = |entry: &EntryId| {
+                    oracle.has(node, *entry) && !oracle.has_persisted(node, *entry)
+                };
                 named().iter().any(is_new)
             }
-            "told.drops_why" | "told.drops_all_why" => !removed().any(|e| world.is_committed(e)),
+            "told.drops_why" | "told.drops_all_why" => !removed().any(|e| oracle.is_committed(e)),
             "told.committed" => {
                 named().iter().any(is_committed)
-                    && named().iter().any(|entry| world.holders(*entry) == have)
+                    && named()
+                        .iter()
+                        .any(|entry| oracle.durable_voter_count(*entry) == have)
             }
             "told.knows" | "told.knows_all" | "told.learns" | "told.gave_up_committed" => {
                 named().iter().any(is_committed)
             }
             "told.knows_why" => {
                 let (config, holders) = (&self.node("leader")?.config, self.ids("holders"));
-                let hold = |entry: &Entry| holders.iter().all(|id| world.stored(*id, *entry));
-                named().iter().any(hold) && world.decide(config, |id| holders.contains(&id))
+                let hold =
+                    |entry: &EntryId| holders.iter().all(|id| oracle.has_persisted(*id, *entry));
+                named().iter().any(hold) && oracle.is_quorum(config, |id| holders.contains(&id))
             }
             "told.learns_why" => {
                 let leader = self.id("leader");
-                leader > 0 && world.delivered().next().is_none_or(|m| m.from == leader)
+                leader > 0 && oracle.delivered().next().is_none_or(|m| m.from == leader)
             }
             // With asynchronous writes, messages do not wait for the disk.
             "told.ready_why" => self.node("node")?.host.threads.is_empty(),
             "told.on_disk" | "told.on_disk_follower" => named()
                 .iter()
-                .any(|entry| world.stored(self.id("node"), *entry)),
+                .any(|entry| oracle.has_persisted(self.id("node"), *entry)),
             "told.written" => named().iter().any(|entry| {
-                let cell = world.entry(self.id("node"), *entry);
-                cell.is_some_and(|cell| cell.durability != Durability::Unstable)
+                let view = oracle.entry(self.id("node"), *entry);
+                view.is_some_and(|view| view.durability != Durability::Unstable)
             }),
             "told.count_disks" => {
-                named().is_empty() || named().iter().any(|entry| world.holders(*entry) == have)
+                named().is_empty()
+                    || named()
+                        .iter()
+                        .any(|entry| oracle.durable_voter_count(*entry) == have)
             }
             // The leader has not committed the entry and still waits for disks.
             "told.on_disk_leader" => {
-                let leader = world.node(self.id("node"))?;
-                let waits = |entry: &Entry| {
+                let leader = oracle.node(self.id("node"))?;
+                let waits = |entry: &EntryId| {
                     entry.0 > leader.log.committed
-                        && !world.decide(&leader.config, |id| world.stored(id, *entry))
+                        && !oracle.is_quorum(&leader.config, |id| oracle.has_persisted(id, *entry))
                 };
                 named().is_empty() || named().iter().any(waits)
             }
             // Every follower gets the same entries.
             "told.sends" => {
-                let mut sent = world.events.iter().filter_map(|event| match event {
+                let mut sent = oracle.events.iter().filter_map(|event| match event {
                     Event::Network(NetworkEvent::Sent { message }) => message
                         .entries
                         .filter(|_| message.kind == MessageType::MsgApp),
@@ -319,7 +339,7 @@ impl Said<'_> {
                 sent.all(|entries| Some(entries) == first)
             }
             "told.confirmed" => {
-                let has = |entry: &Entry| world.has(self.id("node"), *entry);
+                let has = |entry: &EntryId| oracle.has(self.id("node"), *entry);
                 named().is_empty() || named().iter().any(has)
             }
             "told.lost_down" => !self.node("to")?.up,
@@ -332,7 +352,7 @@ impl Said<'_> {
                     _ => true,
                 };
                 let link = (self.id("from"), self.id("to"));
-                world.events.iter().any(|event| {
+                oracle.events.iter().any(|event| {
                     matches!(event, Event::Network(NetworkEvent::Lost { message, .. })
                         if (message.from, message.to) == link && is_meant(message.kind))
                 })
@@ -340,35 +360,35 @@ impl Said<'_> {
             "told.stands_why" | "told.stands_told" => {
                 let node = self.node("node")?;
                 let voters = Vec::from_iter(voters(&node.config, |id| id != node.id));
-                let by_hand = matches!(self.input, Input::Node(_, NodeInput::Campaign));
+                let is_manual = matches!(self.input, Input::Node(_, NodeInput::Campaign));
                 !voters.is_empty()
                     && voters == self.ids("others")
-                    && (by_hand || key != "told.stands_told")
+                    && (is_manual || key != "told.stands_told")
             }
             "told.again_why" => {
-                let node = self.earlier("node")?;
+                let node = self.node_before("node")?;
                 (node.role, node.term) == (StateType::Candidate, self.number("old"))
             }
             "told.votes_why" | "told.would_vote_why" | "told.refuses_why" => {
-                let (message, log) = (world.delivered().next()?, self.earlier("node")?.log);
+                let (message, log) = (oracle.delivered().next()?, self.node_before("node")?.log);
                 let is_behind = (message.log_term, message.index) < (log.last_term, log.last);
                 is_behind == (key == "told.refuses_why")
             }
-            "told.would_vote" => world.delivered().next()?.kind == MessageType::MsgPreVote,
+            "told.would_vote" => oracle.delivered().next()?.kind == MessageType::MsgPreVote,
             "told.ignores" => self.id("leader") > 0,
             "told.refuses_voted" => {
-                let (message, node) = (world.delivered().next()?, self.node("node")?);
+                let (message, node) = (oracle.delivered().next()?, self.node("node")?);
                 message.kind != MessageType::MsgVote || message.term == node.term
             }
-            "told.follows_why" => self.earlier("node")?.term == self.number("term"),
+            "told.follows_why" => self.node_before("node")?.term == self.number("term"),
             "told.follows" => {
                 let node = self.node("node")?;
                 (node.lead, node.term) == (self.id("leader"), self.number("term"))
             }
             "told.refuses_append" => {
-                let cell = world.cell(self.id("node"), self.number("index"));
+                let view = oracle.entry_at(self.id("node"), self.number("index"));
                 let snapshot = self.node("node")?.log.snapshot;
-                cell.map_or(snapshot.1, |cell| cell.term) == self.number("own")
+                view.map_or(snapshot.1, |view| view.term) == self.number("own")
             }
             "told.too_short" => self.node("node")?.log.last == self.number("last"),
             "told.back" | "told.back_one" | "told.back_sure" => {
@@ -377,32 +397,32 @@ impl Said<'_> {
                 row.next == self.number("next") || !row.inflights.slots.is_empty()
             }
             // A node that is not the leader forwards the change instead.
-            "told.change" => self.earlier("leader")?.role == StateType::Leader,
+            "told.change" => self.node_before("leader")?.role == StateType::Leader,
             "told.quiet" | "told.quiet_running" => {
                 let leader = self.node("leader")?;
                 let mut members = leader.config.voters.iter().chain(&leader.config.learners);
                 members.all(|id| {
-                    let node = world.node(*id);
+                    let node = oracle.node(*id);
                     let counts = node.filter(|node| node.up || key == "told.quiet");
                     let last = (leader.log.last, leader.log.last_term);
                     counts.is_none_or(|node| (node.log.last, node.log.last_term) == last)
                 })
             }
             "told.quiet_why" => {
-                let (leader, cuts) = (self.node("leader")?, world.lab.cuts());
+                let (leader, cuts) = (self.node("leader")?, oracle.lab.cuts());
                 let mut voters = leader.config.voters.iter();
                 !leader.paused && voters.all(|id| !cuts.contains(&(leader.id, *id)))
             }
             "told.under_way" => {
-                let log = world.leader()?.log;
-                world.holders((log.last, log.last_term)) == have
+                let log = oracle.leader()?.log;
+                oracle.durable_voter_count((log.last, log.last_term)) == have
             }
             // No leader with a higher term exists that could commit instead.
             "told.stuck" => {
-                self.node("leader")?.term >= world.leader()?.term
-                    && self.reaches("leader")? == (false, have)
+                self.node("leader")?.term >= oracle.leader()?.term
+                    && self.reachability("leader")? == (false, have)
             }
-            "told.read_asked_why" => !self.asked(|text| !text.contains("read=index")),
+            "told.read_asked_why" => !self.request_matches(|text| !text.contains("read=index")),
             _ => return None,
         })
     }
