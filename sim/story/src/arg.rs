@@ -1,12 +1,15 @@
 //! The values of a sentence's placeholders, before they are formatted in a language.
 use crate::format::{self, Depth};
 use crate::i18n::Locale;
+use crate::keys::{self, Key};
+use crate::labels::{invariant_key, rule_key};
 use crate::narration;
 use crate::setting::setting_text;
 use crate::step_context::StepContext;
 use cluster::event::Event;
 use cluster::input::Setting;
 use cluster::kv::Reply;
+use cluster::rule::Rule;
 use cluster::view::CellView;
 use raft_core::{Index, NodeId};
 use std::fmt::Display;
@@ -20,7 +23,7 @@ pub(crate) enum Arg {
     /// Text that is the same in every language.
     Text(String),
     /// A text from the locale file.
-    Word(String),
+    Localized(Key),
     Node(NodeId),
     Nodes(Vec<NodeId>),
     /// The groups of a network partition.
@@ -41,8 +44,14 @@ pub(crate) enum Arg {
 }
 
 impl Arg {
-    pub(crate) fn word(key: impl Into<String>) -> Self {
-        Arg::Word(key.into())
+    /// Refers to an invariant by its display name, or by `name` if it has none.
+    pub(crate) fn invariant(name: &str) -> Self {
+        invariant_key(name).map_or_else(|| name.into_arg(), Arg::Localized)
+    }
+
+    /// Refers to a rule by the sentence that states it, or by its name if there is none.
+    pub(crate) fn rule(rule: Rule) -> Self {
+        rule_key(rule).map_or_else(|| rule.name().into_arg(), Arg::Localized)
     }
 
     pub(crate) fn entry(entry: &CellView) -> Self {
@@ -78,7 +87,7 @@ impl Arg {
     pub(crate) fn text(&self, locale: Locale, depth: Depth) -> String {
         match self {
             Arg::Text(text) => text.clone(),
-            Arg::Word(key) => locale.text(key).into_owned(),
+            Arg::Localized(key) => locale.get(*key).into_owned(),
             Arg::Node(id) => format::node_or_none(*id),
             Arg::Nodes(ids) => format::nodes(locale, ids),
             Arg::Groups(groups) => {
@@ -91,9 +100,9 @@ impl Arg {
                 [entry] if Arg::has_client_data(entry) => {
                     entry.text.chars().take(MAX_VALUE_CHARS).collect()
                 }
-                [entry] if entry.conf_change => locale.text("told.the_change").into_owned(),
-                [entry] if entry.index == 1 => locale.text("told.the_empty").into_owned(),
-                [entry] => locale.fill("told.the_empty_of", crate::args![term = entry.term]),
+                [entry] if entry.conf_change => locale.get(keys::TOLD_THE_CHANGE).into_owned(),
+                [entry] if entry.index == 1 => locale.get(keys::TOLD_THE_EMPTY).into_owned(),
+                [entry] => locale.format(keys::TOLD_THE_EMPTY_OF, crate::args![term = entry.term]),
             },
             Arg::Indexes(first, last) => format::entries(locale, *first, *last),
             Arg::QuorumSize {
@@ -103,7 +112,7 @@ impl Arg {
             Arg::QuorumSize {
                 incoming: new,
                 outgoing: Some(old),
-            } => locale.fill("told.needed_of_both", crate::args![new, old]),
+            } => locale.format(keys::TOLD_NEEDED_OF_BOTH, crate::args![new, old]),
             Arg::Setting(setting) => setting_text(locale, setting),
             Arg::Reply(reply) => narration::reply_text(locale, reply),
             Arg::Event(event) => {

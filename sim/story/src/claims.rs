@@ -3,23 +3,24 @@
 //! A sentence is used only if all its claims hold. Claims refer to placeholders, so they cover the
 //! values in the sentence in every language.
 
-use crate::arg::Arg;
-use crate::step_context::StepContext;
+mod checker;
+
+pub(crate) use checker::ClaimChecker;
+
+use crate::keys::Sentence;
 use Claim::*;
 use cluster::rule::Rule::{self, PersistBeforeSend, PersistVote, Raft};
-use cluster::view::{CellView, Durability, NodeView};
 use raft_core::Rule::{
     JointQuorum, OneVotePerTerm, OwnTermCommit, QuorumSize, ReadQuorumRound,
     TruncateOnlyOnConflict, UpToDateVote,
 };
-use raft_core::StateType;
 
 /// The name of a placeholder whose value is a node or a list of nodes.
 type NodeArg = &'static str;
 
 /// A statement about the cluster after a step. "The entries" are all those in the placeholder
 /// `%{value}`, each identified by its index and term.
-pub(crate) enum Claim {
+enum Claim {
     /// The entries are committed.
     Committed,
     /// None of the entries is committed.
@@ -60,240 +61,364 @@ pub(crate) enum Claim {
     SomeLinkIsCut,
     /// The rule is enabled.
     RuleEnabled(Rule),
-    /// Raft's guarantees hold: see [`StepContext::guarantees_hold`].
+    /// Raft's guarantees hold: see `StepContext::guarantees_hold`.
     GuaranteesHold,
     Not(&'static Claim),
 }
 
-/// A sentence without claims has to be listed in `tests/unclaimed.txt`.
-fn claims(key: &str) -> &'static [Claim] {
-    match key.trim_start_matches("told.") {
-        "committed" | "knows" | "knows_all" | "learns" | "gave_up_committed" => &[Committed],
-        "survived" => &[Committed, InLog("leader"), InheritedBy("leader")],
-        "elected_with" | "restarted_forgot" => &[Committed, InLog("node")],
-        "knows_why" => &[OnDisk("holders"), OnQuorum("leader")],
-        "knows_all_why" => &[FromTermOf("leader")],
-        "older" => &[OnQuorum("leader"), Not(&FromTermOf("leader"))],
-        "older_why" => &[RuleEnabled(Raft(OwnTermCommit))],
-        "older_unchecked" => &[OnQuorum("leader"), Not(&RuleEnabled(Raft(OwnTermCommit)))],
-        "drops_why" | "drops_all_why" => &[Uncommitted],
-        "drops_committed_why" => &[Not(&Uncommitted)],
-        "gave_up_replaced" => &[Replaced, GuaranteesHold],
-        "gave_up_held" => &[Uncommitted, Not(&Replaced)],
-        "crash_loses" | "crash_loses_why" => &[Gone],
-        "crash_partly" => &[Not(&Gone)],
-        "crash_copy_why" => &[InLog("others")],
-        "confirmed" => &[InLog("node")],
-        "in_memory" | "takes_why" => &[OnlyInMemory("node")],
-        "written" => &[Written("node")],
-        "on_disk" => &[OnDisk("node"), IsLeader("node")],
-        "on_disk_follower" => &[OnDisk("node")],
-        "on_disk_leader" => &[Uncommitted, Not(&OnQuorum("node")), GuaranteesHold],
-        "under_way_why" => &[Uncommitted, Not(&OnQuorum("leader"))],
-        "stuck_why" => &[Uncommitted, InLog("leader")],
+/// Returns the claims that must hold for a sentence to be used.
+///
+/// The match has no wildcard, so a new sentence does not compile until it is listed here. A
+/// sentence that draws a conclusion needs claims; the last arm is only for those that do not.
+#[expect(clippy::too_many_lines, reason = "a flat table of all sentences")]
+fn claims(sentence: Sentence) -> &'static [Claim] {
+    match sentence {
+        Sentence::Committed
+        | Sentence::Knows
+        | Sentence::KnowsAll
+        | Sentence::Learns
+        | Sentence::GaveUpCommitted => &[Committed],
+        Sentence::Survived => &[Committed, InLog("leader"), InheritedBy("leader")],
+        Sentence::ElectedWith | Sentence::RestartedForgot => &[Committed, InLog("node")],
+        Sentence::KnowsWhy => &[OnDisk("holders"), OnQuorum("leader")],
+        Sentence::KnowsAllWhy => &[FromTermOf("leader")],
+        Sentence::Older => &[OnQuorum("leader"), Not(&FromTermOf("leader"))],
+        Sentence::OlderWhy => &[RuleEnabled(Raft(OwnTermCommit))],
+        Sentence::OlderUnchecked => &[OnQuorum("leader"), Not(&RuleEnabled(Raft(OwnTermCommit)))],
+        Sentence::DropsWhy | Sentence::DropsAllWhy => &[Uncommitted],
+        Sentence::DropsCommittedWhy => &[Not(&Uncommitted)],
+        Sentence::GaveUpReplaced => &[Replaced, GuaranteesHold],
+        Sentence::GaveUpHeld => &[Uncommitted, Not(&Replaced)],
+        Sentence::CrashLoses | Sentence::CrashLosesWhy => &[Gone],
+        Sentence::CrashPartly => &[Not(&Gone)],
+        Sentence::CrashCopyWhy => &[InLog("others")],
+        Sentence::Confirmed => &[InLog("node")],
+        Sentence::InMemory | Sentence::TakesWhy => &[OnlyInMemory("node")],
+        Sentence::Written => &[Written("node")],
+        Sentence::OnDisk => &[OnDisk("node"), IsLeader("node")],
+        Sentence::OnDiskFollower => &[OnDisk("node")],
+        Sentence::OnDiskLeader => &[Uncommitted, Not(&OnQuorum("node")), GuaranteesHold],
+        Sentence::UnderWayWhy => &[Uncommitted, Not(&OnQuorum("leader"))],
+        Sentence::StuckWhy => &[Uncommitted, InLog("leader")],
 
-        "takes" | "votes_next" => &[ReachesQuorum("node")],
-        "takes_alone" | "cannot_win" | "read_asked_alone" => &[Not(&ReachesQuorum("node"))],
-        "leader_cut_why" => &[Not(&ReachesQuorum("node"))],
-        "stuck" => &[Not(&ReachesQuorum("leader"))],
-        "isolated_why" | "committed_next" => &[ReachesQuorum("leader")],
-        "two_lead" => &[IsLeader("old"), ReachesQuorum("new"), GuaranteesHold],
-        "leader_cut" | "paused_leads" | "ignores_leads" => &[IsLeader("node")],
-        "leads" | "change" | "split_leader" => &[IsLeader("leader")],
-        "forwards_why" | "forwards_next" => &[
+        Sentence::Takes | Sentence::VotesNext => &[ReachesQuorum("node")],
+        Sentence::TakesAlone | Sentence::CannotWin | Sentence::ReadAskedAlone => {
+            &[Not(&ReachesQuorum("node"))]
+        }
+        Sentence::LeaderCutWhy => &[Not(&ReachesQuorum("node"))],
+        Sentence::Stuck => &[Not(&ReachesQuorum("leader"))],
+        Sentence::IsolatedWhy | Sentence::CommittedNext => &[ReachesQuorum("leader")],
+        Sentence::TwoLead => &[IsLeader("old"), ReachesQuorum("new"), GuaranteesHold],
+        Sentence::LeaderCut | Sentence::PausedLeads | Sentence::IgnoresLeads => &[IsLeader("node")],
+        Sentence::Leads | Sentence::Change | Sentence::SplitLeader => &[IsLeader("leader")],
+        Sentence::ForwardsWhy | Sentence::ForwardsNext => &[
             IsLeader("leader"),
             CanReceive {
                 to: "leader",
                 from: "node",
             },
         ],
-        "forwards_deposed" => &[
+        Sentence::ForwardsDeposed => &[
             Not(&IsLeader("leader")),
             CanReceive {
                 to: "leader",
                 from: "node",
             },
         ],
-        "forwards_lost" => &[Not(&CanReceive {
+        Sentence::ForwardsLost => &[Not(&CanReceive {
             to: "leader",
             from: "node",
         })],
-        "refuses_next" => &[
+        Sentence::RefusesNext => &[
             IsLeader("leader"),
             CanReceive {
                 to: "leader",
                 from: "node",
             },
         ],
-        "back_next" => &[CanReceive {
+        Sentence::BackNext => &[CanReceive {
             to: "node",
             from: "leader",
         }],
-        "hands_over_next" => &[CanReceive {
+        Sentence::HandsOverNext => &[CanReceive {
             to: "peer",
             from: "leader",
         }],
-        "link_cut_why" => &[
+        Sentence::LinkCutWhy => &[
             IsRunning("to"),
             CanReceive {
                 to: "from",
                 from: "to",
             },
         ],
-        "link_cut_both" => &[Not(&CanReceive {
+        Sentence::LinkCutBoth => &[Not(&CanReceive {
             to: "from",
             from: "to",
         })],
-        "quiet_why" => &[HeardByAll("leader")],
-        "lost_down" => &[Not(&IsRunning("to"))],
-        "restart_next" => &[Not(&IsRunning("node"))],
-        "heal_next" => &[SomeLinkIsCut],
-        "healed" => &[Not(&SomeLinkIsCut)],
-        "crash_led_next" | "play_next" => &[CanElect],
-        "too_few" | "stuck_next" => &[Not(&CanElect)],
+        Sentence::QuietWhy => &[HeardByAll("leader")],
+        Sentence::LostDown => &[Not(&IsRunning("to"))],
+        Sentence::RestartNext => &[Not(&IsRunning("node"))],
+        Sentence::HealNext => &[SomeLinkIsCut],
+        Sentence::Healed => &[Not(&SomeLinkIsCut)],
+        Sentence::CrashLedNext | Sentence::PlayNext => &[CanElect],
+        Sentence::TooFew | Sentence::StuckNext => &[Not(&CanElect)],
 
-        "votes_why" | "would_vote_why" => &[RuleEnabled(Raft(UpToDateVote))],
-        "refuses_term" | "refuses_short" => &[RuleEnabled(Raft(UpToDateVote))],
-        "votes_unchecked_why" => &[Not(&RuleEnabled(Raft(UpToDateVote)))],
-        "drops" | "deposed_drops" => &[RuleEnabled(Raft(TruncateOnlyOnConflict))],
-        "refuses_voted" => &[RuleEnabled(Raft(OneVotePerTerm))],
-        "read_asked_why" => &[
+        Sentence::VotesWhy | Sentence::WouldVoteWhy => &[RuleEnabled(Raft(UpToDateVote))],
+        Sentence::RefusesTerm | Sentence::RefusesShort => &[RuleEnabled(Raft(UpToDateVote))],
+        Sentence::VotesUncheckedWhy => &[Not(&RuleEnabled(Raft(UpToDateVote)))],
+        Sentence::Drops | Sentence::DeposedDrops => &[RuleEnabled(Raft(TruncateOnlyOnConflict))],
+        Sentence::RefusesVoted => &[RuleEnabled(Raft(OneVotePerTerm))],
+        Sentence::ReadAskedWhy => &[
             RuleEnabled(Raft(ReadQuorumRound)),
             RuleEnabled(Raft(QuorumSize)),
         ],
-        "joint" => &[
+        Sentence::Joint => &[
             RuleEnabled(Raft(JointQuorum)),
             RuleEnabled(Raft(QuorumSize)),
         ],
-        "ready_why" | "stalled_why" => &[RuleEnabled(PersistBeforeSend)],
-        "restarted_why" => &[RuleEnabled(PersistVote)],
-        "applies_why" | "replicates_why" | "split_why" => &[GuaranteesHold],
-        _ => &[],
+        Sentence::ReadyWhy | Sentence::StalledWhy => &[RuleEnabled(PersistBeforeSend)],
+        Sentence::RestartedWhy => &[RuleEnabled(PersistVote)],
+        Sentence::AppliesWhy | Sentence::ReplicatesWhy | Sentence::SplitWhy => &[GuaranteesHold],
+
+        // Each of these only repeats its event or what its headline rule has just read from the
+        // simulator, explains a rule, or is a phrase inside another sentence.
+        Sentence::Again
+        | Sentence::AgainWhy
+        | Sentence::Applies
+        | Sentence::Back
+        | Sentence::BackHint
+        | Sentence::BackOne
+        | Sentence::BackOnePaper
+        | Sentence::BackSearched
+        | Sentence::BackSure
+        | Sentence::BackSureWhy
+        | Sentence::Believes
+        | Sentence::BelievesWhy
+        | Sentence::Broken
+        | Sentence::BrokenCause
+        | Sentence::BrokenDisk
+        | Sentence::BrokenNext
+        | Sentence::ChangePending
+        | Sentence::ChangeRefused
+        | Sentence::ChangeUntold
+        | Sentence::ChangeWhy
+        | Sentence::CommittedWhy
+        | Sentence::Compacted
+        | Sentence::ConfirmedWhy
+        | Sentence::CountDisks
+        | Sentence::Counts
+        | Sentence::CrashCopy
+        | Sentence::CrashForgot
+        | Sentence::CrashKept
+        | Sentence::CrashLed
+        | Sentence::CrashSafe
+        | Sentence::Deposed
+        | Sentence::DeposedAnswer
+        | Sentence::DeposedVote
+        | Sentence::DeposedVoteWhy
+        | Sentence::DiskLost
+        | Sentence::DiskLostNext
+        | Sentence::DiskLostWhy
+        | Sentence::DisksStalled
+        | Sentence::DisksStalledNext
+        | Sentence::DisksStalledWhy
+        | Sentence::Done
+        | Sentence::DoneNext
+        | Sentence::DoneWhy
+        | Sentence::DropsUnchecked
+        | Sentence::Elected
+        | Sentence::ElectedNext
+        | Sentence::ElectedWhy
+        | Sentence::Follows
+        | Sentence::FollowsWhy
+        | Sentence::Forward
+        | Sentence::Forwards
+        | Sentence::FromStartNext
+        | Sentence::GaveUp
+        | Sentence::GaveUpUnknown
+        | Sentence::HandsOver
+        | Sentence::HandsOverWhy
+        | Sentence::HealedNext
+        | Sentence::HealedTerm
+        | Sentence::HealedTwo
+        | Sentence::Hint
+        | Sentence::Ignores
+        | Sentence::IgnoresWhy
+        | Sentence::InMemoryWhy
+        | Sentence::Installed
+        | Sentence::InstalledWhy
+        | Sentence::Isolated
+        | Sentence::JointWhy
+        | Sentence::LeaderCutNext
+        | Sentence::LeadsWithout
+        | Sentence::LeadsWithoutWhy
+        | Sentence::LearnsWhy
+        | Sentence::LinkCut
+        | Sentence::LinkWhole
+        | Sentence::Lost
+        | Sentence::LostCommit
+        | Sentence::LostCut
+        | Sentence::LostNetwork
+        | Sentence::LostPromise
+        | Sentence::MessageAnswer
+        | Sentence::MessageAppend
+        | Sentence::MessageHeartbeat
+        | Sentence::MessageOrder
+        | Sentence::MessageRead
+        | Sentence::MessageRequest
+        | Sentence::MessageSnapshot
+        | Sentence::MessageValue
+        | Sentence::NeededOfBoth
+        | Sentence::NeedsSnapshot
+        | Sentence::NeedsSnapshotWhy
+        | Sentence::NoJoint
+        | Sentence::NoQuorum
+        | Sentence::NoQuorumWhy
+        | Sentence::Nobody
+        | Sentence::NobodyWhy
+        | Sentence::NotSwapped
+        | Sentence::NotSwappedWhy
+        | Sentence::OldTerm
+        | Sentence::OlderUncheckedWhy
+        | Sentence::OnNext
+        | Sentence::Panicked
+        | Sentence::PanickedWhy
+        | Sentence::Paused
+        | Sentence::PausedWhy
+        | Sentence::Plain
+        | Sentence::PreStands
+        | Sentence::PreStandsWhy
+        | Sentence::Prepares
+        | Sentence::PreparesWhy
+        | Sentence::Quiet
+        | Sentence::QuietBroken
+        | Sentence::QuietBrokenNext
+        | Sentence::QuietNext
+        | Sentence::QuietRunning
+        | Sentence::Read
+        | Sentence::ReadAsked
+        | Sentence::ReadOld
+        | Sentence::ReadOldWhy
+        | Sentence::ReadWhy
+        | Sentence::Ready
+        | Sentence::Reconnected
+        | Sentence::Refused
+        | Sentence::RefusedLeaderless
+        | Sentence::RefusedNotLeading
+        | Sentence::RefusedTold
+        | Sentence::RefusedTransfer
+        | Sentence::RefusedUntold
+        | Sentence::Refuses
+        | Sentence::RefusesAppend
+        | Sentence::RefusesVotedWhy
+        | Sentence::RefusesWhy
+        | Sentence::Replicates
+        | Sentence::RestartAnyNext
+        | Sentence::Restarted
+        | Sentence::RestartedEmpty
+        | Sentence::Resumed
+        | Sentence::ResumedWhy
+        | Sentence::Retry
+        | Sentence::RetryCrashed
+        | Sentence::RetryLate
+        | Sentence::RetryOnce
+        | Sentence::RetryRefused
+        | Sentence::RuleOff
+        | Sentence::RuleOffWhy
+        | Sentence::SamePlace
+        | Sentence::SamePlaceWhy
+        | Sentence::SameTerm
+        | Sentence::SameTermWhy
+        | Sentence::Script
+        | Sentence::ScriptNext
+        | Sentence::Sends
+        | Sentence::SendsSeveral
+        | Sentence::Set
+        | Sentence::Snapshot
+        | Sentence::SnapshotLost
+        | Sentence::SnapshotLostWhy
+        | Sentence::Split
+        | Sentence::SplitNone
+        | Sentence::Stale
+        | Sentence::StaleNext
+        | Sentence::StaleWhy
+        | Sentence::Stalled
+        | Sentence::Stands
+        | Sentence::StandsAlone
+        | Sentence::StandsHanded
+        | Sentence::StandsHandedWhy
+        | Sentence::StandsPre
+        | Sentence::StandsTold
+        | Sentence::StandsWhy
+        | Sentence::StillJoint
+        | Sentence::StopsLeading
+        | Sentence::SurvivedWhy
+        | Sentence::TakesAloneNext
+        | Sentence::TakesAloneWhy
+        | Sentence::TakesNext
+        | Sentence::TheChange
+        | Sentence::TheEmpty
+        | Sentence::TheEmptyOf
+        | Sentence::TooFewDisks
+        | Sentence::TooFewDisksWhy
+        | Sentence::TooFewWhy
+        | Sentence::TooShort
+        | Sentence::TooShortWhy
+        | Sentence::Torn
+        | Sentence::TornWhy
+        | Sentence::Trace
+        | Sentence::TraceNext
+        | Sentence::TwoLeadNext
+        | Sentence::TwoLeadWhy
+        | Sentence::UnderWay
+        | Sentence::Unreachable
+        | Sentence::UnreachableWhy
+        | Sentence::Voters
+        | Sentence::VotersWhy
+        | Sentence::Votes
+        | Sentence::VotesAgain
+        | Sentence::Window
+        | Sentence::WindowWhy
+        | Sentence::WouldVote
+        | Sentence::WrittenNext
+        | Sentence::WrittenWhy => &[],
     }
-}
-
-/// Evaluates claims against a step and the arguments of a sentence.
-pub(crate) struct ClaimChecker<'a> {
-    pub step: &'a StepContext<'a>,
-    pub args: &'a [(&'static str, Arg)],
-}
-
-impl ClaimChecker<'_> {
-    /// Returns whether all claims of a sentence hold.
-    pub fn all_claims_hold(&self, key: &str) -> bool {
-        let mut claims = claims(key).iter();
-        claims.all(|claim| self.holds(claim) == Some(true))
-    }
-
-    /// Returns whether a claim holds, or `None` if the node or entry that it refers to is missing
-    /// or ambiguous. In that case, neither the claim nor its negation holds.
-    fn holds(&self, claim: &Claim) -> Option<bool> {
-        let step = self.step;
-        let all_entries = |test: &dyn Fn(&CellView) -> bool| match self.arg("value")? {
-            Arg::Entries(entries) if entries.iter().any(|entry| is_ambiguous(step, entry)) => None,
-            Arg::Entries(entries) if !entries.is_empty() => Some(entries.iter().all(test)),
-            _ => None,
-        };
-        let all_entries_on = |name, test: &dyn Fn(&NodeView, &CellView) -> bool| {
-            let nodes = self.nodes(name)?;
-            all_entries(&|entry| nodes.iter().all(|node| test(node, entry)))
-        };
-        let all_have_durability = |name, durability| {
-            all_entries_on(name, &|node, entry| {
-                step.durability_on(node, entry) == Some(durability)
-            })
-        };
-        let node = |name| self.nodes(name)?.pop();
-        Some(match *claim {
-            Committed => all_entries(&|entry| step.is_committed(entry))?,
-            Uncommitted => all_entries(&|entry| !step.is_committed(entry))?,
-            Replaced => all_entries(&|entry| step.is_replaced(entry))?,
-            Gone => all_entries(&|entry| is_gone(step, entry))?,
-            InLog(name) => all_entries_on(name, &|node, entry| {
-                step.durability_on(node, entry).is_some()
-            })?,
-            OnlyInMemory(name) => all_have_durability(name, Durability::Unstable)?,
-            Written(name) => all_have_durability(name, Durability::Written)?,
-            OnDisk(name) => all_have_durability(name, Durability::Stored)?,
-            OnQuorum(name) => all_entries_on(name, &|node, entry| {
-                step.count_voters(node, &step.durable_holders(entry))
-                    .is_quorum
-            })?,
-            FromTermOf(name) => all_entries_on(name, &|node, entry| node.term == entry.term)?,
-            InheritedBy(name) => {
-                let ledger = step.lab.cluster()?.checker().ledger();
-                all_entries_on(name, &|node, entry| {
-                    ledger.leader_of(entry.term).is_some_and(|id| id != node.id)
-                })?
-            }
-            IsRunning(name) => node(name)?.up,
-            IsLeader(name) => node(name)?.role == StateType::Leader,
-            CanReceive { to, from } => step.can_receive(node(to)?, node(from)?.id),
-            HeardByAll(name) => {
-                let leader = node(name)?;
-                let mut members = leader.progress.iter().map(|row| row.follower);
-                !leader.paused && members.all(|id| !step.cuts.contains(&(leader.id, id)))
-            }
-            ReachesQuorum(name) => step.reachable_voters(node(name)?).is_quorum,
-            CanElect => {
-                let mut voters = step.nodes.iter().filter(|node| !node.is_learner);
-                voters.any(|node| step.reachable_voters(node).is_quorum)
-            }
-            SomeLinkIsCut => !step.cuts.is_empty(),
-            RuleEnabled(rule) => step.lab.rules().holds(rule),
-            GuaranteesHold => step.guarantees_hold(),
-            Not(claim) => !self.holds(claim)?,
-        })
-    }
-
-    fn arg(&self, name: &str) -> Option<&Arg> {
-        let found = self.args.iter().find(|(key, _)| *key == name);
-        found.map(|(_, arg)| arg)
-    }
-
-    /// Returns the nodes in a placeholder, or `None` unless it names at least one and all exist.
-    fn nodes(&self, name: NodeArg) -> Option<Vec<&NodeView>> {
-        let ids = match self.arg(name)? {
-            Arg::Node(id) => std::slice::from_ref(id),
-            Arg::Nodes(ids) if !ids.is_empty() => ids,
-            _ => return None,
-        };
-        ids.iter().map(|id| self.step.node(*id)).collect()
-    }
-}
-
-/// Returns whether another entry with the same index and term has different data. Two leaders in
-/// one term can cause this, and it is then unclear which entry a sentence means.
-fn is_ambiguous(step: &StepContext, entry: &CellView) -> bool {
-    let nodes = step.nodes.iter();
-    let mut others = nodes.filter_map(|node| step.entry_at(node.id, entry.index));
-    !step.guarantees_hold()
-        && others.any(|other| other.term == entry.term && other.text != entry.text)
-}
-
-/// Returns whether no log, no message in flight and no inbox has `entry`.
-fn is_gone(step: &StepContext, entry: &CellView) -> bool {
-    let in_flight = step.lab.messages();
-    let waiting = step.nodes.iter().flat_map(|node| &node.host.inbox);
-    let messages = in_flight.iter().chain(waiting);
-    let mut carried = messages.flat_map(|message| message.text.entries());
-    let lacks = |node| step.durability_on(node, entry).is_none();
-    step.nodes.iter().all(lacks)
-        && !carried.any(|other| (other.index, other.term) == (entry.index, entry.term))
 }
 
 #[cfg(test)]
 mod tests {
+    use super::*;
     use crate::i18n::Locale;
 
+    /// Returns the names of the node placeholders that a claim refers to.
+    fn node_args(claim: &Claim) -> Vec<NodeArg> {
+        match *claim {
+            InLog(name) | OnlyInMemory(name) | Written(name) | OnDisk(name) | OnQuorum(name)
+            | FromTermOf(name) | InheritedBy(name) | IsRunning(name) | IsLeader(name)
+            | HeardByAll(name) | ReachesQuorum(name) => vec![name],
+            CanReceive { to, from } => vec![to, from],
+            Not(claim) => node_args(claim),
+            Committed | Uncommitted | Replaced | Gone | CanElect | SomeLinkIsCut
+            | RuleEnabled(_) | GuaranteesHold => Vec::new(),
+        }
+    }
+
+    /// The compiler cannot check placeholder names. A claim about a misspelled one never holds, so
+    /// its sentence would silently disappear from the narration.
     #[test]
-    fn a_sentence_has_claims_or_is_known_to_need_none() {
-        let lines = include_str!("../tests/unclaimed.txt").lines();
-        let lines = lines.filter(|line| !line.starts_with('#'));
-        let listed: Vec<&str> = lines.flat_map(str::split_whitespace).collect();
-        let keys = Locale::EN.texts().keys();
-        let keys = keys.filter_map(|key| key.strip_prefix("told."));
-        let unclaimed: Vec<&str> = keys.filter(|key| super::claims(key).is_empty()).collect();
-        assert_eq!(unclaimed, listed);
+    fn claims_refer_to_placeholders_of_the_narration() {
+        let texts = Sentence::ALL
+            .iter()
+            .map(|sentence| Locale::EN.get(sentence.key()));
+        let narration: String = texts.collect();
+        for sentence in Sentence::ALL {
+            for name in claims(*sentence).iter().flat_map(node_args) {
+                let placeholder = format!("%{{{name}}}");
+                assert!(
+                    narration.contains(&placeholder),
+                    "{sentence:?} refers to {placeholder}, which no sentence has"
+                );
+            }
+        }
     }
 }

@@ -4,14 +4,21 @@
 use crate::format::{Depth, rename_message_types};
 use crate::i18n::Locale;
 use crate::narration::{DETAIL_THRESHOLD, EventDescription, describe_event, describe_events};
-use crate::rich_text::{OptionalParts, RichText};
-use crate::{NotableHeadline, running_nodes_by_term};
+use crate::rich_text::{self, OptionalParts, RichText};
+use crate::{
+    NotableHeadline, StepDescription, describe_step, keys, probe_strategy_key,
+    running_nodes_by_term,
+};
 use cluster::event::Event;
 use cluster::view::NodeView;
-use raft_core::StateType;
+use raft_core::{ProbeStrategy, StateType};
+use std::borrow::Cow;
+use timeline::lab::Lab;
 
-#[doc(hidden)]
-pub use crate::{format as words, i18n as texts, rich_text as prose};
+/// The former names of modules. They are kept apart because `prose` also names a function.
+pub(crate) mod modules {
+    pub use crate::{format as words, i18n as texts, rich_text as prose};
+}
 
 #[deprecated(note = "renamed to `Segment`")]
 pub use crate::rich_text::Segment as Piece;
@@ -58,4 +65,112 @@ pub fn latest(nodes: &[NodeView], has_role: fn(StateType) -> bool) -> Vec<&NodeV
 #[deprecated(note = "renamed to `rename_message_types`")]
 pub fn with_messages(depth: Depth, text: &str) -> String {
     rename_message_types(depth, text)
+}
+
+/// Like [`probe_strategy_key`], but returns the key as a string.
+#[deprecated(note = "use `probe_strategy_key`, which returns a `Key`")]
+pub fn probe_key(probe: ProbeStrategy) -> &'static str {
+    probe_strategy_key(probe).as_str()
+}
+
+impl Locale {
+    /// Returns the text of `key`, or the key itself if there is no such text.
+    #[deprecated(note = "use `get` with a `Key`, or `lookup`")]
+    pub fn text(self, key: &str) -> Cow<'static, str> {
+        if key == keys::LANGUAGE_TAG.as_str() {
+            return self.lang().into();
+        }
+        self.lookup(key).unwrap_or_else(|| key.to_owned().into())
+    }
+
+    /// Like [`format`](Self::format), but takes the key as a string.
+    #[deprecated(note = "use `format` with a `Key`")]
+    pub fn fill(self, key: &str, args: &[(&str, String)]) -> String {
+        self.fill_text(&self.text(key), args)
+    }
+}
+
+/// Like [`rich_text::render`], but takes the key as a string.
+#[deprecated(note = "use `rich_text::render` with a `Key`")]
+pub fn prose(locale: Locale, shown: OptionalParts, key: &str, args: &[(&str, String)]) -> RichText {
+    rich_text::render_template(locale, shown, &locale.text(key), args)
+}
+
+/// Like [`describe_step`], but identifies the sentences by string keys.
+#[deprecated(note = "use `describe_step`")]
+pub fn tell(lab: &Lab, events: &[Event], depth: Depth) -> Told {
+    let description = describe_step(lab, events, depth);
+    let key = |sentence: keys::Sentence| sentence.key().as_str();
+    Told {
+        headline: key(description.headline),
+        why: description.reasons.iter().copied().map(key).collect(),
+        next: description.suggestion.map(key),
+        forward: description.suggests_step,
+        bad: description.is_violation,
+        is_event: description.is_event,
+        description,
+    }
+}
+
+/// A [`StepDescription`] that identifies its sentences by string keys.
+#[deprecated(note = "use `StepDescription`")]
+#[derive(Clone, Debug, PartialEq)]
+pub struct Told {
+    /// The key of [`StepDescription::headline`].
+    pub headline: &'static str,
+    /// The keys of [`StepDescription::reasons`].
+    pub why: Vec<&'static str>,
+    /// The key of [`StepDescription::suggestion`].
+    pub next: Option<&'static str>,
+    /// Whether the suggestion is to step forward.
+    pub forward: bool,
+    /// Whether the headline reports a violated invariant.
+    pub bad: bool,
+    /// Whether the headline is about an event. Otherwise it describes the state of the cluster.
+    pub is_event: bool,
+    description: StepDescription,
+}
+
+impl Told {
+    /// Like [`StepDescription::render`], but takes the key as a string.
+    pub fn prose(&self, locale: Locale, key: &str) -> RichText {
+        self.description.render_template(locale, &locale.text(key))
+    }
+
+    /// The former name of [`StepDescription::headline_text`].
+    pub fn text(&self, locale: Locale) -> String {
+        rich_text::plain(&self.prose(locale, self.headline))
+    }
+
+    /// The same as [`StepDescription::values`].
+    pub fn values(&self, locale: Locale) -> Vec<(&'static str, String)> {
+        self.description.values(locale)
+    }
+
+    /// The former name of [`StepDescription::render_reasons`].
+    pub fn reasons(&self, locale: Locale) -> RichText {
+        rich_text::join_sentences(locale, self.why.iter().map(|key| self.prose(locale, key)))
+    }
+
+    /// The former name of [`StepDescription::belongs_in_history`].
+    pub fn matters(&self) -> bool {
+        self.current_description().belongs_in_history()
+    }
+
+    /// The former name of [`StepDescription::notable_headline`].
+    pub fn news(&self) -> Option<NotableHeadline> {
+        self.current_description().notable_headline()
+    }
+
+    /// Returns the description with the caller's changes to `headline` and `is_event`.
+    fn current_description(&self) -> StepDescription {
+        let mut description = self.description.clone();
+        let mut sentences = keys::Sentence::ALL.iter();
+        if let Some(headline) = sentences.find(|sentence| sentence.key().as_str() == self.headline)
+        {
+            description.headline = *headline;
+        }
+        description.is_event = self.is_event;
+        description
+    }
 }

@@ -1,14 +1,15 @@
 //! The candidate sentences for a step, before their claims are checked.
 
 use crate::arg::{Arg, IntoArg, typed_args};
+use crate::keys::Sentence;
 use crate::step_context::VoterCount;
 
 /// A headline with its candidate reasons and suggestions.
-#[derive(Default)]
+
 pub(crate) struct Draft {
-    pub headline: &'static str,
+    pub headline: Sentence,
     /// One list of alternatives per reason. The first alternative whose claims hold is used.
-    pub reasons: Vec<Vec<&'static str>>,
+    pub reasons: Vec<Vec<Sentence>>,
     /// Alternatives for what the user could try next. The first applicable one is used.
     pub suggestions: Vec<Suggestion>,
     /// The placeholder values, which all sentences of the draft share.
@@ -22,57 +23,64 @@ pub(crate) struct Draft {
 /// A sentence that proposes something for the user to do.
 #[derive(Clone, Copy)]
 pub(crate) struct Suggestion {
-    pub sentence: &'static str,
+    pub sentence: Sentence,
     /// Whether it only proposes to step forward, which also works in a trace or an etcd test script.
     pub steps_forward: bool,
 }
 
 impl Draft {
-    pub fn new(headline: &'static str, args: &[(&'static str, Arg)]) -> Self {
+    pub fn new(headline: Sentence, args: &[(&'static str, Arg)]) -> Self {
         Draft {
             headline,
             args: args.to_vec(),
-            ..Draft::default()
+            reasons: Vec::new(),
+            suggestions: Vec::new(),
+            is_violation: false,
+            preferred: None,
         }
     }
 
     /// Starts a fallback draft with the same arguments, which is used if the claims of the current
     /// headline do not hold. Later calls change only the fallback.
-    pub fn fall_back_to(self, headline: &'static str) -> Self {
+    pub fn fall_back_to(self, headline: Sentence) -> Self {
         let mut fallback = Draft::new(headline, &self.args);
         fallback.preferred = Some(Box::new(self));
         fallback
     }
 
     /// Adds a reason, which is used if its claims hold.
-    pub fn reason(self, key: &'static str) -> Self {
-        self.first_reason(&[key])
+    pub fn reason(self, sentence: Sentence) -> Self {
+        self.first_reason(&[sentence])
     }
 
     /// Adds one reason: the first of `alternatives` whose claims hold.
-    pub fn first_reason(mut self, alternatives: &[&'static str]) -> Self {
+    pub fn first_reason(mut self, alternatives: &[Sentence]) -> Self {
         self.reasons.push(alternatives.to_vec());
         self
     }
 
     /// Adds a reason only if `condition` is true.
-    pub fn reason_if(self, condition: bool, key: &'static str) -> Self {
-        if condition { self.reason(key) } else { self }
+    pub fn reason_if(self, condition: bool, sentence: Sentence) -> Self {
+        if condition {
+            self.reason(sentence)
+        } else {
+            self
+        }
     }
 
     /// Adds a suggestion for something that the user could do.
-    pub fn suggest(mut self, key: &'static str) -> Self {
+    pub fn suggest(mut self, sentence: Sentence) -> Self {
         self.suggestions.push(Suggestion {
-            sentence: key,
+            sentence,
             steps_forward: false,
         });
         self
     }
 
     /// Adds a suggestion to step forward.
-    pub fn suggest_step(mut self, key: &'static str) -> Self {
+    pub fn suggest_step(mut self, sentence: Sentence) -> Self {
         self.suggestions.push(Suggestion {
-            sentence: key,
+            sentence,
             steps_forward: true,
         });
         self

@@ -1,6 +1,7 @@
 //! Formats the values that many sentences contain, such as node names, index ranges and times.
 use crate::args;
 use crate::i18n::Locale;
+use crate::keys;
 use cluster::view::HostStage;
 use raft_core::{MessageType, ProgressState};
 
@@ -39,15 +40,15 @@ pub fn node_or_none(id: u64) -> String {
 /// Formats a list of node ids with the language's separator: `n1, n2, n3`.
 pub fn nodes(locale: Locale, ids: &[u64]) -> String {
     let names: Vec<String> = ids.iter().copied().map(node).collect();
-    names.join(&locale.text("word.list"))
+    names.join(&locale.get(keys::WORD_LIST))
 }
 
 /// Formats an inclusive range of log indexes: `entry 5` or `entries 5–7`.
 pub fn entries(locale: Locale, first: u64, last: u64) -> String {
     if first == last {
-        locale.fill("word.entry", args![index = first])
+        locale.format(keys::WORD_ENTRY, args![index = first])
     } else {
-        locale.fill("word.entries", args![first = first, last = last])
+        locale.format(keys::WORD_ENTRIES, args![first = first, last = last])
     }
 }
 

@@ -2,6 +2,7 @@
 //!
 //! Every visible text has a key in `web/locales/`, and the code contains no text. The web app
 //! fetches only the file of its language.
+use crate::keys::{self, Key};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
@@ -68,7 +69,10 @@ impl Locale {
 
     /// Returns the value for the HTML `lang` attribute.
     pub fn lang(self) -> String {
-        self.text("language.tag").into_owned()
+        // The pseudo-locale must not double this text, because it is not shown.
+        Self(self.language().tag)
+            .get(keys::LANGUAGE_TAG)
+            .into_owned()
     }
 
     /// Returns the language for a tag such as `zh-CN`, or `None` if it is not supported.
@@ -82,20 +86,21 @@ impl Locale {
         all.into_iter().find(|locale| locale.tag() == primary)
     }
 
-    pub fn text(self, key: &str) -> Cow<'static, str> {
-        if self == Self::PSEUDO {
-            let text = Self::EN.text(key);
-            // The tag is not shown to people.
-            return match key {
-                "language.tag" => text,
-                _ => Cow::Owned(format!("{text} {text}")),
-            };
-        }
-        match self.texts().get(key) {
-            Some(text) => Cow::Borrowed(text),
-            // A missing text shows its key, which a test finds first.
-            None => Cow::Owned(key.to_owned()),
-        }
+    /// Returns the text of `key`, or the key itself while the language is not loaded.
+    pub fn get(self, key: Key) -> Cow<'static, str> {
+        self.lookup(key.as_str())
+            .unwrap_or(Cow::Borrowed(key.as_str()))
+    }
+
+    /// Returns the text of a key that is built from data at run time, such as `scenario.NAME`.
+    /// Returns `None` if there is no such text or the language is not loaded.
+    pub fn lookup(self, key: &str) -> Option<Cow<'static, str>> {
+        let text = self.texts().get(key)?;
+        Some(if self == Self::PSEUDO {
+            Cow::Owned(format!("{text} {text}"))
+        } else {
+            Cow::Borrowed(text.as_str())
+        })
     }
 
     /// Returns the language that provides this locale's texts. For the pseudo-locale, that is
@@ -139,9 +144,9 @@ impl Locale {
         self.language().texts.get().unwrap_or(&NONE)
     }
 
-    /// The text of a key with its placeholders `%{name}` filled in. Values are not searched for placeholders.
-    pub fn fill(self, key: &str, args: &[(&str, String)]) -> String {
-        self.fill_text(&self.text(key), args)
+    /// Returns the text of `key` with each `%{name}` replaced by its value from `args`.
+    pub fn format(self, key: Key, args: &[(&str, String)]) -> String {
+        self.fill_text(&self.get(key), args)
     }
 
     /// Replaces each `%{name}` in `text` with its value from `args`. Values are not searched for
@@ -169,4 +174,26 @@ macro_rules! args {
     ($($name:ident $(= $value:expr)?),* $(,)?) => {
         &[$((stringify!($name), $crate::args!(@value $name $($value)?))),*][..]
     };
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_key_built_at_run_time_may_have_no_text() {
+        assert_eq!(
+            Locale::ZH.lookup("app.close"),
+            Some(Locale::ZH.get(keys::APP_CLOSE))
+        );
+        assert_eq!(Locale::ZH.lookup("scenario.unknown"), None);
+        assert_eq!(Locale::PSEUDO.lookup("scenario.unknown"), None);
+    }
+
+    #[test]
+    fn the_pseudo_locale_doubles_texts_but_not_the_lang_attribute() {
+        let text = Locale::PSEUDO.format(keys::WORD_ENTRY, args![index = 7]);
+        assert_eq!(text, "entry 7 entry 7");
+        assert_eq!(Locale::PSEUDO.lang(), "en");
+    }
 }

@@ -9,21 +9,27 @@
 mod arg;
 mod claims;
 mod compat;
+mod description;
 mod draft;
 mod election_wait;
 pub mod format;
 mod headline;
 pub mod i18n;
+pub mod keys;
+mod labels;
 pub mod narration;
 pub mod rich_text;
 mod setting;
 mod step_context;
 
-#[allow(deprecated)]
-pub use compat::{News, latest};
 #[doc(hidden)]
-pub use compat::{prose, texts, words};
+pub use compat::modules::{prose, texts, words};
+#[allow(deprecated)]
+pub use compat::{News, Told, latest, probe_key, tell};
+pub use description::{NotableHeadline, StepDescription};
 pub use election_wait::ms_until_election;
-pub use headline::{NotableHeadline, Told, tell};
-pub use setting::{probe_key, setting_text};
+pub use headline::describe_step;
+pub use keys::{Key, Sentence};
+pub use labels::{invariant_key, probe_strategy_key, rule_key};
+pub use setting::setting_text;
 pub use step_context::running_nodes_by_term;

@@ -29,6 +29,7 @@ pub use network::message_fields;
 
 use crate::format::Field;
 use crate::i18n::Locale;
+use crate::keys::Key;
 use cluster::event::{Event, LogEvent};
 
 /// Where the behaviour behind an event is specified and implemented.
@@ -59,9 +60,9 @@ pub const DETAIL_THRESHOLD: u8 = 30;
 
 impl EventDescription {
     /// Creates a description from the text of `key`, without fields or a source.
-    fn new(locale: Locale, weight: u8, key: &str, args: Vec<(&'static str, String)>) -> Self {
+    fn new(locale: Locale, weight: u8, key: Key, args: Vec<(&'static str, String)>) -> Self {
         EventDescription {
-            text: locale.fill(key, &args),
+            text: locale.format(key, &args),
             weight,
             fields: Vec::new(),
             source: None,

@@ -1,14 +1,20 @@
 //! Parses the markup in locale texts.
 //!
-//! The markup is `**subject**`,
-//! `` `value` ``, `[key]`, `‹details›` for the etcd view only, and `«guarantees»` for unmodified
-//! Raft only. It is parsed before placeholders are filled, so that values are never mistaken for
-//! markup.
+//! | Markup | Meaning |
+//! |---|---|
+//! | `**n1**` | the subject of the sentence |
+//! | `` `x=1` `` | a value |
+//! | `[Space]` | a keyboard key |
+//! | `‹…›` | details that only the etcd view shows |
+//! | `«…»` | guarantees that only hold for unmodified Raft |
+//!
+//! Markup is parsed before placeholders are filled, so that values are never mistaken for it.
 
 use crate::i18n::Locale;
+use crate::keys::{self, Key};
 
 #[allow(deprecated)]
-pub use crate::compat::{Piece, Prose, Shown};
+pub use crate::compat::{Piece, Prose, Shown, prose};
 
 /// A run of text with one style.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,14 +43,38 @@ pub struct OptionalParts {
 
 /// Returns the language's separator between two sentences.
 pub fn space(locale: Locale) -> Segment {
-    Segment::Plain(locale.text("word.space").into_owned())
+    Segment::Plain(locale.get(keys::WORD_SPACE).into_owned())
 }
 
-/// The text of a key with its placeholders filled in.
-pub fn prose(locale: Locale, parts: OptionalParts, key: &str, args: &[(&str, String)]) -> RichText {
-    let text = locale.text(key);
+/// Concatenates sentences with the language's separator between them.
+pub(crate) fn join_sentences(
+    locale: Locale,
+    sentences: impl Iterator<Item = RichText>,
+) -> RichText {
+    let mut segments = RichText::new();
+    for sentence in sentences {
+        if !segments.is_empty() {
+            segments.push(space(locale));
+        }
+        segments.extend(sentence);
+    }
+    segments
+}
+
+/// Parses the markup in the text of `key` and fills in its placeholders from `args`.
+pub fn render(locale: Locale, parts: OptionalParts, key: Key, args: &[(&str, String)]) -> RichText {
+    render_template(locale, parts, &locale.get(key), args)
+}
+
+/// Parses the markup in `template` and fills in its placeholders from `args`.
+pub(crate) fn render_template(
+    locale: Locale,
+    parts: OptionalParts,
+    template: &str,
+    args: &[(&str, String)],
+) -> RichText {
     let mut segments = Vec::new();
-    let mut rest = &*text;
+    let mut rest = template;
     while let Some(at) = rest.find(['*', '`', '[', '‹', '«']) {
         let (before, marked) = rest.split_at(at);
         segments.push(Segment::Plain(locale.fill_text(before, args)));
@@ -78,8 +108,11 @@ pub fn prose(locale: Locale, parts: OptionalParts, key: &str, args: &[(&str, Str
 
 /// A value as typed, or the words for an entry without one.
 fn value(locale: Locale, text: String, is_first: bool) -> Segment {
-    let is_words = |key: &&str| text.contains(&*locale.text(key));
-    match ["told.the_empty", "told.the_change"].iter().any(is_words) {
+    let is_words = |key: &Key| text.contains(&*locale.get(*key));
+    match [keys::TOLD_THE_EMPTY, keys::TOLD_THE_CHANGE]
+        .iter()
+        .any(is_words)
+    {
         true if is_first => {
             let mut text = text;
             if let Some(first) = text.get_mut(..1) {
@@ -110,7 +143,7 @@ mod tests {
     #[test]
     fn markup_in_a_text_is_parsed_and_in_a_value_is_not() {
         let args = args![node = "n1", value = "**x**=[1]", index = 2];
-        let segments = prose(Locale::EN, OptionalParts::default(), "told.takes", args);
+        let segments = render(Locale::EN, OptionalParts::default(), keys::TOLD_TAKES, args);
         assert_eq!(segments[0], Segment::Strong("n1".to_owned()));
         assert!(
             segments.contains(&Segment::Code("**x**=[1]".to_owned())),

@@ -5,6 +5,7 @@ use cluster::event::{ClientEvent, Event, NetworkEvent, NodeEvent};
 use cluster::input::{Input, NodeInput};
 use cluster::view::{Durability, MessageView, NodeView};
 use raft_core::{MessageType, NodeId, RaftEvent, StateType};
+use story::Sentence;
 
 /// The arguments of a step's sentences, with everything needed to judge them.
 pub struct Judge<'a> {
@@ -95,12 +96,12 @@ impl Judge<'_> {
     }
 
     /// Returns what a sentence predicts, if anything.
-    pub fn prediction(&self, key: &str) -> Option<Prediction> {
-        match key {
-            "told.committed" => Some(Prediction::StaysCommitted(
+    pub fn prediction(&self, sentence: Sentence) -> Option<Prediction> {
+        match sentence {
+            Sentence::Committed => Some(Prediction::StaysCommitted(
                 self.oracle.entries_named(self.arg("value")),
             )),
-            "told.gave_up_replaced" => {
+            Sentence::GaveUpReplaced => {
                 Some(Prediction::NeverCommitted(self.arg("value").to_owned()))
             }
             _ => None,
@@ -108,7 +109,8 @@ impl Judge<'_> {
     }
 
     /// Returns whether a sentence is true, or `None` if the oracle cannot judge it.
-    pub fn is_true(&self, key: &str) -> Option<bool> {
+    #[expect(clippy::too_many_lines, reason = "one flat arm per sentence")]
+    pub fn is_true(&self, sentence: Sentence) -> Option<bool> {
         let oracle = self.oracle;
         let value = self.arg("value");
         let named = || oracle.entries_named(value);
@@ -124,11 +126,11 @@ impl Judge<'_> {
         // After a crash that follows a stage, the state before the step is not the state at the
         // crash.
         let is_manual = matches!(self.input, Input::Node(_, NodeInput::Crash));
-        Some(match key {
-            "told.crash_led" | "told.crash_kept" if !is_manual => return None,
-            "told.crash_loses" | "told.crash_copy" => !value.is_empty(),
+        Some(match sentence {
+            Sentence::CrashLed | Sentence::CrashKept if !is_manual => return None,
+            Sentence::CrashLoses | Sentence::CrashCopy => !value.is_empty(),
             // No other node and no message has any of the lost entries.
-            "told.crash_loses_why" => {
+            Sentence::CrashLosesWhy => {
                 let carries_lost_entry = |message: &MessageView| {
                     let mut entries = message.text.entries().into_iter();
                     entries.any(|entry| removed().any(|lost| lost == (entry.index, entry.term)))
@@ -141,27 +143,27 @@ impl Judge<'_> {
                 !oracle.nodes.iter().any(has_any)
                     && !oracle.lab.messages().iter().any(carries_lost_entry)
             }
-            "told.crash_copy_why" => {
+            Sentence::CrashCopyWhy => {
                 let others = self.ids("others");
                 others
                     .iter()
                     .all(|id| removed().all(|lost| oracle.has(*id, lost)))
             }
-            "told.crash_led" => self.node_before("node")?.role == StateType::Leader,
-            "told.crash_kept" => {
+            Sentence::CrashLed => self.node_before("node")?.role == StateType::Leader,
+            Sentence::CrashKept => {
                 let (disk, memory) = (self.node("node")?, self.node_before("node")?);
                 (disk.term, disk.vote) == (memory.term, memory.vote)
             }
-            "told.restarted_forgot" | "told.elected_with" => {
+            Sentence::RestartedForgot | Sentence::ElectedWith => {
                 let node = self.node("node")?.id;
                 let held = |entry: &EntryId| oracle.entry(node, *entry).is_some();
                 named()
                     .iter()
                     .any(|entry| held(entry) && oracle.is_committed(*entry))
             }
-            "told.restarted_empty" => self.node("node")?.log.last == 0,
+            Sentence::RestartedEmpty => self.node("node")?.log.last == 0,
             // The named side can make progress, and only its voters are counted.
-            "told.split_why" => {
+            Sentence::SplitWhy => {
                 let side = voters(oracle.config(), |id| self.ids("side").contains(&id));
                 let works = |id| {
                     let node = oracle.node(id).filter(|_| side.contains(&id));
@@ -169,35 +171,37 @@ impl Judge<'_> {
                 };
                 side.len() as u64 == have && oracle.is_quorum(oracle.config(), works)
             }
-            "told.leader_cut_why" => !oracle.reaches_quorum(self.node("node")?),
-            "told.isolated_why" => self.reachability("leader")? == (true, have),
-            "told.cannot_win" | "told.takes_alone_why" | "told.read_asked_alone" => {
+            Sentence::LeaderCutWhy => !oracle.reaches_quorum(self.node("node")?),
+            Sentence::IsolatedWhy => self.reachability("leader")? == (true, have),
+            Sentence::CannotWin | Sentence::TakesAloneWhy | Sentence::ReadAskedAlone => {
                 self.reachability("node")? == (false, have)
             }
-            "told.votes_next" => self.reachability("node")?.0,
-            "told.crash_led_next" | "told.play_next" => can_elect(),
-            "told.too_few" => !can_elect(),
-            "told.nobody" => oracle.leader().is_none(),
-            "told.leads" => oracle.leader()?.term == self.number("term"),
-            "told.restart_next" => {
+            Sentence::VotesNext => self.reachability("node")?.0,
+            Sentence::CrashLedNext | Sentence::PlayNext => can_elect(),
+            Sentence::TooFew => !can_elect(),
+            Sentence::Nobody => oracle.leader().is_none(),
+            Sentence::Leads => oracle.leader()?.term == self.number("term"),
+            Sentence::RestartNext => {
                 let restart = Input::Node(self.id("node"), NodeInput::Restart);
                 oracle.lab.check(&restart).is_ok()
             }
-            "told.heal_next" => !oracle.lab.network_faults().is_empty(),
-            "told.link_cut_why" => self.node("from")?.up && self.node("to")?.up,
-            "told.healed" => oracle.lab.cuts().is_empty(),
-            "told.healed_term" => self.node("node")?.term > self.node("leader")?.term,
-            "told.healed_two" => self.node("old")?.role == StateType::Leader,
-            "told.done_why" => {
+            Sentence::HealNext => !oracle.lab.network_faults().is_empty(),
+            Sentence::LinkCutWhy => self.node("from")?.up && self.node("to")?.up,
+            Sentence::Healed => oracle.lab.cuts().is_empty(),
+            Sentence::HealedTerm => self.node("node")?.term > self.node("leader")?.term,
+            Sentence::HealedTwo => self.node("old")?.role == StateType::Leader,
+            Sentence::DoneWhy => {
                 let answered = oracle.events.iter().find_map(|event| match event {
                     Event::Client(ClientEvent::RequestAnswered { index, .. }) => Some(*index),
                     _ => None,
                 });
                 self.node("node")?.log.machine >= answered?
             }
-            "told.gave_up_replaced" => !oracle.committed.values().any(|(_, text)| **text == *value),
+            Sentence::GaveUpReplaced => {
+                !oracle.committed.values().any(|(_, text)| **text == *value)
+            }
             // The request can still take effect: some nodes have it, and none has applied it.
-            "told.gave_up_held" => {
+            Sentence::GaveUpHeld => {
                 let applied = |entry: &EntryId| {
                     let mut running = oracle.nodes.iter().filter(|node| node.up);
                     oracle.is_committed(*entry) && running.any(|node| node.log.machine >= entry.0)
@@ -205,20 +209,20 @@ impl Judge<'_> {
                 let holders = self.ids("holders");
                 !named().iter().any(applied) && holders.iter().all(|id| oracle.has_text(*id, value))
             }
-            "told.takes" => {
+            Sentence::Takes => {
                 let view = oracle.entry_at(self.id("node"), self.number("index"))?;
                 view.text.chars().take(40).eq(value.chars().take(40))
             }
-            "told.takes_why" => {
+            Sentence::TakesWhy => {
                 let view = oracle.entry_at(self.id("node"), self.number("index"))?;
                 view.durability != Durability::Stored
             }
-            "told.forwards" => self.node("node")?.lead == self.id("leader"),
+            Sentence::Forwards => self.node("node")?.lead == self.id("leader"),
             // A read adds nothing to the log.
-            "told.forwards_why" => !self.request_matches(|text| text.starts_with("get ")),
-            "told.refused_leaderless" => self.node("node")?.lead == 0,
+            Sentence::ForwardsWhy => !self.request_matches(|text| text.starts_with("get ")),
+            Sentence::RefusedLeaderless => self.node("node")?.lead == 0,
             // A retry cannot apply the request twice.
-            "told.refused_told" => {
+            Sentence::RefusedTold => {
                 ["del ", "cas ", "get "]
                     .iter()
                     .any(|verb| value.starts_with(verb))
@@ -227,41 +231,41 @@ impl Judge<'_> {
                         .iter()
                         .any(|node| oracle.has_text(node.id, value))
             }
-            "told.elected" | "told.stands_pre" => {
+            Sentence::Elected | Sentence::StandsPre => {
                 let is_granted = oracle.delivered().all(|answer| !answer.reject);
                 have == granted_votes(self.node_before("node")?, is_granted.into())
             }
-            "told.counts" => have == granted_votes(self.node("node")?, 0),
-            "told.two_lead_why" => self.node("old")?.term < self.node("new")?.term,
-            "told.deposed" => {
+            Sentence::Counts => have == granted_votes(self.node("node")?, 0),
+            Sentence::TwoLeadWhy => self.node("old")?.term < self.node("new")?.term,
+            Sentence::Deposed => {
                 let (from, term) = (self.id("from"), self.number("term"));
                 oracle.delivered().any(|m| m.from == from && m.term >= term)
             }
-            "told.deposed_vote" => {
+            Sentence::DeposedVote => {
                 let asked = (self.id("from"), self.number("term"));
                 let votes = [MessageType::MsgVote, MessageType::MsgPreVote];
                 oracle
                     .delivered()
                     .any(|m| (m.from, m.term) == asked && votes.contains(&m.kind))
             }
-            "told.no_quorum" => oracle.events.iter().any(|event| {
+            Sentence::NoQuorum => oracle.events.iter().any(|event| {
                 let Event::Node(NodeEvent::Raft { event, .. }) = event else {
                     return false;
                 };
                 matches!(event, RaftEvent::SteppedDown { .. })
             }),
-            "told.hands_over" | "told.prepares" => {
+            Sentence::HandsOver | Sentence::Prepares => {
                 self.node_before("leader")?.role == StateType::Leader
                     && self.node("leader")?.lead_transferee == self.id("peer")
             }
-            "told.drops" => {
+            Sentence::Drops => {
                 let (index, term) = removed().find(|(index, _)| *index == self.number("index"))?;
                 let sent = oracle.delivered().filter(|m| m.from == self.id("leader"));
                 let mut sent = sent.flat_map(|message| message.text.entries());
                 sent.any(|entry| entry.index == index && entry.term != term)
             }
-            "told.drops_committed_why" => removed().any(|entry| is_committed(&entry)),
-            "told.survived" => named().iter().any(|entry| {
+            Sentence::DropsCommittedWhy => removed().any(|entry| is_committed(&entry)),
+            Sentence::Survived => named().iter().any(|entry| {
                 let leader = self.id("leader");
                 let is_inherited = oracle
                     .leaders
@@ -271,55 +275,57 @@ impl Judge<'_> {
                     && oracle.has(leader, *entry)
                     && (is_inherited || !oracle.is_unmodified)
             }),
-            "told.knows_all_why" => {
+            Sentence::KnowsAllWhy => {
                 let leader = self.node("leader")?;
                 oracle.entry_at(leader.id, self.number("last"))?.term == leader.term
             }
-            "told.older_why" => self.number("old") < self.node("leader")?.term,
-            "told.in_memory" => {
+            Sentence::OlderWhy => self.number("old") < self.node("leader")?.term,
+            Sentence::InMemory => {
                 let node = self.id("node");
                 let is_new = |entry: &EntryId| {
                     oracle.has(node, *entry) && !oracle.has_persisted(node, *entry)
                 };
                 named().iter().any(is_new)
             }
-            "told.drops_why" | "told.drops_all_why" => !removed().any(|e| oracle.is_committed(e)),
-            "told.committed" => {
+            Sentence::DropsWhy | Sentence::DropsAllWhy => {
+                !removed().any(|e| oracle.is_committed(e))
+            }
+            Sentence::Committed => {
                 named().iter().any(is_committed)
                     && named()
                         .iter()
                         .any(|entry| oracle.durable_voter_count(*entry) == have)
             }
-            "told.knows" | "told.knows_all" | "told.learns" | "told.gave_up_committed" => {
+            Sentence::Knows | Sentence::KnowsAll | Sentence::Learns | Sentence::GaveUpCommitted => {
                 named().iter().any(is_committed)
             }
-            "told.knows_why" => {
+            Sentence::KnowsWhy => {
                 let (config, holders) = (&self.node("leader")?.config, self.ids("holders"));
                 let hold =
                     |entry: &EntryId| holders.iter().all(|id| oracle.has_persisted(*id, *entry));
                 named().iter().any(hold) && oracle.is_quorum(config, |id| holders.contains(&id))
             }
-            "told.learns_why" => {
+            Sentence::LearnsWhy => {
                 let leader = self.id("leader");
                 leader > 0 && oracle.delivered().next().is_none_or(|m| m.from == leader)
             }
             // With asynchronous writes, messages do not wait for the disk.
-            "told.ready_why" => self.node("node")?.host.threads.is_empty(),
-            "told.on_disk" | "told.on_disk_follower" => named()
+            Sentence::ReadyWhy => self.node("node")?.host.threads.is_empty(),
+            Sentence::OnDisk | Sentence::OnDiskFollower => named()
                 .iter()
                 .any(|entry| oracle.has_persisted(self.id("node"), *entry)),
-            "told.written" => named().iter().any(|entry| {
+            Sentence::Written => named().iter().any(|entry| {
                 let view = oracle.entry(self.id("node"), *entry);
                 view.is_some_and(|view| view.durability != Durability::Unstable)
             }),
-            "told.count_disks" => {
+            Sentence::CountDisks => {
                 named().is_empty()
                     || named()
                         .iter()
                         .any(|entry| oracle.durable_voter_count(*entry) == have)
             }
             // The leader has not committed the entry and still waits for disks.
-            "told.on_disk_leader" => {
+            Sentence::OnDiskLeader => {
                 let leader = oracle.node(self.id("node"))?;
                 let waits = |entry: &EntryId| {
                     entry.0 > leader.log.committed
@@ -328,7 +334,7 @@ impl Judge<'_> {
                 named().is_empty() || named().iter().any(waits)
             }
             // Every follower gets the same entries.
-            "told.sends" => {
+            Sentence::Sends => {
                 let mut sent = oracle.events.iter().filter_map(|event| match event {
                     Event::Network(NetworkEvent::Sent { message }) => message
                         .entries
@@ -338,12 +344,12 @@ impl Judge<'_> {
                 let first = sent.next();
                 sent.all(|entries| Some(entries) == first)
             }
-            "told.confirmed" => {
+            Sentence::Confirmed => {
                 let has = |entry: &EntryId| oracle.has(self.id("node"), *entry);
                 named().is_empty() || named().iter().any(has)
             }
-            "told.lost_down" => !self.node("to")?.up,
-            "told.lost" => {
+            Sentence::LostDown => !self.node("to")?.up,
+            Sentence::Lost => {
                 let is_meant = |kind: MessageType| match self.arg("message") {
                     "answer" => format!("{kind:?}").ends_with("Resp"),
                     "append" => kind == MessageType::MsgApp,
@@ -357,72 +363,72 @@ impl Judge<'_> {
                         if (message.from, message.to) == link && is_meant(message.kind))
                 })
             }
-            "told.stands_why" | "told.stands_told" => {
+            Sentence::StandsWhy | Sentence::StandsTold => {
                 let node = self.node("node")?;
                 let voters = Vec::from_iter(voters(&node.config, |id| id != node.id));
                 let is_manual = matches!(self.input, Input::Node(_, NodeInput::Campaign));
                 !voters.is_empty()
                     && voters == self.ids("others")
-                    && (is_manual || key != "told.stands_told")
+                    && (is_manual || sentence != Sentence::StandsTold)
             }
-            "told.again_why" => {
+            Sentence::AgainWhy => {
                 let node = self.node_before("node")?;
                 (node.role, node.term) == (StateType::Candidate, self.number("old"))
             }
-            "told.votes_why" | "told.would_vote_why" | "told.refuses_why" => {
+            Sentence::VotesWhy | Sentence::WouldVoteWhy | Sentence::RefusesWhy => {
                 let (message, log) = (oracle.delivered().next()?, self.node_before("node")?.log);
                 let is_behind = (message.log_term, message.index) < (log.last_term, log.last);
-                is_behind == (key == "told.refuses_why")
+                is_behind == (sentence == Sentence::RefusesWhy)
             }
-            "told.would_vote" => oracle.delivered().next()?.kind == MessageType::MsgPreVote,
-            "told.ignores" => self.id("leader") > 0,
-            "told.refuses_voted" => {
+            Sentence::WouldVote => oracle.delivered().next()?.kind == MessageType::MsgPreVote,
+            Sentence::Ignores => self.id("leader") > 0,
+            Sentence::RefusesVoted => {
                 let (message, node) = (oracle.delivered().next()?, self.node("node")?);
                 message.kind != MessageType::MsgVote || message.term == node.term
             }
-            "told.follows_why" => self.node_before("node")?.term == self.number("term"),
-            "told.follows" => {
+            Sentence::FollowsWhy => self.node_before("node")?.term == self.number("term"),
+            Sentence::Follows => {
                 let node = self.node("node")?;
                 (node.lead, node.term) == (self.id("leader"), self.number("term"))
             }
-            "told.refuses_append" => {
+            Sentence::RefusesAppend => {
                 let view = oracle.entry_at(self.id("node"), self.number("index"));
                 let snapshot = self.node("node")?.log.snapshot;
                 view.map_or(snapshot.1, |view| view.term) == self.number("own")
             }
-            "told.too_short" => self.node("node")?.log.last == self.number("last"),
-            "told.back" | "told.back_one" | "told.back_sure" => {
+            Sentence::TooShort => self.node("node")?.log.last == self.number("last"),
+            Sentence::Back | Sentence::BackOne | Sentence::BackSure => {
                 let mut rows = self.node("leader")?.progress.iter();
                 let row = rows.find(|row| row.follower == self.id("node"))?;
                 row.next == self.number("next") || !row.inflights.slots.is_empty()
             }
             // A node that is not the leader forwards the change instead.
-            "told.change" => self.node_before("leader")?.role == StateType::Leader,
-            "told.quiet" | "told.quiet_running" => {
+            Sentence::Change => self.node_before("leader")?.role == StateType::Leader,
+            Sentence::Quiet | Sentence::QuietRunning => {
                 let leader = self.node("leader")?;
                 let mut members = leader.config.voters.iter().chain(&leader.config.learners);
                 members.all(|id| {
                     let node = oracle.node(*id);
-                    let counts = node.filter(|node| node.up || key == "told.quiet");
+                    let counts = node.filter(|node| node.up || sentence == Sentence::Quiet);
                     let last = (leader.log.last, leader.log.last_term);
                     counts.is_none_or(|node| (node.log.last, node.log.last_term) == last)
                 })
             }
-            "told.quiet_why" => {
+            Sentence::QuietWhy => {
                 let (leader, cuts) = (self.node("leader")?, oracle.lab.cuts());
                 let mut voters = leader.config.voters.iter();
                 !leader.paused && voters.all(|id| !cuts.contains(&(leader.id, *id)))
             }
-            "told.under_way" => {
+            Sentence::UnderWay => {
                 let log = oracle.leader()?.log;
                 oracle.durable_voter_count((log.last, log.last_term)) == have
             }
             // No leader with a higher term exists that could commit instead.
-            "told.stuck" => {
+            Sentence::Stuck => {
                 self.node("leader")?.term >= oracle.leader()?.term
                     && self.reachability("leader")? == (false, have)
             }
-            "told.read_asked_why" => !self.request_matches(|text| !text.contains("read=index")),
+            Sentence::ReadAskedWhy => !self.request_matches(|text| !text.contains("read=index")),
             _ => return None,
         })
     }

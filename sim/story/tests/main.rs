@@ -1,5 +1,6 @@
 //! Checks the narration of random and shipped runs against an oracle that shares no logic with it.
 
+mod compat;
 mod judge;
 mod oracle;
 mod random_runs;
@@ -13,6 +14,7 @@ use std::collections::BTreeMap;
 use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
+use story::Sentence;
 use story::format::Depth;
 use story::i18n::Locale;
 use story::rich_text::plain;
@@ -21,7 +23,7 @@ use walkdir::WalkDir;
 
 /// The sentences that were found to be false.
 #[derive(Default)]
-struct FalseSentences(BTreeMap<&'static str, Occurrences>);
+struct FalseSentences(BTreeMap<Sentence, Occurrences>);
 
 /// How often a sentence was false, and where it was first false.
 #[derive(Debug)]
@@ -32,12 +34,12 @@ struct Occurrences {
 }
 
 impl FalseSentences {
-    fn add(&mut self, key: &'static str, example: String) {
+    fn add(&mut self, sentence: Sentence, example: String) {
         let first = Occurrences {
             count: 0,
             first_example: example,
         };
-        self.0.entry(key).or_insert(first).count += 1;
+        self.0.entry(sentence).or_insert(first).count += 1;
     }
 
     /// Plays a run and judges the sentences after each input. Returns the oracle at the end of the
@@ -47,32 +49,35 @@ impl FalseSentences {
         let mut predictions = Vec::new();
         for (position, input) in (1..).zip(inputs) {
             oracle.apply(input);
-            let told = story::tell(&oracle.lab, &oracle.events, depth);
-            let args = &told.values(Locale::EN);
+            let description = story::describe_step(&oracle.lab, &oracle.events, depth);
+            let args = &description.values(Locale::EN);
             let judge = Judge {
                 oracle: &oracle,
                 input,
                 args,
             };
-            for key in [told.headline].iter().chain(&told.why).chain(&told.next) {
-                if judge.is_true(key) == Some(false) {
-                    let headline = told.text(Locale::EN);
-                    let reasons = plain(&told.reasons(Locale::EN));
+            let sentences = [description.headline]
+                .into_iter()
+                .chain(description.reasons.iter().copied());
+            for sentence in sentences.chain(description.suggestion) {
+                if judge.is_true(sentence) == Some(false) {
+                    let headline = description.headline_text(Locale::EN);
+                    let reasons = plain(&description.render_reasons(Locale::EN));
                     self.add(
-                        key,
+                        sentence,
                         format!("{name} input {position}: {headline} {reasons}"),
                     );
                 }
                 predictions.extend(
                     judge
-                        .prediction(key)
-                        .map(|prediction| (position, *key, prediction)),
+                        .prediction(sentence)
+                        .map(|prediction| (position, sentence, prediction)),
                 );
             }
         }
-        for (position, key, prediction) in predictions {
+        for (position, sentence, prediction) in predictions {
             if oracle.is_unmodified && !prediction.came_true(&oracle) {
-                self.add(key, format!("{name} input {position}: refuted later"));
+                self.add(sentence, format!("{name} input {position}: refuted later"));
             }
         }
         oracle

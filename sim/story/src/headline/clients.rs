@@ -1,7 +1,11 @@
 //! Headline rules for proposals, client requests and their responses.
 
-use super::*;
-use cluster::event::{ClientEvent, LogEvent, NetworkEvent, NodeEvent, RetryReason};
+use crate::arg::Arg::{self, Node, Nodes};
+use crate::arg::{IntoArg, typed_args};
+use crate::draft::Draft;
+use crate::keys::Sentence;
+use crate::step_context::StepContext;
+use cluster::event::{ClientEvent, Event, LogEvent, NetworkEvent, NodeEvent, RetryReason};
 use cluster::kv::Reply;
 use raft_core::{MessageType, NodeId, StateType};
 
@@ -27,23 +31,23 @@ pub(super) fn response_received(step: &StepContext, event: &Event) -> Option<Dra
         let newest = Arg::Reply(Reply::Value(stale.newest.clone()));
         args.push(("newest", newest));
         return Some(
-            Draft::new("told.stale", &args)
-                .reason("told.stale_why")
-                .suggest("told.stale_next"),
+            Draft::new(Sentence::Stale, &args)
+                .reason(Sentence::StaleWhy)
+                .suggest(Sentence::StaleNext),
         );
     }
     Some(match response {
-        Reply::Value(_) => Draft::new("told.read", &args).reason("told.read_why"),
+        Reply::Value(_) => Draft::new(Sentence::Read, &args).reason(Sentence::ReadWhy),
         Reply::Swapped { swapped: false } => {
-            Draft::new("told.not_swapped", &args).reason("told.not_swapped_why")
+            Draft::new(Sentence::NotSwapped, &args).reason(Sentence::NotSwappedWhy)
         }
         _ => {
             let leader = step.leaders().first().map(|leader| Node(leader.id));
-            let draft = Draft::new("told.done", &args).reason("told.done_why");
+            let draft = Draft::new(Sentence::Done, &args).reason(Sentence::DoneWhy);
             match leader {
                 Some(leader) => draft
                     .with_args(typed_args![leader])
-                    .suggest("told.done_next"),
+                    .suggest(Sentence::DoneNext),
                 None => draft,
             }
         }
@@ -56,21 +60,21 @@ pub(super) fn request_retried_or_failed(step: &StepContext, event: &Event) -> Op
         Event::Client(ClientEvent::RequestUnknown { text, .. }) => Some(client_gave_up(step, text)),
         Event::Client(ClientEvent::RequestFailed { node, text, .. }) => {
             let args = typed_args![node = Node(*node), value = text];
-            Some(Draft::new("told.refused", args).reason("told.refused_told"))
+            Some(Draft::new(Sentence::Refused, args).reason(Sentence::RefusedTold))
         }
         Event::Client(ClientEvent::RequestRetried {
             node, text, reason, ..
         }) => {
             let args = typed_args![node = Node(*node), value = text];
             let why = match reason {
-                RetryReason::Dropped => "told.retry_refused",
-                RetryReason::TimedOut => "told.retry_late",
-                RetryReason::Crashed => "told.retry_crashed",
+                RetryReason::Dropped => Sentence::RetryRefused,
+                RetryReason::TimedOut => Sentence::RetryLate,
+                RetryReason::Crashed => Sentence::RetryCrashed,
             };
             Some(
-                Draft::new("told.retry", args)
+                Draft::new(Sentence::Retry, args)
                     .reason(why)
-                    .reason("told.retry_once"),
+                    .reason(Sentence::RetryOnce),
             )
         }
         _ => None,
@@ -87,19 +91,19 @@ fn client_gave_up(step: &StepContext, text: &str) -> Draft {
         .filter(|entry| *entry.text == *text)
         .max_by_key(|entry| (step.is_committed(entry), !step.is_replaced(entry)));
     let Some(entry) = entry else {
-        return Draft::new("told.gave_up", typed_args![value = text])
-            .reason("told.gave_up_unknown");
+        return Draft::new(Sentence::GaveUp, typed_args![value = text])
+            .reason(Sentence::GaveUpUnknown);
     };
     let holders = Nodes(step.node_ids_where(&|node| step.durability_on(node, &entry).is_some()));
     Draft::new(
-        "told.gave_up",
+        Sentence::GaveUp,
         typed_args![value = Arg::entry(&entry), holders],
     )
     .first_reason(&[
-        "told.gave_up_committed",
-        "told.gave_up_replaced",
-        "told.gave_up_held",
-        "told.gave_up_unknown",
+        Sentence::GaveUpCommitted,
+        Sentence::GaveUpReplaced,
+        Sentence::GaveUpHeld,
+        Sentence::GaveUpUnknown,
     ])
 }
 
@@ -126,24 +130,24 @@ pub(super) fn request_received(step: &StepContext, event: &Event) -> Option<Draf
     let args = typed_args![node = Node(node), value, leader = Node(view.lead)];
     let draft = |headline| Draft::new(headline, args).with_count(step.reachable_voters(view));
     Some(match appended {
-        Some(index) => draft("told.takes")
+        Some(index) => draft(Sentence::Takes)
             .with_args(typed_args![value = Arg::entry_at(step, node, index), index])
-            .reason("told.takes_why")
-            .suggest_step("told.takes_next")
-            .fall_back_to("told.takes_alone")
-            .reason("told.takes_alone_why")
-            .suggest("told.takes_alone_next"),
-        None if view.paused => draft("told.read_asked"),
+            .reason(Sentence::TakesWhy)
+            .suggest_step(Sentence::TakesNext)
+            .fall_back_to(Sentence::TakesAlone)
+            .reason(Sentence::TakesAloneWhy)
+            .suggest(Sentence::TakesAloneNext),
+        None if view.paused => draft(Sentence::ReadAsked),
         None if view.role == StateType::Leader => match value.contains("read=index") {
-            true => draft("told.read_asked")
-                .first_reason(&["told.read_asked_alone", "told.read_asked_why"]),
-            false => draft("told.read_asked"),
+            true => draft(Sentence::ReadAsked)
+                .first_reason(&[Sentence::ReadAskedAlone, Sentence::ReadAskedWhy]),
+            false => draft(Sentence::ReadAsked),
         },
         None if view.lead == 0 => return None,
-        None => draft("told.forwards")
-            .reason_if(!value.starts_with("get "), "told.forwards_why")
-            .first_reason(&["told.forwards_deposed", "told.forwards_lost"])
-            .suggest_step("told.forwards_next"),
+        None => draft(Sentence::Forwards)
+            .reason_if(!value.starts_with("get "), Sentence::ForwardsWhy)
+            .first_reason(&[Sentence::ForwardsDeposed, Sentence::ForwardsLost])
+            .suggest_step(Sentence::ForwardsNext),
     })
 }
 
@@ -162,14 +166,14 @@ fn proposal_rejected(step: &StepContext, node: NodeId, value: &str) -> Draft {
     });
     let lead = view.map_or(0, |view| view.lead);
     let draft = match () {
-        () if transferee > 0 => Draft::new("told.refused_transfer", args),
-        () if !is_leader && lead != 0 => Draft::new("told.refused_not_leading", args),
-        () if !is_leader => Draft::new("told.refused_leaderless", args),
-        () => Draft::new("told.refused", args),
+        () if transferee > 0 => Draft::new(Sentence::RefusedTransfer, args),
+        () if !is_leader && lead != 0 => Draft::new(Sentence::RefusedNotLeading, args),
+        () if !is_leader => Draft::new(Sentence::RefusedLeaderless, args),
+        () => Draft::new(Sentence::Refused, args),
     };
     draft.reason(if is_forwarded {
-        "told.refused_untold"
+        Sentence::RefusedUntold
     } else {
-        "told.refused_told"
+        Sentence::RefusedTold
     })
 }

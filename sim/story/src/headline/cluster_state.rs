@@ -1,9 +1,14 @@
 //! Headline rules that describe the state of the cluster when no event is worth a headline.
 
-use super::*;
-use crate::step_context::running_nodes_by_term;
+use super::{elections, leaders};
+use crate::arg::Arg::{self, Node, Nodes};
+use crate::arg::{IntoArg, typed_args};
+use crate::draft::Draft;
+use crate::keys::Sentence;
+use crate::step_context::{StepContext, running_nodes_by_term};
 use cluster::view::NodeView;
 use raft_core::StateType;
+use timeline::lab::Lab;
 
 /// A rule that drafts a headline from the cluster's state, or returns `None` if it does not apply.
 pub(super) type StateRule = fn(&StepContext) -> Option<Draft>;
@@ -25,9 +30,11 @@ fn script_or_trace(step: &StepContext) -> Option<Draft> {
     match step.lab {
         Lab::Cluster(_) => None,
         Lab::Interaction(_) => {
-            Some(Draft::new("told.script", &[]).suggest_step("told.script_next"))
+            Some(Draft::new(Sentence::Script, &[]).suggest_step(Sentence::ScriptNext))
         }
-        Lab::Recording(_) => Some(Draft::new("told.trace", &[]).suggest_step("told.trace_next")),
+        Lab::Recording(_) => {
+            Some(Draft::new(Sentence::Trace, &[]).suggest_step(Sentence::TraceNext))
+        }
     }
 }
 
@@ -40,10 +47,10 @@ fn stalled_disks(step: &StepContext) -> Option<Draft> {
         &step.node_ids_where(&|node| !stalls(node)),
     );
     (!stalled.is_empty() && !working.is_quorum).then(|| {
-        Draft::new("told.disks_stalled", typed_args![nodes = Nodes(stalled)])
+        Draft::new(Sentence::DisksStalled, typed_args![nodes = Nodes(stalled)])
             .with_count(working)
-            .reason("told.disks_stalled_why")
-            .suggest("told.disks_stalled_next")
+            .reason(Sentence::DisksStalledWhy)
+            .suggest(Sentence::DisksStalledNext)
     })
 }
 
@@ -56,18 +63,25 @@ fn election_in_progress(step: &StepContext) -> Option<Draft> {
         .iter()
         .all(|leader| leader.term < candidate.term);
     let can_win = is_newest && step.reachable_voters(candidate).is_quorum;
-    can_win.then(|| elections::vote_count(step, candidate).suggest_step("told.votes_next"))
+    can_win.then(|| elections::vote_count(step, candidate).suggest_step(Sentence::VotesNext))
 }
 
 /// Describes a leader that cannot reach a quorum. The headline's claim checks that condition.
 fn leader_without_quorum(step: &StepContext) -> Option<Draft> {
     let leader = *step.leaders().first()?;
     let value = Arg::entry_at(step, leader.id, leader.log.last);
-    let draft = Draft::new("told.stuck", typed_args![leader = Node(leader.id), value]);
+    let draft = Draft::new(
+        Sentence::Stuck,
+        typed_args![leader = Node(leader.id), value],
+    );
     let draft = draft
         .with_count(step.reachable_voters(leader))
-        .reason("told.stuck_why");
-    Some(draft.suggest("told.stuck_next").suggest("told.play_next"))
+        .reason(Sentence::StuckWhy);
+    Some(
+        draft
+            .suggest(Sentence::StuckNext)
+            .suggest(Sentence::PlayNext),
+    )
 }
 
 /// Describes a cluster with a leader: idle, replicating an entry, or waiting for a follower.
@@ -83,27 +97,27 @@ fn has_leader(step: &StepContext) -> Option<Draft> {
     let behind: Vec<&NodeView> = members.filter(is_behind).collect();
     let args = typed_args![leader = Node(leader.id), term = leader.term];
     if let ([], [violation, ..]) = (&behind[..], step.lab.violations()) {
-        let rule = Arg::word(format!("check.{}", violation.invariant));
+        let rule = Arg::invariant(violation.invariant);
         let draft =
-            Draft::new("told.quiet_broken", typed_args![rule]).suggest("told.quiet_broken_next");
+            Draft::new(Sentence::QuietBroken, typed_args![rule]).suggest(Sentence::QuietBrokenNext);
         return Some(Draft {
             is_violation: true,
             ..draft
         });
     }
     Some(match step.entry_at(leader.id, log.last) {
-        _ if behind.is_empty() => Draft::new("told.quiet", args)
-            .reason("told.quiet_why")
-            .suggest("told.quiet_next"),
-        Some(entry) if log.last > log.committed => Draft::new("told.under_way", args)
+        _ if behind.is_empty() => Draft::new(Sentence::Quiet, args)
+            .reason(Sentence::QuietWhy)
+            .suggest(Sentence::QuietNext),
+        Some(entry) if log.last > log.committed => Draft::new(Sentence::UnderWay, args)
             .with_args(typed_args![value = Arg::entry(&entry)])
             .with_count(step.count_voters(leader, &step.durable_holders(&entry)))
-            .reason("told.under_way_why")
-            .suggest_step("told.forward"),
+            .reason(Sentence::UnderWayWhy)
+            .suggest_step(Sentence::Forward),
         _ if behind.iter().all(|node| !node.up) => {
-            Draft::new("told.quiet_running", args).suggest("told.restart_any_next")
+            Draft::new(Sentence::QuietRunning, args).suggest(Sentence::RestartAnyNext)
         }
-        _ => Draft::new("told.leads", args).suggest_step("told.forward"),
+        _ => Draft::new(Sentence::Leads, args).suggest_step(Sentence::Forward),
     })
 }
 
@@ -114,16 +128,20 @@ fn too_few_running(step: &StepContext) -> Option<Draft> {
         &step.node_ids_where(&|node| node.up),
     );
     let down = step.nodes.iter().find(|node| !node.up)?;
-    let draft = Draft::new("told.too_few", typed_args![node = Node(down.id)]).with_count(running);
+    let draft = Draft::new(Sentence::TooFew, typed_args![node = Node(down.id)]).with_count(running);
     (!running.is_quorum).then(|| {
         draft
-            .reason("told.too_few_why")
-            .suggest("told.restart_next")
+            .reason(Sentence::TooFewWhy)
+            .suggest(Sentence::RestartNext)
     })
 }
 
 /// Describes a cluster without a leader.
 fn leaderless(_: &StepContext) -> Option<Draft> {
-    let draft = Draft::new("told.nobody", &[]).reason("told.nobody_why");
-    Some(draft.suggest("told.play_next").suggest("told.stuck_next"))
+    let draft = Draft::new(Sentence::Nobody, &[]).reason(Sentence::NobodyWhy);
+    Some(
+        draft
+            .suggest(Sentence::PlayNext)
+            .suggest(Sentence::StuckNext),
+    )
 }

@@ -1,7 +1,11 @@
 //! Headline rules for entries that become committed, are known to be committed, or are applied.
 
-use super::*;
-use cluster::event::{LogEvent, NodeEvent};
+use crate::arg::Arg::{self, Node, Nodes};
+use crate::arg::{IntoArg, typed_args};
+use crate::draft::Draft;
+use crate::keys::Sentence;
+use crate::step_context::{StepContext, voters};
+use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::HostStage;
 use raft_core::StateType;
 
@@ -31,14 +35,14 @@ pub(super) fn durable_on_quorum(step: &StepContext, event: &Event) -> Option<Dra
         // Whether a membership change is committed depends on the configuration its own leader
         // used.
         true if entry.conf_change => return None,
-        true => draft("told.committed")
-            .fall_back_to("told.older_unchecked")
-            .reason("told.older_unchecked_why")
-            .fall_back_to("told.older")
-            .reason("told.older_why"),
-        false => draft("told.committed")
-            .reason("told.committed_why")
-            .suggest_step("told.committed_next"),
+        true => draft(Sentence::Committed)
+            .fall_back_to(Sentence::OlderUnchecked)
+            .reason(Sentence::OlderUncheckedWhy)
+            .fall_back_to(Sentence::Older)
+            .reason(Sentence::OlderWhy),
+        false => draft(Sentence::Committed)
+            .reason(Sentence::CommittedWhy)
+            .suggest_step(Sentence::CommittedNext),
     })
 }
 
@@ -55,7 +59,7 @@ pub(super) fn inherited_entry_committed(step: &StepContext, event: &Event) -> Op
     let entry = entries.rfind(|entry| entry.term < leader.term && Arg::has_client_data(entry))?;
     let (value, old, term) = (Arg::entry(&entry), entry.term, leader.term);
     let args = typed_args![value, leader = Node(*node), old, term, last = to];
-    Some(Draft::new("told.survived", args).reason("told.survived_why"))
+    Some(Draft::new(Sentence::Survived, args).reason(Sentence::SurvivedWhy))
 }
 
 /// Describes a leader or follower whose commit index advances.
@@ -67,7 +71,9 @@ pub(super) fn commit_index_advanced(step: &StepContext, event: &Event) -> Option
     let value = Arg::entry(&entry);
     if view.role != StateType::Leader {
         let args = typed_args![node = Node(*node), value, leader = Node(view.lead)];
-        return Some(Draft::new("told.learns", args).reason_if(view.lead != 0, "told.learns_why"));
+        return Some(
+            Draft::new(Sentence::Learns, args).reason_if(view.lead != 0, Sentence::LearnsWhy),
+        );
     }
     let (leader, first) = (Node(*node), from + 1);
     if step
@@ -75,14 +81,14 @@ pub(super) fn commit_index_advanced(step: &StepContext, event: &Event) -> Option
         .is_some_and(|old| old < entry.term)
     {
         let args = typed_args![leader, value, first, last = to];
-        return Some(Draft::new("told.knows_all", args).reason("told.knows_all_why"));
+        return Some(Draft::new(Sentence::KnowsAll, args).reason(Sentence::KnowsAllWhy));
     }
     let mut holders = step.durable_holders(&entry);
     let count = step.count_voters(view, &holders);
     holders.retain(|id| voters(view).contains(id));
     let args = typed_args![leader, value, holders = Nodes(holders)];
-    let draft = Draft::new("told.knows", args).with_count(count);
-    Some(draft.reason("told.knows_why"))
+    let draft = Draft::new(Sentence::Knows, args).with_count(count);
+    Some(draft.reason(Sentence::KnowsWhy))
 }
 
 /// Describes a node that applies an entry with data to its state machine.
@@ -91,5 +97,5 @@ pub(super) fn entry_applied(_: &StepContext, event: &Event) -> Option<Draft> {
         return None;
     };
     let args = typed_args![node = Node(*node), value = text];
-    (!text.is_empty()).then(|| Draft::new("told.applies", args).reason("told.applies_why"))
+    (!text.is_empty()).then(|| Draft::new(Sentence::Applies, args).reason(Sentence::AppliesWhy))
 }

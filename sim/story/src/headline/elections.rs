@@ -1,7 +1,11 @@
 //! Headline rules for elections: campaigns, and votes that are granted or denied.
 
-use super::*;
-use cluster::event::{NetworkEvent, NodeEvent};
+use crate::arg::Arg::{Node, Nodes};
+use crate::arg::{IntoArg, typed_args};
+use crate::draft::Draft;
+use crate::keys::Sentence;
+use crate::step_context::{StepContext, VoterCount, voters};
+use cluster::event::{Event, NetworkEvent, NodeEvent};
 use cluster::view::{MessageView, NodeView};
 use raft_core::{MessageType, NodeId, RaftEvent, StateType, Term};
 
@@ -17,10 +21,13 @@ pub(super) fn campaign_or_vote(step: &StepContext, event: &Event) -> Option<Draf
             let view = step.node(node)?;
             let (headline, why) = match to {
                 StateType::Candidate => campaign_cause(step, view, from),
-                StateType::PreCandidate => ("told.pre_stands", "told.pre_stands_why"),
+                StateType::PreCandidate => (Sentence::PreStands, Sentence::PreStandsWhy),
                 _ => return None,
             };
-            Some(campaign_draft(step, view, term, headline).first_reason(&["told.cannot_win", why]))
+            Some(
+                campaign_draft(step, view, term, headline)
+                    .first_reason(&[Sentence::CannotWin, why]),
+            )
         }
         Event::Node(NodeEvent::VoteCast {
             node,
@@ -28,8 +35,8 @@ pub(super) fn campaign_or_vote(step: &StepContext, event: &Event) -> Option<Draf
             candidate,
         }) if node != candidate => {
             let args = typed_args![node = Node(node), from = Node(candidate), term];
-            let why = ["told.votes_why", "told.votes_unchecked_why"];
-            Some(Draft::new("told.votes", args).first_reason(&why))
+            let why = [Sentence::VotesWhy, Sentence::VotesUncheckedWhy];
+            Some(Draft::new(Sentence::Votes, args).first_reason(&why))
         }
         _ => None,
     }
@@ -47,33 +54,24 @@ fn transferring_leader(step: &StepContext) -> Option<NodeId> {
 
 /// Returns the headline and the reason for a node that becomes a candidate after having the role
 /// `from`.
-fn campaign_cause(
-    step: &StepContext,
-    node: &NodeView,
-    from: StateType,
-) -> (&'static str, &'static str) {
+fn campaign_cause(step: &StepContext, node: &NodeView, from: StateType) -> (Sentence, Sentence) {
     let ticked = Event::Node(NodeEvent::Ticked { node: node.id });
     match from {
         _ if transferring_leader(step).is_some() => {
-            ("told.stands_handed", "told.stands_handed_why")
+            (Sentence::StandsHanded, Sentence::StandsHandedWhy)
         }
         StateType::PreCandidate if step.granted_votes().is_some() => {
-            ("told.stands", "told.stands_pre")
+            (Sentence::Stands, Sentence::StandsPre)
         }
-        StateType::Candidate => ("told.again", "told.again_why"),
-        _ if voters(node).len() == 1 => ("told.stands", "told.stands_alone"),
-        _ if step.events.contains(&ticked) => ("told.stands", "told.stands_why"),
-        _ => ("told.stands", "told.stands_told"),
+        StateType::Candidate => (Sentence::Again, Sentence::AgainWhy),
+        _ if voters(node).len() == 1 => (Sentence::Stands, Sentence::StandsAlone),
+        _ if step.events.contains(&ticked) => (Sentence::Stands, Sentence::StandsWhy),
+        _ => (Sentence::Stands, Sentence::StandsTold),
     }
 }
 
 /// Builds the draft for a node that starts an election or a pre-vote in `term`.
-fn campaign_draft(
-    step: &StepContext,
-    node: &NodeView,
-    term: Term,
-    headline: &'static str,
-) -> Draft {
+fn campaign_draft(step: &StepContext, node: &NodeView, term: Term, headline: Sentence) -> Draft {
     let others = voters(node).into_iter().filter(|id| *id != node.id);
     let args = typed_args![
         node = Node(node.id),
@@ -86,9 +84,9 @@ fn campaign_draft(
     let too_few = Some(step.reachable_voters(node)).filter(|reach| !reach.is_quorum);
     Draft::new(headline, args)
         .with_count(too_few.unwrap_or_else(|| winning_votes(step, node)))
-        .suggest_step("told.votes_next")
-        .suggest("told.stuck_next")
-        .suggest("told.play_next")
+        .suggest_step(Sentence::VotesNext)
+        .suggest(Sentence::StuckNext)
+        .suggest(Sentence::PlayNext)
 }
 
 /// Counts the votes with which `node` wins an election or pre-vote in this step. Without a tally,
@@ -102,7 +100,7 @@ pub(super) fn winning_votes(step: &StepContext, node: &NodeView) -> VoterCount {
 /// Describes how many votes a candidate has so far.
 pub(super) fn vote_count(step: &StepContext, node: &NodeView) -> Draft {
     let votes = step.node_ids_where(&|voter| node.votes.contains(&(voter.id, true)));
-    Draft::new("told.counts", typed_args![node = Node(node.id)])
+    Draft::new(Sentence::Counts, typed_args![node = Node(node.id)])
         .with_count(step.count_voters(node, &votes))
 }
 
@@ -126,8 +124,8 @@ pub(super) fn vote_message_delivered(step: &StepContext, event: &Event) -> Optio
 /// Describes how the node `to` responds to a vote or pre-vote request, and why.
 fn vote_decision(step: &StepContext, to: &NodeView, request: &MessageView) -> Draft {
     let (log_is_behind, own, theirs) = match request.log_term == to.log.last_term {
-        true => ("told.refuses_short", to.log.last, request.index),
-        false => ("told.refuses_term", to.log.last_term, request.log_term),
+        true => (Sentence::RefusesShort, to.log.last, request.index),
+        false => (Sentence::RefusesTerm, to.log.last_term, request.log_term),
     };
     let args = typed_args![
         node = Node(to.id),
@@ -141,20 +139,20 @@ fn vote_decision(step: &StepContext, to: &NodeView, request: &MessageView) -> Dr
     let draft = |headline| Draft::new(headline, args);
     let has_voted = to.term == request.term && ![0, request.from].contains(&to.vote);
     let decision = match step.raft_events().next() {
-        Some(RaftEvent::LeaseNotExpired { .. }) => draft("told.ignores_leads")
-            .reason("told.ignores_why")
-            .fall_back_to("told.ignores")
-            .reason("told.ignores_why"),
+        Some(RaftEvent::LeaseNotExpired { .. }) => draft(Sentence::IgnoresLeads)
+            .reason(Sentence::IgnoresWhy)
+            .fall_back_to(Sentence::Ignores)
+            .reason(Sentence::IgnoresWhy),
         Some(RaftEvent::CastVote(vote)) => match vote.msg_type {
-            MessageType::MsgVote => draft("told.votes_again"),
-            _ => draft("told.would_vote").reason("told.would_vote_why"),
+            MessageType::MsgVote => draft(Sentence::VotesAgain),
+            _ => draft(Sentence::WouldVote).reason(Sentence::WouldVoteWhy),
         },
-        _ if to.term > request.term => draft("told.old_term"),
-        _ if theirs < own => draft(log_is_behind).reason("told.refuses_why"),
-        _ if has_voted => draft("told.refuses_voted").reason("told.refuses_voted_why"),
-        _ => return draft("told.refuses"),
+        _ if to.term > request.term => draft(Sentence::OldTerm),
+        _ if theirs < own => draft(log_is_behind).reason(Sentence::RefusesWhy),
+        _ if has_voted => draft(Sentence::RefusesVoted).reason(Sentence::RefusesVotedWhy),
+        _ => return draft(Sentence::Refuses),
     };
-    decision.fall_back_to("told.refuses")
+    decision.fall_back_to(Sentence::Refuses)
 }
 
 /// Describes a node that starts to follow a leader.
@@ -176,12 +174,12 @@ pub(super) fn starts_following(step: &StepContext, event: &Event) -> Option<Draf
     };
     let args = typed_args![node = Node(*node), leader = Node(lead), term];
     (lead != 0).then(|| {
-        let draft = Draft::new("told.follows", args);
+        let draft = Draft::new(Sentence::Follows, args);
         let term_changed =
             step.any_event(|event| matches!(event, Event::Node(NodeEvent::TermChanged { .. })));
         draft.reason_if(
             from == StateType::Candidate && !term_changed,
-            "told.follows_why",
+            Sentence::FollowsWhy,
         )
     })
 }

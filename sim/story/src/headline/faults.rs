@@ -1,9 +1,14 @@
 //! Headline rules for what the user does to the cluster: crashes, restarts, disk and network
 //! faults, and changes to settings and rules.
 
-use super::*;
+use crate::arg::Arg::{self, Node, Nodes};
+use crate::arg::{IntoArg, typed_args};
+use crate::draft::Draft;
+use crate::keys::{self, Sentence};
+use crate::step_context::StepContext;
 use cluster::event::{
-    LabEvent, LogEvent, MachineEvent, NetworkEvent, NodeEvent, SettingEffect, TruncateReason, Was,
+    Event, LabEvent, LogEvent, MachineEvent, NetworkEvent, NodeEvent, SettingEffect,
+    TruncateReason, Was,
 };
 use cluster::view::NodeView;
 use raft_core::{NodeId, StateType};
@@ -16,28 +21,28 @@ pub(super) fn node_fault(step: &StepContext, event: &Event) -> Option<Draft> {
     let node_draft =
         |node: &NodeId, headline| Draft::new(headline, typed_args![node = Node(*node)]);
     Some(match event {
-        MachineEvent::Panicked { node, reason } => node_draft(node, "told.panicked")
+        MachineEvent::Panicked { node, reason } => node_draft(node, Sentence::Panicked)
             .with_args(typed_args![reason])
-            .reason("told.panicked_why")
-            .suggest("told.restart_next"),
+            .reason(Sentence::PanickedWhy)
+            .suggest(Sentence::RestartNext),
         MachineEvent::Crashed {
             node,
             was: before_crash,
             ..
-        } => crashed(step, step.node(*node)?, before_crash).suggest("told.restart_next"),
-        MachineEvent::DiskLost { node } => node_draft(node, "told.disk_lost")
-            .reason("told.disk_lost_why")
-            .suggest("told.disk_lost_next"),
+        } => crashed(step, step.node(*node)?, before_crash).suggest(Sentence::RestartNext),
+        MachineEvent::DiskLost { node } => node_draft(node, Sentence::DiskLost)
+            .reason(Sentence::DiskLostWhy)
+            .suggest(Sentence::DiskLostNext),
         MachineEvent::Restarted { node, .. } => restarted(step, step.node(*node)?),
         MachineEvent::DiskStalled { node, on: true } => {
-            node_draft(node, "told.stalled").reason("told.stalled_why")
+            node_draft(node, Sentence::Stalled).reason(Sentence::StalledWhy)
         }
-        MachineEvent::ProcessPaused { node } => node_draft(node, "told.paused")
-            .reason("told.paused_why")
-            .reason("told.paused_leads"),
-        MachineEvent::ProcessResumed { node, waiting } => node_draft(node, "told.resumed")
+        MachineEvent::ProcessPaused { node } => node_draft(node, Sentence::Paused)
+            .reason(Sentence::PausedWhy)
+            .reason(Sentence::PausedLeads),
+        MachineEvent::ProcessResumed { node, waiting } => node_draft(node, Sentence::Resumed)
             .with_args(typed_args![count = waiting])
-            .reason_if(*waiting > 0, "told.resumed_why"),
+            .reason_if(*waiting > 0, Sentence::ResumedWhy),
         _ => return None,
     })
 }
@@ -51,14 +56,14 @@ pub(super) fn network_fault(step: &StepContext, event: &Event) -> Option<Draft> 
         NetworkEvent::Partitioned { groups } => partitioned(step, groups)?,
         NetworkEvent::Isolated { node } => isolated(step, step.node(*node)?),
         NetworkEvent::LinkCut { from, to } => Draft::new(
-            "told.link_cut",
+            Sentence::LinkCut,
             typed_args![from = Node(*from), to = Node(*to)],
         )
-        .first_reason(&["told.link_cut_why", "told.link_cut_both"]),
+        .first_reason(&[Sentence::LinkCutWhy, Sentence::LinkCutBoth]),
         NetworkEvent::LinkRestored { from, to } => {
             let headline = match step.cuts.iter().any(|(a, b)| a == from || b == from) {
-                true => "told.link_whole",
-                false => "told.reconnected",
+                true => Sentence::LinkWhole,
+                false => Sentence::Reconnected,
             };
             Draft::new(headline, typed_args![from = Node(*from), to = Node(*to)])
         }
@@ -72,19 +77,19 @@ pub(super) fn setting_changed(_: &StepContext, event: &Event) -> Option<Draft> {
     match event {
         Event::Lab(LabEvent::SettingChanged { setting, effect }) => {
             let when = match effect {
-                SettingEffect::Now => "machine.effect_now",
-                SettingEffect::NextTerm => "machine.effect_next_term",
-                SettingEffect::NextStart => "machine.effect_next_start",
+                SettingEffect::Now => keys::MACHINE_EFFECT_NOW,
+                SettingEffect::NextTerm => keys::MACHINE_EFFECT_NEXT_TERM,
+                SettingEffect::NextStart => keys::MACHINE_EFFECT_NEXT_START,
             };
             let setting = Arg::Setting(Box::new(setting.clone()));
             Some(Draft::new(
-                "told.set",
-                typed_args![setting, when = Arg::word(when)],
+                Sentence::Set,
+                typed_args![setting, when = Arg::Localized(when)],
             ))
         }
         Event::Lab(LabEvent::RuleSet { rule, on: false }) => {
-            let args = typed_args![rule, forbids = Arg::word(format!("rule.{rule}"))];
-            Some(Draft::new("told.rule_off", args).reason("told.rule_off_why"))
+            let args = typed_args![rule, forbids = Arg::rule(*rule)];
+            Some(Draft::new(Sentence::RuleOff, args).reason(Sentence::RuleOffWhy))
         }
         _ => None,
     }
@@ -110,7 +115,7 @@ pub(super) fn self_explanatory_input(_: &StepContext, event: &Event) -> Option<D
         ) | Event::Node(NodeEvent::ForgetAsked { .. })
     );
     let text = is_plain.then(|| Arg::Event(Box::new(event.clone())))?;
-    Some(Draft::new("told.plain", typed_args![text]))
+    Some(Draft::new(Sentence::Plain, typed_args![text]))
 }
 
 /// Describes a crash and what the node loses in it.
@@ -125,15 +130,15 @@ fn crashed(step: &StepContext, node: &NodeView, before_crash: &Was) -> Draft {
     });
     let args = typed_args![node = Node(node.id), last = node.log.last];
     let Some(lost) = lost.filter(|lost| !lost.is_empty()) else {
-        let draft = Draft::new("told.crash_safe", args);
+        let draft = Draft::new(Sentence::CrashSafe, args);
         return match before_crash.role {
             StateType::Leader => draft
-                .reason("told.crash_led")
-                .suggest("told.crash_led_next"),
+                .reason(Sentence::CrashLed)
+                .suggest(Sentence::CrashLedNext),
             _ if (node.term, node.vote) == (before_crash.term, before_crash.vote) => {
-                draft.reason("told.crash_kept")
+                draft.reason(Sentence::CrashKept)
             }
-            _ => draft.reason("told.crash_forgot"),
+            _ => draft.reason(Sentence::CrashForgot),
         };
     };
     let has_all = |other: &NodeView| {
@@ -141,12 +146,12 @@ fn crashed(step: &StepContext, node: &NodeView, before_crash: &Was) -> Draft {
             .all(|entry| step.durability_on(other, entry).is_some())
     };
     let others = Nodes(step.node_ids_where(&has_all));
-    Draft::new("told.crash_loses", args)
+    Draft::new(Sentence::CrashLoses, args)
         .with_args(typed_args![value = Arg::Entries(lost.clone()), others])
-        .reason("told.crash_loses_why")
-        .suggest("told.restart_next")
-        .fall_back_to("told.crash_copy")
-        .first_reason(&["told.crash_copy_why", "told.crash_partly"])
+        .reason(Sentence::CrashLosesWhy)
+        .suggest(Sentence::RestartNext)
+        .fall_back_to(Sentence::CrashCopy)
+        .first_reason(&[Sentence::CrashCopyWhy, Sentence::CrashPartly])
 }
 
 /// Describes a restart and what the node recovers from its disk.
@@ -156,12 +161,12 @@ fn restarted(step: &StepContext, node: &NodeView) -> Draft {
     let value = Arg::entry_at(step, node.id, known);
     let args = typed_args![node = Node(node.id), last, value];
     if step.any_event(|event| matches!(event, Event::Machine(MachineEvent::TornTailCut { .. }))) {
-        return Draft::new("told.torn", args).reason("told.torn_why");
+        return Draft::new(Sentence::Torn, args).reason(Sentence::TornWhy);
     }
-    Draft::new("told.restarted", args).first_reason(match (last, node.term) {
-        (0, 0) => &["told.restarted_empty"],
-        _ if known > node.log.committed => &["told.restarted_forgot", "told.restarted_why"],
-        _ => &["told.restarted_why"],
+    Draft::new(Sentence::Restarted, args).first_reason(match (last, node.term) {
+        (0, 0) => &[Sentence::RestartedEmpty],
+        _ if known > node.log.committed => &[Sentence::RestartedForgot, Sentence::RestartedWhy],
+        _ => &[Sentence::RestartedWhy],
     })
 }
 
@@ -174,7 +179,7 @@ fn partitioned(step: &StepContext, groups: &[Vec<NodeId>]) -> Option<Draft> {
         step.count_voters(informed, &working).is_quorum
     };
     let draft = Draft::new(
-        "told.split",
+        Sentence::Split,
         typed_args![groups = Arg::Groups(groups.to_vec())],
     );
     Some(match groups.iter().find(can_commit) {
@@ -184,28 +189,28 @@ fn partitioned(step: &StepContext, groups: &[Vec<NodeId>]) -> Option<Draft> {
                 leader = Node(informed.id)
             ])
             .with_count(step.count_voters(informed, side))
-            .reason("told.split_why")
-            .reason_if(!side.contains(&informed.id), "told.split_leader"),
+            .reason(Sentence::SplitWhy)
+            .reason_if(!side.contains(&informed.id), Sentence::SplitLeader),
         None => draft
             .with_count(step.count_voters(informed, &[]))
-            .reason("told.split_none")
-            .suggest("told.heal_next"),
+            .reason(Sentence::SplitNone)
+            .suggest(Sentence::HealNext),
     })
 }
 
 /// Describes a node that is cut off from all others.
 fn isolated(step: &StepContext, node: &NodeView) -> Draft {
     let args = typed_args![node = Node(node.id), term = node.term];
-    let draft = Draft::new("told.leader_cut", args)
-        .reason("told.leader_cut_why")
-        .suggest("told.leader_cut_next")
-        .fall_back_to("told.isolated")
-        .suggest("told.heal_next");
+    let draft = Draft::new(Sentence::LeaderCut, args)
+        .reason(Sentence::LeaderCutWhy)
+        .suggest(Sentence::LeaderCutNext)
+        .fall_back_to(Sentence::Isolated)
+        .suggest(Sentence::HealNext);
     match step.leaders().first() {
         Some(leader) => draft
             .with_args(typed_args![leader = Node(leader.id)])
             .with_count(step.reachable_voters(leader))
-            .reason("told.isolated_why"),
+            .reason(Sentence::IsolatedWhy),
         None => draft,
     }
 }
@@ -218,9 +223,9 @@ fn healed(step: &StepContext) -> Draft {
     match (&leaders[..], highest) {
         ([new, .., old], _) if old.term < new.term => {
             let args = typed_args![old = Node(old.id), new = Node(new.id), term = old.term];
-            Draft::new("told.healed", args)
-                .reason("told.healed_two")
-                .suggest_step("told.healed_next")
+            Draft::new(Sentence::Healed, args)
+                .reason(Sentence::HealedTwo)
+                .suggest_step(Sentence::HealedNext)
         }
         ([leader], Some(highest)) if highest.term > leader.term => {
             let args = typed_args![
@@ -228,10 +233,10 @@ fn healed(step: &StepContext) -> Draft {
                 node = Node(highest.id),
                 term = highest.term
             ];
-            Draft::new("told.healed", args)
-                .reason("told.healed_term")
-                .suggest_step("told.healed_next")
+            Draft::new(Sentence::Healed, args)
+                .reason(Sentence::HealedTerm)
+                .suggest_step(Sentence::HealedNext)
         }
-        _ => Draft::new("told.healed", &[]),
+        _ => Draft::new(Sentence::Healed, &[]),
     }
 }

@@ -1,7 +1,12 @@
 //! Headline rules for changes of leadership.
 
-use super::*;
-use cluster::event::{NetworkEvent, NodeEvent};
+use super::{elections, repair};
+use crate::arg::Arg::{self, Node};
+use crate::arg::{IntoArg, typed_args};
+use crate::draft::Draft;
+use crate::keys::Sentence;
+use crate::step_context::StepContext;
+use cluster::event::{Event, NetworkEvent, NodeEvent};
 use raft_core::{MessageType, RaftEvent, StateType};
 
 /// Describes a node that wins an election. If an old leader is still running, prefers to say that.
@@ -18,10 +23,13 @@ pub(super) fn leader_elected(step: &StepContext, event: &Event) -> Option<Draft>
     let view = step.node(node)?;
     let before_noop = step.entry_at(node, view.log.last.saturating_sub(1));
     let value = Arg::Entries(Vec::from_iter(before_noop.filter(Arg::has_client_data)));
-    let mut draft = Draft::new("told.elected", typed_args![node = Node(node), term, value])
-        .with_count(elections::winning_votes(step, view))
-        .first_reason(&["told.elected_with", "told.elected_why"])
-        .suggest_step("told.elected_next");
+    let mut draft = Draft::new(
+        Sentence::Elected,
+        typed_args![node = Node(node), term, value],
+    )
+    .with_count(elections::winning_votes(step, view))
+    .first_reason(&[Sentence::ElectedWith, Sentence::ElectedWhy])
+    .suggest_step(Sentence::ElectedNext);
     draft.preferred = two_leaders(step).map(Box::new);
     Some(draft)
 }
@@ -32,10 +40,10 @@ pub(super) fn two_leaders(step: &StepContext) -> Option<Draft> {
         return None;
     };
     let args = typed_args![old = Node(old.id), new = Node(new.id), term = new.term];
-    let draft = Draft::new("told.two_lead", args).reason("told.two_lead_why");
+    let draft = Draft::new(Sentence::TwoLead, args).reason(Sentence::TwoLeadWhy);
     let draft = draft.suggest(match old.log.last > old.log.committed {
-        true => "told.heal_next",
-        false => "told.two_lead_next",
+        true => Sentence::HealNext,
+        false => Sentence::TwoLeadNext,
     });
     Some(draft)
 }
@@ -58,26 +66,28 @@ pub(super) fn leader_steps_down(step: &StepContext, event: &Event) -> Option<Dra
     let args = typed_args![node = Node(node)];
     let mut reasons = step.raft_events();
     if reasons.any(|reason| matches!(reason, RaftEvent::SteppedDown { .. })) {
-        let draft = Draft::new("told.no_quorum", args).reason("told.no_quorum_why");
+        let draft = Draft::new(Sentence::NoQuorum, args).reason(Sentence::NoQuorumWhy);
         return Some(draft.with_count(step.count_voters(step.node(node)?, &[])));
     }
     let Some(message) = received.filter(|message| message.term >= term) else {
-        return Some(Draft::new("told.stops_leading", args));
+        return Some(Draft::new(Sentence::StopsLeading, args));
     };
     let args = typed_args![old = Node(node), from = Node(message.from), term];
     Some(match message.kind {
         MessageType::MsgVote | MessageType::MsgPreVote => {
-            Draft::new("told.deposed_vote", args).reason("told.deposed_vote_why")
+            Draft::new(Sentence::DeposedVote, args).reason(Sentence::DeposedVoteWhy)
         }
         MessageType::MsgApp | MessageType::MsgHeartbeat | MessageType::MsgSnap => {
             let dropped = step.find_event(|event| repair::conflict_truncated(step, event));
-            let draft = Draft::new("told.deposed", args);
+            let draft = Draft::new(Sentence::Deposed, args);
             match dropped {
-                Some(dropped) => draft.with_args(&dropped.args).reason("told.deposed_drops"),
+                Some(dropped) => draft
+                    .with_args(&dropped.args)
+                    .reason(Sentence::DeposedDrops),
                 None => draft,
             }
         }
-        _ => Draft::new("told.deposed_answer", args),
+        _ => Draft::new(Sentence::DeposedAnswer, args),
     })
 }
 
@@ -95,9 +105,9 @@ pub(super) fn transfer_started(step: &StepContext, event: &Event) -> Option<Draf
         next = progress.map_or(0, |row| row.matched + 1)
     ];
     Some(match is_up_to_date {
-        true => Draft::new("told.hands_over", args)
-            .reason("told.hands_over_why")
-            .suggest_step("told.hands_over_next"),
-        false => Draft::new("told.prepares", args).reason("told.prepares_why"),
+        true => Draft::new(Sentence::HandsOver, args)
+            .reason(Sentence::HandsOverWhy)
+            .suggest_step(Sentence::HandsOverNext),
+        false => Draft::new(Sentence::Prepares, args).reason(Sentence::PreparesWhy),
     })
 }

@@ -1,7 +1,11 @@
 //! Headline rules for snapshots and membership changes.
 
-use super::*;
-use cluster::event::{LogEvent, NodeEvent};
+use crate::arg::Arg::{self, Node, Nodes};
+use crate::arg::{IntoArg, typed_args};
+use crate::draft::Draft;
+use crate::keys::{self, Sentence};
+use crate::step_context::StepContext;
+use cluster::event::{Event, LogEvent, NodeEvent};
 use raft_core::{ConfChangeV2, NodeId, ProgressState, StateType, conf_changes_to_string};
 
 /// Describes a snapshot that is needed, installed, taken or lost.
@@ -14,11 +18,11 @@ pub(super) fn snapshot_event(step: &StepContext, event: &Event) -> Option<Draft>
             after,
         }) if after.state == ProgressState::Snapshot && before.state != after.state => {
             let args = typed_args![leader = Node(*leader), node = Node(*follower)];
-            Some(Draft::new("told.needs_snapshot", args).reason("told.needs_snapshot_why"))
+            Some(Draft::new(Sentence::NeedsSnapshot, args).reason(Sentence::NeedsSnapshotWhy))
         }
         Event::Log(LogEvent::SnapshotInstalled { node, index, .. }) => {
             let args = typed_args![node = Node(*node), index];
-            Some(Draft::new("told.installed", args).reason("told.installed_why"))
+            Some(Draft::new(Sentence::Installed, args).reason(Sentence::InstalledWhy))
         }
         Event::Log(LogEvent::SnapshotTaken { node, index, .. }) => {
             let compacted_to = step.find_event(|event| match event {
@@ -27,8 +31,8 @@ pub(super) fn snapshot_event(step: &StepContext, event: &Event) -> Option<Draft>
             });
             let args = typed_args![node = Node(*node), index, last = compacted_to.unwrap_or(0)];
             Some(
-                Draft::new("told.snapshot", args)
-                    .reason_if(compacted_to.is_some(), "told.compacted"),
+                Draft::new(Sentence::Snapshot, args)
+                    .reason_if(compacted_to.is_some(), Sentence::Compacted),
             )
         }
         Event::Node(NodeEvent::SnapshotReported {
@@ -37,7 +41,7 @@ pub(super) fn snapshot_event(step: &StepContext, event: &Event) -> Option<Draft>
             arrived: false,
         }) => {
             let args = typed_args![leader = Node(*node), node = Node(*peer)];
-            Some(Draft::new("told.snapshot_lost", args).reason("told.snapshot_lost_why"))
+            Some(Draft::new(Sentence::SnapshotLost, args).reason(Sentence::SnapshotLostWhy))
         }
         _ => None,
     }
@@ -53,13 +57,13 @@ fn change_rejected(step: &StepContext, id: NodeId, change: &ConfChangeV2) -> Opt
     }
     let joint = !node.config.voters_outgoing.is_empty();
     let why = match (change.changes.is_empty(), joint) {
-        (true, false) => "told.no_joint",
-        (false, true) => "told.still_joint",
-        _ => "told.change_pending",
+        (true, false) => Sentence::NoJoint,
+        (false, true) => Sentence::StillJoint,
+        _ => Sentence::ChangePending,
     };
     let args = typed_args![leader = Node(id), pending = node.pending_conf_index];
-    let draft = Draft::new("told.change_refused", args).reason(why);
-    Some(draft.reason("told.change_untold"))
+    let draft = Draft::new(Sentence::ChangeRefused, args).reason(why);
+    Some(draft.reason(Sentence::ChangeUntold))
 }
 
 /// Describes a membership change that is proposed or applied.
@@ -72,16 +76,16 @@ pub(super) fn membership_change(step: &StepContext, event: &Event) -> Option<Dra
             let view = step.node(*node)?;
             let index = view.log.last;
             let change = match change.changes[..] {
-                [] => Arg::word("machine.change_leave"),
+                [] => Arg::Localized(keys::MACHINE_CHANGE_LEAVE),
                 _ => Arg::Text(conf_changes_to_string(&change.changes)),
             };
             if view.role != StateType::Leader {
                 let args =
                     typed_args![node = Node(*node), value = change, leader = Node(view.lead)];
-                return Some(Draft::new("told.forwards", args));
+                return Some(Draft::new(Sentence::Forwards, args));
             }
             let args = typed_args![leader = Node(*node), index, change];
-            Some(Draft::new("told.change", args).reason("told.change_why"))
+            Some(Draft::new(Sentence::Change, args).reason(Sentence::ChangeWhy))
         }
         Event::Log(LogEvent::ConfChanged { node, config, .. }) => {
             let args = typed_args![
@@ -92,8 +96,8 @@ pub(super) fn membership_change(step: &StepContext, event: &Event) -> Option<Dra
                 needed_old = step.quorum_size(&config.voters_outgoing)
             ];
             Some(match config.voters_outgoing.is_empty() {
-                true => Draft::new("told.voters", args).reason("told.voters_why"),
-                false => Draft::new("told.joint", args).reason("told.joint_why"),
+                true => Draft::new(Sentence::Voters, args).reason(Sentence::VotersWhy),
+                false => Draft::new(Sentence::Joint, args).reason(Sentence::JointWhy),
             })
         }
         _ => None,

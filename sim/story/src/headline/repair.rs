@@ -1,8 +1,12 @@
 //! Headline rules for log repair: a follower rejects a `MsgApp`, and the leader searches for the
 //! last index at which both logs match.
 
-use super::*;
-use cluster::event::{LogEvent, TruncateReason};
+use crate::arg::Arg::{self, Node};
+use crate::arg::{IntoArg, typed_args};
+use crate::draft::Draft;
+use crate::keys::Sentence;
+use crate::step_context::StepContext;
+use cluster::event::{Event, LogEvent, TruncateReason};
 use raft_core::{ProbeStrategy, ProgressState};
 
 /// Describes a follower that truncates entries that conflict with the leader's.
@@ -16,16 +20,16 @@ pub(super) fn conflict_truncated(_: &StepContext, event: &Event) -> Option<Draft
         return None;
     };
     let (value, uncommitted_reason) = match removed.len() {
-        0 => (Arg::Indexes(*index, *index), "told.drops_why"),
-        1 => (Arg::Entries(removed.clone()), "told.drops_why"),
-        _ => (Arg::Entries(removed.clone()), "told.drops_all_why"),
+        0 => (Arg::Indexes(*index, *index), Sentence::DropsWhy),
+        1 => (Arg::Entries(removed.clone()), Sentence::DropsWhy),
+        _ => (Arg::Entries(removed.clone()), Sentence::DropsAllWhy),
     };
     let args = typed_args![node = Node(*node), value, leader = Node(*leader), index];
-    let why = [uncommitted_reason, "told.drops_committed_why"];
-    let draft = Draft::new("told.drops", args).first_reason(&why);
+    let why = [uncommitted_reason, Sentence::DropsCommittedWhy];
+    let draft = Draft::new(Sentence::Drops, args).first_reason(&why);
     Some(
         draft
-            .fall_back_to("told.drops_unchecked")
+            .fall_back_to(Sentence::DropsUnchecked)
             .first_reason(&why),
     )
 }
@@ -55,14 +59,14 @@ pub(super) fn append_rejected(step: &StepContext, event: &Event) -> Option<Draft
         hint_term
     ];
     let draft = match follower_term {
-        Some(_) => Draft::new("told.refuses_append", args),
-        None => Draft::new("told.too_short", args).reason("told.too_short_why"),
+        Some(_) => Draft::new(Sentence::RefusesAppend, args),
+        None => Draft::new(Sentence::TooShort, args).reason(Sentence::TooShortWhy),
     };
     let hinted = *hint_term > 0;
     Some(
         draft
-            .reason_if(hinted, "told.hint")
-            .suggest_step("told.refuses_next"),
+            .reason_if(hinted, Sentence::Hint)
+            .suggest_step(Sentence::RefusesNext),
     )
 }
 
@@ -96,16 +100,16 @@ pub(super) fn next_lowered(_: &StepContext, event: &Event) -> Option<Draft> {
     let by_one = next_before.saturating_sub(*next_after) == 1;
     let draft = match () {
         () if *state == ProgressState::Replicate => {
-            Draft::new("told.back_sure", args).reason("told.back_sure_why")
+            Draft::new(Sentence::BackSure, args).reason(Sentence::BackSureWhy)
         }
         () if *strategy == ProbeStrategy::Decrement => {
-            Draft::new("told.back_one", args).reason("told.back_one_paper")
+            Draft::new(Sentence::BackOne, args).reason(Sentence::BackOnePaper)
         }
-        () if by_one => Draft::new("told.back_one", args),
+        () if by_one => Draft::new(Sentence::BackOne, args),
         () if search < hint && *search > 0 => {
-            Draft::new("told.back", args).reason("told.back_searched")
+            Draft::new(Sentence::Back, args).reason(Sentence::BackSearched)
         }
-        () => Draft::new("told.back", args).reason("told.back_hint"),
+        () => Draft::new(Sentence::Back, args).reason(Sentence::BackHint),
     };
-    Some(draft.suggest_step("told.back_next"))
+    Some(draft.suggest_step(Sentence::BackNext))
 }

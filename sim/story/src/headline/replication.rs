@@ -1,8 +1,13 @@
 //! Headline rules for the replication of an entry, from the leader's memory to the followers'
 //! disks.
 
-use super::*;
-use cluster::event::{LogEvent, LossReason, NetworkEvent, NodeEvent};
+use crate::arg::Arg::{self, Node, Nodes};
+use crate::arg::{IntoArg, typed_args};
+use crate::draft::Draft;
+use crate::format::Depth;
+use crate::keys::{self, Key, Sentence};
+use crate::step_context::StepContext;
+use cluster::event::{Event, LogEvent, LossReason, NetworkEvent, NodeEvent};
 use cluster::view::HostStage;
 use raft_core::{MessageType, NodeId, ProgressState};
 
@@ -16,21 +21,21 @@ pub(super) fn storage_stage_done(step: &StepContext, event: &Event) -> Option<Dr
     let args = typed_args![node = Node(*node), value, count = work.messages];
     let messages_wait = work.messages > 0 && view.host.threads.is_empty();
     Some(match stage {
-        HostStage::TakeReady => Draft::new("told.ready", args)
-            .reason_if(messages_wait, "told.ready_why")
-            .suggest_step("told.forward"),
-        HostStage::WalSave => Draft::new("told.written", args)
-            .reason("told.written_why")
-            .suggest("told.written_next"),
+        HostStage::TakeReady => Draft::new(Sentence::Ready, args)
+            .reason_if(messages_wait, Sentence::ReadyWhy)
+            .suggest_step(Sentence::Forward),
+        HostStage::WalSave => Draft::new(Sentence::Written, args)
+            .reason(Sentence::WrittenWhy)
+            .suggest(Sentence::WrittenNext),
         HostStage::WalSync => {
             let holders = step.durable_holders(&step.entry_at(*node, range.1)?);
-            Draft::new("told.on_disk", args)
+            Draft::new(Sentence::OnDisk, args)
                 .with_count(step.count_voters(step.best_informed_node()?, &holders))
-                .first_reason(&["told.on_disk_leader", "told.count_disks"])
-                .suggest_step("told.forward")
-                .fall_back_to("told.on_disk_follower")
-                .reason("told.count_disks")
-                .suggest_step("told.forward")
+                .first_reason(&[Sentence::OnDiskLeader, Sentence::CountDisks])
+                .suggest_step(Sentence::Forward)
+                .fall_back_to(Sentence::OnDiskFollower)
+                .reason(Sentence::CountDisks)
+                .suggest_step(Sentence::Forward)
         }
         _ => return None,
     })
@@ -47,13 +52,13 @@ pub(super) fn entries_sent(step: &StepContext, event: &Event) -> Option<Draft> {
     let (from, _, range) = append(event)?;
     let appends = || step.events.iter().filter_map(append);
     let headline = match appends().all(|(.., other)| other == range) {
-        true => "told.sends",
-        false => "told.sends_several",
+        true => Sentence::Sends,
+        false => Sentence::SendsSeveral,
     };
     let others = Nodes(step.node_ids_where(&|node| appends().any(|(_, to, _)| to == node.id)));
     let value = Arg::entry_range(step, from, range);
     let args = typed_args![leader = Node(from), value, others];
-    Some(Draft::new(headline, args).suggest_step("told.forward"))
+    Some(Draft::new(headline, args).suggest_step(Sentence::Forward))
 }
 
 /// Describes a node that appends entries to its log in memory.
@@ -62,11 +67,11 @@ pub(super) fn entries_appended(step: &StepContext, event: &Event) -> Option<Draf
         return None;
     };
     let value = Arg::entry_range(step, *node, (*first, *last));
-    let draft = Draft::new("told.in_memory", typed_args![node = Node(*node), value]);
+    let draft = Draft::new(Sentence::InMemory, typed_args![node = Node(*node), value]);
     Some(
         draft
-            .reason("told.in_memory_why")
-            .suggest_step("told.forward"),
+            .reason(Sentence::InMemoryWhy)
+            .suggest_step(Sentence::Forward),
     )
 }
 
@@ -91,8 +96,8 @@ pub(super) fn entry_acknowledged(step: &StepContext, event: &Event) -> Option<Dr
     let value = Arg::entry_at(step, *leader, after.matched);
     let args = typed_args![leader = Node(*leader), node = Node(*follower), value];
     let draft =
-        Draft::new("told.confirmed", args).with_count(step.count_voters(view, &acknowledged));
-    Some(draft.reason_if(view.log.committed < after.matched, "told.confirmed_why"))
+        Draft::new(Sentence::Confirmed, args).with_count(step.count_voters(view, &acknowledged));
+    Some(draft.reason_if(view.log.committed < after.matched, Sentence::ConfirmedWhy))
 }
 
 /// Describes a `Progress` that switches between Probe and Replicate, or whose `Inflights` fill up.
@@ -119,17 +124,17 @@ pub(super) fn progress_changed(step: &StepContext, event: &Event) -> Option<Draf
         (ProgressState::Probe, ProgressState::Replicate)
             if before.matched > 0 || after.matched > 1 =>
         {
-            Some(Draft::new("told.replicates", args).reason("told.replicates_why"))
+            Some(Draft::new(Sentence::Replicates, args).reason(Sentence::ReplicatesWhy))
         }
         (ProgressState::Replicate, ProgressState::Probe)
             if step.any_event(|event| {
                 matches!(event, Event::Node(NodeEvent::UnreachableReported { .. }))
             }) =>
         {
-            Some(Draft::new("told.unreachable", args).reason("told.unreachable_why"))
+            Some(Draft::new(Sentence::Unreachable, args).reason(Sentence::UnreachableWhy))
         }
         (_, ProgressState::Replicate) if after.inflights.full && !before.inflights.full => {
-            Some(Draft::new("told.window", args).reason("told.window_why"))
+            Some(Draft::new(Sentence::Window, args).reason(Sentence::WindowWhy))
         }
         _ => None,
     }
@@ -148,28 +153,28 @@ pub(super) fn message_lost(_: &StepContext, event: &Event) -> Option<Draft> {
         return None;
     }
     let reason = match reason {
-        LossReason::Cut => "told.lost_cut",
-        LossReason::Down | LossReason::QueueFull => "told.lost_down",
-        _ => "told.lost_network",
+        LossReason::Cut => Sentence::LostCut,
+        LossReason::Down | LossReason::QueueFull => Sentence::LostDown,
+        _ => Sentence::LostNetwork,
     };
     let args = typed_args![
         from = Node(message.from),
         to = Node(message.to),
-        message = Arg::word(message_noun(message.kind))
+        message = Arg::Localized(message_noun(message.kind))
     ];
-    Some(Draft::new("told.lost", args).reason(reason))
+    Some(Draft::new(Sentence::Lost, args).reason(reason))
 }
 
 /// Returns the noun for a message type in a sentence.
-fn message_noun(kind: MessageType) -> &'static str {
+fn message_noun(kind: MessageType) -> Key {
     match kind {
-        MessageType::MsgApp => "told.message_append",
-        MessageType::MsgVote | MessageType::MsgPreVote => "told.message_request",
-        MessageType::MsgProp => "told.message_value",
-        MessageType::MsgSnap => "told.message_snapshot",
-        MessageType::MsgHeartbeat => "told.message_heartbeat",
-        MessageType::MsgReadIndex => "told.message_read",
-        kind if kind.is_response() => "told.message_answer",
-        _ => "told.message_order",
+        MessageType::MsgApp => keys::TOLD_MESSAGE_APPEND,
+        MessageType::MsgVote | MessageType::MsgPreVote => keys::TOLD_MESSAGE_REQUEST,
+        MessageType::MsgProp => keys::TOLD_MESSAGE_VALUE,
+        MessageType::MsgSnap => keys::TOLD_MESSAGE_SNAPSHOT,
+        MessageType::MsgHeartbeat => keys::TOLD_MESSAGE_HEARTBEAT,
+        MessageType::MsgReadIndex => keys::TOLD_MESSAGE_READ,
+        kind if kind.is_response() => keys::TOLD_MESSAGE_ANSWER,
+        _ => keys::TOLD_MESSAGE_ORDER,
     }
 }

@@ -1,8 +1,12 @@
 //! Headline rules for violated invariants: what went wrong and what made it possible. A violation
 //! needs a disabled rule, a lost disk, or a trace of another Raft implementation.
 
-use super::*;
-use cluster::event::{ClientEvent, LabEvent, LogEvent};
+use crate::arg::Arg::{self, Node};
+use crate::arg::{IntoArg, typed_args};
+use crate::draft::Draft;
+use crate::keys::Sentence;
+use crate::step_context::StepContext;
+use cluster::event::{ClientEvent, Event, LabEvent, LogEvent};
 use cluster::rule::Rule;
 use cluster::view::{CellView, Durability, RequestOutcome};
 use raft_core::{Index, NodeId};
@@ -22,10 +26,10 @@ pub(super) fn invariant_violated(step: &StepContext, event: &Event) -> Option<Dr
         "linearizable-history" => stale_read(step),
         _ => None,
     };
-    let rule = Arg::word(format!("check.{}", violation.invariant));
-    let mut draft = draft.unwrap_or_else(|| Draft::new("told.broken", typed_args![rule]));
+    let rule = Arg::invariant(violation.invariant);
+    let mut draft = draft.unwrap_or_else(|| Draft::new(Sentence::Broken, typed_args![rule]));
     draft.is_violation = true;
-    Some(with_cause(step, draft).suggest("told.broken_next"))
+    Some(with_cause(step, draft).suggest(Sentence::BrokenNext))
 }
 
 /// Adds the cause as a reason if there is exactly one: a disabled rule or a lost disk.
@@ -34,10 +38,10 @@ fn with_cause(step: &StepContext, draft: Draft) -> Draft {
     match (&disabled[..], &step.lab.nodes_without_disk()[..]) {
         ([rule], []) => draft
             .with_args(typed_args![cause = rule.name()])
-            .reason("told.broken_cause"),
+            .reason(Sentence::BrokenCause),
         ([], [node]) => draft
             .with_args(typed_args![cause = Node(*node)])
-            .reason("told.broken_disk"),
+            .reason(Sentence::BrokenDisk),
         _ => draft,
     }
 }
@@ -80,8 +84,8 @@ fn committed_entry_replaced(step: &StepContext) -> Option<Draft> {
             matches!(outcome, Some(RequestOutcome::Answered { index: at, .. }) if *at == index)
         });
     Some(match was_answered {
-        true => Draft::new("told.lost_promise", args),
-        false => Draft::new("told.lost_commit", args),
+        true => Draft::new(Sentence::LostPromise, args),
+        false => Draft::new(Sentence::LostCommit, args),
     })
 }
 
@@ -96,7 +100,7 @@ fn two_leaders_in_one_term(step: &StepContext) -> Option<Draft> {
         b = Node(pair[1].id),
         term = pair[0].term
     ];
-    Some(Draft::new("told.same_term", args).reason("told.same_term_why"))
+    Some(Draft::new(Sentence::SameTerm, args).reason(Sentence::SameTermWhy))
 }
 
 /// Describes a committed entry that is durable on no more than half of the voters.
@@ -112,8 +116,8 @@ fn commit_not_durable(step: &StepContext) -> Option<Draft> {
         conf_change: false,
     };
     let disks = step.count_voters(step.best_informed_node()?, &step.durable_holders(&entry));
-    let draft = Draft::new("told.too_few_disks", typed_args![value]).with_count(disks);
-    (2 * disks.have <= disks.all).then(|| draft.reason("told.too_few_disks_why"))
+    let draft = Draft::new(Sentence::TooFewDisks, typed_args![value]).with_count(disks);
+    (2 * disks.have <= disks.all).then(|| draft.reason(Sentence::TooFewDisksWhy))
 }
 
 /// Describes a leader whose log lacks a committed entry.
@@ -128,7 +132,7 @@ fn incomplete_leader(step: &StepContext) -> Option<Draft> {
     let (_, text) = step.lab.committed_entry(index)?;
     let value = value_or_index(&text, index);
     let args = typed_args![node = Node(leader.id), term = leader.term, value];
-    Some(Draft::new("told.leads_without", args).reason("told.leads_without_why"))
+    Some(Draft::new(Sentence::LeadsWithout, args).reason(Sentence::LeadsWithoutWhy))
 }
 
 /// Describes two logs that have the same term at an index but differ at or just before it.
@@ -147,7 +151,7 @@ fn log_mismatch(step: &StepContext) -> Option<Draft> {
     let (other, index) =
         others.find_map(|other| (first..=last).find_map(|index| mismatch(other.id, index)))?;
     let args = typed_args![a = Node(node), b = Node(other), index];
-    Some(Draft::new("told.same_place", args).reason("told.same_place_why"))
+    Some(Draft::new(Sentence::SamePlace, args).reason(Sentence::SamePlaceWhy))
 }
 
 /// Describes a leader whose `Match` for a follower names an entry that the follower lacks.
@@ -167,7 +171,7 @@ fn wrong_match(step: &StepContext) -> Option<Draft> {
         node = Node(row.follower),
         matched = row.matched
     ];
-    Some(Draft::new("told.believes", args).reason("told.believes_why"))
+    Some(Draft::new(Sentence::Believes, args).reason(Sentence::BelievesWhy))
 }
 
 /// Describes a client that read a stale value.
@@ -184,5 +188,5 @@ fn stale_read(step: &StepContext) -> Option<Draft> {
     })?;
     let reply = Arg::Reply(reply.clone());
     let args = typed_args![node = Node(node), value = text, reply];
-    Some(Draft::new("told.read_old", args).reason("told.read_old_why"))
+    Some(Draft::new(Sentence::ReadOld, args).reason(Sentence::ReadOldWhy))
 }

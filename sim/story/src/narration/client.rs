@@ -2,24 +2,25 @@
 use super::EventDescription;
 use crate::format::Field;
 use crate::i18n::Locale;
+use crate::keys;
 use cluster::event::{ClientEvent, RetryReason, UnknownReason};
 use cluster::kv::Reply;
 use cluster::view::Stale;
 
 pub(super) fn describe(locale: Locale, event: &ClientEvent) -> EventDescription {
     let (weight, key) = match event {
-        ClientEvent::RequestSent { .. } => (85, "event.request_sent"),
+        ClientEvent::RequestSent { .. } => (85, keys::EVENT_REQUEST_SENT),
         ClientEvent::RequestRetried { reason, .. } => match reason {
-            RetryReason::Dropped => (87, "event.request_retried_dropped"),
-            RetryReason::TimedOut => (87, "event.request_retried_timeout"),
-            RetryReason::Crashed => (87, "event.request_retried_crash"),
+            RetryReason::Dropped => (87, keys::EVENT_REQUEST_RETRIED_DROPPED),
+            RetryReason::TimedOut => (87, keys::EVENT_REQUEST_RETRIED_TIMEOUT),
+            RetryReason::Crashed => (87, keys::EVENT_REQUEST_RETRIED_CRASH),
         },
-        ClientEvent::RequestAnswered { stale: None, .. } => (89, "event.request_answered"),
-        ClientEvent::RequestAnswered { .. } => (89, "event.request_stale"),
-        ClientEvent::RequestFailed { .. } => (89, "event.request_failed"),
+        ClientEvent::RequestAnswered { stale: None, .. } => (89, keys::EVENT_REQUEST_ANSWERED),
+        ClientEvent::RequestAnswered { .. } => (89, keys::EVENT_REQUEST_STALE),
+        ClientEvent::RequestFailed { .. } => (89, keys::EVENT_REQUEST_FAILED),
         ClientEvent::RequestUnknown { reason, .. } => match reason {
-            UnknownReason::TimedOut => (89, "event.request_unknown_timeout"),
-            UnknownReason::Crashed => (89, "event.request_unknown_crash"),
+            UnknownReason::TimedOut => (89, keys::EVENT_REQUEST_UNKNOWN_TIMEOUT),
+            UnknownReason::Crashed => (89, keys::EVENT_REQUEST_UNKNOWN_CRASH),
         },
     };
     let (ClientEvent::RequestSent {
@@ -75,12 +76,12 @@ pub(super) fn describe(locale: Locale, event: &ClientEvent) -> EventDescription 
 pub fn reply_text(locale: Locale, reply: &Reply) -> String {
     let key = match reply {
         Reply::Value(Some(value)) => return value.to_string(),
-        Reply::Value(None) => "reply.none",
-        Reply::Put => "reply.put",
-        Reply::Deleted { existed: true } => "reply.deleted",
-        Reply::Deleted { existed: false } => "reply.not_there",
-        Reply::Swapped { swapped: true } => "reply.swapped",
-        Reply::Swapped { swapped: false } => "reply.not_swapped",
+        Reply::Value(None) => keys::REPLY_NONE,
+        Reply::Put => keys::REPLY_PUT,
+        Reply::Deleted { existed: true } => keys::REPLY_DELETED,
+        Reply::Deleted { existed: false } => keys::REPLY_NOT_THERE,
+        Reply::Swapped { swapped: true } => keys::REPLY_SWAPPED,
+        Reply::Swapped { swapped: false } => keys::REPLY_NOT_SWAPPED,
     };
-    locale.text(key).into_owned()
+    locale.get(key).into_owned()
 }

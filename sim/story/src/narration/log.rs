@@ -4,13 +4,14 @@ use super::EventDescription;
 use crate::args;
 use crate::format::{entries, nodes, progress_state};
 use crate::i18n::Locale;
+use crate::keys::{self, Key};
 use cluster::event::{LogEvent, TruncateReason};
 use cluster::view::{CellView, ProgressView};
 use raft_core::{ConfChangeV2, ConfState, ProbeStrategy, ProgressState, conf_changes_to_string};
 
 pub(super) fn describe(locale: Locale, event: &LogEvent) -> EventDescription {
-    let build = |weight, key: &str, args| EventDescription::new(locale, weight, key, args);
-    let proposed = |weight, key: &str, node: &u64, change: &ConfChangeV2| {
+    let build = |weight, key: Key, args| EventDescription::new(locale, weight, key, args);
+    let proposed = |weight, key: Key, node: &u64, change: &ConfChangeV2| {
         build(
             weight,
             key,
@@ -21,7 +22,7 @@ pub(super) fn describe(locale: Locale, event: &LogEvent) -> EventDescription {
     match event {
         LogEvent::Appended { node, first, last } => {
             let args = node_args![node; entries = entries(locale, *first, *last)];
-            build(55, "event.appended", args).with_source("5.3", "RaftLog::append")
+            build(55, keys::EVENT_APPENDED, args).with_source("5.3", "RaftLog::append")
         }
         LogEvent::Truncated {
             node,
@@ -38,22 +39,22 @@ pub(super) fn describe(locale: Locale, event: &LogEvent) -> EventDescription {
             hint_term,
         } => {
             let key = match follower_term {
-                Some(_) => "event.app_rejected",
-                None => "event.app_rejected_short",
+                Some(_) => keys::EVENT_APP_REJECTED,
+                None => keys::EVENT_APP_REJECTED_SHORT,
             };
             let hint_text = match (*hint, *hint_term) {
-                (0, 0) => locale.text("event.hint_zero").into_owned(),
-                (_, 0) => locale.fill("event.hint", args![hint]),
-                _ => locale.fill("event.hint_with_term", args![hint, term = hint_term]),
+                (0, 0) => locale.get(keys::EVENT_HINT_ZERO).into_owned(),
+                (_, 0) => locale.format(keys::EVENT_HINT, args![hint]),
+                _ => locale.format(keys::EVENT_HINT_WITH_TERM, args![hint, term = hint_term]),
             };
             let follower_term = follower_term.unwrap_or(0);
             let args =
                 node_args![follower, leader; index, leader_term, follower_term, hint = hint_text];
             build(78, key, args)
                 .with_field("Index", index)
-                .with_field(locale.text("field.prev_term"), leader_term)
+                .with_field(locale.get(keys::FIELD_PREV_TERM), leader_term)
                 .with_field("RejectHint", hint)
-                .with_field(locale.text("field.hint_term"), hint_term)
+                .with_field(locale.get(keys::FIELD_HINT_TERM), hint_term)
                 .with_source("5.3", "Raft::handle_append_entries")
         }
         LogEvent::RejectHandled {
@@ -71,11 +72,11 @@ pub(super) fn describe(locale: Locale, event: &LogEvent) -> EventDescription {
             stale,
         } => {
             let key = match strategy {
-                _ if *stale => "event.reject_stale",
-                _ if *state == ProgressState::Replicate => "event.reject_replicating",
-                ProbeStrategy::Decrement => "event.reject_decrement",
-                ProbeStrategy::LastIndex => "event.reject_last_index",
-                ProbeStrategy::TermHint => "event.reject_term_hint",
+                _ if *stale => keys::EVENT_REJECT_STALE,
+                _ if *state == ProgressState::Replicate => keys::EVENT_REJECT_REPLICATING,
+                ProbeStrategy::Decrement => keys::EVENT_REJECT_DECREMENT,
+                ProbeStrategy::LastIndex => keys::EVENT_REJECT_LAST_INDEX,
+                ProbeStrategy::TermHint => keys::EVENT_REJECT_TERM_HINT,
             };
             let function = match strategy {
                 ProbeStrategy::TermHint => {
@@ -89,12 +90,12 @@ pub(super) fn describe(locale: Locale, event: &LogEvent) -> EventDescription {
             build(if *stale { 44 } else { 77 }, key, args)
                 .with_field("Next", format!("{before} → {after}"))
                 .with_field("RejectHint", hint)
-                .with_field(locale.text("field.hint_term"), hint_term)
-                .with_field(locale.text("field.rejections"), rejections)
+                .with_field(locale.get(keys::FIELD_HINT_TERM), hint_term)
+                .with_field(locale.get(keys::FIELD_REJECTIONS), rejections)
                 .with_source("5.3", function)
         }
         LogEvent::Resumed { leader, follower } => {
-            build(33, "event.resumed", node_args![leader, follower])
+            build(33, keys::EVENT_RESUMED, node_args![leader, follower])
                 .with_source("", "Raft::handle_heartbeat_response")
         }
         LogEvent::ProgressChanged {
@@ -109,24 +110,24 @@ pub(super) fn describe(locale: Locale, event: &LogEvent) -> EventDescription {
             to: last,
         } => {
             let key = match from + 1 == *last {
-                true => "event.committed_one",
-                false => "event.committed",
+                true => keys::EVENT_COMMITTED_ONE,
+                false => keys::EVENT_COMMITTED,
             };
             let args = node_args![node; first = from + 1, last];
             build(68, key, args).with_source("5.3, 5.4.2", "RaftLog::commit_to")
         }
         LogEvent::Applied { node, index, text } => {
             let key = match text.is_empty() {
-                true => "event.applied_empty",
-                false => "event.applied",
+                true => keys::EVENT_APPLIED_EMPTY,
+                false => keys::EVENT_APPLIED,
             };
             build(66, key, node_args![node; index, text]).with_source("5.3", "RaftLog::applied_to")
         }
         LogEvent::ConfChangeProposed { node, change } => {
-            proposed(86, "machine.change_proposed", node, change)
+            proposed(86, keys::MACHINE_CHANGE_PROPOSED, node, change)
         }
         LogEvent::ConfChangeDropped { node, change } => {
-            proposed(88, "machine.change_dropped", node, change)
+            proposed(88, keys::MACHINE_CHANGE_DROPPED, node, change)
         }
         LogEvent::ConfChanged {
             node,
@@ -140,19 +141,19 @@ pub(super) fn describe(locale: Locale, event: &LogEvent) -> EventDescription {
             bytes,
         } => build(
             66,
-            "machine.snapshot_taken",
+            keys::MACHINE_SNAPSHOT_TAKEN,
             node_args![node; index, term, bytes],
         )
         .with_source("7", ""),
         LogEvent::SnapshotInstalled { node, index, term } => build(
             78,
-            "machine.snapshot_installed",
+            keys::MACHINE_SNAPSHOT_INSTALLED,
             node_args![node; index, term],
         )
         .with_source("7", ""),
         LogEvent::Compacted { node, first, last } => {
             let args = node_args![node; entries = entries(locale, *first, *last)];
-            build(65, "machine.compacted", args).with_source("7", "")
+            build(65, keys::MACHINE_COMPACTED, args).with_source("7", "")
         }
     }
 }
@@ -166,7 +167,7 @@ fn describe_truncation(
     let index = |entry: Option<&CellView>| entry.map_or(0, |entry| entry.index);
     let entries = entries(locale, index(removed.first()), index(removed.last()));
     let mut args = node_args![node; entries];
-    let mut build = |weight, key: &str, more| {
+    let mut build = |weight, key: Key, more| {
         args.extend(more);
         EventDescription::new(locale, weight, key, std::mem::take(&mut args))
     };
@@ -176,15 +177,19 @@ fn describe_truncation(
             index,
             old_term: old,
             new_term: new,
-        } => build(76, "event.truncated", node_args![leader; index, old, new])
-            .with_source("5.3", "Unstable::truncate_and_append"),
-        TruncateReason::Crash => build(90, "event.truncated_by_crash", Vec::new()),
+        } => build(
+            76,
+            keys::EVENT_TRUNCATED,
+            node_args![leader; index, old, new],
+        )
+        .with_source("5.3", "Unstable::truncate_and_append"),
+        TruncateReason::Crash => build(90, keys::EVENT_TRUNCATED_BY_CRASH, Vec::new()),
         TruncateReason::Snapshot { index, .. } => {
-            build(77, "machine.truncated_by_snapshot", node_args![; index])
+            build(77, keys::MACHINE_TRUNCATED_BY_SNAPSHOT, node_args![; index])
                 .with_source("7", "RaftLog::restore")
         }
-        TruncateReason::Unrecorded => build(76, "event.truncated_untold", Vec::new()),
-        TruncateReason::DiskLost => build(90, "machine.truncated_by_disk_loss", Vec::new()),
+        TruncateReason::Unrecorded => build(76, keys::EVENT_TRUNCATED_UNTOLD, Vec::new()),
+        TruncateReason::DiskLost => build(90, keys::MACHINE_TRUNCATED_BY_DISK_LOSS, Vec::new()),
     }
 }
 
@@ -196,16 +201,20 @@ fn describe_progress_change(
     after: &ProgressView,
 ) -> EventDescription {
     let (weight, key, function) = match () {
-        () if before.state != after.state => {
-            (70, "event.progress_state", transition_function(after.state))
-        }
+        () if before.state != after.state => (
+            70,
+            keys::EVENT_PROGRESS_STATE,
+            transition_function(after.state),
+        ),
         () if before.matched != after.matched => {
-            (45, "event.progress_match", "Progress::maybe_update")
+            (45, keys::EVENT_PROGRESS_MATCH, "Progress::maybe_update")
         }
-        () if before.next != after.next => (25, "event.progress_next", "Progress::sent_entries"),
-        () if before.paused == after.paused => (12, "event.progress_other", "Progress"),
-        () if after.paused => (32, "event.progress_paused", "Progress::is_paused"),
-        () => (32, "event.progress_resumed", "Progress::is_paused"),
+        () if before.next != after.next => {
+            (25, keys::EVENT_PROGRESS_NEXT, "Progress::sent_entries")
+        }
+        () if before.paused == after.paused => (12, keys::EVENT_PROGRESS_OTHER, "Progress"),
+        () if after.paused => (32, keys::EVENT_PROGRESS_PAUSED, "Progress::is_paused"),
+        () => (32, keys::EVENT_PROGRESS_RESUMED, "Progress::is_paused"),
     };
     let (from, to) = (progress_state(before.state), progress_state(after.state));
     let mut args = node_args![leader, follower; from, to, match_from = before.matched];
@@ -252,9 +261,9 @@ fn describe_new_config(
         config.voters_outgoing.is_empty(),
         config.learners.is_empty(),
     ) {
-        (true, true) => "machine.changed",
-        (true, false) => "machine.changed_learners",
-        (false, _) => "machine.changed_joint",
+        (true, true) => keys::MACHINE_CHANGED,
+        (true, false) => keys::MACHINE_CHANGED_LEARNERS,
+        (false, _) => keys::MACHINE_CHANGED_JOINT,
     };
     let [voters, learners, outgoing] =
         [&config.voters, &config.learners, &config.voters_outgoing].map(|ids| nodes(locale, ids));
@@ -265,7 +274,7 @@ fn describe_new_config(
 /// Formats a membership change in etcd's notation. An empty change leaves the joint configuration.
 fn change_text(locale: Locale, change: &ConfChangeV2) -> String {
     match change.changes[..] {
-        [] => locale.text("machine.change_leave").into_owned(),
+        [] => locale.get(keys::MACHINE_CHANGE_LEAVE).into_owned(),
         _ => conf_changes_to_string(&change.changes),
     }
 }

@@ -3,13 +3,14 @@ use super::EventDescription;
 use crate::args;
 use crate::format::{Field, node, range};
 use crate::i18n::Locale;
+use crate::keys::{self, Key};
 use cluster::event::{LossReason, NetworkEvent};
 use cluster::input::LinkSettings;
 use cluster::view::MessageView;
 
 pub(super) fn describe(locale: Locale, event: &NetworkEvent) -> EventDescription {
-    let build = |weight, key: &str, args| EventDescription::new(locale, weight, key, args);
-    let message = |weight, key: &str, message: &MessageView| {
+    let build = |weight, key: Key, args| EventDescription::new(locale, weight, key, args);
+    let message = |weight, key: Key, message: &MessageView| {
         let MessageView { from, to, .. } = message;
         let ms = match event {
             NetworkEvent::Delayed { ms, .. } => *ms,
@@ -20,44 +21,44 @@ pub(super) fn describe(locale: Locale, event: &NetworkEvent) -> EventDescription
     };
     match event {
         NetworkEvent::Sent { message: view } => {
-            message(20, "event.sent", view).with_source("", "Raft::send")
+            message(20, keys::EVENT_SENT, view).with_source("", "Raft::send")
         }
         NetworkEvent::Delivered { message: view } => {
-            message(35, "event.delivered", view).with_source("", "RawNode::step")
+            message(35, keys::EVENT_DELIVERED, view).with_source("", "RawNode::step")
         }
         NetworkEvent::Lost {
             message: view,
             reason,
         } => message(58, loss_key(*reason), view),
-        NetworkEvent::Queued { message: view } => message(36, "machine.queued", view),
-        NetworkEvent::Held { message: view } => message(87, "event.held", view),
-        NetworkEvent::Released { message: view } => message(85, "event.released", view),
-        NetworkEvent::Delayed { message: view, .. } => message(87, "event.delayed", view),
+        NetworkEvent::Queued { message: view } => message(36, keys::MACHINE_QUEUED, view),
+        NetworkEvent::Held { message: view } => message(87, keys::EVENT_HELD, view),
+        NetworkEvent::Released { message: view } => message(85, keys::EVENT_RELEASED, view),
+        NetworkEvent::Delayed { message: view, .. } => message(87, keys::EVENT_DELAYED, view),
         NetworkEvent::Duplicated {
             message: view,
             chance,
             ..
         } => match chance {
-            true => message(57, "event.duplicated_chance", view),
-            false => message(87, "event.duplicated", view),
+            true => message(57, keys::EVENT_DUPLICATED_CHANCE, view),
+            false => message(87, keys::EVENT_DUPLICATED, view),
         },
-        NetworkEvent::LinkCut { from, to } => build(91, "event.link_cut", node_args![from, to]),
+        NetworkEvent::LinkCut { from, to } => build(91, keys::EVENT_LINK_CUT, node_args![from, to]),
         NetworkEvent::LinkRestored { from, to } => {
-            build(91, "event.link_restored", node_args![from, to])
+            build(91, keys::EVENT_LINK_RESTORED, node_args![from, to])
         }
         NetworkEvent::LinkHeld { from, to, on } => {
             let key = if *on {
-                "event.link_held"
+                keys::EVENT_LINK_HELD
             } else {
-                "event.link_released"
+                keys::EVENT_LINK_RELEASED
             };
             build(91, key, node_args![from, to])
         }
         NetworkEvent::LinkSet { link, settings } => {
             let what = format_link_settings(locale, settings);
             match link {
-                None => build(91, "event.links_set", node_args![; what]),
-                Some((from, to)) => build(91, "event.link_set", node_args![from, to; what]),
+                None => build(91, keys::EVENT_LINKS_SET, node_args![; what]),
+                Some((from, to)) => build(91, keys::EVENT_LINK_SET, node_args![from, to; what]),
             }
         }
         NetworkEvent::Partitioned { groups } => {
@@ -68,12 +69,12 @@ pub(super) fn describe(locale: Locale, event: &NetworkEvent) -> EventDescription
             let groups: Vec<_> = groups.iter().map(names).collect();
             build(
                 92,
-                "event.partitioned",
+                keys::EVENT_PARTITIONED,
                 node_args![; groups = groups.join(" | ")],
             )
         }
-        NetworkEvent::Isolated { node } => build(92, "event.isolated", node_args![node]),
-        NetworkEvent::Healed => build(92, "event.healed", Vec::new()),
+        NetworkEvent::Isolated { node } => build(92, keys::EVENT_ISOLATED, node_args![node]),
+        NetworkEvent::Healed => build(92, keys::EVENT_HEALED, Vec::new()),
     }
 }
 
@@ -99,31 +100,31 @@ pub fn message_fields(message: &MessageView) -> Vec<Field> {
     fields
 }
 
-fn loss_key(reason: LossReason) -> &'static str {
+fn loss_key(reason: LossReason) -> Key {
     match reason {
-        LossReason::Cut => "event.lost_cut",
-        LossReason::Down => "event.lost_down",
-        LossReason::Dropped => "event.lost_dropped",
-        LossReason::QueueFull => "machine.lost_queue_full",
-        LossReason::Chance => "event.lost_chance",
-        LossReason::Unrecorded => "event.lost_untold",
+        LossReason::Cut => keys::EVENT_LOST_CUT,
+        LossReason::Down => keys::EVENT_LOST_DOWN,
+        LossReason::Dropped => keys::EVENT_LOST_DROPPED,
+        LossReason::QueueFull => keys::MACHINE_LOST_QUEUE_FULL,
+        LossReason::Chance => keys::EVENT_LOST_CHANCE,
+        LossReason::Unrecorded => keys::EVENT_LOST_UNTOLD,
     }
 }
 
 /// Lists the link settings that are set, separated by commas.
 fn format_link_settings(locale: Locale, settings: &LinkSettings) -> String {
-    let share = |key, share: u16| locale.fill(key, args![share]);
-    let delay = |(low, high): (u64, u64)| locale.fill("event.part_delay", args![low, high]);
+    let share = |key, share: u16| locale.format(key, args![share]);
+    let delay = |(low, high): (u64, u64)| locale.format(keys::EVENT_PART_DELAY, args![low, high]);
     let order = |reorders| match reorders {
-        true => locale.text("event.part_reorders").into_owned(),
-        false => locale.text("event.part_in_order").into_owned(),
+        true => locale.get(keys::EVENT_PART_REORDERS).into_owned(),
+        false => locale.get(keys::EVENT_PART_IN_ORDER).into_owned(),
     };
     let parts = [
         settings.delay_ms.map(delay),
-        settings.loss.map(|loss| share("event.part_loss", loss)),
+        settings.loss.map(|loss| share(keys::EVENT_PART_LOSS, loss)),
         settings
             .duplication
-            .map(|some| share("event.part_duplication", some)),
+            .map(|some| share(keys::EVENT_PART_DUPLICATION, some)),
         settings.reorder.map(order),
     ];
     parts.into_iter().flatten().collect::<Vec<_>>().join(", ")

@@ -2,20 +2,22 @@
 use super::EventDescription;
 use crate::format::{Field, entries, range, stage};
 use crate::i18n::Locale;
+use crate::keys::{self, Key};
 use cluster::event::{NodeEvent, StageWork};
 use cluster::view::HostStage;
 use raft_core::StateType;
 
 pub(super) fn describe(locale: Locale, event: &NodeEvent) -> EventDescription {
-    let build = |weight, key: &str, args| EventDescription::new(locale, weight, key, args);
+    let build = |weight, key: Key, args| EventDescription::new(locale, weight, key, args);
     match event {
-        NodeEvent::Ticked { node } => build(1, "event.ticked", node_args![node]),
-        NodeEvent::Raft { node, event: line } => build(5, "event.raft", node_args![node; line]),
+        NodeEvent::Ticked { node } => build(1, keys::EVENT_TICKED, node_args![node]),
+        NodeEvent::Raft { node, event: line } => build(5, keys::EVENT_RAFT, node_args![node; line]),
         NodeEvent::Proposed { node, data } => {
-            build(86, "event.proposed", node_args![node; data]).with_source("8", "RawNode::propose")
+            build(86, keys::EVENT_PROPOSED, node_args![node; data])
+                .with_source("8", "RawNode::propose")
         }
         NodeEvent::ProposalDropped { node, data } => {
-            build(88, "event.proposal_dropped", node_args![node; data])
+            build(88, keys::EVENT_PROPOSAL_DROPPED, node_args![node; data])
                 .with_source("8", "Raft::step")
         }
         NodeEvent::RoleChanged {
@@ -25,7 +27,7 @@ pub(super) fn describe(locale: Locale, event: &NodeEvent) -> EventDescription {
             to,
         } => describe_role_change(locale, node, *term, *from, *to),
         NodeEvent::TermChanged { node, from, to } => {
-            build(50, "event.term_changed", node_args![node; from, to])
+            build(50, keys::EVENT_TERM_CHANGED, node_args![node; from, to])
                 .with_source("5.1", "Raft::step")
         }
         NodeEvent::VoteCast {
@@ -34,22 +36,21 @@ pub(super) fn describe(locale: Locale, event: &NodeEvent) -> EventDescription {
             candidate,
         } => {
             let key = match node == candidate {
-                true => "event.votes_for_itself",
-                false => "event.votes",
+                true => keys::EVENT_VOTES_FOR_ITSELF,
+                false => keys::EVENT_VOTES,
             };
             build(60, key, node_args![node, candidate; term])
                 .with_source("5.2, 5.4.1", "Raft::step")
         }
         NodeEvent::StageDone { node, stage, work } => describe_stage(locale, node, *stage, work),
         NodeEvent::TransferAsked { node, to } => {
-            build(85, "machine.transfer", node_args![node, to])
+            build(85, keys::MACHINE_TRANSFER, node_args![node, to])
                 .with_source("3.10 (thesis)", "RawNode::transfer_leader")
         }
-        NodeEvent::ForgetAsked { node } => {
-            build(85, "machine.forget", node_args![node]).with_source("", "RawNode::forget_leader")
-        }
+        NodeEvent::ForgetAsked { node } => build(85, keys::MACHINE_FORGET, node_args![node])
+            .with_source("", "RawNode::forget_leader"),
         NodeEvent::UnreachableReported { node, peer } => {
-            build(45, "machine.unreachable", node_args![node, peer])
+            build(45, keys::MACHINE_UNREACHABLE, node_args![node, peer])
                 .with_source("", "RawNode::report_unreachable")
         }
         NodeEvent::SnapshotReported {
@@ -58,8 +59,8 @@ pub(super) fn describe(locale: Locale, event: &NodeEvent) -> EventDescription {
             arrived,
         } => {
             let key = match arrived {
-                true => "machine.snapshot_arrived",
-                false => "machine.snapshot_failed",
+                true => keys::MACHINE_SNAPSHOT_ARRIVED,
+                false => keys::MACHINE_SNAPSHOT_FAILED,
             };
             build(57, key, node_args![node, peer]).with_source("7", "RawNode::report_snapshot")
         }
@@ -75,19 +76,21 @@ fn describe_role_change(
 ) -> EventDescription {
     use StateType::{Candidate, Follower, Leader, PreCandidate};
     let build =
-        |weight, key: &str| EventDescription::new(locale, weight, key, node_args![node; term]);
+        |weight, key: Key| EventDescription::new(locale, weight, key, node_args![node; term]);
     match (from, to) {
-        (_, Leader) => build(84, "event.becomes_leader").with_source("5.2", "Raft::become_leader"),
-        (_, Candidate) => {
-            build(80, "event.becomes_candidate").with_source("5.2", "Raft::become_candidate")
+        (_, Leader) => {
+            build(84, keys::EVENT_BECOMES_LEADER).with_source("5.2", "Raft::become_leader")
         }
-        (_, PreCandidate) => build(79, "event.becomes_pre_candidate")
+        (_, Candidate) => {
+            build(80, keys::EVENT_BECOMES_CANDIDATE).with_source("5.2", "Raft::become_candidate")
+        }
+        (_, PreCandidate) => build(79, keys::EVENT_BECOMES_PRE_CANDIDATE)
             .with_source("9.6 (thesis)", "Raft::become_pre_candidate"),
         (Leader, Follower) => {
-            build(82, "event.steps_down").with_source("5.1", "Raft::become_follower")
+            build(82, keys::EVENT_STEPS_DOWN).with_source("5.1", "Raft::become_follower")
         }
         (_, Follower) => {
-            build(62, "event.becomes_follower").with_source("5.1, 5.2", "Raft::become_follower")
+            build(62, keys::EVENT_BECOMES_FOLLOWER).with_source("5.1, 5.2", "Raft::become_follower")
         }
     }
 }
@@ -101,24 +104,36 @@ fn describe_stage(
     work: &StageWork,
 ) -> EventDescription {
     let (key, key_without_entries, function) = match done {
-        HostStage::TakeReady => ("event.take_ready", "event.take_ready", "RawNode::ready"),
-        HostStage::WalSave => ("event.wal_save", "event.wal_save_state", ""),
-        HostStage::WalSync => ("event.wal_sync", "event.wal_sync_state", ""),
+        HostStage::TakeReady => (
+            keys::EVENT_TAKE_READY,
+            keys::EVENT_TAKE_READY,
+            "RawNode::ready",
+        ),
+        HostStage::WalSave => (keys::EVENT_WAL_SAVE, keys::EVENT_WAL_SAVE_STATE, ""),
+        HostStage::WalSync => (keys::EVENT_WAL_SYNC, keys::EVENT_WAL_SYNC_STATE, ""),
         HostStage::StorageAppend => (
-            "event.storage_append",
-            "event.storage_append_none",
+            keys::EVENT_STORAGE_APPEND,
+            keys::EVENT_STORAGE_APPEND_NONE,
             "MemoryStorage::append",
         ),
-        HostStage::Send => ("event.send", "event.send", ""),
-        HostStage::Apply => ("event.apply", "event.apply_none", ""),
-        HostStage::Advance => ("event.advance", "event.advance_none", "RawNode::advance"),
-        HostStage::SnapSave => ("machine.snap_save", "machine.snap_save", ""),
-        HostStage::SnapMark => ("machine.snap_mark", "machine.snap_mark", ""),
-        HostStage::SnapInstall => ("machine.snap_install", "machine.snap_install", ""),
-        HostStage::SnapTake => ("machine.snap_take", "machine.snap_take", ""),
-        HostStage::SnapRecord => ("machine.snap_record", "machine.snap_record", ""),
-        HostStage::Compact => ("machine.compact", "machine.compact", ""),
-        HostStage::Respond => ("machine.respond", "machine.respond", "RawNode::step"),
+        HostStage::Send => (keys::EVENT_SEND, keys::EVENT_SEND, ""),
+        HostStage::Apply => (keys::EVENT_APPLY, keys::EVENT_APPLY_NONE, ""),
+        HostStage::Advance => (
+            keys::EVENT_ADVANCE,
+            keys::EVENT_ADVANCE_NONE,
+            "RawNode::advance",
+        ),
+        HostStage::SnapSave => (keys::MACHINE_SNAP_SAVE, keys::MACHINE_SNAP_SAVE, ""),
+        HostStage::SnapMark => (keys::MACHINE_SNAP_MARK, keys::MACHINE_SNAP_MARK, ""),
+        HostStage::SnapInstall => (keys::MACHINE_SNAP_INSTALL, keys::MACHINE_SNAP_INSTALL, ""),
+        HostStage::SnapTake => (keys::MACHINE_SNAP_TAKE, keys::MACHINE_SNAP_TAKE, ""),
+        HostStage::SnapRecord => (keys::MACHINE_SNAP_RECORD, keys::MACHINE_SNAP_RECORD, ""),
+        HostStage::Compact => (keys::MACHINE_COMPACT, keys::MACHINE_COMPACT, ""),
+        HostStage::Respond => (
+            keys::MACHINE_RESPOND,
+            keys::MACHINE_RESPOND,
+            "RawNode::step",
+        ),
     };
     let covered = work
         .entries

@@ -1,0 +1,90 @@
+//! Generates the contents of the `keys` module from the English locale file: one `Key` constant per
+//! text, and the `Sentence` enum for the texts in the group `told`.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::{env, fs};
+
+/// The file that defines which keys exist, relative to this crate.
+const ENGLISH_LOCALE: &str = "../../web/locales/en.json";
+
+/// The prefix of the keys that become variants of `Sentence`.
+const SENTENCE_PREFIX: &str = "told.";
+
+/// The English texts by key.
+type Texts = BTreeMap<String, String>;
+
+fn main() {
+    println!("cargo::rerun-if-changed={ENGLISH_LOCALE}");
+    let json = fs::read_to_string(ENGLISH_LOCALE)
+        .unwrap_or_else(|error| panic!("cannot read {ENGLISH_LOCALE}: {error}"));
+    let texts: Texts = serde_json::from_str(&json)
+        .unwrap_or_else(|error| panic!("cannot parse {ENGLISH_LOCALE}: {error}"));
+    let out_dir = env::var_os("OUT_DIR").expect("Cargo sets OUT_DIR");
+    let code = key_constants(&texts) + &sentence_enum(&texts);
+    fs::write(Path::new(&out_dir).join("keys.rs"), code).expect("OUT_DIR is writable");
+}
+
+/// Returns the source code of one constant per key.
+fn key_constants(texts: &Texts) -> String {
+    let mut code = String::new();
+    for (key, text) in texts {
+        let (doc, name) = (doc_attribute(text), constant_name(key));
+        code += &format!("{doc}\npub const {name}: Key = Key({key:?});\n");
+    }
+    code
+}
+
+/// Returns the source code of the `Sentence` enum and its methods.
+fn sentence_enum(texts: &Texts) -> String {
+    let (mut variants, mut all, mut arms) = (String::new(), String::new(), String::new());
+    for (key, text) in texts {
+        let Some(name) = key.strip_prefix(SENTENCE_PREFIX).map(variant_name) else {
+            continue;
+        };
+        variants += &format!("{}\n{name},\n", doc_attribute(text));
+        all += &format!("Self::{name},\n");
+        arms += &format!("Self::{name} => {},\n", constant_name(key));
+    }
+    format!(
+        r#"
+/// A sentence or phrase of the narration: one variant per key in the group `told`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Sentence {{
+{variants}}}
+
+impl Sentence {{
+    /// All sentences, ordered by key.
+    pub const ALL: &[Self] = &[{all}];
+
+    /// Returns the key of the sentence's text.
+    #[allow(clippy::too_many_lines, reason = "one generated arm per sentence")]
+    pub const fn key(self) -> Key {{
+        match self {{
+{arms}        }}
+    }}
+}}
+"#
+    )
+}
+
+/// Converts a key to the name of its constant: `app.name` becomes `APP_NAME`.
+fn constant_name(key: &str) -> String {
+    let name = key.replace(|c: char| !c.is_ascii_alphanumeric(), "_");
+    name.to_ascii_uppercase()
+}
+
+/// Converts a key without its group to the name of its variant: `drops_why` becomes `DropsWhy`.
+fn variant_name(key: &str) -> String {
+    let words = key.split(|c: char| !c.is_ascii_alphanumeric());
+    let capitalized = words
+        .filter(|word| !word.is_empty())
+        .map(|word| word[..1].to_ascii_uppercase() + &word[1..]);
+    capitalized.collect()
+}
+
+/// Returns a `doc` attribute that quotes `text` in a code block, so that rustdoc ignores its
+/// markup.
+fn doc_attribute(text: &str) -> String {
+    format!("#[doc = {:?}]", format!("```text\n{text}\n```"))
+}

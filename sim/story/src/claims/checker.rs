@@ -1,0 +1,119 @@
+//! Checks whether the claims of a sentence hold after a step.
+
+use super::Claim::{self, *};
+use super::{NodeArg, claims};
+use crate::arg::Arg;
+use crate::keys::Sentence;
+use crate::step_context::StepContext;
+use cluster::view::{CellView, Durability, NodeView};
+use raft_core::StateType;
+
+/// Evaluates claims against a step and the arguments of a sentence.
+pub(crate) struct ClaimChecker<'a> {
+    pub step: &'a StepContext<'a>,
+    pub args: &'a [(&'static str, Arg)],
+}
+
+impl ClaimChecker<'_> {
+    /// Returns whether all claims of a sentence hold.
+    pub fn all_claims_hold(&self, sentence: Sentence) -> bool {
+        let mut claims = claims(sentence).iter();
+        claims.all(|claim| self.holds(claim) == Some(true))
+    }
+
+    /// Returns whether a claim holds, or `None` if the node or entry that it refers to is missing
+    /// or ambiguous. In that case, neither the claim nor its negation holds.
+    fn holds(&self, claim: &Claim) -> Option<bool> {
+        let step = self.step;
+        let all_entries = |test: &dyn Fn(&CellView) -> bool| match self.arg("value")? {
+            Arg::Entries(entries) if entries.iter().any(|entry| is_ambiguous(step, entry)) => None,
+            Arg::Entries(entries) if !entries.is_empty() => Some(entries.iter().all(test)),
+            _ => None,
+        };
+        let all_entries_on = |name, test: &dyn Fn(&NodeView, &CellView) -> bool| {
+            let nodes = self.nodes(name)?;
+            all_entries(&|entry| nodes.iter().all(|node| test(node, entry)))
+        };
+        let all_have_durability = |name, durability| {
+            all_entries_on(name, &|node, entry| {
+                step.durability_on(node, entry) == Some(durability)
+            })
+        };
+        let node = |name| self.nodes(name)?.pop();
+        Some(match *claim {
+            Committed => all_entries(&|entry| step.is_committed(entry))?,
+            Uncommitted => all_entries(&|entry| !step.is_committed(entry))?,
+            Replaced => all_entries(&|entry| step.is_replaced(entry))?,
+            Gone => all_entries(&|entry| is_gone(step, entry))?,
+            InLog(name) => all_entries_on(name, &|node, entry| {
+                step.durability_on(node, entry).is_some()
+            })?,
+            OnlyInMemory(name) => all_have_durability(name, Durability::Unstable)?,
+            Written(name) => all_have_durability(name, Durability::Written)?,
+            OnDisk(name) => all_have_durability(name, Durability::Stored)?,
+            OnQuorum(name) => all_entries_on(name, &|node, entry| {
+                step.count_voters(node, &step.durable_holders(entry))
+                    .is_quorum
+            })?,
+            FromTermOf(name) => all_entries_on(name, &|node, entry| node.term == entry.term)?,
+            InheritedBy(name) => {
+                let ledger = step.lab.cluster()?.checker().ledger();
+                all_entries_on(name, &|node, entry| {
+                    ledger.leader_of(entry.term).is_some_and(|id| id != node.id)
+                })?
+            }
+            IsRunning(name) => node(name)?.up,
+            IsLeader(name) => node(name)?.role == StateType::Leader,
+            CanReceive { to, from } => step.can_receive(node(to)?, node(from)?.id),
+            HeardByAll(name) => {
+                let leader = node(name)?;
+                let mut members = leader.progress.iter().map(|row| row.follower);
+                !leader.paused && members.all(|id| !step.cuts.contains(&(leader.id, id)))
+            }
+            ReachesQuorum(name) => step.reachable_voters(node(name)?).is_quorum,
+            CanElect => {
+                let mut voters = step.nodes.iter().filter(|node| !node.is_learner);
+                voters.any(|node| step.reachable_voters(node).is_quorum)
+            }
+            SomeLinkIsCut => !step.cuts.is_empty(),
+            RuleEnabled(rule) => step.lab.rules().holds(rule),
+            GuaranteesHold => step.guarantees_hold(),
+            Not(claim) => !self.holds(claim)?,
+        })
+    }
+
+    fn arg(&self, name: &str) -> Option<&Arg> {
+        let found = self.args.iter().find(|(key, _)| *key == name);
+        found.map(|(_, arg)| arg)
+    }
+
+    /// Returns the nodes in a placeholder, or `None` unless it names at least one and all exist.
+    fn nodes(&self, name: NodeArg) -> Option<Vec<&NodeView>> {
+        let ids = match self.arg(name)? {
+            Arg::Node(id) => std::slice::from_ref(id),
+            Arg::Nodes(ids) if !ids.is_empty() => ids,
+            _ => return None,
+        };
+        ids.iter().map(|id| self.step.node(*id)).collect()
+    }
+}
+
+/// Returns whether another entry with the same index and term has different data. Two leaders in
+/// one term can cause this, and it is then unclear which entry a sentence means.
+fn is_ambiguous(step: &StepContext, entry: &CellView) -> bool {
+    let nodes = step.nodes.iter();
+    let mut others = nodes.filter_map(|node| step.entry_at(node.id, entry.index));
+    !step.guarantees_hold()
+        && others.any(|other| other.term == entry.term && other.text != entry.text)
+}
+
+/// Returns whether no log, no message in flight and no inbox has `entry`.
+fn is_gone(step: &StepContext, entry: &CellView) -> bool {
+    let in_flight = step.lab.messages();
+    let waiting = step.nodes.iter().flat_map(|node| &node.host.inbox);
+    let messages = in_flight.iter().chain(waiting);
+    let mut carried = messages.flat_map(|message| message.text.entries());
+    let lacks = |node| step.durability_on(node, entry).is_none();
+    step.nodes.iter().all(lacks)
+        && !carried.any(|other| (other.index, other.term) == (entry.index, entry.term))
+}

@@ -1,0 +1,174 @@
+//! The description of a step, and which descriptions playback stops at.
+
+use crate::arg::Arg;
+use crate::claims::ClaimChecker;
+use crate::draft::Draft;
+use crate::format::Depth;
+use crate::i18n::Locale;
+use crate::keys::Sentence;
+use crate::rich_text::{self, OptionalParts, RichText};
+use crate::step_context::StepContext;
+
+/// The headlines for stages of replication that are too small to stop at.
+const MINOR_HEADLINES: [Sentence; 4] = [
+    Sentence::Ready,
+    Sentence::Written,
+    Sentence::Confirmed,
+    Sentence::Applies,
+];
+
+/// The headlines that follow every proposal or election, once per node.
+const ROUTINE_HEADLINES: [Sentence; 10] = [
+    Sentence::Votes,
+    Sentence::Counts,
+    Sentence::Sends,
+    Sentence::InMemory,
+    Sentence::OnDisk,
+    Sentence::OnDiskFollower,
+    Sentence::Knows,
+    Sentence::Learns,
+    Sentence::Replicates,
+    Sentence::Lost,
+];
+
+/// What a headline is about.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum HeadlineSubject {
+    Event,
+    ClusterState,
+}
+
+/// The sentences that describe a step, with their arguments. It is the same in every language.
+#[derive(Clone, Debug, PartialEq)]
+pub struct StepDescription {
+    /// The sentence that says what happened.
+    pub headline: Sentence,
+    /// The sentences that explain the headline, in reading order.
+    pub reasons: Vec<Sentence>,
+    /// The sentence that proposes what to try next, if there is one.
+    pub suggestion: Option<Sentence>,
+    /// Whether the suggestion is to step forward.
+    pub suggests_step: bool,
+    /// Whether the headline reports a violated invariant.
+    pub is_violation: bool,
+    /// Whether the headline is about an event. Otherwise it describes the state of the cluster.
+    pub is_event: bool,
+    args: Vec<(&'static str, Arg)>,
+    depth: Depth,
+    /// Whether Raft's guarantees hold, so that the texts may mention them.
+    guarantees_hold: bool,
+}
+
+impl StepDescription {
+    /// Keeps the sentences of a draft whose claims hold. Returns `None` if no headline's claims do.
+    ///
+    /// This is the only constructor, so every sentence of a description has been checked.
+    pub(crate) fn from_draft(
+        step: &StepContext,
+        draft: Draft,
+        subject: HeadlineSubject,
+    ) -> Option<Self> {
+        if let Some(preferred) = draft.preferred
+            && let Some(description) = Self::from_draft(step, *preferred, subject)
+        {
+            return Some(description);
+        }
+        let args = &draft.args;
+        let holds = |sentence: &Sentence| ClaimChecker { step, args }.all_claims_hold(*sentence);
+        let headline = Some(draft.headline).filter(holds)?;
+        let reasons = draft.reasons.into_iter();
+        let reasons = reasons.filter_map(|alternatives| alternatives.into_iter().find(holds));
+        // In a trace or an etcd test script, the user can only move in time. That is also all that
+        // the suggestion after a violation proposes.
+        let can_act = step.lab.is_interactive() || draft.is_violation;
+        let mut suggestions = draft.suggestions.into_iter();
+        let suggestion =
+            suggestions.find(|next| (next.steps_forward || can_act) && holds(&next.sentence));
+        Some(Self {
+            headline,
+            reasons: reasons.collect(),
+            suggestion: suggestion.map(|suggestion| suggestion.sentence),
+            suggests_step: suggestion.is_some_and(|suggestion| suggestion.steps_forward),
+            is_violation: draft.is_violation,
+            is_event: subject == HeadlineSubject::Event,
+            args: draft.args,
+            depth: step.depth,
+            guarantees_hold: step.guarantees_hold(),
+        })
+    }
+
+    /// Renders a sentence in a language, with the arguments of this step.
+    pub fn render(&self, locale: Locale, sentence: Sentence) -> RichText {
+        self.render_template(locale, &locale.get(sentence.key()))
+    }
+
+    /// Renders a text with markup and placeholders, with the arguments of this step.
+    pub(crate) fn render_template(&self, locale: Locale, template: &str) -> RichText {
+        let parts = OptionalParts {
+            details: self.depth == Depth::Etcd,
+            guarantees: self.guarantees_hold,
+        };
+        rich_text::render_template(locale, parts, template, &self.values(locale))
+    }
+
+    /// Renders all reasons in a language, one after the other.
+    pub fn render_reasons(&self, locale: Locale) -> RichText {
+        let reasons = self.reasons.iter();
+        rich_text::join_sentences(locale, reasons.map(|reason| self.render(locale, *reason)))
+    }
+
+    /// Returns the headline in a language, without styles.
+    pub fn headline_text(&self, locale: Locale) -> String {
+        rich_text::plain(&self.render(locale, self.headline))
+    }
+
+    /// Returns the name of each placeholder with its text in a language.
+    pub fn values(&self, locale: Locale) -> Vec<(&'static str, String)> {
+        let args = self.args.iter();
+        args.map(|(name, arg)| (*name, arg.text(locale, self.depth)))
+            .collect()
+    }
+
+    /// Returns whether the headline says that every running member has every entry.
+    pub fn is_quiet(&self) -> bool {
+        matches!(
+            self.headline,
+            Sentence::Quiet | Sentence::QuietRunning | Sentence::QuietBroken
+        )
+    }
+
+    /// Returns whether the headline is still worth reading after later steps. That holds for a
+    /// leader's commits and for notable headlines that are not routine.
+    pub fn belongs_in_history(&self) -> bool {
+        let notable = self.notable_headline();
+        self.headline == Sentence::Knows || notable.is_some_and(|headline| !headline.is_routine())
+    }
+
+    /// Returns the headline if playback should stop at it. Returns `None` for a headline about the
+    /// state of the cluster or about a minor stage of replication.
+    pub fn notable_headline(&self) -> Option<NotableHeadline> {
+        let is_routine = ROUTINE_HEADLINES.contains(&self.headline);
+        (self.is_event && !MINOR_HEADLINES.contains(&self.headline)).then(|| NotableHeadline {
+            headline: self.headline,
+            args: (!is_routine).then(|| self.args.clone()),
+        })
+    }
+}
+
+/// A headline that playback stops at, for comparison with the previous stop.
+///
+/// Two values are equal if they have the same sentence and arguments. Routine headlines are
+/// compared without their arguments, so that the same news from several nodes is one stop.
+#[derive(Clone, Debug, PartialEq)]
+pub struct NotableHeadline {
+    headline: Sentence,
+    /// The arguments, or `None` for a routine headline.
+    args: Option<Vec<(&'static str, Arg)>>,
+}
+
+impl NotableHeadline {
+    /// Returns whether this kind of headline follows every proposal or election.
+    pub fn is_routine(&self) -> bool {
+        self.args.is_none()
+    }
+}

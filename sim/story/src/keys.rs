@@ -1,0 +1,40 @@
+//! The keys of all texts, generated from `web/locales/en.json` by `build.rs`.
+//!
+//! A constant's name is its key in upper case, with `_` for every character that is not a letter or
+//! a digit: `app.name` is [`APP_NAME`]. Only the constants that a program uses are linked into it.
+
+/// The key of a text in the locale files. Every value is one of the constants in this module, so
+/// its English text exists.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Key(&'static str);
+
+impl Key {
+    /// Returns the key as it is spelled in the locale files, such as `app.name`.
+    pub const fn as_str(self) -> &'static str {
+        self.0
+    }
+}
+
+include!(concat!(env!("OUT_DIR"), "/keys.rs"));
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::i18n::Locale;
+
+    #[test]
+    fn constants_are_named_after_their_keys() {
+        assert_eq!(APP_NAME.as_str(), "app.name");
+        assert_eq!(CHECK_LOG_MATCHING.as_str(), "check.log-matching");
+        assert_eq!(Sentence::DropsAllWhy.key(), TOLD_DROPS_ALL_WHY);
+    }
+
+    #[test]
+    fn every_text_in_the_group_told_is_a_sentence() {
+        let keys = Locale::EN.texts().keys();
+        let expected: Vec<_> = keys.filter(|key| key.starts_with("told.")).collect();
+        let sentences = Sentence::ALL.iter();
+        let generated: Vec<_> = sentences.map(|sentence| sentence.key().as_str()).collect();
+        assert_eq!(generated, expected);
+    }
+}
