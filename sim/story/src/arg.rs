@@ -4,6 +4,7 @@ use crate::i18n::Locale;
 use crate::keys::{self, Key};
 use crate::labels::{invariant_key, rule_key};
 use crate::narration;
+use crate::rich_text::ValueKind;
 use crate::setting::setting_text;
 use crate::step_context::StepContext;
 use cluster::event::Event;
@@ -81,6 +82,16 @@ impl Arg {
     /// change.
     pub(crate) fn has_client_data(entry: &CellView) -> bool {
         !entry.text.is_empty() && !entry.conf_change
+    }
+
+    /// Returns whether [`text`](Self::text) gives a phrase for an entry without data, or a literal.
+    pub(crate) fn kind(&self) -> ValueKind {
+        match self {
+            Arg::Entries(entries) if matches!(&entries[..], [entry] if !Arg::has_client_data(entry)) => {
+                ValueKind::Phrase
+            }
+            _ => ValueKind::Literal,
+        }
     }
 
     /// Formats the value in a language and for a level of detail.

@@ -4,7 +4,7 @@
 use crate::format::{Depth, rename_message_types};
 use crate::i18n::Locale;
 use crate::narration::{DETAIL_THRESHOLD, EventDescription, describe_event, describe_events};
-use crate::rich_text::{self, OptionalParts, RichText};
+use crate::rich_text::{self, OptionalParts, RichText, ValueKind};
 use crate::{
     NotableHeadline, StepDescription, describe_step, keys, probe_strategy_key,
     running_nodes_by_term,
@@ -90,10 +90,18 @@ impl Locale {
     }
 }
 
-/// Like [`rich_text::render`], but takes the key as a string.
+/// Like [`rich_text::render`], but takes the key as a string and guesses the kind of each value
+/// from its text.
 #[deprecated(note = "use `rich_text::render` with a `Key`")]
 pub fn prose(locale: Locale, shown: OptionalParts, key: &str, args: &[(&str, String)]) -> RichText {
-    rich_text::render_template(locale, shown, &locale.text(key), args)
+    let phrases = [keys::TOLD_THE_EMPTY, keys::TOLD_THE_CHANGE].map(|key| locale.get(key));
+    let kind_of = |placeholder: &str| match args.iter().find(|(name, _)| *name == placeholder) {
+        Some((_, value)) if phrases.iter().any(|phrase| value.contains(&**phrase)) => {
+            ValueKind::Phrase
+        }
+        _ => ValueKind::Literal,
+    };
+    rich_text::render_template(locale, shown, &locale.text(key), args, &kind_of)
 }
 
 /// Like [`describe_step`], but identifies the sentences by string keys.

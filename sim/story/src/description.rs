@@ -6,7 +6,7 @@ use crate::draft::Draft;
 use crate::format::Depth;
 use crate::i18n::Locale;
 use crate::keys::Sentence;
-use crate::rich_text::{self, OptionalParts, RichText};
+use crate::rich_text::{self, OptionalParts, RichText, ValueKind};
 use crate::step_context::StepContext;
 
 /// The headlines for stages of replication that are too small to stop at.
@@ -108,7 +108,11 @@ impl StepDescription {
             details: self.depth == Depth::Etcd,
             guarantees: self.guarantees_hold,
         };
-        rich_text::render_template(locale, parts, template, &self.values(locale))
+        let kind_of = |placeholder: &str| {
+            let arg = self.args.iter().find(|(name, _)| *name == placeholder);
+            arg.map_or(ValueKind::Literal, |(_, arg)| arg.kind())
+        };
+        rich_text::render_template(locale, parts, template, &self.values(locale), &kind_of)
     }
 
     /// Renders all reasons in a language, one after the other.

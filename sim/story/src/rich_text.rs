@@ -41,6 +41,16 @@ pub struct OptionalParts {
     pub guarantees: bool,
 }
 
+/// How the value of a placeholder in backticks is shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ValueKind {
+    /// Data, such as `x=1`. It is shown unchanged, as code.
+    Literal,
+    /// Words that stand in for an entry without data, such as "the empty entry". They are shown as
+    /// plain text, and capitalized at the start of a sentence.
+    Phrase,
+}
+
 /// Returns the language's separator between two sentences.
 pub fn space(locale: Locale) -> Segment {
     Segment::Plain(locale.get(keys::WORD_SPACE).into_owned())
@@ -62,22 +72,32 @@ pub(crate) fn join_sentences(
 }
 
 /// Parses the markup in the text of `key` and fills in its placeholders from `args`.
-pub fn render(locale: Locale, parts: OptionalParts, key: Key, args: &[(&str, String)]) -> RichText {
-    render_template(locale, parts, &locale.get(key), args)
+///
+/// `kind_of` returns the kind of the value for a placeholder name. It is called for placeholders
+/// in backticks.
+pub fn render(
+    locale: Locale,
+    parts: OptionalParts,
+    key: Key,
+    args: &[(&str, String)],
+    kind_of: &dyn Fn(&str) -> ValueKind,
+) -> RichText {
+    render_template(locale, parts, &locale.get(key), args, kind_of)
 }
 
-/// Parses the markup in `template` and fills in its placeholders from `args`.
+/// Like [`render`], but takes the text itself instead of its key.
 pub(crate) fn render_template(
     locale: Locale,
     parts: OptionalParts,
     template: &str,
     args: &[(&str, String)],
+    kind_of: &dyn Fn(&str) -> ValueKind,
 ) -> RichText {
     let mut segments = Vec::new();
     let mut rest = template;
     while let Some(at) = rest.find(['*', '`', '[', '‹', '«']) {
         let (before, marked) = rest.split_at(at);
-        segments.push(Segment::Plain(locale.fill_text(before, args)));
+        push_plain(&mut segments, locale.fill_text(before, args));
         let (open, close): (&str, &str) = match marked.chars().next() {
             Some('*') => ("**", "**"),
             Some('`') => ("`", "`"),
@@ -87,41 +107,43 @@ pub(crate) fn render_template(
         };
         let inner = marked.strip_prefix(open).unwrap_or_default();
         let (inner, after) = inner.split_once(close).unwrap_or((inner, ""));
-        let filled = locale.fill_text(inner, args);
-        let is_first = segments
-            .iter()
-            .all(|segment| *segment == Segment::Plain(String::new()));
+        let mut filled = locale.fill_text(inner, args);
         match open {
             "**" => segments.push(Segment::Strong(filled)),
-            "`" => segments.push(value(locale, filled, is_first)),
+            "`" if placeholder_name(inner).map(kind_of) == Some(ValueKind::Phrase) => {
+                if segments.is_empty() {
+                    capitalize(&mut filled);
+                }
+                push_plain(&mut segments, filled);
+            }
+            "`" => segments.push(Segment::Code(filled)),
             "[" => segments.push(Segment::Key(filled)),
-            "«" if parts.guarantees => segments.push(Segment::Plain(filled)),
-            "‹" if parts.details => segments.push(Segment::Plain(filled)),
+            "«" if parts.guarantees => push_plain(&mut segments, filled),
+            "‹" if parts.details => push_plain(&mut segments, filled),
             _ => {}
         }
         rest = after;
     }
-    segments.push(Segment::Plain(locale.fill_text(rest, args)));
-    segments.retain(|segment| *segment != Segment::Plain(String::new()));
+    push_plain(&mut segments, locale.fill_text(rest, args));
     segments
 }
 
-/// A value as typed, or the words for an entry without one.
-fn value(locale: Locale, text: String, is_first: bool) -> Segment {
-    let is_words = |key: &Key| text.contains(&*locale.get(*key));
-    match [keys::TOLD_THE_EMPTY, keys::TOLD_THE_CHANGE]
-        .iter()
-        .any(is_words)
-    {
-        true if is_first => {
-            let mut text = text;
-            if let Some(first) = text.get_mut(..1) {
-                first.make_ascii_uppercase();
-            }
-            Segment::Plain(text)
-        }
-        true => Segment::Plain(text),
-        false => Segment::Code(text),
+/// Appends `text` as a plain segment unless it is empty.
+fn push_plain(segments: &mut RichText, text: String) {
+    if !text.is_empty() {
+        segments.push(Segment::Plain(text));
+    }
+}
+
+/// Returns `name` if `text` is exactly one placeholder, `%{name}`.
+fn placeholder_name(text: &str) -> Option<&str> {
+    text.strip_prefix("%{")?.strip_suffix('}')
+}
+
+/// Converts the first character to upper case if it is an ASCII letter.
+fn capitalize(text: &mut str) {
+    if let Some(first) = text.get_mut(..1) {
+        first.make_ascii_uppercase();
     }
 }
 
@@ -143,12 +165,35 @@ mod tests {
     #[test]
     fn markup_in_a_text_is_parsed_and_in_a_value_is_not() {
         let args = args![node = "n1", value = "**x**=[1]", index = 2];
-        let segments = render(Locale::EN, OptionalParts::default(), keys::TOLD_TAKES, args);
+        let segments = render(
+            Locale::EN,
+            OptionalParts::default(),
+            keys::TOLD_TAKES,
+            args,
+            &|_| ValueKind::Literal,
+        );
         assert_eq!(segments[0], Segment::Strong("n1".to_owned()));
         assert!(
             segments.contains(&Segment::Code("**x**=[1]".to_owned())),
             "{segments:?}"
         );
         assert_eq!(plain(&segments), "n1 takes **x**=[1] as entry 2.");
+    }
+
+    #[test]
+    fn the_kind_of_a_value_decides_its_style_whatever_its_text() {
+        let first_segment = |kind| {
+            let args = args![value = "the change", have = 2, all = 3];
+            let parts = OptionalParts::default();
+            render(Locale::EN, parts, keys::TOLD_UNDER_WAY, args, &|_| kind).remove(0)
+        };
+        assert_eq!(
+            first_segment(ValueKind::Literal),
+            Segment::Code("the change".to_owned())
+        );
+        assert_eq!(
+            first_segment(ValueKind::Phrase),
+            Segment::Plain("The change".to_owned())
+        );
     }
 }
