@@ -72,9 +72,10 @@ impl Arg {
         (first, last): (Index, Index),
     ) -> Self {
         let entries = step.lab.entries(node, first..=last);
-        match first + entries.len() as Index > last {
-            true => Arg::Entries(entries),
-            false => Arg::Indexes(first, last),
+        if first + entries.len() as Index > last {
+            Arg::Entries(entries)
+        } else {
+            Arg::Indexes(first, last)
         }
     }
 

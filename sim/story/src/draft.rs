@@ -5,7 +5,6 @@ use crate::keys::Sentence;
 use crate::step_context::VoterCount;
 
 /// A headline with its candidate reasons and suggestions.
-
 pub(crate) struct Draft {
     pub headline: Sentence,
     /// One list of alternatives per reason. The first alternative whose claims hold is used.
@@ -29,7 +28,7 @@ pub(crate) struct Suggestion {
 }
 
 impl Draft {
-    pub fn new(headline: Sentence, args: &[(&'static str, Arg)]) -> Self {
+    pub(crate) fn new(headline: Sentence, args: &[(&'static str, Arg)]) -> Self {
         Draft {
             headline,
             args: args.to_vec(),
@@ -42,25 +41,25 @@ impl Draft {
 
     /// Starts a fallback draft with the same arguments, which is used if the claims of the current
     /// headline do not hold. Later calls change only the fallback.
-    pub fn fall_back_to(self, headline: Sentence) -> Self {
+    pub(crate) fn fall_back_to(self, headline: Sentence) -> Self {
         let mut fallback = Draft::new(headline, &self.args);
         fallback.preferred = Some(Box::new(self));
         fallback
     }
 
     /// Adds a reason, which is used if its claims hold.
-    pub fn reason(self, sentence: Sentence) -> Self {
+    pub(crate) fn reason(self, sentence: Sentence) -> Self {
         self.first_reason(&[sentence])
     }
 
     /// Adds one reason: the first of `alternatives` whose claims hold.
-    pub fn first_reason(mut self, alternatives: &[Sentence]) -> Self {
+    pub(crate) fn first_reason(mut self, alternatives: &[Sentence]) -> Self {
         self.reasons.push(alternatives.to_vec());
         self
     }
 
     /// Adds a reason only if `condition` is true.
-    pub fn reason_if(self, condition: bool, sentence: Sentence) -> Self {
+    pub(crate) fn reason_if(self, condition: bool, sentence: Sentence) -> Self {
         if condition {
             self.reason(sentence)
         } else {
@@ -69,7 +68,7 @@ impl Draft {
     }
 
     /// Adds a suggestion for something that the user could do.
-    pub fn suggest(mut self, sentence: Sentence) -> Self {
+    pub(crate) fn suggest(mut self, sentence: Sentence) -> Self {
         self.suggestions.push(Suggestion {
             sentence,
             steps_forward: false,
@@ -78,7 +77,7 @@ impl Draft {
     }
 
     /// Adds a suggestion to step forward.
-    pub fn suggest_step(mut self, sentence: Sentence) -> Self {
+    pub(crate) fn suggest_step(mut self, sentence: Sentence) -> Self {
         self.suggestions.push(Suggestion {
             sentence,
             steps_forward: true,
@@ -87,13 +86,13 @@ impl Draft {
     }
 
     /// Adds arguments, which take precedence over earlier ones with the same name.
-    pub fn with_args(mut self, args: &[(&'static str, Arg)]) -> Self {
+    pub(crate) fn with_args(mut self, args: &[(&'static str, Arg)]) -> Self {
         self.args = [args, &self.args].concat();
         self
     }
 
     /// Adds the arguments `have`, `all` and `needed` from a voter count.
-    pub fn with_count(self, count: VoterCount) -> Self {
+    pub(crate) fn with_count(self, count: VoterCount) -> Self {
         let needed = Arg::QuorumSize {
             incoming: count.needed,
             outgoing: count.needed_outgoing,

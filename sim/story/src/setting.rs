@@ -14,9 +14,12 @@ pub fn setting_text(locale: Locale, setting: &Setting) -> String {
             keys::SETTING_OFF
         })
     };
-    let range = |(from, to): &(u64, u64)| match from == to {
-        true => from.to_string(),
-        false => format!("{from}–{to}"),
+    let range = |(from, to): &(u64, u64)| {
+        if from == to {
+            from.to_string()
+        } else {
+            format!("{from}–{to}")
+        }
     };
     let ms = |value: String| format!("{value} {}", text(keys::UNIT_MS));
     let (name, value) = match setting {

@@ -53,7 +53,7 @@ pub(crate) struct StepContext<'a> {
 }
 
 impl<'a> StepContext<'a> {
-    pub fn new(lab: &'a Lab, events: &'a [Event], depth: Depth) -> Self {
+    pub(crate) fn new(lab: &'a Lab, events: &'a [Event], depth: Depth) -> Self {
         StepContext {
             lab,
             events,
@@ -64,16 +64,16 @@ impl<'a> StepContext<'a> {
     }
 
     /// Returns the first result that `test` gives for an event of the step.
-    pub fn find_event<T>(&self, test: impl FnMut(&'a Event) -> Option<T>) -> Option<T> {
+    pub(crate) fn find_event<T>(&self, test: impl FnMut(&'a Event) -> Option<T>) -> Option<T> {
         self.events.iter().find_map(test)
     }
 
-    pub fn any_event(&self, test: impl FnMut(&Event) -> bool) -> bool {
+    pub(crate) fn any_event(&self, test: impl FnMut(&Event) -> bool) -> bool {
         self.events.iter().any(test)
     }
 
     /// Iterates over the log events that `raft-core` emitted in this step.
-    pub fn raft_events(&self) -> impl Iterator<Item = &RaftEvent> {
+    pub(crate) fn raft_events(&self) -> impl Iterator<Item = &RaftEvent> {
         self.events.iter().filter_map(|event| match event {
             Event::Node(NodeEvent::Raft { event, .. }) => Some(event),
             _ => None,
@@ -82,7 +82,7 @@ impl<'a> StepContext<'a> {
 
     /// Returns the number of granted votes in the step's last vote tally, or `None` if the step has
     /// no tally. A trace never has one.
-    pub fn granted_votes(&self) -> Option<usize> {
+    pub(crate) fn granted_votes(&self) -> Option<usize> {
         let tallies = self.raft_events().filter_map(|event| match event {
             RaftEvent::VoteTally { granted, .. } => Some(*granted),
             _ => None,
@@ -90,42 +90,43 @@ impl<'a> StepContext<'a> {
         tallies.last()
     }
 
-    pub fn node(&self, id: NodeId) -> Option<&NodeView> {
+    pub(crate) fn node(&self, id: NodeId) -> Option<&NodeView> {
         self.nodes.iter().find(|node| node.id == id)
     }
 
-    pub fn node_ids_where(&self, test: &dyn Fn(&NodeView) -> bool) -> Vec<NodeId> {
+    pub(crate) fn node_ids_where(&self, test: &dyn Fn(&NodeView) -> bool) -> Vec<NodeId> {
         let nodes = self.nodes.iter().filter(|node| test(node));
         nodes.map(|node| node.id).collect()
     }
 
     /// Returns the running leaders, highest term first.
-    pub fn leaders(&self) -> Vec<&NodeView> {
+    pub(crate) fn leaders(&self) -> Vec<&NodeView> {
         running_nodes_by_term(&self.nodes, |role| role == StateType::Leader)
     }
 
     /// Returns the node with the most current view of the membership: the leader with the highest
     /// term, or else the node that has applied the most entries. Running nodes are preferred.
-    pub fn best_informed_node(&self) -> Option<&NodeView> {
+    pub(crate) fn best_informed_node(&self) -> Option<&NodeView> {
         let nodes = self.nodes.iter().rev();
         let furthest = nodes.max_by_key(|node| (node.up, node.log.machine));
         self.leaders().first().copied().or(furthest)
     }
 
-    pub fn is_rule_enabled(&self, rule: raft_core::Rule) -> bool {
+    pub(crate) fn is_rule_enabled(&self, rule: raft_core::Rule) -> bool {
         self.lab.rules().holds(Rule::Raft(rule))
     }
 
     /// Returns how many of `voters` form a quorum under the enabled rules.
-    pub fn quorum_size(&self, voters: &[NodeId]) -> usize {
-        match self.is_rule_enabled(raft_core::Rule::QuorumSize) {
-            true => voters.len() / 2 + 1,
-            false => (voters.len() / 2).max(1),
+    pub(crate) fn quorum_size(&self, voters: &[NodeId]) -> usize {
+        if self.is_rule_enabled(raft_core::Rule::QuorumSize) {
+            voters.len() / 2 + 1
+        } else {
+            (voters.len() / 2).max(1)
         }
     }
 
     /// Counts the voters among `nodes`, according to the configuration of `observer`.
-    pub fn count_voters(&self, observer: &NodeView, nodes: &[NodeId]) -> VoterCount {
+    pub(crate) fn count_voters(&self, observer: &NodeView, nodes: &[NodeId]) -> VoterCount {
         let has_quorum = |voters: &[NodeId]| {
             voters.iter().filter(|id| nodes.contains(id)).count() >= self.quorum_size(voters)
         };
@@ -145,12 +146,12 @@ impl<'a> StepContext<'a> {
     }
 
     /// Returns whether `to` is running and the link from `from` to it is up.
-    pub fn can_receive(&self, to: &NodeView, from: NodeId) -> bool {
+    pub(crate) fn can_receive(&self, to: &NodeView, from: NodeId) -> bool {
         to.up && !self.cuts.contains(&(from, to.id))
     }
 
     /// Counts the voters that could respond to `node`, including the node itself.
-    pub fn reachable_voters(&self, node: &NodeView) -> VoterCount {
+    pub(crate) fn reachable_voters(&self, node: &NodeView) -> VoterCount {
         let responds = |other: &NodeView| {
             !other.paused && self.can_receive(other, node.id) && self.can_receive(node, other.id)
         };
@@ -158,18 +159,18 @@ impl<'a> StepContext<'a> {
     }
 
     /// Returns the entry at `index` in a node's log.
-    pub fn entry_at(&self, node: NodeId, index: Index) -> Option<CellView> {
+    pub(crate) fn entry_at(&self, node: NodeId, index: Index) -> Option<CellView> {
         self.lab.entries(node, index..=index).pop()
     }
 
-    pub fn term_at(&self, node: NodeId, index: Index) -> Option<Term> {
+    pub(crate) fn term_at(&self, node: NodeId, index: Index) -> Option<Term> {
         self.entry_at(node, index).map(|entry| entry.term)
     }
 
     /// Returns the durability of a node's copy of `entry`, or `None` if the node has no copy. An
     /// entry that the node's snapshot covers counts as durable, unless another was committed in its
     /// place.
-    pub fn durability_on(&self, node: &NodeView, entry: &CellView) -> Option<Durability> {
+    pub(crate) fn durability_on(&self, node: &NodeView, entry: &CellView) -> Option<Durability> {
         match self.entry_at(node.id, entry.index) {
             Some(own) => (own.term == entry.term).then_some(own.durability),
             None if node.log.snapshot.0 < entry.index || self.is_replaced(entry) => None,
@@ -178,18 +179,18 @@ impl<'a> StepContext<'a> {
     }
 
     /// Returns the nodes that have persisted `entry`.
-    pub fn durable_holders(&self, entry: &CellView) -> Vec<NodeId> {
+    pub(crate) fn durable_holders(&self, entry: &CellView) -> Vec<NodeId> {
         self.node_ids_where(&|node| self.durability_on(node, entry) == Some(Durability::Stored))
     }
 
     /// Returns whether a different entry was committed at the index of `entry`.
-    pub fn is_replaced(&self, entry: &CellView) -> bool {
+    pub(crate) fn is_replaced(&self, entry: &CellView) -> bool {
         let committed = self.lab.committed_entry(entry.index);
         committed.is_some_and(|(term, _)| term != entry.term)
     }
 
     /// Returns whether `entry` is committed, even if no node knows that yet.
-    pub fn is_committed(&self, entry: &CellView) -> bool {
+    pub(crate) fn is_committed(&self, entry: &CellView) -> bool {
         if let Some((term, _)) = self.lab.committed_entry(entry.index) {
             return term == entry.term;
         }
@@ -208,7 +209,7 @@ impl<'a> StepContext<'a> {
 
     /// Returns whether Raft's guarantees hold: no rule was ever disabled, no disk was lost, and no
     /// invariant was violated.
-    pub fn guarantees_hold(&self) -> bool {
+    pub(crate) fn guarantees_hold(&self) -> bool {
         let lab = self.lab;
         let was_modified = lab.cluster().is_some_and(cluster::Cluster::was_modified);
         !was_modified && lab.nodes_without_disk().is_empty() && lab.violations().is_empty()

@@ -8,7 +8,7 @@ use raft_core::{MessageType, NodeId, RaftEvent, StateType};
 use story::Sentence;
 
 /// The arguments of a step's sentences, with everything needed to judge them.
-pub struct Judge<'a> {
+pub(crate) struct Judge<'a> {
     pub oracle: &'a Oracle,
     /// The input that caused the step.
     pub input: &'a Input,
@@ -17,7 +17,7 @@ pub struct Judge<'a> {
 }
 
 /// A statement about the future, which is checked at the end of the run.
-pub enum Prediction {
+pub(crate) enum Prediction {
     /// At least one of these entries is never replaced by another committed entry.
     StaysCommitted(Vec<EntryId>),
     /// No entry with this data is ever committed.
@@ -25,7 +25,7 @@ pub enum Prediction {
 }
 
 impl Prediction {
-    pub fn came_true(&self, oracle: &Oracle) -> bool {
+    pub(crate) fn came_true(&self, oracle: &Oracle) -> bool {
         let committed = |index| oracle.lab.committed_entry(index);
         match self {
             Prediction::StaysCommitted(entries) => {
@@ -96,7 +96,7 @@ impl Judge<'_> {
     }
 
     /// Returns what a sentence predicts, if anything.
-    pub fn prediction(&self, sentence: Sentence) -> Option<Prediction> {
+    pub(crate) fn prediction(&self, sentence: Sentence) -> Option<Prediction> {
         match sentence {
             Sentence::Committed => Some(Prediction::StaysCommitted(
                 self.oracle.entries_named(self.arg("value")),
@@ -110,7 +110,7 @@ impl Judge<'_> {
 
     /// Returns whether a sentence is true, or `None` if the oracle cannot judge it.
     #[expect(clippy::too_many_lines, reason = "one flat arm per sentence")]
-    pub fn is_true(&self, sentence: Sentence) -> Option<bool> {
+    pub(crate) fn is_true(&self, sentence: Sentence) -> Option<bool> {
         let oracle = self.oracle;
         let value = self.arg("value");
         let named = || oracle.entries_named(value);

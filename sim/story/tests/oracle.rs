@@ -12,10 +12,10 @@ use std::sync::Arc;
 use timeline::lab::Lab;
 
 /// The index and term that identify an entry.
-pub type EntryId = (Index, Term);
+pub(crate) type EntryId = (Index, Term);
 
 /// Returns the incoming and outgoing voters that satisfy `test`.
-pub fn voters(config: &ConfState, test: impl Fn(NodeId) -> bool) -> BTreeSet<NodeId> {
+pub(crate) fn voters(config: &ConfState, test: impl Fn(NodeId) -> bool) -> BTreeSet<NodeId> {
     let all = config.voters.iter().chain(&config.voters_outgoing);
     all.copied().filter(|id| test(*id)).collect()
 }
@@ -28,7 +28,7 @@ struct Receipt {
 }
 
 /// A simulator, and the facts about its run that sentences are judged by.
-pub struct Oracle {
+pub(crate) struct Oracle {
     pub lab: Lab,
     /// The events of the last step.
     pub events: Vec<Event>,
@@ -52,7 +52,7 @@ pub struct Oracle {
 }
 
 impl Oracle {
-    pub fn new(lab: Lab) -> Self {
+    pub(crate) fn new(lab: Lab) -> Self {
         let mut oracle = Oracle {
             events: Vec::new(),
             nodes: lab.nodes(),
@@ -71,7 +71,7 @@ impl Oracle {
         oracle
     }
 
-    pub fn apply(&mut self, input: &Input) {
+    pub(crate) fn apply(&mut self, input: &Input) {
         self.events = self.lab.apply(input);
         self.before = mem::replace(&mut self.nodes, self.lab.nodes());
         self.replaced.clear();
@@ -80,17 +80,17 @@ impl Oracle {
         self.update();
     }
 
-    pub fn node(&self, id: NodeId) -> Option<&NodeView> {
+    pub(crate) fn node(&self, id: NodeId) -> Option<&NodeView> {
         self.nodes.iter().find(|node| node.id == id)
     }
 
     /// Returns a node's state before the last step.
-    pub fn node_before(&self, id: NodeId) -> Option<&NodeView> {
+    pub(crate) fn node_before(&self, id: NodeId) -> Option<&NodeView> {
         self.before.iter().find(|node| node.id == id)
     }
 
     /// Returns the running leader with the highest term.
-    pub fn leader(&self) -> Option<&NodeView> {
+    pub(crate) fn leader(&self) -> Option<&NodeView> {
         let leaders = self
             .nodes
             .iter()
@@ -100,7 +100,7 @@ impl Oracle {
 
     /// Returns the configuration of the newest leader, or else of the first node among those that
     /// applied the most entries.
-    pub fn config(&self) -> &ConfState {
+    pub(crate) fn config(&self) -> &ConfState {
         let nodes = self.nodes.iter();
         let furthest = nodes.min_by_key(|node| (!node.up, Reverse(node.log.machine)));
         &self
@@ -111,7 +111,7 @@ impl Oracle {
     }
 
     /// Returns whether the voters that satisfy `test` form a quorum under the enabled rules.
-    pub fn is_quorum(&self, config: &ConfState, test: impl Fn(NodeId) -> bool) -> bool {
+    pub(crate) fn is_quorum(&self, config: &ConfState, test: impl Fn(NodeId) -> bool) -> bool {
         let rules = self.lab.rules().raft();
         let enough = |voters: &[NodeId]| {
             let yes = voters.iter().filter(|id| test(**id)).count();
@@ -123,7 +123,7 @@ impl Oracle {
     }
 
     /// Returns whether `other` could respond to a message from `node`.
-    pub fn can_respond(&self, node: &NodeView, other: NodeId) -> bool {
+    pub(crate) fn can_respond(&self, node: &NodeView, other: NodeId) -> bool {
         let cuts = self.lab.cuts();
         let is_cut = cuts.contains(&(node.id, other)) || cuts.contains(&(other, node.id));
         node.up
@@ -133,11 +133,11 @@ impl Oracle {
                 .is_some_and(|other| other.up && !other.paused)
     }
 
-    pub fn reaches_quorum(&self, node: &NodeView) -> bool {
+    pub(crate) fn reaches_quorum(&self, node: &NodeView) -> bool {
         self.is_quorum(&node.config, |id| self.can_respond(node, id))
     }
 
-    pub fn entry_at(&self, node: NodeId, index: Index) -> Option<&CellView> {
+    pub(crate) fn entry_at(&self, node: NodeId, index: Index) -> Option<&CellView> {
         self.logs
             .get(&node)?
             .iter()
@@ -145,7 +145,7 @@ impl Oracle {
     }
 
     /// Returns the entry if the node's log has it with this index and term.
-    pub fn entry(&self, node: NodeId, (index, term): EntryId) -> Option<&CellView> {
+    pub(crate) fn entry(&self, node: NodeId, (index, term): EntryId) -> Option<&CellView> {
         self.entry_at(node, index).filter(|view| view.term == term)
     }
 
@@ -155,28 +155,28 @@ impl Oracle {
     }
 
     /// Returns whether a node has the entry in its log or its snapshot.
-    pub fn has(&self, node: NodeId, entry: EntryId) -> bool {
+    pub(crate) fn has(&self, node: NodeId, entry: EntryId) -> bool {
         self.entry(node, entry).is_some() || self.in_snapshot(node, entry)
     }
 
     /// Returns whether a node has persisted the entry in its log or its snapshot.
-    pub fn has_persisted(&self, node: NodeId, entry: EntryId) -> bool {
+    pub(crate) fn has_persisted(&self, node: NodeId, entry: EntryId) -> bool {
         let view = self.entry(node, entry);
         view.is_some_and(|view| view.durability == Durability::Stored)
             || self.in_snapshot(node, entry)
     }
 
     /// Counts the voters that have persisted an entry.
-    pub fn durable_voter_count(&self, entry: EntryId) -> u64 {
+    pub(crate) fn durable_voter_count(&self, entry: EntryId) -> u64 {
         voters(self.config(), |id| self.has_persisted(id, entry)).len() as u64
     }
 
-    pub fn has_text(&self, node: NodeId, text: &str) -> bool {
+    pub(crate) fn has_text(&self, node: NodeId, text: &str) -> bool {
         let log = self.logs.get(&node);
         log.is_some_and(|log| log.iter().any(|view| &*view.text == text))
     }
 
-    pub fn is_committed(&self, (index, term): EntryId) -> bool {
+    pub(crate) fn is_committed(&self, (index, term): EntryId) -> bool {
         if !self.is_unmodified {
             // Without Raft's guarantees, the committed entry is the one that a node first
             // committed.
@@ -190,7 +190,7 @@ impl Oracle {
             .is_some_and(|(chosen, _)| *chosen == term)
     }
 
-    pub fn delivered(&self) -> impl Iterator<Item = &MessageView> {
+    pub(crate) fn delivered(&self) -> impl Iterator<Item = &MessageView> {
         self.events.iter().filter_map(|event| match event {
             Event::Network(NetworkEvent::Delivered { message }) => Some(message),
             _ => None,
@@ -198,7 +198,7 @@ impl Oracle {
     }
 
     /// Returns the entries that the last step truncated.
-    pub fn removed(&self) -> &[CellView] {
+    pub(crate) fn removed(&self) -> &[CellView] {
         let removed = self.events.iter().find_map(|event| match event {
             Event::Log(LogEvent::Truncated { removed, .. }) => Some(&removed[..]),
             _ => None,
@@ -207,7 +207,7 @@ impl Oracle {
     }
 
     /// Returns the entries that the English text of a `%{value}` placeholder can refer to.
-    pub fn entries_named(&self, value: &str) -> Vec<EntryId> {
+    pub(crate) fn entries_named(&self, value: &str) -> Vec<EntryId> {
         let range = value
             .strip_prefix("entries ")
             .or(value.strip_prefix("entry "));

@@ -100,7 +100,7 @@ fn make_value_unique(input: &mut Input, serial: usize) {
 }
 
 /// Returns a cluster configuration and at least `length` inputs for it.
-pub fn generate(seed: u64, mix: InputMix, length: usize) -> (ClusterConfig, Vec<Input>) {
+pub(crate) fn generate(seed: u64, mix: InputMix, length: usize) -> (ClusterConfig, Vec<Input>) {
     let sizes = [3, 5, 3, 5, 3, 4, 3, 5, 1, 2];
     let config = match mix {
         InputMix::Everything => swarm::machines_config(&mut Prng::stream(seed, 77), seed),

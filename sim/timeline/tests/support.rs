@@ -6,17 +6,22 @@ use timeline::Timeline;
 use timeline::lab::Lab;
 
 /// Runs a script and returns its timeline.
-pub fn run_script(script: &str) -> Timeline {
+pub(crate) fn run_script(script: &str) -> Timeline {
     script::open(script, &Default::default()).expect("the script runs")
 }
 
 /// Returns the timeline of a three-node cluster before its first step.
-pub fn new_timeline(seed: u64) -> Timeline {
+pub(crate) fn new_timeline(seed: u64) -> Timeline {
     run_script(&format!("cluster nodes=3 seed={seed}"))
 }
 
 /// Tries `tries` random inputs, of which `idle_percent` percent only let time pass.
-pub fn push_random_inputs(timeline: &mut Timeline, seed: u64, tries: usize, idle_percent: u64) {
+pub(crate) fn push_random_inputs(
+    timeline: &mut Timeline,
+    seed: u64,
+    tries: usize,
+    idle_percent: u64,
+) {
     let (mut rng, mut sent) = (Prng::new(seed), 0);
     for _ in 0..tries {
         let input = random_input(&mut rng, 3, sent, idle_percent);
@@ -27,13 +32,13 @@ pub fn push_random_inputs(timeline: &mut Timeline, seed: u64, tries: usize, idle
 }
 
 /// Returns a run with random inputs, including faults.
-pub fn faulty_run(seed: u64, tries: usize) -> Timeline {
+pub(crate) fn faulty_run(seed: u64, tries: usize) -> Timeline {
     let mut timeline = new_timeline(seed);
     push_random_inputs(&mut timeline, seed, tries, 92);
     timeline
 }
 
 /// Returns the simulator and the events at the current position, which a seek must restore.
-pub fn current_state(timeline: &Timeline) -> (Lab, Vec<Event>) {
+pub(crate) fn current_state(timeline: &Timeline) -> (Lab, Vec<Event>) {
     (timeline.lab().clone(), timeline.events().to_vec())
 }

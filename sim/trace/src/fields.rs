@@ -223,9 +223,10 @@ pub(crate) fn to_raft_entries(entries: &[CellView]) -> Vec<Entry> {
     let entry = |view: &CellView| Entry {
         term: view.term,
         index: view.index,
-        entry_type: match view.conf_change {
-            true => EntryType::EntryConfChangeV2,
-            false => EntryType::EntryNormal,
+        entry_type: if view.conf_change {
+            EntryType::EntryConfChangeV2
+        } else {
+            EntryType::EntryNormal
         },
         data: to_payload(&view.text),
         ..Entry::default()

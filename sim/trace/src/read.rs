@@ -336,13 +336,15 @@ impl Reader {
             return Ok(None);
         };
         let without_node = matches!(what, RecordKind::Violated { .. });
-        let node = match without_node {
-            true => line.integer_or("node", 0)?,
-            false => parse_node_id(line, "node")?,
+        let node = if without_node {
+            line.integer_or("node", 0)?
+        } else {
+            parse_node_id(line, "node")?
         };
-        let term = match without_node {
-            true => line.integer_or("term", 0)?,
-            false => line.integer("term")?,
+        let term = if without_node {
+            line.integer_or("term", 0)?
+        } else {
+            line.integer("term")?
         };
         let trace_start = self.trace_starts.last().map_or(0, |first| *first);
         let last = self.records[trace_start..].last();

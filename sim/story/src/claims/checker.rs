@@ -16,7 +16,7 @@ pub(crate) struct ClaimChecker<'a> {
 
 impl ClaimChecker<'_> {
     /// Returns whether all claims of a sentence hold.
-    pub fn all_claims_hold(&self, sentence: Sentence) -> bool {
+    pub(crate) fn all_claims_hold(&self, sentence: Sentence) -> bool {
         let mut claims = claims(sentence).iter();
         claims.all(|claim| self.holds(claim) == Some(true))
     }

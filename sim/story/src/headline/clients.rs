@@ -138,11 +138,14 @@ pub(super) fn request_received(step: &StepContext, event: &Event) -> Option<Draf
             .reason(Sentence::TakesAloneWhy)
             .suggest(Sentence::TakesAloneNext),
         None if view.paused => draft(Sentence::ReadAsked),
-        None if view.role == StateType::Leader => match value.contains("read=index") {
-            true => draft(Sentence::ReadAsked)
-                .first_reason(&[Sentence::ReadAskedAlone, Sentence::ReadAskedWhy]),
-            false => draft(Sentence::ReadAsked),
-        },
+        None if view.role == StateType::Leader => {
+            if value.contains("read=index") {
+                draft(Sentence::ReadAsked)
+                    .first_reason(&[Sentence::ReadAskedAlone, Sentence::ReadAskedWhy])
+            } else {
+                draft(Sentence::ReadAsked)
+            }
+        }
         None if view.lead == 0 => return None,
         None => draft(Sentence::Forwards)
             .reason_if(!value.starts_with("get "), Sentence::ForwardsWhy)

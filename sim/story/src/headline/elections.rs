@@ -123,9 +123,10 @@ pub(super) fn vote_message_delivered(step: &StepContext, event: &Event) -> Optio
 
 /// Describes how the node `to` responds to a vote or pre-vote request, and why.
 fn vote_decision(step: &StepContext, to: &NodeView, request: &MessageView) -> Draft {
-    let (log_is_behind, own, theirs) = match request.log_term == to.log.last_term {
-        true => (Sentence::RefusesShort, to.log.last, request.index),
-        false => (Sentence::RefusesTerm, to.log.last_term, request.log_term),
+    let (log_is_behind, own, theirs) = if request.log_term == to.log.last_term {
+        (Sentence::RefusesShort, to.log.last, request.index)
+    } else {
+        (Sentence::RefusesTerm, to.log.last_term, request.log_term)
     };
     let args = typed_args![
         node = Node(to.id),

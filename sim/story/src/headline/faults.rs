@@ -61,9 +61,10 @@ pub(super) fn network_fault(step: &StepContext, event: &Event) -> Option<Draft> 
         )
         .first_reason(&[Sentence::LinkCutWhy, Sentence::LinkCutBoth]),
         NetworkEvent::LinkRestored { from, to } => {
-            let headline = match step.cuts.iter().any(|(a, b)| a == from || b == from) {
-                true => Sentence::LinkWhole,
-                false => Sentence::Reconnected,
+            let headline = if step.cuts.iter().any(|(a, b)| a == from || b == from) {
+                Sentence::LinkWhole
+            } else {
+                Sentence::Reconnected
             };
             Draft::new(headline, typed_args![from = Node(*from), to = Node(*to)])
         }

@@ -41,9 +41,10 @@ pub(super) fn two_leaders(step: &StepContext) -> Option<Draft> {
     };
     let args = typed_args![old = Node(old.id), new = Node(new.id), term = new.term];
     let draft = Draft::new(Sentence::TwoLead, args).reason(Sentence::TwoLeadWhy);
-    let draft = draft.suggest(match old.log.last > old.log.committed {
-        true => Sentence::HealNext,
-        false => Sentence::TwoLeadNext,
+    let draft = draft.suggest(if old.log.last > old.log.committed {
+        Sentence::HealNext
+    } else {
+        Sentence::TwoLeadNext
     });
     Some(draft)
 }
@@ -104,10 +105,11 @@ pub(super) fn transfer_started(step: &StepContext, event: &Event) -> Option<Draf
         peer = Node(to),
         next = progress.map_or(0, |row| row.matched + 1)
     ];
-    Some(match is_up_to_date {
-        true => Draft::new(Sentence::HandsOver, args)
+    Some(if is_up_to_date {
+        Draft::new(Sentence::HandsOver, args)
             .reason(Sentence::HandsOverWhy)
-            .suggest_step(Sentence::HandsOverNext),
-        false => Draft::new(Sentence::Prepares, args).reason(Sentence::PreparesWhy),
+            .suggest_step(Sentence::HandsOverNext)
+    } else {
+        Draft::new(Sentence::Prepares, args).reason(Sentence::PreparesWhy)
     })
 }

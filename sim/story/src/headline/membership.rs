@@ -95,9 +95,10 @@ pub(super) fn membership_change(step: &StepContext, event: &Event) -> Option<Dra
                 needed = step.quorum_size(&config.voters),
                 needed_old = step.quorum_size(&config.voters_outgoing)
             ];
-            Some(match config.voters_outgoing.is_empty() {
-                true => Draft::new(Sentence::Voters, args).reason(Sentence::VotersWhy),
-                false => Draft::new(Sentence::Joint, args).reason(Sentence::JointWhy),
+            Some(if config.voters_outgoing.is_empty() {
+                Draft::new(Sentence::Voters, args).reason(Sentence::VotersWhy)
+            } else {
+                Draft::new(Sentence::Joint, args).reason(Sentence::JointWhy)
             })
         }
         _ => None,

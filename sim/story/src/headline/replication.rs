@@ -51,9 +51,10 @@ pub(super) fn entries_sent(step: &StepContext, event: &Event) -> Option<Draft> {
     };
     let (from, _, range) = append(event)?;
     let appends = || step.events.iter().filter_map(append);
-    let headline = match appends().all(|(.., other)| other == range) {
-        true => Sentence::Sends,
-        false => Sentence::SendsSeveral,
+    let headline = if appends().all(|(.., other)| other == range) {
+        Sentence::Sends
+    } else {
+        Sentence::SendsSeveral
     };
     let others = Nodes(step.node_ids_where(&|node| appends().any(|(_, to, _)| to == node.id)));
     let value = Arg::entry_range(step, from, range);

@@ -83,9 +83,10 @@ fn committed_entry_replaced(step: &StepContext) -> Option<Draft> {
             let outcome = request.ending.as_ref().map(|ending| &ending.outcome);
             matches!(outcome, Some(RequestOutcome::Answered { index: at, .. }) if *at == index)
         });
-    Some(match was_answered {
-        true => Draft::new(Sentence::LostPromise, args),
-        false => Draft::new(Sentence::LostCommit, args),
+    Some(if was_answered {
+        Draft::new(Sentence::LostPromise, args)
+    } else {
+        Draft::new(Sentence::LostCommit, args)
     })
 }
 

@@ -35,9 +35,10 @@ pub(super) fn describe(locale: Locale, event: &LabEvent) -> EventDescription {
             text,
             caption,
         } => {
-            let key = match caption.is_empty() {
-                true => keys::EVENT_SCRIPT_COMMAND,
-                false => keys::EVENT_SCRIPT_CAPTION,
+            let key = if caption.is_empty() {
+                keys::EVENT_SCRIPT_COMMAND
+            } else {
+                keys::EVENT_SCRIPT_CAPTION
             };
             build(48, key, node_args![; line, text, caption])
         }

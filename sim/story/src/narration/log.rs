@@ -109,17 +109,19 @@ pub(super) fn describe(locale: Locale, event: &LogEvent) -> EventDescription {
             from,
             to: last,
         } => {
-            let key = match from + 1 == *last {
-                true => keys::EVENT_COMMITTED_ONE,
-                false => keys::EVENT_COMMITTED,
+            let key = if from + 1 == *last {
+                keys::EVENT_COMMITTED_ONE
+            } else {
+                keys::EVENT_COMMITTED
             };
             let args = node_args![node; first = from + 1, last];
             build(68, key, args).with_source("5.3, 5.4.2", "RaftLog::commit_to")
         }
         LogEvent::Applied { node, index, text } => {
-            let key = match text.is_empty() {
-                true => keys::EVENT_APPLIED_EMPTY,
-                false => keys::EVENT_APPLIED,
+            let key = if text.is_empty() {
+                keys::EVENT_APPLIED_EMPTY
+            } else {
+                keys::EVENT_APPLIED
             };
             build(66, key, node_args![node; index, text]).with_source("5.3", "RaftLog::applied_to")
         }

@@ -115,9 +115,12 @@ fn loss_key(reason: LossReason) -> Key {
 fn format_link_settings(locale: Locale, settings: &LinkSettings) -> String {
     let share = |key, share: u16| locale.format(key, args![share]);
     let delay = |(low, high): (u64, u64)| locale.format(keys::EVENT_PART_DELAY, args![low, high]);
-    let order = |reorders| match reorders {
-        true => locale.get(keys::EVENT_PART_REORDERS).into_owned(),
-        false => locale.get(keys::EVENT_PART_IN_ORDER).into_owned(),
+    let order = |reorders| {
+        if reorders {
+            locale.get(keys::EVENT_PART_REORDERS).into_owned()
+        } else {
+            locale.get(keys::EVENT_PART_IN_ORDER).into_owned()
+        }
     };
     let parts = [
         settings.delay_ms.map(delay),

@@ -35,9 +35,10 @@ pub(super) fn describe(locale: Locale, event: &NodeEvent) -> EventDescription {
             term,
             candidate,
         } => {
-            let key = match node == candidate {
-                true => keys::EVENT_VOTES_FOR_ITSELF,
-                false => keys::EVENT_VOTES,
+            let key = if node == candidate {
+                keys::EVENT_VOTES_FOR_ITSELF
+            } else {
+                keys::EVENT_VOTES
             };
             build(60, key, node_args![node, candidate; term])
                 .with_source("5.2, 5.4.1", "Raft::step")

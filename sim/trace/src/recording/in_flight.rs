@@ -48,22 +48,22 @@ pub(super) fn link_messages(records: &[Record]) -> Result<Vec<MessageLink>, Reco
                     }
                     _ => id,
                 };
-                match message.id.is_none() {
-                    true => by_content
+                if message.id.is_none() {
+                    by_content
                         .entry(message.text.to_string())
                         .or_default()
-                        .push_back(index),
-                    false => {
-                        by_id.insert(message.id, index);
-                    }
+                        .push_back(index)
+                } else {
+                    by_id.insert(message.id, index);
                 }
             }
             RecordKind::Receive { message } | RecordKind::Lose { message, .. } => {
-                let sent = match message.id.is_none() {
-                    true => by_content
+                let sent = if message.id.is_none() {
+                    by_content
                         .get_mut(&message.text.to_string())
-                        .and_then(VecDeque::pop_front),
-                    false => by_id.get(&message.id).copied(),
+                        .and_then(VecDeque::pop_front)
+                } else {
+                    by_id.get(&message.id).copied()
                 };
                 let Some(sent) = sent.filter(|sent| links[*sent].counterpart.is_none()) else {
                     // The message was sent before the trace starts, or its send was not recorded.

@@ -127,9 +127,10 @@ impl IndexedTrace {
 
     /// Returns the time of a step in milliseconds.
     pub(super) fn step_time_ms(&self, step: usize) -> u64 {
-        match self.parsed.timed {
-            true => self.parsed.trace.records[self.step_starts[step]].ms,
-            false => (step as u64 + 1) * STEP_MS,
+        if self.parsed.timed {
+            self.parsed.trace.records[self.step_starts[step]].ms
+        } else {
+            (step as u64 + 1) * STEP_MS
         }
     }
 

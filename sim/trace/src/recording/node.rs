@@ -209,11 +209,11 @@ impl Node {
             ));
         }
         let removed = self.entries(first..=last);
-        let reason = match self.up {
-            false => TruncateReason::Crash,
-            true => self
-                .conflict_at(first)
-                .unwrap_or(TruncateReason::Unrecorded),
+        let reason = if !self.up {
+            TruncateReason::Crash
+        } else {
+            self.conflict_at(first)
+                .unwrap_or(TruncateReason::Unrecorded)
         };
         self.truncate_after(first.saturating_sub(1));
         self.clamp_indexes_to_log();
