@@ -23,7 +23,8 @@ pub(crate) struct Draft {
 #[derive(Clone, Copy)]
 pub(crate) struct Suggestion {
     pub sentence: Sentence,
-    /// Whether it only proposes to step forward, which also works in a trace or an etcd test script.
+    /// Whether it only proposes to step forward, which also works in a trace or an etcd test
+    /// script.
     pub steps_forward: bool,
 }
 

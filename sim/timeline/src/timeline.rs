@@ -90,8 +90,7 @@ impl Timeline {
         self.inputs.is_empty()
     }
 
-    /// Returns the events of the step that led to the current position. There are none at position
-    /// 0.
+    /// Returns the events of the step that led to the current position, or none at the start.
     pub fn events(&self) -> &[Event] {
         &self.events
     }
@@ -288,11 +287,11 @@ impl Timeline {
     /// Sets the recorded inputs after the current position aside as a branch, so that the run
     /// continues from here without them. Returns `false` if there are no such inputs.
     pub fn branch_off(&mut self) -> bool {
-        let has_future = self.position < self.inputs.len();
-        if has_future {
+        let has_later_inputs = self.position < self.inputs.len();
+        if has_later_inputs {
             self.fork();
         }
-        has_future
+        has_later_inputs
     }
 
     /// Goes back to the previous step that matches `stop`, or to position 0 if there is none.

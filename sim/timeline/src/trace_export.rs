@@ -70,10 +70,10 @@ impl RecordCollector {
                 self.terms.insert(*node, *term);
             }
             let later = &timeline.events()[at + 1..];
-            let Some((mut node, mut what)) = to_record_kind(event, later, timeline.lab()) else {
+            let Some((mut node, mut kind)) = to_record_kind(event, later, timeline.lab()) else {
                 continue;
             };
-            if let RecordKind::Send { message } = &what
+            if let RecordKind::Send { message } = &kind
                 && message.kind == MessageType::MsgTransferLeader
             {
                 node = acting_node(timeline.events()).unwrap_or(node);
@@ -81,13 +81,13 @@ impl RecordCollector {
             self.logs
                 .entry(node)
                 .or_default()
-                .apply(node, &mut what, timeline.lab());
+                .apply(node, &mut kind, timeline.lab());
             self.records.push(Record {
                 position,
                 ms,
                 node,
                 term: self.terms.get(&node).copied().unwrap_or(0),
-                what,
+                what: kind,
             });
         }
     }
@@ -101,8 +101,8 @@ struct RecordedLog(BTreeMap<Index, Term>);
 impl RecordedLog {
     /// Updates the log with a record. For a `Start` record, also fills in the entries on the node's
     /// disk that differ from the records so far.
-    fn apply(&mut self, node: NodeId, what: &mut RecordKind, lab: &Lab) {
-        match what {
+    fn apply(&mut self, node: NodeId, kind: &mut RecordKind, lab: &Lab) {
+        match kind {
             RecordKind::Append { entries } => self.insert_entries(entries),
             RecordKind::Truncate { first, .. } => drop(self.0.split_off(first)),
             RecordKind::Restore { .. } => self.0.clear(),
@@ -201,11 +201,11 @@ fn to_record_kind(event: &Event, later: &[Event], lab: &Lab) -> Option<(NodeId, 
         }) => (node, RecordKind::Config { index, config }),
         Event::Lab(LabEvent::Violated { violation }) => {
             let (invariant, evidence) = (violation.invariant, violation.evidence);
-            let what = RecordKind::Violated {
+            let kind = RecordKind::Violated {
                 invariant,
                 evidence,
             };
-            (0, what)
+            (0, kind)
         }
         Event::Network(NetworkEvent::Sent { message }) => {
             (message.from, RecordKind::Send { message })

@@ -66,7 +66,7 @@ impl<'a> Object<'a> {
         Ok(result)
     }
 
-    /// Reports each field that was never looked up, with an absent field that it might stand for.
+    /// Reports each field that was never looked up, and suggests a similar field that is absent.
     fn report_unknown_fields(&self) {
         let looked_up = self.looked_up.borrow();
         let unknown = self

@@ -19,7 +19,7 @@ pub(super) struct Objects<'a> {
     /// The number of the line on which `text` starts, from 1.
     line: usize,
     /// The number of bytes left on that line. It is cached because an array can be one long line.
-    line_len: usize,
+    line_bytes_left: usize,
     /// The numbers of the lines that hold something other than JSON objects, in ascending order.
     pub(super) ignored_lines: Vec<usize>,
 }
@@ -29,7 +29,7 @@ impl<'a> Objects<'a> {
         Self {
             text,
             line: 1,
-            line_len: first_line_len(text),
+            line_bytes_left: first_line_len(text),
             ignored_lines: Vec::new(),
         }
     }
@@ -38,11 +38,11 @@ impl<'a> Objects<'a> {
     fn skip(&mut self, bytes: usize) -> &'a str {
         let (skipped, rest) = self.text.split_at(bytes);
         self.text = rest;
-        if bytes > self.line_len {
+        if bytes > self.line_bytes_left {
             self.line += skipped.matches('\n').count();
-            self.line_len = first_line_len(rest);
+            self.line_bytes_left = first_line_len(rest);
         } else {
-            self.line_len -= bytes;
+            self.line_bytes_left -= bytes;
         }
         skipped
     }
@@ -50,7 +50,7 @@ impl<'a> Objects<'a> {
     /// Parses the object at the start of the remaining text. After a syntax error, skips the rest
     /// of the line.
     fn parse(&mut self) -> FoundObject<'a> {
-        let (line, first_line) = (self.line, &self.text[..self.line_len]);
+        let (line, first_line) = (self.line, &self.text[..self.line_bytes_left]);
         let mut values = Deserializer::from_str(self.text).into_iter::<Value>();
         let error = match values.next() {
             Some(Err(error)) => error,
@@ -85,7 +85,7 @@ impl<'a> Iterator for Objects<'a> {
 
     fn next(&mut self) -> Option<FoundObject<'a>> {
         while !self.text.is_empty() {
-            let line = &self.text[..self.line_len];
+            let line = &self.text[..self.line_bytes_left];
             if let Some(start) = find_object_start(line) {
                 self.skip(start);
                 return Some(self.parse());

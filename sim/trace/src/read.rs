@@ -259,24 +259,24 @@ impl Reader {
         }
         self.merge_traces();
         self.make_times_relative().map_err(|error| vec![error])?;
-        let mut remarks: Vec<_> = self.unknown.iter().map(UnknownName::warning).collect();
+        let mut warnings: Vec<_> = self.unknown.iter().map(UnknownName::warning).collect();
         if let Some((first, more)) = ignored_lines.split_first() {
             let reason = match more.len() {
                 0 => "this is no event, and left out".to_owned(),
                 more => format!("this is no event, and left out, as {more} more"),
             };
-            remarks.push(ScriptError::new(*first, reason));
+            warnings.push(ScriptError::new(*first, reason));
         }
         if self.trace_starts.is_empty() {
             let reason =
                 format!("{HEADER_EXAMPLE} is missing: every node begins with an empty log");
-            remarks.push(ScriptError::new(1, reason));
+            warnings.push(ScriptError::new(1, reason));
         }
         if self.nodes.is_empty() {
             self.nodes = infer_initial_nodes(&self.records);
         }
         arrange(&mut self.nodes, |node| node.node);
-        arrange(&mut remarks, ScriptError::line);
+        arrange(&mut warnings, ScriptError::line);
         Ok(ParsedTrace {
             timed: !self.has_untimed_record && !self.records.is_empty(),
             trace: Trace {
@@ -285,7 +285,7 @@ impl Reader {
             },
             lines: self.lines,
             texts: self.texts,
-            remarks,
+            remarks: warnings,
             is_doubtful: self.has_likely_typos,
         })
     }

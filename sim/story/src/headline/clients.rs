@@ -66,14 +66,14 @@ pub(super) fn request_retried_or_failed(step: &StepContext, event: &Event) -> Op
             node, text, reason, ..
         }) => {
             let args = typed_args![node = Node(*node), value = text];
-            let why = match reason {
+            let reason = match reason {
                 RetryReason::Dropped => Sentence::RetryRefused,
                 RetryReason::TimedOut => Sentence::RetryLate,
                 RetryReason::Crashed => Sentence::RetryCrashed,
             };
             Some(
                 Draft::new(Sentence::Retry, args)
-                    .reason(why)
+                    .reason(reason)
                     .reason(Sentence::RetryOnce),
             )
         }

@@ -31,18 +31,17 @@ pub(super) fn durable_on_quorum(step: &StepContext, event: &Event) -> Option<Dra
     let (value, old, term) = (Arg::entry(&entry), entry.term, leader.term);
     let args = typed_args![value, leader = Node(leader.id), old, term];
     let draft = |headline| Draft::new(headline, args).with_count(count);
-    Some(match old < term {
-        // Whether a membership change is committed depends on the configuration its own leader
-        // used.
-        true if entry.conf_change => return None,
-        true => draft(Sentence::Committed)
+    if old >= term {
+        let draft = draft(Sentence::Committed).reason(Sentence::CommittedWhy);
+        return Some(draft.suggest_step(Sentence::CommittedNext));
+    }
+    // Whether a membership change is committed depends on the configuration its own leader used.
+    (!entry.conf_change).then(|| {
+        draft(Sentence::Committed)
             .fall_back_to(Sentence::OlderUnchecked)
             .reason(Sentence::OlderUncheckedWhy)
             .fall_back_to(Sentence::Older)
-            .reason(Sentence::OlderWhy),
-        false => draft(Sentence::Committed)
-            .reason(Sentence::CommittedWhy)
-            .suggest_step(Sentence::CommittedNext),
+            .reason(Sentence::OlderWhy)
     })
 }
 

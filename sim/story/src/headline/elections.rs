@@ -19,14 +19,14 @@ pub(super) fn campaign_or_vote(step: &StepContext, event: &Event) -> Option<Draf
             to,
         }) => {
             let view = step.node(node)?;
-            let (headline, why) = match to {
+            let (headline, reason) = match to {
                 StateType::Candidate => campaign_cause(step, view, from),
                 StateType::PreCandidate => (Sentence::PreStands, Sentence::PreStandsWhy),
                 _ => return None,
             };
             Some(
                 campaign_draft(step, view, term, headline)
-                    .first_reason(&[Sentence::CannotWin, why]),
+                    .first_reason(&[Sentence::CannotWin, reason]),
             )
         }
         Event::Node(NodeEvent::VoteCast {
@@ -35,8 +35,8 @@ pub(super) fn campaign_or_vote(step: &StepContext, event: &Event) -> Option<Draf
             candidate,
         }) if node != candidate => {
             let args = typed_args![node = Node(node), from = Node(candidate), term];
-            let why = [Sentence::VotesWhy, Sentence::VotesUncheckedWhy];
-            Some(Draft::new(Sentence::Votes, args).first_reason(&why))
+            let reason = [Sentence::VotesWhy, Sentence::VotesUncheckedWhy];
+            Some(Draft::new(Sentence::Votes, args).first_reason(&reason))
         }
         _ => None,
     }

@@ -56,13 +56,13 @@ fn change_rejected(step: &StepContext, id: NodeId, change: &ConfChangeV2) -> Opt
         return None;
     }
     let joint = !node.config.voters_outgoing.is_empty();
-    let why = match (change.changes.is_empty(), joint) {
+    let reason = match (change.changes.is_empty(), joint) {
         (true, false) => Sentence::NoJoint,
         (false, true) => Sentence::StillJoint,
         _ => Sentence::ChangePending,
     };
     let args = typed_args![leader = Node(id), pending = node.pending_conf_index];
-    let draft = Draft::new(Sentence::ChangeRefused, args).reason(why);
+    let draft = Draft::new(Sentence::ChangeRefused, args).reason(reason);
     Some(draft.reason(Sentence::ChangeUntold))
 }
 

@@ -25,12 +25,12 @@ pub(super) fn conflict_truncated(_: &StepContext, event: &Event) -> Option<Draft
         _ => (Arg::Entries(removed.clone()), Sentence::DropsAllWhy),
     };
     let args = typed_args![node = Node(*node), value, leader = Node(*leader), index];
-    let why = [uncommitted_reason, Sentence::DropsCommittedWhy];
-    let draft = Draft::new(Sentence::Drops, args).first_reason(&why);
+    let reason = [uncommitted_reason, Sentence::DropsCommittedWhy];
+    let draft = Draft::new(Sentence::Drops, args).first_reason(&reason);
     Some(
         draft
             .fall_back_to(Sentence::DropsUnchecked)
-            .first_reason(&why),
+            .first_reason(&reason),
     )
 }
 

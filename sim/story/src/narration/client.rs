@@ -7,6 +7,7 @@ use cluster::event::{ClientEvent, RetryReason, UnknownReason};
 use cluster::kv::Reply;
 use cluster::view::Stale;
 
+/// Describes a client event. The numbers are [weights](EventDescription::weight).
 pub(super) fn describe(locale: Locale, event: &ClientEvent) -> EventDescription {
     let (weight, key) = match event {
         ClientEvent::RequestSent { .. } => (85, keys::EVENT_REQUEST_SENT),

@@ -6,6 +6,7 @@ use crate::labels::{invariant_key, probe_strategy_key};
 use crate::setting::setting_text;
 use cluster::event::{LabEvent, SettingEffect};
 
+/// Describes a simulator event. The numbers are [weights](EventDescription::weight).
 pub(super) fn describe(locale: Locale, event: &LabEvent) -> EventDescription {
     let build = |weight, key: Key, args| EventDescription::new(locale, weight, key, args);
     match event {
@@ -42,10 +43,13 @@ pub(super) fn describe(locale: Locale, event: &LabEvent) -> EventDescription {
             };
             build(48, key, node_args![; line, text, caption])
         }
-        LabEvent::ScriptOutput { line, matches, .. } => match matches {
-            true => build(31, keys::EVENT_SCRIPT_MATCHES, node_args![; line]),
-            false => build(97, keys::EVENT_SCRIPT_DIFFERS, node_args![; line]),
-        },
+        LabEvent::ScriptOutput { line, matches, .. } => {
+            if *matches {
+                build(31, keys::EVENT_SCRIPT_MATCHES, node_args![; line])
+            } else {
+                build(97, keys::EVENT_SCRIPT_DIFFERS, node_args![; line])
+            }
+        }
         LabEvent::Violated { violation } => {
             let key = invariant_key(violation.invariant);
             let invariant = key.map_or(violation.invariant.into(), |key| locale.get(key));

@@ -9,6 +9,8 @@ use cluster::event::{LogEvent, TruncateReason};
 use cluster::view::{CellView, ProgressView};
 use raft_core::{ConfChangeV2, ConfState, ProbeStrategy, ProgressState, conf_changes_to_string};
 
+/// Describes a log event. The numbers are [weights](EventDescription::weight).
+#[expect(clippy::too_many_lines, reason = "one flat arm per kind of event")]
 pub(super) fn describe(locale: Locale, event: &LogEvent) -> EventDescription {
     let build = |weight, key: Key, args| EventDescription::new(locale, weight, key, args);
     let proposed = |weight, key: Key, node: &u64, change: &ConfChangeV2| {
@@ -160,6 +162,7 @@ pub(super) fn describe(locale: Locale, event: &LogEvent) -> EventDescription {
     }
 }
 
+/// Describes entries that are removed from the end of a log, and why.
 fn describe_truncation(
     locale: Locale,
     node: &u64,
@@ -195,6 +198,7 @@ fn describe_truncation(
     }
 }
 
+/// Describes the most important difference between two versions of a follower's `Progress`.
 fn describe_progress_change(
     locale: Locale,
     leader: &u64,
@@ -253,6 +257,7 @@ fn format_change(before: u64, after: u64) -> String {
     }
 }
 
+/// Describes a node that applies the membership change at `index` and switches to `config`.
 fn describe_new_config(
     locale: Locale,
     node: &u64,

@@ -5,6 +5,7 @@ use crate::i18n::Locale;
 use crate::keys::{self, Key};
 use cluster::event::MachineEvent;
 
+/// Describes a process or disk event. The numbers are [weights](EventDescription::weight).
 pub(super) fn describe(locale: Locale, event: &MachineEvent) -> EventDescription {
     let build = |weight, key: Key, args| EventDescription::new(locale, weight, key, args);
     match event {
@@ -37,9 +38,10 @@ pub(super) fn describe(locale: Locale, event: &MachineEvent) -> EventDescription
             build(93, keys::MACHINE_TORN_TAIL_CUT, node_args![node])
         }
         MachineEvent::CrashArmed { node, stage, on } => {
-            let key = match on {
-                true => keys::MACHINE_CRASH_ARMED,
-                false => keys::MACHINE_CRASH_DISARMED,
+            let key = if *on {
+                keys::MACHINE_CRASH_ARMED
+            } else {
+                keys::MACHINE_CRASH_DISARMED
             };
             build(91, key, node_args![node; stage = stage_name(*stage)])
         }
@@ -48,10 +50,13 @@ pub(super) fn describe(locale: Locale, event: &MachineEvent) -> EventDescription
             build(94, keys::MACHINE_RESUMED, node_args![node; count = waiting])
         }
         MachineEvent::DiskLost { node } => build(96, keys::MACHINE_DISK_LOST, node_args![node]),
-        MachineEvent::DiskStalled { node, on } => match on {
-            true => build(94, keys::MACHINE_DISK_STALLED, node_args![node]),
-            false => build(94, keys::MACHINE_DISK_ANSWERS, node_args![node]),
-        },
+        MachineEvent::DiskStalled { node, on } => {
+            if *on {
+                build(94, keys::MACHINE_DISK_STALLED, node_args![node])
+            } else {
+                build(94, keys::MACHINE_DISK_ANSWERS, node_args![node])
+            }
+        }
         MachineEvent::NodeAdded { node } => build(92, keys::MACHINE_NODE_ADDED, node_args![node]),
     }
 }

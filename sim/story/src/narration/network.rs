@@ -8,6 +8,7 @@ use cluster::event::{LossReason, NetworkEvent};
 use cluster::input::LinkSettings;
 use cluster::view::MessageView;
 
+/// Describes a network event. The numbers are [weights](EventDescription::weight).
 pub(super) fn describe(locale: Locale, event: &NetworkEvent) -> EventDescription {
     let build = |weight, key: Key, args| EventDescription::new(locale, weight, key, args);
     let message = |weight, key: Key, message: &MessageView| {
@@ -38,10 +39,13 @@ pub(super) fn describe(locale: Locale, event: &NetworkEvent) -> EventDescription
             message: view,
             chance,
             ..
-        } => match chance {
-            true => message(57, keys::EVENT_DUPLICATED_CHANCE, view),
-            false => message(87, keys::EVENT_DUPLICATED, view),
-        },
+        } => {
+            if *chance {
+                message(57, keys::EVENT_DUPLICATED_CHANCE, view)
+            } else {
+                message(87, keys::EVENT_DUPLICATED, view)
+            }
+        }
         NetworkEvent::LinkCut { from, to } => build(91, keys::EVENT_LINK_CUT, node_args![from, to]),
         NetworkEvent::LinkRestored { from, to } => {
             build(91, keys::EVENT_LINK_RESTORED, node_args![from, to])
@@ -100,6 +104,7 @@ pub fn message_fields(message: &MessageView) -> Vec<Field> {
     fields
 }
 
+/// Returns the key of the sentence about a message that is lost for `reason`.
 fn loss_key(reason: LossReason) -> Key {
     match reason {
         LossReason::Cut => keys::EVENT_LOST_CUT,

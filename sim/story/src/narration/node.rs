@@ -7,6 +7,7 @@ use cluster::event::{NodeEvent, StageWork};
 use cluster::view::HostStage;
 use raft_core::StateType;
 
+/// Describes a node event. The numbers are [weights](EventDescription::weight).
 pub(super) fn describe(locale: Locale, event: &NodeEvent) -> EventDescription {
     let build = |weight, key: Key, args| EventDescription::new(locale, weight, key, args);
     match event {
@@ -59,9 +60,10 @@ pub(super) fn describe(locale: Locale, event: &NodeEvent) -> EventDescription {
             peer,
             arrived,
         } => {
-            let key = match arrived {
-                true => keys::MACHINE_SNAPSHOT_ARRIVED,
-                false => keys::MACHINE_SNAPSHOT_FAILED,
+            let key = if *arrived {
+                keys::MACHINE_SNAPSHOT_ARRIVED
+            } else {
+                keys::MACHINE_SNAPSHOT_FAILED
             };
             build(57, key, node_args![node, peer]).with_source("7", "RawNode::report_snapshot")
         }

@@ -58,19 +58,21 @@ pub(super) fn link_messages(records: &[Record]) -> Result<Vec<MessageLink>, Reco
                 }
             }
             RecordKind::Receive { message } | RecordKind::Lose { message, .. } => {
-                let sent = if message.id.is_none() {
+                let send_index = if message.id.is_none() {
                     by_content
                         .get_mut(&message.text.to_string())
                         .and_then(VecDeque::pop_front)
                 } else {
                     by_id.get(&message.id).copied()
                 };
-                let Some(sent) = sent.filter(|sent| links[*sent].counterpart.is_none()) else {
+                let Some(send_index) =
+                    send_index.filter(|send_index| links[*send_index].counterpart.is_none())
+                else {
                     // The message was sent before the trace starts, or its send was not recorded.
                     links[index].id = next_id();
                     continue;
                 };
-                let first = records[sent].what.message();
+                let first = records[send_index].what.message();
                 if first.is_some_and(|first| first.text != message.text) {
                     return Err(RecordError {
                         record: index,
@@ -80,9 +82,9 @@ pub(super) fn link_messages(records: &[Record]) -> Result<Vec<MessageLink>, Reco
                         ),
                     });
                 }
-                links[index].id = links[sent].id;
-                links[index].counterpart = Some(sent);
-                links[sent].counterpart = Some(index);
+                links[index].id = links[send_index].id;
+                links[index].counterpart = Some(send_index);
+                links[send_index].counterpart = Some(index);
             }
             _ => {}
         }
