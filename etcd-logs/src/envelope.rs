@@ -149,7 +149,7 @@ impl Unwrapper<'_> {
 
     fn object(&mut self, line: &[u8], outer: Context, depth: usize) -> Verdict {
         let mut header = Header::default();
-        let mut pairs = Pairs::of(line);
+        let mut pairs = Pairs::new(line);
         for (key, value) in pairs.by_ref() {
             header.read(key, value);
         }

@@ -3,12 +3,7 @@ use crate::finding::{Certainty, Finding, Value};
 use crate::story::Story;
 use crate::summary::{OTHERS, blank};
 use crate::words::{destructive_remedy, words};
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Language {
-    English,
-    Chinese,
-}
+use etcd_text::Language;
 
 /// A finding in words. Names of members are between `**`, commands between backticks.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -35,8 +35,8 @@ pub(crate) struct Pairs<'a> {
 }
 
 impl<'a> Pairs<'a> {
-    pub fn of(text: &'a [u8]) -> Self {
-        Self::new(
+    pub fn new(text: &'a [u8]) -> Self {
+        Self::starting_at(
             text,
             if text.starts_with(b"{") {
                 1
@@ -46,7 +46,7 @@ impl<'a> Pairs<'a> {
         )
     }
 
-    fn new(text: &'a [u8], at: usize) -> Self {
+    fn starting_at(text: &'a [u8], at: usize) -> Self {
         Self {
             text,
             at,
@@ -142,14 +142,14 @@ impl<'a> Iterator for Pairs<'a> {
 }
 
 pub(crate) fn find<'a>(object: &'a [u8], key: &str) -> Option<Value<'a>> {
-    Pairs::of(object)
+    Pairs::new(object)
         .find(|(found, _)| *found == key.as_bytes())
         .map(|(_, value)| value)
 }
 
 /// The values that follow each other in a text, with or without commas. Ends at a closing bracket, or at invalid JSON.
 pub(crate) fn elements(text: &[u8]) -> impl Iterator<Item = Value<'_>> {
-    let mut reader = Pairs::new(text, 0);
+    let mut reader = Pairs::starting_at(text, 0);
     std::iter::from_fn(move || {
         reader.eat(b',');
         reader.skip_blanks();

@@ -5,6 +5,7 @@
 #![forbid(unsafe_code)]
 
 mod collector;
+mod compat;
 mod envelope;
 mod event;
 mod explanation;
@@ -17,12 +18,14 @@ mod reader;
 mod scenario;
 mod story;
 mod summary;
+mod text;
 mod time;
 mod unpack;
 mod words;
 
+pub use etcd_text::Language;
 pub use event::{Answer, ConnectionError, Event, EventKind, Failure, LogEnd, Place, Role};
-pub use explanation::{Explanation, Language, duration};
+pub use explanation::{Explanation, duration};
 pub use finding::{Certainty, Finding, Kind, Value};
 pub use reader::{Progress, Reader};
 pub use story::{Gap, Lead, Member, Silence, Span, Story, Vote};

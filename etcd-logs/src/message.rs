@@ -59,7 +59,7 @@ impl<'a> Fields<'a> {
             Self::Json(object) => json::find(object, key)
                 .or_else(|| {
                     // Log shippers put them into an object of their own.
-                    let mut values = json::Pairs::of(object).map(|(_, value)| value.raw());
+                    let mut values = json::Pairs::new(object).map(|(_, value)| value.raw());
                     values.find_map(|value| json::find(value, key))
                 })
                 .map(Value::text),

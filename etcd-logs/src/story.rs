@@ -18,7 +18,7 @@ use crate::collector::Collector;
 use crate::event::{Answer, Event, Place, Role};
 use crate::finding::{Certainty, Finding, Kind};
 use crate::time::Time;
-use crate::unpack::{MIXED, Unreadable};
+use crate::unpack::Unreadable;
 use history::History;
 
 /// A member of the cluster, or a node that tried to join it.
@@ -181,7 +181,7 @@ impl Story {
             unreadable: history
                 .mixed
                 .iter()
-                .map(|file| (files[*file as usize].clone(), MIXED))
+                .map(|file| (files[*file as usize].clone(), Unreadable::MixedMembers))
                 .collect(),
             start: history.start(),
             end: history.end(),

@@ -1,7 +1,8 @@
 //! The answer in one or two sentences.
-use crate::explanation::{Language, duration};
+use crate::explanation::duration;
 use crate::finding::{Finding, Kind};
 use crate::story::{Gap, Story};
+use etcd_text::Language;
 
 /// Where only one member is known to have had no leader.
 pub(crate) const OTHERS: [&str; 2] = [

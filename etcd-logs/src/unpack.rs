@@ -2,7 +2,6 @@
 mod archive;
 mod export;
 
-use crate::explanation::Language;
 use archive::Tar;
 use flate2::write::MultiGzDecoder;
 use std::io::{Cursor, Read, Write};
@@ -18,60 +17,45 @@ const MAX_START: usize = 4096;
 /// The largest dictionary of an `.xz` file, in bytes: `xz -9` uses half of it.
 const MAX_DICTIONARY: usize = 1 << 27;
 
-/// Why a file was not read, or not well, and what to do.
+/// The reason why a file could not be read, or could be read only in part.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Unreadable([&'static str; 2]);
-
-impl Unreadable {
-    /// The end of a sentence that begins with the name of the file.
-    pub fn say(self, language: Language) -> &'static str {
-        self.0[language as usize]
-    }
+#[non_exhaustive]
+pub enum Unreadable {
+    /// The file is compressed with bzip2.
+    Bzip2,
+    /// The file is compressed with zstd.
+    Zstd,
+    /// The file is a 7z archive.
+    SevenZip,
+    /// The file is a rar archive.
+    Rar,
+    /// The file is a binary systemd journal.
+    SystemdJournal,
+    /// The file is a PDF document.
+    Pdf,
+    /// The file is a PNG or JPEG image.
+    Image,
+    /// The file interleaves the lines of several members without naming their authors.
+    MixedMembers,
+    /// The file is an encrypted archive.
+    Encrypted,
+    /// The file is corrupt or truncated.
+    Damaged,
 }
 
-/// Formats that are recognized, but not read, by their first bytes.
-fn unreadable(start: &[u8]) -> Option<Unreadable> {
-    Some(Unreadable(match start {
-        [b'B', b'Z', b'h', ..] => [
-            "is packed with bzip2: unpack it with `bunzip2` first",
-            "是 bzip2 压缩文件：请先用 `bunzip2` 解压",
-        ],
-        [0x28, 0xb5, 0x2f, 0xfd, ..] => [
-            "is packed with zstd: unpack it with `unzstd` first",
-            "是 zstd 压缩文件：请先用 `unzstd` 解压",
-        ],
-        [b'7', b'z', 0xbc, 0xaf, ..] => {
-            ["is a 7z archive: unpack it first", "是 7z 压缩包：请先解压"]
-        }
-        [b'R', b'a', b'r', b'!', ..] => [
-            "is a rar archive: unpack it first",
-            "是 rar 压缩包：请先解压",
-        ],
-        _ if start.starts_with(b"LPKSHHRH") => [
-            "is a journal of systemd: write it as text with `journalctl --file FILE > etcd.log`",
-            "是 systemd 的二进制日志：请用 `journalctl --file FILE > etcd.log` 转为文本",
-        ],
-        [b'%', b'P', b'D', b'F', ..] => [
-            "is a PDF: copy the lines as text",
-            "是 PDF：请以文本形式复制日志",
-        ],
-        [0x89, b'P', b'N', b'G', ..] | [0xff, 0xd8, 0xff, ..] => [
-            "is a picture: copy the lines as text",
-            "是图片：请以文本形式复制日志",
-        ],
+/// Recognizes an unsupported file format by its first bytes.
+fn unsupported_format(start: &[u8]) -> Option<Unreadable> {
+    Some(match start {
+        [b'B', b'Z', b'h', ..] => Unreadable::Bzip2,
+        [0x28, 0xb5, 0x2f, 0xfd, ..] => Unreadable::Zstd,
+        [b'7', b'z', 0xbc, 0xaf, ..] => Unreadable::SevenZip,
+        [b'R', b'a', b'r', b'!', ..] => Unreadable::Rar,
+        _ if start.starts_with(b"LPKSHHRH") => Unreadable::SystemdJournal,
+        [b'%', b'P', b'D', b'F', ..] => Unreadable::Pdf,
+        [0x89, b'P', b'N', b'G', ..] | [0xff, 0xd8, 0xff, ..] => Unreadable::Image,
         _ => return None,
-    }))
+    })
 }
-
-pub(crate) const MIXED: Unreadable = Unreadable([
-    "mixes lines of several members without their names, so that they cannot be told apart: use a file for each member, or `kubectl logs --prefix`",
-    "混有多个成员的记录却没有它们的名称，无法区分：请为每个成员单独保存文件，或使用 `kubectl logs --prefix`",
-]);
-const ENCRYPTED: Unreadable = Unreadable(["is encrypted: unpack it first", "已加密：请先解压"]);
-const DAMAGED: Unreadable = Unreadable([
-    "is damaged, or was cut off while it was copied: copy it again",
-    "已损坏，或复制时被截断：请重新复制",
-]);
 
 /// What a file turns out to hold.
 pub(crate) enum Part<'a> {
@@ -163,7 +147,7 @@ impl Unpacker {
                         Ok(0) => break,
                         Ok(length) => nested.push(&buffer[..length], out),
                         Err(_) => {
-                            out(Part::Unreadable(DAMAGED));
+                            out(Part::Unreadable(Unreadable::Damaged));
                             break;
                         }
                     }
@@ -185,7 +169,7 @@ impl Unpacker {
         if self.depth > MAX_DEPTH {
             return Some(Format::Skipped);
         }
-        if let Some(problem) = unreadable(start) {
+        if let Some(problem) = unsupported_format(start) {
             out(Part::Unreadable(problem));
             return Some(Format::Skipped);
         }
@@ -228,7 +212,7 @@ impl Unpacker {
                     let result = decoder.write_all(piece).and_then(|()| decoder.flush());
                     inner.push(&std::mem::take(decoder.get_mut()), out);
                     if result.is_err() {
-                        out(Part::Unreadable(DAMAGED));
+                        out(Part::Unreadable(Unreadable::Damaged));
                         inner.close(out);
                         self.format = Some(Format::Skipped);
                         return;

@@ -195,7 +195,7 @@ fn says_what_to_do_with_other_formats() {
         let (name, problem) = &story.unreadable[0];
         assert_eq!(name, "m1");
         assert!(
-            problem.say(Language::English).contains(words),
+            problem.describe(Language::English).contains(words),
             "{problem:?}"
         );
     }

@@ -12,7 +12,7 @@ fn number(value: Value) -> Option<u64> {
 pub(super) fn parse(event: &[u8]) -> Option<Parsed<'static>> {
     let (mut name, mut node, mut index) = (&b""[..], None, 0);
     let (mut state, mut message, mut properties) = (&b""[..], &b""[..], &b""[..]);
-    for (key, value) in Pairs::of(event) {
+    for (key, value) in Pairs::new(event) {
         match key {
             b"name" => name = value.raw(),
             b"nid" => node = number(value),

@@ -1,5 +1,5 @@
 //! Files within zip and tar archives.
-use super::{DAMAGED, ENCRYPTED, Unreadable};
+use super::Unreadable;
 use flate2::read::DeflateDecoder;
 use std::io::Read;
 
@@ -16,29 +16,29 @@ fn is_file(name: &str) -> bool {
 
 /// Passes the name and the content of each file on. The list of files is at the end of the archive.
 pub(super) fn unzip(bytes: &[u8], file: &mut dyn FnMut(&str, &[u8])) -> Result<(), Unreadable> {
-    let end = memchr::memmem::rfind(bytes, b"PK\x05\x06").ok_or(DAMAGED)?;
+    let end = memchr::memmem::rfind(bytes, b"PK\x05\x06").ok_or(Unreadable::Damaged)?;
     let (count, mut entry) = (
         number(bytes, end + 10, 2),
-        number(bytes, end + 16, 4).ok_or(DAMAGED)?,
+        number(bytes, end + 16, 4).ok_or(Unreadable::Damaged)?,
     );
     for _ in 0..count.unwrap_or(0) {
-        let field = |at, length| number(bytes, entry + at, length).ok_or(DAMAGED);
+        let field = |at, length| number(bytes, entry + at, length).ok_or(Unreadable::Damaged);
         let (flags, method, size) = (field(8, 2)?, field(10, 2)?, field(20, 4)?);
         let (name_length, start) = (field(28, 2)?, field(42, 4)?);
         let name = bytes
             .get(entry + 46..entry + 46 + name_length)
-            .ok_or(DAMAGED)?;
+            .ok_or(Unreadable::Damaged)?;
         let name = String::from_utf8_lossy(name);
         entry += 46 + name_length + field(30, 2)? + field(32, 2)?;
         if !is_file(&name) {
             continue;
         }
         if flags & 1 == 1 {
-            return Err(ENCRYPTED);
+            return Err(Unreadable::Encrypted);
         }
         let skipped = number(bytes, start + 26, 2).zip(number(bytes, start + 28, 2));
         let from = start + 30 + skipped.map_or(0, |(name, more)| name + more);
-        let packed = bytes.get(from..from + size).ok_or(DAMAGED)?;
+        let packed = bytes.get(from..from + size).ok_or(Unreadable::Damaged)?;
         if method == 0 {
             file(&name, packed);
             continue;
@@ -48,7 +48,7 @@ pub(super) fn unzip(bytes: &[u8], file: &mut dyn FnMut(&str, &[u8])) -> Result<(
             .take(MAX_SIZE)
             .read_to_end(&mut plain);
         file(&name, &plain);
-        result.map_err(|_| DAMAGED)?;
+        result.map_err(|_| Unreadable::Damaged)?;
     }
     Ok(())
 }

@@ -94,17 +94,17 @@ fn find_lines(value: Value, stream: &[u8], depth: usize, lines: &mut Vec<Vec<u8>
                 .iter()
                 .for_each(|item| find_lines(*item, stream, depth + 1, lines)),
         }
-    } else if Pairs::of(raw).any(|(key, value)| is_message(key) && matches!(value, Value::Text(_)))
+    } else if Pairs::new(raw).any(|(key, value)| is_message(key) && matches!(value, Value::Text(_)))
     {
         // Line breaks stand only between values.
         let inner = raw[1..].trim_ascii_start().iter();
         let inner = inner.map(|byte| if byte.is_ascii_control() { b' ' } else { *byte });
         lines.push([b'{'].into_iter().chain(inner).collect());
     } else {
-        let stream = Pairs::of(raw)
+        let stream = Pairs::new(raw)
             .find(|(key, _)| *key == b"stream")
             .map_or(stream, |(_, value)| value.raw());
-        Pairs::of(raw).for_each(|(_, value)| find_lines(value, stream, depth + 1, lines));
+        Pairs::new(raw).for_each(|(_, value)| find_lines(value, stream, depth + 1, lines));
     }
 }
 
@@ -185,7 +185,7 @@ fn escape(text: &[u8], line: &mut Vec<u8>) {
 /// Databases often list the newest line first.
 fn oldest_first(mut lines: Vec<Vec<u8>>) -> Vec<u8> {
     let time = |line: &Vec<u8>| -> Option<Time> {
-        let mut values = Pairs::of(line).map(|(_, value)| value.raw());
+        let mut values = Pairs::new(line).map(|(_, value)| value.raw());
         values
             .find_map(field_timestamp)
             .map(|timestamp| timestamp.at)

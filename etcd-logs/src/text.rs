@@ -1,0 +1,2 @@
+//! Turns the results of the analysis into English and Chinese text.
+mod templates;

@@ -1,0 +1,2 @@
+//! The English and Chinese templates.
+mod unpack;
