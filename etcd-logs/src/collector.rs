@@ -1,7 +1,7 @@
 //! Collects the relevant events of all files, and what identifies their authors.
 use crate::envelope::Context;
-use crate::event::{EventKind, Place};
-use crate::message::{Message, Parsed, Timers, parse, quote};
+use crate::event::{EventKind, LineLocation};
+use crate::message::{Message, Parsed, Timers, extract_quote, parse};
 use crate::time::{MS, SECOND, Time};
 use std::collections::BTreeMap;
 
@@ -19,7 +19,7 @@ pub(crate) struct Source {
     /// Whether members write alternately, so that a line without an id or a name may be from any of them.
     pub mixed: bool,
     /// Whether the current process is the second etcd that k3s starts for a moment.
-    muted: bool,
+    is_temporary: bool,
     /// The version of etcd that writes it.
     version: Box<[u8]>,
     last_line: Time,
@@ -50,13 +50,13 @@ pub(crate) struct Record {
     pub at: Time,
     pub author: Author,
     pub kind: EventKind,
-    pub place: Place,
+    pub location: LineLocation,
 }
 
 /// What a member wrote before it ended, or why it refuses a certificate.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Quote {
-    pub words: String,
+    pub text: String,
     /// The version of etcd that wrote it, if it is known.
     pub version: String,
 }
@@ -64,35 +64,35 @@ pub(crate) struct Quote {
 #[derive(Debug, Default)]
 pub(crate) struct Collector {
     pub sources: Vec<Source>,
-    by_stream: BTreeMap<(u32, u64), u32>,
+    sources_by_stream: BTreeMap<(u32, u64), u32>,
     /// The source of the previous line.
-    recent: Option<((u32, u64), u32)>,
+    previous_source: Option<((u32, u64), u32)>,
     pub records: Vec<Record>,
     /// The words of some records.
-    pub quotes: BTreeMap<Place, Quote>,
+    pub quotes: BTreeMap<LineLocation, Quote>,
     /// Names under which processes started or stopped.
     pub names: Vec<Box<[u8]>>,
     /// Ids and names that were logged together.
-    pub published: Vec<(u64, Box<[u8]>)>,
+    pub published_names: Vec<(u64, Box<[u8]>)>,
     /// Cluster ids by member id.
     pub clusters: BTreeMap<u64, u64>,
     /// When a process first named its cluster, or another one than before: the time, its member and the cluster.
-    pub joined: Vec<(Time, u64, u64)>,
+    pub cluster_joins: Vec<(Time, u64, u64)>,
     /// Addresses by member id.
     pub addresses: BTreeMap<u64, Box<[u8]>>,
     pub names_by_address: BTreeMap<Box<[u8]>, Box<[u8]>>,
     /// The current line.
-    pub place: Place,
+    pub location: LineLocation,
     /// Whether some timestamps are in whole seconds.
-    pub coarse: bool,
+    pub has_coarse_timestamps: bool,
     /// Records that were dropped to save memory.
-    pub left_out: u64,
+    pub dropped_records: u64,
 }
 
 fn is_quotable(parsed: &Parsed) -> bool {
     match parsed {
         Parsed::Local(EventKind::ProcessFailed(_)) => true,
-        Parsed::Local(kind) => kind.refuses_certificate(),
+        Parsed::Local(kind) => kind.is_certificate_error(),
         _ => false,
     }
 }
@@ -100,8 +100,8 @@ fn is_quotable(parsed: &Parsed) -> bool {
 impl Collector {
     /// The blocks of all sources that do not mix members.
     pub fn unmixed_blocks(&self) -> impl Iterator<Item = &Block> {
-        let apart = self.sources.iter().filter(|source| !source.mixed);
-        apart.flat_map(|source| &source.blocks)
+        let unmixed = self.sources.iter().filter(|source| !source.mixed);
+        unmixed.flat_map(|source| &source.blocks)
     }
 
     /// Adds a message; false if it is unknown.
@@ -113,10 +113,10 @@ impl Collector {
                 None => return false,
             },
         };
-        self.coarse |= context
+        self.has_coarse_timestamps |= context
             .timestamp
             .is_some_and(|timestamp| !timestamp.subsecond);
-        let index = self.source(context.stream);
+        let index = self.source_index(context.stream);
         let source = &mut self.sources[index as usize];
         let at = match context.timestamp {
             // A timestamp in whole seconds must not move a line before the previous one.
@@ -130,57 +130,60 @@ impl Collector {
             None => source.last_line,
         };
         source.last_line = at;
-        let muted = source.muted && !matches!(parsed, Parsed::ProcessStarted { .. });
-        if !muted && is_quotable(&parsed) && self.quotes.len() < MAX_QUOTES {
+        let is_temporary = source.is_temporary && !matches!(parsed, Parsed::ProcessStarted { .. });
+        if !is_temporary && is_quotable(&parsed) && self.quotes.len() < MAX_QUOTES {
             let version = String::from_utf8_lossy(&source.version).into_owned();
-            let words = quote(message);
-            self.quotes.insert(self.place, Quote { words, version });
+            let text = extract_quote(message);
+            self.quotes.insert(self.location, Quote { text, version });
         }
-        if !muted {
+        if !is_temporary {
             self.add_parsed(index, at, parsed);
         }
         true
     }
 
-    fn source(&mut self, stream: u64) -> u32 {
-        let key = (self.place.file, stream);
-        if let Some((_, source)) = self.recent.filter(|(recent, _)| *recent == key) {
+    fn source_index(&mut self, stream: u64) -> u32 {
+        let key = (self.location.file, stream);
+        if let Some((_, source)) = self
+            .previous_source
+            .filter(|(previous, _)| *previous == key)
+        {
             return source;
         }
         let next = self.sources.len() as u32;
-        let source = *self.by_stream.entry(key).or_insert(next);
+        let source = *self.sources_by_stream.entry(key).or_insert(next);
         if source == next {
             self.sources.push(Source {
                 blocks: vec![Block::default()],
                 ..Source::default()
             });
         }
-        self.recent = Some((key, source));
+        self.previous_source = Some((key, source));
         source
     }
 
     fn add_parsed(&mut self, source: u32, at: Time, parsed: Parsed) {
         match parsed {
             Parsed::ById(id, kind) => {
-                self.identify(source, id);
+                self.set_current_id(source, id);
                 if let EventKind::ClusterMismatch { own, .. } = kind {
-                    self.join(at, id, own);
+                    self.record_cluster(at, id, own);
                 }
-                self.record(source, at, Author::Id(id), kind);
+                self.push_record(source, at, Author::Id(id), kind);
             }
-            Parsed::Local(kind) => self.record(source, at, self.author(source), kind),
+            Parsed::Local(kind) => self.push_record(source, at, self.current_author(source), kind),
             Parsed::Identity { id, name, cluster } => {
                 if let Some(id) = id {
-                    self.identify(source, id);
+                    self.set_current_id(source, id);
                     if let Some(cluster) = cluster {
-                        self.join(at, id, cluster);
+                        self.record_cluster(at, id, cluster);
                     }
                 }
                 let Some(name) = name else { return };
-                self.block(source).name = Some(name.as_ref().into());
+                self.current_block(source).name = Some(name.as_ref().into());
                 let pair = id.map(|id| (id, name.as_ref().into()));
-                self.published
-                    .extend(pair.filter(|pair| !self.published.contains(pair)));
+                self.published_names
+                    .extend(pair.filter(|pair| !self.published_names.contains(pair)));
             }
             Parsed::ProcessStarted {
                 name,
@@ -192,11 +195,11 @@ impl Collector {
                 if !version.is_empty() {
                     self.sources[source as usize].version = version.as_ref().into();
                 }
-                self.sources[source as usize].muted = temporary;
+                self.sources[source as usize].is_temporary = temporary;
                 if temporary {
                     return;
                 }
-                self.add_members(&members);
+                self.add_initial_cluster(&members);
                 let blocks = &mut self.sources[source as usize].blocks;
                 // Lines before the first start are of the same process.
                 blocks.pop_if(|last| *last == Block::default());
@@ -206,44 +209,44 @@ impl Collector {
                     timers,
                 });
                 let author = self.named_author(source, &name);
-                self.record(source, at, author, EventKind::ProcessStarted);
+                self.push_record(source, at, author, EventKind::ProcessStarted);
             }
-            Parsed::Members(members) => self.add_members(&members),
-            Parsed::Timers(timers) => self.block(source).timers.update(timers),
+            Parsed::Members(members) => self.add_initial_cluster(&members),
+            Parsed::Timers(timers) => self.current_block(source).timers.update(timers),
             Parsed::StopRequested(name) => {
                 let author = self.named_author(source, &name);
-                self.record(source, at, author, EventKind::StopRequested);
+                self.push_record(source, at, author, EventKind::StopRequested);
             }
             Parsed::Address(id, address) => {
                 self.addresses.insert(id, address.as_ref().into());
             }
             Parsed::Irrelevant => {
                 if at.since(self.sources[source as usize].last_record).abs() >= ALIVE_INTERVAL {
-                    self.record(source, at, self.author(source), EventKind::Alive);
+                    self.push_record(source, at, self.current_author(source), EventKind::Alive);
                 }
             }
         }
     }
 
-    fn join(&mut self, at: Time, id: u64, cluster: u64) {
+    fn record_cluster(&mut self, at: Time, id: u64, cluster: u64) {
         if self.clusters.insert(id, cluster) != Some(cluster) {
-            self.joined.push((at, id, cluster));
+            self.cluster_joins.push((at, id, cluster));
         }
     }
 
-    fn record(&mut self, source: u32, at: Time, author: Author, kind: EventKind) {
+    fn push_record(&mut self, source: u32, at: Time, author: Author, kind: EventKind) {
         self.sources[source as usize].last_record = at;
-        let place = self.place;
+        let location = self.location;
         self.records.push(Record {
             at,
             author,
             kind,
-            place,
+            location,
         });
     }
 
     /// The author of the current line of a source.
-    fn author(&self, source: u32) -> Author {
+    fn current_author(&self, source: u32) -> Author {
         Author::Block(source, self.last_block(source))
     }
 
@@ -260,16 +263,16 @@ impl Collector {
         Author::Named(source, self.last_block(source), index as u32)
     }
 
-    fn block(&mut self, source: u32) -> &mut Block {
+    fn current_block(&mut self, source: u32) -> &mut Block {
         let blocks = &mut self.sources[source as usize].blocks;
         blocks.last_mut().expect("a source begins with a block")
     }
 
     /// Notes that a line of the source is from the member with this id.
-    fn identify(&mut self, source: u32, id: u64) {
-        match self.block(source).id {
+    fn set_current_id(&mut self, source: u32, id: u64) {
+        match self.current_block(source).id {
             Some(known) if known == id => {}
-            None => self.block(source).id = Some(id),
+            None => self.current_block(source).id = Some(id),
             Some(_) => {
                 let source = &mut self.sources[source as usize];
                 let earlier = source.blocks.iter().rposition(|block| block.id == Some(id));
@@ -286,7 +289,7 @@ impl Collector {
     }
 
     /// `m1=http://10.0.0.1:2380,m2=http://10.0.0.2:2380`
-    fn add_members(&mut self, list: &[u8]) {
+    fn add_initial_cluster(&mut self, list: &[u8]) {
         for member in list.split(|byte| *byte == b',') {
             let mut parts = member.splitn(2, |byte| *byte == b'=');
             if let (Some(name), Some(address)) = (parts.next(), parts.next()) {

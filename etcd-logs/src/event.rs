@@ -22,15 +22,15 @@ pub enum Role {
 
 /// The answer to a request for a vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Answer {
+pub enum VoteOutcome {
     Granted,
     Refused,
     /// There was no answer, because the voter's leader had been active within an election timeout.
     Ignored,
 }
 
-impl Answer {
-    pub(crate) fn of(granted: bool) -> Self {
+impl VoteOutcome {
+    pub(crate) fn from_granted(granted: bool) -> Self {
         match granted {
             true => Self::Granted,
             false => Self::Refused,
@@ -104,7 +104,7 @@ pub enum EventKind {
         term: u64,
         last: LogEnd,
         pre: bool,
-        answer: Answer,
+        answer: VoteOutcome,
     },
     /// The answer reached the candidate.
     AnswerReceived {
@@ -185,7 +185,7 @@ impl EventKind {
         matches!(error, ConnectionError::TimedOut | ConnectionError::NoRoute).then_some(peer)
     }
 
-    pub(crate) fn refuses_certificate(&self) -> bool {
+    pub(crate) fn is_certificate_error(&self) -> bool {
         matches!(self, Self::PeerUnreachable { error, .. } if *error == ConnectionError::Certificate)
     }
 
@@ -217,7 +217,7 @@ impl EventKind {
 
 /// The position of a line in the files.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Place {
+pub struct LineLocation {
     /// The number of the file, in the order in which they were opened.
     pub file: u32,
     /// The number of the line, from 1.
@@ -234,5 +234,5 @@ pub struct Event {
     /// The member that wrote it: an index into [`Story::members`](crate::Story::members). `None` if it is unknown.
     pub member: Option<usize>,
     pub kind: EventKind,
-    pub place: Place,
+    pub place: LineLocation,
 }

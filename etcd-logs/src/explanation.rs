@@ -1,6 +1,6 @@
 //! Explains findings in words.
+use crate::analysis::Analysis;
 use crate::finding::{Certainty, Finding, Value};
-use crate::story::Story;
 use crate::summary::{OTHERS, blank};
 use crate::words::{destructive_remedy, words};
 use etcd_text::Language;
@@ -20,8 +20,8 @@ pub struct Explanation {
     pub remedy: String,
 }
 
-impl Story {
-    pub fn say(&self, finding: &Finding, language: Language) -> Explanation {
+impl Analysis {
+    pub fn explain(&self, finding: &Finding, language: Language) -> Explanation {
         let words = words(finding.kind);
         let at = language as usize;
         let fill = |text: [&'static str; 2]| self.fill(text[at], finding, language);
@@ -68,7 +68,7 @@ impl Story {
                 Language::Chinese => format!("缺少 **{name}** 的日志，有了它就能确定。"),
             };
         }
-        if self.may_have_led(finding) {
+        if self.others_may_have_had_leader(finding) {
             text = text + blank(language) + OTHERS[language as usize];
         }
         text

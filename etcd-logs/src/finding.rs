@@ -1,12 +1,12 @@
 //! Findings as plain data.
-use crate::event::Place;
-use crate::story::Gap;
+use crate::analysis::Gap;
+use crate::event::LineLocation;
 use crate::time::Time;
 use std::cmp::Reverse;
 
 /// What was found: why there was no leader, or something else worth knowing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Kind {
+pub enum FindingKind {
     /// The leader waited for its disk.
     SlowDisk,
     /// The leader's process stood still for a while.
@@ -63,7 +63,7 @@ pub enum Kind {
     AllCrashed,
 }
 
-impl Kind {
+impl FindingKind {
     /// The name of the cause in JSON output.
     pub fn name(self) -> &'static str {
         match self {
@@ -142,7 +142,7 @@ pub enum Value {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Finding {
     /// Its kind, which also selects its sentences.
-    pub kind: Kind,
+    pub kind: FindingKind,
     pub sure: Certainty,
     /// The member that it is about.
     pub member: Option<usize>,
@@ -155,7 +155,7 @@ pub struct Finding {
     /// The values of its sentences, by placeholder.
     pub values: Vec<(&'static str, Value)>,
     /// The lines that show it, the strongest evidence first.
-    pub lines: Vec<Place>,
+    pub lines: Vec<LineLocation>,
     /// A member whose missing log would help.
     pub missing: Option<usize>,
     /// Whether only `member` is known to have had no leader.
@@ -169,31 +169,31 @@ impl Finding {
     }
 
     /// Whether it quotes why a process ended, or is about to.
-    pub(crate) fn has_last_words(&self) -> bool {
+    pub(crate) fn has_exit_message(&self) -> bool {
         self.values.iter().any(|(name, _)| *name == "words")
     }
 
     /// How long it lasted for the cluster, or for the member if that was longer.
-    fn length(&self) -> i64 {
-        let alone = self.values.iter().find_map(|(name, value)| match value {
-            Value::Duration(alone) if *name == "alone" => Some(*alone),
+    fn outage_duration(&self) -> i64 {
+        let member_only = self.values.iter().find_map(|(name, value)| match value {
+            Value::Duration(member_only) if *name == "alone" => Some(*member_only),
             _ => None,
         });
-        let own = match self.until {
+        let duration = match self.until {
             Some(until) => until.since(self.from),
             // Its log ends with an orderly stop.
-            None if self.kept_out && self.kind == Kind::Stopped => 0,
+            None if self.kept_out && self.kind == FindingKind::Stopped => 0,
             None => i64::MAX,
         };
-        own.max(alone.unwrap_or(0))
+        duration.max(member_only.unwrap_or(0))
     }
 }
 
-const MAX_LINES: usize = 8;
+const MAX_EVIDENCE_LINES: usize = 8;
 
 /// Merges findings of the same kind about the same member, and sorts: last words first, then what lasted longest for the cluster, then
 /// for a member, then what is harmless.
-pub(crate) fn worst_first(findings: Vec<Finding>) -> Vec<Finding> {
+pub(crate) fn merge_and_rank(findings: Vec<Finding>) -> Vec<Finding> {
     let mut all: Vec<Finding> = Vec::new();
     for finding in findings {
         let matches = |merged: &&mut Finding| {
@@ -204,7 +204,7 @@ pub(crate) fn worst_first(findings: Vec<Finding>) -> Vec<Finding> {
             None => all.push(finding),
             Some(merged) => {
                 merged.times += finding.times;
-                let longer = finding.length() > merged.length();
+                let longer = finding.outage_duration() > merged.outage_duration();
                 let lines = [&merged.lines[..], &finding.lines].concat();
                 if longer {
                     let times = merged.times;
@@ -221,12 +221,16 @@ pub(crate) fn worst_first(findings: Vec<Finding>) -> Vec<Finding> {
             seen.push(*line);
             is_new
         });
-        finding.lines.truncate(MAX_LINES);
+        finding.lines.truncate(MAX_EVIDENCE_LINES);
     }
     all.sort_by_key(|finding| {
         let is_harmless = finding.kind.is_harmless();
-        let length = if is_harmless { 0 } else { finding.length() };
-        let rank = (is_harmless, !finding.has_last_words(), finding.kept_out);
+        let length = if is_harmless {
+            0
+        } else {
+            finding.outage_duration()
+        };
+        let rank = (is_harmless, !finding.has_exit_message(), finding.kept_out);
         (rank, Reverse(length), finding.from)
     });
     all

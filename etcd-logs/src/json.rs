@@ -54,14 +54,14 @@ impl<'a> Pairs<'a> {
         }
     }
 
-    fn skip_blanks(&mut self) {
+    fn skip_whitespace(&mut self) {
         while self.text.get(self.at).is_some_and(u8::is_ascii_whitespace) {
             self.at += 1;
         }
     }
 
     fn eat(&mut self, byte: u8) -> bool {
-        self.skip_blanks();
+        self.skip_whitespace();
         let found = self.text.get(self.at) == Some(&byte);
         self.at += usize::from(found);
         found
@@ -69,7 +69,7 @@ impl<'a> Pairs<'a> {
 
     /// Reads up to the closing quote; the opening one was read before.
     #[inline]
-    fn string(&mut self) -> Option<&'a [u8]> {
+    fn read_string(&mut self) -> Option<&'a [u8]> {
         let start = self.at;
         loop {
             let found = self.at + memchr2(b'"', b'\\', self.text.get(self.at..)?)?;
@@ -82,9 +82,9 @@ impl<'a> Pairs<'a> {
     }
 
     #[inline]
-    fn value(&mut self) -> Option<Value<'a>> {
+    fn read_value(&mut self) -> Option<Value<'a>> {
         if self.eat(b'"') {
-            return self.string().map(Value::Text);
+            return self.read_string().map(Value::Text);
         }
         let start = self.at;
         match self.text.get(start)? {
@@ -107,7 +107,7 @@ impl<'a> Pairs<'a> {
                 b'}' | b']' => depth -= 1,
                 b'"' => {
                     self.at += 1;
-                    self.string()?;
+                    self.read_string()?;
                     continue;
                 }
                 _ => {}
@@ -133,11 +133,11 @@ impl<'a> Iterator for Pairs<'a> {
         if !self.eat(b'"') {
             return None;
         }
-        let key = self.string()?;
+        let key = self.read_string()?;
         if !self.eat(b':') {
             return None;
         }
-        Some((key, self.value()?))
+        Some((key, self.read_value()?))
     }
 }
 
@@ -152,9 +152,9 @@ pub(crate) fn elements(text: &[u8]) -> impl Iterator<Item = Value<'_>> {
     let mut reader = Pairs::starting_at(text, 0);
     std::iter::from_fn(move || {
         reader.eat(b',');
-        reader.skip_blanks();
+        reader.skip_whitespace();
         let is_value = !matches!(reader.text.get(reader.at)?, b']' | b'}');
-        is_value.then(|| reader.value())?
+        is_value.then(|| reader.read_value())?
     })
 }
 
@@ -191,10 +191,10 @@ fn unescape(raw: &[u8]) -> Cow<'_, [u8]> {
             b'b' => text.push(0x08),
             b'f' => text.push(0x0c),
             b'u' => {
-                let letter = unicode(rest).unwrap_or(char::REPLACEMENT_CHARACTER);
-                text.extend_from_slice(letter.encode_utf8(&mut [0; 4]).as_bytes());
+                let character = decode_unicode_escape(rest).unwrap_or(char::REPLACEMENT_CHARACTER);
+                text.extend_from_slice(character.encode_utf8(&mut [0; 4]).as_bytes());
                 // Four digits, or the two escapes of a surrogate pair.
-                let length = if letter.len_utf16() == 2 { 10 } else { 4 };
+                let length = if character.len_utf16() == 2 { 10 } else { 4 };
                 rest = rest.get(length..).unwrap_or_default();
             }
             other => text.push(other),
@@ -204,15 +204,15 @@ fn unescape(raw: &[u8]) -> Cow<'_, [u8]> {
 }
 
 /// The character after `\u`: one code unit, or two if the next escape completes a surrogate pair.
-fn unicode(digits: &[u8]) -> Option<char> {
+fn decode_unicode_escape(digits: &[u8]) -> Option<char> {
     let unit = |digits: &[u8]| {
         let hex = std::str::from_utf8(digits.get(..4)?).ok()?;
         u16::from_str_radix(hex, 16).ok()
     };
     let first = unit(digits)?;
     let second = digits[4..].strip_prefix(br"\u").and_then(unit);
-    let mut letters = char::decode_utf16([first].into_iter().chain(second));
-    letters.next()?.ok()
+    let mut characters = char::decode_utf16([first].into_iter().chain(second));
+    characters.next()?.ok()
 }
 
 #[cfg(test)]

@@ -4,6 +4,7 @@
 //! [`Story::say`] explains a finding in words. Nothing here opens a file, reads a clock or uses the network.
 #![forbid(unsafe_code)]
 
+mod analysis;
 mod collector;
 mod compat;
 mod envelope;
@@ -16,18 +17,22 @@ mod message;
 mod prune;
 mod reader;
 mod scenario;
-mod story;
 mod summary;
 mod text;
 mod time;
 mod unpack;
 mod words;
 
+pub use analysis::{Analysis, Gap, Leadership, Member, Silence, Span, Vote};
 pub use etcd_text::Language;
-pub use event::{Answer, ConnectionError, Event, EventKind, Failure, LogEnd, Place, Role};
+pub use event::{
+    ConnectionError, Event, EventKind, Failure, LineLocation, LogEnd, Role, VoteOutcome,
+};
 pub use explanation::{Explanation, duration};
-pub use finding::{Certainty, Finding, Kind, Value};
-pub use reader::{Progress, Reader};
-pub use story::{Gap, Lead, Member, Silence, Span, Story, Vote};
+pub use finding::{Certainty, Finding, FindingKind, Value};
+pub use reader::{ReadProgress, Reader};
 pub use time::Time;
 pub use unpack::{Unreadable, unpack};
+
+#[allow(deprecated)]
+pub use compat::{Answer, Kind, Lead, Place, Progress, Story};

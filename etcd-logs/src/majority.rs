@@ -1,14 +1,14 @@
 //! Decides whether the logs show a healthy majority, which advice that discards data requires.
+use crate::analysis::Analysis;
 use crate::event::EventKind;
-use crate::finding::{Finding, Kind};
-use crate::story::Story;
+use crate::finding::{Finding, FindingKind};
 use crate::time::{SECOND, Time};
 
 /// The longest time between a member's last line and the end of all logs for which the member still
 /// counts as running. It allows for logs that were collected one after the other.
 const MAX_LOG_AGE: i64 = 60 * SECOND;
 
-impl Story {
+impl Analysis {
     /// Returns whether the logs show that a majority of the voters, not counting the member that
     /// `finding` is about, is running and has a leader when the logs end.
     ///
@@ -16,7 +16,7 @@ impl Story {
     pub(crate) fn has_healthy_majority(&self, finding: &Finding) -> bool {
         // Only a full database concerns no particular member. Any other finding without a member
         // might be about one of those that look healthy.
-        if finding.member.is_none() && finding.kind != Kind::SpaceExceeded {
+        if finding.member.is_none() && finding.kind != FindingKind::SpaceExceeded {
             return false;
         }
         let Some(current) = self.leaders.last().filter(|last| last.until.is_none()) else {
@@ -47,8 +47,8 @@ impl Story {
     /// Returns whether a member wrote a line at or after `since`, and nothing suggests that its
     /// latest process has exited or is excluded from the cluster.
     fn is_running_at_end(&self, member: usize, since: Time) -> bool {
-        let own_events = || self.events.iter().filter(|e| e.member == Some(member));
-        let last_start = own_events().rfind(|event| {
+        let leader_events = || self.events.iter().filter(|e| e.member == Some(member));
+        let last_start = leader_events().rfind(|event| {
             matches!(
                 event.kind,
                 EventKind::ProcessStarted | EventKind::RaftStarted { .. }
@@ -69,7 +69,10 @@ impl Story {
         let went_down = spans.any(|span| span.role.is_none() && is_after_start(span.from));
         let mut gaps = self.gaps.iter().filter(|gap| gap.member == Some(member));
         let has_open_gap = gaps.any(|gap| gap.until.is_none());
-        own_events().any(|event| event.at >= since) && !logged_exit && !went_down && !has_open_gap
+        leader_events().any(|event| event.at >= since)
+            && !logged_exit
+            && !went_down
+            && !has_open_gap
     }
 
     /// Returns the leader that a member has when its log ends.

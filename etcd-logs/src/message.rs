@@ -1,18 +1,18 @@
 //! Parses the messages of etcd.
-mod old;
 mod raft;
-mod scan;
+mod scanner;
 mod server;
+mod server_legacy;
 mod trace;
 
 use crate::event::{ConnectionError, EventKind, Failure};
 use crate::json::{self, Value};
-use crate::time::duration;
+use crate::time::parse_go_duration;
 use memchr::memmem;
 use std::borrow::Cow;
 
 /// Longer quotes are cut off, in characters.
-const MAX_QUOTE: usize = 240;
+const MAX_QUOTE_CHARS: usize = 240;
 
 /// A message of etcd's, without its envelope.
 #[derive(Clone, Copy)]
@@ -75,15 +75,15 @@ impl<'a> Fields<'a> {
     }
 
     fn id(self, key: &str) -> Option<u64> {
-        scan::id(&self.text(key)?)
+        scanner::parse_id(&self.text(key)?)
     }
 
     fn micros(self, key: &str) -> Option<i64> {
-        duration(&self.text(key)?)
+        parse_go_duration(&self.text(key)?)
     }
 
     fn number(self, key: &str) -> Option<u64> {
-        scan::Scan(&self.text(key)?).last_number()
+        scanner::Scanner(&self.text(key)?).final_number()
     }
 }
 
@@ -139,7 +139,7 @@ pub(crate) enum Parsed<'a> {
 
 impl Parsed<'_> {
     /// The start of a process of which the line tells only the name.
-    fn started(name: &[u8]) -> Self {
+    fn process_started_with_name(name: &[u8]) -> Self {
         Self::ProcessStarted {
             name: Cow::Owned(name.to_vec()),
             members: Cow::Borrowed(b""),
@@ -161,14 +161,14 @@ pub(crate) fn parse<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
     if message.foreign {
         return None;
     }
-    let failed = || Parsed::Local(EventKind::ProcessFailed(failure(message)));
+    let failed = || Parsed::Local(EventKind::ProcessFailed(classify_failure(message)));
     server::parse(message)
-        .or_else(|| old::parse(message.text))
+        .or_else(|| server_legacy::parse(message.text))
         .or_else(|| message.fatal.then(failed))
 }
 
 /// What a message says in the words of its member: its text with the error, or only why a certificate was refused.
-pub(crate) fn quote(message: &Message) -> String {
+pub(crate) fn extract_quote(message: &Message) -> String {
     let error = message.fields.text("error").unwrap_or_default();
     let text = match message.fields {
         // The columns of zap's console format: the place in the source, the message, the fields.
@@ -178,28 +178,28 @@ pub(crate) fn quote(message: &Message) -> String {
             .find(|column| !column.starts_with(b"{")),
         _ => None,
     };
-    let mut words = String::from_utf8_lossy(text.unwrap_or(message.text)).into_owned();
+    let mut quote_text = String::from_utf8_lossy(text.unwrap_or(message.text)).into_owned();
     if !error.is_empty() {
-        words = words + ": " + &String::from_utf8_lossy(&error);
+        quote_text = quote_text + ": " + &String::from_utf8_lossy(&error);
     }
-    if let Some((_, reason)) = words.rsplit_once("x509: ") {
-        words = reason.trim_end_matches([')', '"']).to_owned();
+    if let Some((_, reason)) = quote_text.rsplit_once("x509: ") {
+        quote_text = reason.trim_end_matches([')', '"']).to_owned();
     }
     // Long values in braces say less than what follows them.
-    while let Some((start, end)) = words
+    while let Some((start, end)) = quote_text
         .find('{')
-        .zip(words.rfind('}'))
+        .zip(quote_text.rfind('}'))
         .filter(|(start, end)| start + 40 < *end)
     {
-        words.replace_range(start..=end, "…");
+        quote_text.replace_range(start..=end, "…");
     }
-    let is_long = words.chars().count() > MAX_QUOTE;
-    let words: String = words.chars().take(MAX_QUOTE).collect();
-    words.trim().to_owned() + if is_long { "…" } else { "" }
+    let is_long = quote_text.chars().count() > MAX_QUOTE_CHARS;
+    let quote_text: String = quote_text.chars().take(MAX_QUOTE_CHARS).collect();
+    quote_text.trim().to_owned() + if is_long { "…" } else { "" }
 }
 
 /// Why a process exited, judged by its last message.
-fn failure(message: &Message) -> Failure {
+fn classify_failure(message: &Message) -> Failure {
     const PHRASES: [(&str, Failure); 14] = [
         ("out of memory", Failure::OutOfMemory),
         ("no space left on device", Failure::DiskFull),
@@ -220,8 +220,8 @@ fn failure(message: &Message) -> Failure {
         ("member count is unequal", Failure::Membership),
     ];
     let error = message.fields.text("error").unwrap_or_default();
-    let is_said = |phrase| contains(message.text, phrase) || contains(&error, phrase);
-    let known = PHRASES.iter().find(|(phrase, _)| is_said(phrase));
+    let mentions = |phrase| contains(message.text, phrase) || contains(&error, phrase);
+    let known = PHRASES.iter().find(|(phrase, _)| mentions(phrase));
     known.map_or(Failure::Other, |(_, failure)| *failure)
 }
 
@@ -229,7 +229,7 @@ fn contains(text: &[u8], phrase: &str) -> bool {
     memmem::find(text, phrase.as_bytes()).is_some()
 }
 
-fn connection_error(error: &[u8]) -> ConnectionError {
+fn classify_connection_error(error: &[u8]) -> ConnectionError {
     const PHRASES: [(&str, ConnectionError); 14] = [
         ("context canceled", ConnectionError::ShuttingDown),
         ("failed to find local node", ConnectionError::Closed),

@@ -9,14 +9,14 @@ const MAX_RECORDS: usize = 1 << 20;
 /// Halves the records once there are too many.
 pub(crate) fn prune(collector: &mut Collector) {
     if collector.records.len() >= MAX_RECORDS {
-        thin(collector, MAX_RECORDS / 2);
+        reduce_to(collector, MAX_RECORDS / 2);
     }
 }
 
-fn thin(collector: &mut Collector, max: usize) {
+fn reduce_to(collector: &mut Collector, max: usize) {
     let before = collector.records.len();
     for distance in [60 * SECOND, 5 * SECOND, 0] {
-        drop_far(&mut collector.records, distance);
+        drop_distant_records(&mut collector.records, distance);
         if collector.records.len() <= max {
             break;
         }
@@ -24,29 +24,29 @@ fn thin(collector: &mut Collector, max: usize) {
     // Only turning points are left: the latest matter most.
     let surplus = collector.records.len().saturating_sub(max);
     collector.records.drain(..surplus);
-    collector.left_out += (before - collector.records.len()) as u64;
+    collector.dropped_records += (before - collector.records.len()) as u64;
 }
 
 /// Drops records that are farther than `distance` from every turning point of their file.
-fn drop_far(records: &mut Vec<Record>, distance: i64) {
+fn drop_distant_records(records: &mut Vec<Record>, distance: i64) {
     let mut near = vec![false; records.len()];
-    let mut mark_near = |indexes: &mut dyn Iterator<Item = usize>| {
+    let mut flag_nearby = |indexes: &mut dyn Iterator<Item = usize>| {
         let mut turning_point: Option<(u32, Time)> = None;
         for index in indexes {
             let record = &records[index];
             if record.kind.is_turning_point() {
-                turning_point = Some((record.place.file, record.at));
+                turning_point = Some((record.location.file, record.at));
                 near[index] = true;
             }
             near[index] |= turning_point.is_some_and(|(file, at)| {
-                file == record.place.file && record.at.since(at).abs() <= distance
+                file == record.location.file && record.at.since(at).abs() <= distance
             });
         }
     };
-    mark_near(&mut (0..records.len()));
-    mark_near(&mut (0..records.len()).rev());
+    flag_nearby(&mut (0..records.len()));
+    flag_nearby(&mut (0..records.len()).rev());
     let mut kept: Vec<Record> = Vec::with_capacity(records.len() / 2);
-    let mut folded: Option<(Author, usize)> = None;
+    let mut last_election: Option<(Author, usize)> = None;
     for (record, near) in records.drain(..).zip(near) {
         let EventKind::ElectionStarted { times, .. } = record.kind else {
             if near {
@@ -54,7 +54,7 @@ fn drop_far(records: &mut Vec<Record>, distance: i64) {
             }
             continue;
         };
-        match folded {
+        match last_election {
             // Repeated elections are folded into the last one kept, and counted there.
             Some((author, at)) if !near && author == record.author => {
                 if let EventKind::ElectionStarted { times: sum, .. } = &mut kept[at].kind {
@@ -62,7 +62,7 @@ fn drop_far(records: &mut Vec<Record>, distance: i64) {
                 }
             }
             _ => {
-                folded = Some((record.author, kept.len()));
+                last_election = Some((record.author, kept.len()));
                 kept.push(record);
             }
         }
@@ -73,7 +73,7 @@ fn drop_far(records: &mut Vec<Record>, distance: i64) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::event::Place;
+    use crate::event::LineLocation;
 
     #[test]
     fn folds_and_counts_repeated_elections() {
@@ -81,13 +81,13 @@ mod tests {
             at: Time(second * SECOND),
             author: Author::Id(1),
             kind,
-            place: Place::default(),
+            location: LineLocation::default(),
         };
-        let attempt = |second| record(second, EventKind::ElectionStarted { term: 1, times: 1 });
+        let election = |second| record(second, EventKind::ElectionStarted { term: 1, times: 1 });
         let mut collector = Collector::default();
         collector.records.push(record(0, EventKind::ProcessStarted));
-        collector.records.extend((1..10_000).map(attempt));
-        thin(&mut collector, 100);
+        collector.records.extend((1..10_000).map(election));
+        reduce_to(&mut collector, 100);
         assert!(
             collector.records.len() <= 100,
             "{}",
@@ -98,6 +98,9 @@ mod tests {
             _ => 0,
         };
         assert_eq!(collector.records.iter().map(times).sum::<u32>(), 9_999);
-        assert_eq!(collector.left_out + collector.records.len() as u64, 10_000);
+        assert_eq!(
+            collector.dropped_records + collector.records.len() as u64,
+            10_000
+        );
     }
 }

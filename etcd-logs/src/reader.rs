@@ -1,9 +1,9 @@
 //! Reads files chunk by chunk.
+use crate::analysis::Analysis;
 use crate::collector::Collector;
-use crate::envelope::{Unwrapper, Verdict};
-use crate::event::Place;
+use crate::envelope::{LineOrigin, Unwrapper};
+use crate::event::LineLocation;
 use crate::prune::prune;
-use crate::story::Story;
 use crate::time::Time;
 use crate::unpack::{Part, Unpacker, Unreadable};
 use memchr::memchr_iter;
@@ -16,7 +16,7 @@ const MAX_LINE: usize = 1 << 20;
 const MAX_OBJECT: usize = 1 << 16;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Progress {
+pub struct ReadProgress {
     /// Bytes, before decompression.
     pub bytes: u64,
     pub lines: u64,
@@ -35,31 +35,31 @@ pub struct Progress {
 /// let mut reader = etcd_logs::Reader::default();
 /// reader.open("m1.log", None);
 /// reader.push(b"2026-03-04 05:06:07.891234 I | raft: a1 became leader at term 7\n");
-/// let story = reader.story();
-/// assert_eq!(story.leaders[0].term, 7);
+/// let analysis = reader.analysis();
+/// assert_eq!(analysis.leaders[0].term, 7);
 /// ```
 #[derive(Default)]
 pub struct Reader {
     collector: Collector,
-    progress: Progress,
+    progress: ReadProgress,
     files: Vec<String>,
     /// The files with lines of etcd, and those that cannot be read.
-    with_etcd: BTreeSet<u32>,
+    recognized_files: BTreeSet<u32>,
     /// When the current file was last written.
     modified: Time,
     /// The beginning of a line whose end was not pushed yet.
-    partial: Vec<u8>,
+    partial_line: Vec<u8>,
     /// Bytes that were cut off this line.
-    truncated: u64,
-    has_bare_returns: bool,
+    truncated_bytes: u64,
+    ends_lines_with_cr: bool,
     object: Option<PartialObject>,
     unpacker: Unpacker,
     /// The name of the opened file.
-    opened: String,
+    input_name: String,
     /// For each file the number of the opened one that holds it.
-    sources: Vec<u32>,
+    file_inputs: Vec<u32>,
     /// The opened files that do not hold plain text.
-    packed: BTreeSet<u32>,
+    converted_inputs: BTreeSet<u32>,
     unreadable: Vec<(String, Unreadable)>,
 }
 
@@ -69,22 +69,22 @@ impl Reader {
     pub fn open(&mut self, name: &str, modified: Option<i64>) {
         self.close();
         self.modified = Time(modified.unwrap_or_default().saturating_mul(1000));
-        self.collector.place.offset = 0;
-        self.opened = name.to_owned();
-        self.begin_file(name, self.sources.last().map_or(0, |last| last + 1));
+        self.collector.location.offset = 0;
+        self.input_name = name.to_owned();
+        self.begin_file(name, self.file_inputs.last().map_or(0, |last| last + 1));
     }
 
     fn begin_file(&mut self, name: &str, source: u32) {
-        self.collector.place.file = self.files.len() as u32;
-        self.collector.place.line = 0;
+        self.collector.location.file = self.files.len() as u32;
+        self.collector.location.line = 0;
         self.files.push(name.to_owned());
-        self.sources.push(source);
+        self.file_inputs.push(source);
     }
 
     /// The number of the opened file that holds a file of the story, and whether [`unpack`](crate::unpack) gives its text.
     pub fn source(&self, file: u32) -> (u32, bool) {
-        let source = self.sources.get(file as usize).copied().unwrap_or(file);
-        (source, self.packed.contains(&source))
+        let source = self.file_inputs.get(file as usize).copied().unwrap_or(file);
+        (source, self.converted_inputs.contains(&source))
     }
 
     /// Reads a chunk of the current file; lines may span chunks. Packed files, archives and exports are unpacked.
@@ -94,29 +94,29 @@ impl Reader {
         }
         self.progress.bytes += bytes.len() as u64;
         let mut unpacker = std::mem::take(&mut self.unpacker);
-        unpacker.push(bytes, &mut |part| self.add(part));
+        unpacker.push(bytes, &mut |part| self.add_part(part));
         if !unpacker.is_plain() {
-            self.packed.extend(self.sources.last());
+            self.converted_inputs.extend(self.file_inputs.last());
         }
         self.unpacker = unpacker;
     }
 
-    fn add(&mut self, part: Part) {
+    fn add_part(&mut self, part: Part) {
         match part {
-            Part::Text(text) => self.read(text),
+            Part::Text(text) => self.read_text(text),
             Part::File(name) => {
                 self.end_file();
-                let source = self.sources.last().copied().unwrap_or(0);
+                let source = self.file_inputs.last().copied().unwrap_or(0);
                 // The first file takes the place of the archive.
-                if self.collector.place.line == 0 {
+                if self.collector.location.line == 0 {
                     self.files.pop();
-                    self.sources.pop();
+                    self.file_inputs.pop();
                 }
-                self.begin_file(&format!("{}/{name}", self.opened), source);
+                self.begin_file(&format!("{}/{name}", self.input_name), source);
             }
             Part::Unreadable(problem) => {
                 let name = self.files.last().cloned().unwrap_or_default();
-                self.with_etcd.insert(self.collector.place.file);
+                self.recognized_files.insert(self.collector.location.file);
                 self.unreadable.push((name, problem));
             }
         }
@@ -125,70 +125,75 @@ impl Reader {
     /// Closes the current file, and reads a last line without a line break.
     pub fn close(&mut self) {
         let mut unpacker = std::mem::take(&mut self.unpacker);
-        unpacker.close(&mut |part| self.add(part));
+        unpacker.close(&mut |part| self.add_part(part));
         self.end_file();
     }
 
     fn end_file(&mut self) {
-        let last = std::mem::take(&mut self.partial);
+        let last = std::mem::take(&mut self.partial_line);
         if !last.is_empty() {
             self.read_line(&last);
         }
         self.progress.unread += self.object.take().map_or(0, |object| object.lines);
     }
 
-    pub fn progress(&self) -> Progress {
-        Progress {
-            left_out: self.collector.left_out,
+    pub fn progress(&self) -> ReadProgress {
+        ReadProgress {
+            left_out: self.collector.dropped_records,
             ..self.progress
         }
     }
 
-    pub fn story(&self) -> Story {
+    pub fn analysis(&self) -> Analysis {
         let others = (0..).zip(&self.files);
-        let others = others.filter(|(file, _)| !self.with_etcd.contains(file));
-        let mut story = Story::of(&self.collector, &self.files);
-        story.other_files = others.map(|(_, name)| name.clone()).collect();
-        story.unreadable.extend(self.unreadable.iter().cloned());
-        story
+        let others = others.filter(|(file, _)| !self.recognized_files.contains(file));
+        let mut analysis = Analysis::new(&self.collector, &self.files);
+        analysis.other_files = others.map(|(_, name)| name.clone()).collect();
+        analysis.unreadable.extend(self.unreadable.iter().cloned());
+        analysis
     }
 
-    fn read(&mut self, bytes: &[u8]) {
+    fn read_text(&mut self, bytes: &[u8]) {
         let mut start = 0;
         // The beginning of a file shows how its lines end: with a carriage return alone on old Macs.
-        if self.collector.place.line == 0 {
-            let mut returns = memchr_iter(b'\r', bytes);
-            self.has_bare_returns =
-                !bytes.trim_ascii_end().contains(&b'\n') && returns.nth(2).is_some();
+        if self.collector.location.line == 0 {
+            let mut carriage_returns = memchr_iter(b'\r', bytes);
+            self.ends_lines_with_cr =
+                !bytes.trim_ascii_end().contains(&b'\n') && carriage_returns.nth(2).is_some();
         }
-        let line_end = if self.has_bare_returns { b'\r' } else { b'\n' };
+        let line_end = if self.ends_lines_with_cr {
+            b'\r'
+        } else {
+            b'\n'
+        };
         for end in memchr_iter(line_end, bytes) {
             let line = &bytes[start..end];
             start = end + 1;
-            if self.partial.is_empty() {
+            if self.partial_line.is_empty() {
                 self.read_line(line);
             } else {
-                let mut whole = std::mem::take(&mut self.partial);
-                whole.extend_from_slice(line);
-                self.read_line(&whole);
-                whole.clear();
-                self.partial = whole;
+                let mut joined = std::mem::take(&mut self.partial_line);
+                joined.extend_from_slice(line);
+                self.read_line(&joined);
+                joined.clear();
+                self.partial_line = joined;
             }
         }
-        let room = MAX_LINE.saturating_sub(self.partial.len());
+        let room = MAX_LINE.saturating_sub(self.partial_line.len());
         let rest = &bytes[start..];
         let kept = rest.len().min(room);
-        self.partial.extend_from_slice(&rest[..kept]);
-        self.truncated += (rest.len() - kept) as u64;
+        self.partial_line.extend_from_slice(&rest[..kept]);
+        self.truncated_bytes += (rest.len() - kept) as u64;
     }
 
     fn read_line(&mut self, line: &[u8]) {
         self.progress.lines += 1;
-        self.collector.place.line = self.collector.place.line.saturating_add(1);
-        if !self.continue_object(line) {
+        self.collector.location.line = self.collector.location.line.saturating_add(1);
+        if !self.continue_multiline_object(line) {
             self.unwrap_line(line);
         }
-        self.collector.place.offset += line.len() as u64 + 1 + std::mem::take(&mut self.truncated);
+        self.collector.location.offset +=
+            line.len() as u64 + 1 + std::mem::take(&mut self.truncated_bytes);
         prune(&mut self.collector);
     }
 
@@ -199,24 +204,24 @@ impl Reader {
             on_message: &mut |message, context| collector.add(message, context),
         };
         match unwrapper.read_line(line) {
-            Verdict::Etcd => {
+            LineOrigin::Etcd => {
                 self.progress.etcd += 1;
-                self.with_etcd.insert(self.collector.place.file);
+                self.recognized_files.insert(self.collector.location.file);
             }
-            Verdict::Other => {}
-            Verdict::Unread => self.progress.unread += 1,
+            LineOrigin::Other => {}
+            LineOrigin::Unparsed => self.progress.unread += 1,
         }
     }
 
     /// Collects an object that begins with a line with only a brace, as `journalctl -o json-pretty` writes it. Returns whether the
     /// line belongs to one.
-    fn continue_object(&mut self, line: &[u8]) -> bool {
+    fn continue_multiline_object(&mut self, line: &[u8]) -> bool {
         let line = line.trim_ascii();
         let Some(object) = &mut self.object else {
             let is_start = line == b"{";
             if is_start {
                 self.object = Some(PartialObject {
-                    place: self.collector.place,
+                    location: self.collector.location,
                     lines: 1,
                     text: b"{ ".to_vec(),
                 });
@@ -232,11 +237,11 @@ impl Reader {
         object.lines += 1;
         object.text.extend_from_slice(line);
         if line.starts_with(b"}") {
-            let (here, text) = (self.collector.place, std::mem::take(&mut object.text));
-            self.collector.place = object.place;
+            let (current, text) = (self.collector.location, std::mem::take(&mut object.text));
+            self.collector.location = object.location;
             self.object = None;
             self.unwrap_line(&text);
-            self.collector.place = here;
+            self.collector.location = current;
         }
         true
     }
@@ -245,7 +250,7 @@ impl Reader {
 /// An object over several lines whose end was not read yet.
 struct PartialObject {
     /// The first line.
-    place: Place,
+    location: LineLocation,
     lines: u64,
     text: Vec<u8>,
 }

@@ -1,7 +1,7 @@
 //! The answer in one or two sentences.
+use crate::analysis::{Analysis, Gap};
 use crate::explanation::duration;
-use crate::finding::{Finding, Kind};
-use crate::story::{Gap, Story};
+use crate::finding::{Finding, FindingKind};
 use etcd_text::Language;
 
 /// Where only one member is known to have had no leader.
@@ -10,12 +10,15 @@ pub(crate) const OTHERS: [&str; 2] = [
     "这些文件无法说明其他成员是否也没有领导者，以及持续了多久。",
 ];
 
-impl Story {
+impl Analysis {
     /// Whether a member lost its leader, or failed as one, and logs are missing that would tell whether the others had one.
-    pub(crate) fn may_have_led(&self, finding: &Finding) -> bool {
+    pub(crate) fn others_may_have_had_leader(&self, finding: &Finding) -> bool {
         let is_outside = matches!(
             finding.kind,
-            Kind::Removed | Kind::WrongCluster | Kind::LostContact | Kind::Certificates
+            FindingKind::Removed
+                | FindingKind::WrongCluster
+                | FindingKind::LostContact
+                | FindingKind::Certificates
         );
         let others = self
             .members
@@ -30,7 +33,7 @@ impl Story {
 
     /// How long nobody led, and the worst that was found. Names of members are between `**`.
     pub fn summary(&self, language: Language) -> String {
-        let say = |finding: &Finding| self.say(finding, language).headline;
+        let say = |finding: &Finding| self.explain(finding, language).headline;
         let is_problem = |gap: &&Gap| !gap.kept_out && !gap.cause.is_harmless();
         let gaps: Vec<&Gap> = self.gaps.iter().filter(is_problem).collect();
         let mut problems = self
@@ -40,7 +43,7 @@ impl Story {
         let last_words = problems
             .clone()
             .next()
-            .filter(|finding| finding.has_last_words());
+            .filter(|finding| finding.has_exit_message());
         let worst = problems
             .find(|finding| gaps.is_empty() || gaps.iter().any(|gap| finding.includes(gap)));
         let worst_else = worst.filter(|worst| Some(*worst) != last_words);
@@ -92,7 +95,7 @@ impl Story {
 
     /// What can be said about leaders if no line shows that nobody led.
     fn without_gap(&self, finding: Option<&Finding>, language: Language) -> String {
-        let members = self.own_members().filter(|member| member.has_log);
+        let members = self.cluster_members().filter(|member| member.has_log);
         let names: Vec<_> = members
             .map(|member| format!("**{}**", member.label()))
             .collect();
@@ -106,8 +109,8 @@ impl Story {
                 "这些记录没有说明谁是领导者。etcd 在 `info` 级别记录选举。".to_owned()
             }
             // The sentence of the finding says it already.
-            (_, Some(finding)) if finding.kind == Kind::LostContact => String::new(),
-            (_, Some(finding)) if self.may_have_led(finding) => {
+            (_, Some(finding)) if finding.kind == FindingKind::LostContact => String::new(),
+            (_, Some(finding)) if self.others_may_have_had_leader(finding) => {
                 OTHERS[language as usize].to_owned()
             }
             (_, Some(finding)) if is_partial && finding.kept_out => String::new(),

@@ -70,7 +70,7 @@ impl Timestamp {
     }
 
     /// Picks the one with a time zone, then the one with fractions of a second, then the inner one.
-    pub fn better(outer: Option<Self>, inner: Self) -> Self {
+    pub fn most_precise(outer: Option<Self>, inner: Self) -> Self {
         let rank = |timestamp: &Self| (timestamp.has_zone, timestamp.subsecond);
         outer
             .filter(|outer| rank(outer) > rank(&inner))
@@ -90,7 +90,7 @@ fn start_of_day(year: i64, month: i64, day: i64) -> i64 {
 }
 
 /// Parses exactly `count` digits.
-fn digits(text: &[u8], at: usize, count: usize) -> Option<i64> {
+fn parse_digits(text: &[u8], at: usize, count: usize) -> Option<i64> {
     let part = text.get(at..at + count)?;
     part.iter().try_fold(0, |sum, digit| {
         digit
@@ -99,70 +99,70 @@ fn digits(text: &[u8], at: usize, count: usize) -> Option<i64> {
     })
 }
 
-fn is_one_of(text: &[u8], at: usize, any: &[u8]) -> bool {
-    text.get(at).is_some_and(|found| any.contains(found))
+fn is_one_of(text: &[u8], at: usize, allowed: &[u8]) -> bool {
+    text.get(at).is_some_and(|found| allowed.contains(found))
 }
 
 /// The timestamp at the beginning of a text, and its length. `modified` is when the file was last written: a date without a
 /// year is the last such date up to then.
-pub(crate) fn leading_timestamp(text: &[u8], modified: Time) -> Option<(Timestamp, usize)> {
+pub(crate) fn parse_leading_timestamp(text: &[u8], modified: Time) -> Option<(Timestamp, usize)> {
     match text.first()? {
-        b'0'..=b'9' => date_and_time(text)
-            .or_else(|| unix_time(text).filter(|(_, end)| text[..*end].contains(&b'.')))
-            .or_else(|| date_without_year(text, modified)),
+        b'0'..=b'9' => parse_date_and_time(text)
+            .or_else(|| parse_unix_time(text).filter(|(_, end)| text[..*end].contains(&b'.')))
+            .or_else(|| parse_date_without_year(text, modified)),
         // The day of the week comes first.
-        b'A'..=b'Z' if is_one_of(text, 3, b" ") && digits(text, 4, 4).is_some() => {
-            date_and_time(&text[4..]).map(|(timestamp, length)| (timestamp, length + 4))
+        b'A'..=b'Z' if is_one_of(text, 3, b" ") && parse_digits(text, 4, 4).is_some() => {
+            parse_date_and_time(&text[4..]).map(|(timestamp, length)| (timestamp, length + 4))
         }
-        b'A'..=b'Z' | b'a'..=b'z' | 0x80.. => date_without_year(text, modified),
+        b'A'..=b'Z' | b'a'..=b'z' | 0x80.. => parse_date_without_year(text, modified),
         _ => None,
     }
 }
 
 pub(crate) fn field_timestamp(text: &[u8]) -> Option<Timestamp> {
-    date_and_time(text)
-        .or_else(|| unix_time(text))
+    parse_date_and_time(text)
+        .or_else(|| parse_unix_time(text))
         .map(|(timestamp, _)| timestamp)
 }
 
 /// `2026-12-17T14:57:04.092Z`, `2026/12/17 14:57:04`, `2026-12-17 14:57:04,092 +08:00` and similar.
-fn date_and_time(text: &[u8]) -> Option<(Timestamp, usize)> {
+fn parse_date_and_time(text: &[u8]) -> Option<(Timestamp, usize)> {
     let (year, month, day) = (
-        digits(text, 0, 4)?,
-        digits(text, 5, 2)?,
-        digits(text, 8, 2)?,
+        parse_digits(text, 0, 4)?,
+        parse_digits(text, 5, 2)?,
+        parse_digits(text, 8, 2)?,
     );
-    let shaped =
+    let has_separators =
         is_one_of(text, 4, b"-/") && is_one_of(text, 7, b"-/") && is_one_of(text, 10, b"T ");
-    if !shaped || !(1..=12).contains(&month) || !(1..=31).contains(&day) {
+    if !has_separators || !(1..=12).contains(&month) || !(1..=31).contains(&day) {
         return None;
     }
-    let (in_day, subsecond, clock_end) = time_of_day(text, 11)?;
-    let (offset, end) = utc_offset(text, clock_end);
+    let (in_day, subsecond, clock_end) = parse_time_of_day(text, 11)?;
+    let (offset, end) = parse_utc_offset(text, clock_end);
     let at = start_of_day(year, month, day) + in_day - offset.unwrap_or(0);
     Some((Timestamp::new(at, offset.is_some(), subsecond), end))
 }
 
 /// `14:57:04` with or without a fraction. Returns microseconds, whether there is a fraction, and the end of the text.
-fn time_of_day(text: &[u8], at: usize) -> Option<(i64, bool, usize)> {
-    let (hours, minutes) = (digits(text, at, 2)?, digits(text, at + 3, 2)?);
-    let seconds = digits(text, at + 6, 2)?;
-    let shaped = is_one_of(text, at + 2, b":") && is_one_of(text, at + 5, b":");
-    if !shaped || hours > 23 || minutes > 59 {
+fn parse_time_of_day(text: &[u8], at: usize) -> Option<(i64, bool, usize)> {
+    let (hours, minutes) = (parse_digits(text, at, 2)?, parse_digits(text, at + 3, 2)?);
+    let seconds = parse_digits(text, at + 6, 2)?;
+    let has_separators = is_one_of(text, at + 2, b":") && is_one_of(text, at + 5, b":");
+    if !has_separators || hours > 23 || minutes > 59 {
         return None;
     }
     let whole = (hours * 3_600 + minutes * 60 + seconds) * SECOND;
-    if is_one_of(text, at + 8, b".,") && digits(text, at + 9, 1).is_some() {
-        let (micros, end) = fraction(text, at + 9);
+    if is_one_of(text, at + 8, b".,") && parse_digits(text, at + 9, 1).is_some() {
+        let (micros, end) = parse_fraction(text, at + 9);
         return Some((whole + micros, true, end));
     }
     Some((whole, false, at + 8))
 }
 
 /// The digits after a decimal point as microseconds, and their end.
-fn fraction(text: &[u8], at: usize) -> (i64, usize) {
+fn parse_fraction(text: &[u8], at: usize) -> (i64, usize) {
     let (mut micros, mut end, mut unit) = (0, at, SECOND / 10);
-    while let Some(digit) = digits(text, end, 1) {
+    while let Some(digit) = parse_digits(text, end, 1) {
         micros += digit * unit;
         unit /= 10;
         end += 1;
@@ -171,7 +171,7 @@ fn fraction(text: &[u8], at: usize) -> (i64, usize) {
 }
 
 /// `Z`, `+08:00`, `-0300`, `+08`, ` +08:00`, ` UTC`. Returns the offset from UTC, and the end of the text.
-fn utc_offset(text: &[u8], at: usize) -> (Option<i64>, usize) {
+fn parse_utc_offset(text: &[u8], at: usize) -> (Option<i64>, usize) {
     if is_one_of(text, at, b"Z") {
         return (Some(0), at + 1);
     }
@@ -179,31 +179,32 @@ fn utc_offset(text: &[u8], at: usize) -> (Option<i64>, usize) {
         return (Some(0), at + 4);
     }
     let sign = at + usize::from(is_one_of(text, at, b" "));
-    let Some(hours) = digits(text, sign + 1, 2).filter(|_| is_one_of(text, sign, b"+-")) else {
+    let Some(hours) = parse_digits(text, sign + 1, 2).filter(|_| is_one_of(text, sign, b"+-"))
+    else {
         return (None, at);
     };
     let colon = usize::from(is_one_of(text, sign + 3, b":"));
-    let (minutes, end) = match digits(text, sign + 3 + colon, 2) {
+    let (minutes, end) = match parse_digits(text, sign + 3 + colon, 2) {
         Some(minutes) => (minutes, sign + 5 + colon),
         None => (0, sign + 3),
     };
     let offset = (hours * 60 + minutes) * 60 * SECOND;
-    let east = text[sign] == b'+';
-    (Some(if east { offset } else { -offset }), end)
+    let is_east = text[sign] == b'+';
+    (Some(if is_east { offset } else { -offset }), end)
 }
 
 /// Seconds, milliseconds or microseconds since 1970, as zap, log shippers and journald write them.
-fn unix_time(text: &[u8]) -> Option<(Timestamp, usize)> {
+fn parse_unix_time(text: &[u8]) -> Option<(Timestamp, usize)> {
     let length = text
         .iter()
         .take(17)
         .take_while(|byte| byte.is_ascii_digit())
         .count();
-    let whole = digits(text, 0, length)?;
+    let whole = parse_digits(text, 0, length)?;
     let timestamp = |at, subsecond| Timestamp::new(at, true, subsecond);
     match length {
         10 if is_one_of(text, length, b".") => {
-            let (micros, end) = fraction(text, length + 1);
+            let (micros, end) = parse_fraction(text, length + 1);
             Some((timestamp(whole * SECOND + micros, true), end))
         }
         10 => Some((timestamp(whole * SECOND, false), length)),
@@ -214,19 +215,23 @@ fn unix_time(text: &[u8]) -> Option<(Timestamp, usize)> {
 }
 
 /// `Dec 17 14:34:47`, as syslog and journald write it, with the month in the language of the system: `12月 17 14:34:47`.
-fn date_without_year(text: &[u8], modified: Time) -> Option<(Timestamp, usize)> {
+fn parse_date_without_year(text: &[u8], modified: Time) -> Option<(Timestamp, usize)> {
     const MONTHS: &[u8] = b"JanFebMarAprMayJunJulAugSepOctNovDec";
-    const MAX_NAME: usize = 16;
-    let blank = text.iter().take(MAX_NAME).position(|byte| *byte == b' ')?;
-    let (name, rest) = (&text[..blank], &text[blank + 1..]);
-    let day = digits(rest, 0, 2).or_else(|| digits(rest, 1, 1).filter(|_| rest[0] == b' '))?;
+    const MAX_MONTH_NAME: usize = 16;
+    let space = text
+        .iter()
+        .take(MAX_MONTH_NAME)
+        .position(|byte| *byte == b' ')?;
+    let (name, rest) = (&text[..space], &text[space + 1..]);
+    let day = parse_digits(rest, 0, 2)
+        .or_else(|| parse_digits(rest, 1, 1).filter(|_| rest[0] == b' '))?;
     if !is_one_of(rest, 2, b" ") || !(1..=31).contains(&day) {
         return None;
     }
-    let (in_day, subsecond, end) = time_of_day(rest, 3)?;
+    let (in_day, subsecond, end) = parse_time_of_day(rest, 3)?;
     let (year, latest_month, _) = modified.date();
     let number = name.iter().take_while(|byte| byte.is_ascii_digit()).count();
-    let month = digits(name, 0, number).filter(|month| (1..=12).contains(month));
+    let month = parse_digits(name, 0, number).filter(|month| (1..=12).contains(month));
     let month =
         month.or_else(|| Some(MONTHS.chunks(3).position(|month| month == name)? as i64 + 1));
     let time = |year, month| start_of_day(year, month, day) + in_day;
@@ -238,11 +243,11 @@ fn date_without_year(text: &[u8], modified: Time) -> Option<(Timestamp, usize)> 
     };
     let fits = latest <= modified.plus(DAY).0;
     let at = if fits { latest } else { before };
-    Some((Timestamp::new(at, false, subsecond), blank + 1 + end))
+    Some((Timestamp::new(at, false, subsecond), space + 1 + end))
 }
 
 /// Parses a duration as Go prints it (`3.895698766s`, `1m4.5s`, `100ms`), or a plain number of seconds. Returns microseconds.
-pub(crate) fn duration(text: &[u8]) -> Option<i64> {
+pub(crate) fn parse_go_duration(text: &[u8]) -> Option<i64> {
     let mut rest = text;
     let mut total = 0.0;
     while !rest.is_empty() {
@@ -277,9 +282,9 @@ pub(crate) fn duration(text: &[u8]) -> Option<i64> {
 mod tests {
     use super::*;
 
-    fn read(text: &str) -> String {
+    fn parse_and_format(text: &str) -> String {
         let modified = Time(start_of_day(2026, 12, 18));
-        match leading_timestamp(text.as_bytes(), modified) {
+        match parse_leading_timestamp(text.as_bytes(), modified) {
             Some((timestamp, length)) => format!("{} {}", timestamp.at, &text[length..]),
             None => "nothing".to_owned(),
         }
@@ -315,7 +320,7 @@ mod tests {
             ("all 3 members 14:34:47", "nothing"),
             ("", "nothing"),
         ] {
-            assert_eq!(read(text), expected, "{text}");
+            assert_eq!(parse_and_format(text), expected, "{text}");
         }
     }
 
@@ -328,7 +333,7 @@ mod tests {
     }
 
     #[test]
-    fn reads_durations_of_go() {
+    fn reads_go_durations() {
         for (text, expected) in [
             ("3.895698766s", Some(3_895_698)),
             ("1m4.5s", Some(64_500_000)),
@@ -338,7 +343,7 @@ mod tests {
             ("soon", None),
             ("", None),
         ] {
-            assert_eq!(duration(text.as_bytes()), expected, "{text}");
+            assert_eq!(parse_go_duration(text.as_bytes()), expected, "{text}");
         }
     }
 }

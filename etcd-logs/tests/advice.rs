@@ -1,7 +1,7 @@
 //! Advice discards data only if the logs show a healthy majority, and only after a backup.
 mod support;
 
-use etcd_logs::{Finding, Kind, Language, Story};
+use etcd_logs::{Analysis, Finding, FindingKind, Language};
 use support::{files, read, read_named, recording, recordings};
 
 /// The phrases that the tests look for in the advice of one language.
@@ -32,37 +32,37 @@ const PHRASES: [Phrases; 2] = [
     },
 ];
 
-const ALL_KINDS: [Kind; 30] = [
-    Kind::SlowDisk,
-    Kind::StoodStill,
-    Kind::Killed,
-    Kind::Stopped,
-    Kind::Network,
-    Kind::HandedOver,
-    Kind::DisruptiveMember,
-    Kind::QuorumLost,
-    Kind::NeverReachable,
-    Kind::WrongCluster,
-    Kind::DamagedLog,
-    Kind::Removed,
-    Kind::NoLeaderYet,
-    Kind::EverybodyStopped,
-    Kind::Unknown,
-    Kind::DiskFull,
-    Kind::OutOfMemory,
-    Kind::FarBehind,
-    Kind::SpaceExceeded,
-    Kind::Certificates,
-    Kind::Defragmented,
-    Kind::ClocksDiffer,
-    Kind::LateHeartbeats,
-    Kind::AllStoodStill,
-    Kind::LostContact,
-    Kind::Unheard,
-    Kind::Mute,
-    Kind::SlowWrites,
-    Kind::Failed,
-    Kind::AllCrashed,
+const ALL_KINDS: [FindingKind; 30] = [
+    FindingKind::SlowDisk,
+    FindingKind::StoodStill,
+    FindingKind::Killed,
+    FindingKind::Stopped,
+    FindingKind::Network,
+    FindingKind::HandedOver,
+    FindingKind::DisruptiveMember,
+    FindingKind::QuorumLost,
+    FindingKind::NeverReachable,
+    FindingKind::WrongCluster,
+    FindingKind::DamagedLog,
+    FindingKind::Removed,
+    FindingKind::NoLeaderYet,
+    FindingKind::EverybodyStopped,
+    FindingKind::Unknown,
+    FindingKind::DiskFull,
+    FindingKind::OutOfMemory,
+    FindingKind::FarBehind,
+    FindingKind::SpaceExceeded,
+    FindingKind::Certificates,
+    FindingKind::Defragmented,
+    FindingKind::ClocksDiffer,
+    FindingKind::LateHeartbeats,
+    FindingKind::AllStoodStill,
+    FindingKind::LostContact,
+    FindingKind::Unheard,
+    FindingKind::Mute,
+    FindingKind::SlowWrites,
+    FindingKind::Failed,
+    FindingKind::AllCrashed,
 ];
 
 const THREE_VOTERS: &str = "161 162 163";
@@ -104,9 +104,9 @@ fn damaged_single_member() -> String {
     election("a1", "161") + &line(10, "info", STOP) + &failed_start(20) + &failed_start(25)
 }
 
-fn analyze(logs: &[String]) -> Story {
+fn analyze(logs: &[String]) -> Analysis {
     let names = (1..).map(|number| format!("m{number}.log"));
-    read_named(names.zip(logs)).story()
+    read_named(names.zip(logs)).analysis()
 }
 
 /// Returns the logs of a cluster of three in which only `a3` is damaged.
@@ -118,16 +118,22 @@ fn healthy_majority() -> [String; 3] {
     ]
 }
 
-fn find(story: &Story, kind: Kind) -> &Finding {
-    let finding = story.findings.iter().find(|finding| finding.kind == kind);
-    finding.unwrap_or_else(|| panic!("no {kind:?} in {:?}", story.findings))
+fn find(analysis: &Analysis, kind: FindingKind) -> &Finding {
+    let finding = analysis
+        .findings
+        .iter()
+        .find(|finding| finding.kind == kind);
+    finding.unwrap_or_else(|| panic!("no {kind:?} in {:?}", analysis.findings))
 }
 
 /// Returns whether the advice for a finding is destructive. Also asserts that both languages
 /// agree, that a backup precedes every risky step, and that a recovery works on a copy.
-fn is_destructive(story: &Story, finding: &Finding) -> bool {
+fn is_destructive(analysis: &Analysis, finding: &Finding) -> bool {
     let [english, chinese] = PHRASES.map(|phrases| {
-        let advice = story.say(finding, phrases.language).remedy.to_lowercase();
+        let advice = analysis
+            .explain(finding, phrases.language)
+            .remedy
+            .to_lowercase();
         let first = |any: &[&str]| any.iter().filter_map(|phrase| advice.find(phrase)).min();
         let (destructive, recovery) = (first(phrases.destructive), first(phrases.recovery));
         for step in destructive.into_iter().chain(recovery) {
@@ -144,12 +150,13 @@ fn is_destructive(story: &Story, finding: &Finding) -> bool {
 
 /// Asserts that no advice is destructive, and that the damaged member's data is to be backed up.
 #[track_caller]
-fn assert_keeps_data(story: &Story) {
-    for finding in &story.findings {
-        assert!(!is_destructive(story, finding), "{finding:?}");
+fn assert_keeps_data(analysis: &Analysis) {
+    for finding in &analysis.findings {
+        assert!(!is_destructive(analysis, finding), "{finding:?}");
     }
     for phrases in PHRASES {
-        let explanation = story.say(find(story, Kind::DamagedLog), phrases.language);
+        let explanation =
+            analysis.explain(find(analysis, FindingKind::DamagedLog), phrases.language);
         let advice = explanation.remedy.to_lowercase();
         assert!(advice.contains(phrases.backup), "{advice}");
     }
@@ -162,10 +169,16 @@ fn keeps_the_data_of_a_single_member_cluster() {
 
 #[test]
 fn replaces_a_member_after_a_backup_if_a_majority_is_healthy() {
-    let story = analyze(&healthy_majority());
-    assert!(is_destructive(&story, find(&story, Kind::DamagedLog)));
-    let story = read(&recording("founded-anew")).story();
-    assert!(is_destructive(&story, find(&story, Kind::WrongCluster)));
+    let analysis = analyze(&healthy_majority());
+    assert!(is_destructive(
+        &analysis,
+        find(&analysis, FindingKind::DamagedLog)
+    ));
+    let analysis = read(&recording("founded-anew")).analysis();
+    assert!(is_destructive(
+        &analysis,
+        find(&analysis, FindingKind::WrongCluster)
+    ));
 }
 
 #[test]
@@ -222,7 +235,7 @@ fn keeps_the_data_if_the_other_logs_end_too_early() {
 
 #[test]
 fn keeps_the_data_if_the_whole_cluster_has_stopped() {
-    assert_keeps_data(&read(&recording("bad-database")).story());
+    assert_keeps_data(&read(&recording("bad-database")).analysis());
 }
 
 #[test]
@@ -231,9 +244,9 @@ fn no_kind_of_finding_discards_data_without_a_majority_and_a_backup() {
     let single = analyze(&[damaged_single_member()]);
     let mut destructive_kinds = Vec::new();
     for kind in ALL_KINDS {
-        let with_kind = |story: &Story| Finding {
+        let with_kind = |analysis: &Analysis| Finding {
             kind,
-            ..find(story, Kind::DamagedLog).clone()
+            ..find(analysis, FindingKind::DamagedLog).clone()
         };
         if is_destructive(&healthy, &with_kind(&healthy)) {
             destructive_kinds.push(kind);
@@ -244,18 +257,18 @@ fn no_kind_of_finding_discards_data_without_a_majority_and_a_backup() {
             values: Vec::new(),
             ..with_kind(&healthy)
         };
-        assert!(!is_destructive(&Story::default(), &unattributed));
+        assert!(!is_destructive(&Analysis::default(), &unattributed));
         // A full database concerns the whole cluster, so that finding never names a member.
-        let is_cluster_wide = kind == Kind::SpaceExceeded;
+        let is_cluster_wide = kind == FindingKind::SpaceExceeded;
         assert_eq!(is_destructive(&healthy, &unattributed), is_cluster_wide);
     }
     let expected = [
-        Kind::WrongCluster,
-        Kind::DamagedLog,
-        Kind::Removed,
-        Kind::FarBehind,
-        Kind::SpaceExceeded,
-        Kind::Failed,
+        FindingKind::WrongCluster,
+        FindingKind::DamagedLog,
+        FindingKind::Removed,
+        FindingKind::FarBehind,
+        FindingKind::SpaceExceeded,
+        FindingKind::Failed,
     ];
     assert_eq!(destructive_kinds, expected);
 }
@@ -263,9 +276,9 @@ fn no_kind_of_finding_discards_data_without_a_majority_and_a_backup() {
 #[test]
 fn a_single_log_of_a_recording_never_leads_to_destructive_advice() {
     for file in recordings().iter().flat_map(|directory| files(directory)) {
-        let story = read(std::slice::from_ref(&file)).story();
-        for finding in &story.findings {
-            assert!(!is_destructive(&story, finding), "{file:?}: {finding:?}");
+        let analysis = read(std::slice::from_ref(&file)).analysis();
+        for finding in &analysis.findings {
+            assert!(!is_destructive(&analysis, finding), "{file:?}: {finding:?}");
         }
     }
 }

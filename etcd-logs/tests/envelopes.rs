@@ -1,11 +1,11 @@
 //! A recording gives the same story in every envelope in which lines are collected, and in several at once.
 mod support;
 
-use etcd_logs::{Certainty, Kind, Story};
+use etcd_logs::{Analysis, Certainty, FindingKind};
 use support::{field, kinds, quoted, read_named, recording, texts};
 
 /// The original lines of each member.
-fn lines(name: &str) -> Vec<Vec<String>> {
+fn member_lines(name: &str) -> Vec<Vec<String>> {
     let lines = |text: &String| {
         let lines = text.lines().filter(|line| !line.starts_with('['));
         lines.map(str::to_owned).collect()
@@ -13,27 +13,27 @@ fn lines(name: &str) -> Vec<Vec<String>> {
     texts(&recording(name)).iter().map(lines).collect()
 }
 
-fn read(name: &str, logs: &[Vec<String>]) -> Story {
+fn read(name: &str, logs: &[Vec<String>]) -> Analysis {
     let names = (1..).map(|number| format!("m{number}.log"));
     let reader = read_named(names.zip(logs.iter().map(|log| log.join("\n") + "\n")));
     assert_eq!(reader.progress().unread, 0, "{name}");
-    reader.story()
+    reader.analysis()
 }
 
 /// Leaders by term, and causes of gaps with their members.
-type Facts = (Vec<(u64, String)>, Vec<(Kind, Option<String>)>);
+type Facts = (Vec<(u64, String)>, Vec<(FindingKind, Option<String>)>);
 
-fn facts(story: &Story) -> Facts {
-    let label = |member: usize| story.members[member].label();
-    let leaders = story.leaders.iter();
-    let leaders = leaders.map(|lead| (lead.term, label(lead.leader)));
-    let gaps = story.gaps.iter();
+fn facts(analysis: &Analysis) -> Facts {
+    let label = |member: usize| analysis.members[member].label();
+    let leaders = analysis.leaders.iter();
+    let leaders = leaders.map(|leadership| (leadership.term, label(leadership.leader)));
+    let gaps = analysis.gaps.iter();
     let gaps = gaps.map(|gap| (gap.cause, gap.member.map(label)));
     (leaders.collect(), gaps.collect())
 }
 
 /// Reads a recording whose lines are in other envelopes.
-fn wrapped((name, wrap): &Envelope, logs: &[Vec<String>]) -> Facts {
+fn facts_with_envelope((name, wrap): &Envelope, logs: &[Vec<String>]) -> Facts {
     let numbered = logs.iter().enumerate();
     let wrapped = numbered.map(|(at, log)| log.iter().map(|line| wrap(line, at + 1)).collect());
     facts(&read(name, &wrapped.collect::<Vec<_>>()))
@@ -107,11 +107,11 @@ const ENVELOPES: [Envelope; 20] = [
 fn reads_every_envelope() {
     for recording in ["paused", "slow-disk", "killed-5-old"] {
         let old = recording.ends_with("old");
-        let logs = lines(recording);
+        let logs = member_lines(recording);
         let expected = facts(&read(recording, &logs));
         // Timestamps of old lines are in whole seconds, so the invented but finer ones of these envelopes would replace them.
         for envelope in ENVELOPES.iter().skip(if old { 10 } else { 0 }) {
-            let found = wrapped(envelope, &logs);
+            let found = facts_with_envelope(envelope, &logs);
             assert_eq!(found, expected, "{recording}, {}", envelope.0);
         }
     }
@@ -119,7 +119,7 @@ fn reads_every_envelope() {
 
 /// Formats that change the line itself.
 #[test]
-fn reads_every_form_of_a_line() {
+fn reads_every_line_format() {
     let forms: [Envelope; 7] = [
         ("offset", |line, _| line.replacen("Z\"", "+0000\"", 1)),
         ("3.6", |line, _| {
@@ -160,10 +160,15 @@ fn reads_every_form_of_a_line() {
         }),
     ];
     for recording in ["paused", "slow-disk"] {
-        let logs = lines(recording);
+        let logs = member_lines(recording);
         let expected = facts(&read(recording, &logs));
         for form in &forms {
-            assert_eq!(wrapped(form, &logs), expected, "{recording}, {}", form.0);
+            assert_eq!(
+                facts_with_envelope(form, &logs),
+                expected,
+                "{recording}, {}",
+                form.0
+            );
         }
     }
 }
@@ -179,7 +184,7 @@ fn reads_a_mixed_stream() {
         "hand-over",
         "quorum-lost",
     ] {
-        let logs = lines(recording);
+        let logs = member_lines(recording);
         let expected = facts(&read(recording, &logs));
         for names in [["etcd-0 | ", "etcd-1 | ", "etcd-2 | "], [""; 3]] {
             let mut stream = Vec::new();
@@ -196,13 +201,13 @@ fn reads_a_mixed_stream() {
 
 /// Old lines do not name their member.
 #[test]
-fn lines_that_could_be_anybodys_prove_nothing() {
-    let mut all = lines("killed-5-old").concat();
+fn unattributable_lines_prove_nothing() {
+    let mut all = member_lines("killed-5-old").concat();
     all.sort();
-    let story = read("killed-5-old", &[all]);
-    assert_eq!(story.unreadable.len(), 1);
-    let sure = story.findings.iter().map(|finding| finding.sure);
-    let sure = sure.chain(story.gaps.iter().map(|gap| gap.sure));
+    let analysis = read("killed-5-old", &[all]);
+    assert_eq!(analysis.unreadable.len(), 1);
+    let sure = analysis.findings.iter().map(|finding| finding.sure);
+    let sure = sure.chain(analysis.gaps.iter().map(|gap| gap.sure));
     assert!(sure.clone().count() > 0);
     assert!(sure.clone().all(|sure| sure == Certainty::Likely));
 }
@@ -217,19 +222,22 @@ fn aligns_clocks_by_votes() {
         // One clock is ahead and one behind, so that two of them never agree.
         ("slow-timers", &[(1, "T19:", "T22:"), (2, "T19:", "T17:")]),
     ] {
-        let mut logs = lines(name);
+        let mut logs = member_lines(name);
         let expected = read(name, &logs);
         for &(log, from, to) in shifts {
             for line in &mut logs[log] {
                 *line = line.replacen(from, to, 1);
             }
         }
-        let story = read(name, &logs);
-        assert_eq!(facts(&story), facts(&expected), "{shifts:?}");
-        for (lead, right) in story.leaders.iter().zip(&expected.leaders) {
-            let apart = lead.from.millis() - right.from.millis();
-            assert!(apart.abs() < 10, "{shifts:?}: {lead:?}");
+        let analysis = read(name, &logs);
+        assert_eq!(facts(&analysis), facts(&expected), "{shifts:?}");
+        for (leadership, original) in analysis.leaders.iter().zip(&expected.leaders) {
+            let difference = leadership.from.millis() - original.from.millis();
+            assert!(difference.abs() < 10, "{shifts:?}: {leadership:?}");
         }
-        assert!(kinds(&story).contains(&Kind::ClocksDiffer), "{shifts:?}");
+        assert!(
+            kinds(&analysis).contains(&FindingKind::ClocksDiffer),
+            "{shifts:?}"
+        );
     }
 }

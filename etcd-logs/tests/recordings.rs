@@ -7,15 +7,15 @@ use expect_test::expect_file;
 use support::{files, read, recordings, summary};
 
 #[test]
-fn every_recording_gives_its_story() {
+fn every_recording_matches_its_snapshot() {
     let mut text = String::new();
-    for folder in recordings() {
-        let reader = read(&files(&folder));
-        assert_eq!(reader.progress().unread, 0, "{}", folder.display());
-        let name = folder.file_name().expect("a name").to_string_lossy();
-        let story = reader.story();
-        let answer = story.summary(Language::English);
-        text += &format!("== {name}\n{answer}\n{}\n", summary(&story));
+    for directory in recordings() {
+        let reader = read(&files(&directory));
+        assert_eq!(reader.progress().unread, 0, "{}", directory.display());
+        let name = directory.file_name().expect("a name").to_string_lossy();
+        let analysis = reader.analysis();
+        let headline = analysis.summary(Language::English);
+        text += &format!("== {name}\n{headline}\n{}\n", summary(&analysis));
     }
     expect_file!["recordings.txt"].assert_eq(&text);
 }

@@ -1,6 +1,6 @@
 //! Reads recordings and summarizes their stories.
 #![allow(dead_code, reason = "not every test uses all of it")]
-use etcd_logs::{Finding, Gap, Kind, Reader, Story};
+use etcd_logs::{Analysis, Finding, FindingKind, Gap, Reader};
 use flate2::read::GzDecoder;
 use std::fmt::Write;
 use std::fs;
@@ -8,8 +8,10 @@ use std::path::{Path, PathBuf};
 
 const RECORDINGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/recordings");
 
-fn entries(folder: &Path, is_wanted: fn(&Path) -> bool) -> Vec<PathBuf> {
-    let entries = fs::read_dir(folder).expect("the folder exists").flatten();
+fn entries(directory: &Path, is_wanted: fn(&Path) -> bool) -> Vec<PathBuf> {
+    let entries = fs::read_dir(directory)
+        .expect("the folder exists")
+        .flatten();
     let mut paths: Vec<PathBuf> = entries.map(|entry| entry.path()).collect();
     paths.retain(|path| is_wanted(path));
     paths.sort();
@@ -17,13 +19,13 @@ fn entries(folder: &Path, is_wanted: fn(&Path) -> bool) -> Vec<PathBuf> {
 }
 
 /// The files in a folder, sorted by name.
-pub fn files(folder: &Path) -> Vec<PathBuf> {
-    entries(folder, Path::is_file)
+pub fn files(directory: &Path) -> Vec<PathBuf> {
+    entries(directory, Path::is_file)
 }
 
 /// The folders in a folder, sorted by name.
-pub fn folders(folder: &Path) -> Vec<PathBuf> {
-    entries(folder, Path::is_dir)
+pub fn directories(directory: &Path) -> Vec<PathBuf> {
+    entries(directory, Path::is_dir)
 }
 
 /// Reads the files whole, one after the other.
@@ -66,13 +68,17 @@ pub fn quoted(line: &str) -> String {
     line.replace('\\', "\\\\").replace('"', "\\\"")
 }
 
-pub fn kinds(story: &Story) -> Vec<Kind> {
-    story.findings.iter().map(|finding| finding.kind).collect()
+pub fn kinds(analysis: &Analysis) -> Vec<FindingKind> {
+    analysis
+        .findings
+        .iter()
+        .map(|finding| finding.kind)
+        .collect()
 }
 
 /// The folders of all recordings.
 pub fn recordings() -> Vec<PathBuf> {
-    folders(Path::new(RECORDINGS))
+    directories(Path::new(RECORDINGS))
 }
 
 /// The files of a recording.
@@ -81,16 +87,20 @@ pub fn recording(name: &str) -> Vec<PathBuf> {
 }
 
 /// All leaders, and all gaps with their causes.
-pub fn summary(story: &Story) -> String {
+pub fn summary(analysis: &Analysis) -> String {
     let mut text = String::new();
-    let label = |member: usize| story.members[member].label();
+    let label = |member: usize| analysis.members[member].label();
     let time = |time: etcd_logs::Time| time.to_string()[11..23].to_owned();
-    for lead in &story.leaders {
-        let until = lead.until.map_or("now".to_owned(), time);
-        let (leader, term, from) = (label(lead.leader), lead.term, time(lead.from));
+    for leadership in &analysis.leaders {
+        let until = leadership.until.map_or("now".to_owned(), time);
+        let (leader, term, from) = (
+            label(leadership.leader),
+            leadership.term,
+            time(leadership.from),
+        );
         let _ = writeln!(text, "{leader} leads term {term}, {from} to {until}");
     }
-    for gap in &story.gaps {
+    for gap in &analysis.gaps {
         let until = gap.until.map_or("now".to_owned(), time);
         let member = gap
             .member
@@ -98,7 +108,7 @@ pub fn summary(story: &Story) -> String {
         let lines: Vec<_> = gap
             .lines
             .iter()
-            .map(|line| story.place(*line).replace(".gz", ""))
+            .map(|line| analysis.format_location(*line).replace(".gz", ""))
             .collect();
         let _ = writeln!(
             text,
@@ -114,58 +124,73 @@ pub fn summary(story: &Story) -> String {
 }
 
 /// Each file alone, and all but one of them: what is claimed then, and refuted by all of them.
-pub fn refuted(all: &[PathBuf]) -> String {
-    let whole = read(all).story();
-    let mut wrong = String::new();
+pub fn false_claims_of_subsets(all: &[PathBuf]) -> String {
+    let full = read(all).analysis();
+    let mut failures = String::new();
     for (at, file) in all.iter().enumerate() {
         let rest: Vec<PathBuf> = all.iter().filter(|other| *other != file).cloned().collect();
         for part in [&all[at..=at], &rest] {
-            if let Some(lie) = lie(&whole, &read(part).story()) {
-                let _ = writeln!(wrong, "{}, {} files: {lie}", file.display(), part.len());
+            if let Some(claim) = find_false_claim(&full, &read(part).analysis()) {
+                let _ = writeln!(
+                    failures,
+                    "{}, {} files: {claim}",
+                    file.display(),
+                    part.len()
+                );
             }
         }
     }
-    wrong
+    failures
 }
 
 /// What the story of a part of the lines claims, and the whole refutes: that nobody led while somebody did, or what happened to a member.
-pub fn lie(whole: &Story, story: &Story) -> Option<String> {
-    let end = |gap: &Gap, story: &Story| gap.until.unwrap_or(story.end).0;
-    let led = story.gaps.iter().find(|gap| {
-        let shared = whole
+pub fn find_false_claim(full: &Analysis, analysis: &Analysis) -> Option<String> {
+    let end = |gap: &Gap, analysis: &Analysis| gap.until.unwrap_or(analysis.end).0;
+    let false_gap = analysis.gaps.iter().find(|gap| {
+        let overlap = full
             .gaps
             .iter()
             .filter(|other| !other.kept_out)
             .map(|other| {
-                let until = end(gap, story).min(end(other, whole));
+                let until = end(gap, analysis).min(end(other, full));
                 (until - gap.from.0.max(other.from.0)).max(0)
             });
         // Until the last leader notices, it leads without a majority.
-        let is_claim = !gap.kept_out && !gap.cause.is_harmless() && gap.cause != Kind::QuorumLost;
-        is_claim && shared.sum::<i64>() * 2 < end(gap, story) - gap.from.0
+        let is_claim =
+            !gap.kept_out && !gap.cause.is_harmless() && gap.cause != FindingKind::QuorumLost;
+        is_claim && overlap.sum::<i64>() * 2 < end(gap, analysis) - gap.from.0
     });
-    if led.is_some() {
-        return Some(format!("there was a leader\n{}", summary(story)));
+    if false_gap.is_some() {
+        return Some(format!("there was a leader\n{}", summary(analysis)));
     }
-    let is_known = |finding: &&Finding| {
-        let Some(member) = finding.member.map(|member| &story.members[member]) else {
+    let is_confirmed = |finding: &&Finding| {
+        let Some(member) = finding.member.map(|member| &analysis.members[member]) else {
             return true;
         };
-        whole.findings.iter().any(|other| {
+        full.findings.iter().any(|other| {
             let is_same = other
                 .member
-                .map(|other| &whole.members[other])
+                .map(|other| &full.members[other])
                 .is_none_or(|other| other.id == member.id || other.name == member.name);
             // Others may have made it the end of a majority, or of all members.
-            let is_more =
-                [Kind::QuorumLost, Kind::AllCrashed, Kind::EverybodyStopped].contains(&other.kind);
-            (other.kind == finding.kind && is_same) || is_more
+            let is_escalation = [
+                FindingKind::QuorumLost,
+                FindingKind::AllCrashed,
+                FindingKind::EverybodyStopped,
+            ]
+            .contains(&other.kind);
+            (other.kind == finding.kind && is_same) || is_escalation
         })
     };
-    let claims = story.findings.iter().filter(|finding| {
+    let claims = analysis.findings.iter().filter(|finding| {
         !finding.kind.is_harmless()
-            && ![Kind::LostContact, Kind::Unheard, Kind::Unknown].contains(&finding.kind)
+            && ![
+                FindingKind::LostContact,
+                FindingKind::Unheard,
+                FindingKind::Unknown,
+            ]
+            .contains(&finding.kind)
     });
-    let lie = claims.clone().find(|finding| !is_known(finding))?;
-    Some(format!("{:?}\n{}", lie.kind, summary(story)))
+    let claim = claims.clone().find(|finding| !is_confirmed(finding))?;
+    Some(format!("{:?}\n{}", claim.kind, summary(analysis)))
 }

@@ -11,14 +11,14 @@ pub(super) struct Header<'a> {
     pub message: Option<Value<'a>>,
     /// A complete line, as docker, journald and log shippers wrap it.
     pub wrapped: Option<Value<'a>>,
-    pub event: Option<&'a [u8]>,
-    names: Context,
+    pub trace_event: Option<&'a [u8]>,
+    stream_names: Context,
     pub has_level: bool,
     fatal: bool,
 }
 
 impl<'a> Header<'a> {
-    pub fn read(&mut self, key: &[u8], value: Value<'a>) {
+    pub fn read_field(&mut self, key: &[u8], value: Value<'a>) {
         let is_text = matches!(value, Value::Text(_));
         match key {
             b"level" | b"severity" => {
@@ -35,23 +35,23 @@ impl<'a> Header<'a> {
             {
                 self.wrapped = Some(value)
             }
-            b"event" => self.event = Some(value.raw()),
+            b"event" => self.trace_event = Some(value.raw()),
             b"_HOSTNAME" | b"host" | b"hostname" | b"pod" | b"pod_name" | b"container_name"
             | b"container_id" | b"kubernetes" | b"labels" | b"resource" | b"source" => {
-                self.names.add_name(value.raw())
+                self.stream_names.add_stream_name(value.raw())
             }
             _ => {}
         }
     }
 
-    pub fn context(&self, outer: Context) -> Context {
+    pub fn to_context(&self, outer: Context) -> Context {
         let timestamp = match self.timestamp {
-            Some(inner) => Some(Timestamp::better(outer.timestamp, inner)),
+            Some(inner) => Some(Timestamp::most_precise(outer.timestamp, inner)),
             None => outer.timestamp,
         };
         Context {
             timestamp,
-            stream: outer.stream ^ self.names.stream,
+            stream: outer.stream ^ self.stream_names.stream,
             fatal: outer.fatal || self.fatal,
             foreign: false,
         }

@@ -1,19 +1,19 @@
 //! The messages of etcd's raft. They contain the id of the member that writes them.
-use super::scan::Scan;
-use crate::event::{Answer, EventKind, LogEnd, Role};
+use super::scanner::Scanner;
+use crate::event::{EventKind, LogEnd, Role, VoteOutcome};
 
 /// Returns the id of the member that wrote the line, and the event.
 pub(super) fn parse(text: &[u8]) -> Option<(u64, EventKind)> {
-    let mut line = Scan(text);
+    let mut line = Scanner(text);
     match text.first()? {
-        b'n' => new_raft(&mut line),
-        b'r' => leader_change(&mut line),
+        b'n' => parse_raft_start(&mut line),
+        b'r' => parse_leader_change(&mut line),
         b'0'..=b'9' | b'a'..=b'f' => {
             let id = line.id()?;
-            line.tag(" ")?;
+            line.expect_prefix(" ")?;
             let kind = match line.0 {
-                [b'[', ..] => with_bracket(&mut line),
-                _ => without_bracket(&mut line),
+                [b'[', ..] => parse_bracketed_message(&mut line),
+                _ => parse_plain_message(&mut line),
             };
             Some((id, kind?))
         }
@@ -22,29 +22,29 @@ pub(super) fn parse(text: &[u8]) -> Option<(u64, EventKind)> {
 }
 
 /// `newRaft ID [peers: [], term: 2, commit: 27, applied: 0, lastindex: 28, lastterm: 2]`
-fn new_raft(line: &mut Scan) -> Option<(u64, EventKind)> {
-    let id = line.tag("newRaft ")?.id()?;
-    let term = line.past("], term: ")?.number()?;
-    let index = line.past("lastindex: ")?.number()?;
+fn parse_raft_start(line: &mut Scanner) -> Option<(u64, EventKind)> {
+    let id = line.expect_prefix("newRaft ")?.id()?;
+    let term = line.skip_past("], term: ")?.number()?;
+    let index = line.skip_past("lastindex: ")?.number()?;
     let last = LogEnd {
-        term: line.tag(", lastterm: ")?.number()?,
+        term: line.expect_prefix(", lastterm: ")?.number()?,
         index,
     };
-    line.tag("]")?;
+    line.expect_prefix("]")?;
     Some((id, EventKind::RaftStarted { term, last }))
 }
 
 /// `raft.node: ID elected leader ID at term 2`; `… changed leader from ID to ID …`; `… lost leader ID …`
-fn leader_change(line: &mut Scan) -> Option<(u64, EventKind)> {
-    let id = line.tag("raft.node: ")?.id()?;
+fn parse_leader_change(line: &mut Scanner) -> Option<(u64, EventKind)> {
+    let id = line.expect_prefix("raft.node: ")?.id()?;
     let (previous, leader) = if line.eat(" elected leader ") {
         (None, Some(line.id()?))
     } else if line.eat(" changed leader from ") {
-        (Some(line.id()?), Some(line.tag(" to ")?.id()?))
+        (Some(line.id()?), Some(line.expect_prefix(" to ")?.id()?))
     } else {
-        (Some(line.tag(" lost leader ")?.id()?), None)
+        (Some(line.expect_prefix(" lost leader ")?.id()?), None)
     };
-    let term = line.tag(" at term ")?.last_number()?;
+    let term = line.expect_prefix(" at term ")?.final_number()?;
     let kind = EventKind::LeaderChanged {
         leader,
         previous,
@@ -53,27 +53,27 @@ fn leader_change(line: &mut Scan) -> Option<(u64, EventKind)> {
     Some((id, kind))
 }
 
-fn without_bracket(line: &mut Scan) -> Option<EventKind> {
+fn parse_plain_message(line: &mut Scanner) -> Option<EventKind> {
     if line.eat("became ") {
-        let role = match line.until(b" ") {
+        let role = match line.take_until(b" ") {
             b"follower" => Role::Follower,
             b"pre-candidate" => Role::PreCandidate,
             b"candidate" => Role::Candidate,
             b"leader" => Role::Leader,
             _ => return None,
         };
-        let term = line.tag(" at term ")?.last_number()?;
+        let term = line.expect_prefix(" at term ")?.final_number()?;
         return Some(EventKind::RoleChanged { role, term });
     }
     if line.eat("is starting a new election at term ") {
-        let term = line.last_number()?;
+        let term = line.final_number()?;
         return Some(EventKind::ElectionStarted { term, times: 1 });
     }
     if line.eat("received ") {
-        return vote_response(line);
+        return parse_vote_response(line);
     }
     if line.eat("switched to configuration voters=(") {
-        return voters(line);
+        return parse_voters(line);
     }
     if line.eat("stepped down to follower since quorum is not active") {
         return Some(EventKind::SteppedDown);
@@ -82,15 +82,15 @@ fn without_bracket(line: &mut Scan) -> Option<EventKind> {
 }
 
 /// `received MsgVoteResp from ID at term 2`; `received MsgPreVoteResp rejection from …`; until 3.0 `received vote from …`.
-fn vote_response(line: &mut Scan) -> Option<EventKind> {
-    let pre = match line.until(b" ") {
+fn parse_vote_response(line: &mut Scanner) -> Option<EventKind> {
+    let pre = match line.take_until(b" ") {
         b"MsgVoteResp" | b"vote" => false,
         b"MsgPreVoteResp" => true,
         _ => return None,
     };
     let granted = !line.eat(" rejection");
-    let from = line.tag(" from ")?.id()?;
-    let term = line.tag(" at term ")?.last_number()?;
+    let from = line.expect_prefix(" from ")?.id()?;
+    let term = line.expect_prefix(" at term ")?.final_number()?;
     Some(EventKind::AnswerReceived {
         from,
         term,
@@ -100,45 +100,50 @@ fn vote_response(line: &mut Scan) -> Option<EventKind> {
 }
 
 /// `voters=(1 2)&&(1 2 3) learners=(4)`, with ids in decimal. In a joint configuration the first half is the new one.
-fn voters(line: &mut Scan) -> Option<EventKind> {
-    let inside = line.until(b")");
-    line.tag(")")?;
+fn parse_voters(line: &mut Scanner) -> Option<EventKind> {
+    let inside = line.take_until(b")");
+    line.expect_prefix(")")?;
     let numbers = inside
         .split(|byte| *byte == b' ')
         .filter(|word| !word.is_empty());
-    let ids: Option<Box<[u64]>> = numbers.map(|word| Scan(word).last_number()).collect();
+    let ids: Option<Box<[u64]>> = numbers.map(|word| Scanner(word).final_number()).collect();
     ids.map(EventKind::Voters)
 }
 
 /// Lines whose id is followed by a term or the end of the log in brackets.
-fn with_bracket(line: &mut Scan) -> Option<EventKind> {
+fn parse_bracketed_message(line: &mut Scanner) -> Option<EventKind> {
     if line.eat("[term: ") {
-        return higher_term(line);
+        return parse_higher_term(line);
     }
     if line.eat("[term ") {
-        return hand_over(line);
+        return parse_transfer(line);
     }
     if line.eat("[logterm: ") {
-        return votes(line);
+        return parse_vote(line);
     }
     if line.eat("[commit: ") {
         line.number()?;
-        line.tag(", lastindex: ")?;
-        let index = line.past("] restored snapshot [index: ")?.number()?;
-        line.tag(", term: ")?;
+        line.expect_prefix(", lastindex: ")?;
+        let index = line.skip_past("] restored snapshot [index: ")?.number()?;
+        line.expect_prefix(", term: ")?;
         return Some(EventKind::SnapshotRestored { index });
     }
     None
 }
 
 /// `[term: 2] received a MsgAppResp message with higher term from ID [term: 3]`
-fn higher_term(line: &mut Scan) -> Option<EventKind> {
+fn parse_higher_term(line: &mut Scanner) -> Option<EventKind> {
     let own = line.number()?;
-    line.tag("] received a ")?;
-    let from_leader = matches!(line.until(b" "), b"MsgApp" | b"MsgHeartbeat" | b"MsgSnap");
-    let from = line.tag(" message with higher term from ")?.id()?;
-    let term = line.tag(" [term: ")?.number()?;
-    line.tag("]")?;
+    line.expect_prefix("] received a ")?;
+    let from_leader = matches!(
+        line.take_until(b" "),
+        b"MsgApp" | b"MsgHeartbeat" | b"MsgSnap"
+    );
+    let from = line
+        .expect_prefix(" message with higher term from ")?
+        .id()?;
+    let term = line.expect_prefix(" [term: ")?.number()?;
+    line.expect_prefix("]")?;
     Some(EventKind::HigherTerm {
         own,
         from,
@@ -148,22 +153,22 @@ fn higher_term(line: &mut Scan) -> Option<EventKind> {
 }
 
 /// `[term 3] starts to transfer leadership to ID`; `[term 3] received MsgTimeoutNow from ID and …`
-fn hand_over(line: &mut Scan) -> Option<EventKind> {
+fn parse_transfer(line: &mut Scanner) -> Option<EventKind> {
     let term = line.number()?;
     if line.eat("] starts to transfer leadership to ") {
         return Some(EventKind::HandOverStarted { to: line.id()? });
     }
-    let from = line.tag("] received MsgTimeoutNow from ")?.id()?;
+    let from = line.expect_prefix("] received MsgTimeoutNow from ")?.id()?;
     Some(EventKind::TimeoutNow { from, term })
 }
 
 /// Requests for votes, and their answers: `[logterm: 2, index: 28, vote: 0] cast MsgVote for ID [logterm: 2, index: 28] at term 3`.
-fn votes(line: &mut Scan) -> Option<EventKind> {
-    let last = log_end(line)?;
+fn parse_vote(line: &mut Scanner) -> Option<EventKind> {
+    let last = parse_log_end(line)?;
     if line.eat("] sent ") {
-        let pre = is_pre_vote(line)?;
-        let to = line.tag(" request to ")?.id()?;
-        let term = line.tag(" at term ")?.last_number()?;
+        let pre = parse_is_pre_vote(line)?;
+        let to = line.expect_prefix(" request to ")?.id()?;
+        let term = line.expect_prefix(" at term ")?.final_number()?;
         return Some(EventKind::VoteRequested {
             to,
             term,
@@ -171,28 +176,28 @@ fn votes(line: &mut Scan) -> Option<EventKind> {
             pre,
         });
     }
-    line.tag(", vote: ")?;
+    line.expect_prefix(", vote: ")?;
     line.id()?;
-    line.tag("] ")?;
-    let (answer, pre) = match line.until(b" ") {
+    line.expect_prefix("] ")?;
+    let (answer, pre) = match line.take_until(b" ") {
         // Until 3.0: `voted for ID`.
-        b"voted" => (Answer::Granted, false),
+        b"voted" => (VoteOutcome::Granted, false),
         word => {
-            line.tag(" ")?;
+            line.expect_prefix(" ")?;
             let answer = match word {
-                b"cast" => Answer::Granted,
-                b"rejected" => Answer::Refused,
-                b"ignored" => Answer::Ignored,
+                b"cast" => VoteOutcome::Granted,
+                b"rejected" => VoteOutcome::Refused,
+                b"ignored" => VoteOutcome::Ignored,
                 _ => return None,
             };
-            (answer, is_pre_vote(line)?)
+            (answer, parse_is_pre_vote(line)?)
         }
     };
     if !line.eat(" for ") {
-        line.tag(" from ")?;
+        line.expect_prefix(" from ")?;
     }
     let to = line.id()?;
-    let term = line.past("] at term ")?.number()?;
+    let term = line.skip_past("] at term ")?.number()?;
     let is_complete = line.0.trim_ascii().is_empty() || line.0.starts_with(b": lease");
     is_complete.then_some(EventKind::VoteAnswered {
         to,
@@ -204,8 +209,8 @@ fn votes(line: &mut Scan) -> Option<EventKind> {
 }
 
 /// False for `MsgVote` or `vote`, true for `MsgPreVote`.
-fn is_pre_vote(line: &mut Scan) -> Option<bool> {
-    match line.until(b" ") {
+fn parse_is_pre_vote(line: &mut Scanner) -> Option<bool> {
+    match line.take_until(b" ") {
         b"MsgVote" | b"vote" => Some(false),
         b"MsgPreVote" => Some(true),
         _ => None,
@@ -213,9 +218,9 @@ fn is_pre_vote(line: &mut Scan) -> Option<bool> {
 }
 
 /// `2, index: 28`
-fn log_end(line: &mut Scan) -> Option<LogEnd> {
+fn parse_log_end(line: &mut Scanner) -> Option<LogEnd> {
     let term = line.number()?;
-    let index = line.tag(", index: ")?.number()?;
+    let index = line.expect_prefix(", index: ")?.number()?;
     Some(LogEnd { term, index })
 }
 

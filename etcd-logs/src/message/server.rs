@@ -1,6 +1,8 @@
 //! The messages of etcd's server since 3.4: a fixed text with fields.
-use super::scan::Scan;
-use super::{Fields, Message, Parsed, Timers, connection_error, contains, failure};
+use super::scanner::Scanner;
+use super::{
+    Fields, Message, Parsed, Timers, classify_connection_error, classify_failure, contains,
+};
 use crate::event::{EventKind, Failure};
 use crate::json;
 use memchr::memmem;
@@ -14,8 +16,8 @@ const STREAM_LOST: &[u8] = b"lost TCP streaming connection with remote peer";
 pub(super) fn parse<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
     let fields = message.fields;
     match message.text {
-        b"starting an etcd server" => process_started(fields),
-        b"Running: " => Some(running(fields)),
+        b"starting an etcd server" => parse_server_start(fields),
+        b"Running: " => Some(parse_command_line(fields)),
         b"starting local member" | b"restarting local member" => Some(Parsed::Identity {
             id: fields.id("local-member-id"),
             name: None,
@@ -25,11 +27,11 @@ pub(super) fn parse<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
             id: fields.id("local-member-id"),
             name: fields
                 .text("local-member-attributes")
-                .and_then(|attributes| member_name(&attributes)),
+                .and_then(|attributes| parse_member_name(&attributes)),
             cluster: fields.id("cluster-id"),
         }),
-        b"added member" => peer_address(fields, "added-peer-id", "added-peer-peer-urls"),
-        b"recovered/added member from store" => peer_address(
+        b"added member" => parse_peer_address(fields, "added-peer-id", "added-peer-peer-urls"),
+        b"recovered/added member from store" => parse_peer_address(
             fields,
             "recovered-remote-peer-id",
             "recovered-remote-peer-urls",
@@ -37,23 +39,26 @@ pub(super) fn parse<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
         b"closing etcd server" => fields.text("name").map(Parsed::StopRequested),
         // The writing side may notice it only seconds later.
         STREAM_LOST if fields.text("error").is_none() => Some(Parsed::Irrelevant),
-        _ => with_id(message)
-            .or_else(|| without_id(message).map(Parsed::Local))
-            .or_else(|| by_prefix(message)),
+        _ => parse_event_with_member_id(message)
+            .or_else(|| parse_local_event(message).map(Parsed::Local))
+            .or_else(|| parse_by_prefix(message)),
     }
 }
 
 /// The first line of a process since 3.5, which it writes before it reads its settings: `"args":["etcd","--name","m1"]`.
-fn running<'a>(fields: Fields<'a>) -> Parsed<'a> {
+fn parse_command_line<'a>(fields: Fields<'a>) -> Parsed<'a> {
     let args = fields.text("args").unwrap_or_default();
     let mut args = json::items(&args).skip_while(|arg| !arg.starts_with(b"--name"));
     let name = args
         .next()
         .and_then(|arg| arg.strip_prefix(b"--name=").or_else(|| args.next()));
-    name.map_or(Parsed::Local(EventKind::ProcessStarted), Parsed::started)
+    name.map_or(
+        Parsed::Local(EventKind::ProcessStarted),
+        Parsed::process_started_with_name,
+    )
 }
 
-fn process_started<'a>(fields: Fields<'a>) -> Option<Parsed<'a>> {
+fn parse_server_start<'a>(fields: Fields<'a>) -> Option<Parsed<'a>> {
     let Some(name) = fields.text("name") else {
         return Some(Parsed::Local(EventKind::ProcessStarted));
     };
@@ -72,20 +77,20 @@ fn process_started<'a>(fields: Fields<'a>) -> Option<Parsed<'a>> {
 }
 
 /// The name in `{Name:m3 ClientURLs:[http://127.0.0.1:23490]}`.
-pub(super) fn member_name<'a>(attributes: &[u8]) -> Option<Cow<'a, [u8]>> {
+pub(super) fn parse_member_name<'a>(attributes: &[u8]) -> Option<Cow<'a, [u8]>> {
     let start = memmem::find(attributes, b"Name:")? + 5;
     let name = attributes[start..].split(|byte| *byte == b' ').next()?;
     Some(Cow::Owned(name.to_vec()))
 }
 
-fn peer_address<'a>(fields: Fields<'a>, id: &str, urls: &str) -> Option<Parsed<'a>> {
+fn parse_peer_address<'a>(fields: Fields<'a>, id: &str, urls: &str) -> Option<Parsed<'a>> {
     let list = fields.text(urls)?;
     let first = json::items(&list).next()?.to_vec();
     Some(Parsed::Address(fields.id(id)?, Cow::Owned(first)))
 }
 
 /// Events whose line may name the member that writes it.
-fn with_id<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
+fn parse_event_with_member_id<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
     let fields = message.fields;
     let mismatch = |peer| EventKind::ClusterMismatch {
         peer: fields.id(peer).unwrap_or_default(),
@@ -99,7 +104,7 @@ fn with_id<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
         },
         STREAM_LOST => EventKind::StreamLost {
             peer: fields.id("remote-peer-id")?,
-            error: connection_error(&fields.text("error")?),
+            error: classify_connection_error(&fields.text("error")?),
         },
         b"request cluster ID mismatch" => mismatch("remote-peer-server-name"),
         b"request sent was ignored by remote peer due to cluster ID mismatch" => {
@@ -114,11 +119,11 @@ fn with_id<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
 }
 
 /// Events of whichever member writes this log.
-fn without_id(message: &Message) -> Option<EventKind> {
+fn parse_local_event(message: &Message) -> Option<EventKind> {
     let fields = message.fields;
     let error = || fields.text("error");
     let unreachable = |peer| {
-        let error = connection_error(&error()?);
+        let error = classify_connection_error(&error()?);
         Some(EventKind::PeerUnreachable { peer, error })
     };
     Some(match message.text {
@@ -149,7 +154,7 @@ fn without_id(message: &Message) -> Option<EventKind> {
         b"prober detected unhealthy status" => unreachable(fields.id("remote-peer-id")?)?,
         b"failed to reach the peer URL" => unreachable(fields.id("remote-member-id")?)?,
         b"rejected connection on peer endpoint" => {
-            unreachable(0).filter(EventKind::refuses_certificate)?
+            unreachable(0).filter(EventKind::is_certificate_error)?
         }
         b"prober found high clock drift" => {
             // Some builds of 3.4 swap the two fields.
@@ -162,7 +167,7 @@ fn without_id(message: &Message) -> Option<EventKind> {
 }
 
 /// Messages of which only the beginning is fixed.
-fn by_prefix<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
+fn parse_by_prefix<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
     let (text, fields) = (message.text, message.fields);
     if text.starts_with(b"leader failed to send out heartbeat on time") {
         let expected = fields.micros("expected-duration").unwrap_or_default();
@@ -171,7 +176,7 @@ fn by_prefix<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
         return Some(Parsed::Local(EventKind::LateHeartbeat { to, silence }));
     }
     if let Some(rest) = text.strip_prefix(b"found conflict at index ") {
-        let index = Scan(rest).number()?;
+        let index = Scanner(rest).number()?;
         return Some(Parsed::Local(EventKind::Truncated { index }));
     }
     // Since 3.7 without a number.
@@ -184,6 +189,6 @@ fn by_prefix<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
         });
     }
     let damaged = text.starts_with(b"tocommit(") || text.starts_with(b"state.commit ");
-    (damaged && failure(message) == Failure::Damaged)
+    (damaged && classify_failure(message) == Failure::Damaged)
         .then_some(Parsed::Local(EventKind::ProcessFailed(Failure::Damaged)))
 }

@@ -1,12 +1,12 @@
 //! The traces that etcd's raft writes for TLA+ when built with the tag `with_tla`: one object for each step of a node.
 use super::Parsed;
-use super::scan::Scan;
-use crate::event::{Answer, EventKind, LogEnd, Role};
+use super::scanner::Scanner;
+use crate::event::{EventKind, LogEnd, Role, VoteOutcome};
 use crate::json::{Pairs, Value, find, items};
 
 /// A number, quoted or not.
-fn number(value: Value) -> Option<u64> {
-    Scan(value.raw()).last_number()
+fn parse_number(value: Value) -> Option<u64> {
+    Scanner(value.raw()).final_number()
 }
 
 pub(super) fn parse(event: &[u8]) -> Option<Parsed<'static>> {
@@ -15,15 +15,15 @@ pub(super) fn parse(event: &[u8]) -> Option<Parsed<'static>> {
     for (key, value) in Pairs::new(event) {
         match key {
             b"name" => name = value.raw(),
-            b"nid" => node = number(value),
-            b"log" => index = number(value)?,
+            b"nid" => node = parse_number(value),
+            b"log" => index = parse_number(value)?,
             b"state" => state = value.raw(),
             b"msg" => message = value.raw(),
             b"prop" => properties = value.raw(),
             _ => {}
         }
     }
-    let term = number(find(state, "term")?)?;
+    let term = parse_number(find(state, "term")?)?;
     let became = |role| EventKind::RoleChanged { role, term };
     let kind = match name {
         b"InitState" => EventKind::RaftStarted {
@@ -33,24 +33,24 @@ pub(super) fn parse(event: &[u8]) -> Option<Parsed<'static>> {
         b"BecomeFollower" => became(Role::Follower),
         b"BecomeCandidate" => became(Role::Candidate),
         b"BecomeLeader" => became(Role::Leader),
-        b"ApplyConfChange" => voters(properties)?,
+        b"ApplyConfChange" => parse_voters(properties)?,
         b"SendRequestVoteRequest" | b"SendRequestVoteResponse" | b"ReceiveRequestVoteResponse" => {
-            vote(name, message, index)?
+            parse_vote(name, message, index)?
         }
         _ => return Some(Parsed::Irrelevant),
     };
     Some(Parsed::ById(node?, kind))
 }
 
-fn voters(properties: &[u8]) -> Option<EventKind> {
+fn parse_voters(properties: &[u8]) -> Option<EventKind> {
     let ids = find(find(properties, "cc")?.raw(), "newconf")?.raw();
-    let voters: Option<Box<[u64]>> = items(ids).map(|id| Scan(id).last_number()).collect();
+    let voters: Option<Box<[u64]>> = items(ids).map(|id| Scanner(id).final_number()).collect();
     voters.map(EventKind::Voters)
 }
 
 /// Requests for votes and their answers; `index` is the last index of the node's own log.
-fn vote(name: &[u8], message: &[u8], index: u64) -> Option<EventKind> {
-    let field = |key| number(find(message, key)?);
+fn parse_vote(name: &[u8], message: &[u8], index: u64) -> Option<EventKind> {
+    let field = |key| parse_number(find(message, key)?);
     let (from, to, term) = (field("from")?, field("to")?, field("term")?);
     let granted = find(message, "reject")?.raw() == b"false";
     Some(match name {
@@ -69,7 +69,7 @@ fn vote(name: &[u8], message: &[u8], index: u64) -> Option<EventKind> {
             term,
             last: LogEnd { term: 0, index },
             pre: false,
-            answer: Answer::of(granted),
+            answer: VoteOutcome::from_granted(granted),
         },
         _ => EventKind::AnswerReceived {
             from,

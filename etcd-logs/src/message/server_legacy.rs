@@ -1,29 +1,35 @@
 //! The messages of etcd's server until 3.4, which are sentences without fields.
-use super::scan::Scan;
-use super::server::member_name;
-use super::{Parsed, Timers, connection_error};
+use super::scanner::Scanner;
+use super::server::parse_member_name;
+use super::{Parsed, Timers, classify_connection_error};
 use crate::event::{ConnectionError, EventKind, Failure};
-use crate::time::duration;
+use crate::time::parse_go_duration;
 use memchr::memmem;
 use std::borrow::Cow;
 
 pub(super) fn parse<'a>(text: &'a [u8]) -> Option<Parsed<'a>> {
-    let line = Scan(text);
-    let parsers = [settings, lifecycle, connections, hand_over_failed];
+    let line = Scanner(text);
+    let parsers = [
+        parse_settings,
+        parse_lifecycle,
+        parse_connection,
+        parse_transfer_failure,
+    ];
     let parsed = parsers.iter().find_map(|parse| parse(&mut { line }));
-    let event = || members(&mut { line }).or_else(|| slow(&mut { line }));
+    let event =
+        || parse_cluster_event(&mut { line }).or_else(|| parse_slow_operation(&mut { line }));
     parsed.or_else(|| event().map(Parsed::Local))
 }
 
 /// `ID failed to transfer leadership (…)`
-fn hand_over_failed<'a>(line: &mut Scan<'a>) -> Option<Parsed<'a>> {
+fn parse_transfer_failure<'a>(line: &mut Scanner<'a>) -> Option<Parsed<'a>> {
     let id = line.id()?;
-    line.tag(" failed to transfer leadership")?;
+    line.expect_prefix(" failed to transfer leadership")?;
     Some(Parsed::ById(id, EventKind::HandOverFailed))
 }
 
 /// `name = m1`, `initial cluster = m1=http://10.0.0.1:2380`, `heartbeat = 100ms`, `election = 1000ms`
-fn settings<'a>(line: &mut Scan<'a>) -> Option<Parsed<'a>> {
+fn parse_settings<'a>(line: &mut Scanner<'a>) -> Option<Parsed<'a>> {
     let timers = |heartbeat, election| {
         Parsed::Timers(Timers {
             heartbeat,
@@ -32,28 +38,28 @@ fn settings<'a>(line: &mut Scan<'a>) -> Option<Parsed<'a>> {
         })
     };
     if line.eat("name = ") {
-        return Some(Parsed::started(line.0.trim_ascii()));
+        return Some(Parsed::process_started_with_name(line.0.trim_ascii()));
     }
     if line.eat("initial cluster = ") {
         return Some(Parsed::Members(Cow::Borrowed(line.0.trim_ascii())));
     }
     if line.eat("heartbeat = ") {
-        return Some(timers(Some(duration(line.0.trim_ascii())?), None));
+        return Some(timers(Some(parse_go_duration(line.0.trim_ascii())?), None));
     }
-    line.tag("election = ")?;
-    Some(timers(None, Some(duration(line.0.trim_ascii())?)))
+    line.expect_prefix("election = ")?;
+    Some(timers(None, Some(parse_go_duration(line.0.trim_ascii())?)))
 }
 
-fn lifecycle<'a>(line: &mut Scan<'a>) -> Option<Parsed<'a>> {
+fn parse_lifecycle<'a>(line: &mut Scanner<'a>) -> Option<Parsed<'a>> {
     if line.eat("published {") {
         return Some(Parsed::Identity {
             id: None,
-            name: member_name(line.0),
+            name: parse_member_name(line.0),
             cluster: None,
         });
     }
     if line.eat("received ") {
-        let is_shutdown = line.past(" signal, shutting down").is_some();
+        let is_shutdown = line.skip_past(" signal, shutting down").is_some();
         return is_shutdown.then_some(Parsed::Local(EventKind::StopRequested));
     }
     let prefixes = [
@@ -64,30 +70,33 @@ fn lifecycle<'a>(line: &mut Scan<'a>) -> Option<Parsed<'a>> {
     ];
     if prefixes.iter().any(|prefix| line.eat(prefix)) {
         let id = Some(line.id()?);
-        let cluster = Some(line.tag(" in cluster ")?.id()?);
+        let cluster = Some(line.expect_prefix(" in cluster ")?.id()?);
         let name = None;
         return Some(Parsed::Identity { id, name, cluster });
     }
-    let id = line.tag("added member ")?.id()?;
-    Some(Parsed::Address(id, line.tag(" [")?.until(b" ]").into()))
+    let id = line.expect_prefix("added member ")?.id()?;
+    Some(Parsed::Address(
+        id,
+        line.expect_prefix(" [")?.take_until(b" ]").into(),
+    ))
 }
 
 /// Membership, and what keeps a member from working.
-fn members(line: &mut Scan) -> Option<EventKind> {
+fn parse_cluster_event(line: &mut Scanner) -> Option<EventKind> {
     if line.eat("removed member ") {
         let peer = line.id()?;
-        line.tag(" from cluster")?;
+        line.expect_prefix(" from cluster")?;
         return Some(EventKind::PeerRemoved { peer });
     }
     if line.eat("request cluster ID mismatch (got ") {
         let (peer, cluster) = (0, line.id()?);
-        let own = line.tag(" want ")?.id()?;
+        let own = line.expect_prefix(" want ")?.id()?;
         return Some(EventKind::ClusterMismatch { peer, cluster, own });
     }
     if line.eat("request sent was ignored (cluster ID mismatch: peer[") {
         let peer = line.id()?;
-        let cluster = line.tag("]=")?.id()?;
-        let own = line.tag(", local=")?.id()?;
+        let cluster = line.expect_prefix("]=")?.id()?;
+        let own = line.expect_prefix(", local=")?.id()?;
         return Some(EventKind::ClusterMismatch { peer, cluster, own });
     }
     if line.eat("alarm NOSPACE raised by peer") {
@@ -100,34 +109,34 @@ fn members(line: &mut Scan) -> Option<EventKind> {
     }
     if line.eat("the clock difference against peer ") {
         let peer = line.id()?;
-        line.tag(" is too high [")?;
-        let drift = duration(line.until(b" "))?;
+        line.expect_prefix(" is too high [")?;
+        let drift = parse_go_duration(line.take_until(b" "))?;
         return Some(EventKind::ClockDrift { peer, drift });
     }
-    let damaged = line.eat("tocommit(") && line.past(" is out of range").is_some();
+    let damaged = line.eat("tocommit(") && line.skip_past(" is out of range").is_some();
     damaged.then_some(EventKind::ProcessFailed(Failure::Damaged))
 }
 
-fn connections<'a>(line: &mut Scan<'a>) -> Option<Parsed<'a>> {
+fn parse_connection<'a>(line: &mut Scanner<'a>) -> Option<Parsed<'a>> {
     if line.eat("lost the TCP streaming connection with peer ") {
         let peer = line.id()?;
-        let reader = memmem::find(line.0, b" reader)").is_some();
+        let is_reader = memmem::find(line.0, b" reader)").is_some();
         // The next line has the error, unless the other side closed the stream in order.
         let error = ConnectionError::Other;
-        return Some(match reader {
+        return Some(match is_reader {
             true => Parsed::Local(EventKind::StreamLost { peer, error }),
             false => Parsed::Irrelevant,
         });
     }
     if line.eat("failed to read ") {
         let peer = line.id()?;
-        line.tag(" on stream ")?;
-        let error = connection_error(line.0);
+        line.expect_prefix(" on stream ")?;
+        let error = classify_connection_error(line.0);
         return Some(Parsed::Local(EventKind::StreamLost { peer, error }));
     }
     if line.eat("peer ") {
         let peer = line.id()?;
-        line.tag(" became active")?;
+        line.expect_prefix(" became active")?;
         return Some(Parsed::Local(EventKind::PeerReachable { peer }));
     }
     let unreachable = [
@@ -138,26 +147,26 @@ fn connections<'a>(line: &mut Scan<'a>) -> Option<Parsed<'a>> {
     ];
     if unreachable.iter().any(|prefix| line.eat(prefix)) {
         let peer = line.id()?;
-        let error = connection_error(line.0);
+        let error = classify_connection_error(line.0);
         return Some(Parsed::Local(EventKind::PeerUnreachable { peer, error }));
     }
     None
 }
 
-fn slow(line: &mut Scan) -> Option<EventKind> {
+fn parse_slow_operation(line: &mut Scanner) -> Option<EventKind> {
     if line.eat("failed to send out heartbeat on time (exceeded the ") {
-        let heartbeat = duration(line.until(b" "))?;
-        line.tag(" timeout for ")?;
-        let silence = 2 * heartbeat + duration(line.until(b",)"))?;
+        let heartbeat = parse_go_duration(line.take_until(b" "))?;
+        line.expect_prefix(" timeout for ")?;
+        let silence = 2 * heartbeat + parse_go_duration(line.take_until(b",)"))?;
         let to = if line.eat(", to ") { line.id()? } else { 0 };
         return Some(EventKind::LateHeartbeat { to, silence });
     }
     if line.eat("sync duration of ") {
-        let took = duration(line.until(b","))?;
+        let took = parse_go_duration(line.take_until(b","))?;
         return Some(EventKind::SlowSync { took });
     }
-    line.tag("start to send database snapshot [index: ")?;
+    line.expect_prefix("start to send database snapshot [index: ")?;
     line.number()?;
-    let to = line.tag(", to ")?.id()?;
+    let to = line.expect_prefix(", to ")?.id()?;
     Some(EventKind::SnapshotStarted { to, bytes: 0 })
 }

@@ -1,62 +1,72 @@
 //! The gaps without a leader: before the first one, between two, and after the last.
-use super::Lead;
-use super::cause::refused_certificate;
-use super::causes::Loss;
+use super::Leadership;
+use super::causes::LeaderLoss;
+use super::finding_builder::find_certificate_error;
 use super::history::History;
 use super::processes::Exit;
 use crate::event::{ConnectionError, Event, EventKind, LogEnd};
-use crate::finding::{Certainty, Finding, Kind, Value};
+use crate::finding::{Certainty, Finding, FindingKind, Value};
 use crate::time::{SECOND, Time};
 
 /// A finding for each gap. Also sets when each leader was lost.
-pub(super) fn of(history: &History, leads: &mut [Lead]) -> Vec<Finding> {
+pub(super) fn find_gaps(history: &History, leaderships: &mut [Leadership]) -> Vec<Finding> {
     let mut found = Vec::new();
-    let first = leads.first();
-    if first.is_none_or(|lead| lead.elected) && !history.events.is_empty() {
-        let until = first.map(|lead| lead.from);
-        let cause = before_first_leader(history, first).and_then(|cause| {
+    let first = leaderships.first();
+    if first.is_none_or(|leadership| leadership.elected) && !history.events.is_empty() {
+        let until = first.map(|leadership| leadership.from);
+        let cause = find_initial_gap(history, first).and_then(|cause| {
             if cause.kind.is_harmless()
                 || is_majority_known(history, until.unwrap_or(history.end()))
             {
                 return Some(Finding { until, ..cause });
             }
             let mut members = (0..history.members.len()).filter(|at| history.has_log(*at));
-            let member = members.next().filter(|_| cause.kind != Kind::Unknown)?;
-            Some(cause.about(member).kept_out_until(until))
+            let member = members
+                .next()
+                .filter(|_| cause.kind != FindingKind::Unknown)?;
+            Some(cause.with_member(member).excluded_until(until))
         });
         found.extend(cause);
     }
-    for at in 0..leads.len() {
-        let next = leads.get(at + 1).cloned();
+    for at in 0..leaderships.len() {
+        let next = leaderships.get(at + 1).cloned();
         let until = next.as_ref().map(|next| next.from);
-        let lead = &mut leads[at];
-        let loss = Loss::of(history, lead, next.as_ref());
+        let leadership = &mut leaderships[at];
+        let loss = LeaderLoss::new(history, leadership, next.as_ref());
         let is_refuted = |cause: &Finding| {
             // The files begin during an election.
-            let starts_here = loss.until.since(history.start()) < history.election_timeout;
+            let is_at_start_of_logs = loss.until.since(history.start()) < history.election_timeout;
             let is_guess = matches!(
                 cause.kind,
-                Kind::StoodStill | Kind::Mute | Kind::Network | Kind::Unheard | Kind::Unknown
+                FindingKind::StoodStill
+                    | FindingKind::Mute
+                    | FindingKind::Network
+                    | FindingKind::Unheard
+                    | FindingKind::Unknown
             );
-            (cause.kind == Kind::Unknown && starts_here) || (is_guess && loss.is_followed(cause))
+            (cause.kind == FindingKind::Unknown && is_at_start_of_logs)
+                || (is_guess && loss.still_has_followers(cause))
         };
-        let cause = loss.cause().filter(|cause| !is_refuted(cause));
-        let end = cause.as_ref().map_or(loss.end(), |cause| Some(cause.from));
-        let end = end.map(|end| end.clamp(lead.from, until.unwrap_or(end).max(lead.from)));
+        let cause = loss.find_cause().filter(|cause| !is_refuted(cause));
+        let end = cause
+            .as_ref()
+            .map_or(loss.leader_exit_time(), |cause| Some(cause.from));
+        let end =
+            end.map(|end| end.clamp(leadership.from, until.unwrap_or(end).max(leadership.from)));
         let is_leaderless = cause.as_ref().is_some_and(|cause| {
             let has_start = loss.first_election.is_some()
-                || !matches!(cause.kind, Kind::Unheard | Kind::Unknown);
+                || !matches!(cause.kind, FindingKind::Unheard | FindingKind::Unknown);
             has_start && loss.is_leaderless(cause)
         });
         // Without lines of enough members, only what the leader itself wrote is sure.
-        let is_own = loss.has_log()
+        let is_reported_by_leader = loss.has_leader_log()
             && cause.as_ref().is_some_and(|cause| {
-                cause.member == Some(lead.leader)
-                    && !matches!(cause.kind, Kind::Unknown | Kind::Network)
+                cause.member == Some(leadership.leader)
+                    && !matches!(cause.kind, FindingKind::Unknown | FindingKind::Network)
             });
-        lead.ended = cause.is_none() || is_leaderless || is_own;
-        lead.until = end;
-        if let (Some(mut cause), Some(from), true) = (cause, end, lead.ended) {
+        leadership.ended = cause.is_none() || is_leaderless || is_reported_by_leader;
+        leadership.until = end;
+        if let (Some(mut cause), Some(from), true) = (cause, end, leadership.ended) {
             (cause.from, cause.until, cause.kept_out) = (from, until, !is_leaderless);
             found.push(cause);
         }
@@ -68,7 +78,7 @@ pub(super) fn of(history: &History, leads: &mut [Lead]) -> Vec<Finding> {
 fn is_majority_known(history: &History, at: Time) -> bool {
     let voters = history.voters(at);
     let is_known = |voter: &&usize| {
-        let mut events = history.events_of(**voter, history.start(), at);
+        let mut events = history.member_events(**voter, history.start(), at);
         let has_no_leader = |event: &Event| match &event.kind {
             EventKind::ProcessStarted | EventKind::RaftStarted { .. } => true,
             kind => shows_no_leader(kind),
@@ -79,10 +89,10 @@ fn is_majority_known(history: &History, at: Time) -> bool {
 }
 
 /// Why there was no leader before the first one, or none at all.
-fn before_first_leader(history: &History, first: Option<&Lead>) -> Option<Finding> {
-    let until = first.map_or(history.end(), |lead| lead.from);
+fn find_initial_gap(history: &History, first: Option<&Leadership>) -> Option<Finding> {
+    let until = first.map_or(history.end(), |leadership| leadership.from);
     let voters = history.voters(until);
-    let members = history.own_members();
+    let members = history.cluster_members();
     if members.is_empty() || (voters.len() <= 1 && first.is_some()) {
         return None;
     }
@@ -92,10 +102,10 @@ fn before_first_leader(history: &History, first: Option<&Lead>) -> Option<Findin
         .filter(|from| *from <= until)
         .collect();
     starts.sort_unstable();
-    let mut events = history.between(history.start(), until).iter();
-    let sign = events.find(|event| shows_no_leader(&event.kind));
+    let mut events = history.events_between(history.start(), until).iter();
+    let evidence = events.find(|event| shows_no_leader(&event.kind));
     // If the files begin later, there may have been a leader until a line shows that there is none.
-    let from = starts.first().copied().or(sign.map(|event| event.at))?;
+    let from = starts.first().copied().or(evidence.map(|event| event.at))?;
     if starts.is_empty() && first.is_some() && until.since(from) < history.election_timeout {
         // The files begin during an election.
         return None;
@@ -108,40 +118,46 @@ fn before_first_leader(history: &History, first: Option<&Lead>) -> Option<Findin
         return None;
     }
     let needed = voters.len() / 2 + 1;
-    if first.is_none() && starts.len() < needed && sign.is_none() {
+    if first.is_none() && starts.len() < needed && evidence.is_none() {
         return None;
     }
     let limit = 5 * history.election_timeout + 2 * SECOND;
-    let events = history.between(from, until);
+    let events = history.events_between(from, until);
     if let Some(&majority_start) = starts.get(needed - 1)
         && until.since(majority_start) <= limit
     {
         let mut lines = vec![events.iter().find(|event| event.member.is_some())?.place];
-        lines.extend(first.map(|lead| lead.line));
+        lines.extend(first.map(|leadership| leadership.line));
         let waited = Some(majority_start.since(from)).filter(|waited| *waited > limit);
-        let found = Finding::new(Kind::NoLeaderYet, from, lines)
-            .value("next", first.map(|lead| Value::Member(lead.leader)));
-        return Some(found.value("waited", waited.map(Value::Duration)));
+        let found = Finding::new(FindingKind::NoLeaderYet, from, lines).with_value(
+            "next",
+            first.map(|leadership| Value::Member(leadership.leader)),
+        );
+        return Some(found.with_value("waited", waited.map(Value::Duration)));
     }
     if first.is_none()
-        && let Some(refused) = refused_certificate(history, from, until)
+        && let Some(rejection) = find_certificate_error(history, from, until)
     {
-        return Some(Finding { from, ..refused });
+        return Some(Finding { from, ..rejection });
     }
-    if let Some((kind, lines, mut peers)) = unreachable(history, from, until, &voters) {
-        let (asker, attempts) = attempts(history, from, until);
-        peers.retain(|peer| Some(*peer) != asker);
-        let only = (peers.len() == 1).then(|| peers[0]);
+    if let Some((kind, lines, mut peers)) = find_unreachable_peers(history, from, until, &voters) {
+        let (candidate, election_count) = most_active_candidate(history, from, until);
+        peers.retain(|peer| Some(*peer) != candidate);
+        let only_peer = (peers.len() == 1).then(|| peers[0]);
         let found = Finding::new(kind, from, lines)
-            .count("count", attempts)
-            .value("peers", Value::Members(peers));
-        return Some(found.about(only).value("asker", asker.map(Value::Member)));
+            .with_repeat_count("count", election_count)
+            .with_value("peers", Value::Members(peers));
+        return Some(
+            found
+                .with_member(only_peer)
+                .with_value("asker", candidate.map(Value::Member)),
+        );
     }
     let kind = match !starts.is_empty() && until.since(from) <= limit {
-        true => Kind::NoLeaderYet,
-        false => Kind::Unknown,
+        true => FindingKind::NoLeaderYet,
+        false => FindingKind::Unknown,
     };
-    Some(Finding::new(kind, from, vec![events.first()?.place]).sure(Certainty::Likely))
+    Some(Finding::new(kind, from, vec![events.first()?.place]).with_certainty(Certainty::Likely))
 }
 
 fn shows_no_leader(kind: &EventKind) -> bool {
@@ -154,9 +170,9 @@ fn shows_no_leader(kind: &EventKind) -> bool {
 }
 
 /// The member that started the most elections, and their number.
-fn attempts(history: &History, from: Time, until: Time) -> (Option<usize>, u64) {
+fn most_active_candidate(history: &History, from: Time, until: Time) -> (Option<usize>, u64) {
     let mut counts = vec![0_u64; history.members.len()];
-    for event in history.between(from, until) {
+    for event in history.events_between(from, until) {
         if let (Some(member), EventKind::ElectionStarted { times, .. }) =
             (event.member, &event.kind)
         {
@@ -168,16 +184,23 @@ fn attempts(history: &History, from: Time, until: Time) -> (Option<usize>, u64) 
     (member, max)
 }
 
-type Reason = (Kind, Vec<crate::event::Place>, Vec<usize>);
+type Reason = (FindingKind, Vec<crate::event::LineLocation>, Vec<usize>);
 
 /// Members that could not be reached, if the others are no majority without them.
-fn unreachable(history: &History, from: Time, until: Time, voters: &[usize]) -> Option<Reason> {
+fn find_unreachable_peers(
+    history: &History,
+    from: Time,
+    until: Time,
+    voters: &[usize],
+) -> Option<Reason> {
     let mut peers: Vec<usize> = Vec::new();
     let mut lines = Vec::new();
-    let has_lines = |peer: usize| history.events_of(peer, from, until).next().is_some();
-    for event in history.between(from, until) {
+    let has_lines = |peer: usize| history.member_events(peer, from, until).next().is_some();
+    for event in history.events_between(from, until) {
         match event.kind {
-            EventKind::PeerUnreachable { peer, error } if let Some(peer) = history.member(peer) => {
+            EventKind::PeerUnreachable { peer, error }
+                if let Some(peer) = history.member_index(peer) =>
+            {
                 let counts = match error {
                     ConnectionError::ShuttingDown | ConnectionError::Other => false,
                     // Once a peer runs, it no longer refuses connections, but a firewall may still drop them.
@@ -190,7 +213,7 @@ fn unreachable(history: &History, from: Time, until: Time, voters: &[usize]) -> 
                 }
             }
             EventKind::ClusterMismatch { .. } => {
-                return Some((Kind::WrongCluster, vec![event.place], Vec::new()));
+                return Some((FindingKind::WrongCluster, vec![event.place], Vec::new()));
             }
             _ => {}
         }
@@ -202,7 +225,7 @@ fn unreachable(history: &History, from: Time, until: Time, voters: &[usize]) -> 
     let (term, index) = (1, voters.len() as u64);
     let mut processes = history.processes.iter().flatten();
     match processes.any(|process| process.recovered > Some(LogEnd { term, index })) {
-        true => Some((Kind::QuorumLost, lines, peers)),
-        false => Some((Kind::NeverReachable, lines, peers)),
+        true => Some((FindingKind::QuorumLost, lines, peers)),
+        false => Some((FindingKind::NeverReachable, lines, peers)),
     }
 }

@@ -2,17 +2,19 @@
 use super::history::History;
 use super::processes::Exit;
 use super::{Silence, Span, Vote};
-use crate::event::{Answer, EventKind, Role};
+use crate::event::{EventKind, Role, VoteOutcome};
 use crate::time::Time;
 use std::collections::BTreeMap;
 
 /// The roles of each member, as it saw them itself.
-pub(super) fn spans(history: &History) -> Vec<Span> {
+pub(super) fn find_spans(history: &History) -> Vec<Span> {
     let mut spans: Vec<Span> = Vec::new();
     for member in 0..history.members.len() {
-        let mut own: Vec<Span> = Vec::new();
-        for event in history.events_of(member, history.start(), history.end()) {
-            let (role, known) = own.last().map_or((None, 0), |last| (last.role, last.term));
+        let mut member_spans: Vec<Span> = Vec::new();
+        for event in history.member_events(member, history.start(), history.end()) {
+            let (role, known) = member_spans
+                .last()
+                .map_or((None, 0), |last| (last.role, last.term));
             let (role, term, leader) = match event.kind {
                 EventKind::ProcessStarted | EventKind::RaftStarted { .. } => {
                     (Role::Follower, known, None)
@@ -21,7 +23,7 @@ pub(super) fn spans(history: &History) -> Vec<Span> {
                     (role, term, (role == Role::Leader).then_some(member))
                 }
                 EventKind::LeaderChanged { leader, term, .. } => {
-                    let leader = leader.and_then(|id| history.member(id));
+                    let leader = leader.and_then(|id| history.member_index(id));
                     (role.unwrap_or(Role::Follower), term.max(known), leader)
                 }
                 _ => continue,
@@ -34,22 +36,22 @@ pub(super) fn spans(history: &History) -> Vec<Span> {
                 term,
                 leader,
             };
-            push_span(&mut own, next);
+            push_span(&mut member_spans, next);
         }
         for process in history.processes[member]
             .iter()
             .filter(|process| process.exit != Exit::None)
         {
-            insert_downtime(&mut own, process.until);
+            insert_downtime(&mut member_spans, process.until);
         }
-        spans.append(&mut own);
+        spans.append(&mut member_spans);
     }
     spans.sort_by_key(|span| (span.from, span.member));
     spans
 }
 
-fn push_span(own: &mut Vec<Span>, next: Span) {
-    if let Some(last) = own.last_mut() {
+fn push_span(member_spans: &mut Vec<Span>, next: Span) {
+    if let Some(last) = member_spans.last_mut() {
         if (last.role, last.term, last.leader) == (next.role, next.term, next.leader) {
             return;
         }
@@ -59,39 +61,39 @@ fn push_span(own: &mut Vec<Span>, next: Span) {
         }
         last.until = Some(next.from);
     }
-    own.push(next);
+    member_spans.push(next);
 }
 
 /// Inserts the time after a process ended, in which the member has no role.
-fn insert_downtime(own: &mut Vec<Span>, at: Time) {
-    let Some(index) = own.iter().rposition(|span| span.from <= at) else {
+fn insert_downtime(member_spans: &mut Vec<Span>, at: Time) {
+    let Some(index) = member_spans.iter().rposition(|span| span.from <= at) else {
         return;
     };
     let down = Span {
         from: at,
         role: None,
         leader: None,
-        ..own[index]
+        ..member_spans[index]
     };
-    own[index].until = Some(at);
-    own.insert(index + 1, down);
+    member_spans[index].until = Some(at);
+    member_spans.insert(index + 1, down);
 }
 
 /// Requests for votes with their answers, from the log of either side.
-pub(super) fn votes(history: &History) -> Vec<Vote> {
+pub(super) fn find_votes(history: &History) -> Vec<Vote> {
     let mut votes: BTreeMap<(u64, bool, usize, usize), Vote> = BTreeMap::new();
     for event in &history.events {
-        let Some(own) = event.member else { continue };
+        let Some(author) = event.member else { continue };
         let (candidate, voter, term, pre) = match event.kind {
             EventKind::VoteRequested { to, term, pre, .. } => {
-                (Some(own), history.member(to), term, pre)
+                (Some(author), history.member_index(to), term, pre)
             }
             EventKind::VoteAnswered { to, term, pre, .. } => {
-                (history.member(to), Some(own), term, pre)
+                (history.member_index(to), Some(author), term, pre)
             }
             EventKind::AnswerReceived {
                 from, term, pre, ..
-            } => (Some(own), history.member(from), term, pre),
+            } => (Some(author), history.member_index(from), term, pre),
             _ => continue,
         };
         let (Some(candidate), Some(voter)) = (candidate, voter) else {
@@ -113,7 +115,7 @@ pub(super) fn votes(history: &History) -> Vec<Vote> {
             EventKind::VoteRequested { .. } => vote.asked = Some(event.at),
             EventKind::VoteAnswered { answer, .. } => vote.answer = Some((event.at, answer)),
             EventKind::AnswerReceived { granted, .. } if vote.answer.is_none() => {
-                vote.answer = Some((event.at, Answer::of(granted)));
+                vote.answer = Some((event.at, VoteOutcome::from_granted(granted)));
             }
             _ => {}
         }
@@ -124,7 +126,7 @@ pub(super) fn votes(history: &History) -> Vec<Vote> {
 }
 
 /// Silences of at least an election timeout, as the members themselves logged them.
-pub(super) fn silences(history: &History) -> Vec<Silence> {
+pub(super) fn find_silences(history: &History) -> Vec<Silence> {
     let mut silences: Vec<Silence> = Vec::new();
     for event in &history.events {
         let (

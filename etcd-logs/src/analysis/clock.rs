@@ -1,7 +1,7 @@
 //! Aligns clocks. No request is answered before it is sent, so each vote limits how far two clocks can differ.
 use super::roster::Roster;
 use crate::collector::Collector;
-use crate::event::{Answer, EventKind};
+use crate::event::{EventKind, VoteOutcome};
 use crate::time::{MS, SECOND, Time};
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
@@ -10,25 +10,27 @@ use std::collections::BTreeMap;
 const TOLERANCE: (i64, i64) = (20 * MS, 1_100 * MS);
 
 /// Time zones differ by multiples of this.
-const ZONE: i64 = 900 * SECOND;
+const TIME_ZONE_STEP: i64 = 900 * SECOND;
 
 /// Minimum and maximum of how far the second member's clock is ahead of the first one's.
 type Bounds = BTreeMap<(usize, usize), (i64, i64)>;
 
 /// How far each member's clock is ahead, in microseconds.
-pub(super) fn align(collector: &Collector, roster: &Roster) -> Vec<i64> {
-    let bounds = bounds(collector, roster);
-    let tolerance = if collector.coarse {
+pub(super) fn estimate_offsets(collector: &Collector, roster: &Roster) -> Vec<i64> {
+    let bounds = collect_bounds(collector, roster);
+    let tolerance = if collector.has_coarse_timestamps {
         TOLERANCE.1
     } else {
         TOLERANCE.0
     };
     let count = roster.members.len();
-    let mut ahead = vec![0_i64; count];
+    let mut offsets = vec![0_i64; count];
     // The group of each member. Within a group the clocks are already aligned.
     let mut groups: Vec<usize> = (0..count).collect();
-    while let Some((first, second, difference)) = surest(&bounds, tolerance, &ahead, &groups) {
-        for (clock, group) in ahead.iter_mut().zip(&mut groups) {
+    while let Some((first, second, difference)) =
+        most_certain_pair(&bounds, tolerance, &offsets, &groups)
+    {
+        for (clock, group) in offsets.iter_mut().zip(&mut groups) {
             if *group == second {
                 (*clock, *group) = (*clock + difference, first);
             }
@@ -36,32 +38,32 @@ pub(super) fn align(collector: &Collector, roster: &Roster) -> Vec<i64> {
     }
     // Most clocks are right, so the median is.
     let has_log = |at: &usize| roster.members[*at].has_log;
-    let mut all: Vec<i64> = (0..count).filter(has_log).map(|at| ahead[at]).collect();
+    let mut all: Vec<i64> = (0..count).filter(has_log).map(|at| offsets[at]).collect();
     all.sort_unstable();
     let median = all
         .get(all.len().saturating_sub(1) / 2)
         .copied()
         .unwrap_or(0);
-    ahead.iter_mut().for_each(|clock| *clock -= median);
-    ahead
+    offsets.iter_mut().for_each(|clock| *clock -= median);
+    offsets
 }
 
 /// The two groups whose difference is most certain, and how far the second one is ahead. Exact bounds come first, then clocks that
 /// may be equal, then the narrowest bounds.
-fn surest(
+fn most_certain_pair(
     bounds: &Bounds,
     tolerance: i64,
-    ahead: &[i64],
+    offsets: &[i64],
     groups: &[usize],
 ) -> Option<(usize, usize, i64)> {
-    let mut between = Bounds::new();
+    let mut group_bounds = Bounds::new();
     for (&(a, b), &(min, max)) in bounds {
-        let shift = ahead[a] - ahead[b];
+        let shift = offsets[a] - offsets[b];
         let (min, max) = (
             min.saturating_add(if min == i64::MIN { 0 } else { shift }),
             max.saturating_add(if max == i64::MAX { 0 } else { shift }),
         );
-        narrow(&mut between, groups[a], groups[b], min, max);
+        narrow(&mut group_bounds, groups[a], groups[b], min, max);
     }
     let uncertainty = |(min, max): (i64, i64)| {
         let is_closed = min > i64::MIN && max < i64::MAX;
@@ -75,10 +77,10 @@ fn surest(
         };
         (rank, width)
     };
-    let (&(first, second), &(min, max)) = between
+    let (&(first, second), &(min, max)) = group_bounds
         .iter()
         .min_by_key(|(_, bounds)| uncertainty(**bounds))?;
-    Some((first, second, difference(min, max, tolerance)))
+    Some((first, second, likeliest_offset(min, max, tolerance)))
 }
 
 /// Notes that the second clock is ahead of the first one by `min` to `max`. Each pair is kept once, the smaller index first.
@@ -98,7 +100,7 @@ fn narrow(bounds: &mut Bounds, first: usize, second: usize, min: i64, max: i64) 
 }
 
 /// The most likely difference within the bounds: zero if the clocks may be equal.
-fn difference(min: i64, max: i64, tolerance: i64) -> i64 {
+fn likeliest_offset(min: i64, max: i64, tolerance: i64) -> i64 {
     if min <= tolerance && max >= -tolerance {
         return 0;
     }
@@ -109,9 +111,9 @@ fn difference(min: i64, max: i64, tolerance: i64) -> i64 {
     }
 }
 
-fn bounds(collector: &Collector, roster: &Roster) -> Bounds {
-    let mut asked: BTreeMap<(usize, usize, u64), Time> = BTreeMap::new();
-    let mut answered: BTreeMap<(usize, usize, u64), Time> = BTreeMap::new();
+fn collect_bounds(collector: &Collector, roster: &Roster) -> Bounds {
+    let mut requested: BTreeMap<(usize, usize, u64), Time> = BTreeMap::new();
+    let mut responded: BTreeMap<(usize, usize, u64), Time> = BTreeMap::new();
     let mut received: BTreeMap<(usize, usize, u64), Time> = BTreeMap::new();
     let mut elected: BTreeMap<u64, (usize, Time)> = BTreeMap::new();
     let mut followers: Vec<(usize, u64, Time)> = Vec::new();
@@ -119,7 +121,7 @@ fn bounds(collector: &Collector, roster: &Roster) -> Bounds {
         let Some(member) = roster.author(collector, record.author) else {
             continue;
         };
-        if roster.is_elsewhere(collector, record) {
+        if roster.is_from_other_cluster(collector, record) {
             continue;
         }
         match record.kind {
@@ -129,24 +131,24 @@ fn bounds(collector: &Collector, roster: &Roster) -> Bounds {
                 term,
                 pre: false,
                 ..
-            } if let Some(to) = roster.member(to) => {
-                asked.entry((member, to, term)).or_insert(record.at);
+            } if let Some(to) = roster.member_index(to) => {
+                requested.entry((member, to, term)).or_insert(record.at);
             }
             EventKind::VoteAnswered {
                 to,
                 term,
                 pre: false,
-                answer: Answer::Granted | Answer::Refused,
+                answer: VoteOutcome::Granted | VoteOutcome::Refused,
                 ..
-            } if let Some(to) = roster.member(to) => {
-                answered.entry((to, member, term)).or_insert(record.at);
+            } if let Some(to) = roster.member_index(to) => {
+                responded.entry((to, member, term)).or_insert(record.at);
             }
             EventKind::AnswerReceived {
                 from,
                 term,
                 pre: false,
                 ..
-            } if let Some(from) = roster.member(from) => {
+            } if let Some(from) = roster.member_index(from) => {
                 received.insert((member, from, term), record.at);
             }
             _ if let Some(term) = record.kind.elected_term() => {
@@ -161,13 +163,13 @@ fn bounds(collector: &Collector, roster: &Roster) -> Bounds {
         }
     }
     let mut bounds = Bounds::new();
-    for (pair, at) in &answered {
-        let (asker, voter, ..) = *pair;
-        if let Some(asked) = asked.get(pair) {
+    for (pair, at) in &responded {
+        let (candidate, voter, ..) = *pair;
+        if let Some(requested) = requested.get(pair) {
             let min = received
                 .get(pair)
                 .map_or(i64::MIN, |received| at.since(*received));
-            narrow(&mut bounds, asker, voter, min, at.since(*asked));
+            narrow(&mut bounds, candidate, voter, min, at.since(*requested));
         }
     }
     // Each follower with its leader, and how much later than that one it logged the election.
@@ -191,7 +193,7 @@ fn bounds(collector: &Collector, roster: &Roster) -> Bounds {
     let from_votes = bounds.clone();
     for (leader, member, difference) in followers {
         let known = from_votes.get(&(leader.min(member), leader.max(member)));
-        let zone = (difference + ZONE / 2).div_euclid(ZONE) * ZONE;
+        let zone = (difference + TIME_ZONE_STEP / 2).div_euclid(TIME_ZONE_STEP) * TIME_ZONE_STEP;
         let is_other_zone = zone != 0 && difference.abs_diff(zone) < 5 * SECOND as u64;
         if is_other_zone && known.is_none_or(|(min, max)| *min == i64::MIN || *max == i64::MAX) {
             narrow(&mut bounds, leader, member, zone - SECOND, zone + SECOND);

@@ -1,7 +1,7 @@
 //! Torn, reordered, duplicated and foreign lines cause neither a panic nor a false leader.
 mod support;
 
-use etcd_logs::{Language, Reader, Story};
+use etcd_logs::{Analysis, Language, Reader};
 use proptest::prelude::*;
 use proptest::sample::Index;
 use std::collections::BTreeSet;
@@ -16,24 +16,24 @@ struct Recording {
     leaders: BTreeSet<(u64, u64)>,
 }
 
-fn leaders(story: &Story) -> BTreeSet<(u64, u64)> {
-    let leads = story.leaders.iter();
-    leads
-        .map(|lead| (lead.term, story.members[lead.leader].id))
+fn leaders(analysis: &Analysis) -> BTreeSet<(u64, u64)> {
+    let leaderships = analysis.leaders.iter();
+    leaderships
+        .map(|leadership| (leadership.term, analysis.members[leadership.leader].id))
         .collect()
 }
 
 static RECORDINGS: LazyLock<[Recording; 3]> = LazyLock::new(|| {
     NAMES.map(recording).map(|files| Recording {
         lines: texts(&files).concat().lines().map(Vec::from).collect(),
-        leaders: leaders(&read(&files).story()),
+        leaders: leaders(&read(&files).analysis()),
     })
 });
 
 #[derive(Clone, Debug)]
 enum Edit {
-    CutEnd(Index, Index),
-    CutStart(Index, Index),
+    TruncateEnd(Index, Index),
+    TruncateStart(Index, Index),
     Join(Index),
     Duplicate(Index),
     Swap(Index, Index),
@@ -41,11 +41,11 @@ enum Edit {
     Insert(Index, Vec<u8>),
 }
 
-fn edit() -> impl Strategy<Value = Edit> {
+fn any_edit() -> impl Strategy<Value = Edit> {
     let at = any::<Index>;
     prop_oneof![
-        (at(), at()).prop_map(|(line, byte)| Edit::CutEnd(line, byte)),
-        (at(), at()).prop_map(|(line, byte)| Edit::CutStart(line, byte)),
+        (at(), at()).prop_map(|(line, byte)| Edit::TruncateEnd(line, byte)),
+        (at(), at()).prop_map(|(line, byte)| Edit::TruncateStart(line, byte)),
         at().prop_map(Edit::Join),
         at().prop_map(Edit::Duplicate),
         (at(), at()).prop_map(|(one, other)| Edit::Swap(one, other)),
@@ -58,12 +58,12 @@ fn edit() -> impl Strategy<Value = Edit> {
 fn apply(lines: &mut Vec<Vec<u8>>, edit: Edit) {
     let count = lines.len();
     match edit {
-        Edit::CutEnd(line, byte) => {
+        Edit::TruncateEnd(line, byte) => {
             let line = &mut lines[line.index(count)];
             let length = byte.index(line.len() + 1);
             line.truncate(length);
         }
-        Edit::CutStart(line, byte) => {
+        Edit::TruncateStart(line, byte) => {
             let line = &mut lines[line.index(count)];
             let length = byte.index(line.len() + 1);
             line.drain(..length);
@@ -90,25 +90,25 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(200))]
 
     #[test]
-    fn damaged_logs_show_no_false_leader(which in 0..NAMES.len(), edits in prop::collection::vec(edit(), 1..200), piece in 1_usize..5_000) {
-        let recording = &RECORDINGS[which];
+    fn damaged_logs_show_no_false_leader(recording_index in 0..NAMES.len(), edits in prop::collection::vec(any_edit(), 1..200), chunk_size in 1_usize..5_000) {
+        let recording = &RECORDINGS[recording_index];
         let mut lines = recording.lines.clone();
         for edit in edits {
             apply(&mut lines, edit);
         }
         let mut reader = Reader::default();
         reader.open("all.log", Some(1_797_620_000_000));
-        for piece in lines.join(&b'\n').chunks(piece) {
-            reader.push(piece);
+        for chunk in lines.join(&b'\n').chunks(chunk_size) {
+            reader.push(chunk);
         }
         reader.close();
-        let story = reader.story();
-        let found = leaders(&story);
-        let invented: Vec<_> = found.difference(&recording.leaders).collect();
-        prop_assert!(invented.is_empty(), "{invented:x?}");
-        for finding in &story.findings {
-            story.say(finding, Language::Chinese);
-            story.scenario(finding);
+        let analysis = reader.analysis();
+        let found = leaders(&analysis);
+        let false_leaders: Vec<_> = found.difference(&recording.leaders).collect();
+        prop_assert!(false_leaders.is_empty(), "{false_leaders:x?}");
+        for finding in &analysis.findings {
+            analysis.explain(finding, Language::Chinese);
+            analysis.scenario(finding);
         }
     }
 
@@ -117,6 +117,6 @@ proptest! {
         let mut reader = Reader::default();
         reader.push(&bytes);
         reader.close();
-        reader.story();
+        reader.analysis();
     }
 }

@@ -20,11 +20,11 @@ pub(super) struct Roster {
 type Names = Vec<(u64, Box<[u8]>)>;
 
 impl Roster {
-    pub fn of(collector: &Collector) -> Self {
-        let authors = authors(collector);
-        let mut names = names(collector);
-        let groups = groups(collector, &authors);
-        let leaders = leaders(collector);
+    pub fn new(collector: &Collector) -> Self {
+        let authors = count_lines_by_id(collector);
+        let mut names = collect_names(collector);
+        let groups = group_members(collector, &authors);
+        let leaders = leader_ids(collector);
         let weight = |group: &BTreeSet<u64>| {
             let with_log = group.iter().filter(|id| authors.contains_key(id));
             let lines: u64 = group.iter().filter_map(|id| authors.get(id)).sum();
@@ -51,18 +51,18 @@ impl Roster {
                 }
             }
         }
-        add_nameless(collector, &mut members, &mut names);
+        add_members_without_id(collector, &mut members, &mut names);
         members.sort_by_key(|member| (member.name.is_none(), member.name.clone(), member.id));
         let by_id = members.iter().map(|member| member.id).zip(0..).collect();
         let mut roster = Self {
             timers: vec![Timers::default(); members.len()],
-            cluster: cluster(collector),
+            cluster: main_cluster(collector),
             members,
             by_id,
             names,
         };
         for block in collector.unmixed_blocks() {
-            if let Some(member) = roster.block(block) {
+            if let Some(member) = roster.block_author(block) {
                 roster.members[member].has_log = true;
                 roster.timers[member].update(block.timers);
             }
@@ -70,7 +70,7 @@ impl Roster {
         roster
     }
 
-    pub fn member(&self, id: u64) -> Option<usize> {
+    pub fn member_index(&self, id: u64) -> Option<usize> {
         self.by_id.get(&id).copied()
     }
 
@@ -78,49 +78,52 @@ impl Roster {
     pub fn author(&self, collector: &Collector, author: Author) -> Option<usize> {
         let source = |at: u32| &collector.sources[at as usize];
         match author {
-            Author::Id(id) => self.member(id),
+            Author::Id(id) => self.member_index(id),
             Author::Block(at, block) | Author::Named(at, block, _) if !source(at).mixed => {
-                self.block(source(at).blocks.get(block as usize)?)
+                self.block_author(source(at).blocks.get(block as usize)?)
             }
-            Author::Named(.., name) => self.by_name(&collector.names[name as usize]),
+            Author::Named(.., name) => self.member_by_name(&collector.names[name as usize]),
             Author::Block(..) => None,
         }
     }
 
     /// Whether a record is about an election in another cluster: a member that lost its data may found one, and keep its id.
-    pub fn is_elsewhere(&self, collector: &Collector, record: &Record) -> bool {
-        let is_vote = matches!(
+    pub fn is_from_other_cluster(&self, collector: &Collector, record: &Record) -> bool {
+        let is_election_event = matches!(
             record.kind,
             EventKind::Voters(_)
                 | EventKind::ElectionStarted { .. }
                 | EventKind::RoleChanged { .. }
                 | EventKind::LeaderChanged { .. }
         );
-        let Some(member) = self.author(collector, record.author).filter(|_| is_vote) else {
+        let Some(member) = self
+            .author(collector, record.author)
+            .filter(|_| is_election_event)
+        else {
             return false;
         };
         let Member { id, foreign, .. } = self.members[member];
-        let before = collector.joined.iter();
+        let before = collector.cluster_joins.iter();
         let latest = before
-            .filter(|joined| joined.1 == id && joined.0 <= record.at)
-            .max_by_key(|joined| joined.0);
-        !foreign && latest.is_some_and(|joined| Some(joined.2) != self.cluster)
+            .filter(|join| join.1 == id && join.0 <= record.at)
+            .max_by_key(|join| join.0);
+        !foreign && latest.is_some_and(|join| Some(join.2) != self.cluster)
     }
 
-    fn block(&self, block: &Block) -> Option<usize> {
-        let by_id = block.id.and_then(|id| self.member(id));
-        by_id.or_else(|| self.by_name(block.name.as_ref()?))
+    fn block_author(&self, block: &Block) -> Option<usize> {
+        let by_id = block.id.and_then(|id| self.member_index(id));
+        by_id.or_else(|| self.member_by_name(block.name.as_ref()?))
     }
 
     /// The last member that had a name.
-    fn by_name(&self, name: &[u8]) -> Option<usize> {
+    fn member_by_name(&self, name: &[u8]) -> Option<usize> {
         let mut ids = self.names.iter().rev();
-        ids.find_map(|(id, other)| (**other == *name).then(|| self.member(*id))?)
+        ids.find_map(|(id, other)| (**other == *name).then(|| self.member_index(*id))?)
     }
 }
 
 /// Adds members whose id no line contains, because their processes fail before they know it. They are numbered from 0.
-fn add_nameless(collector: &Collector, members: &mut Vec<Member>, names: &mut Names) {
+fn add_members_without_id(collector: &Collector, members: &mut Vec<Member>, names: &mut Names) {
     for record in &collector.records {
         let (EventKind::ProcessFailed(_), Author::Block(source, block)) =
             (&record.kind, record.author)
@@ -148,20 +151,20 @@ fn add_nameless(collector: &Collector, members: &mut Vec<Member>, names: &mut Na
 }
 
 /// The cluster that most members belonged to; of several the first one.
-fn cluster(collector: &Collector) -> Option<u64> {
+fn main_cluster(collector: &Collector) -> Option<u64> {
     let size = |cluster: u64| {
-        let members = collector.joined.iter().filter(|joined| joined.2 == cluster);
-        members
-            .map(|joined| joined.1)
-            .collect::<BTreeSet<_>>()
-            .len()
+        let members = collector
+            .cluster_joins
+            .iter()
+            .filter(|join| join.2 == cluster);
+        members.map(|join| join.1).collect::<BTreeSet<_>>().len()
     };
-    let clusters = collector.joined.iter().map(|joined| joined.2);
+    let clusters = collector.cluster_joins.iter().map(|join| join.2);
     clusters.rev().max_by_key(|cluster| size(*cluster))
 }
 
 /// The ids of members that wrote lines, with their number. An id that lost its first digits in a torn line is left out.
-fn authors(collector: &Collector) -> BTreeMap<u64, u64> {
+fn count_lines_by_id(collector: &Collector) -> BTreeMap<u64, u64> {
     let mut lines = BTreeMap::new();
     for record in &collector.records {
         if let Author::Id(id) = record.author {
@@ -172,17 +175,17 @@ fn authors(collector: &Collector) -> BTreeMap<u64, u64> {
         block.id.map(|id| lines.entry(id).or_insert(1));
     }
     let texts: Vec<_> = lines.keys().map(|id| format!("{id:x}")).collect();
-    let torn = |id: u64| {
+    let is_truncated = |id: u64| {
         let text = format!("{id:x}");
-        let part_of = |whole: &String| whole.len() > text.len() && whole.ends_with(&text);
-        !is_listed(collector, id) && texts.iter().any(part_of)
+        let is_suffix_of = |whole: &String| whole.len() > text.len() && whole.ends_with(&text);
+        !is_listed(collector, id) && texts.iter().any(is_suffix_of)
     };
-    lines.retain(|id, _| *id != 0 && !torn(*id));
+    lines.retain(|id, _| *id != 0 && !is_truncated(*id));
     lines
 }
 
 /// The ids of members that were elected.
-fn leaders(collector: &Collector) -> BTreeSet<u64> {
+fn leader_ids(collector: &Collector) -> BTreeSet<u64> {
     let records = collector.records.iter();
     let elected = records.filter_map(|record| match (&record.kind, record.author) {
         (kind, Author::Id(id)) if kind.elected_term().is_some() => Some(id),
@@ -203,19 +206,19 @@ fn is_listed(collector: &Collector, id: u64) -> bool {
 }
 
 /// Groups members that are connected by a configuration, a leader, a vote, a stream or a cluster id.
-fn groups(collector: &Collector, authors: &BTreeMap<u64, u64>) -> Vec<BTreeSet<u64>> {
+fn group_members(collector: &Collector, authors: &BTreeMap<u64, u64>) -> Vec<BTreeSet<u64>> {
     let mut groups: Vec<BTreeSet<u64>> = Vec::new();
     let mut seen = BTreeSet::new();
     let mut join = |ids: BTreeSet<u64>| {
         if ids.is_empty() || !seen.insert(ids.clone()) {
             return;
         }
-        let (mut joined, apart): (Vec<_>, Vec<_>) = std::mem::take(&mut groups)
+        let (mut overlapping, disjoint): (Vec<_>, Vec<_>) = std::mem::take(&mut groups)
             .into_iter()
             .partition(|group| !group.is_disjoint(&ids));
-        joined.push(ids);
-        groups = apart;
-        groups.push(joined.into_iter().flatten().collect());
+        overlapping.push(ids);
+        groups = disjoint;
+        groups.push(overlapping.into_iter().flatten().collect());
     };
     for record in &collector.records {
         let id = match record.author {
@@ -265,8 +268,8 @@ fn groups(collector: &Collector, authors: &BTreeMap<u64, u64>) -> Vec<BTreeSet<u
 }
 
 /// Names of members: as they published them, then by their addresses, then by the block in which their id occurs.
-fn names(collector: &Collector) -> Names {
-    let mut names = collector.published.clone();
+fn collect_names(collector: &Collector) -> Names {
+    let mut names = collector.published_names.clone();
     for (id, address) in &collector.addresses {
         if let Some(name) = collector.names_by_address.get(address) {
             names.push((*id, name.clone()));

@@ -1,9 +1,9 @@
 //! All events in order of time, with the queries that the analysis needs.
 use super::processes::{self, Process};
 use super::roster::Roster;
-use super::{Lead, Member, clock};
+use super::{Leadership, Member, clock};
 use crate::collector::{Collector, Quote};
-use crate::event::{Event, EventKind, Place, Role};
+use crate::event::{Event, EventKind, LineLocation, Role};
 use crate::message::Timers;
 use crate::time::{MS, SECOND, Time};
 use std::collections::{BTreeMap, BTreeSet};
@@ -15,15 +15,15 @@ pub(super) struct History {
     pub election_timeout: i64,
     pub heartbeat_interval: i64,
     /// The words of some lines.
-    pub quotes: BTreeMap<Place, Quote>,
+    pub quotes: BTreeMap<LineLocation, Quote>,
     /// Whether members ask whether they could win before they stand for election.
     pub pre_vote: bool,
     /// Files that mix members whose lines cannot be told apart.
-    pub mixed: BTreeSet<u32>,
+    pub mixed_files: BTreeSet<u32>,
     /// How far timestamps may be off, in microseconds: some logs have whole seconds.
     pub precision: i64,
     /// The leaders; empty until they are determined.
-    pub leads: Vec<Lead>,
+    pub leaderships: Vec<Leadership>,
     /// The processes of each member, in order of time.
     pub processes: Vec<Vec<Process>>,
     /// The id of the cluster that most members belong to.
@@ -33,24 +33,24 @@ pub(super) struct History {
 }
 
 impl History {
-    pub fn of(collector: &Collector) -> Self {
-        let mut roster = Roster::of(collector);
-        let ahead = clock::align(collector, &roster);
-        for (member, ahead) in roster.members.iter_mut().zip(&ahead) {
-            member.clock = *ahead;
+    pub fn new(collector: &Collector) -> Self {
+        let mut roster = Roster::new(collector);
+        let offsets = clock::estimate_offsets(collector, &roster);
+        for (member, offset) in roster.members.iter_mut().zip(&offsets) {
+            member.clock = *offset;
         }
         let mut events: Vec<Event> = collector
             .records
             .iter()
-            .filter(|record| !roster.is_elsewhere(collector, record))
+            .filter(|record| !roster.is_from_other_cluster(collector, record))
             .map(|record| {
                 let member = roster.author(collector, record.author);
-                let ahead = member.map_or(0, |member| ahead[member]);
+                let offset = member.map_or(0, |member| offsets[member]);
                 Event {
-                    at: record.at.plus(-ahead),
+                    at: record.at.plus(-offset),
                     member,
                     kind: record.kind.clone(),
-                    place: record.place,
+                    place: record.location,
                 }
             })
             .collect();
@@ -58,11 +58,11 @@ impl History {
         let anonymous = events.iter().filter(|event| {
             event.member.is_none() && matches!(event.kind, EventKind::StreamLost { .. })
         });
-        let mixed = anonymous
+        let mixed_files = anonymous
             .map(|event| event.place.file)
             .filter(|_| collector.sources.iter().any(|source| source.mixed));
-        let mixed = mixed.collect();
-        let events = without_copies(events);
+        let mixed_files = mixed_files.collect();
+        let events = deduplicate(events);
         let configured = |timer: fn(&Timers) -> Option<i64>, fallback| {
             let values = roster.timers.iter().filter_map(timer);
             values.max().filter(|value| *value > 0).unwrap_or(fallback)
@@ -70,11 +70,15 @@ impl History {
         let mut history = Self {
             election_timeout: configured(|timers| timers.election, SECOND),
             heartbeat_interval: configured(|timers| timers.heartbeat, 100 * MS),
-            mixed,
+            mixed_files,
             quotes: collector.quotes.clone(),
-            pre_vote: asks_for_pre_votes(&roster.timers, &events),
-            precision: if collector.coarse { SECOND } else { 0 },
-            leads: Vec::new(),
+            pre_vote: uses_pre_vote(&roster.timers, &events),
+            precision: if collector.has_coarse_timestamps {
+                SECOND
+            } else {
+                0
+            },
+            leaderships: Vec::new(),
             processes: Vec::new(),
             voters: Vec::new(),
             cluster: roster.cluster,
@@ -83,14 +87,14 @@ impl History {
         };
         history.attribute_late_heartbeats();
         history.collect_voters(&roster);
-        history.processes = processes::of(&history);
+        history.processes = processes::find_processes(&history);
         history
     }
 
     /// In a mixed log, the line about a late heartbeat names only its receiver. A leader writes one for each of the others, so the
     /// sender is the member that is left.
     fn attribute_late_heartbeats(&mut self) {
-        let all = self.own_members();
+        let all = self.cluster_members();
         let is_late = |event: &Event| {
             event.member.is_none() && matches!(event.kind, EventKind::LateHeartbeat { .. })
         };
@@ -107,7 +111,7 @@ impl History {
             let mut senders = all.clone();
             for at in &burst {
                 if let EventKind::LateHeartbeat { to, .. } = self.events[*at].kind {
-                    senders.retain(|member| self.id(*member) != to);
+                    senders.retain(|member| self.member_id(*member) != to);
                 }
             }
             let [sender] = senders[..] else { continue };
@@ -126,7 +130,10 @@ impl History {
     fn collect_voters(&mut self, roster: &Roster) {
         for event in &self.events {
             if let (EventKind::Voters(ids), Some(member)) = (&event.kind, event.member) {
-                let voters: Vec<usize> = ids.iter().filter_map(|id| roster.member(*id)).collect();
+                let voters: Vec<usize> = ids
+                    .iter()
+                    .filter_map(|id| roster.member_index(*id))
+                    .collect();
                 if !voters.is_empty() && !self.members[member].foreign {
                     self.voters.push((event.at, member, voters));
                 }
@@ -165,12 +172,12 @@ impl History {
             let equal = latest.iter().filter(|(_, other)| *other == voters);
             (equal.count(), voters.len())
         };
-        let most = latest.iter().max_by_key(|(_, voters)| agreement(voters));
-        most.map_or_else(|| self.own_members(), |(_, voters)| (*voters).clone())
+        let most_common = latest.iter().max_by_key(|(_, voters)| agreement(voters));
+        most_common.map_or_else(|| self.cluster_members(), |(_, voters)| (*voters).clone())
     }
 
     /// The members without those of other clusters.
-    pub fn own_members(&self) -> Vec<usize> {
+    pub fn cluster_members(&self) -> Vec<usize> {
         let all = 0..self.members.len();
         all.filter(|at| !self.members[*at].foreign).collect()
     }
@@ -185,35 +192,35 @@ impl History {
     }
 
     /// The events from `from` up to and including `until`.
-    pub fn between(&self, from: Time, until: Time) -> &[Event] {
+    pub fn events_between(&self, from: Time, until: Time) -> &[Event] {
         let start = self.events.partition_point(|event| event.at < from);
         let end = self.events.partition_point(|event| event.at <= until);
         &self.events[start..end.max(start)]
     }
 
     /// The events of one member from `from` up to and including `until`.
-    pub fn events_of(
+    pub fn member_events(
         &self,
         member: usize,
         from: Time,
         until: Time,
     ) -> impl Iterator<Item = &Event> + Clone {
-        let all = self.between(from, until).iter();
+        let all = self.events_between(from, until).iter();
         all.filter(move |event| event.member == Some(member))
     }
 
     /// Those of them with which it starts an election.
-    pub fn elections_of(&self, member: usize, from: Time, until: Time) -> Vec<&Event> {
+    pub fn member_elections(&self, member: usize, from: Time, until: Time) -> Vec<&Event> {
         let is_election = |event: &&Event| matches!(event.kind, EventKind::ElectionStarted { .. });
-        let events = self.events_of(member, from, until);
+        let events = self.member_events(member, from, until);
         events.filter(is_election).collect()
     }
 
-    pub fn id(&self, member: usize) -> u64 {
+    pub fn member_id(&self, member: usize) -> u64 {
         self.members[member].id
     }
 
-    pub fn member(&self, id: u64) -> Option<usize> {
+    pub fn member_index(&self, id: u64) -> Option<usize> {
         self.members.iter().position(|member| member.id == id)
     }
 
@@ -227,23 +234,23 @@ impl History {
 }
 
 /// Whether pre-votes are on, unless lines show that they are off: a start that says so, or a member that stands without asking.
-fn asks_for_pre_votes(timers: &[Timers], events: &[Event]) -> bool {
-    let says = |on| timers.iter().any(|timers| timers.pre_vote == Some(on));
+fn uses_pre_vote(timers: &[Timers], events: &[Event]) -> bool {
+    let is_configured = |on| timers.iter().any(|timers| timers.pre_vote == Some(on));
     let has_role = |wanted| {
         let mut kinds = events.iter().map(|event| &event.kind);
         kinds.any(|kind| matches!(kind, EventKind::RoleChanged { role, .. } if *role == wanted))
     };
     // Whoever is told to take over stands at once.
-    let is_told = events
+    let has_transfer = events
         .iter()
         .any(|event| matches!(event.kind, EventKind::TimeoutNow { .. }));
-    says(true)
+    is_configured(true)
         || has_role(Role::PreCandidate)
-        || !(says(false) || (has_role(Role::Candidate) && !is_told))
+        || !(is_configured(false) || (has_role(Role::Candidate) && !has_transfer))
 }
 
 /// Drops lines that are in several files, or twice in one. `events` are sorted by time.
-fn without_copies(events: Vec<Event>) -> Vec<Event> {
+fn deduplicate(events: Vec<Event>) -> Vec<Event> {
     /// So many events of the same moment are compared: logs without fractions of a second have long moments.
     const MAX_COMPARED: usize = 64;
     let mut kept: Vec<Event> = Vec::with_capacity(events.len());

@@ -1,32 +1,34 @@
 //! Whether the lines of the other members confirm that a leader was lost.
-use super::causes::Loss;
-use crate::event::{Answer, Event, EventKind};
-use crate::finding::{Finding, Kind};
+use super::causes::LeaderLoss;
+use crate::event::{Event, EventKind, VoteOutcome};
+use crate::finding::{Finding, FindingKind};
 use crate::time::Time;
 
-impl Loss<'_> {
+impl LeaderLoss<'_> {
     /// Whether a voter lost its leader soon after the cause: it waits for up to two election timeouts.
     fn loses_leader(&self, voter: usize, cause: &Finding) -> bool {
-        let mut events = self
-            .history
-            .events_of(voter, cause.from, self.noticed(cause));
+        let mut events =
+            self.history
+                .member_events(voter, cause.from, self.detection_deadline(cause));
         events.any(|event: &Event| match event.kind {
-            EventKind::VoteAnswered { answer, .. } => answer == Answer::Granted,
+            EventKind::VoteAnswered { answer, .. } => answer == VoteOutcome::Granted,
             EventKind::ElectionStarted { .. } | EventKind::LeaderChanged { .. } => true,
             _ => false,
         })
     }
 
     /// When all others have noticed the cause.
-    fn noticed(&self, cause: &Finding) -> Time {
+    fn detection_deadline(&self, cause: &Finding) -> Time {
         cause.from.plus(3 * self.history.election_timeout)
     }
 
     /// Whether so many members went on without losing this leader that it led on, whatever else looks like a loss.
-    pub fn is_followed(&self, cause: &Finding) -> bool {
-        let noticed = self.noticed(cause);
+    pub fn still_has_followers(&self, cause: &Finding) -> bool {
+        let noticed = self.detection_deadline(cause);
         let follows = |voter: &&usize| {
-            let mut later = self.history.events_of(**voter, noticed, self.history.end());
+            let mut later = self
+                .history
+                .member_events(**voter, noticed, self.history.end());
             let is_running =
                 later.next().is_some() && self.history.process_at(**voter, noticed).is_some();
             **voter != self.leader() && is_running && !self.loses_leader(**voter, cause)
@@ -43,7 +45,7 @@ impl Loss<'_> {
         }
         let is_end = self.next.is_none()
             && self.until.since(cause.from) < 10 * self.history.election_timeout;
-        if is_end && cause.kind == Kind::Stopped {
+        if is_end && cause.kind == FindingKind::Stopped {
             return false;
         }
         let middle = Time(cause.from.0 / 2 + self.until.0 / 2);
@@ -54,8 +56,9 @@ impl Loss<'_> {
                 .next()
                 .is_some_and(|first| self.history.has_log(voter) || first.until <= middle);
             let has_ended = is_known && self.history.process_at(voter, middle).is_none();
-            let is_lost_leader =
-                voter == self.leader() && self.has_log() && cause.kind != Kind::Unknown;
+            let is_lost_leader = voter == self.leader()
+                && self.has_leader_log()
+                && cause.kind != FindingKind::Unknown;
             is_lost_leader || has_ended || self.loses_leader(voter, cause)
         };
         let voters = self.history.voters(cause.from);

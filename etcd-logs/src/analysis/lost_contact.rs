@@ -1,34 +1,35 @@
 //! Why a leader was lost although its process ran on: a slow disk, a process that stood still, the network.
-use super::cause::places;
-use super::causes::Loss;
-use crate::event::{Answer, ConnectionError, Event, EventKind, Place};
-use crate::finding::{Certainty, Finding, Kind, Value};
+use super::causes::LeaderLoss;
+use super::finding_builder::event_locations;
+use crate::event::{ConnectionError, Event, EventKind, LineLocation, VoteOutcome};
+use crate::finding::{Certainty, Finding, FindingKind, Value};
 use crate::time::{MS, SECOND, Time};
 
 /// After this time without data, etcd closes a stream.
 const READ_TIMEOUT: i64 = 5 * SECOND;
 
 /// An idle stream carries a message at least this often.
-const MAX_PAUSE: i64 = READ_TIMEOUT / 3;
+const KEEPALIVE_INTERVAL: i64 = READ_TIMEOUT / 3;
 
-impl Loss<'_> {
+impl LeaderLoss<'_> {
     /// The events of the leader from its election up to `end`, or until it is elected again.
-    fn until_elected_again(&self, end: Time) -> impl Iterator<Item = &Event> {
-        let events = self.own_events(self.lead.from, end);
-        events.take_while(|event| event.kind.elected_term() <= Some(self.lead.term))
+    fn events_until_reelection(&self, end: Time) -> impl Iterator<Item = &Event> {
+        let events = self.leader_events(self.leadership.from, end);
+        events.take_while(|event| event.kind.elected_term() <= Some(self.leadership.term))
     }
 
     /// The leader sent no heartbeat for an election timeout, and logged it when it continued.
-    pub(super) fn stalled(&self) -> Option<Finding> {
+    pub(super) fn check_stall(&self) -> Option<Finding> {
         let threshold = self.history.election_timeout * 4 / 5;
-        let mut own_events = self.own_events(self.lead.from, self.until);
-        let own_end = own_events.find(|event| matches!(event.kind, EventKind::HigherTerm { .. }));
+        let mut leader_events = self.leader_events(self.leadership.from, self.until);
+        let leader_end =
+            leader_events.find(|event| matches!(event.kind, EventKind::HigherTerm { .. }));
         let election_time = self
             .first_election
-            .or(own_end)
+            .or(leader_end)
             .map_or(self.until, |event| event.at);
         let mut stalls = Vec::new();
-        for event in self.until_elected_again(self.history.end()) {
+        for event in self.events_until_reelection(self.history.end()) {
             let started = match event.kind {
                 EventKind::LateHeartbeat { silence, .. } if silence >= threshold => {
                     event.at.plus(-silence)
@@ -48,41 +49,50 @@ impl Loss<'_> {
         let slow_sync = stalls.iter().find(is_slow_sync);
         let (from, event) = slow_sync.or(stalls.first())?;
         // A process that writes lines does not stand still: only its writes and heartbeats wait.
-        let (kind, sure) = match (slow_sync.is_some(), self.writes_between(*from, event.at)) {
-            (true, _) => (Kind::SlowDisk, Certainty::Proved),
-            (false, true) => (Kind::SlowDisk, Certainty::Likely),
-            (false, false) => (Kind::StoodStill, Certainty::Proved),
+        let (kind, sure) = match (slow_sync.is_some(), self.logs_between(*from, event.at)) {
+            (true, _) => (FindingKind::SlowDisk, Certainty::Proved),
+            (false, true) => (FindingKind::SlowDisk, Certainty::Likely),
+            (false, false) => (FindingKind::StoodStill, Certainty::Proved),
         };
         let took = Value::Duration(event.at.since(*from));
         let late = slow_sync.is_none().then(|| took.clone());
-        let cause = self.finding(kind, *from, places(&[Some(event), self.first_election]));
-        Some(cause.sure(sure).value("took", took).value("late", late))
+        let cause = self.leader_finding(
+            kind,
+            *from,
+            event_locations(&[Some(event), self.first_election]),
+        );
+        Some(
+            cause
+                .with_certainty(sure)
+                .with_value("took", took)
+                .with_value("late", late),
+        )
     }
 
     /// Whether the leader wrote anything between two times, apart from what belongs to their ends.
-    fn writes_between(&self, from: Time, until: Time) -> bool {
-        let room = until.since(from) / 10;
-        let mut events = self.own_events(from.plus(room), until.plus(-room));
+    fn logs_between(&self, from: Time, until: Time) -> bool {
+        let margin = until.since(from) / 10;
+        let mut events = self.leader_events(from.plus(margin), until.plus(-margin));
         events.next().is_some()
     }
 
     /// An isolated member came back with a higher term, while the others still followed the leader.
-    pub(super) fn disruptive_member(&self) -> Option<Finding> {
+    pub(super) fn check_disruptive_member(&self) -> Option<Finding> {
         let found = self
-            .own_events(self.lead.from, self.until)
+            .leader_events(self.leadership.from, self.until)
             .find_map(|event| match event.kind {
                 EventKind::HigherTerm {
                     from,
                     from_leader: false,
                     ..
-                } => Some((event, self.history.member(from)?)),
+                } => Some((event, self.history.member_index(from)?)),
                 _ => None,
             });
         let Some((higher_term, member)) = found else {
-            return self.disruptive_member_without_log();
+            return self.check_disruptive_member_without_leader_log();
         };
         if self
-            .gave_up()
+            .step_down()
             .is_some_and(|event| event.at < higher_term.at)
         {
             return None;
@@ -92,15 +102,15 @@ impl Loss<'_> {
         let is_other = |other| other != member && self.has_follower(other);
         let all = self
             .history
-            .between(self.lead.from.plus(1), deadline)
+            .events_between(self.leadership.from.plus(1), deadline)
             .iter();
         let mut others = all.filter(|event| event.member.is_some_and(is_other));
         let lost_before = others.any(|event| match event.kind {
             EventKind::ElectionStarted { term, .. } => {
-                term >= self.lead.term && event.at < higher_term.at
+                term >= self.leadership.term && event.at < higher_term.at
             }
             EventKind::VoteAnswered { answer, term, .. } => {
-                answer == Answer::Granted && term > self.lead.term
+                answer == VoteOutcome::Granted && term > self.leadership.term
             }
             _ => false,
         });
@@ -109,28 +119,28 @@ impl Loss<'_> {
         }
         let events = self
             .history
-            .events_of(member, self.history.start(), higher_term.at);
+            .member_events(member, self.history.start(), higher_term.at);
         let elections: Vec<&Event> = events
             .filter(
-                |event| matches!(event.kind, EventKind::ElectionStarted { term, .. } if term + 1 >= self.lead.term),
+                |event| matches!(event.kind, EventKind::ElectionStarted { term, .. } if term + 1 >= self.leadership.term),
             )
             .collect();
         // The files begin in the middle of a change.
         if elections.is_empty() && higher_term.at.since(self.history.start()) < 100 * MS {
             return None;
         }
-        let lines = places(&[Some(higher_term), elections.first().copied()]);
-        let cause = Finding::new(Kind::DisruptiveMember, higher_term.at, lines)
-            .sure(Certainty::proved_if(elections.len() > 1))
-            .missing((!self.history.has_log(member)).then_some(member))
-            .about(member)
-            .value("leader", Value::Member(self.leader()));
-        Some(cause.count("count", elections.len() as u64))
+        let lines = event_locations(&[Some(higher_term), elections.first().copied()]);
+        let cause = Finding::new(FindingKind::DisruptiveMember, higher_term.at, lines)
+            .with_certainty(Certainty::proved_if(elections.len() > 1))
+            .with_missing_log((!self.history.has_log(member)).then_some(member))
+            .with_member(member)
+            .with_value("leader", Value::Member(self.leader()));
+        Some(cause.with_repeat_count("count", elections.len() as u64))
     }
 
     /// The same without the leader's log: the member that started the election had lost contact to all others.
-    fn disruptive_member_without_log(&self) -> Option<Finding> {
-        if self.has_log() {
+    fn check_disruptive_member_without_leader_log(&self) -> Option<Finding> {
+        if self.has_leader_log() {
             return None;
         }
         let (first_election, member) = self.elections.iter().find_map(|event| {
@@ -139,7 +149,7 @@ impl Loss<'_> {
         })?;
         let elections = self
             .history
-            .elections_of(member, first_election.at, self.until);
+            .member_elections(member, first_election.at, self.until);
         let last = elections.last().copied().unwrap_or(first_election);
         // Its term spread to the others only if the next leader has a later one.
         if let (Some(next), EventKind::ElectionStarted { term, .. }) = (self.next, &last.kind)
@@ -148,12 +158,12 @@ impl Loss<'_> {
             return None;
         }
         let lines = vec![last.place, first_election.place];
-        let cause = Finding::new(Kind::DisruptiveMember, last.at, lines)
-            .sure(Certainty::Likely)
-            .missing(Some(self.leader()))
-            .about(member)
-            .value("leader", Value::Member(self.leader()));
-        Some(cause.count("count", elections.len() as u64))
+        let cause = Finding::new(FindingKind::DisruptiveMember, last.at, lines)
+            .with_certainty(Certainty::Likely)
+            .with_missing_log(Some(self.leader()))
+            .with_member(member)
+            .with_value("leader", Value::Member(self.leader()));
+        Some(cause.with_repeat_count("count", elections.len() as u64))
     }
 
     /// Whether a member lost contact to a majority when the leader was lost, or when it started its first election.
@@ -166,19 +176,20 @@ impl Loss<'_> {
             .copied()
             .or(self.first_election)
             .map_or(self.until, |event| event.at);
-        let voters = self.history.voters(self.lead.from);
+        let voters = self.history.voters(self.leadership.from);
         let mut reachable = voters.clone();
         let from = since.plus(-2 * self.history.election_timeout);
         let until = since.plus(READ_TIMEOUT);
-        for event in self.history.events_of(member, from, until) {
-            reachable.retain(|other| Some(self.history.id(*other)) != event.kind.silent_peer());
+        for event in self.history.member_events(member, from, until) {
+            reachable
+                .retain(|other| Some(self.history.member_id(*other)) != event.kind.silent_peer());
         }
         voters.len() > 2 && reachable.len() <= voters.len() / 2
     }
 
     /// The leader was running, but streams from or to it carried no more data.
-    pub(super) fn network(&self) -> Option<Finding> {
-        let id = self.id();
+    pub(super) fn check_network(&self) -> Option<Finding> {
+        let id = self.leader_id();
         let mut lines = Vec::new();
         let mut last_message = None;
         // Others could not connect to it after they had elected another one.
@@ -192,16 +203,19 @@ impl Loss<'_> {
         };
         let reliable: Vec<bool> = (0..self.history.members.len()).map(is_reliable).collect();
         let stepped_down = self
-            .until_elected_again(end)
+            .events_until_reelection(end)
             .find(|event| event.kind == EventKind::SteppedDown);
         let noticed = self.first_election.into_iter().chain(stepped_down);
         let noticed = noticed.map(|event| event.at).min().unwrap_or(self.until);
         // A stream that was silent long before does not tell why the leader was lost.
         let earliest = noticed
             .plus(-2 * self.history.election_timeout)
-            .max(self.lead.from)
-            .plus(-MAX_PAUSE);
-        for event in self.history.between(self.lead.from.max(earliest), end) {
+            .max(self.leadership.from)
+            .plus(-KEEPALIVE_INTERVAL);
+        for event in self
+            .history
+            .events_between(self.leadership.from.max(earliest), end)
+        {
             let Some(peer) = event.kind.silent_peer() else {
                 continue;
             };
@@ -233,29 +247,29 @@ impl Loss<'_> {
         let lines = lines.into_iter().map(|(_, line)| line).take(3);
         let lines = lines.chain(stepped_down.map(|event| event.place)).collect();
         // A leader that runs without contact steps down, or at least goes on writing.
-        let mut later = self.own_events(noticed.plus(self.history.election_timeout), end);
-        let has_log = self.has_log() && (stepped_down.is_some() || later.next().is_some());
+        let mut later = self.leader_events(noticed.plus(self.history.election_timeout), end);
+        let has_log = self.has_leader_log() && (stepped_down.is_some() || later.next().is_some());
         let sure = Certainty::proved_if(has_log && last_message.is_some());
         let slow = self
             .slow_sync_before(stepped_down)
             .filter(|_| last_message.is_none());
         let kind = match has_log {
-            true if slow.is_some() => Kind::SlowDisk,
-            true => Kind::Network,
-            false => Kind::Unheard,
+            true if slow.is_some() => FindingKind::SlowDisk,
+            true => FindingKind::Network,
+            false => FindingKind::Unheard,
         };
-        let mut cause = self.finding(kind, from, lines).sure(sure);
+        let mut cause = self.leader_finding(kind, from, lines).with_certainty(sure);
         if let Some((place, took)) = slow {
             cause.lines.insert(0, place);
-            cause = cause.value("took", Value::Duration(took));
+            cause = cause.with_value("took", Value::Duration(took));
         }
-        Some(cause.missing((!has_log).then_some(self.leader())))
+        Some(cause.with_missing_log((!has_log).then_some(self.leader())))
     }
 
     /// A slow write of the leader that ended shortly before it heard too little to go on.
-    fn slow_sync_before(&self, stepped_down: Option<&Event>) -> Option<(Place, i64)> {
+    fn slow_sync_before(&self, stepped_down: Option<&Event>) -> Option<(LineLocation, i64)> {
         let end = stepped_down?.at;
-        let events = self.own_events(end.plus(-3 * self.history.election_timeout), end);
+        let events = self.leader_events(end.plus(-3 * self.history.election_timeout), end);
         let slow = events.filter_map(|event| match event.kind {
             EventKind::SlowSync { took } => Some((event.place, took)),
             _ => None,
@@ -265,11 +279,11 @@ impl Loss<'_> {
 
     /// The leader's first answer to the elections of the others: if it came at once, only its disk was stalled; if late, its process
     /// was. A leader that runs without contact steps down within two election timeouts, so one that did not stood still.
-    pub(super) fn unresponsive(&self) -> Option<Finding> {
+    pub(super) fn check_unresponsive(&self) -> Option<Finding> {
         let first_election = self.first_election?;
         let end = self.until.plus(60 * SECOND);
-        let events = self.own_events(self.lead.from, end);
-        let (answer, asker) = events
+        let events = self.leader_events(self.leadership.from, end);
+        let (answer, candidate) = events
             .take_while(|event| {
                 !matches!(
                     event.kind,
@@ -280,54 +294,55 @@ impl Loss<'_> {
             .find_map(|event| match event.kind {
                 EventKind::VoteAnswered { to: peer, .. }
                 | EventKind::HigherTerm { from: peer, .. } => {
-                    Some((event, self.history.member(peer)?))
+                    Some((event, self.history.member_index(peer)?))
                 }
                 _ => None,
             })?;
         let elections = self
             .history
-            .elections_of(asker, first_election.at, answer.at);
+            .member_elections(candidate, first_election.at, answer.at);
         let delay = answer.at.since(elections.last()?.at);
         let kind = match answer.kind {
-            _ if delay >= self.history.heartbeat_interval => Kind::StoodStill,
+            _ if delay >= self.history.heartbeat_interval => FindingKind::StoodStill,
             EventKind::VoteAnswered {
-                answer: Answer::Ignored,
+                answer: VoteOutcome::Ignored,
                 ..
-            } => Kind::Mute,
+            } => FindingKind::Mute,
             _ => return None,
         };
         let from = first_election.at.plus(-self.history.election_timeout);
-        let slept = answer.at.since(first_election.at) >= 2 * self.history.election_timeout;
-        if kind == Kind::StoodStill && self.writes_between(first_election.at, answer.at) {
+        let missed_step_down =
+            answer.at.since(first_election.at) >= 2 * self.history.election_timeout;
+        if kind == FindingKind::StoodStill && self.logs_between(first_election.at, answer.at) {
             return None;
         }
-        let sure = Certainty::proved_if(kind == Kind::StoodStill && slept);
+        let sure = Certainty::proved_if(kind == FindingKind::StoodStill && missed_step_down);
         let slow_request = self
-            .own_events(from, end)
+            .leader_events(from, end)
             .find_map(|event| match event.kind {
                 EventKind::SlowRequest { took } => Some((event, took)),
                 _ => None,
             });
         let took = slow_request.map_or(0, |(_, took)| took);
-        let least = took.max(answer.at.since(from));
+        let min_duration = took.max(answer.at.since(from));
         let slow_request = slow_request.map(|(event, _)| event);
-        let lines = places(&[slow_request, Some(answer), Some(first_election)]);
-        let cause = self.finding(kind, from, lines).sure(sure);
-        Some(cause.value("least", Value::Duration(least)))
+        let lines = event_locations(&[slow_request, Some(answer), Some(first_election)]);
+        let cause = self.leader_finding(kind, from, lines).with_certainty(sure);
+        Some(cause.with_value("least", Value::Duration(min_duration)))
     }
 
     /// Without the leader's log: what the others report about their streams from it.
-    pub(super) fn reported_by_peers(&self) -> Option<Finding> {
+    pub(super) fn check_peer_reports(&self) -> Option<Finding> {
         let first_election = self.first_election?;
-        let id = self.id();
-        if self.has_log() {
+        let id = self.leader_id();
+        if self.has_leader_log() {
             return None;
         }
         let from = first_election
             .at
             .plus(-3 * self.history.election_timeout)
-            .max(self.lead.from);
-        let reports = self.history.between(from, self.until).iter();
+            .max(self.leadership.from);
+        let reports = self.history.events_between(from, self.until).iter();
         let reports = reports.filter_map(|event| {
             let (peer, error) = event.kind.lost_peer()?;
             let shows_end = match error {
@@ -342,16 +357,20 @@ impl Loss<'_> {
             reports.min_by_key(|(event, error)| (*error == ConnectionError::Other, event.at));
         let (kind, event) = match report {
             Some((event, ConnectionError::Broken | ConnectionError::Refused)) => {
-                (Kind::Killed, event)
+                (FindingKind::Killed, event)
             }
-            Some((event, _)) => (Kind::Stopped, event),
+            Some((event, _)) => (FindingKind::Stopped, event),
             // It tried to hand over, but the transferee was not elected.
             None if matches!(first_election.kind, EventKind::TimeoutNow { .. }) => {
-                (Kind::Stopped, first_election)
+                (FindingKind::Stopped, first_election)
             }
             None => return None,
         };
-        let cause = self.finding(kind, event.at, vec![event.place, first_election.place]);
-        Some(cause.sure(Certainty::Likely).missing(Some(self.leader())))
+        let cause = self.leader_finding(kind, event.at, vec![event.place, first_election.place]);
+        Some(
+            cause
+                .with_certainty(Certainty::Likely)
+                .with_missing_log(Some(self.leader())),
+        )
     }
 }

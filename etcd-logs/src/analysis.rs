@@ -1,22 +1,22 @@
 //! The history of a cluster: who led when, when there was no leader, and why.
-mod alone;
-mod cause;
 mod causes;
 mod clock;
+mod excluded_members;
+mod finding_builder;
 mod followers;
 mod gaps;
 mod history;
-mod kept_out;
+mod leaderless_members;
 mod leaders;
 mod lost_contact;
-mod picture;
 mod processes;
 mod remarks;
 mod roster;
+mod timeline;
 
 use crate::collector::Collector;
-use crate::event::{Answer, Event, Place, Role};
-use crate::finding::{Certainty, Finding, Kind};
+use crate::event::{Event, LineLocation, Role, VoteOutcome};
+use crate::finding::{Certainty, Finding, FindingKind};
 use crate::time::Time;
 use crate::unpack::Unreadable;
 use history::History;
@@ -47,7 +47,7 @@ impl Member {
 
 /// The leadership of a member in one term.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Lead {
+pub struct Leadership {
     pub term: u64,
     /// The leader: an index into [`Story::members`].
     pub leader: usize,
@@ -55,7 +55,7 @@ pub struct Lead {
     pub from: Time,
     /// When its messages no longer reached the others; `None` if it leads at the end. It may have believed for longer that it led.
     pub until: Option<Time>,
-    pub line: Place,
+    pub line: LineLocation,
     /// Whether its election is in the files.
     pub elected: bool,
     /// Whether the files show that it ended. Otherwise `until` is when a member last followed it.
@@ -68,12 +68,12 @@ pub struct Gap {
     pub from: Time,
     /// When it ended; `None` if it lasts to the end.
     pub until: Option<Time>,
-    pub cause: Kind,
+    pub cause: FindingKind,
     /// The member that the cause is about.
     pub member: Option<usize>,
     pub sure: Certainty,
     /// The lines that show it, the strongest evidence first.
-    pub lines: Vec<Place>,
+    pub lines: Vec<LineLocation>,
     /// Whether only `member` is known to have had no leader.
     pub kept_out: bool,
 }
@@ -102,8 +102,8 @@ pub struct Vote {
     pub pre: bool,
     /// When the request was sent, if a line shows it.
     pub asked: Option<Time>,
-    pub answer: Option<(Time, Answer)>,
-    pub line: Place,
+    pub answer: Option<(Time, VoteOutcome)>,
+    pub line: LineLocation,
 }
 
 /// A time in which a member sent no heartbeats, because its process stood still or waited for its disk.
@@ -112,12 +112,12 @@ pub struct Silence {
     pub member: usize,
     pub from: Time,
     pub until: Time,
-    pub line: Place,
+    pub line: LineLocation,
 }
 
 /// The history of a cluster, as far as the files show it.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Story {
+pub struct Analysis {
     /// The files, in the order in which they were opened.
     pub files: Vec<String>,
     /// The names of those without a line of etcd.
@@ -135,7 +135,7 @@ pub struct Story {
     /// Whether members ask whether they could win before they stand for election (`--pre-vote`).
     pub pre_vote: bool,
     /// The leaders, in order of their terms.
-    pub leaders: Vec<Lead>,
+    pub leaders: Vec<Leadership>,
     /// The gaps, in order of time.
     pub gaps: Vec<Gap>,
     /// What was found, the worst first and harmless findings last; what is about the same member in order of time.
@@ -149,37 +149,41 @@ pub struct Story {
     pub events: Vec<Event>,
 }
 
-impl Story {
-    pub(crate) fn of(collector: &Collector, files: &[String]) -> Self {
-        let mut history = History::of(collector);
-        let mut leaders = leaders::of(&history);
-        history.leads.clone_from(&leaders);
-        let mut findings = gaps::of(&history, &mut leaders);
-        let mut gaps: Vec<Gap> = findings.iter().map(Finding::gap).collect();
-        history.leads.clone_from(&leaders);
-        let (kept_out, more) = kept_out::of(&history, &gaps);
-        gaps.extend(kept_out);
-        findings.extend(more);
-        let spans = picture::spans(&history);
-        let alone = alone::of(&history, &spans, &gaps, &mut findings);
-        gaps.extend(alone.iter().map(Finding::gap));
-        findings.extend(alone);
+impl Analysis {
+    pub(crate) fn new(collector: &Collector, files: &[String]) -> Self {
+        let mut history = History::new(collector);
+        let mut leaders = leaders::find_leaders(&history);
+        history.leaderships.clone_from(&leaders);
+        let mut findings = gaps::find_gaps(&history, &mut leaders);
+        let mut gaps: Vec<Gap> = findings.iter().map(Finding::to_gap).collect();
+        history.leaderships.clone_from(&leaders);
+        let (excluded_gaps, excluded) = excluded_members::find_excluded(&history, &gaps);
+        gaps.extend(excluded_gaps);
+        findings.extend(excluded);
+        let spans = timeline::find_spans(&history);
+        let leaderless =
+            leaderless_members::find_leaderless(&history, &spans, &gaps, &mut findings);
+        gaps.extend(leaderless.iter().map(Finding::to_gap));
+        findings.extend(leaderless);
         gaps.sort_by_key(|gap| gap.from);
-        findings.extend(remarks::of(&history, &findings));
+        findings.extend(remarks::find_remarks(&history, &findings));
         // The lines of one member may be those of another.
-        let is_mixed =
-            |lines: &[Place]| lines.iter().any(|line| history.mixed.contains(&line.file));
-        let gaps_of_mixed = gaps.iter_mut().filter(|gap| is_mixed(&gap.lines));
-        gaps_of_mixed.for_each(|gap| gap.sure = Certainty::Likely);
-        let of_mixed = findings
+        let is_mixed = |lines: &[LineLocation]| {
+            lines
+                .iter()
+                .any(|line| history.mixed_files.contains(&line.file))
+        };
+        let mixed_gaps = gaps.iter_mut().filter(|gap| is_mixed(&gap.lines));
+        mixed_gaps.for_each(|gap| gap.sure = Certainty::Likely);
+        let mixed_findings = findings
             .iter_mut()
             .filter(|finding| is_mixed(&finding.lines));
-        of_mixed.for_each(|finding| finding.sure = Certainty::Likely);
+        mixed_findings.for_each(|finding| finding.sure = Certainty::Likely);
         Self {
             files: files.to_vec(),
             other_files: Vec::new(),
             unreadable: history
-                .mixed
+                .mixed_files
                 .iter()
                 .map(|file| (files[*file as usize].clone(), Unreadable::MixedMembers))
                 .collect(),
@@ -187,10 +191,10 @@ impl Story {
             end: history.end(),
             timers: (history.election_timeout, history.heartbeat_interval),
             pre_vote: history.pre_vote,
-            findings: crate::finding::worst_first(findings),
+            findings: crate::finding::merge_and_rank(findings),
             spans,
-            votes: picture::votes(&history),
-            silences: picture::silences(&history),
+            votes: timeline::find_votes(&history),
+            silences: timeline::find_silences(&history),
             leaders,
             gaps,
             members: history.members,
@@ -200,28 +204,31 @@ impl Story {
 
     /// The members of the cluster whose own log is not among the files.
     pub fn missing_logs(&self) -> impl Iterator<Item = &Member> {
-        self.own_members().filter(|member| !member.has_log)
+        self.cluster_members().filter(|member| !member.has_log)
     }
 
     /// The members without those of other clusters.
-    pub(crate) fn own_members(&self) -> impl Iterator<Item = &Member> {
+    pub(crate) fn cluster_members(&self) -> impl Iterator<Item = &Member> {
         self.members.iter().filter(|member| !member.foreign)
     }
 
     /// `m1.log:74`: the file, with as many of its folders as distinguish it from the others, and the line.
-    pub fn place(&self, place: Place) -> String {
-        format!("{}:{}", self.file(place.file), place.line)
+    pub fn format_location(&self, location: LineLocation) -> String {
+        format!("{}:{}", self.short_file_name(location.file), location.line)
     }
 
-    fn file(&self, file: u32) -> &str {
+    fn short_file_name(&self, file: u32) -> &str {
         let Some(path) = self.files.get(file as usize) else {
             return "-";
         };
         let suffixes = path.rmatch_indices('/').map(|(at, _)| &path[at + 1..]);
         let is_unique = |suffix: &&str| {
-            let starts = self.files.iter().filter_map(|any| any.strip_suffix(suffix));
-            let folders = starts.filter(|start| start.is_empty() || start.ends_with('/'));
-            folders.count() == 1
+            let starts = self
+                .files
+                .iter()
+                .filter_map(|other| other.strip_suffix(suffix));
+            let directories = starts.filter(|start| start.is_empty() || start.ends_with('/'));
+            directories.count() == 1
         };
         suffixes
             .filter(|suffix| !suffix.is_empty())

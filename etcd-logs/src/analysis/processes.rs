@@ -1,7 +1,7 @@
 //! The processes of the members: when each of them started, and how it ended.
 use super::history::History;
-use crate::event::{ConnectionError, Event, EventKind, Failure, LogEnd, Place};
-use crate::finding::Kind;
+use crate::event::{ConnectionError, Event, EventKind, Failure, LineLocation, LogEnd};
+use crate::finding::FindingKind;
 use crate::time::{MS, SECOND, Time};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,16 +19,16 @@ pub(super) enum Exit {
 
 impl Exit {
     /// The kind of the finding about it.
-    pub fn kind(self) -> Option<Kind> {
+    pub fn finding_kind(self) -> Option<FindingKind> {
         Some(match self {
             Self::None => return None,
-            Self::Requested => Kind::Stopped,
-            Self::Sudden => Kind::Killed,
-            Self::Removed => Kind::Removed,
-            Self::Failed(Failure::Damaged) => Kind::DamagedLog,
-            Self::Failed(Failure::DiskFull) => Kind::DiskFull,
-            Self::Failed(Failure::OutOfMemory) => Kind::OutOfMemory,
-            Self::Failed(_) => Kind::Failed,
+            Self::Requested => FindingKind::Stopped,
+            Self::Sudden => FindingKind::Killed,
+            Self::Removed => FindingKind::Removed,
+            Self::Failed(Failure::Damaged) => FindingKind::DamagedLog,
+            Self::Failed(Failure::DiskFull) => FindingKind::DiskFull,
+            Self::Failed(Failure::OutOfMemory) => FindingKind::OutOfMemory,
+            Self::Failed(_) => FindingKind::Failed,
         })
     }
 }
@@ -38,33 +38,33 @@ pub(super) struct Process {
     /// When it started; `None` if its log begins later.
     pub from: Option<Time>,
     /// When it wrote its first line.
-    pub seen: Time,
+    pub first_line: Time,
     /// The end of the log that its raft recovered.
     pub recovered: Option<LogEnd>,
     /// When it wrote its last line, or began to stop.
     pub until: Time,
     pub exit: Exit,
     /// The line that shows how it ended, or its last one.
-    pub line: Place,
+    pub line: LineLocation,
     /// When the next process started, if no line tells when this one ended.
-    pub ended_before: Option<Time>,
+    pub next_start: Option<Time>,
 }
 
 impl Process {
     fn first_seen(event: &Event, is_start: bool, exit: Exit) -> Self {
         Self {
             from: is_start.then_some(event.at),
-            seen: event.at,
+            first_line: event.at,
             recovered: None,
             until: event.at,
             exit,
             line: event.place,
-            ended_before: None,
+            next_start: None,
         }
     }
 
     /// Whether a line of its own tells that it ended.
-    fn has_ended(&self) -> bool {
+    fn logged_its_exit(&self) -> bool {
         !matches!(self.exit, Exit::None | Exit::Sudden)
     }
 
@@ -74,7 +74,7 @@ impl Process {
     }
 }
 
-pub(super) fn of(history: &History) -> Vec<Vec<Process>> {
+pub(super) fn find_processes(history: &History) -> Vec<Vec<Process>> {
     let mut processes: Vec<Vec<Process>> = vec![Vec::new(); history.members.len()];
     for event in &history.events {
         // A process writes lines before the one that reports its start. They would be taken for lines of the previous process.
@@ -82,12 +82,12 @@ pub(super) fn of(history: &History) -> Vec<Vec<Process>> {
             add_event(&mut processes[member], event);
         }
     }
-    for (member, own) in processes.iter_mut().enumerate() {
-        match own.is_empty() {
-            true => *own = reported(history, member),
-            false => own
+    for (member, member_processes) in processes.iter_mut().enumerate() {
+        match member_processes.is_empty() {
+            true => *member_processes = processes_reported_by_peers(history, member),
+            false => member_processes
                 .iter_mut()
-                .for_each(|process| apply_reports(history, member, process)),
+                .for_each(|process| apply_peer_reports(history, member, process)),
         }
     }
     processes
@@ -105,26 +105,26 @@ fn add_event(processes: &mut Vec<Process>, event: &Event) {
         EventKind::RaftStarted { .. } => !processes.last().is_some_and(|process| {
             // The files may begin while it starts.
             let limit = if process.from.is_some() { 600 } else { 10 };
-            process.recovered.is_none() && event.at.since(process.seen) < limit * SECOND
+            process.recovered.is_none() && event.at.since(process.first_line) < limit * SECOND
         }),
         // It failed before it logged its start.
-        EventKind::ProcessFailed(_) => processes
-            .last()
-            .is_some_and(|process| process.has_ended() && event.at.since(process.until) > SECOND),
+        EventKind::ProcessFailed(_) => processes.last().is_some_and(|process| {
+            process.logged_its_exit() && event.at.since(process.until) > SECOND
+        }),
         _ => false,
     };
     if is_new || processes.is_empty() {
         if let Some(last) = processes.last_mut().filter(|last| last.exit == Exit::None) {
-            (last.exit, last.ended_before) = (Exit::Sudden, Some(event.at));
+            (last.exit, last.next_start) = (Exit::Sudden, Some(event.at));
         }
         processes.push(Process::first_seen(event, is_new, Exit::None));
     }
-    let is_second = !matches!(&processes[..], [.., before, _] if before.has_ended());
+    let may_be_duplicate = !matches!(&processes[..], [.., before, _] if before.logged_its_exit());
     let process = processes.last_mut().expect("it was added above");
     if let EventKind::RaftStarted { last, .. } = event.kind {
         process.recovered = Some(last);
     }
-    if event.kind == EventKind::ProcessFailed(Failure::AddressInUse) && is_second {
+    if event.kind == EventKind::ProcessFailed(Failure::AddressInUse) && may_be_duplicate {
         // A second process of the member could not start. What it wrote is no end of the first one.
         if process.exit == Exit::Requested && event.at.since(process.until) < SECOND {
             process.exit = Exit::None;
@@ -151,8 +151,8 @@ fn add_event(processes: &mut Vec<Process>, event: &Event) {
 }
 
 /// The processes of a member without a log, as the others saw them.
-fn reported(history: &History, member: usize) -> Vec<Process> {
-    let id = history.id(member);
+fn processes_reported_by_peers(history: &History, member: usize) -> Vec<Process> {
+    let id = history.member_id(member);
     let mut processes: Vec<Process> = Vec::new();
     for event in &history.events {
         let exit = match event.kind.lost_peer().filter(|(peer, _)| *peer == id) {
@@ -172,17 +172,17 @@ fn reported(history: &History, member: usize) -> Vec<Process> {
 }
 
 /// Completes a process that did not log its end by what the others report.
-fn apply_reports(history: &History, member: usize, process: &mut Process) {
-    if process.has_ended() {
+fn apply_peer_reports(history: &History, member: usize, process: &mut Process) {
+    if process.logged_its_exit() {
         return;
     }
-    let id = history.id(member);
+    let id = history.member_id(member);
     // Once another process runs, later reports are about that one.
     let end = match process.exit {
         Exit::None => history.end(),
         _ => process.until.plus(60 * SECOND),
     };
-    let after = history.between(process.until.plus(-100 * MS), end);
+    let after = history.events_between(process.until.plus(-100 * MS), end);
     let mut after = after.iter();
     let report = after.find_map(|event| match event.kind {
         EventKind::StreamLost { peer, error } if peer == id && error == ConnectionError::Broken => {
@@ -199,5 +199,5 @@ fn apply_reports(history: &History, member: usize, process: &mut Process) {
     let Some((event, at)) = report else { return };
     (process.exit, process.until, process.line) =
         (Exit::Sudden, at.max(process.until), event.place);
-    process.ended_before = None;
+    process.next_start = None;
 }

@@ -1,54 +1,54 @@
 //! Members that had no leader while the others had one: members of another cluster, removed ones, and those that failed.
 use super::history::History;
 use super::processes::Exit;
-use super::{Gap, Lead};
+use super::{Gap, Leadership};
 use crate::event::{EventKind, Failure};
-use crate::finding::{Finding, Kind, Value};
+use crate::finding::{Finding, FindingKind, Value};
 use crate::time::{MS, SECOND};
 
-pub(super) fn of(history: &History, gaps: &[Gap]) -> (Vec<Gap>, Vec<Finding>) {
+pub(super) fn find_excluded(history: &History, gaps: &[Gap]) -> (Vec<Gap>, Vec<Finding>) {
     let is_known = |cause: &Finding| {
         gaps.iter().any(|gap| {
             (gap.cause, gap.member) == (cause.kind, cause.member)
                 || (gap.cause == cause.kind && (gap.member.is_none() || cause.member.is_none()))
         })
     };
-    let found = foreign_members(history)
+    let found = find_foreign_member(history)
         .into_iter()
-        .chain(removed(history))
-        .chain(failed(history));
+        .chain(find_removed_members(history))
+        .chain(find_failed_members(history));
     let findings: Vec<Finding> = found.filter(|cause| !is_known(cause)).collect();
     // The end of a leader's process already begins a gap.
     let is_loss = |gap: &Gap| {
         let mut losses = gaps.iter().filter(|loss| loss.member == gap.member);
         losses.any(|loss| loss.from.since(gap.from).abs() <= MS)
     };
-    let kept_out = findings
+    let new_gaps = findings
         .iter()
-        .map(Finding::gap)
+        .map(Finding::to_gap)
         .filter(|gap| !is_loss(gap));
-    (kept_out.collect(), findings)
+    (new_gaps.collect(), findings)
 }
 
 /// Members whose requests were refused, because they belong to another cluster.
-fn foreign_members(history: &History) -> Option<Finding> {
+fn find_foreign_member(history: &History) -> Option<Finding> {
     let mut mismatches = history.events.iter().filter_map(|event| match event.kind {
         EventKind::ClusterMismatch { peer, cluster, own } => Some((event, peer, cluster, own)),
         _ => None,
     });
     let (first, peer, cluster, own) = mismatches.next()?;
     let last = mismatches.next_back().map_or(first.at, |last| last.0.at);
-    let lines_of = |member: usize| {
+    let first_event = |member: usize| {
         history
-            .events_of(member, first.at.plus(-60 * SECOND), last)
+            .member_events(member, first.at.plus(-60 * SECOND), last)
             .next()
     };
     let with_foreign_log = (0..history.members.len())
-        .find(|at| history.members[*at].foreign && lines_of(*at).is_some());
+        .find(|at| history.members[*at].foreign && first_event(*at).is_some());
     let is_own_foreign = history.cluster.is_some_and(|cluster| cluster != own);
     let member = with_foreign_log.or_else(|| match is_own_foreign {
         true => first.member,
-        false => history.member(peer),
+        false => history.member_index(peer),
     });
     // Which of the two cluster ids is the foreign one depends on who wrote the line.
     let is_receiver = first.member != member;
@@ -57,43 +57,45 @@ fn foreign_members(history: &History) -> Option<Finding> {
     } else {
         (own, cluster)
     };
-    let cause = Finding::new(Kind::WrongCluster, first.at, vec![first.place])
-        .value("theirs", Value::Id(theirs))
-        .value("ours", Value::Id(ours))
-        .about(member);
+    let cause = Finding::new(FindingKind::WrongCluster, first.at, vec![first.place])
+        .with_value("theirs", Value::Id(theirs))
+        .with_value("ours", Value::Id(ours))
+        .with_member(member);
     let is_ongoing = history.end().since(last) < 60 * SECOND;
-    Some(cause.kept_out_until((!is_ongoing).then_some(last)))
+    Some(cause.excluded_until((!is_ongoing).then_some(last)))
 }
 
 /// Members that were removed. A member that restarts logs earlier removals again, so only the first line counts.
-fn removed(history: &History) -> Vec<Finding> {
+fn find_removed_members(history: &History) -> Vec<Finding> {
     let mut found: Vec<Finding> = Vec::new();
     for event in &history.events {
         let member = match event.kind {
-            EventKind::PeerRemoved { peer } => history.member(peer),
+            EventKind::PeerRemoved { peer } => history.member_index(peer),
             EventKind::Removed => event.member,
             _ => None,
         };
         if member.is_some() && !found.iter().any(|cause| cause.member == member) {
-            let cause = Finding::new(Kind::Removed, event.at, vec![event.place]);
-            found.push(cause.about(member).kept_out_until(None));
+            let cause = Finding::new(FindingKind::Removed, event.at, vec![event.place]);
+            found.push(cause.with_member(member).excluded_until(None));
         }
     }
     found
 }
 
 /// Members whose process failed while another member led.
-fn failed(history: &History) -> Vec<Finding> {
+fn find_failed_members(history: &History) -> Vec<Finding> {
     let mut found = Vec::new();
     for (member, processes) in history.processes.iter().enumerate() {
         for (at, process) in processes.iter().enumerate() {
-            let kind = match (process.exit, process.exit.kind()) {
-                (Exit::Failed(Failure::Membership), _) => Kind::WrongCluster,
+            let kind = match (process.exit, process.exit.finding_kind()) {
+                (Exit::Failed(Failure::Membership), _) => FindingKind::WrongCluster,
                 (Exit::Failed(_), Some(kind)) => kind,
                 _ => continue,
             };
-            let led = |lead: &Lead| lead.leader == member && lead.until == Some(process.until);
-            if history.leads.iter().any(led) {
+            let ended_leadership = |leadership: &Leadership| {
+                leadership.leader == member && leadership.until == Some(process.until)
+            };
+            if history.leaderships.iter().any(ended_leadership) {
                 continue;
             }
             // The gap ends when a process keeps running.
@@ -105,7 +107,12 @@ fn failed(history: &History) -> Vec<Finding> {
             });
             let until = restarted.and_then(|restarted| restarted.from);
             let cause = Finding::new(kind, process.until, vec![process.line]);
-            found.push(cause.about(member).quote(history).kept_out_until(until));
+            found.push(
+                cause
+                    .with_member(member)
+                    .with_quote(history)
+                    .excluded_until(until),
+            );
             break;
         }
     }

@@ -1,16 +1,16 @@
 //! The leader of each term. Only explicit lines count, and only if they do not contradict earlier ones.
-use super::Lead;
+use super::Leadership;
 use super::history::History;
 use crate::event::{Event, EventKind, Role};
 use crate::time::{MS, SECOND, Time};
 use std::collections::BTreeMap;
 
-pub(super) fn of(history: &History) -> Vec<Lead> {
-    let mut leads: BTreeMap<u64, Lead> = BTreeMap::new();
+pub(super) fn find_leaders(history: &History) -> Vec<Leadership> {
+    let mut leaderships: BTreeMap<u64, Leadership> = BTreeMap::new();
     // For each member its latest term, and the term before the current election.
     let mut terms = vec![(0_u64, 0_u64); history.members.len()];
     // When the term before the election was told.
-    let mut told = vec![Time::default(); history.members.len()];
+    let mut previous_term_logged = vec![Time::default(); history.members.len()];
     // Members that stepped down, and have not named the term yet.
     let mut stepped_down = vec![None; history.members.len()];
     for event in &history.events {
@@ -23,7 +23,7 @@ pub(super) fn of(history: &History) -> Vec<Lead> {
             EventKind::RaftStarted { term, .. } => *known = (term, term),
             EventKind::ElectionStarted { term, .. } | EventKind::TimeoutNow { term, .. } => {
                 *known = (known.0.max(term), term);
-                told[member] = event.at;
+                previous_term_logged[member] = event.at;
             }
             EventKind::SteppedDown => stepped_down[member] = Some(event.at),
             EventKind::RoleChanged {
@@ -34,18 +34,19 @@ pub(super) fn of(history: &History) -> Vec<Lead> {
                 .is_some_and(|at: Time| event.at.since(at) < 100 * MS) =>
             {
                 known.0 = known.0.max(term);
-                if leads.is_empty() {
-                    claim(&mut leads, event, term, member, false).from = history.start();
+                if leaderships.is_empty() {
+                    record_leader(&mut leaderships, event, term, member, false).from =
+                        history.start();
                 }
             }
             EventKind::HigherTerm { own, term, .. } => {
                 *known = (known.0.max(term), own);
-                told[member] = event.at;
+                previous_term_logged[member] = event.at;
             }
             EventKind::RoleChanged { role, term } if term >= known.0 => {
                 known.0 = term;
                 if role == Role::Leader {
-                    claim(&mut leads, event, term, member, true);
+                    record_leader(&mut leaderships, event, term, member, true);
                 }
             }
             EventKind::LeaderChanged {
@@ -54,32 +55,33 @@ pub(super) fn of(history: &History) -> Vec<Lead> {
                 term,
             } if term >= known.0 || leader.is_none() => {
                 known.0 = known.0.max(term);
-                let previous = previous.and_then(|id| history.member(id));
+                let previous = previous.and_then(|id| history.member_index(id));
                 // Lines about later elections may be torn.
-                let is_known = known.1 > 0 && event.at.since(told[member]) < SECOND;
-                if let Some(previous) = previous.filter(|_| is_known && leads.is_empty()) {
+                let is_known = known.1 > 0 && event.at.since(previous_term_logged[member]) < SECOND;
+                if let Some(previous) = previous.filter(|_| is_known && leaderships.is_empty()) {
                     // This leader was elected before the files begin.
-                    claim(&mut leads, event, known.1, previous, false).from = history.start();
+                    record_leader(&mut leaderships, event, known.1, previous, false).from =
+                        history.start();
                 }
-                if let Some(leader) = leader.and_then(|id| history.member(id)) {
-                    claim(&mut leads, event, term, leader, false);
+                if let Some(leader) = leader.and_then(|id| history.member_index(id)) {
+                    record_leader(&mut leaderships, event, term, leader, false);
                 }
             }
             _ => {}
         }
     }
-    leads.into_values().collect()
+    leaderships.into_values().collect()
 }
 
 /// Records the leader of a term. The leader's own line takes precedence over those of others, and the first one over later ones.
-fn claim<'l>(
-    leads: &'l mut BTreeMap<u64, Lead>,
+fn record_leader<'l>(
+    leaderships: &'l mut BTreeMap<u64, Leadership>,
     event: &Event,
     term: u64,
     leader: usize,
     elected: bool,
-) -> &'l mut Lead {
-    let lead = Lead {
+) -> &'l mut Leadership {
+    let leadership = Leadership {
         term,
         leader,
         from: event.at,
@@ -88,9 +90,9 @@ fn claim<'l>(
         elected,
         ended: true,
     };
-    let known = leads.entry(term).or_insert(lead.clone());
+    let known = leaderships.entry(term).or_insert(leadership.clone());
     if elected && !known.elected {
-        *known = lead;
+        *known = leadership;
     }
     known
 }

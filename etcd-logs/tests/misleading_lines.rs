@@ -1,42 +1,42 @@
 //! Lines that are misleading if taken literally.
 mod support;
 
-use etcd_logs::{EventKind, Kind, Language, Reader, Story};
+use etcd_logs::{Analysis, EventKind, FindingKind, Language, Reader};
 use support::{kinds, read_named, summary};
 
-fn read(text: &str) -> Story {
-    read_named([("a.log", text)]).story()
+fn read(text: &str) -> Analysis {
+    read_named([("a.log", text)]).analysis()
 }
 
-fn zap(second: u32, message: &str) -> String {
+fn zap_line(second: u32, message: &str) -> String {
     format!("{{\"level\":\"info\",\"ts\":\"2026-03-04T05:06:{second:02}.000Z\",{message}}}\n")
 }
 
 /// A line without fields.
-fn says(second: u32, text: &str) -> String {
-    zap(second, &format!("\"msg\":\"{text}\""))
+fn zap_message(second: u32, text: &str) -> String {
+    zap_line(second, &format!("\"msg\":\"{text}\""))
 }
 
 /// k3s inspects its data with a second etcd, which removes all other members and elects itself.
 #[test]
 fn ignores_the_temporary_etcd_of_k3s() {
-    let start = |second, folder: &str| {
-        zap(
+    let start = |second, directory: &str| {
+        zap_line(
             second,
             &format!(
-                r#""msg":"starting an etcd server","name":"a","data-dir":"/var/lib/rancher/k3s/server/db/{folder}","initial-cluster":"""#
+                r#""msg":"starting an etcd server","name":"a","data-dir":"/var/lib/rancher/k3s/server/db/{directory}","initial-cluster":"""#
             ),
         )
     };
     let text = start(1, "etcd-tmp")
-        + &says(2, "a1 switched to configuration voters=(161)")
-        + &says(3, "a1 became leader at term 9")
+        + &zap_message(2, "a1 switched to configuration voters=(161)")
+        + &zap_message(3, "a1 became leader at term 9")
         + &start(10, "etcd")
-        + &says(11, "a1 switched to configuration voters=(161 162 163)")
-        + &says(12, "a1 became leader at term 8");
-    let story = read(&text);
-    assert_eq!(story.leaders.len(), 1, "{}", summary(&story));
-    assert_eq!(story.leaders[0].term, 8);
+        + &zap_message(11, "a1 switched to configuration voters=(161 162 163)")
+        + &zap_message(12, "a1 became leader at term 8");
+    let analysis = read(&text);
+    assert_eq!(analysis.leaders.len(), 1, "{}", summary(&analysis));
+    assert_eq!(analysis.leaders[0].term, 8);
 }
 
 /// Controllers of Kubernetes elect their own leaders, and its programs log like etcd.
@@ -46,18 +46,18 @@ fn ignores_elections_of_other_programs() {
         Mar  4 05:06:08 n1 kube-controller-manager[7]: leaderelection lost\n\
         Mar  4 05:06:09 n1 kubelet[99]: received signal; shutting down\n\
         time=\"2026-03-04T05:06:07Z\" level=info msg=\"stopped leading\"\n";
-    let story = read(text);
-    assert!(story.members.is_empty() && story.leaders.is_empty());
+    let analysis = read(text);
+    assert!(analysis.members.is_empty() && analysis.leaders.is_empty());
 }
 
 /// A single member elects itself when it starts.
 #[test]
 fn a_cluster_of_one_has_no_gap() {
-    let text = zap(
+    let text = zap_line(
         1,
         r#""msg":"starting an etcd server","name":"a","data-dir":"x""#,
-    ) + &says(1, "a1 switched to configuration voters=(161)")
-        + &says(2, "a1 became leader at term 2");
+    ) + &zap_message(1, "a1 switched to configuration voters=(161)")
+        + &zap_message(2, "a1 became leader at term 2");
     assert_eq!(read(&text).gaps, []);
 }
 
@@ -70,12 +70,12 @@ fn finds_a_process_that_the_kernel_killed() {
         Mar  4 05:06:20 n1 etcd[8]: newRaft a1 [peers: [], term: 2, commit: 5, applied: 0, lastindex: 5, lastterm: 2]\n\
         Mar  4 05:06:21 n1 etcd[8]: raft.node: a1 elected leader a2 at term 3\n";
     let kinds = kinds(&read(text));
-    assert!(kinds.contains(&Kind::OutOfMemory), "{kinds:?}");
+    assert!(kinds.contains(&FindingKind::OutOfMemory), "{kinds:?}");
 }
 
 /// A number at the end of a torn line may lack digits.
 #[test]
-fn a_torn_term_shows_no_leader() {
+fn a_truncated_term_yields_no_leader() {
     let line = |text: &str| format!("2026-03-04 05:06:07.891234 I | raft: {text}\n");
     let text = line("a1 became candidate at term 12") + &line("a1 became leader at term 1");
     assert!(read(&text).leaders.is_empty());
@@ -84,62 +84,65 @@ fn a_torn_term_shows_no_leader() {
 /// Sixteen lines from the middle of one member's log.
 #[test]
 fn a_log_that_begins_late_shows_no_gap_before_its_first_evidence() {
-    let text = zap(1, r#""msg":"updated cluster version","to":"3.4""#)
-        + &says(9, "a1 is starting a new election at term 2")
-        + &says(9, "a1 became candidate at term 3")
-        + &says(
+    let text = zap_line(1, r#""msg":"updated cluster version","to":"3.4""#)
+        + &zap_message(9, "a1 is starting a new election at term 2")
+        + &zap_message(9, "a1 became candidate at term 3")
+        + &zap_message(
             9,
             "a1 [logterm: 2, index: 28] sent MsgVote request to a3 at term 3",
         )
-        + &says(9, "raft.node: a1 lost leader a2 at term 3")
-        + &says(10, "a1 became leader at term 3");
-    let story = read(&text);
-    assert_eq!(story.members.len(), 3, "{:?}", story.members);
-    assert_eq!(story.missing_logs().count(), 2);
-    assert_eq!(story.leaders[0].term, 2);
-    assert_eq!(story.members[story.leaders[0].leader].id, 0xa2);
-    let [gap] = &story.gaps[..] else {
-        panic!("{}", summary(&story));
+        + &zap_message(9, "raft.node: a1 lost leader a2 at term 3")
+        + &zap_message(10, "a1 became leader at term 3");
+    let analysis = read(&text);
+    assert_eq!(analysis.members.len(), 3, "{:?}", analysis.members);
+    assert_eq!(analysis.missing_logs().count(), 2);
+    assert_eq!(analysis.leaders[0].term, 2);
+    assert_eq!(analysis.members[analysis.leaders[0].leader].id, 0xa2);
+    let [gap] = &analysis.gaps[..] else {
+        panic!("{}", summary(&analysis));
     };
-    assert!(gap.from.0 >= story.start.0 + 7_000_000, "{gap:?}");
+    assert!(gap.from.0 >= analysis.start.0 + 7_000_000, "{gap:?}");
 }
 
 /// At level `warn` the log has symptoms, but no elections.
 #[test]
 fn shows_no_leader_without_elections() {
-    let text = zap(
+    let text = zap_line(
         1,
         r#""msg":"slow fdatasync","took":"3.2s","expected-duration":"1s""#,
-    ) + &zap(
+    ) + &zap_line(
         2,
         r#""msg":"lost TCP streaming connection with remote peer","stream-reader-type":"stream Message","local-member-id":"a1","remote-peer-id":"a2","error":"unexpected EOF""#,
     );
-    let story = read(&text);
-    assert!(story.leaders.is_empty(), "{}", summary(&story));
+    let analysis = read(&text);
+    assert!(analysis.leaders.is_empty(), "{}", summary(&analysis));
     assert!(
-        story.gaps.iter().all(|gap| gap.cause == Kind::Unknown),
+        analysis
+            .gaps
+            .iter()
+            .all(|gap| gap.cause == FindingKind::Unknown),
         "{}",
-        summary(&story)
+        summary(&analysis)
     );
 }
 
 /// Raft writes the line without the id of its member.
 #[test]
 fn reads_that_a_follower_truncates_its_log() {
-    let text = says(1, "a1 became follower at term 4")
-        + &says(
+    let text = zap_message(1, "a1 became follower at term 4")
+        + &zap_message(
             2,
             "found conflict at index 30 [existing term: 2, conflicting term: 4]",
         );
-    let story = read(&text);
+    let analysis = read(&text);
     let truncated = EventKind::Truncated { index: 30 };
-    let event = story.events.iter().find(|event| event.kind == truncated);
+    let event = analysis.events.iter().find(|event| event.kind == truncated);
     assert_eq!(event.and_then(|event| event.member), Some(0));
 }
 
 /// Go prints all its goroutines and the registers when a process crashes.
 #[test]
-fn a_crash_dump_is_no_unread_line() {
+fn a_crash_dump_does_not_count_as_unparsed() {
     let dump = "SIGQUIT: quit\nPC=0x4723a1 m=0 sigcode=0\n\ngoroutine 0 [idle]:\nruntime.futex()\n\
         \t/usr/src/runtime/sys_linux_amd64.s:552 +0x21\nrax    0xca\nrflags 0x286\nexit status 2\n";
     for prefix in ["", "etcd-1  | "] {
@@ -159,22 +162,25 @@ fn a_crash_dump_is_no_unread_line() {
 fn finds_why_a_process_failed_in_the_console_format() {
     let text = "2026-03-04T05:06:07.000Z\tinfo\traft/raft.go:765\ta1 became follower at term 2\n\
         2026-03-04T05:06:08.000Z\tfatal\tetcdmain/etcd.go:271\tdiscovery failed\t{\"error\": \"walpb: crc mismatch\"}\n";
-    let story = read(text);
-    assert_eq!(kinds(&story), [Kind::DamagedLog]);
+    let analysis = read(text);
+    assert_eq!(kinds(&analysis), [FindingKind::DamagedLog]);
 }
 
 /// A leader that is silent for so long is replaced, unless nobody else is awake either.
 #[test]
-fn finds_that_all_members_stood_still() {
-    let text = says(1, "a1 became leader at term 2")
-        + &zap(
+fn finds_that_all_members_were_paused() {
+    let text = zap_message(1, "a1 became leader at term 2")
+        + &zap_line(
             20,
             r#""msg":"leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk","to":"a2","heartbeat-interval":"100ms","expected-duration":"200ms","exceeded-duration":"9.8s""#,
         )
-        + &says(21, "a1 became follower at term 2");
-    let story = read(&text);
-    let finding = &story.findings[0];
-    assert_eq!((finding.kind, finding.times), (Kind::AllStoodStill, 1));
+        + &zap_message(21, "a1 became follower at term 2");
+    let analysis = read(&text);
+    let finding = &analysis.findings[0];
+    assert_eq!(
+        (finding.kind, finding.times),
+        (FindingKind::AllStoodStill, 1)
+    );
     assert_eq!(
         finding.until.map(|until| until.0 - finding.from.0),
         Some(10_000_000)
@@ -183,8 +189,8 @@ fn finds_that_all_members_stood_still() {
 
 /// Go writes it without an envelope, and so does etcd for a flag that it does not know.
 #[test]
-fn quotes_last_words_without_an_envelope() {
-    for (line, words) in [
+fn quotes_an_exit_message_without_an_envelope() {
+    for (line, quote) in [
         (
             "panic: freepages: page 7: multiple references\n\ngoroutine 1 [running]:\n",
             "freepages: page 7: multiple references",
@@ -194,44 +200,48 @@ fn quotes_last_words_without_an_envelope() {
             "flag provided but not defined: -logger",
         ),
     ] {
-        let text = says(1, "a1 became follower at term 2") + line;
-        let story = read(&text);
-        let headline = story.summary(Language::English);
-        assert!(headline.contains(&format!("“{words}”")), "{headline}");
-        assert!(story.summary(Language::Chinese).contains(words));
+        let text = zap_message(1, "a1 became follower at term 2") + line;
+        let analysis = read(&text);
+        let headline = analysis.summary(Language::English);
+        assert!(headline.contains(&format!("“{quote}”")), "{headline}");
+        assert!(analysis.summary(Language::Chinese).contains(quote));
     }
 }
 
 /// Since 3.6 no line tells that the alarm was raised, and since 3.7 traces have no number.
 #[test]
-fn reads_what_later_versions_write_instead() {
+fn reads_the_messages_of_etcd_3_6_and_3_7() {
     let full = [
         r#""msg":"serving /health false due to an alarm","alarm":"memberID:161 alarm:NOSPACE ""#,
         r#""msg":"failed to apply request","error":"etcdserver: no space""#,
     ];
     for line in full {
-        let story = read(&(says(1, "a1 became leader at term 2") + &zap(2, line)));
-        assert_eq!(kinds(&story), [Kind::SpaceExceeded], "{line}");
+        let analysis = read(&(zap_message(1, "a1 became leader at term 2") + &zap_line(2, line)));
+        assert_eq!(kinds(&analysis), [FindingKind::SpaceExceeded], "{line}");
     }
     let trace = r#""msg":"trace","trace_id":"7","operation":"put","duration":"3.5s""#;
-    let story = read(&(says(1, "a1 became leader at term 2") + &zap(5, trace)));
+    let analysis = read(&(zap_message(1, "a1 became leader at term 2") + &zap_line(5, trace)));
     let slow = EventKind::SlowRequest { took: 3_500_000 };
-    assert!(story.events.iter().any(|event| event.kind == slow));
+    assert!(analysis.events.iter().any(|event| event.kind == slow));
 }
 
 /// Such a process never names the id of its member.
 #[test]
-fn a_member_that_fails_at_its_start_is_found() {
-    let start = zap(1, r#""msg":"starting an etcd server","name":"a""#);
-    let close = zap(1, r#""msg":"closing etcd server","name":"a""#);
-    let fail = zap(
+fn finds_a_member_that_fails_during_startup() {
+    let start = zap_line(1, r#""msg":"starting an etcd server","name":"a""#);
+    let close = zap_line(1, r#""msg":"closing etcd server","name":"a""#);
+    let fail = zap_line(
         1,
         r#""msg":"discovery failed","error":"walpb: crc mismatch""#,
     );
     let fail = fail.replacen("info", "fatal", 1);
-    let story = read(&(start + &close + &fail).repeat(3));
-    let names: Vec<String> = story.members.iter().map(|member| member.label()).collect();
+    let analysis = read(&(start + &close + &fail).repeat(3));
+    let names: Vec<String> = analysis
+        .members
+        .iter()
+        .map(|member| member.label())
+        .collect();
     assert_eq!(names, ["a"]);
-    let causes: Vec<Kind> = story.gaps.iter().map(|gap| gap.cause).collect();
-    assert_eq!(causes, [Kind::DamagedLog], "{}", summary(&story));
+    let causes: Vec<FindingKind> = analysis.gaps.iter().map(|gap| gap.cause).collect();
+    assert_eq!(causes, [FindingKind::DamagedLog], "{}", summary(&analysis));
 }

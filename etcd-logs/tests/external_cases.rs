@@ -1,44 +1,44 @@
 //! Cases and recordings beside the project, each with what really happened.
 mod support;
 
-use etcd_logs::{Language, Story};
+use etcd_logs::{Analysis, Language};
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
-use support::{files, folders, read, refuted, summary};
+use support::{directories, false_claims_of_subsets, files, read, summary};
 
 /// The folder beside the project, unless it is missing.
-fn shared(name: &str) -> Option<PathBuf> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR"))
+fn external_directory(name: &str) -> Option<PathBuf> {
+    let directory = Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("../../shared")
         .join(name);
-    if !folder.is_dir() {
+    if !directory.is_dir() {
         let _ = writeln!(
             std::io::stderr(),
             "left out: no shared {name} beside the project"
         );
         return None;
     }
-    Some(folder)
+    Some(directory)
 }
 
-fn logs(folder: &Path) -> Vec<PathBuf> {
-    let mut files = files(folder);
+fn log_files(directory: &Path) -> Vec<PathBuf> {
+    let mut files = files(directory);
     files.retain(|path| !path.ends_with("README.txt") && !path.ends_with("expected.json"));
     files
 }
 
 /// All that is said about a problem, in a language.
-fn told(story: &Story, language: Language) -> String {
-    let mut text = story.summary(language) + "\n";
-    for finding in &story.findings {
-        let said = story.say(finding, language);
+fn full_report(analysis: &Analysis, language: Language) -> String {
+    let mut text = analysis.summary(language) + "\n";
+    for finding in &analysis.findings {
+        let explanation = analysis.explain(finding, language);
         text += &format!(
             "[{}] {} {} {} {}\n",
             finding.kind.name(),
-            said.headline,
-            said.why,
-            said.sure,
-            said.remedy
+            explanation.headline,
+            explanation.why,
+            explanation.sure,
+            explanation.remedy
         );
     }
     text.replace("**", "")
@@ -110,38 +110,39 @@ const CASES: [(&str, &[&str], &[&str]); 14] = [
 ];
 
 #[test]
-fn says_of_each_case_what_really_happened() {
-    let Some(folder) = shared("cases/logs") else {
+fn reports_the_true_cause_of_each_case() {
+    let Some(directory) = external_directory("cases/logs") else {
         return;
     };
-    let mut wrong = String::new();
-    for (name, right, false_words) in CASES {
-        let story = read(&logs(&folder.join(name))).story();
-        let text = told(&story, Language::English);
-        let lacks = right.iter().filter(|words| !text.contains(**words));
-        let lies = false_words.iter().filter(|words| text.contains(**words));
-        let faults: Vec<_> = lacks
-            .map(|words| format!("lacks “{words}”"))
-            .chain(lies.map(|words| format!("says “{words}”")))
+    let mut failures = String::new();
+    for (name, required, forbidden) in CASES {
+        let analysis = read(&log_files(&directory.join(name))).analysis();
+        let text = full_report(&analysis, Language::English);
+        let missing = required.iter().filter(|phrase| !text.contains(**phrase));
+        let false_claims = forbidden.iter().filter(|phrase| text.contains(**phrase));
+        let problems: Vec<_> = missing
+            .map(|phrase| format!("lacks “{phrase}”"))
+            .chain(false_claims.map(|phrase| format!("says “{phrase}”")))
             .collect();
-        if story.members.is_empty() || !faults.is_empty() {
-            wrong += &format!("== {name}: {faults:?}\n{text}\n");
+        if analysis.members.is_empty() || !problems.is_empty() {
+            failures += &format!("== {name}: {problems:?}\n{text}\n");
         }
     }
-    assert!(wrong.is_empty(), "{wrong}");
+    assert!(failures.is_empty(), "{failures}");
 }
 
 /// The value of a key in `expected.json`: a list in brackets.
-fn list(text: &str, key: &str) -> Vec<String> {
+fn json_list(text: &str, key: &str) -> Vec<String> {
     let start = text.find(&format!("\"{key}\"")).expect("the key is there");
     let mut depth = 0;
-    let length = text[start..].find(|letter| {
-        depth += i32::from(letter == '[') - i32::from(letter == ']');
-        letter == ']' && depth == 0
+    let length = text[start..].find(|character| {
+        depth += i32::from(character == '[') - i32::from(character == ']');
+        character == ']' && depth == 0
     });
     let list = &text[start..start + length.expect("the list ends")];
-    let words = list.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '-');
-    words
+    let phrases =
+        list.split(|character: char| !character.is_ascii_alphanumeric() && character != '-');
+    phrases
         .filter(|word| !word.is_empty())
         .skip(1)
         .map(str::to_owned)
@@ -150,31 +151,31 @@ fn list(text: &str, key: &str) -> Vec<String> {
 
 /// The leader of each term and all causes; and no file alone claims what the others refute.
 #[test]
-fn tells_the_truth_about_each_recording() {
-    let Some(folder) = shared("etcd-logs") else {
+fn finds_the_expected_leaders_and_causes_of_each_recording() {
+    let Some(directory) = external_directory("etcd-logs") else {
         return;
     };
-    let mut wrong = String::new();
-    for folder in folders(&folder) {
-        let logs = logs(&folder);
+    let mut failures = String::new();
+    for directory in directories(&directory) {
+        let logs = log_files(&directory);
         let mut extensions = logs.iter().filter_map(|path| path.extension());
         if !extensions.any(|extension| extension == "log") {
             continue;
         }
-        wrong += &refuted(&logs);
-        let Ok(expected) = std::fs::read_to_string(folder.join("expected.json")) else {
+        failures += &false_claims_of_subsets(&logs);
+        let Ok(expected) = std::fs::read_to_string(directory.join("expected.json")) else {
             continue;
         };
-        let story = read(&logs).story();
+        let analysis = read(&logs).analysis();
         let mut leaders = Vec::new();
-        for lead in &story.leaders {
-            let id = story.members[lead.leader].id;
-            leaders.extend([lead.term.to_string(), format!("{id:x}")]);
+        for leadership in &analysis.leaders {
+            let id = analysis.members[leadership.leader].id;
+            leaders.extend([leadership.term.to_string(), format!("{id:x}")]);
         }
-        let causes: Vec<&str> = story.gaps.iter().map(|gap| gap.cause.name()).collect();
-        if leaders != list(&expected, "leaders") || causes != list(&expected, "causes") {
-            wrong += &format!("== {}\n{}", folder.display(), summary(&story));
+        let causes: Vec<&str> = analysis.gaps.iter().map(|gap| gap.cause.name()).collect();
+        if leaders != json_list(&expected, "leaders") || causes != json_list(&expected, "causes") {
+            failures += &format!("== {}\n{}", directory.display(), summary(&analysis));
         }
     }
-    assert!(wrong.is_empty(), "{wrong}");
+    assert!(failures.is_empty(), "{failures}");
 }

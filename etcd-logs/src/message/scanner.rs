@@ -2,9 +2,9 @@
 
 /// The rest of a text.
 #[derive(Clone, Copy)]
-pub(super) struct Scan<'a>(pub &'a [u8]);
+pub(super) struct Scanner<'a>(pub &'a [u8]);
 
-impl<'a> Scan<'a> {
+impl<'a> Scanner<'a> {
     /// Skips a prefix, and returns whether it was there.
     pub fn eat(&mut self, prefix: &str) -> bool {
         let rest = self.0.strip_prefix(prefix.as_bytes());
@@ -13,18 +13,18 @@ impl<'a> Scan<'a> {
     }
 
     /// Skips a prefix that has to be there.
-    pub fn tag(&mut self, prefix: &str) -> Option<&mut Self> {
+    pub fn expect_prefix(&mut self, prefix: &str) -> Option<&mut Self> {
         self.eat(prefix).then_some(self)
     }
 
     /// Skips everything up to and including these words.
-    pub fn past(&mut self, words: &str) -> Option<&mut Self> {
-        let found = memchr::memmem::find(self.0, words.as_bytes())?;
-        self.0 = &self.0[found + words.len()..];
+    pub fn skip_past(&mut self, phrase: &str) -> Option<&mut Self> {
+        let found = memchr::memmem::find(self.0, phrase.as_bytes())?;
+        self.0 = &self.0[found + phrase.len()..];
         Some(self)
     }
 
-    fn take(&mut self, max: usize, matches: impl Fn(&u8) -> bool) -> Option<&'a str> {
+    fn take_run(&mut self, max: usize, matches: impl Fn(&u8) -> bool) -> Option<&'a str> {
         let length = self.0.iter().take_while(|byte| matches(byte)).count();
         if length == 0 || length > max {
             return None;
@@ -36,22 +36,22 @@ impl<'a> Scan<'a> {
 
     /// An id as etcd prints it: up to 16 lowercase hexadecimal digits.
     pub fn id(&mut self) -> Option<u64> {
-        let digits = self.take(16, |byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'))?;
+        let digits = self.take_run(16, |byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'))?;
         u64::from_str_radix(digits, 16).ok()
     }
 
     pub fn number(&mut self) -> Option<u64> {
-        self.take(20, u8::is_ascii_digit)?.parse().ok()
+        self.take_run(20, u8::is_ascii_digit)?.parse().ok()
     }
 
     /// A number at the end of the text.
-    pub fn last_number(&mut self) -> Option<u64> {
+    pub fn final_number(&mut self) -> Option<u64> {
         let number = self.number()?;
         self.0.trim_ascii().is_empty().then_some(number)
     }
 
     /// The text up to the first of these bytes, or to the end.
-    pub fn until(&mut self, stops: &[u8]) -> &'a [u8] {
+    pub fn take_until(&mut self, stops: &[u8]) -> &'a [u8] {
         let length = self.0.iter().position(|byte| stops.contains(byte));
         let (taken, rest) = self.0.split_at(length.unwrap_or(self.0.len()));
         self.0 = rest;
@@ -60,8 +60,8 @@ impl<'a> Scan<'a> {
 }
 
 /// Parses a text that is an id and nothing else.
-pub(super) fn id(text: &[u8]) -> Option<u64> {
-    let mut scan = Scan(text);
-    let id = scan.id()?;
-    scan.0.is_empty().then_some(id)
+pub(super) fn parse_id(text: &[u8]) -> Option<u64> {
+    let mut scanner = Scanner(text);
+    let id = scanner.id()?;
+    scanner.0.is_empty().then_some(id)
 }

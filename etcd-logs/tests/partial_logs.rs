@@ -1,28 +1,29 @@
 //! With only some of the logs, what is said is right or nothing, never wrong.
 mod support;
 
-use etcd_logs::{Kind, Language, Story};
+use etcd_logs::{Analysis, FindingKind, Language};
 use support::{
-    field, files, kinds, lie, read, read_named, recording, recordings, refuted, summary, texts,
+    false_claims_of_subsets, field, files, find_false_claim, kinds, read, read_named, recording,
+    recordings, summary, texts,
 };
 
 /// Each file alone, and all but one of them: what is said then, all files confirm.
 #[test]
-fn a_part_of_the_files_claims_nothing_that_the_others_refute() {
-    let mut wrong = String::new();
-    for folder in recordings() {
-        wrong += &refuted(&files(&folder));
+fn a_subset_of_the_files_yields_no_false_claim() {
+    let mut failures = String::new();
+    for directory in recordings() {
+        failures += &false_claims_of_subsets(&files(&directory));
     }
-    assert!(wrong.is_empty(), "{wrong}");
+    assert!(failures.is_empty(), "{failures}");
 }
 
 /// As `--since` and `--until` cut them.
 #[test]
-fn lines_of_some_minutes_claim_nothing_that_the_others_refute() {
-    let mut wrong = String::new();
-    for folder in recordings() {
-        let files = files(&folder);
-        let whole = read(&files).story();
+fn a_time_range_of_the_logs_yields_no_false_claim() {
+    let mut failures = String::new();
+    for directory in recordings() {
+        let files = files(&directory);
+        let full = read(&files).analysis();
         let texts = texts(&files);
         let time = |line| Some(field(line, "ts")).filter(|time| !time.is_empty());
         let lines = texts.iter().flat_map(|text| text.lines());
@@ -36,22 +37,22 @@ fn lines_of_some_minutes_claim_nothing_that_the_others_refute() {
                     let kept: Vec<_> = text.lines().filter(|line| is_kept(line)).collect();
                     (file.to_string_lossy(), kept.join("\n"))
                 }));
-                if let Some(lie) = lie(&whole, &reader.story()) {
-                    wrong += &format!("{folder:?}, {option} {cut}: {lie}\n");
+                if let Some(claim) = find_false_claim(&full, &reader.analysis()) {
+                    failures += &format!("{directory:?}, {option} {cut}: {claim}\n");
                 }
             }
         }
     }
-    assert!(wrong.is_empty(), "{wrong}");
+    assert!(failures.is_empty(), "{failures}");
 }
 
 /// Such as a folder with copies.
 #[test]
-fn the_same_files_twice_change_nothing() {
-    for folder in recordings() {
-        let once = files(&folder);
+fn duplicate_files_do_not_change_the_result() {
+    for directory in recordings() {
+        let once = files(&directory);
         let facts = |files: &[std::path::PathBuf]| {
-            let Story { leaders, gaps, .. } = read(files).story();
+            let Analysis { leaders, gaps, .. } = read(files).analysis();
             let gaps = gaps.into_iter().map(|gap| (gap.from, gap.until, gap.cause));
             (leaders, gaps.collect::<Vec<_>>())
         };
@@ -65,12 +66,12 @@ fn the_same_files_twice_change_nothing() {
 
 /// Its file would tell what happened to it.
 #[test]
-fn blames_nobody_whose_log_is_missing() {
+fn does_not_guess_the_cause_if_the_leader_log_is_missing() {
     let mut logs = recording("paused");
     logs.retain(|path| !path.to_string_lossy().contains("m1."));
-    let story = read(&logs).story();
-    let finding = &story.findings[0];
-    let headline = |language| story.say(finding, language).headline;
+    let analysis = read(&logs).analysis();
+    let finding = &analysis.findings[0];
+    let headline = |language| analysis.explain(finding, language).headline;
     assert_eq!(
         headline(Language::English),
         "The others no longer heard **m1**."
@@ -79,32 +80,39 @@ fn blames_nobody_whose_log_is_missing() {
         headline(Language::Chinese),
         "其他成员收不到 **m1** 的消息。"
     );
-    let missing = finding.missing.map(|member| story.members[member].label());
+    let missing = finding
+        .missing
+        .map(|member| analysis.members[member].label());
     assert_eq!(missing.as_deref(), Some("m1"));
 }
 
 #[test]
 fn advises_pre_votes_only_where_they_are_off() {
     for (name, is_off) in [("partition", true), ("pre-vote", false)] {
-        let story = read(&recording(name)).story();
-        let remedy = story.say(&story.findings[0], Language::English).remedy;
+        let analysis = read(&recording(name)).analysis();
+        let remedy = analysis
+            .explain(&analysis.findings[0], Language::English)
+            .remedy;
         assert_eq!(remedy.contains("--pre-vote"), is_off, "{remedy}");
     }
 }
 
 /// The member that comes back had been cut off before.
 #[test]
-fn tells_a_cause_before_its_consequence() {
-    let story = read(&recording("partition")).story();
-    assert_eq!(kinds(&story)[..2], [Kind::Network, Kind::DisruptiveMember]);
+fn reports_a_cause_before_its_consequence() {
+    let analysis = read(&recording("partition")).analysis();
+    assert_eq!(
+        kinds(&analysis)[..2],
+        [FindingKind::Network, FindingKind::DisruptiveMember]
+    );
 }
 
 #[test]
-fn counts_no_attempts_that_no_line_shows() {
+fn omits_election_counts_below_two() {
     for file in recording("partition") {
-        let story = read(std::slice::from_ref(&file)).story();
-        for finding in &story.findings {
-            let why = story.say(finding, Language::English).why;
+        let analysis = read(std::slice::from_ref(&file)).analysis();
+        for finding in &analysis.findings {
+            let why = analysis.explain(finding, Language::English).why;
             assert!(!why.contains(" 0 ") && !why.contains(" 1 times"), "{why}");
         }
     }
@@ -112,36 +120,42 @@ fn counts_no_attempts_that_no_line_shows() {
 
 /// A TLA+ trace of etcd's raft: one file for all nodes, seconds since 1970, decimal ids.
 #[test]
-fn reads_a_trace_for_tla() {
+fn reads_a_tla_trace() {
     let event = |ms: u32, name: &str, node: u32, term: u32, more: &str| {
         format!(
             r#"{{"level":"debug","ts":1718271672.{ms:03},"caller":"rafttest/trace_logger.go:42","msg":"trace","tag":"trace","event":{{"name":"{name}","nid":"{node}","state":{{"term":{term},"vote":"0","commit":3}},"role":"StateFollower","log":3,"conf":[["1","2","3"],[]]{more}}}}}"#
         ) + "\n"
     };
-    let ask = |kind: &str, from: u32, to: u32| {
+    let message = |kind: &str, from: u32, to: u32| {
         format!(
             r#","msg":{{"type":"{kind}","term":2,"from":"{from}","to":"{to}","entries":0,"logTerm":1,"index":3,"reject":false}}"#
         )
     };
     let voters = r#","prop":{"cc":{"newconf":["1","2","3"]}}"#;
-    let answer = ask("MsgVoteResp", 1, 2);
+    let response = message("MsgVoteResp", 1, 2);
     let mut text = String::new();
     for node in 1..4 {
         text += &event(node, "InitState", node, 0, "");
         text += &event(node, "ApplyConfChange", node, 1, voters);
     }
     text += &event(300, "BecomeCandidate", 2, 2, "");
-    text += &event(301, "SendRequestVoteRequest", 2, 2, &ask("MsgVote", 2, 1));
-    text += &event(303, "SendRequestVoteResponse", 1, 2, &answer);
-    text += &event(305, "ReceiveRequestVoteResponse", 2, 2, &answer);
+    text += &event(
+        301,
+        "SendRequestVoteRequest",
+        2,
+        2,
+        &message("MsgVote", 2, 1),
+    );
+    text += &event(303, "SendRequestVoteResponse", 1, 2, &response);
+    text += &event(305, "ReceiveRequestVoteResponse", 2, 2, &response);
     text += &event(306, "BecomeLeader", 2, 2, "");
     let reader = read_named([("-", text)]);
     assert_eq!(reader.progress().unread, 0);
-    let story = reader.story();
+    let analysis = reader.analysis();
     assert_eq!(
-        summary(&story),
+        summary(&analysis),
         "2 leads term 2, 09:41:12.306 to now\n\
          09:41:12.001 to 09:41:12.306: no-leader-yet, Proved (-:1 -:11)\n"
     );
-    assert_eq!(story.votes.len(), 1);
+    assert_eq!(analysis.votes.len(), 1);
 }

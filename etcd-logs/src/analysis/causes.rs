@@ -1,0 +1,436 @@
+//! Why a leader was lost. The checks are in an order in which each positive result rules out the later ones.
+use super::Leadership;
+use super::finding_builder::{event_locations, find_certificate_error};
+use super::history::History;
+use super::processes::{Exit, Process};
+use crate::event::{Event, EventKind, LineLocation, Role};
+use crate::finding::{Certainty, Finding, FindingKind, Value};
+use crate::time::{MS, SECOND, Time};
+
+/// The loss of a leader.
+pub(super) struct LeaderLoss<'s> {
+    pub history: &'s History,
+    pub leadership: &'s Leadership,
+    pub next: Option<&'s Leadership>,
+    /// When the next leader was elected, or the last line was written.
+    pub until: Time,
+    /// The first election of each follower that did not follow this leader again, in order of time.
+    pub elections: Vec<&'s Event>,
+    /// The first of them that was started by a member with contact to a majority. Without the leader's log any other one will do.
+    pub first_election: Option<&'s Event>,
+    followers: Vec<usize>,
+}
+
+impl<'s> LeaderLoss<'s> {
+    pub fn new(
+        history: &'s History,
+        leadership: &'s Leadership,
+        next: Option<&'s Leadership>,
+    ) -> Self {
+        let until = next
+            .map_or(history.end(), |next| next.from)
+            .max(leadership.from);
+        let id = history.member_id(leadership.leader);
+        let mut loss = Self {
+            history,
+            leadership,
+            next,
+            until,
+            elections: Vec::new(),
+            first_election: None,
+            followers: Vec::new(),
+        };
+        for event in history.events_between(leadership.from.plus(-SECOND), until) {
+            let Some(member) = event.member.filter(|member| *member != leadership.leader) else {
+                continue;
+            };
+            let is_first = !loss
+                .elections
+                .iter()
+                .any(|known| known.member == event.member);
+            match event.kind {
+                EventKind::LeaderChanged { leader, term, .. }
+                    if leader == Some(id) && term == leadership.term =>
+                {
+                    loss.followers.push(member);
+                    loss.elections.retain(|known| known.member != event.member);
+                }
+                EventKind::ElectionStarted { term, .. } | EventKind::TimeoutNow { term, .. }
+                    if is_first
+                        && term >= leadership.term
+                        && event.at >= leadership.from
+                        && loss.has_follower(member) =>
+                {
+                    loss.elections.push(event);
+                }
+                _ => {}
+            }
+        }
+        let has_contact =
+            |event: &&&Event| event.member.is_some_and(|member| !loss.is_isolated(member));
+        let first = loss.elections.iter().find(has_contact);
+        let isolated = loss.elections.first();
+        let isolated = isolated.filter(|_| !loss.has_leader_log());
+        loss.first_election = first.or(isolated).copied();
+        loss
+    }
+
+    /// Whether a member followed this leader. If its election is not in the files, all others are taken for followers.
+    pub fn has_follower(&self, member: usize) -> bool {
+        member != self.leader() && (self.followers.contains(&member) || !self.leadership.elected)
+    }
+
+    pub fn find_cause(&self) -> Option<Finding> {
+        if self.next.is_none() && !self.is_lost() {
+            return None;
+        }
+        let cause = self
+            .check_quick_transfer()
+            .or_else(|| self.check_all_stopped())
+            .or_else(|| self.check_transfer())
+            .or_else(|| self.check_removed())
+            .or_else(|| {
+                self.history
+                    .mixed_files
+                    .first()
+                    .map(|_| self.unknown_cause())
+            })
+            .or_else(|| self.check_quorum_lost())
+            .or_else(|| self.check_process_exit())
+            .or_else(|| self.check_stall())
+            .or_else(|| self.check_disruptive_member())
+            .or_else(|| {
+                let cause = self.check_unresponsive()?;
+                (cause.sure == Certainty::Proved).then_some(cause)
+            })
+            .or_else(|| self.check_network())
+            .or_else(|| self.check_unresponsive())
+            .or_else(|| self.check_peer_reports())
+            .unwrap_or_else(|| self.unknown_cause());
+        let cause = self.check_certificates(&cause).unwrap_or(cause);
+        let is_single_member = self.history.voters(self.leadership.from).len() == 1;
+        let next = self.next.filter(|_| !is_single_member);
+        Some(cause.with_value("next", next.map(|next| Value::Member(next.leader))))
+    }
+
+    /// Whether the leader's log covers this time, and does not begin with a later process.
+    pub fn has_leader_log(&self) -> bool {
+        let is_later =
+            |process: &Process| process.from.is_some_and(|from| from > self.leadership.from);
+        self.history.has_log(self.leader()) && !self.leader_process().is_some_and(is_later)
+    }
+
+    /// When the leader's process ended, if it did.
+    pub fn leader_exit_time(&self) -> Option<Time> {
+        let process = self.leader_process()?;
+        (process.exit != Exit::None).then_some(process.until)
+    }
+
+    pub fn leader(&self) -> usize {
+        self.leadership.leader
+    }
+
+    pub fn leader_id(&self) -> u64 {
+        self.history.member_id(self.leader())
+    }
+
+    fn leader_process(&self) -> Option<&'s Process> {
+        let all = &self.history.processes[self.leader()];
+        let has_started =
+            |process: &Process| process.from.is_none_or(|at| at <= self.leadership.from);
+        all.get(all.partition_point(has_started).saturating_sub(1))
+    }
+
+    /// The events of the leader from `from` up to and including `until`.
+    pub fn leader_events(&self, from: Time, until: Time) -> impl Iterator<Item = &'s Event> {
+        self.history.member_events(self.leader(), from, until)
+    }
+
+    /// The events of the process that led, until the next leader was elected.
+    fn leader_process_events(&self) -> impl Iterator<Item = &'s Event> {
+        let events = self.leader_events(self.leadership.from, self.until);
+        events.take_while(|event| event.kind != EventKind::ProcessStarted)
+    }
+
+    /// A finding about the leader.
+    pub fn leader_finding(
+        &self,
+        kind: FindingKind,
+        from: Time,
+        lines: Vec<LineLocation>,
+    ) -> Finding {
+        Finding::new(kind, from, lines).with_member(self.leader())
+    }
+
+    /// When the leader stepped down, because no majority answered.
+    pub fn step_down(&self) -> Option<&'s Event> {
+        self.leader_process_events()
+            .find(|event| event.kind == EventKind::SteppedDown)
+    }
+
+    /// Whether a leader without a successor was lost: it stepped down, too many followers started an election, or its process
+    /// ended.
+    fn is_lost(&self) -> bool {
+        let events = self.leader_events(self.leadership.from, self.until);
+        let role = events.fold(None, |role, event| match event.kind {
+            EventKind::RoleChanged { role, .. } => Some(role),
+            _ => role,
+        });
+        let lost = role.is_some_and(|role| role != Role::Leader);
+        let ended = self.leader_exit_time().is_some();
+        lost || self.has_lost_majority() || (ended && self.all_voters_have_logs())
+    }
+
+    /// Whether so many followers started an election that the rest, with the leader, is no majority. A follower without a log may
+    /// have started one, too.
+    fn has_lost_majority(&self) -> bool {
+        let voters = self.history.voters(self.until);
+        let silent = voters
+            .iter()
+            .filter(|voter| **voter != self.leader() && !self.history.has_log(**voter));
+        let rest = voters
+            .len()
+            .saturating_sub(self.elections.len() + silent.count());
+        !self.elections.is_empty() && rest <= voters.len() / 2
+    }
+
+    fn all_voters_have_logs(&self) -> bool {
+        let voters = self.history.voters(self.until);
+        voters.iter().all(|voter| self.history.has_log(*voter))
+    }
+
+    /// The number of voters that are running at a time. Members without a log count as running unless the others report their end.
+    fn count_running(&self, at: Time) -> usize {
+        let voters = self.history.voters(at);
+        let seen = voters.iter().filter(|voter| {
+            self.history.has_log(**voter) && self.history.process_at(**voter, at).is_some()
+        });
+        seen.count() + self.count_unobserved(at)
+    }
+
+    /// The number of voters without a log whose end nobody reports.
+    fn count_unobserved(&self, at: Time) -> usize {
+        let voters = self.history.voters(at);
+        let is_unobserved =
+            |voter: &&usize| !self.history.has_log(**voter) && !self.history.is_down(**voter, at);
+        voters.iter().filter(is_unobserved).count()
+    }
+
+    /// The voters' processes that ended while it led or shortly before: a member still votes while it is stopping.
+    fn recent_exits(&self) -> Vec<(usize, &'s Process)> {
+        let voters = self.history.voters(self.leadership.from);
+        let mut exits: Vec<(usize, &Process)> = Vec::new();
+        for voter in voters {
+            let processes = self.history.processes[voter].iter();
+            let is_recent = |process: &&Process| {
+                let earliest = self.leadership.from.plus(-10 * SECOND);
+                process.exit != Exit::None
+                    && process.until >= earliest
+                    && process.until <= self.until
+            };
+            exits.extend(processes.filter(is_recent).map(|process| (voter, process)));
+        }
+        exits.sort_by_key(|(_, process)| process.until);
+        exits
+    }
+
+    /// All processes ended within a short time. In a cluster of one, the end of its process says more, unless it is the last one.
+    fn check_all_stopped(&self) -> Option<Finding> {
+        let is_single_member = self.history.voters(self.leadership.from).len() == 1;
+        if !self.all_voters_have_logs() || (is_single_member && self.next.is_some()) {
+            return None;
+        }
+        let exits = self.recent_exits();
+        // A member may be elected after it was asked to stop.
+        let end = |process: &Process| process.until.max(self.leadership.from);
+        let (_, last) = exits
+            .iter()
+            .find(|(_, process)| self.count_running(end(process).plus(1)) == 0)?;
+        let (_, leader_exit) = exits.iter().rfind(|(member, _)| *member == self.leader())?;
+        let distance = end(last).since(end(leader_exit));
+        if distance.abs() > 10 * SECOND || self.check_quorum_lost().is_some() {
+            return None;
+        }
+        let leader_end = match leader_exit.until >= self.leadership.from {
+            true => leader_exit.until,
+            false => self.leader_process_events().last()?.at,
+        };
+        let from = self
+            .step_down()
+            .map_or(leader_end, |event| event.at.min(leader_end));
+        let is_earlier = leader_exit.until.since(from) > 3 * self.history.election_timeout;
+        if is_earlier && leader_exit.until >= self.leadership.from {
+            return None;
+        }
+        let mut seen = Vec::new();
+        let mut last_exits = exits.iter().rev().filter(|(member, _)| {
+            let is_last = !seen.contains(member);
+            seen.push(*member);
+            is_last
+        });
+        let last_exits: Vec<&Process> = last_exits.by_ref().map(|(_, process)| *process).collect();
+        let requested = last_exits
+            .iter()
+            .filter(|process| process.exit == Exit::Requested);
+        let kind = match 2 * requested.count() > last_exits.len() {
+            true => FindingKind::EverybodyStopped,
+            false => FindingKind::AllCrashed,
+        };
+        let lines = last_exits.iter().map(|process| process.line).collect();
+        Some(Finding::new(kind, from, lines).with_exit_uncertainty(leader_exit))
+    }
+
+    fn check_quick_transfer(&self) -> Option<Finding> {
+        let took = |cause: &Finding| self.until.since(cause.from);
+        self.check_transfer()
+            .filter(|cause| took(cause) < self.history.election_timeout)
+    }
+
+    fn check_transfer(&self) -> Option<Finding> {
+        let next = self.next?;
+        let earliest = next.from.plus(-10 * SECOND).max(self.leadership.from);
+        let id = self.leader_id();
+        let timeout_now = self.history.member_events(next.leader, earliest, next.from).find(
+            |event| matches!(event.kind, EventKind::TimeoutNow { from, term } if from == id && term == self.leadership.term),
+        );
+        let to = self.history.member_id(next.leader);
+        let started = self
+            .leader_events(earliest, next.from.plus(self.history.precision))
+            .find(|event| event.kind == EventKind::HandOverStarted { to })
+            .filter(|_| timeout_now.is_some() || !self.history.has_log(next.leader));
+        let from = timeout_now.or(started)?.at;
+        if next.from.since(from) > 3 * self.history.election_timeout {
+            return None;
+        }
+        let was_stopping = self
+            .leader_events(earliest, next.from)
+            .any(|event| event.kind == EventKind::StopRequested);
+        let cause = self.leader_finding(
+            FindingKind::HandedOver,
+            from,
+            event_locations(&[timeout_now, started]),
+        );
+        Some(cause.with_value("asked", Value::Count(was_stopping.into())))
+    }
+
+    fn check_removed(&self) -> Option<Finding> {
+        let id = self.leader_id();
+        let mut all = self
+            .history
+            .events_between(self.leadership.from, self.until)
+            .iter();
+        let line = all.find(|event| match event.kind {
+            EventKind::PeerRemoved { peer } => peer == id,
+            EventKind::Removed => event.member == Some(self.leader()),
+            _ => false,
+        })?;
+        Some(self.leader_finding(FindingKind::Removed, line.at, vec![line.place]))
+    }
+
+    /// Some processes were running, but too few, for longer than an election takes, or until the leader gave up. Either the others
+    /// had ended, or the cluster got a voter that did not run yet.
+    fn check_quorum_lost(&self) -> Option<Finding> {
+        let needed = |at: Time| self.history.voters(at).len() / 2 + 1;
+        let is_lost = |at: Time| (1..needed(at)).contains(&self.count_running(at));
+        let exits = self.recent_exits();
+        let ended = exits.iter().map(|(_, process)| {
+            let at = process.until.max(self.leadership.from).plus(1);
+            (at, process.line)
+        });
+        let changes = self
+            .history
+            .events_between(self.leadership.from, self.until)
+            .iter();
+        let changed = changes
+            .filter(|event| matches!(event.kind, EventKind::Voters(_)))
+            .map(|event| (event.at, event.place));
+        let mut candidates: Vec<_> = ended.chain(changed).collect();
+        candidates.sort_unstable();
+        let (from, line) = candidates.into_iter().find(|(at, _)| is_lost(*at))?;
+        let step_down = self.step_down().filter(|event| event.at >= from);
+        let threshold = 3 * self.history.election_timeout;
+        let is_lasting = self.until.since(from) >= threshold && is_lost(from.plus(threshold));
+        if !is_lasting && !step_down.is_some_and(|event| is_lost(event.at)) {
+            return None;
+        }
+        let voters = self.history.voters(from);
+        let last_exit = exits.iter().rfind(|(_, process)| process.until < from);
+        let never_ran = |voter: &&usize| {
+            let processes = &self.history.processes[**voter];
+            let first = processes.first().and_then(|process| process.from);
+            first.is_some_and(|first| first > from)
+        };
+        let last = voters.iter().find(never_ran);
+        let last = last.or(last_exit.map(|(member, _)| member))?;
+        let mut lines: Vec<_> = exits
+            .iter()
+            .rev()
+            .map(|(_, process)| process.line)
+            .collect();
+        if !lines.contains(&line) {
+            lines.insert(0, line);
+        }
+        let missing = voters.iter().find(|voter| !self.history.has_log(**voter));
+        let is_exact = self.count_unobserved(from) == 0;
+        let running = if is_exact { "have" } else { "most" };
+        let cause = Finding::new(FindingKind::QuorumLost, from, lines)
+            .with_certainty(Certainty::proved_if(missing.is_none()))
+            .with_missing_log(missing.copied())
+            .with_member(*last)
+            .with_value(running, Value::Count(self.count_running(from) as u64))
+            .with_value("all", Value::Count(voters.len() as u64));
+        Some(cause.with_value("needed", Value::Count(needed(from) as u64)))
+    }
+
+    fn check_process_exit(&self) -> Option<Finding> {
+        // Without its own log, what the others report is examined later.
+        let has_log = self.has_leader_log();
+        let end = self.step_down().map_or(self.until, |event| event.at);
+        let process = self
+            .leader_process()
+            .filter(|process| has_log && process.until <= end)?;
+        let kind = process.exit.finding_kind()?;
+        let lines =
+            std::iter::once(process.line).chain(self.first_election.map(|event| event.place));
+        let mut cause = self
+            .leader_finding(kind, process.until, lines.collect())
+            .with_exit_uncertainty(process);
+        if kind == FindingKind::Killed {
+            cause = cause.with_crash_count(self.history);
+        }
+        Some(cause.with_quote(self.history))
+    }
+
+    /// Members that refuse each other's certificates look cut off, or not running.
+    fn check_certificates(&self, cause: &Finding) -> Option<Finding> {
+        let looks_disconnected = matches!(
+            cause.kind,
+            FindingKind::Network
+                | FindingKind::Unheard
+                | FindingKind::Unknown
+                | FindingKind::QuorumLost
+        );
+        let from = cause.from;
+        let rejection = find_certificate_error(self.history, from, self.until)?;
+        let is_only_explanation = looks_disconnected
+            && (self.next.is_none() || rejection.from >= self.until.plus(-10 * SECOND));
+        is_only_explanation.then_some(Finding { from, ..rejection })
+    }
+
+    fn unknown_cause(&self) -> Finding {
+        let from = match self.first_election {
+            Some(event) => event.at.plus(-self.history.election_timeout),
+            None => self.until.plus(-100 * MS),
+        };
+        let mut lines = event_locations(&[self.first_election]);
+        lines.extend(self.next.map(|next| next.line));
+        let (kind, missing) = match self.has_leader_log() {
+            true => (FindingKind::Unknown, None),
+            false => (FindingKind::Unheard, Some(self.leader())),
+        };
+        let cause = self.leader_finding(kind, from, lines);
+        cause
+            .with_certainty(Certainty::Likely)
+            .with_missing_log(missing)
+    }
+}

@@ -1,0 +1,166 @@
+//! Members that had no leader, although the others had one, or may have had one.
+use super::finding_builder::find_certificate_error;
+use super::history::History;
+use super::processes::Exit;
+use super::{Gap, Leadership, Span};
+use crate::event::EventKind;
+use crate::finding::{Finding, FindingKind, Value};
+use crate::time::{MS, SECOND, Time};
+
+/// The times without a leader that no gap covers. If a gap of the same member does, its finding gets the rest as `alone`.
+pub(super) fn find_leaderless(
+    history: &History,
+    spans: &[Span],
+    gaps: &[Gap],
+    findings: &mut [Finding],
+) -> Vec<Finding> {
+    let timeout = history.election_timeout;
+    let mut found = Vec::new();
+    for (mut period, follows_start) in leaderless_periods(history, spans) {
+        let member = Some(period.member);
+        let mut until = period.until.unwrap_or(history.end());
+        // Its own line about its election may be missing.
+        let is_within = |leadership: &&Leadership| {
+            Some(leadership.leader) == member
+                && leadership.from > period.from
+                && leadership.from < until
+        };
+        if let Some(leadership) = history.leaderships.iter().rfind(is_within) {
+            (until, period.until) = (leadership.from, Some(leadership.from));
+        }
+        let mut own_gap = None;
+        for gap in gaps
+            .iter()
+            .filter(|gap| !gap.kept_out || gap.member == member)
+        {
+            let end = gap.until.unwrap_or(history.end());
+            if gap.from > until.plus(timeout) || end.plus(timeout) < period.from {
+                continue;
+            }
+            if gap.member == member {
+                own_gap.get_or_insert((gap.cause, gap.from));
+            }
+            match gap.from <= period.from.plus(timeout) {
+                true => period.from = period.from.max(end),
+                false => until = until.min(gap.from),
+            }
+        }
+        // Where everybody is being stopped, the last members lose their leader.
+        let is_stopped = history.processes[period.member]
+            .iter()
+            .any(|process| process.exit != Exit::None && process.until == until);
+        let min_duration = match (follows_start, is_stopped) {
+            (true, _) => 5 * timeout + 2 * SECOND,
+            (_, true) => 3 * timeout,
+            _ => timeout * 4 / 5 + history.precision,
+        };
+        let took = until.since(period.from);
+        if took < min_duration {
+            continue;
+        }
+        let mut findings = findings.iter_mut();
+        match findings.find(|finding| {
+            finding.member == member && own_gap == Some((finding.kind, finding.from))
+        }) {
+            Some(finding) => finding.values.push(("alone", Value::Duration(took))),
+            None => {
+                let end = (period.until.is_some() || until < history.end()).then_some(until);
+                found.extend(build_finding(history, spans, &period, end));
+            }
+        }
+    }
+    found
+}
+
+/// The times in which a running member knew no leader, and whether its process had just started.
+fn leaderless_periods(history: &History, spans: &[Span]) -> Vec<(Span, bool)> {
+    let mut all: Vec<(Span, bool)> = Vec::new();
+    let is_leaderless = |span: &Span| span.role.is_some() && span.leader.is_none();
+    for member in history.cluster_members() {
+        let mut before: Option<&Span> = None;
+        for span in spans.iter().filter(|span| span.member == member) {
+            match before {
+                _ if !is_leaderless(span) => {}
+                Some(before) if is_leaderless(before) => {
+                    if let Some((last, _)) = all.last_mut() {
+                        last.until = span.until;
+                    }
+                }
+                _ => all.push((span.clone(), false)),
+            }
+            before = Some(span);
+        }
+    }
+    for (period, follows_start) in &mut all {
+        let (from, until) = (period.from, period.until.unwrap_or(history.end()));
+        *follows_start = history.processes[period.member]
+            .iter()
+            .any(|process| process.from == Some(from));
+        let mut events = history.member_events(period.member, from.plus(-10 * MS), until);
+        // It waited for an election timeout before it stood for election, or gave up leading.
+        let loss = events.find(|event| match &event.kind {
+            EventKind::ElectionStarted { .. } => !*follows_start,
+            EventKind::LeaderChanged {
+                leader: None | Some(0),
+                previous,
+                ..
+            } => previous.is_some(),
+            kind => *kind == EventKind::SteppedDown,
+        });
+        if let Some(loss) = loss {
+            let is_wait = !matches!(loss.kind, EventKind::LeaderChanged { .. }) || *follows_start;
+            let waited = if is_wait { history.election_timeout } else { 0 };
+            period.from = loss.at.plus(-waited);
+            *follows_start = false;
+        }
+    }
+    all
+}
+
+fn build_finding(
+    history: &History,
+    spans: &[Span],
+    period: &Span,
+    end: Option<Time>,
+) -> Option<Finding> {
+    let until = end.unwrap_or(history.end());
+    let member = period.member;
+    let middle = Time(period.from.0 / 2 + until.0 / 2);
+    let lines = history.member_events(member, period.from, until.plus(6 * SECOND));
+    let first = lines.clone().find(|event| {
+        event.at >= period.from.plus(history.election_timeout) || event.kind.is_turning_point()
+    })?;
+    let rejection =
+        find_certificate_error(history, period.from.plus(-10 * SECOND), until.plus(SECOND));
+    let lost = Finding::new(FindingKind::LostContact, period.from, Vec::new());
+    let mut cause = rejection.filter(|_| end.is_none()).unwrap_or(lost);
+    cause.from = period.from;
+    cause.lines.push(first.place);
+    cause = cause.with_member(member);
+    let mut silent = Vec::new();
+    for event in lines {
+        let peer = event
+            .kind
+            .silent_peer()
+            .and_then(|id| history.member_index(id));
+        if let Some(peer) = peer.filter(|peer| !silent.contains(peer)) {
+            silent.push(peer);
+            cause.lines.push(event.place);
+        }
+    }
+    if !silent.is_empty() {
+        cause = cause.with_value("silent", Value::Members(silent));
+    }
+    let is_witness = |span: &&Span| {
+        span.member != member
+            && span.from <= middle
+            && span.until.is_none_or(|until| until > middle)
+    };
+    let leader = spans.iter().filter(is_witness).find_map(|span| span.leader);
+    cause = match leader {
+        Some(leader) => cause.with_value("leader", Value::Member(leader)),
+        None => cause.with_value("lone", Value::Member(member)),
+    };
+    let took = Value::Lasting(end.map(|end| end.since(period.from)));
+    Some(cause.with_value("took", took).excluded_until(end))
+}
