@@ -1,4 +1,4 @@
-//! The history of a cluster: who led when, when there was no leader, and why.
+//! Reconstructs a cluster's history: who was the leader when, when there was no leader, and why.
 mod causes;
 mod clock;
 mod excluded_members;
@@ -24,20 +24,21 @@ use history::History;
 /// A member of the cluster, or a node that tried to join it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Member {
-    /// Its raft id, which etcd prints in hexadecimal.
+    /// The member's Raft id, which etcd prints in hexadecimal.
     pub id: u64,
-    /// Its name, if the logs contain it.
+    /// The member's name, if the logs contain it.
     pub name: Option<String>,
-    /// Whether its own log is among the files.
+    /// Whether the member's own log is among the files.
     pub has_log: bool,
-    /// Whether it belongs to another cluster than most.
+    /// Whether the member belongs to a different cluster from most of the others.
     pub foreign: bool,
-    /// How far its clock was ahead of most others, in microseconds. All times are corrected by this.
+    /// How far the member's clock was ahead of the median clock, in microseconds. All times in the
+    /// analysis are already corrected for this.
     pub clock: i64,
 }
 
 impl Member {
-    /// Its name, or its id.
+    /// Returns the member's name, or its hexadecimal id if the name is unknown.
     pub fn label(&self) -> String {
         self.name
             .clone()
@@ -45,107 +46,128 @@ impl Member {
     }
 }
 
-/// The leadership of a member in one term.
+/// One member's time as the leader of one term.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Leadership {
+    /// The Raft term.
     pub term: u64,
-    /// The leader: an index into [`Story::members`].
+    /// The leader, as an index into [`Analysis::members`].
     pub leader: usize,
-    /// When it was elected, or when the files begin if that is later.
+    /// The time of the election, or the start of the logs if the election was earlier.
     pub from: Time,
-    /// When its messages no longer reached the others; `None` if it leads at the end. It may have believed for longer that it led.
+    /// When the leader's messages stopped reaching the others, or `None` if it is still the leader
+    /// when the logs end. The leader itself may have noticed later.
     pub until: Option<Time>,
+    /// The line that identifies the leader.
     pub line: LineLocation,
-    /// Whether its election is in the files.
+    /// Whether the logs contain the leader's own line about winning the election.
     pub elected: bool,
-    /// Whether the files show that it ended. Otherwise `until` is when a member last followed it.
+    /// Whether the logs confirm the end of the leadership. If not, `until` is the last time at
+    /// which a member followed this leader.
     pub ended: bool,
 }
 
-/// A time without a leader, or in which one member was kept out.
+/// A period in which the cluster, or a single member, had no leader.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Gap {
+    /// The start of the gap.
     pub from: Time,
-    /// When it ended; `None` if it lasts to the end.
+    /// The end of the gap, or `None` if it lasts until the logs end.
     pub until: Option<Time>,
+    /// The reason why there was no leader.
     pub cause: FindingKind,
-    /// The member that the cause is about.
+    /// The member that the cause concerns, as an index into
+    /// [`Analysis::members`](crate::Analysis::members).
     pub member: Option<usize>,
+    /// How strongly the logs support the cause.
     pub sure: Certainty,
-    /// The lines that show it, the strongest evidence first.
+    /// The supporting lines, strongest evidence first.
     pub lines: Vec<LineLocation>,
-    /// Whether only `member` is known to have had no leader.
+    /// Whether only `member`, not the whole cluster, is known to have had no leader.
     pub kept_out: bool,
 }
 
-/// A time in which a member had one role, term and leader, as it saw it itself.
+/// A period in which a member's role, term and leader stayed the same, according to its own log.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Span {
+    /// The member, as an index into [`Analysis::members`].
     pub member: usize,
+    /// The start of the span.
     pub from: Time,
-    /// When it ended; `None` if it lasts to the end.
+    /// The end of the span, or `None` if it lasts until the logs end.
     pub until: Option<Time>,
-    /// The role; `None` while the process is not running.
+    /// The member's role, or `None` while its process is not running.
     pub role: Option<Role>,
+    /// The member's term, or 0 if it has not logged one yet.
     pub term: u64,
-    /// The leader that the member knew.
+    /// The leader that the member knew, if any.
     pub leader: Option<usize>,
 }
 
-/// A request for a vote, with the answer.
+/// A vote request and its outcome.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Vote {
+    /// The member that requested the vote, as an index into [`Analysis::members`].
     pub candidate: usize,
+    /// The member that was asked, as an index into [`Analysis::members`].
     pub voter: usize,
+    /// The term in the log lines about the request.
     pub term: u64,
-    /// Whether it was a pre-vote.
+    /// Whether the request was for a pre-vote.
     pub pre: bool,
-    /// When the request was sent, if a line shows it.
+    /// When the request was sent, or `None` if no line shows it.
     pub asked: Option<Time>,
+    /// When and how the voter reacted, or `None` if no line shows it.
     pub answer: Option<(Time, VoteOutcome)>,
+    /// The first line that mentions the request.
     pub line: LineLocation,
 }
 
-/// A time in which a member sent no heartbeats, because its process stood still or waited for its disk.
+/// A period in which a member sent no heartbeats because it was paused or blocked on its disk.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Silence {
+    /// The member, as an index into [`Analysis::members`].
     pub member: usize,
+    /// The start of the silence.
     pub from: Time,
+    /// The end of the silence, which is when the member logged it.
     pub until: Time,
+    /// The line that reports the late heartbeat or slow sync.
     pub line: LineLocation,
 }
 
-/// The history of a cluster, as far as the files show it.
+/// The history of a cluster, as far as its logs show it.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Analysis {
-    /// The files, in the order in which they were opened.
+    /// The names of all files, in the order in which they were read.
     pub files: Vec<String>,
-    /// The names of those without a line of etcd.
+    /// The names of the files that contain no etcd lines.
     pub other_files: Vec<String>,
-    /// The names of those that cannot be read, and why.
+    /// The names of the files that could not be read properly, each with the reason.
     pub unreadable: Vec<(String, Unreadable)>,
     /// The members, sorted by name.
     pub members: Vec<Member>,
-    /// When the first line was written.
+    /// The time of the first event.
     pub start: Time,
-    /// When the last line was written.
+    /// The time of the last event.
     pub end: Time,
     /// The election timeout and the heartbeat interval, in microseconds.
     pub timers: (i64, i64),
-    /// Whether members ask whether they could win before they stand for election (`--pre-vote`).
+    /// Whether the members hold a pre-vote before they start an election (`--pre-vote`).
     pub pre_vote: bool,
-    /// The leaders, in order of their terms.
+    /// The leader of each known term, sorted by term.
     pub leaders: Vec<Leadership>,
-    /// The gaps, in order of time.
+    /// The periods without a leader, sorted by start time.
     pub gaps: Vec<Gap>,
-    /// What was found, the worst first and harmless findings last; what is about the same member in order of time.
+    /// The findings, sorted from the most severe to the harmless.
     pub findings: Vec<Finding>,
-    /// The roles of all members, in order of time.
+    /// The roles of all members, sorted by start time.
     pub spans: Vec<Span>,
-    /// Requests for votes, in order of time.
+    /// The vote requests, sorted by time.
     pub votes: Vec<Vote>,
+    /// The periods of at least an election timeout in which a member sent no heartbeats.
     pub silences: Vec<Silence>,
-    /// All relevant lines, in order of time.
+    /// All relevant lines, sorted by time.
     pub events: Vec<Event>,
 }
 
@@ -167,7 +189,8 @@ impl Analysis {
         findings.extend(leaderless);
         gaps.sort_by_key(|gap| gap.from);
         findings.extend(remarks::find_remarks(&history, &findings));
-        // The lines of one member may be those of another.
+        // A line in a mixed file may have been attributed to the wrong member, so it proves
+        // nothing.
         let is_mixed = |lines: &[LineLocation]| {
             lines
                 .iter()
@@ -202,21 +225,23 @@ impl Analysis {
         }
     }
 
-    /// The members of the cluster whose own log is not among the files.
+    /// Returns the cluster members whose own log is not among the files.
     pub fn missing_logs(&self) -> impl Iterator<Item = &Member> {
         self.cluster_members().filter(|member| !member.has_log)
     }
 
-    /// The members without those of other clusters.
+    /// Returns the members, except those that belong to a different cluster.
     pub(crate) fn cluster_members(&self) -> impl Iterator<Item = &Member> {
         self.members.iter().filter(|member| !member.foreign)
     }
 
-    /// `m1.log:74`: the file, with as many of its folders as distinguish it from the others, and the line.
+    /// Formats a location as `m1.log:74`, with as many parent directories as are needed to tell the
+    /// file from the others.
     pub fn format_location(&self, location: LineLocation) -> String {
         format!("{}:{}", self.short_file_name(location.file), location.line)
     }
 
+    /// Returns the shortest suffix of a file's path that is unique among the files.
     fn short_file_name(&self, file: u32) -> &str {
         let Some(path) = self.files.get(file as usize) else {
             return "-";

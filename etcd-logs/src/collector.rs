@@ -1,32 +1,35 @@
-//! Collects the relevant events of all files, and what identifies their authors.
+//! Collects the relevant events of all files, along with the clues that identify their authors.
 use crate::envelope::Context;
 use crate::event::{EventKind, LineLocation};
 use crate::message::{Message, Parsed, Timers, extract_quote, parse};
 use crate::time::{MS, SECOND, Time};
 use std::collections::BTreeMap;
 
-/// An irrelevant line is recorded as [`EventKind::Alive`] if the last record is at least this old.
+/// An irrelevant line is recorded as [`EventKind::Alive`] if its source has had no record for at
+/// least this long, in microseconds.
 const ALIVE_INTERVAL: i64 = 500 * MS;
 
-/// The number of quotes that are kept.
+/// The maximum number of quotes to keep, which bounds memory use.
 const MAX_QUOTES: usize = 10_000;
 
-/// One log within a file: the whole file, or one of several streams that were mixed into it.
+/// One log within a file: either the whole file, or one of several streams interleaved in it.
 #[derive(Debug, Default)]
 pub(crate) struct Source {
-    /// A new block begins when a process starts or another member writes.
+    /// The runs of lines in this log. A new block begins when a process starts or the author
+    /// changes.
     pub blocks: Vec<Block>,
-    /// Whether members write alternately, so that a line without an id or a name may be from any of them.
+    /// Whether several members take turns writing, so that a line without an id or name could be
+    /// from any of them.
     pub mixed: bool,
-    /// Whether the current process is the second etcd that k3s starts for a moment.
+    /// Whether the current process is the temporary etcd that k3s starts, whose lines are ignored.
     is_temporary: bool,
-    /// The version of etcd that writes it.
+    /// The etcd version that wrote this log, or empty if it is unknown.
     version: Box<[u8]>,
     last_line: Time,
     last_record: Time,
 }
 
-/// Consecutive lines of one member.
+/// A run of consecutive lines from one member, with the identity and settings found in them.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Block {
     pub id: Option<u64>,
@@ -34,17 +37,19 @@ pub(crate) struct Block {
     pub timers: Timers,
 }
 
-/// The member that a record is about, as far as its line identifies it.
+/// The author of a record, as far as its line identifies it.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Author {
+    /// The line contains this member id.
     Id(u64),
-    /// The indexes of a source and of a block in it.
+    /// The line names no member, so its block has to identify the author.
     Block(u32, u32),
-    /// The same, and the index of the member's name in [`Collector::names`].
+    /// The line contains a member name, which is an index into [`Collector::names`].
     Named(u32, u32, u32),
 }
 
-/// An event before its author is resolved and clocks are aligned.
+/// An event whose author has not been resolved and whose time has not been corrected for clock
+/// skew.
 #[derive(Clone, Debug)]
 pub(crate) struct Record {
     pub at: Time,
@@ -53,42 +58,46 @@ pub(crate) struct Record {
     pub location: LineLocation,
 }
 
-/// What a member wrote before it ended, or why it refuses a certificate.
+/// A log message that is shown verbatim: why a process exited, or why a certificate was rejected.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Quote {
     pub text: String,
-    /// The version of etcd that wrote it, if it is known.
+    /// The etcd version that wrote the message, or empty if it is unknown.
     pub version: String,
 }
 
+/// Everything that has been extracted from the files so far.
 #[derive(Debug, Default)]
 pub(crate) struct Collector {
     pub sources: Vec<Source>,
+    /// The index of each source, by file number and stream hash.
     sources_by_stream: BTreeMap<(u32, u64), u32>,
-    /// The source of the previous line.
+    /// The key and index of the previous line's source, cached to skip a lookup.
     previous_source: Option<((u32, u64), u32)>,
     pub records: Vec<Record>,
-    /// The words of some records.
+    /// The messages of the records that may be quoted.
     pub quotes: BTreeMap<LineLocation, Quote>,
-    /// Names under which processes started or stopped.
+    /// The member names under which processes started or stopped.
     pub names: Vec<Box<[u8]>>,
-    /// Ids and names that were logged together.
+    /// Pairs of a member id and a name that appeared in the same line.
     pub published_names: Vec<(u64, Box<[u8]>)>,
-    /// Cluster ids by member id.
+    /// The latest cluster id of each member id.
     pub clusters: BTreeMap<u64, u64>,
-    /// When a process first named its cluster, or another one than before: the time, its member and the cluster.
+    /// Every line in which a member first logs a cluster id, or logs a different one than before.
     pub cluster_joins: Vec<(Time, u64, u64)>,
-    /// Addresses by member id.
+    /// The peer URL of each member id.
     pub addresses: BTreeMap<u64, Box<[u8]>>,
+    /// The member name of each peer URL, from `--initial-cluster`.
     pub names_by_address: BTreeMap<Box<[u8]>, Box<[u8]>>,
-    /// The current line.
+    /// The location of the line that is being read.
     pub location: LineLocation,
-    /// Whether some timestamps are in whole seconds.
+    /// Whether any timestamp has a resolution of only one second.
     pub has_coarse_timestamps: bool,
-    /// Records that were dropped to save memory.
+    /// The number of records that were dropped to save memory.
     pub dropped_records: u64,
 }
 
+/// Returns whether a finding may want to show the message verbatim.
 fn is_quotable(parsed: &Parsed) -> bool {
     match parsed {
         Parsed::Local(EventKind::ProcessFailed(_)) => true,
@@ -98,13 +107,13 @@ fn is_quotable(parsed: &Parsed) -> bool {
 }
 
 impl Collector {
-    /// The blocks of all sources that do not mix members.
+    /// Returns the blocks of all sources that do not interleave members.
     pub fn unmixed_blocks(&self) -> impl Iterator<Item = &Block> {
         let unmixed = self.sources.iter().filter(|source| !source.mixed);
         unmixed.flat_map(|source| &source.blocks)
     }
 
-    /// Adds a message; false if it is unknown.
+    /// Parses and records a message. Returns `false` if the message is not recognized.
     pub fn add(&mut self, message: &Message, context: &Context) -> bool {
         let parsed = match message.text {
             b"" => Parsed::Irrelevant,
@@ -119,7 +128,8 @@ impl Collector {
         let index = self.source_index(context.stream);
         let source = &mut self.sources[index as usize];
         let at = match context.timestamp {
-            // A timestamp in whole seconds must not move a line before the previous one.
+            // A timestamp rounded down to whole seconds must not place a line before its
+            // predecessor.
             Some(timestamp)
                 if !timestamp.subsecond
                     && (0..SECOND).contains(&source.last_line.since(timestamp.at)) =>
@@ -142,6 +152,7 @@ impl Collector {
         true
     }
 
+    /// Returns the index of the source for a stream of the current file, creating it if necessary.
     fn source_index(&mut self, stream: u64) -> u32 {
         let key = (self.location.file, stream);
         if let Some((_, source)) = self
@@ -162,6 +173,7 @@ impl Collector {
         source
     }
 
+    /// Records the event or the identity information of a parsed message.
     fn add_parsed(&mut self, source: u32, at: Time, parsed: Parsed) {
         match parsed {
             Parsed::ById(id, kind) => {
@@ -201,7 +213,7 @@ impl Collector {
                 }
                 self.add_initial_cluster(&members);
                 let blocks = &mut self.sources[source as usize].blocks;
-                // Lines before the first start are of the same process.
+                // Drop an earlier block that identifies nobody: its lines belong to this process.
                 blocks.pop_if(|last| *last == Block::default());
                 blocks.push(Block {
                     id: None,
@@ -228,6 +240,7 @@ impl Collector {
         }
     }
 
+    /// Records that the member `id` belongs to `cluster` from this time on.
     fn record_cluster(&mut self, at: Time, id: u64, cluster: u64) {
         if self.clusters.insert(id, cluster) != Some(cluster) {
             self.cluster_joins.push((at, id, cluster));
@@ -245,7 +258,7 @@ impl Collector {
         });
     }
 
-    /// The author of the current line of a source.
+    /// Returns the author of a source's current line if the line itself names no member.
     fn current_author(&self, source: u32) -> Author {
         Author::Block(source, self.last_block(source))
     }
@@ -254,6 +267,7 @@ impl Collector {
         self.sources[source as usize].blocks.len() as u32 - 1
     }
 
+    /// Returns the author of a line that contains a member name, and interns the name.
     fn named_author(&mut self, source: u32, name: &[u8]) -> Author {
         let known = self.names.iter().position(|known| **known == *name);
         let index = known.unwrap_or_else(|| {
@@ -268,7 +282,8 @@ impl Collector {
         blocks.last_mut().expect("a source begins with a block")
     }
 
-    /// Notes that a line of the source is from the member with this id.
+    /// Records that the source's current line is from the member `id`. A new id begins a block, and
+    /// the return of an earlier id flags the source as mixed.
     fn set_current_id(&mut self, source: u32, id: u64) {
         match self.current_block(source).id {
             Some(known) if known == id => {}
@@ -288,7 +303,7 @@ impl Collector {
         }
     }
 
-    /// `m1=http://10.0.0.1:2380,m2=http://10.0.0.2:2380`
+    /// Records the names in a list such as `m1=http://10.0.0.1:2380,m2=http://10.0.0.2:2380`.
     fn add_initial_cluster(&mut self, list: &[u8]) {
         for member in list.split(|byte| *byte == b',') {
             let mut parts = member.splitn(2, |byte| *byte == b'=');

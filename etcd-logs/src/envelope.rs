@@ -1,7 +1,8 @@
-//! Extracts a message from whatever etcd, journald, container runtimes and log shippers wrap around it.
+//! Extracts a message from its envelope: the prefixes and JSON objects that etcd, journald,
+//! container runtimes and log shippers wrap around it.
 //!
-//! There is no list of envelopes. A line is read from left to right, and each timestamp and each object that comes up is taken
-//! into account, until the message is found. So envelopes may be nested in any order.
+//! There is no list of supported envelopes. A line is read from left to right, consuming each
+//! timestamp and object until the message is found, so envelopes can be nested in any order.
 mod header;
 
 use crate::json::{Pairs, Value};
@@ -10,32 +11,37 @@ use crate::time::{Time, Timestamp, parse_leading_timestamp};
 use header::Header;
 use memchr::memmem;
 
-/// Limits for the words before a message, and for nested envelopes.
+/// The maximum number of words to examine before a message.
 const MAX_PREFIX_WORDS: usize = 12;
+/// The maximum number of nested envelopes.
 const MAX_DEPTH: usize = 4;
 
-/// The result of reading a line.
+/// The program that wrote a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum LineOrigin {
-    /// Etcd wrote it.
+    /// etcd wrote the line.
     Etcd,
-    /// Another program wrote it, or it is a remark without a timestamp.
+    /// Another program wrote the line, or it is known noise such as a stack trace.
     Other,
-    /// It is torn, or of an unknown format.
+    /// The line is truncated or in an unknown format.
     Unparsed,
 }
 
-/// What the envelopes around a message contain.
+/// The metadata that the envelopes of a message provide.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Context {
     pub timestamp: Option<Timestamp>,
-    /// Identifies the stream within a mixed file: a hash of the names before the message.
+    /// A hash of the host, pod and container names before the message. It tells the streams of a
+    /// file apart.
     pub stream: u64,
+    /// Whether the log level says that the process is about to exit.
     fatal: bool,
+    /// Whether a program other than etcd might have written the line.
     foreign: bool,
 }
 
 impl Context {
+    /// Mixes a name into the stream hash, using FNV-1a's prime.
     fn add_stream_name(&mut self, name: &[u8]) {
         for byte in name {
             self.stream = (self.stream ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3);
@@ -43,19 +49,23 @@ impl Context {
     }
 }
 
+/// Strips the envelopes from lines and passes the messages to a callback.
 pub(crate) struct Unwrapper<'h> {
-    /// When the file was last written: dates without a year are not later.
+    /// The file's modification time. A date without a year is assumed not to be later than this.
     pub modified: Time,
-    /// Receives each candidate for a message, and returns whether it is a known one. [`Message::EMPTY`] stands for an unknown
-    /// message of etcd's.
+    /// Receives each candidate message and returns whether it recognizes it. [`Message::EMPTY`]
+    /// represents an etcd message that was not recognized.
     pub on_message: &'h mut dyn FnMut(&Message, &Context) -> bool,
 }
 
 impl Unwrapper<'_> {
+    /// Passes the message of a line to the callback, and returns who wrote the line.
     pub fn read_line(&mut self, line: &[u8]) -> LineOrigin {
         self.read_text(line, Context::default(), MAX_DEPTH)
     }
 
+    /// Consumes the prefix of a text word by word, until the rest is a known message or an object.
+    /// `depth` is the number of envelopes that may still be opened.
     fn read_text(&mut self, line: &[u8], mut context: Context, depth: usize) -> LineOrigin {
         let mut prefix = Prefix::new(line);
         for _ in 0..MAX_PREFIX_WORDS {
@@ -95,7 +105,8 @@ impl Unwrapper<'_> {
         self.classify_unknown(line, &prefix, &context)
     }
 
-    /// Go writes why a process crashed, and which flag it does not know, without an envelope of etcd's.
+    /// Reads a panic or a flag error, which Go prints without etcd's log format. Returns `None` for
+    /// any other line.
     fn read_go_failure(&mut self, prefix: &Prefix, context: &Context) -> Option<LineOrigin> {
         let after = |start: &str| prefix.rest.strip_prefix(start.as_bytes());
         let crash = after("panic: ").or(after("fatal error: "));
@@ -107,11 +118,11 @@ impl Unwrapper<'_> {
         Some(LineOrigin::Other)
     }
 
-    /// Tries the rest of the line as a message.
+    /// Offers the rest of the line to the callback. Returns whether it was recognized.
     fn try_message(&mut self, prefix: &Prefix, context: &Context) -> bool {
         let (fatal, foreign) = (context.fatal, context.foreign);
         let (text, fields) = match fatal {
-            // The reason may be in any of the columns.
+            // The reason for the exit can be in any column, so keep them all.
             true => (prefix.rest, Fields::None),
             false => prefix.split_message(),
         };
@@ -125,6 +136,8 @@ impl Unwrapper<'_> {
         (self.on_message)(&message, context)
     }
 
+    /// Determines the origin of a line without a recognized message. Also reports the kernel's
+    /// out-of-memory lines about etcd.
     fn classify_unknown(&mut self, line: &[u8], prefix: &Prefix, context: &Context) -> LineOrigin {
         if prefix.is_kernel && memmem::find(line, b"(etcd)").is_some() {
             let fatal = memmem::find(line, b"Killed process").is_some();
@@ -135,7 +148,7 @@ impl Unwrapper<'_> {
             (self.on_message)(&Message::EMPTY, context);
             return LineOrigin::Etcd;
         }
-        // Compose writes the name of the container before each line.
+        // Docker Compose prefixes each line with the container name.
         let name_end = memmem::find(line, b" | ").map_or(0, |bar| bar + 3);
         let line = line[name_end..].trim_ascii_end();
         let is_log = context.timestamp.is_some()
@@ -149,6 +162,7 @@ impl Unwrapper<'_> {
         }
     }
 
+    /// Reads the JSON object at the start of `line`, and any objects that directly follow it.
     fn read_object(&mut self, line: &[u8], outer: Context, depth: usize) -> LineOrigin {
         let mut header = Header::default();
         let mut pairs = Pairs::new(line);
@@ -156,7 +170,7 @@ impl Unwrapper<'_> {
             header.read_field(key, value);
         }
         let Some(end) = pairs.end else {
-            // It is torn, and a complete one may have been written into it.
+            // The object is truncated, but a complete one may follow on the same line.
             let next = line
                 .get(1..)
                 .and_then(|rest| memmem::find(rest, b"{\"").map(|at| &rest[at..]));
@@ -179,6 +193,7 @@ impl Unwrapper<'_> {
         origin
     }
 
+    /// Reads the message of a JSON object: a TLA+ trace event, zap's `msg`, or a wrapped line.
     fn read_object_message(
         &mut self,
         object: &[u8],
@@ -213,7 +228,7 @@ impl Unwrapper<'_> {
             }
         }
         let Some(wrapped) = header.wrapped else {
-            // The fields of an unknown message.
+            // With a timestamp before it, this object holds the fields of an unknown message.
             return match context.timestamp {
                 Some(_) => LineOrigin::Other,
                 None => LineOrigin::Unparsed,
@@ -232,7 +247,7 @@ fn starts_with_object(text: &[u8]) -> bool {
     text.starts_with(b"{\"") || text.starts_with(b"{ \"")
 }
 
-/// Whether a line belongs to the stack trace of a Go program that panicked, or to the registers below it.
+/// Returns whether a line is part of a Go stack trace or of the register dump after it.
 fn is_stack_trace(line: &[u8]) -> bool {
     let prefixes = [
         b"goroutine ".as_slice(),
@@ -255,21 +270,25 @@ fn is_stack_trace(line: &[u8]) -> bool {
     is_call || is_register || prefixes.iter().any(|prefix| line.starts_with(prefix))
 }
 
-/// The words before a message, read one after the other.
+/// A cursor over the words that precede a message, with the facts learned from them.
 #[derive(Default)]
 struct Prefix<'a> {
-    /// The part of the line that is not read yet.
+    /// The unread part of the line.
     rest: &'a [u8],
-    /// Whether the message is in quotes, as PD and k3s write it.
+    /// Whether the message is enclosed in quotes, as in the logs of PD and k3s.
     is_quoted: bool,
     has_tabs: bool,
     after_timestamp: bool,
     previous_word: &'a [u8],
+    /// Whether the prefix shows that etcd wrote the line.
     is_etcd: bool,
+    /// Whether a capnslog header has been read, in which case the message comes next.
     has_package: bool,
+    /// Whether the prefix names a program that is not known to host etcd.
     foreign: bool,
     is_kernel: bool,
-    /// Whether the program was named; later words that end with a colon belong to its message.
+    /// Whether the program name has been read. Later words that end in a colon are part of the
+    /// message.
     has_program: bool,
     has_level: bool,
 }
@@ -283,7 +302,7 @@ impl<'a> Prefix<'a> {
         }
     }
 
-    /// Skips blanks, bars, quotation marks of mails, colours and control characters.
+    /// Skips spaces, `|` separators, `>` email quoting, ANSI colour codes and control characters.
     fn skip_filler(&mut self) {
         loop {
             match self.rest {
@@ -304,7 +323,7 @@ impl<'a> Prefix<'a> {
         self.previous_word = b"";
     }
 
-    /// Skips `I | raft: `, the level and the package as capnslog writes them.
+    /// Skips capnslog's level and package, such as `I | raft: `. Returns whether they were present.
     fn skip_capnslog_header(&mut self, context: &mut Context) -> bool {
         let [level @ b'A'..=b'Z', b' ', b'|', b' ', rest @ ..] = self.rest else {
             return false;
@@ -321,7 +340,8 @@ impl<'a> Prefix<'a> {
         true
     }
 
-    /// Skips what may stand directly before a timestamp or a message.
+    /// Skips the opening of a timestamp or a quoted message, such as `msg="`. Returns whether one
+    /// was present.
     fn skip_opening(&mut self) -> bool {
         let openings = [b"time=\"".as_slice(), b"msg=\"", b"[\"", b"raft2", b"[2"];
         let Some(opening) = openings
@@ -330,6 +350,7 @@ impl<'a> Prefix<'a> {
         else {
             return false;
         };
+        // A trailing `2` is the first digit of the year, so it must stay.
         let keep = usize::from(opening.ends_with(b"2"));
         self.rest = &self.rest[opening.len() - keep..];
         self.is_quoted |= matches!(*opening, b"msg=\"" | b"[\"");
@@ -337,7 +358,7 @@ impl<'a> Prefix<'a> {
         true
     }
 
-    /// The rest of the line as a message with its fields.
+    /// Splits the rest of the line into the message text and its fields.
     fn split_message(&self) -> (&'a [u8], Fields<'a>) {
         if self.is_quoted {
             let end = memchr::memchr(b'"', self.rest).unwrap_or(self.rest.len());
@@ -352,7 +373,7 @@ impl<'a> Prefix<'a> {
         (self.rest, Fields::None)
     }
 
-    /// Reads a word. Returns the object that begins within it, if one does.
+    /// Consumes one word. If a JSON object begins inside the word, returns the line from there on.
     fn read_word(&mut self, context: &mut Context) -> Option<&'a [u8]> {
         let end = memchr::memchr2(b' ', b'\t', self.rest).unwrap_or(self.rest.len());
         let word = &self.rest[..end];
@@ -361,7 +382,7 @@ impl<'a> Prefix<'a> {
             return Some(&self.rest[start..]);
         }
         if !self.after_timestamp && self.previous_word.is_empty() {
-            // `m1.log:74:2026-12-17 …`, as grep writes it.
+            // grep prefixes a line with its file and number: `m1.log:74:2026-12-17 …`.
             let is_start = |start: &usize| {
                 let rest = &self.rest[*start..];
                 rest.starts_with(b"raft2") || parse_leading_timestamp(rest, Time(0)).is_some()
@@ -381,6 +402,7 @@ impl<'a> Prefix<'a> {
         None
     }
 
+    /// Classifies a prefix word as a log level, a stream name or a program name.
     fn interpret_word(&mut self, word: &[u8], context: &mut Context) {
         let plain = word.trim_ascii_end();
         let plain = plain.strip_prefix(b"[").unwrap_or(plain);
@@ -391,7 +413,7 @@ impl<'a> Prefix<'a> {
         match &*plain.to_ascii_lowercase() {
             b"info" | b"warn" | b"warning" | b"error" | b"debug" => {
                 self.has_level = true;
-                // zap's console format has columns.
+                // Tab-separated columns indicate zap's console format.
                 self.is_etcd |= self.has_tabs && self.after_timestamp;
             }
             b"panic" | b"fatal" => (self.has_level, context.fatal) = (true, true),
@@ -405,7 +427,7 @@ impl<'a> Prefix<'a> {
         }
     }
 
-    /// `host etcd[15030]:`, as syslog and journald write it.
+    /// Interprets the program name in a syslog or journald prefix, such as `host etcd[15030]:`.
     fn interpret_program_name(&mut self, name: &[u8], context: &mut Context) {
         const ETCD_HOSTING_PROGRAMS: [&[u8]; 10] = [
             b"etcd",

@@ -1,31 +1,36 @@
-//! Events: what a single line of a log reports.
+//! The events that individual log lines report.
 use crate::time::Time;
 
-/// The last entry of a log.
+/// The position of the last entry in a Raft log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct LogEnd {
+    /// The term of the last entry.
     pub term: u64,
+    /// The index of the last entry.
     pub index: u64,
 }
 
-/// The role that a member believes it has.
+/// A member's Raft role, according to its own log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
-    /// Follows a leader, or waits for one.
+    /// The member follows a leader or is waiting for one.
     Follower,
-    /// Asks for pre-votes.
+    /// The member is requesting pre-votes.
     PreCandidate,
-    /// Asks for votes.
+    /// The member is requesting votes.
     Candidate,
+    /// The member has won an election.
     Leader,
 }
 
-/// The answer to a request for a vote.
+/// A voter's reaction to a vote request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum VoteOutcome {
+    /// The voter granted its vote.
     Granted,
+    /// The voter rejected the request.
     Refused,
-    /// There was no answer, because the voter's leader had been active within an election timeout.
+    /// The voter did not respond, because it had heard from its leader within the election timeout.
     Ignored,
 }
 
@@ -38,67 +43,71 @@ impl VoteOutcome {
     }
 }
 
-/// Why a connection to another member broke or could not be made.
+/// The reason why a connection to a peer broke or could not be established.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ConnectionError {
-    /// The peer closed it in order (`EOF`), or is about to end.
+    /// The peer closed the connection cleanly (`EOF`) or is shutting down.
     Closed,
-    /// It broke at once (`unexpected EOF`, `connection reset`): the process is gone, but its machine is up.
+    /// The connection broke abruptly (`unexpected EOF`, `connection reset`): the peer's process is
+    /// gone, but its machine is up.
     Broken,
-    /// Nothing arrived for five seconds (`i/o timeout`).
+    /// No data arrived for five seconds (`i/o timeout`).
     TimedOut,
-    /// The machine is up, but no etcd listens there (`connection refused`).
+    /// The peer's machine is up, but etcd is not listening (`connection refused`).
     Refused,
-    /// There is no route (`no route to host`), or the name does not resolve (`no such host`).
+    /// The peer has no route (`no route to host`), or its name does not resolve (`no such host`).
     NoRoute,
     /// A certificate was rejected.
     Certificate,
     /// The member that wrote the line is itself shutting down.
     ShuttingDown,
-    /// Another error, or the line gives none.
+    /// The error is of another kind, or the line contains no error.
     Other,
 }
 
-/// Why a process exited by itself.
+/// The reason why a process exited without being asked to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Failure {
-    /// Its log lacks entries that it had confirmed, or cannot be read.
+    /// The WAL or database is unreadable, or lacks entries that the member had acknowledged.
     Damaged,
+    /// The disk has no space left.
     DiskFull,
-    /// The cluster has other members than its flags say.
+    /// The cluster's membership does not match the member's flags.
     Membership,
-    /// The kernel killed it: out of memory.
+    /// The process ran out of memory, usually because the kernel killed it.
     OutOfMemory,
-    /// Another process listens at its address.
+    /// Another process is listening on the member's address.
     AddressInUse,
+    /// The logged reason fits no other variant.
     Other,
 }
 
-/// What one line reports. Members are given by their ids, durations in microseconds. Fields are named as etcd names them.
+/// The event that a log line reports. Members are identified by their Raft ids, and durations are
+/// in microseconds.
 #[derive(Clone, Debug, PartialEq)]
 pub enum EventKind {
-    /// A process starts.
+    /// A process started.
     ProcessStarted,
-    /// Its raft starts, with the state recovered from disk.
+    /// The member's Raft node started with the state that it recovered from disk.
     RaftStarted { term: u64, last: LogEnd },
     /// The process was asked to stop.
     StopRequested,
-    /// The process exited by itself.
+    /// The process exited without being asked to.
     ProcessFailed(Failure),
-    /// The voters of the new configuration.
+    /// The member switched to a configuration with these voters.
     Voters(Box<[u64]>),
-    /// The member starts an election. `times` counts the lines that were folded into this one.
+    /// The member started an election.
     ElectionStarted { term: u64, times: u32 },
     /// The member changed its role.
     RoleChanged { role: Role, term: u64 },
-    /// The member asked for a vote.
+    /// The member sent a vote request.
     VoteRequested {
         to: u64,
         term: u64,
         last: LogEnd,
         pre: bool,
     },
-    /// The member answered a request for a vote; `last` is the end of its own log.
+    /// The member handled a vote request.
     VoteAnswered {
         to: u64,
         term: u64,
@@ -106,70 +115,70 @@ pub enum EventKind {
         pre: bool,
         answer: VoteOutcome,
     },
-    /// The answer reached the candidate.
+    /// The member, as a candidate, received a response to its vote request.
     AnswerReceived {
         from: u64,
         term: u64,
         pre: bool,
         granted: bool,
     },
-    /// A message of a higher term arrived; `from_leader` if only leaders send such messages.
+    /// The member received a message with a higher term than its own.
     HigherTerm {
         own: u64,
         from: u64,
         term: u64,
         from_leader: bool,
     },
-    /// The member follows another leader, or none; `previous` is the one that it followed before.
+    /// The member's leader changed, or the member lost its leader.
     LeaderChanged {
         leader: Option<u64>,
         previous: Option<u64>,
         term: u64,
     },
-    /// A leader stepped down, because no majority had answered for an election timeout.
+    /// The leader stepped down because it had not heard from a quorum for an election timeout.
     SteppedDown,
-    /// A leader begins to hand over.
+    /// The leader started a leadership transfer.
     HandOverStarted { to: u64 },
-    /// The leader told this member to take over (`MsgTimeoutNow`).
+    /// The leader told this member to start an election at once (`MsgTimeoutNow`).
     TimeoutNow { from: u64, term: u64 },
-    /// The transferee did not take over.
+    /// A leadership transfer failed.
     HandOverFailed,
-    /// The member truncated its log from this index on, because the leader has other entries there.
+    /// The member truncated its log because it conflicted with the leader's log.
     Truncated { index: u64 },
     /// The member restored a snapshot.
     SnapshotRestored { index: u64 },
-    /// The member begins to send a snapshot.
+    /// The member started to send a snapshot.
     SnapshotStarted { to: u64, bytes: u64 },
-    /// A leader sent a heartbeat too late; `silence` is the time since the one before.
+    /// The leader sent a heartbeat late.
     LateHeartbeat { to: u64, silence: i64 },
-    /// A sync of the WAL was slow.
+    /// A WAL sync was slow.
     SlowSync { took: i64 },
-    /// A request was slow.
+    /// A client request was slow.
     SlowRequest { took: i64 },
-    /// The stream from a member broke.
+    /// The incoming stream from a peer broke.
     StreamLost { peer: u64, error: ConnectionError },
-    /// A member cannot be reached.
+    /// A peer is unreachable.
     PeerUnreachable { peer: u64, error: ConnectionError },
-    /// A member can be reached again, or for the first time.
+    /// A peer became reachable, again or for the first time.
     PeerReachable { peer: u64 },
-    /// A request came from a member of another cluster, or went to one.
+    /// A request was exchanged with a member of a different cluster.
     ClusterMismatch { peer: u64, cluster: u64, own: u64 },
-    /// Another member was removed.
+    /// Another member was removed from the cluster.
     PeerRemoved { peer: u64 },
-    /// The member itself was removed, and exits.
+    /// This member was removed from the cluster and is exiting.
     Removed,
-    /// The database has reached its quota: writes are refused.
+    /// The database has reached its quota, so writes are rejected.
     NoSpace,
     /// The member's clock differs from a peer's.
     ClockDrift { peer: u64, drift: i64 },
     /// The member's database was defragmented.
     Defragmented { took: i64 },
-    /// Nothing relevant, except that the process is alive.
+    /// The line shows only that the process is alive.
     Alive,
 }
 
 impl EventKind {
-    /// The peer to which a connection broke or could not be made, and why.
+    /// Returns the peer and the error if this event reports a failed connection.
     pub(crate) fn lost_peer(&self) -> Option<(u64, ConnectionError)> {
         match *self {
             Self::StreamLost { peer, error } | Self::PeerUnreachable { peer, error } => {
@@ -179,7 +188,7 @@ impl EventKind {
         }
     }
 
-    /// Such a peer, if nothing at all came from its machine.
+    /// Returns the peer if this event reports that its machine does not respond at all.
     pub(crate) fn silent_peer(&self) -> Option<u64> {
         let (peer, error) = self.lost_peer()?;
         matches!(error, ConnectionError::TimedOut | ConnectionError::NoRoute).then_some(peer)
@@ -189,7 +198,7 @@ impl EventKind {
         matches!(self, Self::PeerUnreachable { error, .. } if *error == ConnectionError::Certificate)
     }
 
-    /// The term for which the member became the leader.
+    /// Returns the term if this event reports that the member became the leader.
     pub(crate) fn elected_term(&self) -> Option<u64> {
         match *self {
             Self::RoleChanged { role, term } => (role == Role::Leader).then_some(term),
@@ -197,7 +206,8 @@ impl EventKind {
         }
     }
 
-    /// Whether a leader or a process comes or goes: such lines are always kept.
+    /// Returns whether this event reports a change of leader, process or membership. Such events
+    /// are the last to be dropped when memory runs short.
     pub(crate) fn is_turning_point(&self) -> bool {
         match self {
             Self::RoleChanged { role, .. } => *role == Role::Leader,
@@ -215,24 +225,27 @@ impl EventKind {
     }
 }
 
-/// The position of a line in the files.
+/// The location of a line in the input files.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct LineLocation {
-    /// The number of the file, in the order in which they were opened.
+    /// The index of the file, counted in the order in which the files were read.
     pub file: u32,
-    /// The number of the line, from 1.
+    /// The line number, starting at 1.
     pub line: u32,
-    /// The offset of the line in the uncompressed file, in bytes.
+    /// The byte offset of the line in the decompressed input.
     pub offset: u64,
 }
 
-/// A relevant line.
+/// A relevant log line, attributed to a member.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Event {
-    /// When it was written, after the members' clocks are aligned.
+    /// The time of the line, corrected for the member's clock skew.
     pub at: Time,
-    /// The member that wrote it: an index into [`Story::members`](crate::Story::members). `None` if it is unknown.
+    /// The author, as an index into [`Analysis::members`](crate::Analysis::members), or `None` if
+    /// it is unknown.
     pub member: Option<usize>,
+    /// The event that the line reports.
     pub kind: EventKind,
+    /// The location of the line.
     pub place: LineLocation,
 }

@@ -1,70 +1,78 @@
-//! Findings as plain data.
+//! Findings: the problems that the analysis detects, as data without any text.
 use crate::analysis::Gap;
 use crate::event::LineLocation;
 use crate::time::Time;
 use std::cmp::Reverse;
 
-/// What was found: why there was no leader, or something else worth knowing.
+/// The type of a finding: why there was no leader, or another noteworthy condition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum FindingKind {
-    /// The leader waited for its disk.
+    /// The leader was blocked on its disk.
     SlowDisk,
-    /// The leader's process stood still for a while.
+    /// The leader's process was paused or stalled.
     StoodStill,
-    /// The leader's process ended without warning.
+    /// A process was killed or crashed without logging a reason.
     Killed,
     /// The leader was asked to stop.
     Stopped,
     /// The leader was running, but its messages no longer reached the others.
     Network,
+    /// The leader transferred its leadership to another member.
     HandedOver,
-    /// A member came back with a higher term, and the leader had to step down.
+    /// A member rejoined with a higher term and forced the leader to step down.
     DisruptiveMember,
-    /// Fewer members than a majority were running.
+    /// Fewer than a majority of the members were running.
     QuorumLost,
     /// The other members were unreachable from the start.
     NeverReachable,
+    /// A member has the cluster id or the membership settings of a different cluster.
     WrongCluster,
-    /// A member's log lacks entries that it had confirmed.
+    /// A member's WAL or database is corrupt, or lacks entries that it had acknowledged.
     DamagedLog,
+    /// A member was removed from the cluster.
     Removed,
-    /// The members had just started.
+    /// The members had just started and had not elected a leader yet.
     NoLeaderYet,
+    /// All processes exited, most of them on request.
     EverybodyStopped,
-    /// The files do not show the cause.
+    /// The logs do not show why there was no leader.
     Unknown,
     /// A process exited because its disk was full.
     DiskFull,
-    /// The kernel killed a process: out of memory.
+    /// A process ran out of memory.
     OutOfMemory,
-    /// A member was so far behind that it got a snapshot.
+    /// A member was so far behind that it needed a snapshot.
     FarBehind,
     /// The database reached its quota.
     SpaceExceeded,
-    /// Certificates were rejected.
+    /// Peer certificates were rejected.
     Certificates,
+    /// Defragmenting a member's database took at least an election timeout.
     Defragmented,
+    /// A member's clock differs from the others.
     ClocksDiffer,
     /// Heartbeats were late, but no election followed.
     LateHeartbeats,
-    /// A leader sent no heartbeat for longer than the others wait, but nobody stood for election.
+    /// The leader sent no heartbeat for two election timeouts, yet no member started an election.
     AllStoodStill,
-    /// A member had no leader. The others had one, or their logs are missing.
+    /// One member had no leader, while the others either had one or their logs are missing.
     LostContact,
-    /// The others no longer heard the leader, whose log is missing.
+    /// The followers stopped hearing from the leader, whose log is missing.
     Unheard,
-    /// The leader answered, but sent nothing of its own: its disk hung, or its network lost what it sent.
+    /// The leader processed incoming messages, but its own messages did not arrive. Either its disk
+    /// hung or the network dropped them.
     Mute,
-    /// A disk was slow, and no leader was lost by it, as far as the lines tell.
+    /// A disk was slow, but the logs do not show that this caused a leader to be lost.
     SlowWrites,
-    /// A process exited by itself, and gave a reason that has no kind of its own.
+    /// A process exited and logged a reason that fits no other kind.
     Failed,
-    /// All processes ended, but not all of them were asked to.
+    /// All processes exited, at least half of them without being asked to.
     AllCrashed,
 }
 
 impl FindingKind {
-    /// The name of the cause in JSON output.
+    /// Returns the identifier used in JSON output. Related kinds share one, and kinds that never
+    /// cause a gap are `"unknown"`.
     pub fn name(self) -> &'static str {
         match self {
             Self::SlowDisk | Self::Mute | Self::SlowWrites => "slow-disk",
@@ -90,7 +98,7 @@ impl FindingKind {
         }
     }
 
-    /// Whether it needs no action.
+    /// Returns whether a finding of this kind needs no action.
     pub fn is_harmless(self) -> bool {
         matches!(
             self,
@@ -103,11 +111,12 @@ impl FindingKind {
     }
 }
 
+/// How strongly the logs support a finding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Certainty {
-    /// The lines prove it.
+    /// The logs prove the finding.
     Proved,
-    /// The lines fit it best, but another cause is possible.
+    /// The finding fits the logs best, but another cause is possible.
     Likely,
 }
 
@@ -120,60 +129,66 @@ impl Certainty {
     }
 }
 
-/// A value that is inserted into a sentence.
+/// A value to insert into the text of a finding.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Value {
-    /// A member: an index into [`Story::members`](crate::Story::members).
+    /// A member, as an index into [`Analysis::members`](crate::Analysis::members).
     Member(usize),
+    /// A list of members, as indexes.
     Members(Vec<usize>),
     /// A duration in microseconds.
     Duration(i64),
-    /// The same; `None` if it lasted until the end.
+    /// A duration in microseconds, or `None` if the condition lasts until the logs end.
     Lasting(Option<i64>),
+    /// A number of things or occurrences.
     Count(u64),
+    /// A size in bytes.
     Bytes(u64),
-    /// An id, as etcd prints it.
+    /// An id, shown in hexadecimal as etcd prints it.
     Id(u64),
-    /// What a member wrote.
+    /// Text taken from a log line.
     Text(String),
 }
 
-/// A problem, or something harmless that looks like one.
+/// A problem, or a harmless event that looks like one.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Finding {
-    /// Its kind, which also selects its sentences.
+    /// The type of the finding, which also selects its text.
     pub kind: FindingKind,
+    /// How strongly the logs support the finding.
     pub sure: Certainty,
-    /// The member that it is about.
+    /// The affected member, as an index into [`Analysis::members`](crate::Analysis::members).
+    /// `None` if it is unknown or the finding concerns the whole cluster.
     pub member: Option<usize>,
-    /// When it began; of several occurrences the longest counts.
+    /// The start time. If there were several occurrences, this is the start of the longest.
     pub from: Time,
-    /// When it ended; `None` if it lasts to the end of the logs.
+    /// The end time, or `None` if the condition lasts until the logs end.
     pub until: Option<Time>,
-    /// How often it happened.
+    /// The number of occurrences.
     pub times: usize,
-    /// The values of its sentences, by placeholder.
+    /// The values to insert into the finding's text, by placeholder name.
     pub values: Vec<(&'static str, Value)>,
-    /// The lines that show it, the strongest evidence first.
+    /// The supporting lines, strongest evidence first.
     pub lines: Vec<LineLocation>,
-    /// A member whose missing log would help.
+    /// A member whose missing log would confirm or refute the finding.
     pub missing: Option<usize>,
-    /// Whether only `member` is known to have had no leader.
+    /// Whether only `member`, not the whole cluster, is known to have had no leader.
     pub kept_out: bool,
 }
 
 impl Finding {
-    /// Whether a gap is one of its occurrences.
+    /// Returns whether a gap is one of this finding's occurrences.
     pub fn includes(&self, gap: &Gap) -> bool {
         (self.kind, self.member, self.sure) == (gap.cause, gap.member, gap.sure)
     }
 
-    /// Whether it quotes why a process ended, or is about to.
+    /// Returns whether the finding quotes a log message, such as the reason for an exit.
     pub(crate) fn has_exit_message(&self) -> bool {
         self.values.iter().any(|(name, _)| *name == "words")
     }
 
-    /// How long it lasted for the cluster, or for the member if that was longer.
+    /// Returns how long the cluster or the affected member had no leader, whichever is longer. An
+    /// outage that never ends counts as `i64::MAX`.
     fn outage_duration(&self) -> i64 {
         let member_only = self.values.iter().find_map(|(name, value)| match value {
             Value::Duration(member_only) if *name == "alone" => Some(*member_only),
@@ -181,7 +196,7 @@ impl Finding {
         });
         let duration = match self.until {
             Some(until) => until.since(self.from),
-            // Its log ends with an orderly stop.
+            // A log that ends with a clean shutdown does not show an outage.
             None if self.kept_out && self.kind == FindingKind::Stopped => 0,
             None => i64::MAX,
         };
@@ -191,8 +206,10 @@ impl Finding {
 
 const MAX_EVIDENCE_LINES: usize = 8;
 
-/// Merges findings of the same kind about the same member, and sorts: last words first, then what lasted longest for the cluster, then
-/// for a member, then what is harmless.
+/// Merges findings with the same kind, member and certainty, and sorts the result by severity.
+///
+/// Findings that quote a log message come first, then cluster-wide outages, then outages of a
+/// single member, each with the longest first. Harmless findings come last.
 pub(crate) fn merge_and_rank(findings: Vec<Finding>) -> Vec<Finding> {
     let mut all: Vec<Finding> = Vec::new();
     for finding in findings {

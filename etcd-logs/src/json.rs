@@ -1,17 +1,18 @@
-//! A JSON reader that makes one pass over an object and builds no tree: a log has millions of them.
+//! A single-pass JSON scanner. It builds no tree, because a log can have millions of objects.
 use memchr::{memchr, memchr2};
 use std::borrow::Cow;
 
+/// An unparsed JSON value that borrows from the input.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Value<'a> {
-    /// The string between the quotes, still escaped.
+    /// The contents of a string, without the quotes and still escaped.
     Text(&'a [u8]),
-    /// A number, a literal, an array or an object, as written.
+    /// A number, literal, array or object, exactly as written.
     Bare(&'a [u8]),
 }
 
 impl<'a> Value<'a> {
-    /// The unescaped string, or the value as written.
+    /// Returns the unescaped string, or any other value as written.
     pub fn text(self) -> Cow<'a, [u8]> {
         match self {
             Self::Text(raw) => unescape(raw),
@@ -19,22 +20,23 @@ impl<'a> Value<'a> {
         }
     }
 
-    /// The value without unescaping it.
+    /// Returns the value as written, without unescaping it.
     pub fn raw(self) -> &'a [u8] {
         let (Self::Text(raw) | Self::Bare(raw)) = self;
         raw
     }
 }
 
-/// The keys and values of the object at the beginning of a text, in order. Ends early at invalid JSON.
+/// An iterator over the keys and values of a JSON object. It stops early at invalid JSON.
 pub(crate) struct Pairs<'a> {
     text: &'a [u8],
     at: usize,
-    /// The end of the object, once its closing brace was read.
+    /// The offset after the object's closing brace, once that has been read.
     pub end: Option<usize>,
 }
 
 impl<'a> Pairs<'a> {
+    /// Iterates over the object at the start of `text`. Yields nothing if there is none.
     pub fn new(text: &'a [u8]) -> Self {
         Self::starting_at(
             text,
@@ -60,6 +62,7 @@ impl<'a> Pairs<'a> {
         }
     }
 
+    /// Skips whitespace, then consumes `byte` if it is next. Returns whether it was.
     fn eat(&mut self, byte: u8) -> bool {
         self.skip_whitespace();
         let found = self.text.get(self.at) == Some(&byte);
@@ -67,7 +70,7 @@ impl<'a> Pairs<'a> {
         found
     }
 
-    /// Reads up to the closing quote; the opening one was read before.
+    /// Reads the rest of a string whose opening quote has been consumed.
     #[inline]
     fn read_string(&mut self) -> Option<&'a [u8]> {
         let start = self.at;
@@ -99,6 +102,7 @@ impl<'a> Pairs<'a> {
         (!raw.is_empty()).then_some(Value::Bare(raw))
     }
 
+    /// Skips the array or object at the cursor. Returns `None` if it is unterminated.
     fn skip_nested(&mut self) -> Option<()> {
         let mut depth = 0_usize;
         loop {
@@ -141,13 +145,15 @@ impl<'a> Iterator for Pairs<'a> {
     }
 }
 
+/// Returns the value of a top-level key in a JSON object.
 pub(crate) fn find<'a>(object: &'a [u8], key: &str) -> Option<Value<'a>> {
     Pairs::new(object)
         .find(|(found, _)| *found == key.as_bytes())
         .map(|(_, value)| value)
 }
 
-/// The values that follow each other in a text, with or without commas. Ends at a closing bracket, or at invalid JSON.
+/// Iterates over consecutive values, with or without commas between them. Stops at a closing
+/// bracket or at invalid JSON.
 pub(crate) fn elements(text: &[u8]) -> impl Iterator<Item = Value<'_>> {
     let mut reader = Pairs::starting_at(text, 0);
     std::iter::from_fn(move || {
@@ -158,7 +164,7 @@ pub(crate) fn elements(text: &[u8]) -> impl Iterator<Item = Value<'_>> {
     })
 }
 
-/// The items of an array of numbers or strings, as written.
+/// Iterates over the items of a flat array of numbers or strings, without unescaping them.
 pub(crate) fn items(list: &[u8]) -> impl Iterator<Item = &[u8]> {
     let inner = list.strip_prefix(b"[").unwrap_or_default();
     inner
@@ -167,7 +173,7 @@ pub(crate) fn items(list: &[u8]) -> impl Iterator<Item = &[u8]> {
         .filter(|item| !item.is_empty())
 }
 
-/// Resolves escapes. Invalid code points become replacement characters.
+/// Resolves escape sequences. Invalid code points become replacement characters.
 fn unescape(raw: &[u8]) -> Cow<'_, [u8]> {
     let Some(first) = memchr(b'\\', raw) else {
         return Cow::Borrowed(raw);
@@ -193,7 +199,7 @@ fn unescape(raw: &[u8]) -> Cow<'_, [u8]> {
             b'u' => {
                 let character = decode_unicode_escape(rest).unwrap_or(char::REPLACEMENT_CHARACTER);
                 text.extend_from_slice(character.encode_utf8(&mut [0; 4]).as_bytes());
-                // Four digits, or the two escapes of a surrogate pair.
+                // Skip four hex digits, or both escapes of a surrogate pair.
                 let length = if character.len_utf16() == 2 { 10 } else { 4 };
                 rest = rest.get(length..).unwrap_or_default();
             }
@@ -203,7 +209,7 @@ fn unescape(raw: &[u8]) -> Cow<'_, [u8]> {
     Cow::Owned(text)
 }
 
-/// The character after `\u`: one code unit, or two if the next escape completes a surrogate pair.
+/// Decodes the character whose digits follow `\u`, including the second escape of a surrogate pair.
 fn decode_unicode_escape(digits: &[u8]) -> Option<char> {
     let unit = |digits: &[u8]| {
         let hex = std::str::from_utf8(digits.get(..4)?).ok()?;

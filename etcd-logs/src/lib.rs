@@ -1,7 +1,9 @@
-//! Reads the logs of etcd's members and reports who led when, when there was no leader, and why.
+//! Reads the logs of etcd members and reports who was the leader when, when there was no leader,
+//! and why.
 //!
-//! [`Reader`] takes files in chunks, in any format in which etcd's lines are collected, and returns a [`Story`] at any time.
-//! [`Story::say`] explains a finding in words. Nothing here opens a file, reads a clock or uses the network.
+//! A [`Reader`] accepts files in chunks, in any common log format, and can return an [`Analysis`]
+//! at any time. [`Analysis::explain`] turns a finding into text. This crate never opens a file,
+//! reads a clock or uses the network.
 #![forbid(unsafe_code)]
 
 mod analysis;

@@ -1,4 +1,4 @@
-//! Parses the messages of etcd.
+//! Parses etcd's log messages into events and identity information.
 mod raft;
 mod scanner;
 mod server;
@@ -11,27 +11,28 @@ use crate::time::parse_go_duration;
 use memchr::memmem;
 use std::borrow::Cow;
 
-/// Longer quotes are cut off, in characters.
+/// The maximum length of a quote, in characters.
 const MAX_QUOTE_CHARS: usize = 240;
 
-/// A message of etcd's, without its envelope.
+/// An etcd log message without its envelope.
 #[derive(Clone, Copy)]
 pub(crate) struct Message<'a> {
     pub text: &'a [u8],
     pub fields: Fields<'a>,
-    /// Whether it was logged as the reason for the process to exit.
+    /// Whether the message was logged at a level that makes the process exit.
     pub fatal: bool,
-    /// Whether another program may have written it: then only lines with the id of their member count.
+    /// Whether another program might have written the message. If so, it is accepted only if it
+    /// contains a member id.
     pub foreign: bool,
     /// Whether the text is an event of a TLA+ trace.
     pub trace: bool,
 }
 
 impl<'a> Message<'a> {
-    /// Represents an irrelevant line of etcd's.
+    /// Represents an irrelevant etcd line.
     pub const EMPTY: Self = Self::bare(b"", false);
 
-    /// A message without fields.
+    /// Creates a message without fields.
     pub const fn bare(text: &'a [u8], fatal: bool) -> Self {
         Self {
             text,
@@ -43,22 +44,23 @@ impl<'a> Message<'a> {
     }
 }
 
-/// The keys and values that follow a message.
+/// The structured fields that accompany a message.
 #[derive(Clone, Copy)]
 pub(crate) enum Fields<'a> {
     None,
     Json(&'a [u8]),
-    /// `[key=value] [key="value"]`, as TiKV's PD writes them.
+    /// Fields of the form `[key=value] [key="value"]`, as TiKV's PD writes them.
     Brackets(&'a [u8]),
 }
 
 impl<'a> Fields<'a> {
+    /// Returns the unescaped value of a field.
     pub fn text(self, key: &str) -> Option<Cow<'a, [u8]>> {
         match self {
             Self::None => None,
             Self::Json(object) => json::find(object, key)
                 .or_else(|| {
-                    // Log shippers put them into an object of their own.
+                    // Some log shippers move the fields into a nested object.
                     let mut values = json::Pairs::new(object).map(|(_, value)| value.raw());
                     values.find_map(|value| json::find(value, key))
                 })
@@ -74,10 +76,12 @@ impl<'a> Fields<'a> {
         }
     }
 
+    /// Parses a field as a hexadecimal member or cluster id.
     fn id(self, key: &str) -> Option<u64> {
         scanner::parse_id(&self.text(key)?)
     }
 
+    /// Parses a field as a Go duration, and returns it in microseconds.
     fn micros(self, key: &str) -> Option<i64> {
         parse_go_duration(&self.text(key)?)
     }
@@ -87,7 +91,7 @@ impl<'a> Fields<'a> {
     }
 }
 
-/// The timers of a member in microseconds, and whether it asks for pre-votes, as far as its log contains them.
+/// A member's timer settings in microseconds, and its pre-vote setting. `None` means not logged.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct Timers {
     pub heartbeat: Option<i64>,
@@ -96,7 +100,7 @@ pub(crate) struct Timers {
 }
 
 impl Timers {
-    /// Takes over what a later line contains.
+    /// Overwrites the settings that a later line provides.
     pub fn update(&mut self, later: Self) {
         self.heartbeat = later.heartbeat.or(self.heartbeat);
         self.election = later.election.or(self.election);
@@ -104,41 +108,43 @@ impl Timers {
     }
 }
 
+/// The information in a recognized message.
 #[derive(Debug, PartialEq)]
 pub(crate) enum Parsed<'a> {
     /// An event of the member with this id.
     ById(u64, EventKind),
-    /// An event of the member that writes this log.
+    /// An event of the member that wrote this log.
     Local(EventKind),
-    /// The identity of the member that writes this log.
+    /// The identity of the member that wrote this log.
     Identity {
         id: Option<u64>,
         name: Option<Cow<'a, [u8]>>,
         cluster: Option<u64>,
     },
+    /// A process started with these settings. Missing settings are empty.
     ProcessStarted {
         name: Cow<'a, [u8]>,
-        /// `name=address,name=address`
+        /// The `--initial-cluster` list: `name=url,name=url`.
         members: Cow<'a, [u8]>,
-        /// Whether it is the second etcd with which k3s inspects its data directory.
+        /// Whether this is the temporary etcd that k3s starts to inspect its data directory.
         temporary: bool,
         timers: Timers,
         version: Cow<'a, [u8]>,
     },
-    /// `name=address,name=address`
+    /// The `--initial-cluster` list: `name=url,name=url`.
     Members(Cow<'a, [u8]>),
-    /// The timers of the member that writes this log.
+    /// The timer settings of the member that wrote this log.
     Timers(Timers),
-    /// The process of this name was asked to stop.
+    /// The process of the member with this name was asked to stop.
     StopRequested(Cow<'a, [u8]>),
-    /// The id and the address of a member.
+    /// The id and peer URL of a member.
     Address(u64, Cow<'a, [u8]>),
-    /// An irrelevant line of etcd's.
+    /// An etcd message that is recognized but irrelevant.
     Irrelevant,
 }
 
 impl Parsed<'_> {
-    /// The start of a process of which the line tells only the name.
+    /// Returns a process start for a line that provides only the member name.
     fn process_started_with_name(name: &[u8]) -> Self {
         Self::ProcessStarted {
             name: Cow::Owned(name.to_vec()),
@@ -150,7 +156,7 @@ impl Parsed<'_> {
     }
 }
 
-/// Parses a message; `None` if it is not one of etcd's, or not a relevant one.
+/// Parses a message. Returns `None` if it is not recognized.
 pub(crate) fn parse<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
     if message.trace {
         return trace::parse(message.text);
@@ -167,11 +173,12 @@ pub(crate) fn parse<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
         .or_else(|| message.fatal.then(failed))
 }
 
-/// What a message says in the words of its member: its text with the error, or only why a certificate was refused.
+/// Returns the text to quote for a message: the message followed by its error. For a certificate
+/// error, returns only the reason for the rejection.
 pub(crate) fn extract_quote(message: &Message) -> String {
     let error = message.fields.text("error").unwrap_or_default();
     let text = match message.fields {
-        // The columns of zap's console format: the place in the source, the message, the fields.
+        // zap's console format has tab-separated columns: source location, message and fields.
         Fields::None => message
             .text
             .rsplit(|byte| *byte == b'\t')
@@ -185,7 +192,7 @@ pub(crate) fn extract_quote(message: &Message) -> String {
     if let Some((_, reason)) = quote_text.rsplit_once("x509: ") {
         quote_text = reason.trim_end_matches([')', '"']).to_owned();
     }
-    // Long values in braces say less than what follows them.
+    // Elide long values in braces, because the text after them is more informative.
     while let Some((start, end)) = quote_text
         .find('{')
         .zip(quote_text.rfind('}'))
@@ -198,7 +205,7 @@ pub(crate) fn extract_quote(message: &Message) -> String {
     quote_text.trim().to_owned() + if is_long { "…" } else { "" }
 }
 
-/// Why a process exited, judged by its last message.
+/// Classifies why a process exited, based on its final message.
 fn classify_failure(message: &Message) -> Failure {
     const PHRASES: [(&str, Failure); 14] = [
         ("out of memory", Failure::OutOfMemory),

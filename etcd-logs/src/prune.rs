@@ -1,18 +1,19 @@
-//! Bounds memory: records far from every change of leader are dropped first.
+//! Bounds memory use by dropping records, starting with those farthest from any turning point.
 use crate::collector::{Author, Collector, Record};
 use crate::event::EventKind;
 use crate::time::{SECOND, Time};
 
-/// Each record takes about a hundred bytes.
+/// The number of records that triggers pruning. Each takes about 100 bytes.
 const MAX_RECORDS: usize = 1 << 20;
 
-/// Halves the records once there are too many.
+/// Drops at least half of the records if there are too many.
 pub(crate) fn prune(collector: &mut Collector) {
     if collector.records.len() >= MAX_RECORDS {
         reduce_to(collector, MAX_RECORDS / 2);
     }
 }
 
+/// Drops records until at most `max` remain.
 fn reduce_to(collector: &mut Collector, max: usize) {
     let before = collector.records.len();
     for distance in [60 * SECOND, 5 * SECOND, 0] {
@@ -21,13 +22,14 @@ fn reduce_to(collector: &mut Collector, max: usize) {
             break;
         }
     }
-    // Only turning points are left: the latest matter most.
+    // If there are still too many, keep the latest.
     let surplus = collector.records.len().saturating_sub(max);
     collector.records.drain(..surplus);
     collector.dropped_records += (before - collector.records.len()) as u64;
 }
 
-/// Drops records that are farther than `distance` from every turning point of their file.
+/// Drops the records that are more than `distance` microseconds away from every turning point in
+/// their file. Distant elections are merged and counted instead of being dropped.
 fn drop_distant_records(records: &mut Vec<Record>, distance: i64) {
     let mut near = vec![false; records.len()];
     let mut flag_nearby = |indexes: &mut dyn Iterator<Item = usize>| {
@@ -46,6 +48,7 @@ fn drop_distant_records(records: &mut Vec<Record>, distance: i64) {
     flag_nearby(&mut (0..records.len()));
     flag_nearby(&mut (0..records.len()).rev());
     let mut kept: Vec<Record> = Vec::with_capacity(records.len() / 2);
+    // The author and index of the last election that was kept.
     let mut last_election: Option<(Author, usize)> = None;
     for (record, near) in records.drain(..).zip(near) {
         let EventKind::ElectionStarted { times, .. } = record.kind else {
@@ -55,7 +58,7 @@ fn drop_distant_records(records: &mut Vec<Record>, distance: i64) {
             continue;
         };
         match last_election {
-            // Repeated elections are folded into the last one kept, and counted there.
+            // Merge a repeated election into the last one that was kept.
             Some((author, at)) if !near && author == record.author => {
                 if let EventKind::ElectionStarted { times: sum, .. } = &mut kept[at].kind {
                     *sum = sum.saturating_add(times);

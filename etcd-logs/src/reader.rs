@@ -1,4 +1,4 @@
-//! Reads files chunk by chunk.
+//! Reads log files in chunks and splits them into lines.
 use crate::analysis::Analysis;
 use crate::collector::Collector;
 use crate::envelope::{LineOrigin, Unwrapper};
@@ -9,27 +9,30 @@ use crate::unpack::{Part, Unpacker, Unreadable};
 use memchr::memchr_iter;
 use std::collections::BTreeSet;
 
-/// Longer lines are truncated; no relevant one is as long.
+/// The maximum length of a buffered line, in bytes. No relevant line is this long.
 const MAX_LINE: usize = 1 << 20;
 
-/// The largest object over several lines, in bytes.
+/// The maximum size of a multi-line JSON object, in bytes.
 const MAX_OBJECT: usize = 1 << 16;
 
+/// Counts how much input a [`Reader`] has processed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ReadProgress {
-    /// Bytes, before decompression.
+    /// The number of input bytes, before decompression.
     pub bytes: u64,
+    /// The number of lines read.
     pub lines: u64,
-    /// Lines that etcd wrote.
+    /// The number of lines that etcd wrote.
     pub etcd: u64,
-    /// Lines that could not be parsed, because they are torn or of an unknown format.
+    /// The number of lines that could not be parsed because they are truncated or in an unknown
+    /// format.
     pub unread: u64,
-    /// Relevant lines that were dropped to save memory.
+    /// The number of relevant lines that were dropped to save memory.
     pub left_out: u64,
 }
 
-/// Reads the logs of etcd's members: open a file, push its content in chunks, then open the next one. The story so far is
-/// available at any time.
+/// Reads the logs of etcd members. Open a file, push its contents in chunks, then open the next
+/// file. The analysis of everything read so far is available at any time.
 ///
 /// ```
 /// let mut reader = etcd_logs::Reader::default();
@@ -42,30 +45,31 @@ pub struct ReadProgress {
 pub struct Reader {
     collector: Collector,
     progress: ReadProgress,
+    /// The names of all files. An input (one call of `open`) has several files if it is an archive.
     files: Vec<String>,
-    /// The files with lines of etcd, and those that cannot be read.
+    /// The files that contain etcd lines or were reported as unreadable.
     recognized_files: BTreeSet<u32>,
-    /// When the current file was last written.
+    /// The modification time of the current input.
     modified: Time,
-    /// The beginning of a line whose end was not pushed yet.
+    /// The start of a line whose end has not been pushed yet.
     partial_line: Vec<u8>,
-    /// Bytes that were cut off this line.
+    /// The number of bytes that were dropped from the current line because it is too long.
     truncated_bytes: u64,
     ends_lines_with_cr: bool,
     object: Option<PartialObject>,
     unpacker: Unpacker,
-    /// The name of the opened file.
+    /// The name of the current input.
     input_name: String,
-    /// For each file the number of the opened one that holds it.
+    /// For each file, the index of the input that contains it.
     file_inputs: Vec<u32>,
-    /// The opened files that do not hold plain text.
+    /// The inputs that had to be decompressed, extracted or converted.
     converted_inputs: BTreeSet<u32>,
     unreadable: Vec<(String, Unreadable)>,
 }
 
 impl Reader {
-    /// Closes the current file, and opens another one. `modified` is when it was last written, in milliseconds since 1970: some
-    /// envelopes leave out the year.
+    /// Closes the current file and opens another. `modified` is the file's modification time in
+    /// milliseconds since 1970, which is needed for timestamps without a year.
     pub fn open(&mut self, name: &str, modified: Option<i64>) {
         self.close();
         self.modified = Time(modified.unwrap_or_default().saturating_mul(1000));
@@ -81,13 +85,16 @@ impl Reader {
         self.file_inputs.push(source);
     }
 
-    /// The number of the opened file that holds a file of the story, and whether [`unpack`](crate::unpack) gives its text.
+    /// Takes an index into [`Analysis::files`] and returns the index of the [`open`](Self::open)
+    /// call that supplied that file. The flag is `true` if line offsets refer to the result of
+    /// [`unpack`](crate::unpack) instead of the raw bytes.
     pub fn source(&self, file: u32) -> (u32, bool) {
         let source = self.file_inputs.get(file as usize).copied().unwrap_or(file);
         (source, self.converted_inputs.contains(&source))
     }
 
-    /// Reads a chunk of the current file; lines may span chunks. Packed files, archives and exports are unpacked.
+    /// Reads a chunk of the current file. Lines may span chunks. Compressed files, archives and log
+    /// database exports are converted to text.
     pub fn push(&mut self, bytes: &[u8]) {
         if self.files.is_empty() {
             self.open("-", None);
@@ -107,7 +114,7 @@ impl Reader {
             Part::File(name) => {
                 self.end_file();
                 let source = self.file_inputs.last().copied().unwrap_or(0);
-                // The first file takes the place of the archive.
+                // An archive has no lines of its own, so its first file replaces it in the list.
                 if self.collector.location.line == 0 {
                     self.files.pop();
                     self.file_inputs.pop();
@@ -122,13 +129,14 @@ impl Reader {
         }
     }
 
-    /// Closes the current file, and reads a last line without a line break.
+    /// Closes the current file, reading its last line even if that has no line break.
     pub fn close(&mut self) {
         let mut unpacker = std::mem::take(&mut self.unpacker);
         unpacker.close(&mut |part| self.add_part(part));
         self.end_file();
     }
 
+    /// Reads a pending last line, and counts an unfinished multi-line object as unparsed.
     fn end_file(&mut self) {
         let last = std::mem::take(&mut self.partial_line);
         if !last.is_empty() {
@@ -137,6 +145,7 @@ impl Reader {
         self.progress.unread += self.object.take().map_or(0, |object| object.lines);
     }
 
+    /// Returns how much input has been processed.
     pub fn progress(&self) -> ReadProgress {
         ReadProgress {
             left_out: self.collector.dropped_records,
@@ -144,6 +153,7 @@ impl Reader {
         }
     }
 
+    /// Analyzes everything that has been read so far.
     pub fn analysis(&self) -> Analysis {
         let others = (0..).zip(&self.files);
         let others = others.filter(|(file, _)| !self.recognized_files.contains(file));
@@ -153,9 +163,11 @@ impl Reader {
         analysis
     }
 
+    /// Splits text into lines and reads them. An incomplete last line is kept for the next call.
     fn read_text(&mut self, bytes: &[u8]) {
         let mut start = 0;
-        // The beginning of a file shows how its lines end: with a carriage return alone on old Macs.
+        // Detect at the start of a file whether lines end in a lone carriage return, as on classic
+        // Mac OS.
         if self.collector.location.line == 0 {
             let mut carriage_returns = memchr_iter(b'\r', bytes);
             self.ends_lines_with_cr =
@@ -197,6 +209,7 @@ impl Reader {
         prune(&mut self.collector);
     }
 
+    /// Strips a line's envelopes, passes its message to the collector, and updates the counters.
     fn unwrap_line(&mut self, line: &[u8]) {
         let collector = &mut self.collector;
         let mut unwrapper = Unwrapper {
@@ -213,8 +226,8 @@ impl Reader {
         }
     }
 
-    /// Collects an object that begins with a line with only a brace, as `journalctl -o json-pretty` writes it. Returns whether the
-    /// line belongs to one.
+    /// Collects a multi-line JSON object as `journalctl -o json-pretty` writes it, and reads the
+    /// object once it is complete. Returns whether the line belongs to such an object.
     fn continue_multiline_object(&mut self, line: &[u8]) -> bool {
         let line = line.trim_ascii();
         let Some(object) = &mut self.object else {
@@ -247,9 +260,9 @@ impl Reader {
     }
 }
 
-/// An object over several lines whose end was not read yet.
+/// A multi-line JSON object whose closing brace has not been read yet.
 struct PartialObject {
-    /// The first line.
+    /// The location of the object's first line.
     location: LineLocation,
     lines: u64,
     text: Vec<u8>,

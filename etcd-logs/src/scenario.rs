@@ -1,11 +1,11 @@
-//! A scenario that reproduces a finding.
+//! Generates a simulator script that reproduces a finding.
 use crate::analysis::Analysis;
 use crate::finding::{Finding, FindingKind};
 use crate::time::MS;
 
 impl Analysis {
-    /// A scenario script that reproduces the finding with the same number of nodes and the same timeouts. `None` if the laboratory
-    /// cannot reproduce it.
+    /// Returns a scenario script that reproduces the finding with the cluster's size and timeouts,
+    /// clamped to what the simulator supports. Returns `None` if the simulator cannot reproduce it.
     pub fn scenario(&self, finding: &Finding) -> Option<String> {
         let voters = self.cluster_members().count().clamp(3, 9);
         let tick = (self.timers.1 / MS).clamp(10, 1_000);
@@ -24,7 +24,8 @@ impl Analysis {
         let timeout_seconds = 60 * tick * election / 10 / 100 + 60;
         let body = match finding.kind {
             FindingKind::StoodStill => format!("pause 1\nrun until {another_node_leads} max={timeout_seconds}s\nresume 1\nrun 3s\n"),
-            // The laboratory's heartbeats do not depend on the disk; etcd's wait for the write before them.
+            // etcd's heartbeats wait for earlier writes but the simulator's do not, so also pause
+            // the node.
             FindingKind::SlowDisk => format!("stall-disk 1 on\nput 1 x=1\nrun 1s\npause 1\nrun until {another_node_leads} max={timeout_seconds}s\nstall-disk 1 off\nresume 1\nrun 3s\n"),
             FindingKind::Killed | FindingKind::Failed | FindingKind::OutOfMemory | FindingKind::DiskFull | FindingKind::Stopped => {
                 format!("crash 1\nrun until {another_node_leads} max={timeout_seconds}s\nrestart 1\nrun 3s\n")

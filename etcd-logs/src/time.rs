@@ -1,17 +1,17 @@
-//! Points in time, and the many formats in which log lines write them.
+//! Points in time, and parsers for the timestamp and duration formats found in logs.
 use std::fmt;
 
-/// A point in time: microseconds since 1970, in UTC. Prints as `2026-12-17T14:57:04.092Z`.
+/// A point in time, in microseconds since 1970 UTC. It prints as `2026-12-17T14:57:04.092Z`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Time(pub i64);
 
-// In microseconds.
+// All durations in this crate are in microseconds.
 pub(crate) const MS: i64 = 1_000;
 pub(crate) const SECOND: i64 = 1_000 * MS;
 const DAY: i64 = 86_400 * SECOND;
 
 impl Time {
-    /// Milliseconds since 1970.
+    /// Returns the number of milliseconds since 1970.
     pub fn millis(self) -> i64 {
         self.0.div_euclid(MS)
     }
@@ -20,10 +20,12 @@ impl Time {
         Self(self.0.saturating_add(micros))
     }
 
+    /// Returns the microseconds elapsed since `earlier`, which are negative if it is later.
     pub(crate) fn since(self, earlier: Self) -> i64 {
         self.0.saturating_sub(earlier.0)
     }
 
+    /// Returns the year, month and day, using Howard Hinnant's `civil_from_days` algorithm.
     fn date(self) -> (i64, i64, i64) {
         let days = self.0.div_euclid(DAY) + 719_468;
         let era = days.div_euclid(146_097);
@@ -51,12 +53,13 @@ impl fmt::Display for Time {
     }
 }
 
+/// A time parsed from a log line, with the precision of its format.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Timestamp {
     pub at: Time,
-    /// Whether it has a time zone; without one it is taken as UTC.
+    /// Whether the text included a time zone. Without one, UTC is assumed.
     pub has_zone: bool,
-    /// Whether it is finer than a second.
+    /// Whether the text included a fraction of a second.
     pub subsecond: bool,
 }
 
@@ -69,7 +72,8 @@ impl Timestamp {
         }
     }
 
-    /// Picks the one with a time zone, then the one with fractions of a second, then the inner one.
+    /// Chooses between the timestamps of two nested envelopes. Prefers the one with a time zone,
+    /// then the one with a fraction of a second, then the inner one.
     pub fn most_precise(outer: Option<Self>, inner: Self) -> Self {
         let rank = |timestamp: &Self| (timestamp.has_zone, timestamp.subsecond);
         outer
@@ -78,7 +82,7 @@ impl Timestamp {
     }
 }
 
-/// The start of a day, in microseconds since 1970.
+/// Returns the start of a day, in microseconds since 1970.
 fn start_of_day(year: i64, month: i64, day: i64) -> i64 {
     let year = if month <= 2 { year - 1 } else { year };
     let era = year.div_euclid(400);
@@ -89,7 +93,7 @@ fn start_of_day(year: i64, month: i64, day: i64) -> i64 {
     (era * 146_097 + day_of_era - 719_468) * DAY
 }
 
-/// Parses exactly `count` digits.
+/// Parses exactly `count` digits at offset `at`.
 fn parse_digits(text: &[u8], at: usize, count: usize) -> Option<i64> {
     let part = text.get(at..at + count)?;
     part.iter().try_fold(0, |sum, digit| {
@@ -99,18 +103,19 @@ fn parse_digits(text: &[u8], at: usize, count: usize) -> Option<i64> {
     })
 }
 
+/// Returns whether the byte at offset `at` is one of the `allowed` bytes.
 fn is_one_of(text: &[u8], at: usize, allowed: &[u8]) -> bool {
     text.get(at).is_some_and(|found| allowed.contains(found))
 }
 
-/// The timestamp at the beginning of a text, and its length. `modified` is when the file was last written: a date without a
-/// year is the last such date up to then.
+/// Parses the timestamp at the start of a text, and returns it with its length. A date without a
+/// year resolves to the latest such date up to `modified`, the file's modification time.
 pub(crate) fn parse_leading_timestamp(text: &[u8], modified: Time) -> Option<(Timestamp, usize)> {
     match text.first()? {
         b'0'..=b'9' => parse_date_and_time(text)
             .or_else(|| parse_unix_time(text).filter(|(_, end)| text[..*end].contains(&b'.')))
             .or_else(|| parse_date_without_year(text, modified)),
-        // The day of the week comes first.
+        // The timestamp starts with a weekday, as in `Thu 2026-12-17`.
         b'A'..=b'Z' if is_one_of(text, 3, b" ") && parse_digits(text, 4, 4).is_some() => {
             parse_date_and_time(&text[4..]).map(|(timestamp, length)| (timestamp, length + 4))
         }
@@ -119,13 +124,15 @@ pub(crate) fn parse_leading_timestamp(text: &[u8], modified: Time) -> Option<(Ti
     }
 }
 
+/// Parses the value of a timestamp field, which is either a date with a time or a Unix time.
 pub(crate) fn field_timestamp(text: &[u8]) -> Option<Timestamp> {
     parse_date_and_time(text)
         .or_else(|| parse_unix_time(text))
         .map(|(timestamp, _)| timestamp)
 }
 
-/// `2026-12-17T14:57:04.092Z`, `2026/12/17 14:57:04`, `2026-12-17 14:57:04,092 +08:00` and similar.
+/// Parses `2026-12-17T14:57:04.092Z`, `2026/12/17 14:57:04`, `2026-12-17 14:57:04,092 +08:00` and
+/// similar forms. Returns the timestamp and its length.
 fn parse_date_and_time(text: &[u8]) -> Option<(Timestamp, usize)> {
     let (year, month, day) = (
         parse_digits(text, 0, 4)?,
@@ -143,7 +150,7 @@ fn parse_date_and_time(text: &[u8]) -> Option<(Timestamp, usize)> {
     Some((Timestamp::new(at, offset.is_some(), subsecond), end))
 }
 
-/// `14:57:04` with or without a fraction. Returns microseconds, whether there is a fraction, and the end of the text.
+/// Parses `14:57:04` at offset `at`, with an optional fraction.
 fn parse_time_of_day(text: &[u8], at: usize) -> Option<(i64, bool, usize)> {
     let (hours, minutes) = (parse_digits(text, at, 2)?, parse_digits(text, at + 3, 2)?);
     let seconds = parse_digits(text, at + 6, 2)?;
@@ -159,7 +166,8 @@ fn parse_time_of_day(text: &[u8], at: usize) -> Option<(i64, bool, usize)> {
     Some((whole, false, at + 8))
 }
 
-/// The digits after a decimal point as microseconds, and their end.
+/// Parses the digits after a decimal point. Returns the microseconds and the offset after the
+/// digits.
 fn parse_fraction(text: &[u8], at: usize) -> (i64, usize) {
     let (mut micros, mut end, mut unit) = (0, at, SECOND / 10);
     while let Some(digit) = parse_digits(text, end, 1) {
@@ -170,7 +178,8 @@ fn parse_fraction(text: &[u8], at: usize) -> (i64, usize) {
     (micros, end)
 }
 
-/// `Z`, `+08:00`, `-0300`, `+08`, ` +08:00`, ` UTC`. Returns the offset from UTC, and the end of the text.
+/// Parses `Z`, `+08:00`, `-0300`, `+08`, ` +08:00` or ` UTC`. Returns the difference from UTC in
+/// microseconds, if there is a time zone, and the offset after it.
 fn parse_utc_offset(text: &[u8], at: usize) -> (Option<i64>, usize) {
     if is_one_of(text, at, b"Z") {
         return (Some(0), at + 1);
@@ -193,7 +202,8 @@ fn parse_utc_offset(text: &[u8], at: usize) -> (Option<i64>, usize) {
     (Some(if is_east { offset } else { -offset }), end)
 }
 
-/// Seconds, milliseconds or microseconds since 1970, as zap, log shippers and journald write them.
+/// Parses seconds, milliseconds or microseconds since 1970, as zap, log shippers and journald write
+/// them. Returns the timestamp and its length.
 fn parse_unix_time(text: &[u8]) -> Option<(Timestamp, usize)> {
     let length = text
         .iter()
@@ -214,7 +224,8 @@ fn parse_unix_time(text: &[u8]) -> Option<(Timestamp, usize)> {
     }
 }
 
-/// `Dec 17 14:34:47`, as syslog and journald write it, with the month in the language of the system: `12月 17 14:34:47`.
+/// Parses `Dec 17 14:34:47` as syslog and journald write it. The month can be in the system's
+/// language, as in `12月 17 14:34:47`. Returns the timestamp and its length.
 fn parse_date_without_year(text: &[u8], modified: Time) -> Option<(Timestamp, usize)> {
     const MONTHS: &[u8] = b"JanFebMarAprMayJunJulAugSepOctNovDec";
     const MAX_MONTH_NAME: usize = 16;
@@ -237,7 +248,7 @@ fn parse_date_without_year(text: &[u8], modified: Time) -> Option<(Timestamp, us
     let time = |year, month| start_of_day(year, month, day) + in_day;
     let (latest, before) = match month {
         Some(month) => (time(year, month), time(year - 1, month)),
-        // The name of a month in another language: the latest month that fits.
+        // The month name is in an unknown language, so assume the latest month that fits.
         None if latest_month == 1 => (time(year, 1), time(year - 1, 12)),
         None => (time(year, latest_month), time(year, latest_month - 1)),
     };

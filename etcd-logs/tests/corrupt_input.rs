@@ -1,4 +1,4 @@
-//! Torn, reordered, duplicated and foreign lines cause neither a panic nor a false leader.
+//! Truncated, reordered, duplicated and random lines cause neither a panic nor a false leader.
 mod support;
 
 use etcd_logs::{Analysis, Language, Reader};
@@ -10,7 +10,7 @@ use support::{read, recording, texts};
 
 const NAMES: [&str; 3] = ["paused", "killed-5-old", "removed"];
 
-/// The lines of a recording, and its leaders as (term, id).
+/// The lines of a recording, and its leaders as pairs of term and member id.
 struct Recording {
     lines: Vec<Vec<u8>>,
     leaders: BTreeSet<(u64, u64)>,
@@ -30,6 +30,7 @@ static RECORDINGS: LazyLock<[Recording; 3]> = LazyLock::new(|| {
     })
 });
 
+/// One way to corrupt a log. The first index selects a line.
 #[derive(Clone, Debug)]
 enum Edit {
     TruncateEnd(Index, Index),

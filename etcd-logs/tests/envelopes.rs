@@ -1,10 +1,10 @@
-//! A recording gives the same story in every envelope in which lines are collected, and in several at once.
+//! A recording yields the same analysis in every log format, and when members share one file.
 mod support;
 
 use etcd_logs::{Analysis, Certainty, FindingKind};
 use support::{field, kinds, quoted, read_named, recording, texts};
 
-/// The original lines of each member.
+/// Returns the original lines of each member in a recording.
 fn member_lines(name: &str) -> Vec<Vec<String>> {
     let lines = |text: &String| {
         let lines = text.lines().filter(|line| !line.starts_with('['));
@@ -13,6 +13,7 @@ fn member_lines(name: &str) -> Vec<Vec<String>> {
     texts(&recording(name)).iter().map(lines).collect()
 }
 
+/// Analyzes one log per member, and asserts that every line could be parsed.
 fn read(name: &str, logs: &[Vec<String>]) -> Analysis {
     let names = (1..).map(|number| format!("m{number}.log"));
     let reader = read_named(names.zip(logs.iter().map(|log| log.join("\n") + "\n")));
@@ -20,7 +21,7 @@ fn read(name: &str, logs: &[Vec<String>]) -> Analysis {
     reader.analysis()
 }
 
-/// Leaders by term, and causes of gaps with their members.
+/// The leader of each term, and the cause and member of each gap.
 type Facts = (Vec<(u64, String)>, Vec<(FindingKind, Option<String>)>);
 
 fn facts(analysis: &Analysis) -> Facts {
@@ -32,13 +33,14 @@ fn facts(analysis: &Analysis) -> Facts {
     (leaders.collect(), gaps.collect())
 }
 
-/// Reads a recording whose lines are in other envelopes.
+/// Wraps every line of a recording in an envelope and analyzes the result.
 fn facts_with_envelope((name, wrap): &Envelope, logs: &[Vec<String>]) -> Facts {
     let numbered = logs.iter().enumerate();
     let wrapped = numbered.map(|(at, log)| log.iter().map(|line| wrap(line, at + 1)).collect());
     facts(&read(name, &wrapped.collect::<Vec<_>>()))
 }
 
+/// The name of a log format, and a function that wraps a line given its member's number.
 type Envelope = (&'static str, fn(&str, usize) -> String);
 
 const ENVELOPES: [Envelope; 20] = [
@@ -109,7 +111,8 @@ fn reads_every_envelope() {
         let old = recording.ends_with("old");
         let logs = member_lines(recording);
         let expected = facts(&read(recording, &logs));
-        // Timestamps of old lines are in whole seconds, so the invented but finer ones of these envelopes would replace them.
+        // Old lines have timestamps in whole seconds. The first ten envelopes would replace them
+        // with their fixed but more precise timestamps.
         for envelope in ENVELOPES.iter().skip(if old { 10 } else { 0 }) {
             let found = facts_with_envelope(envelope, &logs);
             assert_eq!(found, expected, "{recording}, {}", envelope.0);
@@ -117,7 +120,7 @@ fn reads_every_envelope() {
     }
 }
 
-/// Formats that change the line itself.
+/// Covers the formats that rewrite the line instead of wrapping it.
 #[test]
 fn reads_every_line_format() {
     let forms: [Envelope; 7] = [
@@ -173,7 +176,7 @@ fn reads_every_line_format() {
     }
 }
 
-/// All members in one file, as log collectors write them, with and without names.
+/// Log collectors write all members into one file, with or without their names.
 #[test]
 fn reads_a_mixed_stream() {
     for recording in [
@@ -199,7 +202,7 @@ fn reads_a_mixed_stream() {
     }
 }
 
-/// Old lines do not name their member.
+/// The server lines of old etcd versions do not name their member.
 #[test]
 fn unattributable_lines_prove_nothing() {
     let mut all = member_lines("killed-5-old").concat();
@@ -215,11 +218,11 @@ fn unattributable_lines_prove_nothing() {
 #[test]
 fn aligns_clocks_by_votes() {
     for (name, shifts) in [
-        // Another time zone without an offset.
+        // The member is in a different time zone, and its timestamps do not say so.
         ("paused", &[(0, "T16:", "T22:")][..]),
-        // A wrong clock.
+        // The member's clock is wrong.
         ("paused", &[(0, ":54:", ":57:")]),
-        // One clock is ahead and one behind, so that two of them never agree.
+        // One clock is ahead and one is behind, so no two clocks agree.
         ("slow-timers", &[(1, "T19:", "T22:"), (2, "T19:", "T17:")]),
     ] {
         let mut logs = member_lines(name);

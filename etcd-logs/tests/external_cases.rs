@@ -1,4 +1,5 @@
-//! Cases and recordings beside the project, each with what really happened.
+//! Checks the analysis against cases with a known cause that are kept outside the repository. The
+//! tests are skipped if those are absent.
 mod support;
 
 use etcd_logs::{Analysis, Language};
@@ -6,7 +7,7 @@ use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use support::{directories, false_claims_of_subsets, files, read, summary};
 
-/// The folder beside the project, unless it is missing.
+/// Returns a subdirectory of `shared` next to the repository, or `None` if it does not exist.
 fn external_directory(name: &str) -> Option<PathBuf> {
     let directory = Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("../../shared")
@@ -27,7 +28,7 @@ fn log_files(directory: &Path) -> Vec<PathBuf> {
     files
 }
 
-/// All that is said about a problem, in a language.
+/// Returns the summary and the explanation of every finding as plain text.
 fn full_report(analysis: &Analysis, language: Language) -> String {
     let mut text = analysis.summary(language) + "\n";
     for finding in &analysis.findings {
@@ -44,7 +45,8 @@ fn full_report(analysis: &Analysis, language: Language) -> String {
     text.replace("**", "")
 }
 
-/// What is said about each case: words that have to be there, and words that would be false.
+/// Each case has a name, phrases that the report must contain, and phrases that it must not
+/// contain.
 const CASES: [(&str, &[&str], &[&str]); 14] = [
     (
         "01-one-way-loss",
@@ -131,7 +133,7 @@ fn reports_the_true_cause_of_each_case() {
     assert!(failures.is_empty(), "{failures}");
 }
 
-/// The value of a key in `expected.json`: a list in brackets.
+/// Returns the words of the (possibly nested) array under `key` in `expected.json`.
 fn json_list(text: &str, key: &str) -> Vec<String> {
     let start = text.find(&format!("\"{key}\"")).expect("the key is there");
     let mut depth = 0;
@@ -149,7 +151,7 @@ fn json_list(text: &str, key: &str) -> Vec<String> {
         .collect()
 }
 
-/// The leader of each term and all causes; and no file alone claims what the others refute.
+/// Also checks that no subset of the files yields a claim that the full set refutes.
 #[test]
 fn finds_the_expected_leaders_and_causes_of_each_recording() {
     let Some(directory) = external_directory("etcd-logs") else {

@@ -1,4 +1,5 @@
-//! Breaks a real cluster of three members and reads its logs, if etcd is installed (Debian's `etcd-server`).
+//! Injects faults into a real three-member cluster and analyzes its logs. The test is skipped
+//! unless etcd is installed (Debian's `etcd-server`).
 mod support;
 
 use etcd_logs::{Analysis, FindingKind};
@@ -23,7 +24,7 @@ impl Cluster {
         let directory = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("live");
         let _ = fs::remove_dir_all(&directory);
         fs::create_dir_all(directory.join("logs")).expect("a folder can be made");
-        // All are held at the same time, so that they differ.
+        // Hold all listeners at once so that the ports are distinct.
         let free: Vec<_> = (0..6)
             .map(|_| TcpListener::bind("127.0.0.1:0").expect("a free port"))
             .collect();
@@ -83,7 +84,7 @@ impl Cluster {
         read(&files(&self.directory.join("logs"))).analysis()
     }
 
-    /// Waits for a leader of a later term, and returns its index and its term.
+    /// Waits for a leader with a higher term than `term`, and returns its member index and term.
     fn wait_for_leader_after(&self, term: u64) -> (usize, u64) {
         let started = Instant::now();
         loop {
@@ -123,7 +124,7 @@ fn diagnoses_faults_injected_into_a_real_cluster() {
         .stdout(Stdio::null())
         .status();
     if installed.is_err() {
-        // Not `eprintln`, whose output is shown only when a test fails.
+        // Avoid `eprintln`, whose output is shown only when a test fails.
         let _ = writeln!(
             io::stderr(),
             "left out: no etcd is installed to be broken and read"

@@ -1,4 +1,4 @@
-//! Lines that are misleading if taken literally.
+//! Log lines that would mislead the analysis if they were taken literally.
 mod support;
 
 use etcd_logs::{Analysis, EventKind, FindingKind, Language, Reader};
@@ -8,16 +8,17 @@ fn read(text: &str) -> Analysis {
     read_named([("a.log", text)]).analysis()
 }
 
+/// Returns a line in zap's JSON format. `message` holds the JSON fields after the timestamp.
 fn zap_line(second: u32, message: &str) -> String {
     format!("{{\"level\":\"info\",\"ts\":\"2026-03-04T05:06:{second:02}.000Z\",{message}}}\n")
 }
 
-/// A line without fields.
+/// Returns a zap line that has a message and no other fields.
 fn zap_message(second: u32, text: &str) -> String {
     zap_line(second, &format!("\"msg\":\"{text}\""))
 }
 
-/// k3s inspects its data with a second etcd, which removes all other members and elects itself.
+/// k3s inspects its data with a temporary etcd, which removes all other members and elects itself.
 #[test]
 fn ignores_the_temporary_etcd_of_k3s() {
     let start = |second, directory: &str| {
@@ -39,7 +40,7 @@ fn ignores_the_temporary_etcd_of_k3s() {
     assert_eq!(analysis.leaders[0].term, 8);
 }
 
-/// Controllers of Kubernetes elect their own leaders, and its programs log like etcd.
+/// Kubernetes controllers elect their own leaders, and log in a similar way to etcd.
 #[test]
 fn ignores_elections_of_other_programs() {
     let text = "Mar  4 05:06:07 n1 kubelet[99]: I0304 05:06:07.891234 99 x.go:1] became leader at term 3\n\
@@ -73,7 +74,7 @@ fn finds_a_process_that_the_kernel_killed() {
     assert!(kinds.contains(&FindingKind::OutOfMemory), "{kinds:?}");
 }
 
-/// A number at the end of a torn line may lack digits.
+/// A number at the end of a truncated line may be missing digits.
 #[test]
 fn a_truncated_term_yields_no_leader() {
     let line = |text: &str| format!("2026-03-04 05:06:07.891234 I | raft: {text}\n");
@@ -81,7 +82,7 @@ fn a_truncated_term_yields_no_leader() {
     assert!(read(&text).leaders.is_empty());
 }
 
-/// Sixteen lines from the middle of one member's log.
+/// The input is an excerpt from the middle of one member's log.
 #[test]
 fn a_log_that_begins_late_shows_no_gap_before_its_first_evidence() {
     let text = zap_line(1, r#""msg":"updated cluster version","to":"3.4""#)
@@ -104,7 +105,7 @@ fn a_log_that_begins_late_shows_no_gap_before_its_first_evidence() {
     assert!(gap.from.0 >= analysis.start.0 + 7_000_000, "{gap:?}");
 }
 
-/// At level `warn` the log has symptoms, but no elections.
+/// At level `warn`, a log shows symptoms but no elections.
 #[test]
 fn shows_no_leader_without_elections() {
     let text = zap_line(
@@ -126,7 +127,7 @@ fn shows_no_leader_without_elections() {
     );
 }
 
-/// Raft writes the line without the id of its member.
+/// The Raft library logs this line without a member id.
 #[test]
 fn reads_that_a_follower_truncates_its_log() {
     let text = zap_message(1, "a1 became follower at term 4")
@@ -140,7 +141,7 @@ fn reads_that_a_follower_truncates_its_log() {
     assert_eq!(event.and_then(|event| event.member), Some(0));
 }
 
-/// Go prints all its goroutines and the registers when a process crashes.
+/// Go prints all goroutines and the registers when a process crashes.
 #[test]
 fn a_crash_dump_does_not_count_as_unparsed() {
     let dump = "SIGQUIT: quit\nPC=0x4723a1 m=0 sigcode=0\n\ngoroutine 0 [idle]:\nruntime.futex()\n\
@@ -157,7 +158,7 @@ fn a_crash_dump_does_not_count_as_unparsed() {
     }
 }
 
-/// The reason stands in the last column.
+/// The reason is in the last column.
 #[test]
 fn finds_why_a_process_failed_in_the_console_format() {
     let text = "2026-03-04T05:06:07.000Z\tinfo\traft/raft.go:765\ta1 became follower at term 2\n\
@@ -166,7 +167,7 @@ fn finds_why_a_process_failed_in_the_console_format() {
     assert_eq!(kinds(&analysis), [FindingKind::DamagedLog]);
 }
 
-/// A leader that is silent for so long is replaced, unless nobody else is awake either.
+/// A leader that is silent for this long would be replaced, unless its followers were paused too.
 #[test]
 fn finds_that_all_members_were_paused() {
     let text = zap_message(1, "a1 became leader at term 2")
@@ -187,7 +188,7 @@ fn finds_that_all_members_were_paused() {
     );
 }
 
-/// Go writes it without an envelope, and so does etcd for a flag that it does not know.
+/// Go prints panics and flag errors without a timestamp or log level.
 #[test]
 fn quotes_an_exit_message_without_an_envelope() {
     for (line, quote) in [
@@ -208,7 +209,7 @@ fn quotes_an_exit_message_without_an_envelope() {
     }
 }
 
-/// Since 3.6 no line tells that the alarm was raised, and since 3.7 traces have no number.
+/// Since 3.6, etcd does not log that it raises an alarm. Since 3.7, trace messages have no number.
 #[test]
 fn reads_the_messages_of_etcd_3_6_and_3_7() {
     let full = [
@@ -225,7 +226,7 @@ fn reads_the_messages_of_etcd_3_6_and_3_7() {
     assert!(analysis.events.iter().any(|event| event.kind == slow));
 }
 
-/// Such a process never names the id of its member.
+/// A process that fails during startup never logs its member id.
 #[test]
 fn finds_a_member_that_fails_during_startup() {
     let start = zap_line(1, r#""msg":"starting an etcd server","name":"a""#);

@@ -1,4 +1,4 @@
-//! With only some of the logs, what is said is right or nothing, never wrong.
+//! With only part of the logs, the analysis may report less but must not report anything false.
 mod support;
 
 use etcd_logs::{Analysis, FindingKind, Language};
@@ -7,7 +7,7 @@ use support::{
     recordings, summary, texts,
 };
 
-/// Each file alone, and all but one of them: what is said then, all files confirm.
+/// Analyzes each file alone and all files but one, and compares the results with the full analysis.
 #[test]
 fn a_subset_of_the_files_yields_no_false_claim() {
     let mut failures = String::new();
@@ -17,7 +17,7 @@ fn a_subset_of_the_files_yields_no_false_claim() {
     assert!(failures.is_empty(), "{failures}");
 }
 
-/// As `--since` and `--until` cut them.
+/// Cuts the logs as the `--since` and `--until` options of `journalctl` do.
 #[test]
 fn a_time_range_of_the_logs_yields_no_false_claim() {
     let mut failures = String::new();
@@ -46,7 +46,7 @@ fn a_time_range_of_the_logs_yields_no_false_claim() {
     assert!(failures.is_empty(), "{failures}");
 }
 
-/// Such as a folder with copies.
+/// Duplicates occur when a directory contains copies of the logs.
 #[test]
 fn duplicate_files_do_not_change_the_result() {
     for directory in recordings() {
@@ -64,7 +64,7 @@ fn duplicate_files_do_not_change_the_result() {
     }
 }
 
-/// Its file would tell what happened to it.
+/// Only the leader's own log could show what happened to it.
 #[test]
 fn does_not_guess_the_cause_if_the_leader_log_is_missing() {
     let mut logs = recording("paused");
@@ -97,7 +97,7 @@ fn advises_pre_votes_only_where_they_are_off() {
     }
 }
 
-/// The member that comes back had been cut off before.
+/// The member that rejoins and disrupts the leader had been cut off first.
 #[test]
 fn reports_a_cause_before_its_consequence() {
     let analysis = read(&recording("partition")).analysis();
@@ -118,7 +118,7 @@ fn omits_election_counts_below_two() {
     }
 }
 
-/// A TLA+ trace of etcd's raft: one file for all nodes, seconds since 1970, decimal ids.
+/// A TLA+ trace of etcd's Raft library has one file for all nodes, Unix timestamps and decimal ids.
 #[test]
 fn reads_a_tla_trace() {
     let event = |ms: u32, name: &str, node: u32, term: u32, more: &str| {

@@ -1,5 +1,5 @@
-//! Recordings of real clusters and their stories. `UPDATE_EXPECT=1 cargo test -p etcd-logs` updates `recordings.txt`;
-//! `record.sh` shows what was done to each cluster.
+//! Snapshot test over recordings of real clusters. `UPDATE_EXPECT=1 cargo test -p etcd-logs`
+//! updates `recordings.txt`, and `record.sh` shows which fault each recording contains.
 mod support;
 
 use etcd_logs::Language;

@@ -1,4 +1,4 @@
-//! Reads recordings and summarizes their stories.
+//! Helpers that read recordings and summarize their analysis.
 #![allow(dead_code, reason = "not every test uses all of it")]
 use etcd_logs::{Analysis, Finding, FindingKind, Gap, Reader};
 use flate2::read::GzDecoder;
@@ -18,17 +18,17 @@ fn entries(directory: &Path, is_wanted: fn(&Path) -> bool) -> Vec<PathBuf> {
     paths
 }
 
-/// The files in a folder, sorted by name.
+/// Returns the files in a directory, sorted by name.
 pub fn files(directory: &Path) -> Vec<PathBuf> {
     entries(directory, Path::is_file)
 }
 
-/// The folders in a folder, sorted by name.
+/// Returns the subdirectories of a directory, sorted by name.
 pub fn directories(directory: &Path) -> Vec<PathBuf> {
     entries(directory, Path::is_dir)
 }
 
-/// Reads the files whole, one after the other.
+/// Reads the files in order, each in a single chunk.
 pub fn read(files: &[PathBuf]) -> Reader {
     read_named(files.iter().map(|file| {
         let name = file.file_name().expect("a file").to_string_lossy();
@@ -36,7 +36,7 @@ pub fn read(files: &[PathBuf]) -> Reader {
     }))
 }
 
-/// Reads files that are given by name and content.
+/// Reads files that are given as pairs of name and content.
 pub fn read_named(files: impl IntoIterator<Item = (impl AsRef<str>, impl AsRef<[u8]>)>) -> Reader {
     let mut reader = Reader::default();
     for (name, content) in files {
@@ -47,7 +47,7 @@ pub fn read_named(files: impl IntoIterator<Item = (impl AsRef<str>, impl AsRef<[
     reader
 }
 
-/// The unpacked texts of the files of a recording.
+/// Returns the decompressed text of each file.
 pub fn texts(files: &[PathBuf]) -> Vec<String> {
     let text = |file| std::io::read_to_string(GzDecoder::new(fs::File::open(file)?));
     files
@@ -56,14 +56,14 @@ pub fn texts(files: &[PathBuf]) -> Vec<String> {
         .collect()
 }
 
-/// The value of a field in a line of zap's JSON; empty if there is none.
+/// Returns a string field of a zap JSON line, or an empty string if the field is missing.
 pub fn field<'a>(line: &'a str, name: &str) -> &'a str {
     let key = format!("\"{name}\":\"");
     let (_, rest) = line.split_once(&key).unwrap_or_default();
     rest.split('"').next().unwrap_or_default()
 }
 
-/// A line as it stands between the quotes of JSON.
+/// Escapes a line for use inside a JSON string.
 pub fn quoted(line: &str) -> String {
     line.replace('\\', "\\\\").replace('"', "\\\"")
 }
@@ -76,17 +76,17 @@ pub fn kinds(analysis: &Analysis) -> Vec<FindingKind> {
         .collect()
 }
 
-/// The folders of all recordings.
+/// Returns the directories of all recordings.
 pub fn recordings() -> Vec<PathBuf> {
     directories(Path::new(RECORDINGS))
 }
 
-/// The files of a recording.
+/// Returns the files of one recording.
 pub fn recording(name: &str) -> Vec<PathBuf> {
     files(&Path::new(RECORDINGS).join(name))
 }
 
-/// All leaders, and all gaps with their causes.
+/// Lists all leaders, and all gaps with their causes, one per line.
 pub fn summary(analysis: &Analysis) -> String {
     let mut text = String::new();
     let label = |member: usize| analysis.members[member].label();
@@ -123,7 +123,8 @@ pub fn summary(analysis: &Analysis) -> String {
     text
 }
 
-/// Each file alone, and all but one of them: what is claimed then, and refuted by all of them.
+/// Analyzes each file alone and all files but one. Returns a report of the claims that the full set
+/// of files refutes, which is empty if there are none.
 pub fn false_claims_of_subsets(all: &[PathBuf]) -> String {
     let full = read(all).analysis();
     let mut failures = String::new();
@@ -143,7 +144,8 @@ pub fn false_claims_of_subsets(all: &[PathBuf]) -> String {
     failures
 }
 
-/// What the story of a part of the lines claims, and the whole refutes: that nobody led while somebody did, or what happened to a member.
+/// Describes a claim of a partial analysis that the full analysis refutes: either a gap while there
+/// was a leader, or a problem that did not happen to that member.
 pub fn find_false_claim(full: &Analysis, analysis: &Analysis) -> Option<String> {
     let end = |gap: &Gap, analysis: &Analysis| gap.until.unwrap_or(analysis.end).0;
     let false_gap = analysis.gaps.iter().find(|gap| {
@@ -155,7 +157,7 @@ pub fn find_false_claim(full: &Analysis, analysis: &Analysis) -> Option<String> 
                 let until = end(gap, analysis).min(end(other, full));
                 (until - gap.from.0.max(other.from.0)).max(0)
             });
-        // Until the last leader notices, it leads without a majority.
+        // A leader that lost its quorum stays in office until it notices, so skip such gaps.
         let is_claim =
             !gap.kept_out && !gap.cause.is_harmless() && gap.cause != FindingKind::QuorumLost;
         is_claim && overlap.sum::<i64>() * 2 < end(gap, analysis) - gap.from.0
@@ -172,7 +174,8 @@ pub fn find_false_claim(full: &Analysis, analysis: &Analysis) -> Option<String> 
                 .member
                 .map(|other| &full.members[other])
                 .is_none_or(|other| other.id == member.id || other.name == member.name);
-            // Others may have made it the end of a majority, or of all members.
+            // With all logs, the same event may turn out to be a lost quorum or a cluster-wide
+            // exit.
             let is_escalation = [
                 FindingKind::QuorumLost,
                 FindingKind::AllCrashed,

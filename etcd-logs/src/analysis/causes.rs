@@ -1,4 +1,7 @@
-//! Why a leader was lost. The checks are in an order in which each positive result rules out the later ones.
+//! Determines why a leader was lost, and holds the checks about processes and membership.
+//!
+//! Each `check_` method returns a finding if its cause applies. The checks that concern a leader
+//! whose process kept running are in `lost_contact`.
 use super::Leadership;
 use super::finding_builder::{event_locations, find_certificate_error};
 use super::history::History;
@@ -7,16 +10,18 @@ use crate::event::{Event, EventKind, LineLocation, Role};
 use crate::finding::{Certainty, Finding, FindingKind, Value};
 use crate::time::{MS, SECOND, Time};
 
-/// The loss of a leader.
+/// The evidence about the end of one leadership.
 pub(super) struct LeaderLoss<'s> {
     pub history: &'s History,
     pub leadership: &'s Leadership,
+    /// The next leadership, if the logs show one.
     pub next: Option<&'s Leadership>,
-    /// When the next leader was elected, or the last line was written.
+    /// The election time of the next leader, or the end of the logs.
     pub until: Time,
-    /// The first election of each follower that did not follow this leader again, in order of time.
+    /// The first election of each follower that never returned to this leader, sorted by time.
     pub elections: Vec<&'s Event>,
-    /// The first of them that was started by a member with contact to a majority. Without the leader's log any other one will do.
+    /// The first of `elections` whose candidate could still reach a majority. If the leader's log
+    /// is missing, an isolated candidate's election is the fallback.
     pub first_election: Option<&'s Event>,
     followers: Vec<usize>,
 }
@@ -75,11 +80,14 @@ impl<'s> LeaderLoss<'s> {
         loss
     }
 
-    /// Whether a member followed this leader. If its election is not in the files, all others are taken for followers.
+    /// Returns whether a member followed this leader. If the leader's election is not in the logs,
+    /// every other member counts as a follower.
     pub fn has_follower(&self, member: usize) -> bool {
         member != self.leader() && (self.followers.contains(&member) || !self.leadership.elected)
     }
 
+    /// Returns why the leader was lost, or `None` if it is still the leader when the logs end. The
+    /// first check that matches wins, so their order matters.
     pub fn find_cause(&self) -> Option<Finding> {
         if self.next.is_none() && !self.is_lost() {
             return None;
@@ -113,14 +121,15 @@ impl<'s> LeaderLoss<'s> {
         Some(cause.with_value("next", next.map(|next| Value::Member(next.leader))))
     }
 
-    /// Whether the leader's log covers this time, and does not begin with a later process.
+    /// Returns whether the leader's log covers this leadership, as opposed to being missing or
+    /// starting with a later process.
     pub fn has_leader_log(&self) -> bool {
         let is_later =
             |process: &Process| process.from.is_some_and(|from| from > self.leadership.from);
         self.history.has_log(self.leader()) && !self.leader_process().is_some_and(is_later)
     }
 
-    /// When the leader's process ended, if it did.
+    /// Returns when the leader's process exited, if it did.
     pub fn leader_exit_time(&self) -> Option<Time> {
         let process = self.leader_process()?;
         (process.exit != Exit::None).then_some(process.until)
@@ -134,6 +143,8 @@ impl<'s> LeaderLoss<'s> {
         self.history.member_id(self.leader())
     }
 
+    /// Returns the leader's process at the start of the leadership, or else its first known
+    /// process.
     fn leader_process(&self) -> Option<&'s Process> {
         let all = &self.history.processes[self.leader()];
         let has_started =
@@ -141,18 +152,18 @@ impl<'s> LeaderLoss<'s> {
         all.get(all.partition_point(has_started).saturating_sub(1))
     }
 
-    /// The events of the leader from `from` up to and including `until`.
+    /// Returns the leader's events from `from` up to and including `until`.
     pub fn leader_events(&self, from: Time, until: Time) -> impl Iterator<Item = &'s Event> {
         self.history.member_events(self.leader(), from, until)
     }
 
-    /// The events of the process that led, until the next leader was elected.
+    /// Returns the leader's events until it restarts or the next leader is elected.
     fn leader_process_events(&self) -> impl Iterator<Item = &'s Event> {
         let events = self.leader_events(self.leadership.from, self.until);
         events.take_while(|event| event.kind != EventKind::ProcessStarted)
     }
 
-    /// A finding about the leader.
+    /// Creates a finding about the leader.
     pub fn leader_finding(
         &self,
         kind: FindingKind,
@@ -162,14 +173,14 @@ impl<'s> LeaderLoss<'s> {
         Finding::new(kind, from, lines).with_member(self.leader())
     }
 
-    /// When the leader stepped down, because no majority answered.
+    /// Returns the event in which the leader stepped down because it lost contact with a quorum.
     pub fn step_down(&self) -> Option<&'s Event> {
         self.leader_process_events()
             .find(|event| event.kind == EventKind::SteppedDown)
     }
 
-    /// Whether a leader without a successor was lost: it stepped down, too many followers started an election, or its process
-    /// ended.
+    /// Returns whether a leader without a successor was lost: it stepped down, too many followers
+    /// started an election, or its process exited.
     fn is_lost(&self) -> bool {
         let events = self.leader_events(self.leadership.from, self.until);
         let role = events.fold(None, |role, event| match event.kind {
@@ -181,8 +192,8 @@ impl<'s> LeaderLoss<'s> {
         lost || self.has_lost_majority() || (ended && self.all_voters_have_logs())
     }
 
-    /// Whether so many followers started an election that the rest, with the leader, is no majority. A follower without a log may
-    /// have started one, too.
+    /// Returns whether so many followers started an election that the leader and the rest are not a
+    /// majority. A follower without a log is assumed to have started one too.
     fn has_lost_majority(&self) -> bool {
         let voters = self.history.voters(self.until);
         let silent = voters
@@ -199,7 +210,8 @@ impl<'s> LeaderLoss<'s> {
         voters.iter().all(|voter| self.history.has_log(*voter))
     }
 
-    /// The number of voters that are running at a time. Members without a log count as running unless the others report their end.
+    /// Counts the voters that are running at a given time. A voter without a log counts unless its
+    /// peers report that it is down.
     fn count_running(&self, at: Time) -> usize {
         let voters = self.history.voters(at);
         let seen = voters.iter().filter(|voter| {
@@ -208,7 +220,7 @@ impl<'s> LeaderLoss<'s> {
         seen.count() + self.count_unobserved(at)
     }
 
-    /// The number of voters without a log whose end nobody reports.
+    /// Counts the voters without a log that no peer reports as down.
     fn count_unobserved(&self, at: Time) -> usize {
         let voters = self.history.voters(at);
         let is_unobserved =
@@ -216,7 +228,8 @@ impl<'s> LeaderLoss<'s> {
         voters.iter().filter(is_unobserved).count()
     }
 
-    /// The voters' processes that ended while it led or shortly before: a member still votes while it is stopping.
+    /// Returns the voters and their processes that exited during the leadership, sorted by exit
+    /// time. Exits shortly before it count too, because a member still votes while it shuts down.
     fn recent_exits(&self) -> Vec<(usize, &'s Process)> {
         let voters = self.history.voters(self.leadership.from);
         let mut exits: Vec<(usize, &Process)> = Vec::new();
@@ -234,14 +247,15 @@ impl<'s> LeaderLoss<'s> {
         exits
     }
 
-    /// All processes ended within a short time. In a cluster of one, the end of its process says more, unless it is the last one.
+    /// Checks whether all processes exited within a short time. Skips a single-member cluster that
+    /// restarts later, because the cause of its exit is more informative.
     fn check_all_stopped(&self) -> Option<Finding> {
         let is_single_member = self.history.voters(self.leadership.from).len() == 1;
         if !self.all_voters_have_logs() || (is_single_member && self.next.is_some()) {
             return None;
         }
         let exits = self.recent_exits();
-        // A member may be elected after it was asked to stop.
+        // A member can be elected after it was asked to stop.
         let end = |process: &Process| process.until.max(self.leadership.from);
         let (_, last) = exits
             .iter()
@@ -280,12 +294,14 @@ impl<'s> LeaderLoss<'s> {
         Some(Finding::new(kind, from, lines).with_exit_uncertainty(leader_exit))
     }
 
+    /// Checks for a leadership transfer that completed within an election timeout.
     fn check_quick_transfer(&self) -> Option<Finding> {
         let took = |cause: &Finding| self.until.since(cause.from);
         self.check_transfer()
             .filter(|cause| took(cause) < self.history.election_timeout)
     }
 
+    /// Checks whether the next leader was elected through a leadership transfer.
     fn check_transfer(&self) -> Option<Finding> {
         let next = self.next?;
         let earliest = next.from.plus(-10 * SECOND).max(self.leadership.from);
@@ -313,6 +329,7 @@ impl<'s> LeaderLoss<'s> {
         Some(cause.with_value("asked", Value::Count(was_stopping.into())))
     }
 
+    /// Checks whether the leader was removed from the cluster.
     fn check_removed(&self) -> Option<Finding> {
         let id = self.leader_id();
         let mut all = self
@@ -327,8 +344,9 @@ impl<'s> LeaderLoss<'s> {
         Some(self.leader_finding(FindingKind::Removed, line.at, vec![line.place]))
     }
 
-    /// Some processes were running, but too few, for longer than an election takes, or until the leader gave up. Either the others
-    /// had ended, or the cluster got a voter that did not run yet.
+    /// Checks whether some voters, but fewer than a quorum, were running for several election
+    /// timeouts or until the leader stepped down. Either the others had exited, or a newly added
+    /// voter had not started yet.
     fn check_quorum_lost(&self) -> Option<Finding> {
         let needed = |at: Time| self.history.voters(at).len() / 2 + 1;
         let is_lost = |at: Time| (1..needed(at)).contains(&self.count_running(at));
@@ -382,8 +400,9 @@ impl<'s> LeaderLoss<'s> {
         Some(cause.with_value("needed", Value::Count(needed(from) as u64)))
     }
 
+    /// Checks whether the leader's process exited before it stepped down or was replaced.
     fn check_process_exit(&self) -> Option<Finding> {
-        // Without its own log, what the others report is examined later.
+        // If the leader's log is missing, `check_peer_reports` handles this case.
         let has_log = self.has_leader_log();
         let end = self.step_down().map_or(self.until, |event| event.at);
         let process = self
@@ -401,7 +420,8 @@ impl<'s> LeaderLoss<'s> {
         Some(cause.with_quote(self.history))
     }
 
-    /// Members that refuse each other's certificates look cut off, or not running.
+    /// Checks whether rejected certificates are the real cause, because they make members look
+    /// disconnected or down.
     fn check_certificates(&self, cause: &Finding) -> Option<Finding> {
         let looks_disconnected = matches!(
             cause.kind,
@@ -417,6 +437,7 @@ impl<'s> LeaderLoss<'s> {
         is_only_explanation.then_some(Finding { from, ..rejection })
     }
 
+    /// Returns the fallback finding for when no check matches.
     fn unknown_cause(&self) -> Finding {
         let from = match self.first_election {
             Some(event) => event.at.plus(-self.history.election_timeout),

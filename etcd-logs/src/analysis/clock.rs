@@ -1,4 +1,5 @@
-//! Aligns clocks. No request is answered before it is sent, so each vote limits how far two clocks can differ.
+//! Estimates clock skew between members. A response cannot precede its request, so every vote
+//! bounds how far two clocks can differ.
 use super::roster::Roster;
 use crate::collector::Collector;
 use crate::event::{EventKind, VoteOutcome};
@@ -6,16 +7,16 @@ use crate::time::{MS, SECOND, Time};
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
-/// Smaller differences are ignored; the second value is for logs with timestamps in whole seconds.
+/// Clock differences up to this many microseconds are ignored.
 const TOLERANCE: (i64, i64) = (20 * MS, 1_100 * MS);
 
-/// Time zones differ by multiples of this.
+/// Time zones differ by multiples of 15 minutes.
 const TIME_ZONE_STEP: i64 = 900 * SECOND;
 
-/// Minimum and maximum of how far the second member's clock is ahead of the first one's.
+/// The bounds on how far the second member's clock is ahead of the first's, for each pair.
 type Bounds = BTreeMap<(usize, usize), (i64, i64)>;
 
-/// How far each member's clock is ahead, in microseconds.
+/// Returns how far each member's clock is ahead of the median clock, in microseconds.
 pub(super) fn estimate_offsets(collector: &Collector, roster: &Roster) -> Vec<i64> {
     let bounds = collect_bounds(collector, roster);
     let tolerance = if collector.has_coarse_timestamps {
@@ -25,7 +26,7 @@ pub(super) fn estimate_offsets(collector: &Collector, roster: &Roster) -> Vec<i6
     };
     let count = roster.members.len();
     let mut offsets = vec![0_i64; count];
-    // The group of each member. Within a group the clocks are already aligned.
+    // Each member starts in its own group. The clocks within a group are aligned with each other.
     let mut groups: Vec<usize> = (0..count).collect();
     while let Some((first, second, difference)) =
         most_certain_pair(&bounds, tolerance, &offsets, &groups)
@@ -36,7 +37,7 @@ pub(super) fn estimate_offsets(collector: &Collector, roster: &Roster) -> Vec<i6
             }
         }
     }
-    // Most clocks are right, so the median is.
+    // Assume that most clocks are right, and use the median as the reference.
     let has_log = |at: &usize| roster.members[*at].has_log;
     let mut all: Vec<i64> = (0..count).filter(has_log).map(|at| offsets[at]).collect();
     all.sort_unstable();
@@ -48,8 +49,9 @@ pub(super) fn estimate_offsets(collector: &Collector, roster: &Roster) -> Vec<i6
     offsets
 }
 
-/// The two groups whose difference is most certain, and how far the second one is ahead. Exact bounds come first, then clocks that
-/// may be equal, then the narrowest bounds.
+/// Returns the two groups whose clock difference is best known. Prefers tight bounds, then
+/// two-sided bounds that allow equal clocks, then bounds that rule them out. Ties go to the
+/// narrowest bounds.
 fn most_certain_pair(
     bounds: &Bounds,
     tolerance: i64,
@@ -83,7 +85,8 @@ fn most_certain_pair(
     Some((first, second, likeliest_offset(min, max, tolerance)))
 }
 
-/// Notes that the second clock is ahead of the first one by `min` to `max`. Each pair is kept once, the smaller index first.
+/// Tightens the bounds on how far the second clock is ahead of the first. Each pair is stored once,
+/// with the smaller index first.
 fn narrow(bounds: &mut Bounds, first: usize, second: usize, min: i64, max: i64) {
     let negated = |bound: i64| match bound {
         i64::MIN => i64::MAX,
@@ -99,7 +102,7 @@ fn narrow(bounds: &mut Bounds, first: usize, second: usize, min: i64, max: i64) 
     *known = (known.0.max(min), known.1.min(max));
 }
 
-/// The most likely difference within the bounds: zero if the clocks may be equal.
+/// Returns the most likely offset within the bounds, which is zero if the clocks could be equal.
 fn likeliest_offset(min: i64, max: i64, tolerance: i64) -> i64 {
     if min <= tolerance && max >= -tolerance {
         return 0;
@@ -111,6 +114,7 @@ fn likeliest_offset(min: i64, max: i64, tolerance: i64) -> i64 {
     }
 }
 
+/// Derives the bounds for each pair of members from their votes, elections and names.
 fn collect_bounds(collector: &Collector, roster: &Roster) -> Bounds {
     let mut requested: BTreeMap<(usize, usize, u64), Time> = BTreeMap::new();
     let mut responded: BTreeMap<(usize, usize, u64), Time> = BTreeMap::new();
@@ -125,7 +129,8 @@ fn collect_bounds(collector: &Collector, roster: &Roster) -> Bounds {
             continue;
         }
         match record.kind {
-            // Only real votes: a pre-vote may be requested several times in a term, and answered in the next one.
+            // Skip pre-votes, which can be repeated within a term and get their response in the
+            // next term.
             EventKind::VoteRequested {
                 to,
                 term,
@@ -172,16 +177,16 @@ fn collect_bounds(collector: &Collector, roster: &Roster) -> Bounds {
             narrow(&mut bounds, candidate, voter, min, at.since(*requested));
         }
     }
-    // Each follower with its leader, and how much later than that one it logged the election.
+    // List each leader and follower with how much later the follower logged the election.
     let followers = followers.iter().filter_map(|&(member, term, at)| {
         let &(leader, elected_at) = elected.get(&term)?;
         Some((leader, member, at.since(elected_at)))
     });
-    // A leader has no followers before it is elected.
+    // A member cannot follow a leader before that leader is elected.
     for (leader, member, difference) in followers.clone() {
         narrow(&mut bounds, leader, member, i64::MIN, difference);
     }
-    // A member that was removed and added again has another id on the same machine.
+    // A member that was removed and added again has a new id but the same clock.
     for (second, member) in roster.members.iter().enumerate() {
         for (first, other) in roster.members[..second].iter().enumerate() {
             if member.name.is_some() && other.name == member.name {
@@ -189,7 +194,8 @@ fn collect_bounds(collector: &Collector, roster: &Roster) -> Bounds {
             }
         }
     }
-    // Where votes are not enough: followers learn of a new leader at once, which suffices to detect another time zone.
+    // Followers learn of a new leader almost at once. Where votes give no two-sided bound, that is
+    // enough to detect a different time zone.
     let from_votes = bounds.clone();
     for (leader, member, difference) in followers {
         let known = from_votes.get(&(leader.min(member), leader.max(member)));

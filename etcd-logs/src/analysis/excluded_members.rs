@@ -1,4 +1,5 @@
-//! Members that had no leader while the others had one: members of another cluster, removed ones, and those that failed.
+//! Finds members that could not take part in the cluster: members of another cluster, removed
+//! members, and members whose process failed.
 use super::history::History;
 use super::processes::Exit;
 use super::{Gap, Leadership};
@@ -6,6 +7,7 @@ use crate::event::{EventKind, Failure};
 use crate::finding::{Finding, FindingKind, Value};
 use crate::time::{MS, SECOND};
 
+/// Returns the gaps and findings for excluded members, skipping those that `gaps` already covers.
 pub(super) fn find_excluded(history: &History, gaps: &[Gap]) -> (Vec<Gap>, Vec<Finding>) {
     let is_known = |cause: &Finding| {
         gaps.iter().any(|gap| {
@@ -18,7 +20,7 @@ pub(super) fn find_excluded(history: &History, gaps: &[Gap]) -> (Vec<Gap>, Vec<F
         .chain(find_removed_members(history))
         .chain(find_failed_members(history));
     let findings: Vec<Finding> = found.filter(|cause| !is_known(cause)).collect();
-    // The end of a leader's process already begins a gap.
+    // If a leader's process exited, a gap already starts at that time.
     let is_loss = |gap: &Gap| {
         let mut losses = gaps.iter().filter(|loss| loss.member == gap.member);
         losses.any(|loss| loss.from.since(gap.from).abs() <= MS)
@@ -30,7 +32,7 @@ pub(super) fn find_excluded(history: &History, gaps: &[Gap]) -> (Vec<Gap>, Vec<F
     (new_gaps.collect(), findings)
 }
 
-/// Members whose requests were refused, because they belong to another cluster.
+/// Returns a finding for the first cluster id mismatch, which names the foreign member if possible.
 fn find_foreign_member(history: &History) -> Option<Finding> {
     let mut mismatches = history.events.iter().filter_map(|event| match event.kind {
         EventKind::ClusterMismatch { peer, cluster, own } => Some((event, peer, cluster, own)),
@@ -50,7 +52,7 @@ fn find_foreign_member(history: &History) -> Option<Finding> {
         true => first.member,
         false => history.member_index(peer),
     });
-    // Which of the two cluster ids is the foreign one depends on who wrote the line.
+    // Which of the two cluster ids is foreign depends on who wrote the line.
     let is_receiver = first.member != member;
     let (theirs, ours) = if is_receiver {
         (cluster, own)
@@ -65,7 +67,8 @@ fn find_foreign_member(history: &History) -> Option<Finding> {
     Some(cause.excluded_until((!is_ongoing).then_some(last)))
 }
 
-/// Members that were removed. A member that restarts logs earlier removals again, so only the first line counts.
+/// Returns a finding for each removed member. Only the first line counts, because a restarting
+/// member logs earlier removals again.
 fn find_removed_members(history: &History) -> Vec<Finding> {
     let mut found: Vec<Finding> = Vec::new();
     for event in &history.events {
@@ -82,7 +85,7 @@ fn find_removed_members(history: &History) -> Vec<Finding> {
     found
 }
 
-/// Members whose process failed while another member led.
+/// Returns a finding for each member's first process failure that did not end a leadership.
 fn find_failed_members(history: &History) -> Vec<Finding> {
     let mut found = Vec::new();
     for (member, processes) in history.processes.iter().enumerate() {
@@ -98,7 +101,7 @@ fn find_failed_members(history: &History) -> Vec<Finding> {
             if history.leaderships.iter().any(ended_leadership) {
                 continue;
             }
-            // The gap ends when a process keeps running.
+            // The gap ends when a later process stays up.
             let restarted = processes[at + 1..].iter().find(|process| {
                 process.exit == Exit::None
                     || process

@@ -1,4 +1,4 @@
-//! Puts a finding together: its kind, its lines and the values of its sentences.
+//! Builder methods that assemble a finding from its kind, evidence and template values.
 use super::Gap;
 use super::history::History;
 use super::processes::{Exit, Process};
@@ -7,7 +7,7 @@ use crate::finding::{Certainty, Finding, FindingKind, Value};
 use crate::time::Time;
 
 impl Finding {
-    /// What these lines prove. It lasts to the end.
+    /// Creates a finding that `lines` prove and that lasts until the logs end.
     pub(super) fn new(kind: FindingKind, from: Time, lines: Vec<LineLocation>) -> Self {
         Self {
             kind,
@@ -23,6 +23,7 @@ impl Finding {
         }
     }
 
+    /// Sets the affected member.
     pub(super) fn with_member(mut self, member: impl Into<Option<usize>>) -> Self {
         let member = member.into();
         self.member = member;
@@ -37,13 +38,13 @@ impl Finding {
         Self { missing, ..self }
     }
 
-    /// Notes that only its member is known to have had no leader.
+    /// Sets the end time, and records that only the affected member is known to have had no leader.
     pub(super) fn excluded_until(mut self, until: Option<Time>) -> Self {
         (self.kept_out, self.until) = (true, until);
         self
     }
 
-    /// Adds a value for its sentences, if there is one.
+    /// Adds a template value, unless it is `None`.
     pub(super) fn with_value(
         mut self,
         name: &'static str,
@@ -53,7 +54,7 @@ impl Finding {
         self
     }
 
-    /// Adds how often something happened. Sentences leave out a number below two.
+    /// Adds how often something happened, unless it happened only once or never.
     pub(super) fn with_repeat_count(self, name: &'static str, count: u64) -> Self {
         self.with_value(name, (count > 1).then_some(Value::Count(count)))
     }
@@ -62,7 +63,8 @@ impl Finding {
         self.member.map_or(&[], |member| &history.processes[member])
     }
 
-    /// Quotes its first line, if its words say why it happened. A member that ended for the same reason before starts again and again.
+    /// Quotes the first supporting line if its message explains the problem. Also adds the etcd
+    /// version, and how often the member exited with the same message.
     pub(super) fn with_quote(self, history: &History) -> Self {
         let Some(quote) = self.lines.first().and_then(|line| history.quotes.get(line)) else {
             return self;
@@ -79,7 +81,7 @@ impl Finding {
             .with_repeat_count("ends", times as u64)
     }
 
-    /// Counts how often a member was killed, if it starts again and again.
+    /// Adds how often the member's process died without logging a reason, if it is crash-looping.
     pub(super) fn with_crash_count(self, history: &History) -> Self {
         let processes = self.member_processes(history).iter();
         let killed = processes.filter(|process| process.exit == Exit::Sudden);
@@ -89,7 +91,8 @@ impl Finding {
         }
     }
 
-    /// Notes that no line tells exactly when the process ended.
+    /// Adds the length of the interval in which the process exited, if no line gives the exact
+    /// time.
     pub(super) fn with_exit_uncertainty(self, process: &Process) -> Self {
         let gap = process.next_start.map(|next| next.since(process.until));
         self.with_value("gap", gap.map(Value::Duration))
@@ -108,7 +111,8 @@ impl Finding {
     }
 }
 
-/// That a certificate is refused at this time, with a line that tells why; the one that refuses knows it best.
+/// Returns a finding if a certificate was rejected between the two times. Prefers a line from the
+/// rejecting side, which has the specific reason.
 pub(super) fn find_certificate_error(
     history: &History,
     from: Time,
@@ -124,7 +128,7 @@ pub(super) fn find_certificate_error(
     Some(Finding::new(FindingKind::Certificates, event.at, vec![event.place]).with_quote(history))
 }
 
-/// The lines of those events that there are.
+/// Returns the locations of the events that are present.
 pub(super) fn event_locations(events: &[Option<&Event>]) -> Vec<LineLocation> {
     events.iter().flatten().map(|event| event.place).collect()
 }

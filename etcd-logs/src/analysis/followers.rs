@@ -1,11 +1,12 @@
-//! Whether the lines of the other members confirm that a leader was lost.
+//! Checks whether the followers' logs confirm that a leader was lost.
 use super::causes::LeaderLoss;
 use crate::event::{Event, EventKind, VoteOutcome};
 use crate::finding::{Finding, FindingKind};
 use crate::time::Time;
 
 impl LeaderLoss<'_> {
-    /// Whether a voter lost its leader soon after the cause: it waits for up to two election timeouts.
+    /// Returns whether a voter lost its leader soon after the cause. A follower waits for up to two
+    /// election timeouts before it reacts.
     fn loses_leader(&self, voter: usize, cause: &Finding) -> bool {
         let mut events =
             self.history
@@ -17,12 +18,12 @@ impl LeaderLoss<'_> {
         })
     }
 
-    /// When all others have noticed the cause.
+    /// Returns the time by which every follower must have noticed the cause.
     fn detection_deadline(&self, cause: &Finding) -> Time {
         cause.from.plus(3 * self.history.election_timeout)
     }
 
-    /// Whether so many members went on without losing this leader that it led on, whatever else looks like a loss.
+    /// Returns whether a majority kept following this leader, which refutes the suspected cause.
     pub fn still_has_followers(&self, cause: &Finding) -> bool {
         let noticed = self.detection_deadline(cause);
         let follows = |voter: &&usize| {
@@ -37,8 +38,8 @@ impl LeaderLoss<'_> {
         self.until > noticed && voters.iter().filter(follows).count() + 1 > voters.len() / 2
     }
 
-    /// Whether nobody can have led between the cause and the next leader: too few voters are left of which no line shows that they
-    /// had no leader.
+    /// Returns whether the whole cluster had no leader between the cause and the next election.
+    /// That is the case if the voters not shown to lack a leader are too few to form a majority.
     pub fn is_leaderless(&self, cause: &Finding) -> bool {
         if cause.kind.is_harmless() {
             return true;

@@ -1,4 +1,4 @@
-//! The gaps without a leader: before the first one, between two, and after the last.
+//! Finds the periods without a leader: before the first leader, between two, and after the last.
 use super::Leadership;
 use super::causes::LeaderLoss;
 use super::finding_builder::find_certificate_error;
@@ -8,7 +8,7 @@ use crate::event::{ConnectionError, Event, EventKind, LogEnd};
 use crate::finding::{Certainty, Finding, FindingKind, Value};
 use crate::time::{SECOND, Time};
 
-/// A finding for each gap. Also sets when each leader was lost.
+/// Returns a finding for each gap, and sets the end of each leadership.
 pub(super) fn find_gaps(history: &History, leaderships: &mut [Leadership]) -> Vec<Finding> {
     let mut found = Vec::new();
     let first = leaderships.first();
@@ -34,7 +34,7 @@ pub(super) fn find_gaps(history: &History, leaderships: &mut [Leadership]) -> Ve
         let leadership = &mut leaderships[at];
         let loss = LeaderLoss::new(history, leadership, next.as_ref());
         let is_refuted = |cause: &Finding| {
-            // The files begin during an election.
+            // The logs start in the middle of an election.
             let is_at_start_of_logs = loss.until.since(history.start()) < history.election_timeout;
             let is_guess = matches!(
                 cause.kind,
@@ -58,7 +58,7 @@ pub(super) fn find_gaps(history: &History, leaderships: &mut [Leadership]) -> Ve
                 || !matches!(cause.kind, FindingKind::Unheard | FindingKind::Unknown);
             has_start && loss.is_leaderless(cause)
         });
-        // Without lines of enough members, only what the leader itself wrote is sure.
+        // If too few members confirm the loss, trust only what the leader itself logged.
         let is_reported_by_leader = loss.has_leader_log()
             && cause.as_ref().is_some_and(|cause| {
                 cause.member == Some(leadership.leader)
@@ -74,7 +74,8 @@ pub(super) fn find_gaps(history: &History, leaderships: &mut [Leadership]) -> Ve
     found
 }
 
-/// Whether lines tell of so many voters that the others cannot have elected a leader without them.
+/// Returns whether so many voters are shown to be down or leaderless that the rest cannot have
+/// elected a leader.
 fn is_majority_known(history: &History, at: Time) -> bool {
     let voters = history.voters(at);
     let is_known = |voter: &&usize| {
@@ -88,7 +89,7 @@ fn is_majority_known(history: &History, at: Time) -> bool {
     voters.iter().filter(is_known).count() >= voters.len() - voters.len() / 2
 }
 
-/// Why there was no leader before the first one, or none at all.
+/// Returns why there was no leader before the first one, or in the whole log if `first` is `None`.
 fn find_initial_gap(history: &History, first: Option<&Leadership>) -> Option<Finding> {
     let until = first.map_or(history.end(), |leadership| leadership.from);
     let voters = history.voters(until);
@@ -104,10 +105,10 @@ fn find_initial_gap(history: &History, first: Option<&Leadership>) -> Option<Fin
     starts.sort_unstable();
     let mut events = history.events_between(history.start(), until).iter();
     let evidence = events.find(|event| shows_no_leader(&event.kind));
-    // If the files begin later, there may have been a leader until a line shows that there is none.
+    // If the logs do not include a startup, assume there was a leader until a line shows otherwise.
     let from = starts.first().copied().or(evidence.map(|event| event.at))?;
     if starts.is_empty() && first.is_some() && until.since(from) < history.election_timeout {
-        // The files begin during an election.
+        // The logs start in the middle of an election.
         return None;
     }
     let has_failed = |member: &usize| {
@@ -169,7 +170,7 @@ fn shows_no_leader(kind: &EventKind) -> bool {
     )
 }
 
-/// The member that started the most elections, and their number.
+/// Returns the member that started the most elections, and how many it started.
 fn most_active_candidate(history: &History, from: Time, until: Time) -> (Option<usize>, u64) {
     let mut counts = vec![0_u64; history.members.len()];
     for event in history.events_between(from, until) {
@@ -186,7 +187,7 @@ fn most_active_candidate(history: &History, from: Time, until: Time) -> (Option<
 
 type Reason = (FindingKind, Vec<crate::event::LineLocation>, Vec<usize>);
 
-/// Members that could not be reached, if the others are no majority without them.
+/// Returns the unreachable voters if the rest are not a majority, or a cluster id mismatch.
 fn find_unreachable_peers(
     history: &History,
     from: Time,
@@ -203,7 +204,8 @@ fn find_unreachable_peers(
             {
                 let counts = match error {
                     ConnectionError::ShuttingDown | ConnectionError::Other => false,
-                    // Once a peer runs, it no longer refuses connections, but a firewall may still drop them.
+                    // A refused connection only shows that the peer had not started yet, so ignore
+                    // it once the peer writes lines. Other errors can come from a firewall.
                     ConnectionError::Refused => voters.contains(&peer) && !has_lines(peer),
                     _ => voters.contains(&peer),
                 };
@@ -221,7 +223,7 @@ fn find_unreachable_peers(
     if voters.len() - peers.len() > voters.len() / 2 {
         return None;
     }
-    // A log with nothing but the initial members never had a leader.
+    // A Raft log that holds only the entries for the initial members has never had a leader.
     let (term, index) = (1, voters.len() as u64);
     let mut processes = history.processes.iter().flatten();
     match processes.any(|process| process.recovered > Some(LogEnd { term, index })) {

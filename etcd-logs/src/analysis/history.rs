@@ -1,4 +1,4 @@
-//! All events in order of time, with the queries that the analysis needs.
+//! The events of all members in time order, with the queries that the analysis needs.
 use super::processes::{self, Process};
 use super::roster::Roster;
 use super::{Leadership, Member, clock};
@@ -8,31 +8,35 @@ use crate::message::Timers;
 use crate::time::{MS, SECOND, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
+/// The input of every analysis step. Members are referred to by their index in `members`.
 pub(super) struct History {
     pub members: Vec<Member>,
     pub events: Vec<Event>,
-    /// Both timers are in microseconds.
+    /// The election timeout in microseconds.
     pub election_timeout: i64,
+    /// The heartbeat interval in microseconds.
     pub heartbeat_interval: i64,
-    /// The words of some lines.
+    /// The messages that findings may quote, by location.
     pub quotes: BTreeMap<LineLocation, Quote>,
-    /// Whether members ask whether they could win before they stand for election.
+    /// Whether the members hold a pre-vote before they start an election.
     pub pre_vote: bool,
-    /// Files that mix members whose lines cannot be told apart.
+    /// The files that interleave members whose lines cannot be told apart.
     pub mixed_files: BTreeSet<u32>,
-    /// How far timestamps may be off, in microseconds: some logs have whole seconds.
+    /// How far a timestamp may be off, in microseconds. It is a second if any log lacks fractions.
     pub precision: i64,
-    /// The leaders; empty until they are determined.
+    /// The leader of each term. Empty until the leaders have been found.
     pub leaderships: Vec<Leadership>,
-    /// The processes of each member, in order of time.
+    /// The processes of each member, sorted by time. Empty until they have been found.
     pub processes: Vec<Vec<Process>>,
     /// The id of the cluster that most members belong to.
     pub cluster: Option<u64>,
-    /// The voters as each member learned them: when, which member, and the voters.
+    /// Every configuration that a member logged, sorted by time.
     voters: Vec<(Time, usize, Vec<usize>)>,
 }
 
 impl History {
+    /// Resolves the author of each record, corrects clock skew, and sorts and deduplicates the
+    /// events.
     pub fn new(collector: &Collector) -> Self {
         let mut roster = Roster::new(collector);
         let offsets = clock::estimate_offsets(collector, &roster);
@@ -91,8 +95,9 @@ impl History {
         history
     }
 
-    /// In a mixed log, the line about a late heartbeat names only its receiver. A leader writes one for each of the others, so the
-    /// sender is the member that is left.
+    /// Attributes late-heartbeat lines in a mixed log to their sender. Such a line names only the
+    /// receiver, but the leader writes one per follower, so the sender is the only member not
+    /// named.
     fn attribute_late_heartbeats(&mut self) {
         let all = self.cluster_members();
         let is_late = |event: &Event| {
@@ -102,7 +107,7 @@ impl History {
             if !is_late(&self.events[start]) {
                 continue;
             }
-            // Lines of the others may stand between them.
+            // Lines from other members may be interleaved with the burst.
             let end = self.events[start].at.plus(self.heartbeat_interval);
             let burst: Vec<usize> = (start..self.events.len())
                 .take_while(|at| self.events[*at].at <= end)
@@ -117,7 +122,7 @@ impl History {
             let [sender] = senders[..] else { continue };
             let sender = Some(sender);
             burst.iter().for_each(|at| self.events[*at].member = sender);
-            // A slow sync is logged directly before.
+            // A slow sync that directly precedes the burst is from the same member.
             if let Some(before) = start.checked_sub(1).map(|at| &mut self.events[at])
                 && before.member.is_none()
                 && matches!(before.kind, EventKind::SlowSync { .. })
@@ -141,22 +146,25 @@ impl History {
         }
     }
 
+    /// Returns the time of the first event.
     pub fn start(&self) -> Time {
         self.events.first().map_or(Time(0), |event| event.at)
     }
 
+    /// Returns the time of the last event.
     pub fn end(&self) -> Time {
         self.events.last().map_or(Time(0), |event| event.at)
     }
 
-    /// Whether a line lists the voters before this time.
+    /// Returns whether any line lists the voters at or before this time.
     pub fn knows_voters(&self, at: Time) -> bool {
         self.voters
             .first()
             .is_some_and(|(learned, ..)| *learned <= at)
     }
 
-    /// The voters at a time, in the view of most members: one that restarts replays all earlier configurations.
+    /// Returns the voters at a given time, or all cluster members if no line lists them yet. Uses
+    /// the view of most members, because a restarting member replays all earlier configurations.
     pub fn voters(&self, at: Time) -> Vec<usize> {
         let count = self.voters.partition_point(|(learned, ..)| *learned <= at);
         let mut latest: Vec<(usize, &Vec<usize>)> = Vec::new();
@@ -176,7 +184,7 @@ impl History {
         most_common.map_or_else(|| self.cluster_members(), |(_, voters)| (*voters).clone())
     }
 
-    /// The members without those of other clusters.
+    /// Returns the members, except those that belong to a different cluster.
     pub fn cluster_members(&self) -> Vec<usize> {
         let all = 0..self.members.len();
         all.filter(|at| !self.members[*at].foreign).collect()
@@ -186,19 +194,19 @@ impl History {
         self.members[member].has_log
     }
 
-    /// Whether the logs show processes of a member, and none of them is running at this time.
+    /// Returns whether the logs show processes of a member, but none that is running at this time.
     pub fn is_down(&self, member: usize, at: Time) -> bool {
         !self.processes[member].is_empty() && self.process_at(member, at).is_none()
     }
 
-    /// The events from `from` up to and including `until`.
+    /// Returns the events from `from` up to and including `until`.
     pub fn events_between(&self, from: Time, until: Time) -> &[Event] {
         let start = self.events.partition_point(|event| event.at < from);
         let end = self.events.partition_point(|event| event.at <= until);
         &self.events[start..end.max(start)]
     }
 
-    /// The events of one member from `from` up to and including `until`.
+    /// Returns one member's events from `from` up to and including `until`.
     pub fn member_events(
         &self,
         member: usize,
@@ -209,7 +217,8 @@ impl History {
         all.filter(move |event| event.member == Some(member))
     }
 
-    /// Those of them with which it starts an election.
+    /// Returns the events in which a member starts an election, from `from` up to and including
+    /// `until`.
     pub fn member_elections(&self, member: usize, from: Time, until: Time) -> Vec<&Event> {
         let is_election = |event: &&Event| matches!(event.kind, EventKind::ElectionStarted { .. });
         let events = self.member_events(member, from, until);
@@ -224,6 +233,7 @@ impl History {
         self.members.iter().position(|member| member.id == id)
     }
 
+    /// Returns the member's process that is running at this time, if any.
     pub fn process_at(&self, member: usize, at: Time) -> Option<&Process> {
         let all = &self.processes[member];
         let started = all.partition_point(|process| process.from.is_none_or(|from| from <= at));
@@ -233,14 +243,15 @@ impl History {
     }
 }
 
-/// Whether pre-votes are on, unless lines show that they are off: a start that says so, or a member that stands without asking.
+/// Returns whether pre-vote is enabled. It is assumed to be, unless a startup line says otherwise
+/// or a member becomes a candidate without a pre-vote.
 fn uses_pre_vote(timers: &[Timers], events: &[Event]) -> bool {
     let is_configured = |on| timers.iter().any(|timers| timers.pre_vote == Some(on));
     let has_role = |wanted| {
         let mut kinds = events.iter().map(|event| &event.kind);
         kinds.any(|kind| matches!(kind, EventKind::RoleChanged { role, .. } if *role == wanted))
     };
-    // Whoever is told to take over stands at once.
+    // The target of a leadership transfer skips the pre-vote.
     let has_transfer = events
         .iter()
         .any(|event| matches!(event.kind, EventKind::TimeoutNow { .. }));
@@ -249,9 +260,11 @@ fn uses_pre_vote(timers: &[Timers], events: &[Event]) -> bool {
         || !(is_configured(false) || (has_role(Role::Candidate) && !has_transfer))
 }
 
-/// Drops lines that are in several files, or twice in one. `events` are sorted by time.
+/// Drops events that appear more than once, in one file or across files. `events` must be sorted by
+/// time.
 fn deduplicate(events: Vec<Event>) -> Vec<Event> {
-    /// So many events of the same moment are compared: logs without fractions of a second have long moments.
+    /// Limits the comparisons per event, because many events can share a timestamp in whole
+    /// seconds.
     const MAX_COMPARED: usize = 64;
     let mut kept: Vec<Event> = Vec::with_capacity(events.len());
     for event in events {

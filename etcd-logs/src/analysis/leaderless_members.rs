@@ -1,4 +1,4 @@
-//! Members that had no leader, although the others had one, or may have had one.
+//! Finds members that had no leader while the rest of the cluster had one, or might have had one.
 use super::finding_builder::find_certificate_error;
 use super::history::History;
 use super::processes::Exit;
@@ -7,7 +7,9 @@ use crate::event::EventKind;
 use crate::finding::{Finding, FindingKind, Value};
 use crate::time::{MS, SECOND, Time};
 
-/// The times without a leader that no gap covers. If a gap of the same member does, its finding gets the rest as `alone`.
+/// Returns a finding for each period in which a member had no leader and that no gap explains. If
+/// the period extends a gap that concerns the same member, its length is added to that gap's
+/// finding instead.
 pub(super) fn find_leaderless(
     history: &History,
     spans: &[Span],
@@ -19,7 +21,7 @@ pub(super) fn find_leaderless(
     for (mut period, follows_start) in leaderless_periods(history, spans) {
         let member = Some(period.member);
         let mut until = period.until.unwrap_or(history.end());
-        // Its own line about its election may be missing.
+        // The member may have become the leader even if its own line about that is missing.
         let is_within = |leadership: &&Leadership| {
             Some(leadership.leader) == member
                 && leadership.from > period.from
@@ -45,7 +47,8 @@ pub(super) fn find_leaderless(
                 false => until = until.min(gap.from),
             }
         }
-        // Where everybody is being stopped, the last members lose their leader.
+        // During a shutdown of the whole cluster, it is normal for the last members to lose their
+        // leader.
         let is_stopped = history.processes[period.member]
             .iter()
             .any(|process| process.exit != Exit::None && process.until == until);
@@ -72,7 +75,7 @@ pub(super) fn find_leaderless(
     found
 }
 
-/// The times in which a running member knew no leader, and whether its process had just started.
+/// Returns the periods in which a running member knew no leader.
 fn leaderless_periods(history: &History, spans: &[Span]) -> Vec<(Span, bool)> {
     let mut all: Vec<(Span, bool)> = Vec::new();
     let is_leaderless = |span: &Span| span.role.is_some() && span.leader.is_none();
@@ -97,7 +100,8 @@ fn leaderless_periods(history: &History, spans: &[Span]) -> Vec<(Span, bool)> {
             .iter()
             .any(|process| process.from == Some(from));
         let mut events = history.member_events(period.member, from.plus(-10 * MS), until);
-        // It waited for an election timeout before it stood for election, or gave up leading.
+        // The member lost contact one election timeout before it started an election or stepped
+        // down.
         let loss = events.find(|event| match &event.kind {
             EventKind::ElectionStarted { .. } => !*follows_start,
             EventKind::LeaderChanged {
@@ -117,6 +121,7 @@ fn leaderless_periods(history: &History, spans: &[Span]) -> Vec<(Span, bool)> {
     all
 }
 
+/// Builds the finding for a member's leaderless period. Returns `None` if no line supports it.
 fn build_finding(
     history: &History,
     spans: &[Span],

@@ -1,17 +1,16 @@
-//! The leader of each term. Only explicit lines count, and only if they do not contradict earlier ones.
+//! Finds the leader of each term. Only explicit lines count, and only if they do not contradict
+//! earlier lines.
 use super::Leadership;
 use super::history::History;
 use crate::event::{Event, EventKind, Role};
 use crate::time::{MS, SECOND, Time};
 use std::collections::BTreeMap;
 
+/// Returns the leaderships sorted by term. Their ends are not set yet.
 pub(super) fn find_leaders(history: &History) -> Vec<Leadership> {
     let mut leaderships: BTreeMap<u64, Leadership> = BTreeMap::new();
-    // For each member its latest term, and the term before the current election.
     let mut terms = vec![(0_u64, 0_u64); history.members.len()];
-    // When the term before the election was told.
     let mut previous_term_logged = vec![Time::default(); history.members.len()];
-    // Members that stepped down, and have not named the term yet.
     let mut stepped_down = vec![None; history.members.len()];
     for event in &history.events {
         let Some(member) = event.member else { continue };
@@ -56,10 +55,11 @@ pub(super) fn find_leaders(history: &History) -> Vec<Leadership> {
             } if term >= known.0 || leader.is_none() => {
                 known.0 = known.0.max(term);
                 let previous = previous.and_then(|id| history.member_index(id));
-                // Lines about later elections may be torn.
+                // Trust the previous term only if it was just logged, because the lines about a
+                // later election may be missing.
                 let is_known = known.1 > 0 && event.at.since(previous_term_logged[member]) < SECOND;
                 if let Some(previous) = previous.filter(|_| is_known && leaderships.is_empty()) {
-                    // This leader was elected before the files begin.
+                    // This leader was elected before the logs start.
                     record_leader(&mut leaderships, event, known.1, previous, false).from =
                         history.start();
                 }
@@ -73,7 +73,8 @@ pub(super) fn find_leaders(history: &History) -> Vec<Leadership> {
     leaderships.into_values().collect()
 }
 
-/// Records the leader of a term. The leader's own line takes precedence over those of others, and the first one over later ones.
+/// Records the leader of a term. The leader's own line takes precedence over the lines of other
+/// members, and otherwise the first line wins.
 fn record_leader<'l>(
     leaderships: &'l mut BTreeMap<u64, Leadership>,
     event: &Event,

@@ -1,24 +1,25 @@
-//! Why a leader was lost although its process ran on: a slow disk, a process that stood still, the network.
+//! Checks why a leader was lost when no exit is logged: a slow disk, a paused process, a disruptive
+//! member or the network.
 use super::causes::LeaderLoss;
 use super::finding_builder::event_locations;
 use crate::event::{ConnectionError, Event, EventKind, LineLocation, VoteOutcome};
 use crate::finding::{Certainty, Finding, FindingKind, Value};
 use crate::time::{MS, SECOND, Time};
 
-/// After this time without data, etcd closes a stream.
+/// etcd closes a peer stream that carries no data for this long.
 const READ_TIMEOUT: i64 = 5 * SECOND;
 
-/// An idle stream carries a message at least this often.
+/// An idle peer stream carries a message at least this often.
 const KEEPALIVE_INTERVAL: i64 = READ_TIMEOUT / 3;
 
 impl LeaderLoss<'_> {
-    /// The events of the leader from its election up to `end`, or until it is elected again.
+    /// Returns the leader's events from its election up to `end`, stopping if it is elected again.
     fn events_until_reelection(&self, end: Time) -> impl Iterator<Item = &Event> {
         let events = self.leader_events(self.leadership.from, end);
         events.take_while(|event| event.kind.elected_term() <= Some(self.leadership.term))
     }
 
-    /// The leader sent no heartbeat for an election timeout, and logged it when it continued.
+    /// Checks whether the leader logged a late heartbeat or slow sync of about an election timeout.
     pub(super) fn check_stall(&self) -> Option<Finding> {
         let threshold = self.history.election_timeout * 4 / 5;
         let mut leader_events = self.leader_events(self.leadership.from, self.until);
@@ -37,7 +38,7 @@ impl LeaderLoss<'_> {
                 EventKind::SlowSync { took } if took >= threshold => event.at.plus(-took),
                 _ => continue,
             };
-            // An election that started before the stall has another cause.
+            // An election that started before the stall must have a different cause.
             if started <= election_time
                 && event.at >= election_time.plus(-self.history.heartbeat_interval)
             {
@@ -48,7 +49,8 @@ impl LeaderLoss<'_> {
             |stall: &&(Time, &Event)| matches!(stall.1.kind, EventKind::SlowSync { .. });
         let slow_sync = stalls.iter().find(is_slow_sync);
         let (from, event) = slow_sync.or(stalls.first())?;
-        // A process that writes lines does not stand still: only its writes and heartbeats wait.
+        // A process that keeps logging is not paused, so only its writes and heartbeats are
+        // blocked.
         let (kind, sure) = match (slow_sync.is_some(), self.logs_between(*from, event.at)) {
             (true, _) => (FindingKind::SlowDisk, Certainty::Proved),
             (false, true) => (FindingKind::SlowDisk, Certainty::Likely),
@@ -69,14 +71,15 @@ impl LeaderLoss<'_> {
         )
     }
 
-    /// Whether the leader wrote anything between two times, apart from what belongs to their ends.
+    /// Returns whether the leader logged anything between two times, ignoring a margin at each end.
     fn logs_between(&self, from: Time, until: Time) -> bool {
         let margin = until.since(from) / 10;
         let mut events = self.leader_events(from.plus(margin), until.plus(-margin));
         events.next().is_some()
     }
 
-    /// An isolated member came back with a higher term, while the others still followed the leader.
+    /// Checks whether an isolated member rejoined with a higher term while the others still
+    /// followed the leader.
     pub(super) fn check_disruptive_member(&self) -> Option<Finding> {
         let found = self
             .leader_events(self.leadership.from, self.until)
@@ -97,7 +100,8 @@ impl LeaderLoss<'_> {
         {
             return None;
         }
-        // Followers vote only after an election timeout without a leader: then the leader had been lost before.
+        // A follower grants a vote only after an election timeout without a leader. An early vote
+        // therefore means that the leader had been lost already.
         let deadline = higher_term.at.plus(self.history.election_timeout * 4 / 5);
         let is_other = |other| other != member && self.has_follower(other);
         let all = self
@@ -125,7 +129,7 @@ impl LeaderLoss<'_> {
                 |event| matches!(event.kind, EventKind::ElectionStarted { term, .. } if term + 1 >= self.leadership.term),
             )
             .collect();
-        // The files begin in the middle of a change.
+        // The logs start in the middle of a leader change.
         if elections.is_empty() && higher_term.at.since(self.history.start()) < 100 * MS {
             return None;
         }
@@ -138,7 +142,8 @@ impl LeaderLoss<'_> {
         Some(cause.with_repeat_count("count", elections.len() as u64))
     }
 
-    /// The same without the leader's log: the member that started the election had lost contact to all others.
+    /// Checks for a disruptive member when the leader's log is missing, by looking for a candidate
+    /// that had lost contact with a majority.
     fn check_disruptive_member_without_leader_log(&self) -> Option<Finding> {
         if self.has_leader_log() {
             return None;
@@ -151,7 +156,7 @@ impl LeaderLoss<'_> {
             .history
             .member_elections(member, first_election.at, self.until);
         let last = elections.last().copied().unwrap_or(first_election);
-        // Its term spread to the others only if the next leader has a later one.
+        // The member's term spread to the others only if the next leader has a higher term.
         if let (Some(next), EventKind::ElectionStarted { term, .. }) = (self.next, &last.kind)
             && next.term <= *term
         {
@@ -166,7 +171,8 @@ impl LeaderLoss<'_> {
         Some(cause.with_repeat_count("count", elections.len() as u64))
     }
 
-    /// Whether a member lost contact to a majority when the leader was lost, or when it started its first election.
+    /// Returns whether a member had lost contact with a majority when it started its first
+    /// election, or else when the leader was lost.
     pub(super) fn is_isolated(&self, member: usize) -> bool {
         let own = self
             .elections
@@ -187,15 +193,16 @@ impl LeaderLoss<'_> {
         voters.len() > 2 && reachable.len() <= voters.len() / 2
     }
 
-    /// The leader was running, but streams from or to it carried no more data.
+    /// Checks whether the streams to or from the leader went silent, or the leader stepped down
+    /// because it could not reach a quorum.
     pub(super) fn check_network(&self) -> Option<Finding> {
         let id = self.leader_id();
         let mut lines = Vec::new();
         let mut last_message = None;
-        // Others could not connect to it after they had elected another one.
+        // The first line in which a peer cannot reach the leader after the next election.
         let mut unreachable = None;
         let end = self.until.plus(2 * READ_TIMEOUT);
-        // A leader that reports a single follower is not cut off itself.
+        // A leader that reports only a minority of silent followers is not cut off itself.
         let is_cut_off = self.is_isolated(self.leader());
         let is_reliable = |member: usize| match member == self.leader() {
             true => is_cut_off,
@@ -207,7 +214,7 @@ impl LeaderLoss<'_> {
             .find(|event| event.kind == EventKind::SteppedDown);
         let noticed = self.first_election.into_iter().chain(stepped_down);
         let noticed = noticed.map(|event| event.at).min().unwrap_or(self.until);
-        // A stream that was silent long before does not tell why the leader was lost.
+        // A stream that went silent long before does not explain why the leader was lost.
         let earliest = noticed
             .plus(-2 * self.history.election_timeout)
             .max(self.leadership.from)
@@ -242,11 +249,11 @@ impl LeaderLoss<'_> {
         if lines.is_empty() {
             lines.extend(unreachable);
         }
-        // The lines of the others are better evidence than its own.
+        // The followers' lines are better evidence than the leader's own, so list them first.
         lines.sort();
         let lines = lines.into_iter().map(|(_, line)| line).take(3);
         let lines = lines.chain(stepped_down.map(|event| event.place)).collect();
-        // A leader that runs without contact steps down, or at least goes on writing.
+        // A leader that is running but disconnected steps down, or at least keeps logging.
         let mut later = self.leader_events(noticed.plus(self.history.election_timeout), end);
         let has_log = self.has_leader_log() && (stepped_down.is_some() || later.next().is_some());
         let sure = Certainty::proved_if(has_log && last_message.is_some());
@@ -266,7 +273,8 @@ impl LeaderLoss<'_> {
         Some(cause.with_missing_log((!has_log).then_some(self.leader())))
     }
 
-    /// A slow write of the leader that ended shortly before it heard too little to go on.
+    /// Returns the location and duration of the leader's slowest sync shortly before it stepped
+    /// down.
     fn slow_sync_before(&self, stepped_down: Option<&Event>) -> Option<(LineLocation, i64)> {
         let end = stepped_down?.at;
         let events = self.leader_events(end.plus(-3 * self.history.election_timeout), end);
@@ -277,8 +285,11 @@ impl LeaderLoss<'_> {
         slow.max_by_key(|(_, took)| *took)
     }
 
-    /// The leader's first answer to the elections of the others: if it came at once, only its disk was stalled; if late, its process
-    /// was. A leader that runs without contact steps down within two election timeouts, so one that did not stood still.
+    /// Checks how quickly the leader reacted to its followers' elections.
+    ///
+    /// An immediate reaction means that only its outgoing messages were blocked. A late one means
+    /// that its process was paused. The pause is proved if the leader did not step down within two
+    /// election timeouts, as a running leader would have.
     pub(super) fn check_unresponsive(&self) -> Option<Finding> {
         let first_election = self.first_election?;
         let end = self.until.plus(60 * SECOND);
@@ -331,7 +342,7 @@ impl LeaderLoss<'_> {
         Some(cause.with_value("least", Value::Duration(min_duration)))
     }
 
-    /// Without the leader's log: what the others report about their streams from it.
+    /// Checks what the peers report about their streams from the leader, if its own log is missing.
     pub(super) fn check_peer_reports(&self) -> Option<Finding> {
         let first_election = self.first_election?;
         let id = self.leader_id();
@@ -352,7 +363,8 @@ impl LeaderLoss<'_> {
             };
             (peer == id && shows_end).then_some((event, error))
         });
-        // Old versions log the error in the next line, or not at all.
+        // Old etcd versions log the error on the next line or not at all, so prefer a specific
+        // error.
         let report =
             reports.min_by_key(|(event, error)| (*error == ConnectionError::Other, event.at));
         let (kind, event) = match report {
@@ -360,7 +372,8 @@ impl LeaderLoss<'_> {
                 (FindingKind::Killed, event)
             }
             Some((event, _)) => (FindingKind::Stopped, event),
-            // It tried to hand over, but the transferee was not elected.
+            // The leader attempted a transfer, as it does on shutdown, but the target was not
+            // elected.
             None if matches!(first_election.kind, EventKind::TimeoutNow { .. }) => {
                 (FindingKind::Stopped, first_election)
             }

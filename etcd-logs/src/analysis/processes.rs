@@ -1,24 +1,26 @@
-//! The processes of the members: when each of them started, and how it ended.
+//! Reconstructs each member's processes: when they started and how they exited.
 use super::history::History;
 use crate::event::{ConnectionError, Event, EventKind, Failure, LineLocation, LogEnd};
 use crate::finding::FindingKind;
 use crate::time::{MS, SECOND, Time};
 
+/// How a process exited.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Exit {
-    /// Nothing shows that it ended: it may still be running.
+    /// No line shows an exit, so the process may still be running.
     None,
+    /// The process was asked to stop.
     Requested,
-    /// It ended without a last message: another process of the member started, or its connections broke.
+    /// The process logged no exit, but the member started again or its connections broke.
     Sudden,
-    /// It logged the reason.
+    /// The process logged why it failed.
     Failed(Failure),
-    /// It was removed from the cluster.
+    /// The member was removed from the cluster.
     Removed,
 }
 
 impl Exit {
-    /// The kind of the finding about it.
+    /// Returns the kind of finding for this exit, or `None` if the process did not exit.
     pub fn finding_kind(self) -> Option<FindingKind> {
         Some(match self {
             Self::None => return None,
@@ -33,20 +35,21 @@ impl Exit {
     }
 }
 
+/// One run of a member's etcd process.
 #[derive(Clone, Debug)]
 pub(super) struct Process {
-    /// When it started; `None` if its log begins later.
+    /// The start time, or `None` if the log begins after the start.
     pub from: Option<Time>,
-    /// When it wrote its first line.
+    /// The time of the process's first line.
     pub first_line: Time,
-    /// The end of the log that its raft recovered.
+    /// The end of the Raft log that the process recovered from disk.
     pub recovered: Option<LogEnd>,
-    /// When it wrote its last line, or began to stop.
+    /// The time of the process's last line, or the time at which it began to shut down.
     pub until: Time,
     pub exit: Exit,
-    /// The line that shows how it ended, or its last one.
+    /// The line that shows how the process exited, or else its last line.
     pub line: LineLocation,
-    /// When the next process started, if no line tells when this one ended.
+    /// The start of the next process, if no line shows when this one exited.
     pub next_start: Option<Time>,
 }
 
@@ -63,7 +66,7 @@ impl Process {
         }
     }
 
-    /// Whether a line of its own tells that it ended.
+    /// Returns whether the process logged its own exit.
     fn logged_its_exit(&self) -> bool {
         !matches!(self.exit, Exit::None | Exit::Sudden)
     }
@@ -74,10 +77,12 @@ impl Process {
     }
 }
 
+/// Returns the processes of each member, sorted by time.
 pub(super) fn find_processes(history: &History) -> Vec<Vec<Process>> {
     let mut processes: Vec<Vec<Process>> = vec![Vec::new(); history.members.len()];
     for event in &history.events {
-        // A process writes lines before the one that reports its start. They would be taken for lines of the previous process.
+        // Skip irrelevant lines. A process logs some before its start line, and they would be
+        // attributed to the previous process.
         if let (Some(member), false) = (event.member, event.kind == EventKind::Alive) {
             add_event(&mut processes[member], event);
         }
@@ -93,21 +98,22 @@ pub(super) fn find_processes(history: &History) -> Vec<Vec<Process>> {
     processes
 }
 
+/// Updates a member's processes with its next event, starting a new process if necessary.
 fn add_event(processes: &mut Vec<Process>, event: &Event) {
     let is_new = match event.kind {
-        // A process may log its start twice.
+        // A process can log its start twice.
         EventKind::ProcessStarted => !processes.last().is_some_and(|process| {
             let has_just_started =
                 process.from == Some(process.until) && process.exit == Exit::None;
             has_just_started && event.at.since(process.until) < 10 * SECOND
         }),
-        // Raft starts soon after its process.
+        // The Raft node starts soon after its process.
         EventKind::RaftStarted { .. } => !processes.last().is_some_and(|process| {
-            // The files may begin while it starts.
+            // The log may begin during startup.
             let limit = if process.from.is_some() { 600 } else { 10 };
             process.recovered.is_none() && event.at.since(process.first_line) < limit * SECOND
         }),
-        // It failed before it logged its start.
+        // A new process failed before it logged its start.
         EventKind::ProcessFailed(_) => processes.last().is_some_and(|process| {
             process.logged_its_exit() && event.at.since(process.until) > SECOND
         }),
@@ -125,7 +131,7 @@ fn add_event(processes: &mut Vec<Process>, event: &Event) {
         process.recovered = Some(last);
     }
     if event.kind == EventKind::ProcessFailed(Failure::AddressInUse) && may_be_duplicate {
-        // A second process of the member could not start. What it wrote is no end of the first one.
+        // A duplicate process failed to start. Its lines do not mean that the original exited.
         if process.exit == Exit::Requested && event.at.since(process.until) < SECOND {
             process.exit = Exit::None;
         }
@@ -137,7 +143,7 @@ fn add_event(processes: &mut Vec<Process>, event: &Event) {
         EventKind::Removed => Exit::Removed,
         _ => Exit::None,
     };
-    // A process that fails also writes that it closes, and gives the reason last.
+    // A failing process first logs that it is closing, and only then the reason.
     let has_reason = match (process.exit, exit) {
         (Exit::Requested, Exit::Failed(_)) => event.at.since(process.until) < SECOND,
         (Exit::Failed(Failure::Other), Exit::Failed(failure)) => failure != Failure::Other,
@@ -150,7 +156,7 @@ fn add_event(processes: &mut Vec<Process>, event: &Event) {
     }
 }
 
-/// The processes of a member without a log, as the others saw them.
+/// Reconstructs the processes of a member without a log from its peers' connection events.
 fn processes_reported_by_peers(history: &History, member: usize) -> Vec<Process> {
     let id = history.member_id(member);
     let mut processes: Vec<Process> = Vec::new();
@@ -171,13 +177,13 @@ fn processes_reported_by_peers(history: &History, member: usize) -> Vec<Process>
     processes
 }
 
-/// Completes a process that did not log its end by what the others report.
+/// Uses the peers' connection errors to determine the exit of a process that did not log one.
 fn apply_peer_reports(history: &History, member: usize, process: &mut Process) {
     if process.logged_its_exit() {
         return;
     }
     let id = history.member_id(member);
-    // Once another process runs, later reports are about that one.
+    // If the member restarted, much later reports concern the new process.
     let end = match process.exit {
         Exit::None => history.end(),
         _ => process.until.plus(60 * SECOND),
@@ -188,7 +194,7 @@ fn apply_peer_reports(history: &History, member: usize, process: &mut Process) {
         EventKind::StreamLost { peer, error } if peer == id && error == ConnectionError::Broken => {
             Some((event, event.at))
         }
-        // It had ended before.
+        // A refused connection means that the process had exited earlier.
         EventKind::PeerUnreachable { peer, error }
             if peer == id && error == ConnectionError::Refused =>
         {

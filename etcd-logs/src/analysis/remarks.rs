@@ -1,4 +1,4 @@
-//! Findings that did not cause a gap.
+//! Finds noteworthy events that did not leave the cluster without a leader.
 use super::finding_builder::find_certificate_error;
 use super::history::History;
 use super::processes::Exit;
@@ -6,9 +6,11 @@ use crate::event::{EventKind, LineLocation};
 use crate::finding::{Certainty, Finding, FindingKind, Value};
 use crate::time::{MS, SECOND, Time};
 
+/// Returns the findings about snapshots, quota, slow operations, certificates, crashed followers
+/// and clock skew, except those that `known` already explains.
 pub(super) fn find_remarks(history: &History, known: &[Finding]) -> Vec<Finding> {
     let mut found: Vec<Finding> = Vec::new();
-    // Followers: the cluster went on without them.
+    // Crashes of followers are listed individually, because each has its own downtime.
     let mut killed: Vec<Finding> = Vec::new();
     let mut add = |cause: Finding, until: Option<Time>| {
         let at = until.unwrap_or(cause.from);
@@ -17,7 +19,8 @@ pub(super) fn find_remarks(history: &History, known: &[Finding]) -> Vec<Finding>
             .find(|finding| (finding.kind, finding.member) == (cause.kind, cause.member));
         match existing {
             Some(finding) => {
-                // One occurrence is logged for each peer, or by each member.
+                // Count lines that are close together once, because each peer can log the same
+                // occurrence.
                 let last = finding.until.unwrap_or(finding.from);
                 finding.times += usize::from(until.is_some() && at.since(last) > 100 * MS);
                 finding.until = finding.until.max(until);
@@ -31,7 +34,7 @@ pub(super) fn find_remarks(history: &History, known: &[Finding]) -> Vec<Finding>
             cause(kind, event.at.plus(-took)).with_value("took", Value::Duration(took))
         };
         let (cause, member) = match event.kind {
-            // Leader and receiver both log a snapshot; it counts once.
+            // Both the leader and the receiver log a snapshot, but it must count once.
             EventKind::SnapshotRestored { .. } if !has_snapshot_sender(history, event.member) => {
                 (cause(FindingKind::FarBehind, event.at), event.member)
             }
@@ -61,7 +64,7 @@ pub(super) fn find_remarks(history: &History, known: &[Finding]) -> Vec<Finding>
             ),
             _ => continue,
         };
-        // A full database stays full.
+        // A full database stays full, so that finding has no end.
         let until = (cause.kind != FindingKind::SpaceExceeded).then_some(event.at);
         add(cause.with_member(member).with_crash_count(history), until);
     }
@@ -77,7 +80,7 @@ pub(super) fn find_remarks(history: &History, known: &[Finding]) -> Vec<Finding>
             .filter(|process| process.exit == Exit::Sudden)
         {
             let cites_exit = |finding: &Finding| finding.lines.contains(&process.line);
-            // The files may begin while it was being stopped.
+            // The log may begin in the middle of a clean shutdown.
             let is_seen =
                 process.from.is_some() || process.until.since(process.first_line) > SECOND;
             if history.has_log(member) && is_seen && !known.iter().any(cites_exit) {
@@ -100,7 +103,7 @@ pub(super) fn find_remarks(history: &History, known: &[Finding]) -> Vec<Finding>
     found
 }
 
-/// What a leader's silence means that no known finding explains.
+/// Classifies a leader's silence that no known finding explains.
 fn classify_late_heartbeat(history: &History, from: Time, until: Time) -> FindingKind {
     let timeout = history.election_timeout;
     let has_election = || {
@@ -108,26 +111,27 @@ fn classify_late_heartbeat(history: &History, from: Time, until: Time) -> Findin
         all.any(|event| matches!(event.kind, EventKind::ElectionStarted { .. }))
     };
     match until.since(from) {
-        // The logs may lack the lines about elections.
+        // The lines about the resulting election may be missing.
         silence
             if silence >= timeout && (history.leaderships.is_empty() || from < history.start()) =>
         {
             FindingKind::StoodStill
         }
-        // Each of the others stands within two timeouts.
+        // A running follower would have started an election within two timeouts.
         silence if silence >= 2 * timeout && !has_election() => FindingKind::AllStoodStill,
         _ => FindingKind::LateHeartbeats,
     }
 }
 
-/// Whether another member logged that it sends this one a snapshot.
+/// Returns whether any member logged that it sent a snapshot to this member.
 fn has_snapshot_sender(history: &History, member: Option<usize>) -> bool {
     let id = member.map(|member| history.member_id(member));
     let mut all = history.events.iter();
     all.any(|event| matches!(event.kind, EventKind::SnapshotStarted { to, .. } if Some(to) == id))
 }
 
-/// Whether a line is evidence of a cause, or next to such a line: a leader logs late heartbeats for each of the others.
+/// Returns whether a line is at or near the evidence for a known problem. Nearby lines count
+/// because a leader logs a late heartbeat once per follower.
 fn is_explained(known: &[Finding], line: LineLocation) -> bool {
     let is_near =
         |other: &LineLocation| other.file == line.file && other.line.abs_diff(line.line) <= 8;

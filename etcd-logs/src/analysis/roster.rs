@@ -1,14 +1,14 @@
-//! Identifies the members: their names, and which of them form the cluster.
+//! Identifies the members: their ids, their names, and which of them form the cluster.
 use super::Member;
 use crate::collector::{Author, Block, Collector, Record};
 use crate::event::EventKind;
 use crate::message::Timers;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The members, and the author of each record.
+/// The members, with the lookups that resolve a record's author.
 pub(super) struct Roster {
     pub members: Vec<Member>,
-    /// The timers of each member, as far as its log contains them.
+    /// The timer settings of each member, as far as its log contains them.
     pub timers: Vec<Timers>,
     /// The id of the cluster that most members belong to.
     pub cluster: Option<u64>,
@@ -16,10 +16,12 @@ pub(super) struct Roster {
     names: Names,
 }
 
-/// Ids with their names, the most reliable first.
+/// Pairs of a member id and a name, sorted from the most to the least reliable source.
 type Names = Vec<(u64, Box<[u8]>)>;
 
 impl Roster {
+    /// Builds the roster. If the logs cover several clusters, the one with the most logs is the
+    /// main cluster, and the other authors are flagged as foreign.
     pub fn new(collector: &Collector) -> Self {
         let authors = count_lines_by_id(collector);
         let mut names = collect_names(collector);
@@ -74,7 +76,7 @@ impl Roster {
         self.by_id.get(&id).copied()
     }
 
-    /// The member that wrote a record.
+    /// Returns the index of the member that wrote a record, if it can be determined.
     pub fn author(&self, collector: &Collector, author: Author) -> Option<usize> {
         let source = |at: u32| &collector.sources[at as usize];
         match author {
@@ -87,7 +89,8 @@ impl Roster {
         }
     }
 
-    /// Whether a record is about an election in another cluster: a member that lost its data may found one, and keep its id.
+    /// Returns whether a record concerns an election in a different cluster. A member that lost its
+    /// data can bootstrap a new cluster and keep its id.
     pub fn is_from_other_cluster(&self, collector: &Collector, record: &Record) -> bool {
         let is_election_event = matches!(
             record.kind,
@@ -110,19 +113,20 @@ impl Roster {
         !foreign && latest.is_some_and(|join| Some(join.2) != self.cluster)
     }
 
+    /// Returns the member that wrote a block, identified by id or else by name.
     fn block_author(&self, block: &Block) -> Option<usize> {
         let by_id = block.id.and_then(|id| self.member_index(id));
         by_id.or_else(|| self.member_by_name(block.name.as_ref()?))
     }
 
-    /// The last member that had a name.
+    /// Returns the last member that was recorded with this name.
     fn member_by_name(&self, name: &[u8]) -> Option<usize> {
         let mut ids = self.names.iter().rev();
         ids.find_map(|(id, other)| (**other == *name).then(|| self.member_index(*id))?)
     }
 }
 
-/// Adds members whose id no line contains, because their processes fail before they know it. They are numbered from 0.
+/// Adds the members whose process fails before it logs an id. They get synthetic ids from 0 up.
 fn add_members_without_id(collector: &Collector, members: &mut Vec<Member>, names: &mut Names) {
     for record in &collector.records {
         let (EventKind::ProcessFailed(_), Author::Block(source, block)) =
@@ -150,7 +154,7 @@ fn add_members_without_id(collector: &Collector, members: &mut Vec<Member>, name
     }
 }
 
-/// The cluster that most members belonged to; of several the first one.
+/// Returns the id of the cluster that the most members joined. A tie goes to the first one logged.
 fn main_cluster(collector: &Collector) -> Option<u64> {
     let size = |cluster: u64| {
         let members = collector
@@ -163,7 +167,7 @@ fn main_cluster(collector: &Collector) -> Option<u64> {
     clusters.rev().max_by_key(|cluster| size(*cluster))
 }
 
-/// The ids of members that wrote lines, with their number. An id that lost its first digits in a torn line is left out.
+/// Counts the lines of each member id. Skips ids that lost their first digits in a truncated line.
 fn count_lines_by_id(collector: &Collector) -> BTreeMap<u64, u64> {
     let mut lines = BTreeMap::new();
     for record in &collector.records {
@@ -184,7 +188,7 @@ fn count_lines_by_id(collector: &Collector) -> BTreeMap<u64, u64> {
     lines
 }
 
-/// The ids of members that were elected.
+/// Returns the ids of all members that were ever the leader.
 fn leader_ids(collector: &Collector) -> BTreeSet<u64> {
     let records = collector.records.iter();
     let elected = records.filter_map(|record| match (&record.kind, record.author) {
@@ -195,7 +199,7 @@ fn leader_ids(collector: &Collector) -> BTreeSet<u64> {
     elected.collect()
 }
 
-/// Whether a line lists the id among the members.
+/// Returns whether any line lists the id as a cluster member.
 fn is_listed(collector: &Collector, id: u64) -> bool {
     collector.clusters.contains_key(&id)
         || collector.addresses.contains_key(&id)
@@ -205,7 +209,7 @@ fn is_listed(collector: &Collector, id: u64) -> bool {
             .any(|record| matches!(&record.kind, EventKind::Voters(ids) if ids.contains(&id)))
 }
 
-/// Groups members that are connected by a configuration, a leader, a vote, a stream or a cluster id.
+/// Groups the member ids that are connected by a configuration, leader, vote, stream or cluster id.
 fn group_members(collector: &Collector, authors: &BTreeMap<u64, u64>) -> Vec<BTreeSet<u64>> {
     let mut groups: Vec<BTreeSet<u64>> = Vec::new();
     let mut seen = BTreeSet::new();
@@ -267,7 +271,8 @@ fn group_members(collector: &Collector, authors: &BTreeMap<u64, u64>) -> Vec<BTr
     groups
 }
 
-/// Names of members: as they published them, then by their addresses, then by the block in which their id occurs.
+/// Collects member names from three sources, in order: names that members published, names that
+/// match their peer URL, and names in the same block as their id.
 fn collect_names(collector: &Collector) -> Names {
     let mut names = collector.published_names.clone();
     for (id, address) in &collector.addresses {

@@ -1,4 +1,4 @@
-//! The data for a picture of the members over time: roles, votes, silences.
+//! Extracts the data for a timeline of the members: their roles, votes and silences.
 use super::history::History;
 use super::processes::Exit;
 use super::{Silence, Span, Vote};
@@ -6,7 +6,7 @@ use crate::event::{EventKind, Role, VoteOutcome};
 use crate::time::Time;
 use std::collections::BTreeMap;
 
-/// The roles of each member, as it saw them itself.
+/// Returns the role spans of all members, each according to the member's own log.
 pub(super) fn find_spans(history: &History) -> Vec<Span> {
     let mut spans: Vec<Span> = Vec::new();
     for member in 0..history.members.len() {
@@ -50,6 +50,7 @@ pub(super) fn find_spans(history: &History) -> Vec<Span> {
     spans
 }
 
+/// Ends the last span and appends `next`, unless nothing changed. Replaces a span of zero length.
 fn push_span(member_spans: &mut Vec<Span>, next: Span) {
     if let Some(last) = member_spans.last_mut() {
         if (last.role, last.term, last.leader) == (next.role, next.term, next.leader) {
@@ -64,7 +65,7 @@ fn push_span(member_spans: &mut Vec<Span>, next: Span) {
     member_spans.push(next);
 }
 
-/// Inserts the time after a process ended, in which the member has no role.
+/// Inserts a span without a role, starting when a process exited.
 fn insert_downtime(member_spans: &mut Vec<Span>, at: Time) {
     let Some(index) = member_spans.iter().rposition(|span| span.from <= at) else {
         return;
@@ -79,7 +80,7 @@ fn insert_downtime(member_spans: &mut Vec<Span>, at: Time) {
     member_spans.insert(index + 1, down);
 }
 
-/// Requests for votes with their answers, from the log of either side.
+/// Returns the vote requests with their outcomes, combining the logs of both sides.
 pub(super) fn find_votes(history: &History) -> Vec<Vote> {
     let mut votes: BTreeMap<(u64, bool, usize, usize), Vote> = BTreeMap::new();
     for event in &history.events {
@@ -125,7 +126,7 @@ pub(super) fn find_votes(history: &History) -> Vec<Vote> {
     votes
 }
 
-/// Silences of at least an election timeout, as the members themselves logged them.
+/// Returns the silences of at least an election timeout that the members logged themselves.
 pub(super) fn find_silences(history: &History) -> Vec<Silence> {
     let mut silences: Vec<Silence> = Vec::new();
     for event in &history.events {

@@ -1,23 +1,26 @@
-//! What the keys of an object tell about the line within it.
+//! Reads the envelope fields of a log line that is a JSON object.
 use super::Context;
 use crate::json::Value;
 use crate::time::{Timestamp, field_timestamp};
 
-/// The keys of an object that belong to an envelope.
+/// The fields of a JSON log line that describe its envelope.
 #[derive(Default)]
 pub(super) struct Header<'a> {
     timestamp: Option<Timestamp>,
-    /// zap's message.
+    /// The `msg` field that zap writes.
     pub message: Option<Value<'a>>,
-    /// A complete line, as docker, journald and log shippers wrap it.
+    /// A complete log line, as wrapped by Docker, journald or a log shipper.
     pub wrapped: Option<Value<'a>>,
+    /// The `event` object of a TLA+ trace.
     pub trace_event: Option<&'a [u8]>,
+    /// Accumulates the hash of the host, pod and container names. Only its `stream` is used.
     stream_names: Context,
     pub has_level: bool,
     fatal: bool,
 }
 
 impl<'a> Header<'a> {
+    /// Stores the value if `key` is an envelope field, and ignores it otherwise.
     pub fn read_field(&mut self, key: &[u8], value: Value<'a>) {
         let is_text = matches!(value, Value::Text(_));
         match key {
@@ -44,6 +47,7 @@ impl<'a> Header<'a> {
         }
     }
 
+    /// Combines this header with the context of the enclosing envelope.
     pub fn to_context(&self, outer: Context) -> Context {
         let timestamp = match self.timestamp {
             Some(inner) => Some(Timestamp::most_precise(outer.timestamp, inner)),

@@ -1,4 +1,4 @@
-//! The messages of etcd's raft. They contain the id of the member that writes them.
+//! Parses the messages of etcd's Raft library. Each contains the id of the member that wrote it.
 use super::scanner::Scanner;
 use crate::event::{EventKind, LogEnd, Role, VoteOutcome};
 
@@ -21,7 +21,7 @@ pub(super) fn parse(text: &[u8]) -> Option<(u64, EventKind)> {
     }
 }
 
-/// `newRaft ID [peers: [], term: 2, commit: 27, applied: 0, lastindex: 28, lastterm: 2]`
+/// Parses `newRaft ID [peers: [], term: 2, commit: 27, applied: 0, lastindex: 28, lastterm: 2]`.
 fn parse_raft_start(line: &mut Scanner) -> Option<(u64, EventKind)> {
     let id = line.expect_prefix("newRaft ")?.id()?;
     let term = line.skip_past("], term: ")?.number()?;
@@ -34,7 +34,8 @@ fn parse_raft_start(line: &mut Scanner) -> Option<(u64, EventKind)> {
     Some((id, EventKind::RaftStarted { term, last }))
 }
 
-/// `raft.node: ID elected leader ID at term 2`; `… changed leader from ID to ID …`; `… lost leader ID …`
+/// Parses `raft.node: ID elected leader ID at term 2`, and its `changed leader from ID to
+/// ID` and `lost leader ID` variants.
 fn parse_leader_change(line: &mut Scanner) -> Option<(u64, EventKind)> {
     let id = line.expect_prefix("raft.node: ")?.id()?;
     let (previous, leader) = if line.eat(" elected leader ") {
@@ -53,6 +54,7 @@ fn parse_leader_change(line: &mut Scanner) -> Option<(u64, EventKind)> {
     Some((id, kind))
 }
 
+/// Parses a message in which a verb directly follows the member id.
 fn parse_plain_message(line: &mut Scanner) -> Option<EventKind> {
     if line.eat("became ") {
         let role = match line.take_until(b" ") {
@@ -81,7 +83,8 @@ fn parse_plain_message(line: &mut Scanner) -> Option<EventKind> {
     None
 }
 
-/// `received MsgVoteResp from ID at term 2`; `received MsgPreVoteResp rejection from …`; until 3.0 `received vote from …`.
+/// Parses the rest of `received MsgVoteResp from ID at term 2` or
+/// `received MsgPreVoteResp rejection from …`. etcd 3.0 and earlier write `received vote from …`.
 fn parse_vote_response(line: &mut Scanner) -> Option<EventKind> {
     let pre = match line.take_until(b" ") {
         b"MsgVoteResp" | b"vote" => false,
@@ -99,7 +102,8 @@ fn parse_vote_response(line: &mut Scanner) -> Option<EventKind> {
     })
 }
 
-/// `voters=(1 2)&&(1 2 3) learners=(4)`, with ids in decimal. In a joint configuration the first half is the new one.
+/// Parses the rest of `voters=(1 2)&&(1 2 3) learners=(4)`, where the ids are decimal. For a joint
+/// configuration, returns the incoming voters, which are listed first.
 fn parse_voters(line: &mut Scanner) -> Option<EventKind> {
     let inside = line.take_until(b")");
     line.expect_prefix(")")?;
@@ -110,7 +114,7 @@ fn parse_voters(line: &mut Scanner) -> Option<EventKind> {
     ids.map(EventKind::Voters)
 }
 
-/// Lines whose id is followed by a term or the end of the log in brackets.
+/// Parses a message in which a bracketed term or log position follows the member id.
 fn parse_bracketed_message(line: &mut Scanner) -> Option<EventKind> {
     if line.eat("[term: ") {
         return parse_higher_term(line);
@@ -131,7 +135,7 @@ fn parse_bracketed_message(line: &mut Scanner) -> Option<EventKind> {
     None
 }
 
-/// `[term: 2] received a MsgAppResp message with higher term from ID [term: 3]`
+/// Parses the rest of `[term: 2] received a MsgAppResp message with higher term from ID [term: 3]`.
 fn parse_higher_term(line: &mut Scanner) -> Option<EventKind> {
     let own = line.number()?;
     line.expect_prefix("] received a ")?;
@@ -152,7 +156,8 @@ fn parse_higher_term(line: &mut Scanner) -> Option<EventKind> {
     })
 }
 
-/// `[term 3] starts to transfer leadership to ID`; `[term 3] received MsgTimeoutNow from ID and …`
+/// Parses the rest of `[term 3] starts to transfer leadership to ID` or `[term 3] received
+/// MsgTimeoutNow from ID and …`.
 fn parse_transfer(line: &mut Scanner) -> Option<EventKind> {
     let term = line.number()?;
     if line.eat("] starts to transfer leadership to ") {
@@ -162,7 +167,8 @@ fn parse_transfer(line: &mut Scanner) -> Option<EventKind> {
     Some(EventKind::TimeoutNow { from, term })
 }
 
-/// Requests for votes, and their answers: `[logterm: 2, index: 28, vote: 0] cast MsgVote for ID [logterm: 2, index: 28] at term 3`.
+/// Parses the rest of a sent or handled vote request, such as `[logterm: 2, index: 28, vote: 0]
+/// cast MsgVote for ID [logterm: 2, index: 28] at term 3`.
 fn parse_vote(line: &mut Scanner) -> Option<EventKind> {
     let last = parse_log_end(line)?;
     if line.eat("] sent ") {
@@ -180,7 +186,7 @@ fn parse_vote(line: &mut Scanner) -> Option<EventKind> {
     line.id()?;
     line.expect_prefix("] ")?;
     let (answer, pre) = match line.take_until(b" ") {
-        // Until 3.0: `voted for ID`.
+        // etcd 3.0 and earlier write `voted for ID`.
         b"voted" => (VoteOutcome::Granted, false),
         word => {
             line.expect_prefix(" ")?;
@@ -208,7 +214,7 @@ fn parse_vote(line: &mut Scanner) -> Option<EventKind> {
     })
 }
 
-/// False for `MsgVote` or `vote`, true for `MsgPreVote`.
+/// Consumes a message type. Returns `true` for `MsgPreVote`, and `false` for `MsgVote` or `vote`.
 fn parse_is_pre_vote(line: &mut Scanner) -> Option<bool> {
     match line.take_until(b" ") {
         b"MsgVote" | b"vote" => Some(false),
@@ -217,7 +223,7 @@ fn parse_is_pre_vote(line: &mut Scanner) -> Option<bool> {
     }
 }
 
-/// `2, index: 28`
+/// Parses a term and an index of the form `2, index: 28`.
 fn parse_log_end(line: &mut Scanner) -> Option<LogEnd> {
     let term = line.number()?;
     let index = line.expect_prefix(", index: ")?.number()?;
@@ -228,7 +234,7 @@ fn parse_log_end(line: &mut Scanner) -> Option<LogEnd> {
 mod tests {
     use super::*;
 
-    /// Lines without their beginning, and the events that they report.
+    /// Each line has a message without its member id, and the event that it must parse to.
     const LINES: &str = "
 became pre-candidate at term 3 => RoleChanged { role: PreCandidate, term: 3 }
 is starting a new election at term 3 => ElectionStarted { term: 3, times: 1 }

@@ -1,4 +1,4 @@
-//! The messages of etcd's server since 3.4: a fixed text with fields.
+//! Parses the server messages of etcd 3.4 and later, which are a fixed text with structured fields.
 use super::scanner::Scanner;
 use super::{
     Fields, Message, Parsed, Timers, classify_connection_error, classify_failure, contains,
@@ -8,7 +8,7 @@ use crate::json;
 use memchr::memmem;
 use std::borrow::Cow;
 
-/// Faster requests are no sign of a stalled leader. Microseconds.
+/// The minimum duration, in microseconds, of a request that can indicate a stalled leader.
 const SLOW_REQUEST: i64 = 1_000_000;
 
 const STREAM_LOST: &[u8] = b"lost TCP streaming connection with remote peer";
@@ -37,7 +37,7 @@ pub(super) fn parse<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
             "recovered-remote-peer-urls",
         ),
         b"closing etcd server" => fields.text("name").map(Parsed::StopRequested),
-        // The writing side may notice it only seconds later.
+        // Without an error, this is the stream's writer, which may notice the loss seconds late.
         STREAM_LOST if fields.text("error").is_none() => Some(Parsed::Irrelevant),
         _ => parse_event_with_member_id(message)
             .or_else(|| parse_local_event(message).map(Parsed::Local))
@@ -45,7 +45,8 @@ pub(super) fn parse<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
     }
 }
 
-/// The first line of a process since 3.5, which it writes before it reads its settings: `"args":["etcd","--name","m1"]`.
+/// Parses the first line of a process in etcd 3.5 and later, which is logged before the settings
+/// are read: `"args":["etcd","--name","m1"]`.
 fn parse_command_line<'a>(fields: Fields<'a>) -> Parsed<'a> {
     let args = fields.text("args").unwrap_or_default();
     let mut args = json::items(&args).skip_while(|arg| !arg.starts_with(b"--name"));
@@ -58,6 +59,7 @@ fn parse_command_line<'a>(fields: Fields<'a>) -> Parsed<'a> {
     )
 }
 
+/// Parses the settings in the `starting an etcd server` line.
 fn parse_server_start<'a>(fields: Fields<'a>) -> Option<Parsed<'a>> {
     let Some(name) = fields.text("name") else {
         return Some(Parsed::Local(EventKind::ProcessStarted));
@@ -76,20 +78,21 @@ fn parse_server_start<'a>(fields: Fields<'a>) -> Option<Parsed<'a>> {
     })
 }
 
-/// The name in `{Name:m3 ClientURLs:[http://127.0.0.1:23490]}`.
+/// Extracts the name from `{Name:m3 ClientURLs:[http://127.0.0.1:23490]}`.
 pub(super) fn parse_member_name<'a>(attributes: &[u8]) -> Option<Cow<'a, [u8]>> {
     let start = memmem::find(attributes, b"Name:")? + 5;
     let name = attributes[start..].split(|byte| *byte == b' ').next()?;
     Some(Cow::Owned(name.to_vec()))
 }
 
+/// Parses a member's id and first peer URL from the fields named `id` and `urls`.
 fn parse_peer_address<'a>(fields: Fields<'a>, id: &str, urls: &str) -> Option<Parsed<'a>> {
     let list = fields.text(urls)?;
     let first = json::items(&list).next()?.to_vec();
     Some(Parsed::Address(fields.id(id)?, Cow::Owned(first)))
 }
 
-/// Events whose line may name the member that writes it.
+/// Parses the events whose line may contain the author's id.
 fn parse_event_with_member_id<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
     let fields = message.fields;
     let mismatch = |peer| EventKind::ClusterMismatch {
@@ -118,7 +121,7 @@ fn parse_event_with_member_id<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
     })
 }
 
-/// Events of whichever member writes this log.
+/// Parses the events whose line never identifies the author.
 fn parse_local_event(message: &Message) -> Option<EventKind> {
     let fields = message.fields;
     let error = || fields.text("error");
@@ -140,7 +143,7 @@ fn parse_local_event(message: &Message) -> Option<EventKind> {
             to: fields.id("remote-peer-id")?,
             bytes: fields.number("bytes").unwrap_or_default(),
         },
-        // Since 3.6, etcd raises an alarm without a line, and only its consequences are logged.
+        // Since 3.6, etcd does not log that it raises an alarm, only the consequences.
         b"alarm raised" | b"serving /health false due to an alarm" => {
             contains(&fields.text("alarm")?, "NOSPACE").then_some(EventKind::NoSpace)?
         }
@@ -166,7 +169,7 @@ fn parse_local_event(message: &Message) -> Option<EventKind> {
     })
 }
 
-/// Messages of which only the beginning is fixed.
+/// Parses the messages that have a fixed prefix and a variable rest.
 fn parse_by_prefix<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
     let (text, fields) = (message.text, message.fields);
     if text.starts_with(b"leader failed to send out heartbeat on time") {
@@ -179,7 +182,7 @@ fn parse_by_prefix<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
         let index = Scanner(rest).number()?;
         return Some(Parsed::Local(EventKind::Truncated { index }));
     }
-    // Since 3.7 without a number.
+    // Since 3.7, a trace message has no number in brackets.
     let is_trace = text == b"trace" || text.starts_with(b"trace[");
     if is_trace || text.starts_with(b"apply request took too long") {
         let took = fields.micros(if is_trace { "duration" } else { "took" })?;

@@ -1,4 +1,4 @@
-//! The messages of etcd's server until 3.4, which are sentences without fields.
+//! Parses the server messages of etcd 3.4 and earlier, which are plain sentences without fields.
 use super::scanner::Scanner;
 use super::server::parse_member_name;
 use super::{Parsed, Timers, classify_connection_error};
@@ -21,14 +21,15 @@ pub(super) fn parse<'a>(text: &'a [u8]) -> Option<Parsed<'a>> {
     parsed.or_else(|| event().map(Parsed::Local))
 }
 
-/// `ID failed to transfer leadership (…)`
+/// Parses `ID failed to transfer leadership (…)`.
 fn parse_transfer_failure<'a>(line: &mut Scanner<'a>) -> Option<Parsed<'a>> {
     let id = line.id()?;
     line.expect_prefix(" failed to transfer leadership")?;
     Some(Parsed::ById(id, EventKind::HandOverFailed))
 }
 
-/// `name = m1`, `initial cluster = m1=http://10.0.0.1:2380`, `heartbeat = 100ms`, `election = 1000ms`
+/// Parses the settings logged at startup: `name = m1`, `initial cluster =
+/// m1=http://10.0.0.1:2380`, `heartbeat = 100ms` and `election = 1000ms`.
 fn parse_settings<'a>(line: &mut Scanner<'a>) -> Option<Parsed<'a>> {
     let timers = |heartbeat, election| {
         Parsed::Timers(Timers {
@@ -50,6 +51,7 @@ fn parse_settings<'a>(line: &mut Scanner<'a>) -> Option<Parsed<'a>> {
     Some(timers(None, Some(parse_go_duration(line.0.trim_ascii())?)))
 }
 
+/// Parses messages about a member's identity, its shutdown, and the peer URLs of added members.
 fn parse_lifecycle<'a>(line: &mut Scanner<'a>) -> Option<Parsed<'a>> {
     if line.eat("published {") {
         return Some(Parsed::Identity {
@@ -81,7 +83,7 @@ fn parse_lifecycle<'a>(line: &mut Scanner<'a>) -> Option<Parsed<'a>> {
     ))
 }
 
-/// Membership, and what keeps a member from working.
+/// Parses messages about removals, cluster id mismatches, alarms, clock drift and lost entries.
 fn parse_cluster_event(line: &mut Scanner) -> Option<EventKind> {
     if line.eat("removed member ") {
         let peer = line.id()?;
@@ -117,11 +119,12 @@ fn parse_cluster_event(line: &mut Scanner) -> Option<EventKind> {
     damaged.then_some(EventKind::ProcessFailed(Failure::Damaged))
 }
 
+/// Parses messages about connections to peers.
 fn parse_connection<'a>(line: &mut Scanner<'a>) -> Option<Parsed<'a>> {
     if line.eat("lost the TCP streaming connection with peer ") {
         let peer = line.id()?;
         let is_reader = memmem::find(line.0, b" reader)").is_some();
-        // The next line has the error, unless the other side closed the stream in order.
+        // The error is on the next line, unless the peer closed the stream cleanly.
         let error = ConnectionError::Other;
         return Some(match is_reader {
             true => Parsed::Local(EventKind::StreamLost { peer, error }),
@@ -153,6 +156,7 @@ fn parse_connection<'a>(line: &mut Scanner<'a>) -> Option<Parsed<'a>> {
     None
 }
 
+/// Parses messages about late heartbeats, slow syncs and outgoing snapshots.
 fn parse_slow_operation(line: &mut Scanner) -> Option<EventKind> {
     if line.eat("failed to send out heartbeat on time (exceeded the ") {
         let heartbeat = parse_go_duration(line.take_until(b" "))?;

@@ -1,10 +1,11 @@
-//! The traces that etcd's raft writes for TLA+ when built with the tag `with_tla`: one object for each step of a node.
+//! Parses the TLA+ traces that etcd's Raft library writes when built with the `with_tla` tag. Each
+//! step of a node is one JSON object.
 use super::Parsed;
 use super::scanner::Scanner;
 use crate::event::{EventKind, LogEnd, Role, VoteOutcome};
 use crate::json::{Pairs, Value, find, items};
 
-/// A number, quoted or not.
+/// Parses a number, whether or not it is quoted.
 fn parse_number(value: Value) -> Option<u64> {
     Scanner(value.raw()).final_number()
 }
@@ -42,13 +43,14 @@ pub(super) fn parse(event: &[u8]) -> Option<Parsed<'static>> {
     Some(Parsed::ById(node?, kind))
 }
 
+/// Parses the new voters from the properties of an `ApplyConfChange` step.
 fn parse_voters(properties: &[u8]) -> Option<EventKind> {
     let ids = find(find(properties, "cc")?.raw(), "newconf")?.raw();
     let voters: Option<Box<[u64]>> = items(ids).map(|id| Scanner(id).final_number()).collect();
     voters.map(EventKind::Voters)
 }
 
-/// Requests for votes and their answers; `index` is the last index of the node's own log.
+/// Parses a vote request or response. `index` is the last index of the node's own log.
 fn parse_vote(name: &[u8], message: &[u8], index: u64) -> Option<EventKind> {
     let field = |key| parse_number(find(message, key)?);
     let (from, to, term) = (field("from")?, field("to")?, field("term")?);
