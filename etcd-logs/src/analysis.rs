@@ -8,256 +8,74 @@ mod gaps;
 mod history;
 mod leaderless_members;
 mod leaders;
+mod lifecycle;
+mod loss;
 mod lost_contact;
-mod processes;
+mod majority;
+mod model;
+mod process;
 mod remarks;
 mod roster;
 mod timeline;
 
+pub use model::{Analysis, Leadership, Member, Silence, Span, Vote};
+
 use crate::collector::Collector;
-use crate::event::{Event, LineLocation, Role, VoteOutcome};
-use crate::finding::{Certainty, Finding, FindingKind};
-use crate::time::Time;
+use crate::event::LineLocation;
+use crate::finding::{Certainty, Finding, Gap, merge_and_rank};
 use crate::unpack::Unreadable;
 use history::History;
 
-/// A member of the cluster, or a node that tried to join it.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Member {
-    /// The member's Raft id, which etcd prints in hexadecimal.
-    pub id: u64,
-    /// The member's name, if the logs contain it.
-    pub name: Option<String>,
-    /// Whether the member's own log is among the files.
-    pub has_log: bool,
-    /// Whether the member belongs to a different cluster from most of the others.
-    pub foreign: bool,
-    /// How far the member's clock was ahead of the median clock, in microseconds. All times in the
-    /// analysis are already corrected for this.
-    pub clock: i64,
-}
-
-impl Member {
-    /// Returns the member's name, or its hexadecimal id if the name is unknown.
-    pub fn label(&self) -> String {
-        self.name
-            .clone()
-            .unwrap_or_else(|| format!("{:x}", self.id))
-    }
-}
-
-/// One member's time as the leader of one term.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Leadership {
-    /// The Raft term.
-    pub term: u64,
-    /// The leader, as an index into [`Analysis::members`].
-    pub leader: usize,
-    /// The time of the election, or the start of the logs if the election was earlier.
-    pub from: Time,
-    /// When the leader's messages stopped reaching the others, or `None` if it is still the leader
-    /// when the logs end. The leader itself may have noticed later.
-    pub until: Option<Time>,
-    /// The line that identifies the leader.
-    pub line: LineLocation,
-    /// Whether the logs contain the leader's own line about winning the election.
-    pub elected: bool,
-    /// Whether the logs confirm the end of the leadership. If not, `until` is the last time at
-    /// which a member followed this leader.
-    pub ended: bool,
-}
-
-/// A period in which the cluster, or a single member, had no leader.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Gap {
-    /// The start of the gap.
-    pub from: Time,
-    /// The end of the gap, or `None` if it lasts until the logs end.
-    pub until: Option<Time>,
-    /// The reason why there was no leader.
-    pub cause: FindingKind,
-    /// The member that the cause concerns, as an index into
-    /// [`Analysis::members`](crate::Analysis::members).
-    pub member: Option<usize>,
-    /// How strongly the logs support the cause.
-    pub sure: Certainty,
-    /// The supporting lines, strongest evidence first.
-    pub lines: Vec<LineLocation>,
-    /// Whether only `member`, not the whole cluster, is known to have had no leader.
-    pub kept_out: bool,
-}
-
-/// A period in which a member's role, term and leader stayed the same, according to its own log.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Span {
-    /// The member, as an index into [`Analysis::members`].
-    pub member: usize,
-    /// The start of the span.
-    pub from: Time,
-    /// The end of the span, or `None` if it lasts until the logs end.
-    pub until: Option<Time>,
-    /// The member's role, or `None` while its process is not running.
-    pub role: Option<Role>,
-    /// The member's term, or 0 if it has not logged one yet.
-    pub term: u64,
-    /// The leader that the member knew, if any.
-    pub leader: Option<usize>,
-}
-
-/// A vote request and its outcome.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Vote {
-    /// The member that requested the vote, as an index into [`Analysis::members`].
-    pub candidate: usize,
-    /// The member that was asked, as an index into [`Analysis::members`].
-    pub voter: usize,
-    /// The term in the log lines about the request.
-    pub term: u64,
-    /// Whether the request was for a pre-vote.
-    pub pre: bool,
-    /// When the request was sent, or `None` if no line shows it.
-    pub asked: Option<Time>,
-    /// When and how the voter reacted, or `None` if no line shows it.
-    pub answer: Option<(Time, VoteOutcome)>,
-    /// The first line that mentions the request.
-    pub line: LineLocation,
-}
-
-/// A period in which a member sent no heartbeats because it was paused or blocked on its disk.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Silence {
-    /// The member, as an index into [`Analysis::members`].
-    pub member: usize,
-    /// The start of the silence.
-    pub from: Time,
-    /// The end of the silence, which is when the member logged it.
-    pub until: Time,
-    /// The line that reports the late heartbeat or slow sync.
-    pub line: LineLocation,
-}
-
-/// The history of a cluster, as far as its logs show it.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Analysis {
-    /// The names of all files, in the order in which they were read.
-    pub files: Vec<String>,
-    /// The names of the files that contain no etcd lines.
-    pub other_files: Vec<String>,
-    /// The names of the files that could not be read properly, each with the reason.
-    pub unreadable: Vec<(String, Unreadable)>,
-    /// The members, sorted by name.
-    pub members: Vec<Member>,
-    /// The time of the first event.
-    pub start: Time,
-    /// The time of the last event.
-    pub end: Time,
-    /// The election timeout and the heartbeat interval, in microseconds.
-    pub timers: (i64, i64),
-    /// Whether the members hold a pre-vote before they start an election (`--pre-vote`).
-    pub pre_vote: bool,
-    /// The leader of each known term, sorted by term.
-    pub leaders: Vec<Leadership>,
-    /// The periods without a leader, sorted by start time.
-    pub gaps: Vec<Gap>,
-    /// The findings, sorted from the most severe to the harmless.
-    pub findings: Vec<Finding>,
-    /// The roles of all members, sorted by start time.
-    pub spans: Vec<Span>,
-    /// The vote requests, sorted by time.
-    pub votes: Vec<Vote>,
-    /// The periods of at least an election timeout in which a member sent no heartbeats.
-    pub silences: Vec<Silence>,
-    /// All relevant lines, sorted by time.
-    pub events: Vec<Event>,
-}
-
-impl Analysis {
-    pub(crate) fn new(collector: &Collector, files: &[String]) -> Self {
-        let mut history = History::new(collector);
-        let mut leaders = leaders::find_leaders(&history);
-        history.leaderships.clone_from(&leaders);
-        let mut findings = gaps::find_gaps(&history, &mut leaders);
-        let mut gaps: Vec<Gap> = findings.iter().map(Finding::to_gap).collect();
-        history.leaderships.clone_from(&leaders);
-        let (excluded_gaps, excluded) = excluded_members::find_excluded(&history, &gaps);
-        gaps.extend(excluded_gaps);
-        findings.extend(excluded);
-        let spans = timeline::find_spans(&history);
-        let leaderless =
-            leaderless_members::find_leaderless(&history, &spans, &gaps, &mut findings);
-        gaps.extend(leaderless.iter().map(Finding::to_gap));
-        findings.extend(leaderless);
-        gaps.sort_by_key(|gap| gap.from);
-        findings.extend(remarks::find_remarks(&history, &findings));
-        // A line in a mixed file may have been attributed to the wrong member, so it proves
-        // nothing.
-        let is_mixed = |lines: &[LineLocation]| {
-            lines
-                .iter()
-                .any(|line| history.mixed_files.contains(&line.file))
-        };
-        let mixed_gaps = gaps.iter_mut().filter(|gap| is_mixed(&gap.lines));
-        mixed_gaps.for_each(|gap| gap.sure = Certainty::Likely);
-        let mixed_findings = findings
-            .iter_mut()
-            .filter(|finding| is_mixed(&finding.lines));
-        mixed_findings.for_each(|finding| finding.sure = Certainty::Likely);
-        Self {
-            files: files.to_vec(),
-            other_files: Vec::new(),
-            unreadable: history
-                .mixed_files
-                .iter()
-                .map(|file| (files[*file as usize].clone(), Unreadable::MixedMembers))
-                .collect(),
-            start: history.start(),
-            end: history.end(),
-            timers: (history.election_timeout, history.heartbeat_interval),
-            pre_vote: history.pre_vote,
-            findings: crate::finding::merge_and_rank(findings),
-            spans,
-            votes: timeline::find_votes(&history),
-            silences: timeline::find_silences(&history),
-            leaders,
-            gaps,
-            members: history.members,
-            events: history.events,
-        }
-    }
-
-    /// Returns the cluster members whose own log is not among the files.
-    pub fn missing_logs(&self) -> impl Iterator<Item = &Member> {
-        self.cluster_members().filter(|member| !member.has_log)
-    }
-
-    /// Returns the members, except those that belong to a different cluster.
-    pub(crate) fn cluster_members(&self) -> impl Iterator<Item = &Member> {
-        self.members.iter().filter(|member| !member.foreign)
-    }
-
-    /// Formats a location as `m1.log:74`, with as many parent directories as are needed to tell the
-    /// file from the others.
-    pub fn format_location(&self, location: LineLocation) -> String {
-        format!("{}:{}", self.short_file_name(location.file), location.line)
-    }
-
-    /// Returns the shortest suffix of a file's path that is unique among the files.
-    fn short_file_name(&self, file: u32) -> &str {
-        let Some(path) = self.files.get(file as usize) else {
-            return "-";
-        };
-        let suffixes = path.rmatch_indices('/').map(|(at, _)| &path[at + 1..]);
-        let is_unique = |suffix: &&str| {
-            let starts = self
-                .files
-                .iter()
-                .filter_map(|other| other.strip_suffix(suffix));
-            let directories = starts.filter(|start| start.is_empty() || start.ends_with('/'));
-            directories.count() == 1
-        };
-        suffixes
-            .filter(|suffix| !suffix.is_empty())
-            .find(is_unique)
-            .unwrap_or(path)
+/// Runs every analysis step on the collected records. `files` holds the file names.
+pub(crate) fn analyze(collector: &Collector, files: &[String]) -> Analysis {
+    let mut history = History::new(collector);
+    history.processes = lifecycle::find_processes(&history);
+    let mut leaders = leaders::find_leaders(&history);
+    history.leaderships.clone_from(&leaders);
+    let mut findings = gaps::find_gaps(&history, &mut leaders);
+    let mut gaps: Vec<Gap> = findings.iter().map(Finding::to_gap).collect();
+    history.leaderships.clone_from(&leaders);
+    let (excluded_gaps, excluded) = excluded_members::find_excluded(&history, &gaps);
+    gaps.extend(excluded_gaps);
+    findings.extend(excluded);
+    let spans = timeline::find_spans(&history);
+    let leaderless = leaderless_members::find_leaderless(&history, &spans, &gaps, &mut findings);
+    gaps.extend(leaderless.iter().map(Finding::to_gap));
+    findings.extend(leaderless);
+    gaps.sort_by_key(|gap| gap.from);
+    findings.extend(remarks::find_remarks(&history, &findings));
+    // A line in a mixed file may have been attributed to the wrong member, so it proves
+    // nothing.
+    let is_mixed = |lines: &[LineLocation]| {
+        lines
+            .iter()
+            .any(|line| history.mixed_files.contains(&line.file))
+    };
+    let mixed_gaps = gaps.iter_mut().filter(|gap| is_mixed(&gap.lines));
+    mixed_gaps.for_each(|gap| gap.sure = Certainty::Likely);
+    let mixed_findings = findings
+        .iter_mut()
+        .filter(|finding| is_mixed(&finding.lines));
+    mixed_findings.for_each(|finding| finding.sure = Certainty::Likely);
+    Analysis {
+        files: files.to_vec(),
+        other_files: Vec::new(),
+        unreadable: history
+            .mixed_files
+            .iter()
+            .map(|file| (files[*file as usize].clone(), Unreadable::MixedMembers))
+            .collect(),
+        start: history.start(),
+        end: history.end(),
+        timers: (history.election_timeout, history.heartbeat_interval),
+        pre_vote: history.pre_vote,
+        findings: merge_and_rank(findings),
+        spans,
+        votes: timeline::find_votes(&history),
+        silences: timeline::find_silences(&history),
+        leaders,
+        gaps,
+        members: history.members,
+        events: history.events,
     }
 }

@@ -1,5 +1,5 @@
 //! Findings: the problems that the analysis detects, as data without any text.
-use crate::analysis::Gap;
+
 use crate::event::LineLocation;
 use crate::time::Time;
 use std::cmp::Reverse;
@@ -148,6 +148,26 @@ pub enum Value {
     Id(u64),
     /// Text taken from a log line.
     Text(String),
+}
+
+/// A period in which the cluster, or a single member, had no leader.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Gap {
+    /// The start of the gap.
+    pub from: Time,
+    /// The end of the gap, or `None` if it lasts until the logs end.
+    pub until: Option<Time>,
+    /// The reason why there was no leader.
+    pub cause: FindingKind,
+    /// The member that the cause concerns, as an index into
+    /// [`Analysis::members`](crate::Analysis::members).
+    pub member: Option<usize>,
+    /// How strongly the logs support the cause.
+    pub sure: Certainty,
+    /// The supporting lines, strongest evidence first.
+    pub lines: Vec<LineLocation>,
+    /// Whether only `member`, not the whole cluster, is known to have had no leader.
+    pub kept_out: bool,
 }
 
 /// A problem, or a harmless event that looks like one.

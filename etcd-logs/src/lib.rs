@@ -14,7 +14,7 @@ mod event;
 mod explanation;
 mod finding;
 mod json;
-mod majority;
+
 mod message;
 mod prune;
 mod reader;
@@ -25,13 +25,13 @@ mod time;
 mod unpack;
 mod words;
 
-pub use analysis::{Analysis, Gap, Leadership, Member, Silence, Span, Vote};
+pub use analysis::{Analysis, Leadership, Member, Silence, Span, Vote};
 pub use etcd_text::Language;
 pub use event::{
     ConnectionError, Event, EventKind, Failure, LineLocation, LogEnd, Role, VoteOutcome,
 };
 pub use explanation::{Explanation, duration};
-pub use finding::{Certainty, Finding, FindingKind, Value};
+pub use finding::{Certainty, Finding, FindingKind, Gap, Value};
 pub use reader::{ReadProgress, Reader};
 pub use time::Time;
 pub use unpack::{Unreadable, unpack};

@@ -1,5 +1,5 @@
 //! Reads log files in chunks and splits them into lines.
-use crate::analysis::Analysis;
+use crate::analysis::{Analysis, analyze};
 use crate::collector::Collector;
 use crate::envelope::{LineOrigin, Unwrapper};
 use crate::event::LineLocation;
@@ -157,7 +157,7 @@ impl Reader {
     pub fn analysis(&self) -> Analysis {
         let others = (0..).zip(&self.files);
         let others = others.filter(|(file, _)| !self.recognized_files.contains(file));
-        let mut analysis = Analysis::new(&self.collector, &self.files);
+        let mut analysis = analyze(&self.collector, &self.files);
         analysis.other_files = others.map(|(_, name)| name.clone()).collect();
         analysis.unreadable.extend(self.unreadable.iter().cloned());
         analysis

@@ -1,7 +1,7 @@
 //! The answer in one or two sentences.
-use crate::analysis::{Analysis, Gap};
+use crate::analysis::Analysis;
 use crate::explanation::duration;
-use crate::finding::{Finding, FindingKind};
+use crate::finding::{Finding, FindingKind, Gap};
 use etcd_text::Language;
 
 /// Where only one member is known to have had no leader.

@@ -2,90 +2,15 @@
 //!
 //! Each `check_` method returns a finding if its cause applies. The checks that concern a leader
 //! whose process kept running are in `lost_contact`.
-use super::Leadership;
+
 use super::finding_builder::{event_locations, find_certificate_error};
-use super::history::History;
-use super::processes::{Exit, Process};
-use crate::event::{Event, EventKind, LineLocation, Role};
+use super::loss::LeaderLoss;
+use super::process::{Exit, Process};
+use crate::event::{EventKind, Role};
 use crate::finding::{Certainty, Finding, FindingKind, Value};
 use crate::time::{MS, SECOND, Time};
 
-/// The evidence about the end of one leadership.
-pub(super) struct LeaderLoss<'s> {
-    pub history: &'s History,
-    pub leadership: &'s Leadership,
-    /// The next leadership, if the logs show one.
-    pub next: Option<&'s Leadership>,
-    /// The election time of the next leader, or the end of the logs.
-    pub until: Time,
-    /// The first election of each follower that never returned to this leader, sorted by time.
-    pub elections: Vec<&'s Event>,
-    /// The first of `elections` whose candidate could still reach a majority. If the leader's log
-    /// is missing, an isolated candidate's election is the fallback.
-    pub first_election: Option<&'s Event>,
-    followers: Vec<usize>,
-}
-
 impl<'s> LeaderLoss<'s> {
-    pub fn new(
-        history: &'s History,
-        leadership: &'s Leadership,
-        next: Option<&'s Leadership>,
-    ) -> Self {
-        let until = next
-            .map_or(history.end(), |next| next.from)
-            .max(leadership.from);
-        let id = history.member_id(leadership.leader);
-        let mut loss = Self {
-            history,
-            leadership,
-            next,
-            until,
-            elections: Vec::new(),
-            first_election: None,
-            followers: Vec::new(),
-        };
-        for event in history.events_between(leadership.from.plus(-SECOND), until) {
-            let Some(member) = event.member.filter(|member| *member != leadership.leader) else {
-                continue;
-            };
-            let is_first = !loss
-                .elections
-                .iter()
-                .any(|known| known.member == event.member);
-            match event.kind {
-                EventKind::LeaderChanged { leader, term, .. }
-                    if leader == Some(id) && term == leadership.term =>
-                {
-                    loss.followers.push(member);
-                    loss.elections.retain(|known| known.member != event.member);
-                }
-                EventKind::ElectionStarted { term, .. } | EventKind::TimeoutNow { term, .. }
-                    if is_first
-                        && term >= leadership.term
-                        && event.at >= leadership.from
-                        && loss.has_follower(member) =>
-                {
-                    loss.elections.push(event);
-                }
-                _ => {}
-            }
-        }
-        let has_contact =
-            |event: &&&Event| event.member.is_some_and(|member| !loss.is_isolated(member));
-        let first = loss.elections.iter().find(has_contact);
-        let isolated = loss.elections.first();
-        let isolated = isolated.filter(|_| !loss.has_leader_log());
-        loss.first_election = first.or(isolated).copied();
-        loss
-    }
-
-    /// Returns whether a member followed this leader. If the leader's election is not in the logs,
-    /// every other member counts as a follower.
-    pub fn has_follower(&self, member: usize) -> bool {
-        member != self.leader() && (self.followers.contains(&member) || !self.leadership.elected)
-    }
-
     /// Returns why the leader was lost, or `None` if it is still the leader when the logs end. The
     /// first check that matches wins, so their order matters.
     pub fn find_cause(&self) -> Option<Finding> {
@@ -119,64 +44,6 @@ impl<'s> LeaderLoss<'s> {
         let is_single_member = self.history.voters(self.leadership.from).len() == 1;
         let next = self.next.filter(|_| !is_single_member);
         Some(cause.with_value("next", next.map(|next| Value::Member(next.leader))))
-    }
-
-    /// Returns whether the leader's log covers this leadership, as opposed to being missing or
-    /// starting with a later process.
-    pub fn has_leader_log(&self) -> bool {
-        let is_later =
-            |process: &Process| process.from.is_some_and(|from| from > self.leadership.from);
-        self.history.has_log(self.leader()) && !self.leader_process().is_some_and(is_later)
-    }
-
-    /// Returns when the leader's process exited, if it did.
-    pub fn leader_exit_time(&self) -> Option<Time> {
-        let process = self.leader_process()?;
-        (process.exit != Exit::None).then_some(process.until)
-    }
-
-    pub fn leader(&self) -> usize {
-        self.leadership.leader
-    }
-
-    pub fn leader_id(&self) -> u64 {
-        self.history.member_id(self.leader())
-    }
-
-    /// Returns the leader's process at the start of the leadership, or else its first known
-    /// process.
-    fn leader_process(&self) -> Option<&'s Process> {
-        let all = &self.history.processes[self.leader()];
-        let has_started =
-            |process: &Process| process.from.is_none_or(|at| at <= self.leadership.from);
-        all.get(all.partition_point(has_started).saturating_sub(1))
-    }
-
-    /// Returns the leader's events from `from` up to and including `until`.
-    pub fn leader_events(&self, from: Time, until: Time) -> impl Iterator<Item = &'s Event> {
-        self.history.member_events(self.leader(), from, until)
-    }
-
-    /// Returns the leader's events until it restarts or the next leader is elected.
-    fn leader_process_events(&self) -> impl Iterator<Item = &'s Event> {
-        let events = self.leader_events(self.leadership.from, self.until);
-        events.take_while(|event| event.kind != EventKind::ProcessStarted)
-    }
-
-    /// Creates a finding about the leader.
-    pub fn leader_finding(
-        &self,
-        kind: FindingKind,
-        from: Time,
-        lines: Vec<LineLocation>,
-    ) -> Finding {
-        Finding::new(kind, from, lines).with_member(self.leader())
-    }
-
-    /// Returns the event in which the leader stepped down because it lost contact with a quorum.
-    pub fn step_down(&self) -> Option<&'s Event> {
-        self.leader_process_events()
-            .find(|event| event.kind == EventKind::SteppedDown)
     }
 
     /// Returns whether a leader without a successor was lost: it stepped down, too many followers

@@ -1,10 +1,10 @@
 //! Finds members that could not take part in the cluster: members of another cluster, removed
 //! members, and members whose process failed.
 use super::history::History;
-use super::processes::Exit;
-use super::{Gap, Leadership};
+use super::model::Leadership;
+use super::process::Exit;
 use crate::event::{EventKind, Failure};
-use crate::finding::{Finding, FindingKind, Value};
+use crate::finding::{Finding, FindingKind, Gap, Value};
 use crate::time::{MS, SECOND};
 
 /// Returns the gaps and findings for excluded members, skipping those that `gaps` already covers.

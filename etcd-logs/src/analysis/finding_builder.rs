@@ -1,9 +1,9 @@
 //! Builder methods that assemble a finding from its kind, evidence and template values.
-use super::Gap;
+
 use super::history::History;
-use super::processes::{Exit, Process};
+use super::process::{Exit, Process};
 use crate::event::{Event, LineLocation};
-use crate::finding::{Certainty, Finding, FindingKind, Value};
+use crate::finding::{Certainty, Finding, FindingKind, Gap, Value};
 use crate::time::Time;
 
 impl Finding {

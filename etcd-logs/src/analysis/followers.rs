@@ -1,5 +1,5 @@
 //! Checks whether the followers' logs confirm that a leader was lost.
-use super::causes::LeaderLoss;
+use super::loss::LeaderLoss;
 use crate::event::{Event, EventKind, VoteOutcome};
 use crate::finding::{Finding, FindingKind};
 use crate::time::Time;

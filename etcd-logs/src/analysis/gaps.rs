@@ -1,9 +1,9 @@
 //! Finds the periods without a leader: before the first leader, between two, and after the last.
-use super::Leadership;
-use super::causes::LeaderLoss;
 use super::finding_builder::find_certificate_error;
 use super::history::History;
-use super::processes::Exit;
+use super::loss::LeaderLoss;
+use super::model::Leadership;
+use super::process::Exit;
 use crate::event::{ConnectionError, Event, EventKind, LogEnd};
 use crate::finding::{Certainty, Finding, FindingKind, Value};
 use crate::time::{SECOND, Time};

@@ -1,7 +1,8 @@
 //! The events of all members in time order, with the queries that the analysis needs.
-use super::processes::{self, Process};
+use super::clock;
+use super::model::{Leadership, Member};
+use super::process::Process;
 use super::roster::Roster;
-use super::{Leadership, Member, clock};
 use crate::collector::{Collector, Quote};
 use crate::event::{Event, EventKind, LineLocation, Role};
 use crate::message::Timers;
@@ -91,7 +92,7 @@ impl History {
         };
         history.attribute_late_heartbeats();
         history.collect_voters(&roster);
-        history.processes = processes::find_processes(&history);
+
         history
     }
 

@@ -1,10 +1,10 @@
 //! Finds members that had no leader while the rest of the cluster had one, or might have had one.
 use super::finding_builder::find_certificate_error;
 use super::history::History;
-use super::processes::Exit;
-use super::{Gap, Leadership, Span};
+use super::model::{Leadership, Span};
+use super::process::Exit;
 use crate::event::EventKind;
-use crate::finding::{Finding, FindingKind, Value};
+use crate::finding::{Finding, FindingKind, Gap, Value};
 use crate::time::{MS, SECOND, Time};
 
 /// Returns a finding for each period in which a member had no leader and that no gap explains. If

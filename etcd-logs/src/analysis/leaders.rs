@@ -1,7 +1,7 @@
 //! Finds the leader of each term. Only explicit lines count, and only if they do not contradict
 //! earlier lines.
-use super::Leadership;
 use super::history::History;
+use super::model::Leadership;
 use crate::event::{Event, EventKind, Role};
 use crate::time::{MS, SECOND, Time};
 use std::collections::BTreeMap;

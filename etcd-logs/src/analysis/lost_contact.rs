@@ -1,13 +1,10 @@
 //! Checks why a leader was lost when no exit is logged: a slow disk, a paused process, a disruptive
 //! member or the network.
-use super::causes::LeaderLoss;
 use super::finding_builder::event_locations;
+use super::loss::{LeaderLoss, READ_TIMEOUT};
 use crate::event::{ConnectionError, Event, EventKind, LineLocation, VoteOutcome};
 use crate::finding::{Certainty, Finding, FindingKind, Value};
 use crate::time::{MS, SECOND, Time};
-
-/// etcd closes a peer stream that carries no data for this long.
-const READ_TIMEOUT: i64 = 5 * SECOND;
 
 /// An idle peer stream carries a message at least this often.
 const KEEPALIVE_INTERVAL: i64 = READ_TIMEOUT / 3;
@@ -169,28 +166,6 @@ impl LeaderLoss<'_> {
             .with_member(member)
             .with_value("leader", Value::Member(self.leader()));
         Some(cause.with_repeat_count("count", elections.len() as u64))
-    }
-
-    /// Returns whether a member had lost contact with a majority when it started its first
-    /// election, or else when the leader was lost.
-    pub(super) fn is_isolated(&self, member: usize) -> bool {
-        let own = self
-            .elections
-            .iter()
-            .find(|event| event.member == Some(member));
-        let since = own
-            .copied()
-            .or(self.first_election)
-            .map_or(self.until, |event| event.at);
-        let voters = self.history.voters(self.leadership.from);
-        let mut reachable = voters.clone();
-        let from = since.plus(-2 * self.history.election_timeout);
-        let until = since.plus(READ_TIMEOUT);
-        for event in self.history.member_events(member, from, until) {
-            reachable
-                .retain(|other| Some(self.history.member_id(*other)) != event.kind.silent_peer());
-        }
-        voters.len() > 2 && reachable.len() <= voters.len() / 2
     }
 
     /// Checks whether the streams to or from the leader went silent, or the leader stepped down

@@ -1,7 +1,7 @@
 //! Finds noteworthy events that did not leave the cluster without a leader.
 use super::finding_builder::find_certificate_error;
 use super::history::History;
-use super::processes::Exit;
+use super::process::Exit;
 use crate::event::{EventKind, LineLocation};
 use crate::finding::{Certainty, Finding, FindingKind, Value};
 use crate::time::{MS, SECOND, Time};

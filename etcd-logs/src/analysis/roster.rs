@@ -1,5 +1,5 @@
 //! Identifies the members: their ids, their names, and which of them form the cluster.
-use super::Member;
+use super::model::Member;
 use crate::collector::{Author, Block, Collector, Record};
 use crate::event::EventKind;
 use crate::message::Timers;

@@ -1,7 +1,7 @@
 //! Extracts the data for a timeline of the members: their roles, votes and silences.
 use super::history::History;
-use super::processes::Exit;
-use super::{Silence, Span, Vote};
+use super::model::{Silence, Span, Vote};
+use super::process::Exit;
 use crate::event::{EventKind, Role, VoteOutcome};
 use crate::time::Time;
 use std::collections::BTreeMap;

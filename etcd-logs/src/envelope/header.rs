@@ -1,5 +1,5 @@
 //! Reads the envelope fields of a log line that is a JSON object.
-use super::Context;
+use super::context::Context;
 use crate::json::Value;
 use crate::time::{Timestamp, field_timestamp};
 

@@ -1,8 +1,7 @@
 //! Parses the server messages of etcd 3.4 and later, which are a fixed text with structured fields.
+use super::errors::{classify_connection_error, classify_failure, contains};
 use super::scanner::Scanner;
-use super::{
-    Fields, Message, Parsed, Timers, classify_connection_error, classify_failure, contains,
-};
+use super::types::{Fields, Message, Parsed, Timers};
 use crate::event::{EventKind, Failure};
 use crate::json;
 use memchr::memmem;

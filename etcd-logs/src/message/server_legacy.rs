@@ -1,7 +1,8 @@
 //! Parses the server messages of etcd 3.4 and earlier, which are plain sentences without fields.
+use super::errors::classify_connection_error;
 use super::scanner::Scanner;
 use super::server::parse_member_name;
-use super::{Parsed, Timers, classify_connection_error};
+use super::types::{Parsed, Timers};
 use crate::event::{ConnectionError, EventKind, Failure};
 use crate::time::parse_go_duration;
 use memchr::memmem;

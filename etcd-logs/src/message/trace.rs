@@ -1,7 +1,7 @@
 //! Parses the TLA+ traces that etcd's Raft library writes when built with the `with_tla` tag. Each
 //! step of a node is one JSON object.
-use super::Parsed;
 use super::scanner::Scanner;
+use super::types::Parsed;
 use crate::event::{EventKind, LogEnd, Role, VoteOutcome};
 use crate::json::{Pairs, Value, find, items};
 

@@ -1,5 +1,5 @@
 //! Decides whether the logs show a healthy majority, which advice that discards data requires.
-use crate::analysis::Analysis;
+use super::model::Analysis;
 use crate::event::EventKind;
 use crate::finding::{Finding, FindingKind};
 use crate::time::{SECOND, Time};

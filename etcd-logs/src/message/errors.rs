@@ -1,0 +1,91 @@
+//! Classifies and quotes the error text in messages.
+use super::types::{Fields, Message};
+use crate::event::{ConnectionError, Failure};
+use memchr::memmem;
+
+/// The maximum length of a quote, in characters.
+const MAX_QUOTE_CHARS: usize = 240;
+
+/// Returns the text to quote for a message: the message followed by its error. For a certificate
+/// error, returns only the reason for the rejection.
+pub(crate) fn extract_quote(message: &Message) -> String {
+    let error = message.fields.text("error").unwrap_or_default();
+    let text = match message.fields {
+        // zap's console format has tab-separated columns: source location, message and fields.
+        Fields::None => message
+            .text
+            .rsplit(|byte| *byte == b'\t')
+            .find(|column| !column.starts_with(b"{")),
+        _ => None,
+    };
+    let mut quote_text = String::from_utf8_lossy(text.unwrap_or(message.text)).into_owned();
+    if !error.is_empty() {
+        quote_text = quote_text + ": " + &String::from_utf8_lossy(&error);
+    }
+    if let Some((_, reason)) = quote_text.rsplit_once("x509: ") {
+        quote_text = reason.trim_end_matches([')', '"']).to_owned();
+    }
+    // Elide long values in braces, because the text after them is more informative.
+    while let Some((start, end)) = quote_text
+        .find('{')
+        .zip(quote_text.rfind('}'))
+        .filter(|(start, end)| start + 40 < *end)
+    {
+        quote_text.replace_range(start..=end, "…");
+    }
+    let is_long = quote_text.chars().count() > MAX_QUOTE_CHARS;
+    let quote_text: String = quote_text.chars().take(MAX_QUOTE_CHARS).collect();
+    quote_text.trim().to_owned() + if is_long { "…" } else { "" }
+}
+
+/// Classifies why a process exited, based on its final message.
+pub(super) fn classify_failure(message: &Message) -> Failure {
+    const PHRASES: [(&str, Failure); 14] = [
+        ("out of memory", Failure::OutOfMemory),
+        ("no space left on device", Failure::DiskFull),
+        ("address already in use", Failure::AddressInUse),
+        ("is out of range", Failure::Damaged),
+        ("crc mismatch", Failure::Damaged),
+        ("snapshot file not found", Failure::Damaged),
+        (
+            "failed to recover v3 backend from snapshot",
+            Failure::Damaged,
+        ),
+        ("unexpected EOF", Failure::Damaged),
+        ("invalid database", Failure::Damaged),
+        ("freepages:", Failure::Damaged),
+        ("checksum error", Failure::Damaged),
+        ("error validating peerURLs", Failure::Membership),
+        ("has already been bootstrapped", Failure::Membership),
+        ("member count is unequal", Failure::Membership),
+    ];
+    let error = message.fields.text("error").unwrap_or_default();
+    let mentions = |phrase| contains(message.text, phrase) || contains(&error, phrase);
+    let known = PHRASES.iter().find(|(phrase, _)| mentions(phrase));
+    known.map_or(Failure::Other, |(_, failure)| *failure)
+}
+
+pub(super) fn contains(text: &[u8], phrase: &str) -> bool {
+    memmem::find(text, phrase.as_bytes()).is_some()
+}
+
+pub(super) fn classify_connection_error(error: &[u8]) -> ConnectionError {
+    const PHRASES: [(&str, ConnectionError); 14] = [
+        ("context canceled", ConnectionError::ShuttingDown),
+        ("failed to find local node", ConnectionError::Closed),
+        ("i/o timeout", ConnectionError::TimedOut),
+        ("deadline exceeded", ConnectionError::TimedOut),
+        ("unexpected EOF", ConnectionError::Broken),
+        ("connection reset", ConnectionError::Broken),
+        ("broken pipe", ConnectionError::Broken),
+        ("connection refused", ConnectionError::Refused),
+        ("no route to host", ConnectionError::NoRoute),
+        ("network is unreachable", ConnectionError::NoRoute),
+        ("no such host", ConnectionError::NoRoute),
+        ("x509", ConnectionError::Certificate),
+        ("tls:", ConnectionError::Certificate),
+        ("EOF", ConnectionError::Closed),
+    ];
+    let known = PHRASES.iter().find(|(phrase, _)| contains(error, phrase));
+    known.map_or(ConnectionError::Other, |(_, kind)| *kind)
+}

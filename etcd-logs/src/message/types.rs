@@ -1,0 +1,149 @@
+//! The input and output types of the message parsers.
+use super::scanner;
+use crate::event::EventKind;
+use crate::json::{self, Value};
+use crate::time::parse_go_duration;
+use memchr::memmem;
+use std::borrow::Cow;
+
+/// An etcd log message without its envelope.
+#[derive(Clone, Copy)]
+pub(crate) struct Message<'a> {
+    pub text: &'a [u8],
+    pub fields: Fields<'a>,
+    /// Whether the message was logged at a level that makes the process exit.
+    pub fatal: bool,
+    /// Whether another program might have written the message. If so, it is accepted only if it
+    /// contains a member id.
+    pub foreign: bool,
+    /// Whether the text is an event of a TLA+ trace.
+    pub trace: bool,
+}
+
+impl<'a> Message<'a> {
+    /// Represents an irrelevant etcd line.
+    pub const EMPTY: Self = Self::bare(b"", false);
+
+    /// Creates a message without fields.
+    pub const fn bare(text: &'a [u8], fatal: bool) -> Self {
+        Self {
+            text,
+            fields: Fields::None,
+            fatal,
+            foreign: false,
+            trace: false,
+        }
+    }
+}
+
+/// The structured fields that accompany a message.
+#[derive(Clone, Copy)]
+pub(crate) enum Fields<'a> {
+    None,
+    Json(&'a [u8]),
+    /// Fields of the form `[key=value] [key="value"]`, as TiKV's PD writes them.
+    Brackets(&'a [u8]),
+}
+
+impl<'a> Fields<'a> {
+    /// Returns the unescaped value of a field.
+    pub fn text(self, key: &str) -> Option<Cow<'a, [u8]>> {
+        match self {
+            Self::None => None,
+            Self::Json(object) => json::find(object, key)
+                .or_else(|| {
+                    // Some log shippers move the fields into a nested object.
+                    let mut values = json::Pairs::new(object).map(|(_, value)| value.raw());
+                    values.find_map(|value| json::find(value, key))
+                })
+                .map(Value::text),
+            Self::Brackets(fields) => {
+                let start = memmem::find(fields, format!("[{key}=").as_bytes())?;
+                let rest = &fields[start + key.len() + 2..];
+                let quoted = rest.strip_prefix(b"\"");
+                let end = if quoted.is_some() { b'"' } else { b']' };
+                let rest = quoted.unwrap_or(rest);
+                Some(Cow::Borrowed(&rest[..memchr::memchr(end, rest)?]))
+            }
+        }
+    }
+
+    /// Parses a field as a hexadecimal member or cluster id.
+    pub(super) fn id(self, key: &str) -> Option<u64> {
+        scanner::parse_id(&self.text(key)?)
+    }
+
+    /// Parses a field as a Go duration, and returns it in microseconds.
+    pub(super) fn micros(self, key: &str) -> Option<i64> {
+        parse_go_duration(&self.text(key)?)
+    }
+
+    pub(super) fn number(self, key: &str) -> Option<u64> {
+        scanner::Scanner(&self.text(key)?).final_number()
+    }
+}
+
+/// A member's timer settings in microseconds, and its pre-vote setting. `None` means not logged.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(crate) struct Timers {
+    pub heartbeat: Option<i64>,
+    pub election: Option<i64>,
+    pub pre_vote: Option<bool>,
+}
+
+impl Timers {
+    /// Overwrites the settings that a later line provides.
+    pub fn update(&mut self, later: Self) {
+        self.heartbeat = later.heartbeat.or(self.heartbeat);
+        self.election = later.election.or(self.election);
+        self.pre_vote = later.pre_vote.or(self.pre_vote);
+    }
+}
+
+/// The information in a recognized message.
+#[derive(Debug, PartialEq)]
+pub(crate) enum Parsed<'a> {
+    /// An event of the member with this id.
+    ById(u64, EventKind),
+    /// An event of the member that wrote this log.
+    Local(EventKind),
+    /// The identity of the member that wrote this log.
+    Identity {
+        id: Option<u64>,
+        name: Option<Cow<'a, [u8]>>,
+        cluster: Option<u64>,
+    },
+    /// A process started with these settings. Missing settings are empty.
+    ProcessStarted {
+        name: Cow<'a, [u8]>,
+        /// The `--initial-cluster` list: `name=url,name=url`.
+        members: Cow<'a, [u8]>,
+        /// Whether this is the temporary etcd that k3s starts to inspect its data directory.
+        temporary: bool,
+        timers: Timers,
+        version: Cow<'a, [u8]>,
+    },
+    /// The `--initial-cluster` list: `name=url,name=url`.
+    Members(Cow<'a, [u8]>),
+    /// The timer settings of the member that wrote this log.
+    Timers(Timers),
+    /// The process of the member with this name was asked to stop.
+    StopRequested(Cow<'a, [u8]>),
+    /// The id and peer URL of a member.
+    Address(u64, Cow<'a, [u8]>),
+    /// An etcd message that is recognized but irrelevant.
+    Irrelevant,
+}
+
+impl Parsed<'_> {
+    /// Returns a process start for a line that provides only the member name.
+    pub(super) fn process_started_with_name(name: &[u8]) -> Self {
+        Self::ProcessStarted {
+            name: Cow::Owned(name.to_vec()),
+            members: Cow::Borrowed(b""),
+            temporary: false,
+            timers: Timers::default(),
+            version: Cow::Borrowed(b""),
+        }
+    }
+}
