@@ -1,9 +1,9 @@
 //! Deprecated aliases for renamed public items.
 use crate::analysis::{Analysis, Leadership};
 use crate::event::LineLocation;
-use crate::explanation::Explanation;
 use crate::finding::Finding;
 use crate::reader::{ReadProgress, Reader};
+use crate::text::Explanation;
 use crate::unpack::Unreadable;
 use etcd_text::Language;
 

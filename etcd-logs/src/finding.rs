@@ -1,6 +1,7 @@
 //! Findings: the problems that the analysis detects, as data without any text.
 
 use crate::event::LineLocation;
+use crate::placeholder::Placeholder;
 use crate::time::Time;
 use std::cmp::Reverse;
 
@@ -202,25 +203,38 @@ impl Finding {
         (self.kind, self.member, self.sure) == (gap.cause, gap.member, gap.sure)
     }
 
+    /// Returns the first value that was stored for a placeholder.
+    pub(crate) fn value(&self, placeholder: Placeholder) -> Option<&Value> {
+        let stored = self
+            .values
+            .iter()
+            .find(|(name, _)| *name == placeholder.name());
+        stored.map(|(_, value)| value)
+    }
+
+    pub(crate) fn push_value(&mut self, placeholder: Placeholder, value: Value) {
+        self.values.push((placeholder.name(), value));
+    }
+
     /// Returns whether the finding quotes a log message, such as the reason for an exit.
-    pub(crate) fn has_exit_message(&self) -> bool {
-        self.values.iter().any(|(name, _)| *name == "words")
+    pub(crate) fn has_quote(&self) -> bool {
+        self.value(Placeholder::Quote).is_some()
     }
 
     /// Returns how long the cluster or the affected member had no leader, whichever is longer. An
     /// outage that never ends counts as `i64::MAX`.
     fn outage_duration(&self) -> i64 {
-        let member_only = self.values.iter().find_map(|(name, value)| match value {
-            Value::Duration(member_only) if *name == "alone" => Some(*member_only),
-            _ => None,
-        });
+        let member_only = match self.value(Placeholder::ExtraOutage) {
+            Some(Value::Duration(micros)) => *micros,
+            _ => 0,
+        };
         let duration = match self.until {
             Some(until) => until.since(self.from),
             // A log that ends with a clean shutdown does not show an outage.
             None if self.kept_out && self.kind == FindingKind::Stopped => 0,
             None => i64::MAX,
         };
-        duration.max(member_only.unwrap_or(0))
+        duration.max(member_only)
     }
 }
 
@@ -267,7 +281,7 @@ pub(crate) fn merge_and_rank(findings: Vec<Finding>) -> Vec<Finding> {
         } else {
             finding.outage_duration()
         };
-        let rank = (is_harmless, !finding.has_exit_message(), finding.kept_out);
+        let rank = (is_harmless, !finding.has_quote(), finding.kept_out);
         (rank, Reverse(length), finding.from)
     });
     all

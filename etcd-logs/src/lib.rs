@@ -11,28 +11,25 @@ mod collector;
 mod compat;
 mod envelope;
 mod event;
-mod explanation;
 mod finding;
 mod json;
-
 mod message;
+mod placeholder;
 mod prune;
 mod reader;
 mod scenario;
-mod summary;
 mod text;
 mod time;
 mod unpack;
-mod words;
 
 pub use analysis::{Analysis, Leadership, Member, Silence, Span, Vote};
 pub use etcd_text::Language;
 pub use event::{
     ConnectionError, Event, EventKind, Failure, LineLocation, LogEnd, Role, VoteOutcome,
 };
-pub use explanation::{Explanation, duration};
 pub use finding::{Certainty, Finding, FindingKind, Gap, Value};
 pub use reader::{ReadProgress, Reader};
+pub use text::{Explanation, duration};
 pub use time::Time;
 pub use unpack::{Unreadable, unpack};
 

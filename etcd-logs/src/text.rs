@@ -1,2 +1,8 @@
 //! Turns the results of the analysis into English and Chinese text.
+mod explanation;
+mod format;
+mod summary;
 mod templates;
+
+pub use explanation::Explanation;
+pub use format::duration;

@@ -8,6 +8,7 @@ use super::loss::LeaderLoss;
 use super::process::{Exit, Process};
 use crate::event::{EventKind, Role};
 use crate::finding::{Certainty, Finding, FindingKind, Value};
+use crate::placeholder::Placeholder;
 use crate::time::{MS, SECOND, Time};
 
 impl<'s> LeaderLoss<'s> {
@@ -43,7 +44,10 @@ impl<'s> LeaderLoss<'s> {
         let cause = self.check_certificates(&cause).unwrap_or(cause);
         let is_single_member = self.history.voters(self.leadership.from).len() == 1;
         let next = self.next.filter(|_| !is_single_member);
-        Some(cause.with_value("next", next.map(|next| Value::Member(next.leader))))
+        Some(cause.with_value(
+            Placeholder::NextLeader,
+            next.map(|next| Value::Member(next.leader)),
+        ))
     }
 
     /// Returns whether a leader without a successor was lost: it stepped down, too many followers
@@ -193,7 +197,7 @@ impl<'s> LeaderLoss<'s> {
             from,
             event_locations(&[timeout_now, started]),
         );
-        Some(cause.with_value("asked", Value::Count(was_stopping.into())))
+        Some(cause.with_value(Placeholder::WasStopping, Value::Count(was_stopping.into())))
     }
 
     /// Checks whether the leader was removed from the cluster.
@@ -257,14 +261,18 @@ impl<'s> LeaderLoss<'s> {
         }
         let missing = voters.iter().find(|voter| !self.history.has_log(**voter));
         let is_exact = self.count_unobserved(from) == 0;
-        let running = if is_exact { "have" } else { "most" };
+        let running = if is_exact {
+            Placeholder::Running
+        } else {
+            Placeholder::MaxRunning
+        };
         let cause = Finding::new(FindingKind::QuorumLost, from, lines)
             .with_certainty(Certainty::proved_if(missing.is_none()))
             .with_missing_log(missing.copied())
             .with_member(*last)
             .with_value(running, Value::Count(self.count_running(from) as u64))
-            .with_value("all", Value::Count(voters.len() as u64));
-        Some(cause.with_value("needed", Value::Count(needed(from) as u64)))
+            .with_value(Placeholder::Voters, Value::Count(voters.len() as u64));
+        Some(cause.with_value(Placeholder::Quorum, Value::Count(needed(from) as u64)))
     }
 
     /// Checks whether the leader's process exited before it stepped down or was replaced.

@@ -5,6 +5,7 @@ use super::model::Leadership;
 use super::process::Exit;
 use crate::event::{EventKind, Failure};
 use crate::finding::{Finding, FindingKind, Gap, Value};
+use crate::placeholder::Placeholder;
 use crate::time::{MS, SECOND};
 
 /// Returns the gaps and findings for excluded members, skipping those that `gaps` already covers.
@@ -60,8 +61,8 @@ fn find_foreign_member(history: &History) -> Option<Finding> {
         (own, cluster)
     };
     let cause = Finding::new(FindingKind::WrongCluster, first.at, vec![first.place])
-        .with_value("theirs", Value::Id(theirs))
-        .with_value("ours", Value::Id(ours))
+        .with_value(Placeholder::ForeignCluster, Value::Id(theirs))
+        .with_value(Placeholder::MainCluster, Value::Id(ours))
         .with_member(member);
     let is_ongoing = history.end().since(last) < 60 * SECOND;
     Some(cause.excluded_until((!is_ongoing).then_some(last)))

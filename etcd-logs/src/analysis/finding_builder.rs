@@ -4,6 +4,7 @@ use super::history::History;
 use super::process::{Exit, Process};
 use crate::event::{Event, LineLocation};
 use crate::finding::{Certainty, Finding, FindingKind, Gap, Value};
+use crate::placeholder::Placeholder;
 use crate::time::Time;
 
 impl Finding {
@@ -27,7 +28,7 @@ impl Finding {
     pub(super) fn with_member(mut self, member: impl Into<Option<usize>>) -> Self {
         let member = member.into();
         self.member = member;
-        self.with_value("member", member.map(Value::Member))
+        self.with_value(Placeholder::Member, member.map(Value::Member))
     }
 
     pub(super) fn with_certainty(self, sure: Certainty) -> Self {
@@ -47,16 +48,18 @@ impl Finding {
     /// Adds a template value, unless it is `None`.
     pub(super) fn with_value(
         mut self,
-        name: &'static str,
+        placeholder: Placeholder,
         value: impl Into<Option<Value>>,
     ) -> Self {
-        self.values.extend(value.into().map(|value| (name, value)));
+        if let Some(value) = value.into() {
+            self.push_value(placeholder, value);
+        }
         self
     }
 
     /// Adds how often something happened, unless it happened only once or never.
-    pub(super) fn with_repeat_count(self, name: &'static str, count: u64) -> Self {
-        self.with_value(name, (count > 1).then_some(Value::Count(count)))
+    pub(super) fn with_repeat_count(self, placeholder: Placeholder, count: u64) -> Self {
+        self.with_value(placeholder, (count > 1).then_some(Value::Count(count)))
     }
 
     fn member_processes<'h>(&self, history: &'h History) -> &'h [Process] {
@@ -76,9 +79,9 @@ impl Finding {
         let version = same
             .map(|quote| &quote.version)
             .find(|version| !version.is_empty());
-        self.with_value("words", Value::Text(quote.text.clone()))
-            .with_value("version", version.cloned().map(Value::Text))
-            .with_repeat_count("ends", times as u64)
+        self.with_value(Placeholder::Quote, Value::Text(quote.text.clone()))
+            .with_value(Placeholder::Version, version.cloned().map(Value::Text))
+            .with_repeat_count(Placeholder::Exits, times as u64)
     }
 
     /// Adds how often the member's process died without logging a reason, if it is crash-looping.
@@ -87,7 +90,7 @@ impl Finding {
         let killed = processes.filter(|process| process.exit == Exit::Sudden);
         match killed.count() {
             0..3 => self,
-            times => self.with_value("ends", Value::Count(times as u64)),
+            times => self.with_value(Placeholder::Exits, Value::Count(times as u64)),
         }
     }
 
@@ -95,7 +98,7 @@ impl Finding {
     /// time.
     pub(super) fn with_exit_uncertainty(self, process: &Process) -> Self {
         let gap = process.next_start.map(|next| next.since(process.until));
-        self.with_value("gap", gap.map(Value::Duration))
+        self.with_value(Placeholder::ExitUncertainty, gap.map(Value::Duration))
     }
 
     pub(super) fn to_gap(&self) -> Gap {

@@ -6,6 +6,7 @@ use super::model::Leadership;
 use super::process::Exit;
 use crate::event::{ConnectionError, Event, EventKind, LogEnd};
 use crate::finding::{Certainty, Finding, FindingKind, Value};
+use crate::placeholder::Placeholder;
 use crate::time::{SECOND, Time};
 
 /// Returns a finding for each gap, and sets the end of each leadership.
@@ -131,10 +132,10 @@ fn find_initial_gap(history: &History, first: Option<&Leadership>) -> Option<Fin
         lines.extend(first.map(|leadership| leadership.line));
         let waited = Some(majority_start.since(from)).filter(|waited| *waited > limit);
         let found = Finding::new(FindingKind::NoLeaderYet, from, lines).with_value(
-            "next",
+            Placeholder::NextLeader,
             first.map(|leadership| Value::Member(leadership.leader)),
         );
-        return Some(found.with_value("waited", waited.map(Value::Duration)));
+        return Some(found.with_value(Placeholder::StartupDelay, waited.map(Value::Duration)));
     }
     if first.is_none()
         && let Some(rejection) = find_certificate_error(history, from, until)
@@ -146,12 +147,12 @@ fn find_initial_gap(history: &History, first: Option<&Leadership>) -> Option<Fin
         peers.retain(|peer| Some(*peer) != candidate);
         let only_peer = (peers.len() == 1).then(|| peers[0]);
         let found = Finding::new(kind, from, lines)
-            .with_repeat_count("count", election_count)
-            .with_value("peers", Value::Members(peers));
+            .with_repeat_count(Placeholder::Elections, election_count)
+            .with_value(Placeholder::UnreachablePeers, Value::Members(peers));
         return Some(
             found
                 .with_member(only_peer)
-                .with_value("asker", candidate.map(Value::Member)),
+                .with_value(Placeholder::Candidate, candidate.map(Value::Member)),
         );
     }
     let kind = match !starts.is_empty() && until.since(from) <= limit {

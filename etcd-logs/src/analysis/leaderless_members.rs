@@ -5,6 +5,7 @@ use super::model::{Leadership, Span};
 use super::process::Exit;
 use crate::event::EventKind;
 use crate::finding::{Finding, FindingKind, Gap, Value};
+use crate::placeholder::Placeholder;
 use crate::time::{MS, SECOND, Time};
 
 /// Returns a finding for each period in which a member had no leader and that no gap explains. If
@@ -65,7 +66,7 @@ pub(super) fn find_leaderless(
         match findings.find(|finding| {
             finding.member == member && own_gap == Some((finding.kind, finding.from))
         }) {
-            Some(finding) => finding.values.push(("alone", Value::Duration(took))),
+            Some(finding) => finding.push_value(Placeholder::ExtraOutage, Value::Duration(took)),
             None => {
                 let end = (period.until.is_some() || until < history.end()).then_some(until);
                 found.extend(build_finding(history, spans, &period, end));
@@ -154,7 +155,7 @@ fn build_finding(
         }
     }
     if !silent.is_empty() {
-        cause = cause.with_value("silent", Value::Members(silent));
+        cause = cause.with_value(Placeholder::SilentPeers, Value::Members(silent));
     }
     let is_witness = |span: &&Span| {
         span.member != member
@@ -163,9 +164,13 @@ fn build_finding(
     };
     let leader = spans.iter().filter(is_witness).find_map(|span| span.leader);
     cause = match leader {
-        Some(leader) => cause.with_value("leader", Value::Member(leader)),
-        None => cause.with_value("lone", Value::Member(member)),
+        Some(leader) => cause.with_value(Placeholder::Leader, Value::Member(leader)),
+        None => cause.with_value(Placeholder::MemberWithoutWitness, Value::Member(member)),
     };
     let took = Value::Lasting(end.map(|end| end.since(period.from)));
-    Some(cause.with_value("took", took).excluded_until(end))
+    Some(
+        cause
+            .with_value(Placeholder::Duration, took)
+            .excluded_until(end),
+    )
 }

@@ -4,6 +4,7 @@ use super::finding_builder::event_locations;
 use super::loss::{LeaderLoss, READ_TIMEOUT};
 use crate::event::{ConnectionError, Event, EventKind, LineLocation, VoteOutcome};
 use crate::finding::{Certainty, Finding, FindingKind, Value};
+use crate::placeholder::Placeholder;
 use crate::time::{MS, SECOND, Time};
 
 /// An idle peer stream carries a message at least this often.
@@ -63,8 +64,8 @@ impl LeaderLoss<'_> {
         Some(
             cause
                 .with_certainty(sure)
-                .with_value("took", took)
-                .with_value("late", late),
+                .with_value(Placeholder::Duration, took)
+                .with_value(Placeholder::HeartbeatDelay, late),
         )
     }
 
@@ -135,8 +136,8 @@ impl LeaderLoss<'_> {
             .with_certainty(Certainty::proved_if(elections.len() > 1))
             .with_missing_log((!self.history.has_log(member)).then_some(member))
             .with_member(member)
-            .with_value("leader", Value::Member(self.leader()));
-        Some(cause.with_repeat_count("count", elections.len() as u64))
+            .with_value(Placeholder::Leader, Value::Member(self.leader()));
+        Some(cause.with_repeat_count(Placeholder::Elections, elections.len() as u64))
     }
 
     /// Checks for a disruptive member when the leader's log is missing, by looking for a candidate
@@ -164,8 +165,8 @@ impl LeaderLoss<'_> {
             .with_certainty(Certainty::Likely)
             .with_missing_log(Some(self.leader()))
             .with_member(member)
-            .with_value("leader", Value::Member(self.leader()));
-        Some(cause.with_repeat_count("count", elections.len() as u64))
+            .with_value(Placeholder::Leader, Value::Member(self.leader()));
+        Some(cause.with_repeat_count(Placeholder::Elections, elections.len() as u64))
     }
 
     /// Checks whether the streams to or from the leader went silent, or the leader stepped down
@@ -243,7 +244,7 @@ impl LeaderLoss<'_> {
         let mut cause = self.leader_finding(kind, from, lines).with_certainty(sure);
         if let Some((place, took)) = slow {
             cause.lines.insert(0, place);
-            cause = cause.with_value("took", Value::Duration(took));
+            cause = cause.with_value(Placeholder::Duration, Value::Duration(took));
         }
         Some(cause.with_missing_log((!has_log).then_some(self.leader())))
     }
@@ -314,7 +315,7 @@ impl LeaderLoss<'_> {
         let slow_request = slow_request.map(|(event, _)| event);
         let lines = event_locations(&[slow_request, Some(answer), Some(first_election)]);
         let cause = self.leader_finding(kind, from, lines).with_certainty(sure);
-        Some(cause.with_value("least", Value::Duration(min_duration)))
+        Some(cause.with_value(Placeholder::MinDuration, Value::Duration(min_duration)))
     }
 
     /// Checks what the peers report about their streams from the leader, if its own log is missing.

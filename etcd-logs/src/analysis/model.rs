@@ -1,6 +1,6 @@
 //! The public result of the analysis.
 use crate::event::{Event, LineLocation, Role, VoteOutcome};
-use crate::finding::{Finding, Gap};
+use crate::finding::{Finding, FindingKind, Gap};
 use crate::time::Time;
 use crate::unpack::Unreadable;
 
@@ -143,6 +143,28 @@ impl Analysis {
     /// Returns the members, except those that belong to a different cluster.
     pub(crate) fn cluster_members(&self) -> impl Iterator<Item = &Member> {
         self.members.iter().filter(|member| !member.foreign)
+    }
+
+    /// Returns whether a finding about one member might have affected the whole cluster, which cannot
+    /// be determined because no other member's log is available.
+    pub(crate) fn is_cluster_impact_unknown(&self, finding: &Finding) -> bool {
+        // These kinds either concern only the member, or their own text mentions the uncertainty.
+        let is_exempt = matches!(
+            finding.kind,
+            FindingKind::Removed
+                | FindingKind::WrongCluster
+                | FindingKind::LostContact
+                | FindingKind::Certificates
+        );
+        let others = self
+            .members
+            .iter()
+            .enumerate()
+            .filter(|(index, _)| Some(*index) != finding.member);
+        let has_other_log = others
+            .clone()
+            .any(|(_, other)| other.has_log && !other.foreign);
+        finding.kept_out && !is_exempt && !has_other_log && others.count() > 0
     }
 
     /// Formats a location as `m1.log:74`, with as many parent directories as are needed to tell the

@@ -4,6 +4,7 @@ use super::history::History;
 use super::process::Exit;
 use crate::event::{EventKind, LineLocation};
 use crate::finding::{Certainty, Finding, FindingKind, Value};
+use crate::placeholder::Placeholder;
 use crate::time::{MS, SECOND, Time};
 
 /// Returns the findings about snapshots, quota, slow operations, certificates, crashed followers
@@ -31,7 +32,8 @@ pub(super) fn find_remarks(history: &History, known: &[Finding]) -> Vec<Finding>
     for event in &history.events {
         let cause = |kind, from| Finding::new(kind, from, vec![event.place]);
         let with_duration = |kind, took: i64| {
-            cause(kind, event.at.plus(-took)).with_value("took", Value::Duration(took))
+            cause(kind, event.at.plus(-took))
+                .with_value(Placeholder::Duration, Value::Duration(took))
         };
         let (cause, member) = match event.kind {
             // Both the leader and the receiver log a snapshot, but it must count once.
@@ -39,7 +41,8 @@ pub(super) fn find_remarks(history: &History, known: &[Finding]) -> Vec<Finding>
                 (cause(FindingKind::FarBehind, event.at), event.member)
             }
             EventKind::SnapshotStarted { to, bytes } => (
-                cause(FindingKind::FarBehind, event.at).with_value("size", Value::Bytes(bytes)),
+                cause(FindingKind::FarBehind, event.at)
+                    .with_value(Placeholder::SnapshotSize, Value::Bytes(bytes)),
                 history.member_index(to),
             ),
             EventKind::NoSpace => (cause(FindingKind::SpaceExceeded, event.at), None),
@@ -59,7 +62,7 @@ pub(super) fn find_remarks(history: &History, known: &[Finding]) -> Vec<Finding>
             }
             EventKind::ClockDrift { peer, drift } => (
                 cause(FindingKind::ClocksDiffer, event.at)
-                    .with_value("took", Value::Duration(drift)),
+                    .with_value(Placeholder::Duration, Value::Duration(drift)),
                 history.member_index(peer),
             ),
             _ => continue,
@@ -96,7 +99,7 @@ pub(super) fn find_remarks(history: &History, known: &[Finding]) -> Vec<Finding>
     for (at, member) in clocks.filter(|(_, member)| member.clock.abs() > 100 * MS) {
         let cause =
             Finding::new(FindingKind::ClocksDiffer, history.start(), Vec::new()).with_member(at);
-        let cause = cause.with_value("took", Value::Duration(member.clock.abs()));
+        let cause = cause.with_value(Placeholder::Duration, Value::Duration(member.clock.abs()));
         add(cause, Some(history.start().plus(SECOND)));
     }
     found.append(&mut killed);

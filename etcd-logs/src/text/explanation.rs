@@ -1,0 +1,80 @@
+//! Explains a single finding: what happened, why, how certain that is, and what to do.
+use super::format::format_value;
+use super::templates::{self, destructive_advice, finding_templates};
+use crate::analysis::Analysis;
+use crate::finding::{Certainty, Finding};
+use crate::placeholder::Placeholder;
+use etcd_text::{Args, Language};
+
+/// A finding as text. Member names are enclosed in `**`, and commands in backticks.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Explanation {
+    /// What happened.
+    pub headline: String,
+    /// Why there was no leader, or why the finding is harmless.
+    pub why: String,
+    /// How certain the finding is, and which missing log would settle it.
+    pub sure: String,
+    /// Other possible causes, and how to rule them out.
+    pub unlike: String,
+    /// What an operator should do. It discards data only if the logs show a healthy majority, and
+    /// then asks for a backup first.
+    pub remedy: String,
+}
+
+impl Analysis {
+    /// Explains one of this analysis's findings in the given language.
+    pub fn explain(&self, finding: &Finding, language: Language) -> Explanation {
+        let texts = finding_templates(finding.kind);
+        let args = self.template_args(finding, language);
+        let mut headline = texts.headline.format(language, &args).trim_end().to_owned();
+        // A headline with a quote or a crash count already says how often the process exited.
+        let reports_exits = finding.has_quote() || finding.value(Placeholder::Exits).is_some();
+        if finding.times > 1 && !reports_exits {
+            let args = Args::new().count("times", finding.times as u64);
+            headline += &templates::REPEATED.format(language, &args);
+        }
+        let advice = destructive_advice(finding.kind)
+            .filter(|_| self.has_healthy_majority(finding))
+            .unwrap_or(texts.advice);
+        Explanation {
+            headline,
+            why: texts.why.format(language, &args)
+                + &templates::EXTRA_OUTAGE.format(language, &args),
+            sure: self.describe_certainty(finding, language),
+            unlike: texts.alternatives.format(language, &args),
+            remedy: advice.format(language, &args),
+        }
+    }
+
+    /// Returns the arguments for a finding's templates.
+    fn template_args(&self, finding: &Finding, language: Language) -> Args {
+        let mut args = Args::new();
+        for (name, value) in &finding.values {
+            args = args.text(name, format_value(value, &self.members, language));
+        }
+        let subject = match finding.value(Placeholder::Member) {
+            Some(_) => templates::NAMED_SUBJECT.format(language, &args),
+            None => templates::UNKNOWN_SUBJECT.format(language, &args),
+        };
+        args.text("subject", subject)
+            .flag("no-pre-vote", !self.pre_vote)
+    }
+
+    /// Says how certain a finding is, and what the missing logs leave open.
+    fn describe_certainty(&self, finding: &Finding, language: Language) -> String {
+        let certainty = match finding.sure {
+            Certainty::Proved => templates::PROVED,
+            Certainty::Likely => templates::LIKELY,
+        };
+        let mut sentences = vec![certainty.format(language, &Args::new())];
+        if let Some(missing) = finding.missing {
+            let args = Args::new().text("member", self.members[missing].label());
+            sentences.push(templates::MISSING_LOG.format(language, &args));
+        }
+        if self.is_cluster_impact_unknown(finding) {
+            sentences.push(templates::OTHER_MEMBERS_UNKNOWN.format(language, &Args::new()));
+        }
+        sentences.join(language.sentence_separator())
+    }
+}
