@@ -43,9 +43,9 @@ pub(crate) enum Author {
     /// The line contains this member id.
     Id(u64),
     /// The line names no member, so its block has to identify the author.
-    Block(u32, u32),
+    Block { source: u32, block: u32 },
     /// The line contains a member name, which is an index into [`Collector::names`].
-    Named(u32, u32, u32),
+    Named { source: u32, block: u32, name: u32 },
 }
 
 /// An event whose author has not been resolved and whose time has not been corrected for clock
@@ -66,14 +66,29 @@ pub(crate) struct Quote {
     pub version: String,
 }
 
+/// A line in which a member logs the id of its cluster.
+#[derive(Debug)]
+pub(crate) struct ClusterJoin {
+    pub at: Time,
+    pub member_id: u64,
+    pub cluster: u64,
+}
+
+/// Identifies a [`Source`] by its file and the hash in [`Context::stream`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct StreamKey {
+    file: u32,
+    stream: u64,
+}
+
 /// Everything that has been extracted from the files so far.
 #[derive(Debug, Default)]
 pub(crate) struct Collector {
     pub sources: Vec<Source>,
-    /// The index of each source, by file number and stream hash.
-    sources_by_stream: BTreeMap<(u32, u64), u32>,
+    /// The index of each source in `sources`.
+    sources_by_stream: BTreeMap<StreamKey, u32>,
     /// The key and index of the previous line's source, cached to skip a lookup.
-    previous_source: Option<((u32, u64), u32)>,
+    previous_source: Option<(StreamKey, u32)>,
     pub records: Vec<Record>,
     /// The messages of the records that may be quoted.
     pub quotes: BTreeMap<LineLocation, Quote>,
@@ -84,7 +99,7 @@ pub(crate) struct Collector {
     /// The latest cluster id of each member id.
     pub clusters: BTreeMap<u64, u64>,
     /// Every line in which a member first logs a cluster id, or logs a different one than before.
-    pub cluster_joins: Vec<(Time, u64, u64)>,
+    pub cluster_joins: Vec<ClusterJoin>,
     /// The peer URL of each member id.
     pub addresses: BTreeMap<u64, Box<[u8]>>,
     /// The member name of each peer URL, from `--initial-cluster`.
@@ -154,7 +169,10 @@ impl Collector {
 
     /// Returns the index of the source for a stream of the current file, creating it if necessary.
     fn source_index(&mut self, stream: u64) -> u32 {
-        let key = (self.location.file, stream);
+        let key = StreamKey {
+            file: self.location.file,
+            stream,
+        };
         if let Some((_, source)) = self
             .previous_source
             .filter(|(previous, _)| *previous == key)
@@ -243,7 +261,11 @@ impl Collector {
     /// Records that the member `id` belongs to `cluster` from this time on.
     fn record_cluster(&mut self, at: Time, id: u64, cluster: u64) {
         if self.clusters.insert(id, cluster) != Some(cluster) {
-            self.cluster_joins.push((at, id, cluster));
+            self.cluster_joins.push(ClusterJoin {
+                at,
+                member_id: id,
+                cluster,
+            });
         }
     }
 
@@ -260,7 +282,10 @@ impl Collector {
 
     /// Returns the author of a source's current line if the line itself names no member.
     fn current_author(&self, source: u32) -> Author {
-        Author::Block(source, self.last_block(source))
+        Author::Block {
+            source,
+            block: self.last_block(source),
+        }
     }
 
     fn last_block(&self, source: u32) -> u32 {
@@ -274,12 +299,18 @@ impl Collector {
             self.names.push(name.into());
             self.names.len() - 1
         });
-        Author::Named(source, self.last_block(source), index as u32)
+        Author::Named {
+            source,
+            block: self.last_block(source),
+            name: index as u32,
+        }
     }
 
     fn current_block(&mut self, source: u32) -> &mut Block {
         let blocks = &mut self.sources[source as usize].blocks;
-        blocks.last_mut().expect("a source begins with a block")
+        blocks
+            .last_mut()
+            .expect("every source has at least one block")
     }
 
     /// Records that the source's current line is from the member `id`. A new id begins a block, and

@@ -97,7 +97,13 @@ impl Unwrapper<'_> {
         let text = crash
             .or(flag.map(|_| prefix.rest))
             .filter(|_| !prefix.foreign)?;
-        (self.on_message)(&Message::bare(text, true), context);
+        (self.on_message)(
+            &Message {
+                fatal: true,
+                ..Message::bare(text)
+            },
+            context,
+        );
         Some(LineOrigin::Other)
     }
 
@@ -124,7 +130,13 @@ impl Unwrapper<'_> {
     fn classify_unknown(&mut self, line: &[u8], prefix: &Prefix, context: &Context) -> LineOrigin {
         if prefix.is_kernel && memmem::find(line, b"(etcd)").is_some() {
             let fatal = memmem::find(line, b"Killed process").is_some();
-            (self.on_message)(&Message::bare(b"out of memory", fatal), context);
+            (self.on_message)(
+                &Message {
+                    fatal,
+                    ..Message::bare(b"out of memory")
+                },
+                context,
+            );
             return LineOrigin::Other;
         }
         if prefix.is_etcd && !prefix.foreign {

@@ -89,7 +89,12 @@ pub enum EventKind {
     /// A process started.
     ProcessStarted,
     /// The member's Raft node started with the state that it recovered from disk.
-    RaftStarted { term: u64, last: LogEnd },
+    RaftStarted {
+        /// The recovered term.
+        term: u64,
+        /// The end of the recovered log.
+        last: LogEnd,
+    },
     /// The process was asked to stop.
     StopRequested,
     /// The process exited without being asked to.
@@ -97,82 +102,173 @@ pub enum EventKind {
     /// The member switched to a configuration with these voters.
     Voters(Box<[u64]>),
     /// The member started an election.
-    ElectionStarted { term: u64, times: u32 },
+    ElectionStarted {
+        /// The member's term before the election.
+        term: u64,
+        /// The number of elections that this event represents; more than 1 only after pruning.
+        times: u32,
+    },
     /// The member changed its role.
-    RoleChanged { role: Role, term: u64 },
+    RoleChanged {
+        /// The new role.
+        role: Role,
+        /// The term in which the member has this role.
+        term: u64,
+    },
     /// The member sent a vote request.
     VoteRequested {
+        /// The voter.
         to: u64,
+        /// The term in the log line.
         term: u64,
+        /// The end of the candidate's log.
         last: LogEnd,
+        /// Whether the request is for a pre-vote.
         pre: bool,
     },
     /// The member handled a vote request.
     VoteAnswered {
+        /// The candidate.
         to: u64,
+        /// The voter's term.
         term: u64,
+        /// The end of the voter's log.
         last: LogEnd,
+        /// Whether the request is for a pre-vote.
         pre: bool,
+        /// How the voter reacted.
         answer: VoteOutcome,
     },
     /// The member, as a candidate, received a response to its vote request.
     AnswerReceived {
+        /// The voter.
         from: u64,
+        /// The candidate's term.
         term: u64,
+        /// Whether the response is to a pre-vote request.
         pre: bool,
+        /// Whether the vote was granted.
         granted: bool,
     },
     /// The member received a message with a higher term than its own.
     HigherTerm {
+        /// The member's term before the message.
         own: u64,
+        /// The sender.
         from: u64,
+        /// The term of the message.
         term: u64,
+        /// Whether only a leader sends this type of message.
         from_leader: bool,
     },
     /// The member's leader changed, or the member lost its leader.
     LeaderChanged {
+        /// The new leader, or `None` if the member lost its leader.
         leader: Option<u64>,
+        /// The previous leader, or `None` if the member had no leader.
         previous: Option<u64>,
+        /// The member's term after the change.
         term: u64,
     },
     /// The leader stepped down because it had not heard from a quorum for an election timeout.
     SteppedDown,
     /// The leader started a leadership transfer.
-    HandOverStarted { to: u64 },
+    HandOverStarted {
+        /// The target of the transfer.
+        to: u64,
+    },
     /// The leader told this member to start an election at once (`MsgTimeoutNow`).
-    TimeoutNow { from: u64, term: u64 },
+    TimeoutNow {
+        /// The leader.
+        from: u64,
+        /// The term before the election.
+        term: u64,
+    },
     /// A leadership transfer failed.
     HandOverFailed,
     /// The member truncated its log because it conflicted with the leader's log.
-    Truncated { index: u64 },
+    Truncated {
+        /// The first index that was discarded.
+        index: u64,
+    },
     /// The member restored a snapshot.
-    SnapshotRestored { index: u64 },
+    SnapshotRestored {
+        /// The last index that the snapshot covers.
+        index: u64,
+    },
     /// The member started to send a snapshot.
-    SnapshotStarted { to: u64, bytes: u64 },
+    SnapshotStarted {
+        /// The receiver.
+        to: u64,
+        /// The size of the snapshot, or 0 if it was not logged.
+        bytes: u64,
+    },
     /// The leader sent a heartbeat late.
-    LateHeartbeat { to: u64, silence: i64 },
+    LateHeartbeat {
+        /// The receiver, or 0 if it was not logged.
+        to: u64,
+        /// The time since the previous heartbeat.
+        silence: i64,
+    },
     /// A WAL sync was slow.
-    SlowSync { took: i64 },
+    SlowSync {
+        /// The duration of the sync.
+        took: i64,
+    },
     /// A client request was slow.
-    SlowRequest { took: i64 },
+    SlowRequest {
+        /// The duration of the request.
+        took: i64,
+    },
     /// The incoming stream from a peer broke.
-    StreamLost { peer: u64, error: ConnectionError },
+    StreamLost {
+        /// The sender of the stream.
+        peer: u64,
+        /// Why the stream broke.
+        error: ConnectionError,
+    },
     /// A peer is unreachable.
-    PeerUnreachable { peer: u64, error: ConnectionError },
+    PeerUnreachable {
+        /// The peer, or 0 if it was not logged.
+        peer: u64,
+        /// Why the connection failed.
+        error: ConnectionError,
+    },
     /// A peer became reachable, again or for the first time.
-    PeerReachable { peer: u64 },
+    PeerReachable {
+        /// The peer that is now connected.
+        peer: u64,
+    },
     /// A request was exchanged with a member of a different cluster.
-    ClusterMismatch { peer: u64, cluster: u64, own: u64 },
+    ClusterMismatch {
+        /// The other member, or 0 if it was not logged.
+        peer: u64,
+        /// The other member's cluster id.
+        cluster: u64,
+        /// This member's cluster id.
+        own: u64,
+    },
     /// Another member was removed from the cluster.
-    PeerRemoved { peer: u64 },
+    PeerRemoved {
+        /// The member that was removed.
+        peer: u64,
+    },
     /// This member was removed from the cluster and is exiting.
     Removed,
     /// The database has reached its quota, so writes are rejected.
     NoSpace,
     /// The member's clock differs from a peer's.
-    ClockDrift { peer: u64, drift: i64 },
+    ClockDrift {
+        /// The peer with the different clock.
+        peer: u64,
+        /// The size of the difference.
+        drift: i64,
+    },
     /// The member's database was defragmented.
-    Defragmented { took: i64 },
+    Defragmented {
+        /// The duration of the defragmentation.
+        took: i64,
+    },
     /// The line shows only that the process is alive.
     Alive,
 }

@@ -3,6 +3,9 @@ use crate::collector::{Author, Collector, Record};
 use crate::event::EventKind;
 use crate::time::{SECOND, Time};
 
+/// How close to a turning point a record must be to survive each successive pass.
+const KEEP_DISTANCES: [i64; 3] = [60 * SECOND, 5 * SECOND, 0];
+
 /// The number of records that triggers pruning. Each takes about 100 bytes.
 const MAX_RECORDS: usize = 1 << 20;
 
@@ -16,7 +19,7 @@ pub(crate) fn prune(collector: &mut Collector) {
 /// Drops records until at most `max` remain.
 fn reduce_to(collector: &mut Collector, max: usize) {
     let before = collector.records.len();
-    for distance in [60 * SECOND, 5 * SECOND, 0] {
+    for distance in KEEP_DISTANCES {
         drop_distant_records(&mut collector.records, distance);
         if collector.records.len() <= max {
             break;

@@ -7,9 +7,10 @@ impl Analysis {
     /// Returns a scenario script that reproduces the finding with the cluster's size and timeouts,
     /// clamped to what the simulator supports. Returns `None` if the simulator cannot reproduce it.
     pub fn scenario(&self, finding: &Finding) -> Option<String> {
+        let (election_timeout, heartbeat_interval) = self.timers;
         let voters = self.cluster_members().count().clamp(3, 9);
-        let tick = (self.timers.1 / MS).clamp(10, 1_000);
-        let election = (self.timers.0 / MS / tick).clamp(2, 50);
+        let tick = (heartbeat_interval / MS).clamp(10, 1_000);
+        let election = (election_timeout / MS / tick).clamp(2, 50);
         let header = format!(
             "cluster nodes={voters} tick={tick}ms election={election} checkquorum=true prevote={} clock=off\n",
             self.pre_vote
@@ -21,7 +22,8 @@ impl Analysis {
         let majority = voters / 2 + 1;
         let crash = |node| format!("crash {node}\n");
         let crashes: String = (majority..=voters).map(crash).collect();
-        let timeout_seconds = 60 * tick * election / 10 / 100 + 60;
+        // Wait for up to 60 election timeouts plus a minute.
+        let timeout_seconds = 60 * tick * election / 1_000 + 60;
         let body = match finding.kind {
             FindingKind::StoodStill => format!("pause 1\nrun until {another_node_leads} max={timeout_seconds}s\nresume 1\nrun 3s\n"),
             // etcd's heartbeats wait for earlier writes but the simulator's do not, so also pause

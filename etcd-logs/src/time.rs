@@ -64,14 +64,6 @@ pub(crate) struct Timestamp {
 }
 
 impl Timestamp {
-    fn new(micros: i64, has_zone: bool, subsecond: bool) -> Self {
-        Self {
-            at: Time(micros),
-            has_zone,
-            subsecond,
-        }
-    }
-
     /// Chooses between the timestamps of two nested envelopes. Prefers the one with a time zone,
     /// then the one with a fraction of a second, then the inner one.
     pub fn most_precise(outer: Option<Self>, inner: Self) -> Self {
@@ -144,14 +136,35 @@ fn parse_date_and_time(text: &[u8]) -> Option<(Timestamp, usize)> {
     if !has_separators || !(1..=12).contains(&month) || !(1..=31).contains(&day) {
         return None;
     }
-    let (in_day, subsecond, clock_end) = parse_time_of_day(text, 11)?;
+    let TimeOfDay {
+        micros: in_day,
+        subsecond,
+        end: clock_end,
+    } = parse_time_of_day(text, 11)?;
     let (offset, end) = parse_utc_offset(text, clock_end);
     let at = start_of_day(year, month, day) + in_day - offset.unwrap_or(0);
-    Some((Timestamp::new(at, offset.is_some(), subsecond), end))
+    Some((
+        Timestamp {
+            at: Time(at),
+            has_zone: offset.is_some(),
+            subsecond,
+        },
+        end,
+    ))
+}
+
+/// A parsed time of day.
+struct TimeOfDay {
+    /// The microseconds since midnight.
+    micros: i64,
+    /// Whether the text included a fraction of a second.
+    subsecond: bool,
+    /// The offset after the parsed text.
+    end: usize,
 }
 
 /// Parses `14:57:04` at offset `at`, with an optional fraction.
-fn parse_time_of_day(text: &[u8], at: usize) -> Option<(i64, bool, usize)> {
+fn parse_time_of_day(text: &[u8], at: usize) -> Option<TimeOfDay> {
     let (hours, minutes) = (parse_digits(text, at, 2)?, parse_digits(text, at + 3, 2)?);
     let seconds = parse_digits(text, at + 6, 2)?;
     let has_separators = is_one_of(text, at + 2, b":") && is_one_of(text, at + 5, b":");
@@ -161,9 +174,17 @@ fn parse_time_of_day(text: &[u8], at: usize) -> Option<(i64, bool, usize)> {
     let whole = (hours * 3_600 + minutes * 60 + seconds) * SECOND;
     if is_one_of(text, at + 8, b".,") && parse_digits(text, at + 9, 1).is_some() {
         let (micros, end) = parse_fraction(text, at + 9);
-        return Some((whole + micros, true, end));
+        return Some(TimeOfDay {
+            micros: whole + micros,
+            subsecond: true,
+            end,
+        });
     }
-    Some((whole, false, at + 8))
+    Some(TimeOfDay {
+        micros: whole,
+        subsecond: false,
+        end: at + 8,
+    })
 }
 
 /// Parses the digits after a decimal point. Returns the microseconds and the offset after the
@@ -211,17 +232,23 @@ fn parse_unix_time(text: &[u8]) -> Option<(Timestamp, usize)> {
         .take_while(|byte| byte.is_ascii_digit())
         .count();
     let whole = parse_digits(text, 0, length)?;
-    let timestamp = |at, subsecond| Timestamp::new(at, true, subsecond);
-    match length {
+    let (micros, end) = match length {
         10 if is_one_of(text, length, b".") => {
-            let (micros, end) = parse_fraction(text, length + 1);
-            Some((timestamp(whole * SECOND + micros, true), end))
+            let (fraction, end) = parse_fraction(text, length + 1);
+            (whole * SECOND + fraction, end)
         }
-        10 => Some((timestamp(whole * SECOND, false), length)),
-        13 => Some((timestamp(whole * MS, true), length)),
-        16 => Some((timestamp(whole, true), length)),
-        _ => None,
-    }
+        10 => (whole * SECOND, length),
+        13 => (whole * MS, length),
+        16 => (whole, length),
+        _ => return None,
+    };
+    // Ten digits are whole seconds, so anything longer is more precise.
+    let timestamp = Timestamp {
+        at: Time(micros),
+        has_zone: true,
+        subsecond: end > 10,
+    };
+    Some((timestamp, end))
 }
 
 /// Parses `Dec 17 14:34:47` as syslog and journald write it. The month can be in the system's
@@ -239,7 +266,11 @@ fn parse_date_without_year(text: &[u8], modified: Time) -> Option<(Timestamp, us
     if !is_one_of(rest, 2, b" ") || !(1..=31).contains(&day) {
         return None;
     }
-    let (in_day, subsecond, end) = parse_time_of_day(rest, 3)?;
+    let TimeOfDay {
+        micros: in_day,
+        subsecond,
+        end,
+    } = parse_time_of_day(rest, 3)?;
     let (year, latest_month, _) = modified.date();
     let number = name.iter().take_while(|byte| byte.is_ascii_digit()).count();
     let month = parse_digits(name, 0, number).filter(|month| (1..=12).contains(month));
@@ -254,10 +285,18 @@ fn parse_date_without_year(text: &[u8], modified: Time) -> Option<(Timestamp, us
     };
     let fits = latest <= modified.plus(DAY).0;
     let at = if fits { latest } else { before };
-    Some((Timestamp::new(at, false, subsecond), space + 1 + end))
+    Some((
+        Timestamp {
+            at: Time(at),
+            has_zone: false,
+            subsecond,
+        },
+        space + 1 + end,
+    ))
 }
 
-/// Parses a duration as Go prints it (`3.895698766s`, `1m4.5s`, `100ms`), or a plain number of seconds. Returns microseconds.
+/// Parses a duration as Go prints it (`3.895698766s`, `1m4.5s`, `100ms`), or a plain number of
+/// seconds. Returns microseconds.
 pub(crate) fn parse_go_duration(text: &[u8]) -> Option<i64> {
     let mut rest = text;
     let mut total = 0.0;
@@ -338,7 +377,9 @@ mod tests {
     #[test]
     fn reads_unix_time_in_fields() {
         for text in ["1772600767.891234", "1772600767891", "1772600767891234"] {
-            let at = field_timestamp(text.as_bytes()).expect("a timestamp").at;
+            let at = field_timestamp(text.as_bytes())
+                .expect("the text should parse")
+                .at;
             assert_eq!(at.to_string(), "2026-03-04T05:06:07.891Z", "{text}");
         }
     }

@@ -6,7 +6,7 @@ use proptest::prelude::*;
 use proptest::sample::Index;
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
-use support::{read, recording, texts};
+use support::{MODIFIED, read, recording, texts};
 
 const NAMES: [&str; 3] = ["paused", "killed-5-old", "removed"];
 
@@ -98,7 +98,7 @@ proptest! {
             apply(&mut lines, edit);
         }
         let mut reader = Reader::default();
-        reader.open("all.log", Some(1_797_620_000_000));
+        reader.open("all.log", Some(MODIFIED));
         for chunk in lines.join(&b'\n').chunks(chunk_size) {
             reader.push(chunk);
         }

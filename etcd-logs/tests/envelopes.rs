@@ -158,7 +158,7 @@ fn reads_every_line_format() {
             }
         }),
         ("two in one line", |line, _| format!("{line}{line}")),
-        ("torn and whole", |line, _| {
+        ("truncated, then complete", |line, _| {
             format!("{}{line}", &line[..line.len() / 3])
         }),
     ];

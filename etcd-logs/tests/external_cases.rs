@@ -15,7 +15,7 @@ fn external_directory(name: &str) -> Option<PathBuf> {
     if !directory.is_dir() {
         let _ = writeln!(
             std::io::stderr(),
-            "left out: no shared {name} beside the project"
+            "skipped: shared/{name} does not exist next to the repository"
         );
         return None;
     }
@@ -135,13 +135,15 @@ fn reports_the_true_cause_of_each_case() {
 
 /// Returns the words of the (possibly nested) array under `key` in `expected.json`.
 fn json_list(text: &str, key: &str) -> Vec<String> {
-    let start = text.find(&format!("\"{key}\"")).expect("the key is there");
+    let start = text
+        .find(&format!("\"{key}\""))
+        .expect("the key should exist");
     let mut depth = 0;
     let length = text[start..].find(|character| {
         depth += i32::from(character == '[') - i32::from(character == ']');
         character == ']' && depth == 0
     });
-    let list = &text[start..start + length.expect("the list ends")];
+    let list = &text[start..start + length.expect("the array should be closed")];
     let phrases =
         list.split(|character: char| !character.is_ascii_alphanumeric() && character != '-');
     phrases

@@ -23,12 +23,16 @@ impl Cluster {
     fn start() -> Self {
         let directory = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("live");
         let _ = fs::remove_dir_all(&directory);
-        fs::create_dir_all(directory.join("logs")).expect("a folder can be made");
+        fs::create_dir_all(directory.join("logs")).expect("the log directory should be creatable");
         // Hold all listeners at once so that the ports are distinct.
         let free: Vec<_> = (0..6)
-            .map(|_| TcpListener::bind("127.0.0.1:0").expect("a free port"))
+            .map(|_| TcpListener::bind("127.0.0.1:0").expect("a loopback port should be free"))
             .collect();
-        let port = |free: &TcpListener| free.local_addr().expect("an address").port();
+        let port = |free: &TcpListener| {
+            free.local_addr()
+                .expect("a listener should have an address")
+                .port()
+        };
         let ports: Vec<u16> = free.iter().map(port).collect();
         drop(free);
         let member = |index: usize| format!("m{}=http://127.0.0.1:{}", index + 1, ports[index]);
@@ -67,17 +71,19 @@ impl Cluster {
             ])
             .args(["--initial-cluster", &self.members])
             .stdout(Stdio::null())
-            .stderr(log.expect("a log can be written"))
+            .stderr(log.expect("the log file should be writable"))
             .spawn();
-        self.processes[index] = Some(process.expect("etcd starts"));
+        self.processes[index] = Some(process.expect("etcd should start"));
     }
 
     fn signal(&self, index: usize, signal: &str) {
-        let process = self.processes[index].as_ref().expect("it runs");
+        let process = self.processes[index]
+            .as_ref()
+            .expect("the member should be running");
         let sent = Command::new("kill")
             .args([signal, &process.id().to_string()])
             .status();
-        assert!(sent.expect("kill runs").success());
+        assert!(sent.expect("`kill` should run").success());
     }
 
     fn analysis(&self) -> Analysis {
@@ -95,7 +101,9 @@ impl Cluster {
                 .filter(|leadership| leadership.term > term)
             {
                 let name = analysis.members[leadership.leader].label();
-                let number = name[1..].parse::<usize>().expect("a name such as m1");
+                let number = name[1..]
+                    .parse::<usize>()
+                    .expect("the name should look like m1");
                 return (number - 1, leadership.term);
             }
             assert!(
@@ -125,10 +133,7 @@ fn diagnoses_faults_injected_into_a_real_cluster() {
         .status();
     if installed.is_err() {
         // Avoid `eprintln`, whose output is shown only when a test fails.
-        let _ = writeln!(
-            io::stderr(),
-            "left out: no etcd is installed to be broken and read"
-        );
+        let _ = writeln!(io::stderr(), "skipped: etcd is not installed");
         return;
     }
     let mut cluster = Cluster::start();
@@ -137,7 +142,7 @@ fn diagnoses_faults_injected_into_a_real_cluster() {
     cluster.signal(killed, "-KILL");
     let (paused, term) = cluster.wait_for_leader_after(term);
     if let Some(mut process) = cluster.processes[killed].take() {
-        process.wait().expect("it ended");
+        process.wait().expect("the process should exit");
     }
     cluster.start_member(killed);
     sleep(Duration::from_secs(2));
@@ -148,7 +153,7 @@ fn diagnoses_faults_injected_into_a_real_cluster() {
     sleep(Duration::from_secs(1));
     (0..3).for_each(|index| cluster.signal(index, "-TERM"));
     for process in cluster.processes.iter_mut().flatten() {
-        process.wait().expect("it ended");
+        process.wait().expect("the process should exit");
     }
     let analysis = cluster.analysis();
     let has_gap = |kind: FindingKind, index: usize| {

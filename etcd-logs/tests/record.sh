@@ -1,16 +1,17 @@
 #!/usr/bin/env bash
-# Records the logs of a real etcd cluster while something breaks.
-#   sudo etcd-logs/tests/record.sh OUT STORY...
-# Writes a folder below OUT for each story, with a file for each member. Needs root, etcd-server, etcd-client, iproute2, curl,
-# iptables and, for slow disks, strace. Each member is a process in its own network namespace; a story takes about twenty seconds.
+# Records the logs of a real etcd cluster while a fault is injected.
+#   sudo etcd-logs/tests/record.sh OUT SCENARIO...
+# Writes one directory per scenario under OUT, with one log per member. Requires root, etcd-server,
+# etcd-client, iproute2, curl, iptables and, for slow disks, strace. Each member runs in its own
+# network namespace. A scenario takes about twenty seconds.
 # MEMBERS, FLAGS and NET (10.78.NET.0/24) can be set in the environment.
 set -u
 OUT=$(realpath -m "$1"); shift
 MEMBERS=${MEMBERS:-3} FLAGS=${FLAGS:---logger=zap} NET=${NET:-0}
 declare -A PID
 
-# --- steps of a story ------------------------------------------------------------------------------------------------
-start() { # N [flags]: the process of member N starts, or starts again
+# --- building blocks ------------------------------------------------------------------------------
+start() { # N [flags]: starts or restarts member N
   local n=$1; shift
   [ -e "/run/netns/$BR-$n" ] || machine "$n"
   ip netns exec "$BR-$n" etcd --name "m$n" --data-dir "$BASE/m$n" --log-outputs=stderr \
@@ -23,19 +24,19 @@ start() { # N [flags]: the process of member N starts, or starts again
 end() { kill "-$2" "${PID[$1]}" 2>/dev/null; wait "${PID[$1]}" 2>/dev/null; unset "PID[$1]"; } # N TERM|KILL
 pause() { kill -STOP "${PID[$1]}"; sleep "$2"; kill -CONT "${PID[$1]}"; }                      # N SECONDS
 cut_off() { ip link set "$BR-v$1" down; sleep "$2"; ip link set "$BR-v$1" up; }               # N SECONDS
-mute() { # N SECONDS: it receives, but what it sends goes to machines that do not exist
+mute() { # N SECONDS: drops all outgoing packets of member N, but not incoming ones
   local i; for i in $(seq "$MEMBERS"); do ip -n "$BR-$1" neigh replace "$IP.$i" lladdr 02:00:00:00:00:99 dev eth0 nud permanent; done
   sleep "$2"; ip -n "$BR-$1" neigh flush dev eth0 nud permanent
 }
-slow_disk() { # N SECONDS: each sync takes that long
+slow_disk() { # N SECONDS: delays each sync of member N by SECONDS
   timeout "$2" strace -f -qq -o /dev/null -e trace=fdatasync -e "inject=fdatasync:delay_enter=$2000000" -p "${PID[$1]}" &
   local tracer=$!; sleep 0.3; put 3; wait $tracer
 }
-fill() { dd if=/dev/zero of="$BASE/m$1/other" bs=1M; } # N: its disk is full
-drop() { ip netns exec "$BR-$1" iptables "$2" INPUT "${@:3}" -j DROP; } # N -A|-D [CONDITIONS]: what it does not hear (any more)
+fill() { dd if=/dev/zero of="$BASE/m$1/other" bs=1M; } # N: fills the disk of member N
+drop() { ip netns exec "$BR-$1" iptables "$2" INPUT "${@:3}" -j DROP; } # N -A|-D [CONDITIONS]: adds or deletes a rule that drops packets to N
 part() { for a in $1; do for b in $2; do drop "$a" "$3" -s "$IP.$b"; drop "$b" "$3" -s "$IP.$a"; done; done; } # MEMBERS MEMBERS -A|-D
 ctl() { ETCDCTL_API=3 timeout 9 etcdctl --endpoints "$(ends)" --command-timeout 6s "$@"; }
-put() { # COUNT: the number of writes, one after the other
+put() { # COUNT: performs COUNT sequential writes
   local url; url="http://$IP.$(leader):2379/v3/kv/put"
   for i in $(seq "$1"); do printf 'next\nurl="%s"\noutput=/dev/null\ndata="{\\"key\\":\\"a%03d\\",\\"value\\":\\"eA==\\"}"\n' "$url" $((i % 1000)); done |
     curl -s -m 9 -K - >/dev/null
@@ -45,7 +46,7 @@ id() { status "$1" | cut -d, -f2 | tr -d ' '; }
 leader() { for i in "${!PID[@]}"; do case "$(status "$i")" in *"B, true,"*) echo "$i"; return;; esac; done; }
 next() { echo $(( $1 % MEMBERS + 1 )); }
 
-# --- the stories ---------------------------------------------------------------------------------------------------------
+# --- scenarios ------------------------------------------------------------------------------------
 killed() { l=$(leader); end "$l" KILL; sleep 3; start "$l"; sleep 3; }
 paused() { l=$(leader); pause "$l" 4; sleep 2; pause "$(next "$l")" 3; sleep 2; }
 slow-disk() { l=$(leader); slow_disk "$l" 3; sleep 3; }
@@ -62,7 +63,7 @@ alone() { for i in $(seq 2 "$MEMBERS"); do end "$i" KILL; rm -f "$DIR/m$i.log"; 
 damaged() { f=$(next "$(leader)"); end "$f" TERM; cp -r "$BASE/m$f" "$BASE/old"; start "$f"; sleep 2; put 20
   end "$f" KILL; rm -rf "$BASE/m$f"; mv "$BASE/old" "$BASE/m$f"; start "$f"; sleep 4; }
 stopped-all() { for i in "${!PID[@]}"; do end "$i" KILL & done; wait; PID=(); sleep 2; for i in $(seq "$MEMBERS"); do start "$i"; done; sleep 3; }
-# The following recordings hold only the relevant lines, and some of them nothing of the orderly end.
+# The following recordings keep only the relevant lines, and some omit the final shutdown.
 cut-in-two() { l=$(leader); f=$(next "$l"); rest=$(seq "$MEMBERS" | grep -v -e "$l" -e "$f"); part "$l $f" "$rest" -A; sleep 15; part "$l $f" "$rest" -D; sleep 6; } # MEMBERS=5
 woke-up-late() { for seconds in 0.8 3 30; do pause "$(leader)" $seconds; sleep 4; done; }
 pre-vote() { l=$(leader); cut_off "$l" 9; sleep 5; cut_off "$(next "$(leader)")" 8; sleep 4; } # FLAGS="--logger=zap --pre-vote"
@@ -86,9 +87,9 @@ unequal-members() { ctl member add m4 --peer-urls="http://$IP.4:2380"; for _ in 
 one-link() { l=$(leader); f=$(next "$l"); part "$l" "$f" -A; sleep 12; part "$l" "$f" -D; sleep 6; }
 deaf-leader() { l=$(leader); drop "$l" -A; sleep 12; drop "$l" -D; sleep 6; }
 flapping() { l=$(leader); for _ in 1 2 3 4; do cut_off "$l" 2; sleep 3; done; sleep 3; }
-expired() { sleep 12; for i in 1 2 3; do end "$i" TERM; sleep 1; start "$i"; sleep 2; done; sleep 12; } # peers use certificates that end after 14 s
+expired() { sleep 12; for i in 1 2 3; do end "$i" TERM; sleep 1; start "$i"; sleep 2; done; sleep 12; } # peers use certificates that expire after 14 s
 
-# --- one recording -------------------------------------------------------------------------------------------------------
+# --- one recording --------------------------------------------------------------------------------
 machine() {
   ip netns add "$BR-$1"; ip link add "$BR-v$1" type veth peer name eth0 netns "$BR-$1"; ip link set "$BR-v$1" master "$BR" up
   ip -n "$BR-$1" addr add "$IP.$1/24" dev eth0; ip -n "$BR-$1" link set eth0 up; ip -n "$BR-$1" link set lo up
@@ -111,4 +112,4 @@ record() {
   for i in "${!PID[@]}"; do wait "${PID[$i]}" 2>/dev/null; done
   PID=(); clean; sed -i "s#$BASE/m[0-9]*#/var/lib/etcd#g" "$DIR"/*.log; wc -l "$DIR"/*.log | tail -1
 }
-for story in "$@"; do echo "$story"; record "$story"; done
+for scenario in "$@"; do echo "$scenario"; record "$scenario"; done

@@ -1,5 +1,5 @@
 //! Helpers that read recordings and summarize their analysis.
-#![allow(dead_code, reason = "not every test uses all of it")]
+#![allow(dead_code, reason = "each test binary uses only some of the helpers")]
 use etcd_logs::{Analysis, Finding, FindingKind, Gap, Reader};
 use flate2::read::GzDecoder;
 use std::fmt::Write;
@@ -8,9 +8,13 @@ use std::path::{Path, PathBuf};
 
 const RECORDINGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/recordings");
 
+/// The modification time given to every file, in milliseconds since 1970.
+pub const MODIFIED: i64 = 1_797_620_000_000;
+
+/// Returns the matching paths in a directory, sorted by name.
 fn entries(directory: &Path, is_wanted: fn(&Path) -> bool) -> Vec<PathBuf> {
     let entries = fs::read_dir(directory)
-        .expect("the folder exists")
+        .expect("the directory should exist")
         .flatten();
     let mut paths: Vec<PathBuf> = entries.map(|entry| entry.path()).collect();
     paths.retain(|path| is_wanted(path));
@@ -31,8 +35,11 @@ pub fn directories(directory: &Path) -> Vec<PathBuf> {
 /// Reads the files in order, each in a single chunk.
 pub fn read(files: &[PathBuf]) -> Reader {
     read_named(files.iter().map(|file| {
-        let name = file.file_name().expect("a file").to_string_lossy();
-        (name, fs::read(file).expect("the file can be read"))
+        let name = file
+            .file_name()
+            .expect("the path should name a file")
+            .to_string_lossy();
+        (name, fs::read(file).expect("the file should be readable"))
     }))
 }
 
@@ -40,7 +47,7 @@ pub fn read(files: &[PathBuf]) -> Reader {
 pub fn read_named(files: impl IntoIterator<Item = (impl AsRef<str>, impl AsRef<[u8]>)>) -> Reader {
     let mut reader = Reader::default();
     for (name, content) in files {
-        reader.open(name.as_ref(), Some(1_797_620_000_000));
+        reader.open(name.as_ref(), Some(MODIFIED));
         reader.push(content.as_ref());
     }
     reader.close();
@@ -52,7 +59,7 @@ pub fn texts(files: &[PathBuf]) -> Vec<String> {
     let text = |file| std::io::read_to_string(GzDecoder::new(fs::File::open(file)?));
     files
         .iter()
-        .map(|file| text(file).expect("it is packed text"))
+        .map(|file| text(file).expect("the file should be gzipped UTF-8"))
         .collect()
 }
 

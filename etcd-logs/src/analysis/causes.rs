@@ -11,6 +11,15 @@ use crate::finding::{Certainty, Finding, FindingKind, Value};
 use crate::placeholder::Placeholder;
 use crate::time::{MS, SECOND, Time};
 
+/// Process exits within this time of each other count as one shutdown.
+const SHUTDOWN_WINDOW: i64 = 10 * SECOND;
+
+/// How long before an election a transfer or a certificate error can be related to it.
+const EVIDENCE_WINDOW: i64 = 10 * SECOND;
+
+/// The length given to a gap if no line shows when it began.
+const ASSUMED_GAP: i64 = 100 * MS;
+
 impl<'s> LeaderLoss<'s> {
     /// Returns why the leader was lost, or `None` if it is still the leader when the logs end. The
     /// first check that matches wins, so their order matters.
@@ -23,6 +32,7 @@ impl<'s> LeaderLoss<'s> {
             .or_else(|| self.check_all_stopped())
             .or_else(|| self.check_transfer())
             .or_else(|| self.check_removed())
+            // The remaining checks need to know which member wrote each line.
             .or_else(|| {
                 self.history
                     .mixed_files
@@ -107,7 +117,7 @@ impl<'s> LeaderLoss<'s> {
         for voter in voters {
             let processes = self.history.processes[voter].iter();
             let is_recent = |process: &&Process| {
-                let earliest = self.leadership.from.plus(-10 * SECOND);
+                let earliest = self.leadership.from.plus(-SHUTDOWN_WINDOW);
                 process.exit != Exit::None
                     && process.until >= earliest
                     && process.until <= self.until
@@ -133,7 +143,7 @@ impl<'s> LeaderLoss<'s> {
             .find(|(_, process)| self.count_running(end(process).plus(1)) == 0)?;
         let (_, leader_exit) = exits.iter().rfind(|(member, _)| *member == self.leader())?;
         let distance = end(last).since(end(leader_exit));
-        if distance.abs() > 10 * SECOND || self.check_quorum_lost().is_some() {
+        if distance.abs() > SHUTDOWN_WINDOW || self.check_quorum_lost().is_some() {
             return None;
         }
         let leader_end = match leader_exit.until >= self.leadership.from {
@@ -143,10 +153,11 @@ impl<'s> LeaderLoss<'s> {
         let from = self
             .step_down()
             .map_or(leader_end, |event| event.at.min(leader_end));
-        let is_earlier = leader_exit.until.since(from) > 3 * self.history.election_timeout;
+        let is_earlier = leader_exit.until.since(from) > self.history.max_failover_time();
         if is_earlier && leader_exit.until >= self.leadership.from {
             return None;
         }
+        // Keep only the last exit of each member.
         let mut seen = Vec::new();
         let mut last_exits = exits.iter().rev().filter(|(member, _)| {
             let is_last = !seen.contains(member);
@@ -175,7 +186,7 @@ impl<'s> LeaderLoss<'s> {
     /// Checks whether the next leader was elected through a leadership transfer.
     fn check_transfer(&self) -> Option<Finding> {
         let next = self.next?;
-        let earliest = next.from.plus(-10 * SECOND).max(self.leadership.from);
+        let earliest = next.from.plus(-EVIDENCE_WINDOW).max(self.leadership.from);
         let id = self.leader_id();
         let timeout_now = self.history.member_events(next.leader, earliest, next.from).find(
             |event| matches!(event.kind, EventKind::TimeoutNow { from, term } if from == id && term == self.leadership.term),
@@ -186,7 +197,7 @@ impl<'s> LeaderLoss<'s> {
             .find(|event| event.kind == EventKind::HandOverStarted { to })
             .filter(|_| timeout_now.is_some() || !self.history.has_log(next.leader));
         let from = timeout_now.or(started)?.at;
-        if next.from.since(from) > 3 * self.history.election_timeout {
+        if next.from.since(from) > self.history.max_failover_time() {
             return None;
         }
         let was_stopping = self
@@ -219,8 +230,8 @@ impl<'s> LeaderLoss<'s> {
     /// timeouts or until the leader stepped down. Either the others had exited, or a newly added
     /// voter had not started yet.
     fn check_quorum_lost(&self) -> Option<Finding> {
-        let needed = |at: Time| self.history.voters(at).len() / 2 + 1;
-        let is_lost = |at: Time| (1..needed(at)).contains(&self.count_running(at));
+        let quorum_at = |at: Time| self.history.voters(at).len() / 2 + 1;
+        let lacks_quorum = |at: Time| (1..quorum_at(at)).contains(&self.count_running(at));
         let exits = self.recent_exits();
         let ended = exits.iter().map(|(_, process)| {
             let at = process.until.max(self.leadership.from).plus(1);
@@ -233,13 +244,15 @@ impl<'s> LeaderLoss<'s> {
         let changed = changes
             .filter(|event| matches!(event.kind, EventKind::Voters(_)))
             .map(|event| (event.at, event.place));
-        let mut candidates: Vec<_> = ended.chain(changed).collect();
-        candidates.sort_unstable();
-        let (from, line) = candidates.into_iter().find(|(at, _)| is_lost(*at))?;
+        let mut change_points: Vec<_> = ended.chain(changed).collect();
+        change_points.sort_unstable();
+        let (from, line) = change_points
+            .into_iter()
+            .find(|(at, _)| lacks_quorum(*at))?;
         let step_down = self.step_down().filter(|event| event.at >= from);
-        let threshold = 3 * self.history.election_timeout;
-        let is_lasting = self.until.since(from) >= threshold && is_lost(from.plus(threshold));
-        if !is_lasting && !step_down.is_some_and(|event| is_lost(event.at)) {
+        let threshold = self.history.max_failover_time();
+        let is_lasting = self.until.since(from) >= threshold && lacks_quorum(from.plus(threshold));
+        if !is_lasting && !step_down.is_some_and(|event| lacks_quorum(event.at)) {
             return None;
         }
         let voters = self.history.voters(from);
@@ -272,7 +285,7 @@ impl<'s> LeaderLoss<'s> {
             .with_member(*last)
             .with_value(running, Value::Count(self.count_running(from) as u64))
             .with_value(Placeholder::Voters, Value::Count(voters.len() as u64));
-        Some(cause.with_value(Placeholder::Quorum, Value::Count(needed(from) as u64)))
+        Some(cause.with_value(Placeholder::Quorum, Value::Count(quorum_at(from) as u64)))
     }
 
     /// Checks whether the leader's process exited before it stepped down or was replaced.
@@ -308,7 +321,7 @@ impl<'s> LeaderLoss<'s> {
         let from = cause.from;
         let rejection = find_certificate_error(self.history, from, self.until)?;
         let is_only_explanation = looks_disconnected
-            && (self.next.is_none() || rejection.from >= self.until.plus(-10 * SECOND));
+            && (self.next.is_none() || rejection.from >= self.until.plus(-EVIDENCE_WINDOW));
         is_only_explanation.then_some(Finding { from, ..rejection })
     }
 
@@ -316,7 +329,7 @@ impl<'s> LeaderLoss<'s> {
     fn unknown_cause(&self) -> Finding {
         let from = match self.first_election {
             Some(event) => event.at.plus(-self.history.election_timeout),
-            None => self.until.plus(-100 * MS),
+            None => self.until.plus(-ASSUMED_GAP),
         };
         let mut lines = event_locations(&[self.first_election]);
         lines.extend(self.next.map(|next| next.line));

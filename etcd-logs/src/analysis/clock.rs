@@ -1,35 +1,66 @@
 //! Estimates clock skew between members. A response cannot precede its request, so every vote
 //! bounds how far two clocks can differ.
 use super::roster::Roster;
-use crate::collector::Collector;
+use crate::collector::{Collector, Record};
 use crate::event::{EventKind, VoteOutcome};
 use crate::time::{MS, SECOND, Time};
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
 /// Clock differences up to this many microseconds are ignored.
-const TOLERANCE: (i64, i64) = (20 * MS, 1_100 * MS);
+const TOLERANCE: i64 = 20 * MS;
+
+/// Replaces [`TOLERANCE`] if some timestamps are in whole seconds.
+const COARSE_TOLERANCE: i64 = 1_100 * MS;
+
+/// How far a clock difference may be from a multiple of [`TIME_ZONE_STEP`] to indicate a time zone.
+const TIME_ZONE_TOLERANCE: u64 = 5 * SECOND as u64;
 
 /// Time zones differ by multiples of 15 minutes.
 const TIME_ZONE_STEP: i64 = 900 * SECOND;
 
 /// The bounds on how far the second member's clock is ahead of the first's, for each pair.
-type Bounds = BTreeMap<(usize, usize), (i64, i64)>;
+type Bounds = BTreeMap<(usize, usize), Interval>;
+
+/// A range of possible clock offsets. `i64::MIN` and `i64::MAX` mean that a side is unbounded.
+#[derive(Clone, Copy)]
+struct Interval {
+    min: i64,
+    max: i64,
+}
+
+/// Two groups of members, and how far the second group's clocks are ahead of the first's.
+struct GroupOffset {
+    first: usize,
+    second: usize,
+    difference: i64,
+}
+
+/// Identifies one vote request.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct VoteKey {
+    candidate: usize,
+    voter: usize,
+    term: u64,
+}
 
 /// Returns how far each member's clock is ahead of the median clock, in microseconds.
 pub(super) fn estimate_offsets(collector: &Collector, roster: &Roster) -> Vec<i64> {
     let bounds = collect_bounds(collector, roster);
     let tolerance = if collector.has_coarse_timestamps {
-        TOLERANCE.1
+        COARSE_TOLERANCE
     } else {
-        TOLERANCE.0
+        TOLERANCE
     };
     let count = roster.members.len();
     let mut offsets = vec![0_i64; count];
     // Each member starts in its own group. The clocks within a group are aligned with each other.
     let mut groups: Vec<usize> = (0..count).collect();
-    while let Some((first, second, difference)) =
-        most_certain_pair(&bounds, tolerance, &offsets, &groups)
+    while let Some(GroupOffset {
+        first,
+        second,
+        difference,
+    }) = most_certain_pair(&bounds, tolerance, &offsets, &groups)
     {
         for (clock, group) in offsets.iter_mut().zip(&mut groups) {
             if *group == second {
@@ -57,9 +88,9 @@ fn most_certain_pair(
     tolerance: i64,
     offsets: &[i64],
     groups: &[usize],
-) -> Option<(usize, usize, i64)> {
+) -> Option<GroupOffset> {
     let mut group_bounds = Bounds::new();
-    for (&(a, b), &(min, max)) in bounds {
+    for (&(a, b), &Interval { min, max }) in bounds {
         let shift = offsets[a] - offsets[b];
         let (min, max) = (
             min.saturating_add(if min == i64::MIN { 0 } else { shift }),
@@ -67,7 +98,7 @@ fn most_certain_pair(
         );
         narrow(&mut group_bounds, groups[a], groups[b], min, max);
     }
-    let uncertainty = |(min, max): (i64, i64)| {
+    let uncertainty = |Interval { min, max }| {
         let is_closed = min > i64::MIN && max < i64::MAX;
         let may_be_equal = min <= tolerance && max >= -tolerance;
         let width = max.saturating_sub(min);
@@ -79,10 +110,14 @@ fn most_certain_pair(
         };
         (rank, width)
     };
-    let (&(first, second), &(min, max)) = group_bounds
+    let (&(first, second), &Interval { min, max }) = group_bounds
         .iter()
         .min_by_key(|(_, bounds)| uncertainty(**bounds))?;
-    Some((first, second, likeliest_offset(min, max, tolerance)))
+    Some(GroupOffset {
+        first,
+        second,
+        difference: likeliest_offset(min, max, tolerance),
+    })
 }
 
 /// Tightens the bounds on how far the second clock is ahead of the first. Each pair is stored once,
@@ -98,8 +133,9 @@ fn narrow(bounds: &mut Bounds, first: usize, second: usize, min: i64, max: i64) 
         Ordering::Greater => ((second, first), negated(max), negated(min)),
         Ordering::Equal => return,
     };
-    let known = bounds.entry(pair).or_insert((i64::MIN, i64::MAX));
-    *known = (known.0.max(min), known.1.min(max));
+    let known = bounds.entry(pair).or_insert(Interval { min, max });
+    known.min = known.min.max(min);
+    known.max = known.max.min(max);
 }
 
 /// Returns the most likely offset within the bounds, which is zero if the clocks could be equal.
@@ -114,30 +150,41 @@ fn likeliest_offset(min: i64, max: i64, tolerance: i64) -> i64 {
     }
 }
 
-/// Derives the bounds for each pair of members from their votes, elections and names.
-fn collect_bounds(collector: &Collector, roster: &Roster) -> Bounds {
-    let mut requested: BTreeMap<(usize, usize, u64), Time> = BTreeMap::new();
-    let mut responded: BTreeMap<(usize, usize, u64), Time> = BTreeMap::new();
-    let mut received: BTreeMap<(usize, usize, u64), Time> = BTreeMap::new();
-    let mut elected: BTreeMap<u64, (usize, Time)> = BTreeMap::new();
-    let mut followers: Vec<(usize, u64, Time)> = Vec::new();
-    for record in &collector.records {
-        let Some(member) = roster.author(collector, record.author) else {
-            continue;
-        };
-        if roster.is_from_other_cluster(collector, record) {
-            continue;
-        }
+/// Iterates over the main cluster's records whose author is known, each with that author.
+fn attributed_records<'a>(
+    collector: &'a Collector,
+    roster: &'a Roster,
+) -> impl Iterator<Item = (usize, &'a Record)> {
+    collector.records.iter().filter_map(|record| {
+        let member = roster.author(collector, record.author)?;
+        (!roster.is_from_other_cluster(collector, record)).then_some((member, record))
+    })
+}
+
+/// Derives bounds from votes: a voter responds after the request is sent and before the candidate
+/// receives the response.
+fn bounds_from_votes(collector: &Collector, roster: &Roster) -> Bounds {
+    let mut requested: BTreeMap<VoteKey, Time> = BTreeMap::new();
+    let mut responded: BTreeMap<VoteKey, Time> = BTreeMap::new();
+    let mut received: BTreeMap<VoteKey, Time> = BTreeMap::new();
+    let key = |candidate, voter, term| VoteKey {
+        candidate,
+        voter,
+        term,
+    };
+    for (member, record) in attributed_records(collector, roster) {
+        // Skip pre-votes, which can be repeated within a term and get their response in the next
+        // term.
         match record.kind {
-            // Skip pre-votes, which can be repeated within a term and get their response in the
-            // next term.
             EventKind::VoteRequested {
                 to,
                 term,
                 pre: false,
                 ..
-            } if let Some(to) = roster.member_index(to) => {
-                requested.entry((member, to, term)).or_insert(record.at);
+            } if let Some(voter) = roster.member_index(to) => {
+                requested
+                    .entry(key(member, voter, term))
+                    .or_insert(record.at);
             }
             EventKind::VoteAnswered {
                 to,
@@ -145,45 +192,64 @@ fn collect_bounds(collector: &Collector, roster: &Roster) -> Bounds {
                 pre: false,
                 answer: VoteOutcome::Granted | VoteOutcome::Refused,
                 ..
-            } if let Some(to) = roster.member_index(to) => {
-                responded.entry((to, member, term)).or_insert(record.at);
+            } if let Some(candidate) = roster.member_index(to) => {
+                responded
+                    .entry(key(candidate, member, term))
+                    .or_insert(record.at);
             }
             EventKind::AnswerReceived {
                 from,
                 term,
                 pre: false,
                 ..
-            } if let Some(from) = roster.member_index(from) => {
-                received.insert((member, from, term), record.at);
+            } if let Some(voter) = roster.member_index(from) => {
+                received.insert(key(member, voter, term), record.at);
             }
-            _ if let Some(term) = record.kind.elected_term() => {
-                elected.insert(term, (member, record.at));
-            }
-            EventKind::LeaderChanged {
-                leader: Some(_),
-                term,
-                ..
-            } => followers.push((member, term, record.at)),
             _ => {}
         }
     }
     let mut bounds = Bounds::new();
-    for (pair, at) in &responded {
-        let (candidate, voter, ..) = *pair;
-        if let Some(requested) = requested.get(pair) {
+    for (vote, at) in &responded {
+        if let Some(requested) = requested.get(vote) {
             let min = received
-                .get(pair)
+                .get(vote)
                 .map_or(i64::MIN, |received| at.since(*received));
-            narrow(&mut bounds, candidate, voter, min, at.since(*requested));
+            narrow(
+                &mut bounds,
+                vote.candidate,
+                vote.voter,
+                min,
+                at.since(*requested),
+            );
         }
     }
+    bounds
+}
+
+/// Derives the bounds for each pair of members from their votes, elections and names.
+fn collect_bounds(collector: &Collector, roster: &Roster) -> Bounds {
+    let mut bounds = bounds_from_votes(collector, roster);
+    let records = || attributed_records(collector, roster);
+    let elections_by_term: BTreeMap<u64, _> = records()
+        .filter_map(|(leader, record)| Some((record.kind.elected_term()?, (leader, record.at))))
+        .collect();
     // List each leader and follower with how much later the follower logged the election.
-    let followers = followers.iter().filter_map(|&(member, term, at)| {
-        let &(leader, elected_at) = elected.get(&term)?;
-        Some((leader, member, at.since(elected_at)))
-    });
+    let followers: Vec<_> = records()
+        .filter_map(|(member, record)| {
+            let EventKind::LeaderChanged {
+                leader: Some(_),
+                term,
+                ..
+            } = record.kind
+            else {
+                return None;
+            };
+            let &(leader, elected_at) = elections_by_term.get(&term)?;
+            Some((leader, member, record.at.since(elected_at)))
+        })
+        .collect();
     // A member cannot follow a leader before that leader is elected.
-    for (leader, member, difference) in followers.clone() {
+    for &(leader, member, difference) in &followers {
         narrow(&mut bounds, leader, member, i64::MIN, difference);
     }
     // A member that was removed and added again has a new id but the same clock.
@@ -200,8 +266,9 @@ fn collect_bounds(collector: &Collector, roster: &Roster) -> Bounds {
     for (leader, member, difference) in followers {
         let known = from_votes.get(&(leader.min(member), leader.max(member)));
         let zone = (difference + TIME_ZONE_STEP / 2).div_euclid(TIME_ZONE_STEP) * TIME_ZONE_STEP;
-        let is_other_zone = zone != 0 && difference.abs_diff(zone) < 5 * SECOND as u64;
-        if is_other_zone && known.is_none_or(|(min, max)| *min == i64::MIN || *max == i64::MAX) {
+        let is_other_zone = zone != 0 && difference.abs_diff(zone) < TIME_ZONE_TOLERANCE;
+        if is_other_zone && known.is_none_or(|known| known.min == i64::MIN || known.max == i64::MAX)
+        {
             narrow(&mut bounds, leader, member, zone - SECOND, zone + SECOND);
         }
     }

@@ -8,6 +8,12 @@ use crate::finding::{Finding, FindingKind, Gap, Value};
 use crate::placeholder::Placeholder;
 use crate::time::{MS, SECOND};
 
+/// Lines within this time of a cluster id mismatch count as concurrent with it.
+const MISMATCH_WINDOW: i64 = 60 * SECOND;
+
+/// A process that runs for longer than this has recovered from the failure.
+const MIN_STABLE_UPTIME: i64 = 10 * SECOND;
+
 /// Returns the gaps and findings for excluded members, skipping those that `gaps` already covers.
 pub(super) fn find_excluded(history: &History, gaps: &[Gap]) -> (Vec<Gap>, Vec<Finding>) {
     let is_known = |cause: &Finding| {
@@ -43,7 +49,7 @@ fn find_foreign_member(history: &History) -> Option<Finding> {
     let last = mismatches.next_back().map_or(first.at, |last| last.0.at);
     let first_event = |member: usize| {
         history
-            .member_events(member, first.at.plus(-60 * SECOND), last)
+            .member_events(member, first.at.plus(-MISMATCH_WINDOW), last)
             .next()
     };
     let with_foreign_log = (0..history.members.len())
@@ -64,7 +70,7 @@ fn find_foreign_member(history: &History) -> Option<Finding> {
         .with_value(Placeholder::ForeignCluster, Value::Id(theirs))
         .with_value(Placeholder::MainCluster, Value::Id(ours))
         .with_member(member);
-    let is_ongoing = history.end().since(last) < 60 * SECOND;
+    let is_ongoing = history.end().since(last) < MISMATCH_WINDOW;
     Some(cause.excluded_until((!is_ongoing).then_some(last)))
 }
 
@@ -107,7 +113,7 @@ fn find_failed_members(history: &History) -> Vec<Finding> {
                 process.exit == Exit::None
                     || process
                         .from
-                        .is_some_and(|from| process.until.since(from) > 10 * SECOND)
+                        .is_some_and(|from| process.until.since(from) > MIN_STABLE_UPTIME)
             });
             let until = restarted.and_then(|restarted| restarted.from);
             let cause = Finding::new(kind, process.until, vec![process.line]);

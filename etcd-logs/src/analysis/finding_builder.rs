@@ -7,6 +7,9 @@ use crate::finding::{Certainty, Finding, FindingKind, Gap, Value};
 use crate::placeholder::Placeholder;
 use crate::time::Time;
 
+/// The number of sudden exits from which a member counts as crash-looping.
+const CRASH_LOOP_EXITS: usize = 3;
+
 impl Finding {
     /// Creates a finding that `lines` prove and that lasts until the logs end.
     pub(super) fn new(kind: FindingKind, from: Time, lines: Vec<LineLocation>) -> Self {
@@ -89,7 +92,7 @@ impl Finding {
         let processes = self.member_processes(history).iter();
         let killed = processes.filter(|process| process.exit == Exit::Sudden);
         match killed.count() {
-            0..3 => self,
+            0..CRASH_LOOP_EXITS => self,
             times => self.with_value(Placeholder::Exits, Value::Count(times as u64)),
         }
     }

@@ -4,6 +4,13 @@ use crate::event::{Event, EventKind, VoteOutcome};
 use crate::finding::{Finding, FindingKind};
 use crate::time::Time;
 
+/// A leader that is stopped within this many election timeouts of the end of the logs may be part
+/// of a planned shutdown, so it does not prove an outage.
+const SHUTDOWN_TIMEOUTS: i64 = 10;
+
+/// The smallest cluster size to assume if no line lists the voters.
+const ASSUMED_CLUSTER_SIZE: usize = 3;
+
 impl LeaderLoss<'_> {
     /// Returns whether a voter lost its leader soon after the cause. A follower waits for up to two
     /// election timeouts before it reacts.
@@ -20,22 +27,22 @@ impl LeaderLoss<'_> {
 
     /// Returns the time by which every follower must have noticed the cause.
     fn detection_deadline(&self, cause: &Finding) -> Time {
-        cause.from.plus(3 * self.history.election_timeout)
+        cause.from.plus(self.history.max_failover_time())
     }
 
     /// Returns whether a majority kept following this leader, which refutes the suspected cause.
     pub fn still_has_followers(&self, cause: &Finding) -> bool {
-        let noticed = self.detection_deadline(cause);
+        let deadline = self.detection_deadline(cause);
         let follows = |voter: &&usize| {
             let mut later = self
                 .history
-                .member_events(**voter, noticed, self.history.end());
+                .member_events(**voter, deadline, self.history.end());
             let is_running =
-                later.next().is_some() && self.history.process_at(**voter, noticed).is_some();
+                later.next().is_some() && self.history.process_at(**voter, deadline).is_some();
             **voter != self.leader() && is_running && !self.loses_leader(**voter, cause)
         };
         let voters = self.history.voters(cause.from);
-        self.until > noticed && voters.iter().filter(follows).count() + 1 > voters.len() / 2
+        self.until > deadline && voters.iter().filter(follows).count() + 1 > voters.len() / 2
     }
 
     /// Returns whether the whole cluster had no leader between the cause and the next election.
@@ -44,9 +51,9 @@ impl LeaderLoss<'_> {
         if cause.kind.is_harmless() {
             return true;
         }
-        let is_end = self.next.is_none()
-            && self.until.since(cause.from) < 10 * self.history.election_timeout;
-        if is_end && cause.kind == FindingKind::Stopped {
+        let is_at_end_of_logs = self.next.is_none()
+            && self.until.since(cause.from) < SHUTDOWN_TIMEOUTS * self.history.election_timeout;
+        if is_at_end_of_logs && cause.kind == FindingKind::Stopped {
             return false;
         }
         let middle = Time(cause.from.0 / 2 + self.until.0 / 2);
@@ -65,7 +72,7 @@ impl LeaderLoss<'_> {
         let voters = self.history.voters(cause.from);
         let count = match self.history.knows_voters(cause.from) {
             true => voters.len(),
-            false => voters.len().max(3),
+            false => voters.len().max(ASSUMED_CLUSTER_SIZE),
         };
         voters.iter().filter(lacks_leader).count() >= count - count / 2
     }

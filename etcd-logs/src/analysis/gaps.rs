@@ -4,10 +4,10 @@ use super::history::History;
 use super::loss::LeaderLoss;
 use super::model::Leadership;
 use super::process::Exit;
-use crate::event::{ConnectionError, Event, EventKind, LogEnd};
+use crate::event::{ConnectionError, Event, EventKind, LineLocation, LogEnd};
 use crate::finding::{Certainty, Finding, FindingKind, Value};
 use crate::placeholder::Placeholder;
-use crate::time::{SECOND, Time};
+use crate::time::Time;
 
 /// Returns a finding for each gap, and sets the end of each leadership.
 pub(super) fn find_gaps(history: &History, leaderships: &mut [Leadership]) -> Vec<Finding> {
@@ -17,7 +17,7 @@ pub(super) fn find_gaps(history: &History, leaderships: &mut [Leadership]) -> Ve
         let until = first.map(|leadership| leadership.from);
         let cause = find_initial_gap(history, first).and_then(|cause| {
             if cause.kind.is_harmless()
-                || is_majority_known(history, until.unwrap_or(history.end()))
+                || is_majority_leaderless(history, until.unwrap_or(history.end()))
             {
                 return Some(Finding { until, ..cause });
             }
@@ -67,7 +67,9 @@ pub(super) fn find_gaps(history: &History, leaderships: &mut [Leadership]) -> Ve
             });
         leadership.ended = cause.is_none() || is_leaderless || is_reported_by_leader;
         leadership.until = end;
-        if let (Some(mut cause), Some(from), true) = (cause, end, leadership.ended) {
+        if leadership.ended
+            && let (Some(mut cause), Some(from)) = (cause, end)
+        {
             (cause.from, cause.until, cause.kept_out) = (from, until, !is_leaderless);
             found.push(cause);
         }
@@ -77,7 +79,7 @@ pub(super) fn find_gaps(history: &History, leaderships: &mut [Leadership]) -> Ve
 
 /// Returns whether so many voters are shown to be down or leaderless that the rest cannot have
 /// elected a leader.
-fn is_majority_known(history: &History, at: Time) -> bool {
+fn is_majority_leaderless(history: &History, at: Time) -> bool {
     let voters = history.voters(at);
     let is_known = |voter: &&usize| {
         let mut events = history.member_events(**voter, history.start(), at);
@@ -119,13 +121,13 @@ fn find_initial_gap(history: &History, first: Option<&Leadership>) -> Option<Fin
     if first.is_none() && members.iter().all(has_failed) {
         return None;
     }
-    let needed = voters.len() / 2 + 1;
-    if first.is_none() && starts.len() < needed && evidence.is_none() {
+    let quorum = voters.len() / 2 + 1;
+    if first.is_none() && starts.len() < quorum && evidence.is_none() {
         return None;
     }
-    let limit = 5 * history.election_timeout + 2 * SECOND;
+    let limit = history.max_startup_time();
     let events = history.events_between(from, until);
-    if let Some(&majority_start) = starts.get(needed - 1)
+    if let Some(&majority_start) = starts.get(quorum - 1)
         && until.since(majority_start) <= limit
     {
         let mut lines = vec![events.iter().find(|event| event.member.is_some())?.place];
@@ -142,7 +144,12 @@ fn find_initial_gap(history: &History, first: Option<&Leadership>) -> Option<Fin
     {
         return Some(Finding { from, ..rejection });
     }
-    if let Some((kind, lines, mut peers)) = find_unreachable_peers(history, from, until, &voters) {
+    if let Some(Unreachable {
+        kind,
+        lines,
+        mut peers,
+    }) = find_unreachable_peers(history, from, until, &voters)
+    {
         let (candidate, election_count) = most_active_candidate(history, from, until);
         peers.retain(|peer| Some(*peer) != candidate);
         let only_peer = (peers.len() == 1).then(|| peers[0]);
@@ -186,7 +193,12 @@ fn most_active_candidate(history: &History, from: Time, until: Time) -> (Option<
     (member, max)
 }
 
-type Reason = (FindingKind, Vec<crate::event::LineLocation>, Vec<usize>);
+/// The evidence that members could not reach a majority.
+struct Unreachable {
+    kind: FindingKind,
+    lines: Vec<LineLocation>,
+    peers: Vec<usize>,
+}
 
 /// Returns the unreachable voters if the rest are not a majority, or a cluster id mismatch.
 fn find_unreachable_peers(
@@ -194,7 +206,7 @@ fn find_unreachable_peers(
     from: Time,
     until: Time,
     voters: &[usize],
-) -> Option<Reason> {
+) -> Option<Unreachable> {
     let mut peers: Vec<usize> = Vec::new();
     let mut lines = Vec::new();
     let has_lines = |peer: usize| history.member_events(peer, from, until).next().is_some();
@@ -216,7 +228,11 @@ fn find_unreachable_peers(
                 }
             }
             EventKind::ClusterMismatch { .. } => {
-                return Some((FindingKind::WrongCluster, vec![event.place], Vec::new()));
+                return Some(Unreachable {
+                    kind: FindingKind::WrongCluster,
+                    lines: vec![event.place],
+                    peers: Vec::new(),
+                });
             }
             _ => {}
         }
@@ -227,8 +243,11 @@ fn find_unreachable_peers(
     // A Raft log that holds only the entries for the initial members has never had a leader.
     let (term, index) = (1, voters.len() as u64);
     let mut processes = history.processes.iter().flatten();
-    match processes.any(|process| process.recovered > Some(LogEnd { term, index })) {
-        true => Some((FindingKind::QuorumLost, lines, peers)),
-        false => Some((FindingKind::NeverReachable, lines, peers)),
-    }
+    let had_leader = processes.any(|process| process.recovered > Some(LogEnd { term, index }));
+    let kind = if had_leader {
+        FindingKind::QuorumLost
+    } else {
+        FindingKind::NeverReachable
+    };
+    Some(Unreachable { kind, lines, peers })
 }

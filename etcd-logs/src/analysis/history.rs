@@ -9,6 +9,12 @@ use crate::message::Timers;
 use crate::time::{MS, SECOND, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
+/// etcd's default for `--election-timeout`.
+const DEFAULT_ELECTION_TIMEOUT: i64 = SECOND;
+
+/// etcd's default for `--heartbeat-interval`.
+const DEFAULT_HEARTBEAT_INTERVAL: i64 = 100 * MS;
+
 /// The input of every analysis step. Members are referred to by their index in `members`.
 pub(super) struct History {
     pub members: Vec<Member>,
@@ -32,7 +38,14 @@ pub(super) struct History {
     /// The id of the cluster that most members belong to.
     pub cluster: Option<u64>,
     /// Every configuration that a member logged, sorted by time.
-    voters: Vec<(Time, usize, Vec<usize>)>,
+    configurations: Vec<Configuration>,
+}
+
+/// The voters that one member logged at one time.
+struct Configuration {
+    at: Time,
+    author: usize,
+    voters: Vec<usize>,
 }
 
 impl History {
@@ -73,8 +86,8 @@ impl History {
             values.max().filter(|value| *value > 0).unwrap_or(fallback)
         };
         let mut history = Self {
-            election_timeout: configured(|timers| timers.election, SECOND),
-            heartbeat_interval: configured(|timers| timers.heartbeat, 100 * MS),
+            election_timeout: configured(|timers| timers.election, DEFAULT_ELECTION_TIMEOUT),
+            heartbeat_interval: configured(|timers| timers.heartbeat, DEFAULT_HEARTBEAT_INTERVAL),
             mixed_files,
             quotes: collector.quotes.clone(),
             pre_vote: uses_pre_vote(&roster.timers, &events),
@@ -85,13 +98,13 @@ impl History {
             },
             leaderships: Vec::new(),
             processes: Vec::new(),
-            voters: Vec::new(),
+            configurations: Vec::new(),
             cluster: roster.cluster,
             members: roster.members.clone(),
             events,
         };
         history.attribute_late_heartbeats();
-        history.collect_voters(&roster);
+        history.collect_configurations(&roster);
 
         history
     }
@@ -133,7 +146,7 @@ impl History {
         }
     }
 
-    fn collect_voters(&mut self, roster: &Roster) {
+    fn collect_configurations(&mut self, roster: &Roster) {
         for event in &self.events {
             if let (EventKind::Voters(ids), Some(member)) = (&event.kind, event.member) {
                 let voters: Vec<usize> = ids
@@ -141,10 +154,31 @@ impl History {
                     .filter_map(|id| roster.member_index(*id))
                     .collect();
                 if !voters.is_empty() && !self.members[member].foreign {
-                    self.voters.push((event.at, member, voters));
+                    self.configurations.push(Configuration {
+                        at: event.at,
+                        author: member,
+                        voters,
+                    });
                 }
             }
         }
+    }
+
+    /// Returns the shortest silence that can trigger an election. It is a little less than the
+    /// election timeout, because the timer counts whole ticks.
+    pub fn min_election_delay(&self) -> i64 {
+        self.election_timeout * 4 / 5
+    }
+
+    /// Returns how long it normally takes at most to notice that a leader is lost and to replace
+    /// it.
+    pub fn max_failover_time(&self) -> i64 {
+        3 * self.election_timeout
+    }
+
+    /// Returns how long it normally takes at most until a newly started member has a leader.
+    pub fn max_startup_time(&self) -> i64 {
+        5 * self.election_timeout + 2 * SECOND
     }
 
     /// Returns the time of the first event.
@@ -159,30 +193,31 @@ impl History {
 
     /// Returns whether any line lists the voters at or before this time.
     pub fn knows_voters(&self, at: Time) -> bool {
-        self.voters
+        self.configurations
             .first()
-            .is_some_and(|(learned, ..)| *learned <= at)
+            .is_some_and(|first| first.at <= at)
     }
 
     /// Returns the voters at a given time, or all cluster members if no line lists them yet. Uses
     /// the view of most members, because a restarting member replays all earlier configurations.
     pub fn voters(&self, at: Time) -> Vec<usize> {
-        let count = self.voters.partition_point(|(learned, ..)| *learned <= at);
-        let mut latest: Vec<(usize, &Vec<usize>)> = Vec::new();
-        for (_, member, voters) in self.voters[..count].iter().rev() {
-            if !latest.iter().any(|(seen, _)| seen == member) {
-                latest.push((*member, voters));
+        let count = self
+            .configurations
+            .partition_point(|config| config.at <= at);
+        let mut latest: Vec<&Configuration> = Vec::new();
+        for config in self.configurations[..count].iter().rev() {
+            if !latest.iter().any(|seen| seen.author == config.author) {
+                latest.push(config);
             }
             if latest.len() == self.members.len() {
                 break;
             }
         }
-        let agreement = |voters: &Vec<usize>| {
-            let equal = latest.iter().filter(|(_, other)| *other == voters);
-            (equal.count(), voters.len())
-        };
-        let most_common = latest.iter().max_by_key(|(_, voters)| agreement(voters));
-        most_common.map_or_else(|| self.cluster_members(), |(_, voters)| (*voters).clone())
+        let most_common = latest.iter().max_by_key(|config| {
+            let agreeing = latest.iter().filter(|other| other.voters == config.voters);
+            (agreeing.count(), config.voters.len())
+        });
+        most_common.map_or_else(|| self.cluster_members(), |config| config.voters.clone())
     }
 
     /// Returns the members, except those that belong to a different cluster.

@@ -8,6 +8,23 @@ use crate::finding::{Finding, FindingKind, Gap, Value};
 use crate::placeholder::Placeholder;
 use crate::time::{MS, SECOND, Time};
 
+/// How long before its role change a member may log the election or step-down that causes it.
+const ELECTION_LINE_MARGIN: i64 = 10 * MS;
+
+/// How long after a period its streams may still be reported as timed out.
+const STREAM_TIMEOUT_DELAY: i64 = 6 * SECOND;
+
+/// How long before a period a certificate error can be its cause.
+const CERTIFICATE_WINDOW: i64 = 10 * SECOND;
+
+/// A period in which a running member knew no leader.
+struct LeaderlessPeriod {
+    span: Span,
+    /// Whether the period begins with the start of the process, when it is normal to have no
+    /// leader.
+    follows_start: bool,
+}
+
 /// Returns a finding for each period in which a member had no leader and that no gap explains. If
 /// the period extends a gap that concerns the same member, its length is added to that gap's
 /// finding instead.
@@ -19,7 +36,11 @@ pub(super) fn find_leaderless(
 ) -> Vec<Finding> {
     let timeout = history.election_timeout;
     let mut found = Vec::new();
-    for (mut period, follows_start) in leaderless_periods(history, spans) {
+    for LeaderlessPeriod {
+        span: mut period,
+        follows_start,
+    } in leaderless_periods(history, spans)
+    {
         let member = Some(period.member);
         let mut until = period.until.unwrap_or(history.end());
         // The member may have become the leader even if its own line about that is missing.
@@ -31,6 +52,7 @@ pub(super) fn find_leaderless(
         if let Some(leadership) = history.leaderships.iter().rfind(is_within) {
             (until, period.until) = (leadership.from, Some(leadership.from));
         }
+        // Trim the period to the part that no gap covers.
         let mut own_gap = None;
         for gap in gaps
             .iter()
@@ -54,9 +76,9 @@ pub(super) fn find_leaderless(
             .iter()
             .any(|process| process.exit != Exit::None && process.until == until);
         let min_duration = match (follows_start, is_stopped) {
-            (true, _) => 5 * timeout + 2 * SECOND,
-            (_, true) => 3 * timeout,
-            _ => timeout * 4 / 5 + history.precision,
+            (true, _) => history.max_startup_time(),
+            (_, true) => history.max_failover_time(),
+            _ => history.min_election_delay() + history.precision,
         };
         let took = until.since(period.from);
         if took < min_duration {
@@ -77,8 +99,8 @@ pub(super) fn find_leaderless(
 }
 
 /// Returns the periods in which a running member knew no leader.
-fn leaderless_periods(history: &History, spans: &[Span]) -> Vec<(Span, bool)> {
-    let mut all: Vec<(Span, bool)> = Vec::new();
+fn leaderless_periods(history: &History, spans: &[Span]) -> Vec<LeaderlessPeriod> {
+    let mut all: Vec<LeaderlessPeriod> = Vec::new();
     let is_leaderless = |span: &Span| span.role.is_some() && span.leader.is_none();
     for member in history.cluster_members() {
         let mut before: Option<&Span> = None;
@@ -86,21 +108,29 @@ fn leaderless_periods(history: &History, spans: &[Span]) -> Vec<(Span, bool)> {
             match before {
                 _ if !is_leaderless(span) => {}
                 Some(before) if is_leaderless(before) => {
-                    if let Some((last, _)) = all.last_mut() {
-                        last.until = span.until;
+                    if let Some(last) = all.last_mut() {
+                        last.span.until = span.until;
                     }
                 }
-                _ => all.push((span.clone(), false)),
+                _ => all.push(LeaderlessPeriod {
+                    span: span.clone(),
+                    follows_start: false,
+                }),
             }
             before = Some(span);
         }
     }
-    for (period, follows_start) in &mut all {
+    for LeaderlessPeriod {
+        span: period,
+        follows_start,
+    } in &mut all
+    {
         let (from, until) = (period.from, period.until.unwrap_or(history.end()));
         *follows_start = history.processes[period.member]
             .iter()
             .any(|process| process.from == Some(from));
-        let mut events = history.member_events(period.member, from.plus(-10 * MS), until);
+        let mut events =
+            history.member_events(period.member, from.plus(-ELECTION_LINE_MARGIN), until);
         // The member lost contact one election timeout before it started an election or stepped
         // down.
         let loss = events.find(|event| match &event.kind {
@@ -132,12 +162,15 @@ fn build_finding(
     let until = end.unwrap_or(history.end());
     let member = period.member;
     let middle = Time(period.from.0 / 2 + until.0 / 2);
-    let lines = history.member_events(member, period.from, until.plus(6 * SECOND));
+    let lines = history.member_events(member, period.from, until.plus(STREAM_TIMEOUT_DELAY));
     let first = lines.clone().find(|event| {
         event.at >= period.from.plus(history.election_timeout) || event.kind.is_turning_point()
     })?;
-    let rejection =
-        find_certificate_error(history, period.from.plus(-10 * SECOND), until.plus(SECOND));
+    let rejection = find_certificate_error(
+        history,
+        period.from.plus(-CERTIFICATE_WINDOW),
+        until.plus(SECOND),
+    );
     let lost = Finding::new(FindingKind::LostContact, period.from, Vec::new());
     let mut cause = rejection.filter(|_| end.is_none()).unwrap_or(lost);
     cause.from = period.from;

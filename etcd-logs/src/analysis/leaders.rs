@@ -6,65 +6,79 @@ use crate::event::{Event, EventKind, Role};
 use crate::time::{MS, SECOND, Time};
 use std::collections::BTreeMap;
 
+/// A `became follower` line this soon after a step-down names the term that the member led.
+const STEP_DOWN_WINDOW: i64 = 100 * MS;
+
+/// What one member has logged about its terms so far.
+#[derive(Clone, Default)]
+struct TermState {
+    /// The member's latest term.
+    term: u64,
+    /// The member's term before the current election.
+    previous_term: u64,
+    previous_term_logged: Time,
+    /// When the member stepped down, if it has not logged the term of that leadership yet.
+    stepped_down: Option<Time>,
+}
+
 /// Returns the leaderships sorted by term. Their ends are not set yet.
 pub(super) fn find_leaders(history: &History) -> Vec<Leadership> {
     let mut leaderships: BTreeMap<u64, Leadership> = BTreeMap::new();
-    let mut terms = vec![(0_u64, 0_u64); history.members.len()];
-    let mut previous_term_logged = vec![Time::default(); history.members.len()];
-    let mut stepped_down = vec![None; history.members.len()];
+    let mut states = vec![TermState::default(); history.members.len()];
     for event in &history.events {
         let Some(member) = event.member else { continue };
         if history.members[member].foreign {
             continue;
         }
-        let known = &mut terms[member];
+        let state = &mut states[member];
         match event.kind {
-            EventKind::RaftStarted { term, .. } => *known = (term, term),
+            EventKind::RaftStarted { term, .. } => (state.term, state.previous_term) = (term, term),
             EventKind::ElectionStarted { term, .. } | EventKind::TimeoutNow { term, .. } => {
-                *known = (known.0.max(term), term);
-                previous_term_logged[member] = event.at;
+                (state.term, state.previous_term) = (state.term.max(term), term);
+                state.previous_term_logged = event.at;
             }
-            EventKind::SteppedDown => stepped_down[member] = Some(event.at),
+            EventKind::SteppedDown => state.stepped_down = Some(event.at),
             EventKind::RoleChanged {
                 role: Role::Follower,
                 term,
-            } if stepped_down[member]
+            } if state
+                .stepped_down
                 .take()
-                .is_some_and(|at: Time| event.at.since(at) < 100 * MS) =>
+                .is_some_and(|at| event.at.since(at) < STEP_DOWN_WINDOW) =>
             {
-                known.0 = known.0.max(term);
+                state.term = state.term.max(term);
                 if leaderships.is_empty() {
-                    record_leader(&mut leaderships, event, term, member, false).from =
-                        history.start();
+                    record_leader(&mut leaderships, event, term, member).from = history.start();
                 }
             }
             EventKind::HigherTerm { own, term, .. } => {
-                *known = (known.0.max(term), own);
-                previous_term_logged[member] = event.at;
+                (state.term, state.previous_term) = (state.term.max(term), own);
+                state.previous_term_logged = event.at;
             }
-            EventKind::RoleChanged { role, term } if term >= known.0 => {
-                known.0 = term;
+            EventKind::RoleChanged { role, term } if term >= state.term => {
+                state.term = term;
                 if role == Role::Leader {
-                    record_leader(&mut leaderships, event, term, member, true);
+                    record_leader(&mut leaderships, event, term, member);
                 }
             }
             EventKind::LeaderChanged {
                 leader,
                 previous,
                 term,
-            } if term >= known.0 || leader.is_none() => {
-                known.0 = known.0.max(term);
+            } if term >= state.term || leader.is_none() => {
+                state.term = state.term.max(term);
                 let previous = previous.and_then(|id| history.member_index(id));
                 // Trust the previous term only if it was just logged, because the lines about a
                 // later election may be missing.
-                let is_known = known.1 > 0 && event.at.since(previous_term_logged[member]) < SECOND;
+                let is_known =
+                    state.previous_term > 0 && event.at.since(state.previous_term_logged) < SECOND;
                 if let Some(previous) = previous.filter(|_| is_known && leaderships.is_empty()) {
                     // This leader was elected before the logs start.
-                    record_leader(&mut leaderships, event, known.1, previous, false).from =
+                    record_leader(&mut leaderships, event, state.previous_term, previous).from =
                         history.start();
                 }
                 if let Some(leader) = leader.and_then(|id| history.member_index(id)) {
-                    record_leader(&mut leaderships, event, term, leader, false);
+                    record_leader(&mut leaderships, event, term, leader);
                 }
             }
             _ => {}
@@ -80,8 +94,8 @@ fn record_leader<'l>(
     event: &Event,
     term: u64,
     leader: usize,
-    elected: bool,
 ) -> &'l mut Leadership {
+    let elected = event.kind.elected_term().is_some();
     let leadership = Leadership {
         term,
         leader,

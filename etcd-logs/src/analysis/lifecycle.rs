@@ -4,13 +4,27 @@ use super::process::{Exit, Process};
 use crate::event::{ConnectionError, Event, EventKind, Failure};
 use crate::time::{MS, SECOND};
 
+/// Startup lines within this time of each other belong to the same process.
+const TYPICAL_STARTUP: i64 = 10 * SECOND;
+
+/// The longest time between the logged start of a process and the start of its Raft node.
+const MAX_STARTUP: i64 = 600 * SECOND;
+
+/// How long before a process's last line a peer may already report its exit.
+const REPORT_MARGIN: i64 = 100 * MS;
+
+/// How long after a process's last line a peer's report still concerns that process.
+const MAX_REPORT_DELAY: i64 = 60 * SECOND;
+
 /// Returns the processes of each member, sorted by time.
 pub(super) fn find_processes(history: &History) -> Vec<Vec<Process>> {
     let mut processes: Vec<Vec<Process>> = vec![Vec::new(); history.members.len()];
     for event in &history.events {
         // Skip irrelevant lines. A process logs some before its start line, and they would be
         // attributed to the previous process.
-        if let (Some(member), false) = (event.member, event.kind == EventKind::Alive) {
+        if let Some(member) = event.member
+            && event.kind != EventKind::Alive
+        {
             add_event(&mut processes[member], event);
         }
     }
@@ -32,13 +46,17 @@ fn add_event(processes: &mut Vec<Process>, event: &Event) {
         EventKind::ProcessStarted => !processes.last().is_some_and(|process| {
             let has_just_started =
                 process.from == Some(process.until) && process.exit == Exit::None;
-            has_just_started && event.at.since(process.until) < 10 * SECOND
+            has_just_started && event.at.since(process.until) < TYPICAL_STARTUP
         }),
         // The Raft node starts soon after its process.
         EventKind::RaftStarted { .. } => !processes.last().is_some_and(|process| {
             // The log may begin during startup.
-            let limit = if process.from.is_some() { 600 } else { 10 };
-            process.recovered.is_none() && event.at.since(process.first_line) < limit * SECOND
+            let limit = if process.from.is_some() {
+                MAX_STARTUP
+            } else {
+                TYPICAL_STARTUP
+            };
+            process.recovered.is_none() && event.at.since(process.first_line) < limit
         }),
         // A new process failed before it logged its start.
         EventKind::ProcessFailed(_) => processes.last().is_some_and(|process| {
@@ -50,10 +68,12 @@ fn add_event(processes: &mut Vec<Process>, event: &Event) {
         if let Some(last) = processes.last_mut().filter(|last| last.exit == Exit::None) {
             (last.exit, last.next_start) = (Exit::Sudden, Some(event.at));
         }
-        processes.push(Process::first_seen(event, is_new, Exit::None));
+        processes.push(Process::new(event, is_new.then_some(event.at), Exit::None));
     }
     let may_be_duplicate = !matches!(&processes[..], [.., before, _] if before.logged_its_exit());
-    let process = processes.last_mut().expect("it was added above");
+    let process = processes
+        .last_mut()
+        .expect("a process was pushed if there was none");
     if let EventKind::RaftStarted { last, .. } = event.kind {
         process.recovered = Some(last);
     }
@@ -96,7 +116,8 @@ fn processes_reported_by_peers(history: &History, member: usize) -> Vec<Process>
         };
         let is_running = processes.last().is_some_and(|last| last.exit == Exit::None);
         if processes.is_empty() || (!is_running && exit == Exit::None) {
-            processes.push(Process::first_seen(event, exit == Exit::None, exit));
+            let from = (exit == Exit::None).then_some(event.at);
+            processes.push(Process::new(event, from, exit));
         } else if let Some(last) = processes.last_mut().filter(|_| is_running) {
             (last.exit, last.until, last.line) = (exit, event.at, event.place);
         }
@@ -113,9 +134,9 @@ fn apply_peer_reports(history: &History, member: usize, process: &mut Process) {
     // If the member restarted, much later reports concern the new process.
     let end = match process.exit {
         Exit::None => history.end(),
-        _ => process.until.plus(60 * SECOND),
+        _ => process.until.plus(MAX_REPORT_DELAY),
     };
-    let after = history.events_between(process.until.plus(-100 * MS), end);
+    let after = history.events_between(process.until.plus(-REPORT_MARGIN), end);
     let mut after = after.iter();
     let report = after.find_map(|event| match event.kind {
         EventKind::StreamLost { peer, error } if peer == id && error == ConnectionError::Broken => {

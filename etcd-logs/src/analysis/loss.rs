@@ -44,6 +44,7 @@ impl<'s> LeaderLoss<'s> {
             first_election: None,
             followers: Vec::new(),
         };
+        // Start a little early, because a follower may log the election before the leader does.
         for event in history.events_between(leadership.from.plus(-SECOND), until) {
             let Some(member) = event.member.filter(|member| *member != leadership.leader) else {
                 continue;

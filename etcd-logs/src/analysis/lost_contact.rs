@@ -7,8 +7,35 @@ use crate::finding::{Certainty, Finding, FindingKind, Value};
 use crate::placeholder::Placeholder;
 use crate::time::{MS, SECOND, Time};
 
+/// An event this soon after the first line may have its cause before the logs start.
+const START_OF_LOG: i64 = 100 * MS;
+
+/// How long after the next election to look for a reaction of the old leader.
+const MAX_REACTION_DELAY: i64 = 60 * SECOND;
+
+/// The maximum number of lines about silent streams to cite as evidence.
+const MAX_STREAM_LINES: usize = 3;
+
 /// An idle peer stream carries a message at least this often.
 const KEEPALIVE_INTERVAL: i64 = READ_TIMEOUT / 3;
+
+/// The connection timeouts around the loss of a leader.
+#[derive(Default)]
+struct NetworkEvidence {
+    /// The lines about streams that went silent while the leader was lost.
+    lines: Vec<StreamTimeout>,
+    /// The last time at which one of those streams carried data.
+    last_message: Option<Time>,
+    /// The first line in which a peer cannot reach the old leader after the next election.
+    unreachable: Option<LineLocation>,
+}
+
+/// A line about a stream that timed out. The followers' lines sort before the leader's.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct StreamTimeout {
+    is_from_leader: bool,
+    location: LineLocation,
+}
 
 impl LeaderLoss<'_> {
     /// Returns the leader's events from its election up to `end`, stopping if it is elected again.
@@ -19,7 +46,7 @@ impl LeaderLoss<'_> {
 
     /// Checks whether the leader logged a late heartbeat or slow sync of about an election timeout.
     pub(super) fn check_stall(&self) -> Option<Finding> {
-        let threshold = self.history.election_timeout * 4 / 5;
+        let threshold = self.history.min_election_delay();
         let mut leader_events = self.leader_events(self.leadership.from, self.until);
         let leader_end =
             leader_events.find(|event| matches!(event.kind, EventKind::HigherTerm { .. }));
@@ -100,7 +127,7 @@ impl LeaderLoss<'_> {
         }
         // A follower grants a vote only after an election timeout without a leader. An early vote
         // therefore means that the leader had been lost already.
-        let deadline = higher_term.at.plus(self.history.election_timeout * 4 / 5);
+        let deadline = higher_term.at.plus(self.history.min_election_delay());
         let is_other = |other| other != member && self.has_follower(other);
         let all = self
             .history
@@ -128,7 +155,7 @@ impl LeaderLoss<'_> {
             )
             .collect();
         // The logs start in the middle of a leader change.
-        if elections.is_empty() && higher_term.at.since(self.history.start()) < 100 * MS {
+        if elections.is_empty() && higher_term.at.since(self.history.start()) < START_OF_LOG {
             return None;
         }
         let lines = event_locations(&[Some(higher_term), elections.first().copied()]);
@@ -172,62 +199,31 @@ impl LeaderLoss<'_> {
     /// Checks whether the streams to or from the leader went silent, or the leader stepped down
     /// because it could not reach a quorum.
     pub(super) fn check_network(&self) -> Option<Finding> {
-        let id = self.leader_id();
-        let mut lines = Vec::new();
-        let mut last_message = None;
-        // The first line in which a peer cannot reach the leader after the next election.
-        let mut unreachable = None;
         let end = self.until.plus(2 * READ_TIMEOUT);
-        // A leader that reports only a minority of silent followers is not cut off itself.
-        let is_cut_off = self.is_isolated(self.leader());
-        let is_reliable = |member: usize| match member == self.leader() {
-            true => is_cut_off,
-            false => !self.is_isolated(member),
-        };
-        let reliable: Vec<bool> = (0..self.history.members.len()).map(is_reliable).collect();
         let stepped_down = self
             .events_until_reelection(end)
             .find(|event| event.kind == EventKind::SteppedDown);
         let noticed = self.first_election.into_iter().chain(stepped_down);
         let noticed = noticed.map(|event| event.at).min().unwrap_or(self.until);
-        // A stream that went silent long before does not explain why the leader was lost.
-        let earliest = noticed
-            .plus(-2 * self.history.election_timeout)
-            .max(self.leadership.from)
-            .plus(-KEEPALIVE_INTERVAL);
-        for event in self
-            .history
-            .events_between(self.leadership.from.max(earliest), end)
-        {
-            let Some(peer) = event.kind.silent_peer() else {
-                continue;
-            };
-            let concerns_leader = peer == id || event.member == Some(self.leader());
-            let is_reliable = event.member.is_none_or(|member| reliable[member]);
-            if !concerns_leader || !is_reliable {
-                continue;
-            }
-            if event.member != Some(self.leader()) && event.at >= self.until {
-                unreachable = unreachable.or(Some((false, event.place)));
-            }
-            let silent_since = event.at.plus(-READ_TIMEOUT);
-            let is_stream = matches!(event.kind, EventKind::StreamLost { .. });
-            if is_stream && (earliest..=self.until).contains(&silent_since) {
-                last_message = last_message.max(Some(silent_since));
-                lines.push((event.member == Some(self.leader()), event.place));
-            }
-        }
+        let NetworkEvidence {
+            mut lines,
+            last_message,
+            unreachable,
+        } = self.collect_network_evidence(noticed, end);
         if last_message.is_none() && stepped_down.is_none() && unreachable.is_none() {
             return None;
         }
         let timeout_start = noticed.plus(-self.history.election_timeout);
         let from = last_message.unwrap_or(timeout_start).min(timeout_start);
-        if lines.is_empty() {
-            lines.extend(unreachable);
-        }
+
         // The followers' lines are better evidence than the leader's own, so list them first.
         lines.sort();
-        let lines = lines.into_iter().map(|(_, line)| line).take(3);
+        let unreachable = unreachable.filter(|_| lines.is_empty());
+        let lines = lines
+            .into_iter()
+            .map(|line| line.location)
+            .take(MAX_STREAM_LINES)
+            .chain(unreachable);
         let lines = lines.chain(stepped_down.map(|event| event.place)).collect();
         // A leader that is running but disconnected steps down, or at least keeps logging.
         let mut later = self.leader_events(noticed.plus(self.history.election_timeout), end);
@@ -249,11 +245,58 @@ impl LeaderLoss<'_> {
         Some(cause.with_missing_log((!has_log).then_some(self.leader())))
     }
 
+    /// Collects the connection timeouts that involve the leader, from shortly before its loss was
+    /// `noticed` up to `end`. Ignores the reports of isolated followers.
+    fn collect_network_evidence(&self, noticed: Time, end: Time) -> NetworkEvidence {
+        let id = self.leader_id();
+        // A leader that reports only a minority of silent followers is not cut off itself.
+        let is_reliable = |member: usize| {
+            if member == self.leader() {
+                self.is_isolated(member)
+            } else {
+                !self.is_isolated(member)
+            }
+        };
+        let reliable: Vec<bool> = (0..self.history.members.len()).map(is_reliable).collect();
+        // A stream that went silent long before does not explain why the leader was lost.
+        let earliest = noticed
+            .plus(-2 * self.history.election_timeout)
+            .max(self.leadership.from)
+            .plus(-KEEPALIVE_INTERVAL);
+        let mut evidence = NetworkEvidence::default();
+        for event in self
+            .history
+            .events_between(self.leadership.from.max(earliest), end)
+        {
+            let Some(peer) = event.kind.silent_peer() else {
+                continue;
+            };
+            let is_from_leader = event.member == Some(self.leader());
+            let is_reliable = event.member.is_none_or(|member| reliable[member]);
+            if !(peer == id || is_from_leader) || !is_reliable {
+                continue;
+            }
+            if !is_from_leader && event.at >= self.until {
+                evidence.unreachable.get_or_insert(event.place);
+            }
+            let silent_since = event.at.plus(-READ_TIMEOUT);
+            let is_stream = matches!(event.kind, EventKind::StreamLost { .. });
+            if is_stream && (earliest..=self.until).contains(&silent_since) {
+                evidence.last_message = evidence.last_message.max(Some(silent_since));
+                evidence.lines.push(StreamTimeout {
+                    is_from_leader,
+                    location: event.place,
+                });
+            }
+        }
+        evidence
+    }
+
     /// Returns the location and duration of the leader's slowest sync shortly before it stepped
     /// down.
     fn slow_sync_before(&self, stepped_down: Option<&Event>) -> Option<(LineLocation, i64)> {
         let end = stepped_down?.at;
-        let events = self.leader_events(end.plus(-3 * self.history.election_timeout), end);
+        let events = self.leader_events(end.plus(-self.history.max_failover_time()), end);
         let slow = events.filter_map(|event| match event.kind {
             EventKind::SlowSync { took } => Some((event.place, took)),
             _ => None,
@@ -268,9 +311,9 @@ impl LeaderLoss<'_> {
     /// election timeouts, as a running leader would have.
     pub(super) fn check_unresponsive(&self) -> Option<Finding> {
         let first_election = self.first_election?;
-        let end = self.until.plus(60 * SECOND);
+        let end = self.until.plus(MAX_REACTION_DELAY);
         let events = self.leader_events(self.leadership.from, end);
-        let (answer, candidate) = events
+        let (reaction, candidate) = events
             .take_while(|event| {
                 !matches!(
                     event.kind,
@@ -287,9 +330,9 @@ impl LeaderLoss<'_> {
             })?;
         let elections = self
             .history
-            .member_elections(candidate, first_election.at, answer.at);
-        let delay = answer.at.since(elections.last()?.at);
-        let kind = match answer.kind {
+            .member_elections(candidate, first_election.at, reaction.at);
+        let delay = reaction.at.since(elections.last()?.at);
+        let kind = match reaction.kind {
             _ if delay >= self.history.heartbeat_interval => FindingKind::StoodStill,
             EventKind::VoteAnswered {
                 answer: VoteOutcome::Ignored,
@@ -299,8 +342,8 @@ impl LeaderLoss<'_> {
         };
         let from = first_election.at.plus(-self.history.election_timeout);
         let missed_step_down =
-            answer.at.since(first_election.at) >= 2 * self.history.election_timeout;
-        if kind == FindingKind::StoodStill && self.logs_between(first_election.at, answer.at) {
+            reaction.at.since(first_election.at) >= 2 * self.history.election_timeout;
+        if kind == FindingKind::StoodStill && self.logs_between(first_election.at, reaction.at) {
             return None;
         }
         let sure = Certainty::proved_if(kind == FindingKind::StoodStill && missed_step_down);
@@ -311,9 +354,9 @@ impl LeaderLoss<'_> {
                 _ => None,
             });
         let took = slow_request.map_or(0, |(_, took)| took);
-        let min_duration = took.max(answer.at.since(from));
+        let min_duration = took.max(reaction.at.since(from));
         let slow_request = slow_request.map(|(event, _)| event);
-        let lines = event_locations(&[slow_request, Some(answer), Some(first_election)]);
+        let lines = event_locations(&[slow_request, Some(reaction), Some(first_election)]);
         let cause = self.leader_finding(kind, from, lines).with_certainty(sure);
         Some(cause.with_value(Placeholder::MinDuration, Value::Duration(min_duration)))
     }
@@ -327,7 +370,7 @@ impl LeaderLoss<'_> {
         }
         let from = first_election
             .at
-            .plus(-3 * self.history.election_timeout)
+            .plus(-self.history.max_failover_time())
             .max(self.leadership.from);
         let reports = self.history.events_between(from, self.until).iter();
         let reports = reports.filter_map(|event| {

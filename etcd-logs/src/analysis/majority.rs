@@ -47,7 +47,11 @@ impl Analysis {
     /// Returns whether a member wrote a line at or after `since`, and nothing suggests that its
     /// latest process has exited or is excluded from the cluster.
     fn is_running_at_end(&self, member: usize, since: Time) -> bool {
-        let leader_events = || self.events.iter().filter(|e| e.member == Some(member));
+        let leader_events = || {
+            self.events
+                .iter()
+                .filter(|event| event.member == Some(member))
+        };
         let last_start = leader_events().rfind(|event| {
             matches!(
                 event.kind,

@@ -145,8 +145,8 @@ impl Analysis {
         self.members.iter().filter(|member| !member.foreign)
     }
 
-    /// Returns whether a finding about one member might have affected the whole cluster, which cannot
-    /// be determined because no other member's log is available.
+    /// Returns whether a finding about one member might have affected the whole cluster, which
+    /// cannot be determined because no other member's log is available.
     pub(crate) fn is_cluster_impact_unknown(&self, finding: &Finding) -> bool {
         // These kinds either concern only the member, or their own text mentions the uncertainty.
         let is_exempt = matches!(

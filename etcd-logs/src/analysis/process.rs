@@ -53,9 +53,10 @@ pub(super) struct Process {
 }
 
 impl Process {
-    pub fn first_seen(event: &Event, is_start: bool, exit: Exit) -> Self {
+    /// Creates a process from its first event. `from` is its start time, if that is known.
+    pub fn new(event: &Event, from: Option<Time>, exit: Exit) -> Self {
         Self {
-            from: is_start.then_some(event.at),
+            from,
             first_line: event.at,
             recovered: None,
             until: event.at,

@@ -7,12 +7,21 @@ use crate::finding::{Certainty, Finding, FindingKind, Value};
 use crate::placeholder::Placeholder;
 use crate::time::{MS, SECOND, Time};
 
+/// Lines within this time of each other report the same occurrence.
+const SAME_OCCURRENCE: i64 = 100 * MS;
+
+/// A larger estimated clock offset is reported as a finding.
+const MAX_CLOCK_SKEW: i64 = 100 * MS;
+
+/// Lines within this distance of a piece of evidence are assumed to have the same cause.
+const NEARBY_LINES: u32 = 8;
+
 /// Returns the findings about snapshots, quota, slow operations, certificates, crashed followers
 /// and clock skew, except those that `known` already explains.
 pub(super) fn find_remarks(history: &History, known: &[Finding]) -> Vec<Finding> {
     let mut found: Vec<Finding> = Vec::new();
-    // Crashes of followers are listed individually, because each has its own downtime.
-    let mut killed: Vec<Finding> = Vec::new();
+
+    // Adds a finding, or extends an earlier one with the same kind and member.
     let mut add = |cause: Finding, until: Option<Time>| {
         let at = until.unwrap_or(cause.from);
         let existing = found
@@ -23,7 +32,7 @@ pub(super) fn find_remarks(history: &History, known: &[Finding]) -> Vec<Finding>
                 // Count lines that are close together once, because each peer can log the same
                 // occurrence.
                 let last = finding.until.unwrap_or(finding.from);
-                finding.times += usize::from(until.is_some() && at.since(last) > 100 * MS);
+                finding.times += usize::from(until.is_some() && at.since(last) > SAME_OCCURRENCE);
                 finding.until = finding.until.max(until);
             }
             None => found.push(Finding { until, ..cause }),
@@ -77,6 +86,20 @@ pub(super) fn find_remarks(history: &History, known: &[Finding]) -> Vec<Finding>
     {
         add(rejection, None);
     }
+    let clocks = history.members.iter().enumerate();
+    for (at, member) in clocks.filter(|(_, member)| member.clock.abs() > MAX_CLOCK_SKEW) {
+        let cause =
+            Finding::new(FindingKind::ClocksDiffer, history.start(), Vec::new()).with_member(at);
+        let cause = cause.with_value(Placeholder::Duration, Value::Duration(member.clock.abs()));
+        add(cause, Some(history.start().plus(SECOND)));
+    }
+    found.extend(find_crashes(history, known));
+    found
+}
+
+/// Returns a finding for each process that died silently and that no known finding cites.
+fn find_crashes(history: &History, known: &[Finding]) -> Vec<Finding> {
+    let mut crashes = Vec::new();
     for (member, processes) in history.processes.iter().enumerate() {
         for process in processes
             .iter()
@@ -84,26 +107,19 @@ pub(super) fn find_remarks(history: &History, known: &[Finding]) -> Vec<Finding>
         {
             let cites_exit = |finding: &Finding| finding.lines.contains(&process.line);
             // The log may begin in the middle of a clean shutdown.
-            let is_seen =
+            let was_observed =
                 process.from.is_some() || process.until.since(process.first_line) > SECOND;
-            if history.has_log(member) && is_seen && !known.iter().any(cites_exit) {
+            if history.has_log(member) && was_observed && !known.iter().any(cites_exit) {
                 let mut starts = processes.iter().filter_map(|process| process.from);
-                let next = starts.find(|from| *from > process.until);
-                let cause = Finding::new(FindingKind::Killed, process.until, vec![process.line]);
-                let cause = cause.with_member(member).with_exit_uncertainty(process);
-                killed.push(cause.excluded_until(next));
+                let restart = starts.find(|from| *from > process.until);
+                let crash = Finding::new(FindingKind::Killed, process.until, vec![process.line])
+                    .with_member(member)
+                    .with_exit_uncertainty(process);
+                crashes.push(crash.excluded_until(restart));
             }
         }
     }
-    let clocks = history.members.iter().enumerate();
-    for (at, member) in clocks.filter(|(_, member)| member.clock.abs() > 100 * MS) {
-        let cause =
-            Finding::new(FindingKind::ClocksDiffer, history.start(), Vec::new()).with_member(at);
-        let cause = cause.with_value(Placeholder::Duration, Value::Duration(member.clock.abs()));
-        add(cause, Some(history.start().plus(SECOND)));
-    }
-    found.append(&mut killed);
-    found
+    crashes
 }
 
 /// Classifies a leader's silence that no known finding explains.
@@ -136,8 +152,9 @@ fn has_snapshot_sender(history: &History, member: Option<usize>) -> bool {
 /// Returns whether a line is at or near the evidence for a known problem. Nearby lines count
 /// because a leader logs a late heartbeat once per follower.
 fn is_explained(known: &[Finding], line: LineLocation) -> bool {
-    let is_near =
-        |other: &LineLocation| other.file == line.file && other.line.abs_diff(line.line) <= 8;
+    let is_near = |other: &LineLocation| {
+        other.file == line.file && other.line.abs_diff(line.line) <= NEARBY_LINES
+    };
     known
         .iter()
         .any(|finding| !finding.kind.is_harmless() && finding.lines.iter().any(is_near))

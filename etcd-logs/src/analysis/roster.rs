@@ -27,14 +27,14 @@ impl Roster {
         let mut names = collect_names(collector);
         let groups = group_members(collector, &authors);
         let leaders = leader_ids(collector);
-        let weight = |group: &BTreeSet<u64>| {
+        let rank = |group: &BTreeSet<u64>| {
             let with_log = group.iter().filter(|id| authors.contains_key(id));
             let lines: u64 = group.iter().filter_map(|id| authors.get(id)).sum();
             let has_leader = group.iter().any(|id| leaders.contains(id));
             (with_log.count(), has_leader, group.len(), lines)
         };
-        let largest = groups.iter().map(weight).max().unwrap_or_default();
-        let main = groups.iter().position(|group| weight(group) == largest);
+        let best_rank = groups.iter().map(rank).max().unwrap_or_default();
+        let main = groups.iter().position(|group| rank(group) == best_rank);
         let mut members = Vec::new();
         for (index, group) in groups.iter().enumerate() {
             let foreign = Some(index) != main;
@@ -78,14 +78,16 @@ impl Roster {
 
     /// Returns the index of the member that wrote a record, if it can be determined.
     pub fn author(&self, collector: &Collector, author: Author) -> Option<usize> {
-        let source = |at: u32| &collector.sources[at as usize];
+        let source_at = |index: u32| &collector.sources[index as usize];
         match author {
             Author::Id(id) => self.member_index(id),
-            Author::Block(at, block) | Author::Named(at, block, _) if !source(at).mixed => {
-                self.block_author(source(at).blocks.get(block as usize)?)
+            Author::Block { source, block } | Author::Named { source, block, .. }
+                if !source_at(source).mixed =>
+            {
+                self.block_author(source_at(source).blocks.get(block as usize)?)
             }
-            Author::Named(.., name) => self.member_by_name(&collector.names[name as usize]),
-            Author::Block(..) => None,
+            Author::Named { name, .. } => self.member_by_name(&collector.names[name as usize]),
+            Author::Block { .. } => None,
         }
     }
 
@@ -108,9 +110,9 @@ impl Roster {
         let Member { id, foreign, .. } = self.members[member];
         let before = collector.cluster_joins.iter();
         let latest = before
-            .filter(|join| join.1 == id && join.0 <= record.at)
-            .max_by_key(|join| join.0);
-        !foreign && latest.is_some_and(|join| Some(join.2) != self.cluster)
+            .filter(|join| join.member_id == id && join.at <= record.at)
+            .max_by_key(|join| join.at);
+        !foreign && latest.is_some_and(|join| Some(join.cluster) != self.cluster)
     }
 
     /// Returns the member that wrote a block, identified by id or else by name.
@@ -129,7 +131,7 @@ impl Roster {
 /// Adds the members whose process fails before it logs an id. They get synthetic ids from 0 up.
 fn add_members_without_id(collector: &Collector, members: &mut Vec<Member>, names: &mut Names) {
     for record in &collector.records {
-        let (EventKind::ProcessFailed(_), Author::Block(source, block)) =
+        let (EventKind::ProcessFailed(_), Author::Block { source, block }) =
             (&record.kind, record.author)
         else {
             continue;
@@ -160,10 +162,13 @@ fn main_cluster(collector: &Collector) -> Option<u64> {
         let members = collector
             .cluster_joins
             .iter()
-            .filter(|join| join.2 == cluster);
-        members.map(|join| join.1).collect::<BTreeSet<_>>().len()
+            .filter(|join| join.cluster == cluster);
+        members
+            .map(|join| join.member_id)
+            .collect::<BTreeSet<_>>()
+            .len()
     };
-    let clusters = collector.cluster_joins.iter().map(|join| join.2);
+    let clusters = collector.cluster_joins.iter().map(|join| join.cluster);
     clusters.rev().max_by_key(|cluster| size(*cluster))
 }
 
@@ -213,6 +218,7 @@ fn is_listed(collector: &Collector, id: u64) -> bool {
 fn group_members(collector: &Collector, authors: &BTreeMap<u64, u64>) -> Vec<BTreeSet<u64>> {
     let mut groups: Vec<BTreeSet<u64>> = Vec::new();
     let mut seen = BTreeSet::new();
+    // Merges `ids` and every group that overlaps them into one group.
     let mut join = |ids: BTreeSet<u64>| {
         if ids.is_empty() || !seen.insert(ids.clone()) {
             return;
@@ -227,7 +233,7 @@ fn group_members(collector: &Collector, authors: &BTreeMap<u64, u64>) -> Vec<BTr
     for record in &collector.records {
         let id = match record.author {
             Author::Id(id) => Some(id),
-            Author::Block(source, block) | Author::Named(source, block, _) => {
+            Author::Block { source, block } | Author::Named { source, block, .. } => {
                 let source = &collector.sources[source as usize];
                 let block = source.blocks.get(block as usize).filter(|_| !source.mixed);
                 block.and_then(|block| block.id)

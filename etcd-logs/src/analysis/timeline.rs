@@ -82,6 +82,7 @@ fn insert_downtime(member_spans: &mut Vec<Span>, at: Time) {
 
 /// Returns the vote requests with their outcomes, combining the logs of both sides.
 pub(super) fn find_votes(history: &History) -> Vec<Vote> {
+    // The key is the term, whether it is a pre-vote, the candidate and the voter.
     let mut votes: BTreeMap<(u64, bool, usize, usize), Vote> = BTreeMap::new();
     for event in &history.events {
         let Some(author) = event.member else { continue };

@@ -3,6 +3,9 @@ use super::types::{Fields, Message};
 use crate::event::{ConnectionError, Failure};
 use memchr::memmem;
 
+/// A longer value in braces is elided from a quote.
+const MAX_BRACED_BYTES: usize = 40;
+
 /// The maximum length of a quote, in characters.
 const MAX_QUOTE_CHARS: usize = 240;
 
@@ -18,24 +21,24 @@ pub(crate) fn extract_quote(message: &Message) -> String {
             .find(|column| !column.starts_with(b"{")),
         _ => None,
     };
-    let mut quote_text = String::from_utf8_lossy(text.unwrap_or(message.text)).into_owned();
+    let mut quote = String::from_utf8_lossy(text.unwrap_or(message.text)).into_owned();
     if !error.is_empty() {
-        quote_text = quote_text + ": " + &String::from_utf8_lossy(&error);
+        quote = quote + ": " + &String::from_utf8_lossy(&error);
     }
-    if let Some((_, reason)) = quote_text.rsplit_once("x509: ") {
-        quote_text = reason.trim_end_matches([')', '"']).to_owned();
+    if let Some((_, reason)) = quote.rsplit_once("x509: ") {
+        quote = reason.trim_end_matches([')', '"']).to_owned();
     }
     // Elide long values in braces, because the text after them is more informative.
-    while let Some((start, end)) = quote_text
+    while let Some((start, end)) = quote
         .find('{')
-        .zip(quote_text.rfind('}'))
-        .filter(|(start, end)| start + 40 < *end)
+        .zip(quote.rfind('}'))
+        .filter(|(start, end)| start + MAX_BRACED_BYTES < *end)
     {
-        quote_text.replace_range(start..=end, "…");
+        quote.replace_range(start..=end, "…");
     }
-    let is_long = quote_text.chars().count() > MAX_QUOTE_CHARS;
-    let quote_text: String = quote_text.chars().take(MAX_QUOTE_CHARS).collect();
-    quote_text.trim().to_owned() + if is_long { "…" } else { "" }
+    let is_long = quote.chars().count() > MAX_QUOTE_CHARS;
+    let quote: String = quote.chars().take(MAX_QUOTE_CHARS).collect();
+    quote.trim().to_owned() + if is_long { "…" } else { "" }
 }
 
 /// Classifies why a process exited, based on its final message.

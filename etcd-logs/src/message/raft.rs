@@ -257,7 +257,9 @@ stepped down to follower since quorum is not active => SteppedDown
     #[test]
     fn reads_the_lines_of_all_versions() {
         for line in LINES.trim().lines() {
-            let (text, expected) = line.split_once(" => ").expect("a line and its event");
+            let (text, expected) = line
+                .split_once(" => ")
+                .expect("each line should contain ` => `");
             let (id, event) = parse(format!("a {text}").as_bytes()).expect(text);
             assert_eq!((id, &*format!("{event:?}")), (0xa, expected), "{text}");
         }

@@ -22,14 +22,14 @@ pub(crate) struct Message<'a> {
 
 impl<'a> Message<'a> {
     /// Represents an irrelevant etcd line.
-    pub const EMPTY: Self = Self::bare(b"", false);
+    pub const EMPTY: Self = Self::bare(b"");
 
-    /// Creates a message without fields.
-    pub const fn bare(text: &'a [u8], fatal: bool) -> Self {
+    /// Creates a non-fatal message without fields.
+    pub const fn bare(text: &'a [u8]) -> Self {
         Self {
             text,
             fields: Fields::None,
-            fatal,
+            fatal: false,
             foreign: false,
             trace: false,
         }

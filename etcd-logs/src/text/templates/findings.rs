@@ -1,8 +1,8 @@
 //! The templates for each kind of finding.
 //!
-//! [`Placeholder`](crate::placeholder::Placeholder) describes the values that they insert. There are
-//! two more: `{subject}` is the affected member at the start of a sentence, and `{no-pre-vote}` is
-//! an empty value that is present only if pre-vote is off.
+//! [`Placeholder`](crate::placeholder::Placeholder) describes the values that they insert. There
+//! are two more: `{subject}` is the affected member at the start of a sentence, and `{no-pre-vote}`
+//! is an empty value that is present only if pre-vote is off.
 use crate::finding::FindingKind;
 use etcd_text::Localized;
 
