@@ -123,13 +123,13 @@ fn is_quotable(parsed: &Parsed) -> bool {
 
 impl Collector {
     /// Returns the blocks of all sources that do not interleave members.
-    pub fn unmixed_blocks(&self) -> impl Iterator<Item = &Block> {
+    pub(crate) fn unmixed_blocks(&self) -> impl Iterator<Item = &Block> {
         let unmixed = self.sources.iter().filter(|source| !source.mixed);
         unmixed.flat_map(|source| &source.blocks)
     }
 
     /// Parses and records a message. Returns `false` if the message is not recognized.
-    pub fn add(&mut self, message: &Message, context: &Context) -> bool {
+    pub(crate) fn add(&mut self, message: &Message, context: &Context) -> bool {
         let parsed = match message.text {
             b"" => Parsed::Irrelevant,
             _ => match parse(message) {

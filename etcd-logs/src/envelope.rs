@@ -43,7 +43,7 @@ pub(crate) struct Unwrapper<'h> {
 
 impl Unwrapper<'_> {
     /// Passes the message of a line to the callback, and returns who wrote the line.
-    pub fn read_line(&mut self, line: &[u8]) -> LineOrigin {
+    pub(crate) fn read_line(&mut self, line: &[u8]) -> LineOrigin {
         self.read_text(line, Context::default(), MAX_DEPTH)
     }
 
@@ -110,10 +110,10 @@ impl Unwrapper<'_> {
     /// Offers the rest of the line to the callback. Returns whether it was recognized.
     fn try_message(&mut self, prefix: &Prefix, context: &Context) -> bool {
         let (fatal, foreign) = (context.fatal, context.foreign);
-        let (text, fields) = match fatal {
-            // The reason for the exit can be in any column, so keep them all.
-            true => (prefix.rest, Fields::None),
-            false => prefix.split_message(),
+        let (text, fields) = if fatal {
+            (prefix.rest, Fields::None)
+        } else {
+            prefix.split_message()
         };
         let message = Message {
             text,
@@ -204,9 +204,10 @@ impl Unwrapper<'_> {
         if let (Some(b"trace"), Some(event)) = (header.message.map(Value::raw), header.trace_event)
         {
             (message.text, message.trace) = (event, true);
-            return match (self.on_message)(&message, &context) {
-                true => LineOrigin::Etcd,
-                false => LineOrigin::Unparsed,
+            return if (self.on_message)(&message, &context) {
+                LineOrigin::Etcd
+            } else {
+                LineOrigin::Unparsed
             };
         }
         if let Some(value) = header.message {

@@ -36,9 +36,10 @@ pub enum VoteOutcome {
 
 impl VoteOutcome {
     pub(crate) fn from_granted(granted: bool) -> Self {
-        match granted {
-            true => Self::Granted,
-            false => Self::Refused,
+        if granted {
+            Self::Granted
+        } else {
+            Self::Refused
         }
     }
 }

@@ -123,9 +123,10 @@ pub enum Certainty {
 
 impl Certainty {
     pub(crate) fn proved_if(is_proved: bool) -> Self {
-        match is_proved {
-            true => Self::Proved,
-            false => Self::Likely,
+        if is_proved {
+            Self::Proved
+        } else {
+            Self::Likely
         }
     }
 }

@@ -13,7 +13,7 @@ pub(crate) enum Value<'a> {
 
 impl<'a> Value<'a> {
     /// Returns the unescaped string, or any other value as written.
-    pub fn text(self) -> Cow<'a, [u8]> {
+    pub(crate) fn text(self) -> Cow<'a, [u8]> {
         match self {
             Self::Text(raw) => unescape(raw),
             Self::Bare(raw) => Cow::Borrowed(raw),
@@ -21,7 +21,7 @@ impl<'a> Value<'a> {
     }
 
     /// Returns the value as written, without unescaping it.
-    pub fn raw(self) -> &'a [u8] {
+    pub(crate) fn raw(self) -> &'a [u8] {
         let (Self::Text(raw) | Self::Bare(raw)) = self;
         raw
     }
@@ -37,7 +37,7 @@ pub(crate) struct Pairs<'a> {
 
 impl<'a> Pairs<'a> {
     /// Iterates over the object at the start of `text`. Yields nothing if there is none.
-    pub fn new(text: &'a [u8]) -> Self {
+    pub(crate) fn new(text: &'a [u8]) -> Self {
         Self::starting_at(
             text,
             if text.starts_with(b"{") {

@@ -66,7 +66,7 @@ pub(crate) struct Timestamp {
 impl Timestamp {
     /// Chooses between the timestamps of two nested envelopes. Prefers the one with a time zone,
     /// then the one with a fraction of a second, then the inner one.
-    pub fn most_precise(outer: Option<Self>, inner: Self) -> Self {
+    pub(crate) fn most_precise(outer: Option<Self>, inner: Self) -> Self {
         let rank = |timestamp: &Self| (timestamp.has_zone, timestamp.subsecond);
         outer
             .filter(|outer| rank(outer) > rank(&inner))

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 const RECORDINGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/recordings");
 
 /// The modification time given to every file, in milliseconds since 1970.
-pub const MODIFIED: i64 = 1_797_620_000_000;
+pub(crate) const MODIFIED: i64 = 1_797_620_000_000;
 
 /// Returns the matching paths in a directory, sorted by name.
 fn entries(directory: &Path, is_wanted: fn(&Path) -> bool) -> Vec<PathBuf> {
@@ -23,17 +23,17 @@ fn entries(directory: &Path, is_wanted: fn(&Path) -> bool) -> Vec<PathBuf> {
 }
 
 /// Returns the files in a directory, sorted by name.
-pub fn files(directory: &Path) -> Vec<PathBuf> {
+pub(crate) fn files(directory: &Path) -> Vec<PathBuf> {
     entries(directory, Path::is_file)
 }
 
 /// Returns the subdirectories of a directory, sorted by name.
-pub fn directories(directory: &Path) -> Vec<PathBuf> {
+pub(crate) fn directories(directory: &Path) -> Vec<PathBuf> {
     entries(directory, Path::is_dir)
 }
 
 /// Reads the files in order, each in a single chunk.
-pub fn read(files: &[PathBuf]) -> Reader {
+pub(crate) fn read(files: &[PathBuf]) -> Reader {
     read_named(files.iter().map(|file| {
         let name = file
             .file_name()
@@ -44,7 +44,9 @@ pub fn read(files: &[PathBuf]) -> Reader {
 }
 
 /// Reads files that are given as pairs of name and content.
-pub fn read_named(files: impl IntoIterator<Item = (impl AsRef<str>, impl AsRef<[u8]>)>) -> Reader {
+pub(crate) fn read_named(
+    files: impl IntoIterator<Item = (impl AsRef<str>, impl AsRef<[u8]>)>,
+) -> Reader {
     let mut reader = Reader::default();
     for (name, content) in files {
         reader.open(name.as_ref(), Some(MODIFIED));
@@ -55,7 +57,7 @@ pub fn read_named(files: impl IntoIterator<Item = (impl AsRef<str>, impl AsRef<[
 }
 
 /// Returns the decompressed text of each file.
-pub fn texts(files: &[PathBuf]) -> Vec<String> {
+pub(crate) fn texts(files: &[PathBuf]) -> Vec<String> {
     let text = |file| std::io::read_to_string(GzDecoder::new(fs::File::open(file)?));
     files
         .iter()
@@ -64,18 +66,18 @@ pub fn texts(files: &[PathBuf]) -> Vec<String> {
 }
 
 /// Returns a string field of a zap JSON line, or an empty string if the field is missing.
-pub fn field<'a>(line: &'a str, name: &str) -> &'a str {
+pub(crate) fn field<'a>(line: &'a str, name: &str) -> &'a str {
     let key = format!("\"{name}\":\"");
     let (_, rest) = line.split_once(&key).unwrap_or_default();
     rest.split('"').next().unwrap_or_default()
 }
 
 /// Escapes a line for use inside a JSON string.
-pub fn quoted(line: &str) -> String {
+pub(crate) fn quoted(line: &str) -> String {
     line.replace('\\', "\\\\").replace('"', "\\\"")
 }
 
-pub fn kinds(analysis: &Analysis) -> Vec<FindingKind> {
+pub(crate) fn kinds(analysis: &Analysis) -> Vec<FindingKind> {
     analysis
         .findings
         .iter()
@@ -84,17 +86,17 @@ pub fn kinds(analysis: &Analysis) -> Vec<FindingKind> {
 }
 
 /// Returns the directories of all recordings.
-pub fn recordings() -> Vec<PathBuf> {
+pub(crate) fn recordings() -> Vec<PathBuf> {
     directories(Path::new(RECORDINGS))
 }
 
 /// Returns the files of one recording.
-pub fn recording(name: &str) -> Vec<PathBuf> {
+pub(crate) fn recording(name: &str) -> Vec<PathBuf> {
     files(&Path::new(RECORDINGS).join(name))
 }
 
 /// Lists all leaders, and all gaps with their causes, one per line.
-pub fn summary(analysis: &Analysis) -> String {
+pub(crate) fn summary(analysis: &Analysis) -> String {
     let mut text = String::new();
     let label = |member: usize| analysis.members[member].label();
     let time = |time: etcd_logs::Time| time.to_string()[11..23].to_owned();
@@ -132,7 +134,7 @@ pub fn summary(analysis: &Analysis) -> String {
 
 /// Analyzes each file alone and all files but one. Returns a report of the claims that the full set
 /// of files refutes, which is empty if there are none.
-pub fn false_claims_of_subsets(all: &[PathBuf]) -> String {
+pub(crate) fn false_claims_of_subsets(all: &[PathBuf]) -> String {
     let full = read(all).analysis();
     let mut failures = String::new();
     for (at, file) in all.iter().enumerate() {
@@ -153,7 +155,7 @@ pub fn false_claims_of_subsets(all: &[PathBuf]) -> String {
 
 /// Describes a claim of a partial analysis that the full analysis refutes: either a gap while there
 /// was a leader, or a problem that did not happen to that member.
-pub fn find_false_claim(full: &Analysis, analysis: &Analysis) -> Option<String> {
+pub(crate) fn find_false_claim(full: &Analysis, analysis: &Analysis) -> Option<String> {
     let end = |gap: &Gap, analysis: &Analysis| gap.until.unwrap_or(analysis.end).0;
     let false_gap = analysis.gaps.iter().find(|gap| {
         let overlap = full

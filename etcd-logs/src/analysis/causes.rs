@@ -23,7 +23,7 @@ const ASSUMED_GAP: i64 = 100 * MS;
 impl<'s> LeaderLoss<'s> {
     /// Returns why the leader was lost, or `None` if it is still the leader when the logs end. The
     /// first check that matches wins, so their order matters.
-    pub fn find_cause(&self) -> Option<Finding> {
+    pub(super) fn find_cause(&self) -> Option<Finding> {
         if self.next.is_none() && !self.is_lost() {
             return None;
         }
@@ -146,9 +146,10 @@ impl<'s> LeaderLoss<'s> {
         if distance.abs() > SHUTDOWN_WINDOW || self.check_quorum_lost().is_some() {
             return None;
         }
-        let leader_end = match leader_exit.until >= self.leadership.from {
-            true => leader_exit.until,
-            false => self.leader_process_events().last()?.at,
+        let leader_end = if leader_exit.until >= self.leadership.from {
+            leader_exit.until
+        } else {
+            self.leader_process_events().last()?.at
         };
         let from = self
             .step_down()
@@ -168,9 +169,10 @@ impl<'s> LeaderLoss<'s> {
         let requested = last_exits
             .iter()
             .filter(|process| process.exit == Exit::Requested);
-        let kind = match 2 * requested.count() > last_exits.len() {
-            true => FindingKind::EverybodyStopped,
-            false => FindingKind::AllCrashed,
+        let kind = if 2 * requested.count() > last_exits.len() {
+            FindingKind::EverybodyStopped
+        } else {
+            FindingKind::AllCrashed
         };
         let lines = last_exits.iter().map(|process| process.line).collect();
         Some(Finding::new(kind, from, lines).with_exit_uncertainty(leader_exit))
@@ -333,9 +335,10 @@ impl<'s> LeaderLoss<'s> {
         };
         let mut lines = event_locations(&[self.first_election]);
         lines.extend(self.next.map(|next| next.line));
-        let (kind, missing) = match self.has_leader_log() {
-            true => (FindingKind::Unknown, None),
-            false => (FindingKind::Unheard, Some(self.leader())),
+        let (kind, missing) = if self.has_leader_log() {
+            (FindingKind::Unknown, None)
+        } else {
+            (FindingKind::Unheard, Some(self.leader()))
         };
         let cause = self.leader_finding(kind, from, lines);
         cause

@@ -55,9 +55,12 @@ fn find_foreign_member(history: &History) -> Option<Finding> {
     let with_foreign_log = (0..history.members.len())
         .find(|at| history.members[*at].foreign && first_event(*at).is_some());
     let is_own_foreign = history.cluster.is_some_and(|cluster| cluster != own);
-    let member = with_foreign_log.or_else(|| match is_own_foreign {
-        true => first.member,
-        false => history.member_index(peer),
+    let member = with_foreign_log.or_else(|| {
+        if is_own_foreign {
+            first.member
+        } else {
+            history.member_index(peer)
+        }
     });
     // Which of the two cluster ids is foreign depends on who wrote the line.
     let is_receiver = first.member != member;

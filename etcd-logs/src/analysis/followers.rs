@@ -31,7 +31,7 @@ impl LeaderLoss<'_> {
     }
 
     /// Returns whether a majority kept following this leader, which refutes the suspected cause.
-    pub fn still_has_followers(&self, cause: &Finding) -> bool {
+    pub(super) fn still_has_followers(&self, cause: &Finding) -> bool {
         let deadline = self.detection_deadline(cause);
         let follows = |voter: &&usize| {
             let mut later = self
@@ -47,7 +47,7 @@ impl LeaderLoss<'_> {
 
     /// Returns whether the whole cluster had no leader between the cause and the next election.
     /// That is the case if the voters not shown to lack a leader are too few to form a majority.
-    pub fn is_leaderless(&self, cause: &Finding) -> bool {
+    pub(super) fn is_leaderless(&self, cause: &Finding) -> bool {
         if cause.kind.is_harmless() {
             return true;
         }
@@ -70,9 +70,10 @@ impl LeaderLoss<'_> {
             is_lost_leader || has_ended || self.loses_leader(voter, cause)
         };
         let voters = self.history.voters(cause.from);
-        let count = match self.history.knows_voters(cause.from) {
-            true => voters.len(),
-            false => voters.len().max(ASSUMED_CLUSTER_SIZE),
+        let count = if self.history.knows_voters(cause.from) {
+            voters.len()
+        } else {
+            voters.len().max(ASSUMED_CLUSTER_SIZE)
         };
         voters.iter().filter(lacks_leader).count() >= count - count / 2
     }

@@ -162,9 +162,10 @@ fn find_initial_gap(history: &History, first: Option<&Leadership>) -> Option<Fin
                 .with_value(Placeholder::Candidate, candidate.map(Value::Member)),
         );
     }
-    let kind = match !starts.is_empty() && until.since(from) <= limit {
-        true => FindingKind::NoLeaderYet,
-        false => FindingKind::Unknown,
+    let kind = if !starts.is_empty() && until.since(from) <= limit {
+        FindingKind::NoLeaderYet
+    } else {
+        FindingKind::Unknown
     };
     Some(Finding::new(kind, from, vec![events.first()?.place]).with_certainty(Certainty::Likely))
 }

@@ -51,7 +51,7 @@ struct Configuration {
 impl History {
     /// Resolves the author of each record, corrects clock skew, and sorts and deduplicates the
     /// events.
-    pub fn new(collector: &Collector) -> Self {
+    pub(super) fn new(collector: &Collector) -> Self {
         let mut roster = Roster::new(collector);
         let offsets = clock::estimate_offsets(collector, &roster);
         for (member, offset) in roster.members.iter_mut().zip(&offsets) {
@@ -166,33 +166,33 @@ impl History {
 
     /// Returns the shortest silence that can trigger an election. It is a little less than the
     /// election timeout, because the timer counts whole ticks.
-    pub fn min_election_delay(&self) -> i64 {
+    pub(super) fn min_election_delay(&self) -> i64 {
         self.election_timeout * 4 / 5
     }
 
     /// Returns how long it normally takes at most to notice that a leader is lost and to replace
     /// it.
-    pub fn max_failover_time(&self) -> i64 {
+    pub(super) fn max_failover_time(&self) -> i64 {
         3 * self.election_timeout
     }
 
     /// Returns how long it normally takes at most until a newly started member has a leader.
-    pub fn max_startup_time(&self) -> i64 {
+    pub(super) fn max_startup_time(&self) -> i64 {
         5 * self.election_timeout + 2 * SECOND
     }
 
     /// Returns the time of the first event.
-    pub fn start(&self) -> Time {
+    pub(super) fn start(&self) -> Time {
         self.events.first().map_or(Time(0), |event| event.at)
     }
 
     /// Returns the time of the last event.
-    pub fn end(&self) -> Time {
+    pub(super) fn end(&self) -> Time {
         self.events.last().map_or(Time(0), |event| event.at)
     }
 
     /// Returns whether any line lists the voters at or before this time.
-    pub fn knows_voters(&self, at: Time) -> bool {
+    pub(super) fn knows_voters(&self, at: Time) -> bool {
         self.configurations
             .first()
             .is_some_and(|first| first.at <= at)
@@ -200,7 +200,7 @@ impl History {
 
     /// Returns the voters at a given time, or all cluster members if no line lists them yet. Uses
     /// the view of most members, because a restarting member replays all earlier configurations.
-    pub fn voters(&self, at: Time) -> Vec<usize> {
+    pub(super) fn voters(&self, at: Time) -> Vec<usize> {
         let count = self
             .configurations
             .partition_point(|config| config.at <= at);
@@ -221,29 +221,29 @@ impl History {
     }
 
     /// Returns the members, except those that belong to a different cluster.
-    pub fn cluster_members(&self) -> Vec<usize> {
+    pub(super) fn cluster_members(&self) -> Vec<usize> {
         let all = 0..self.members.len();
         all.filter(|at| !self.members[*at].foreign).collect()
     }
 
-    pub fn has_log(&self, member: usize) -> bool {
+    pub(super) fn has_log(&self, member: usize) -> bool {
         self.members[member].has_log
     }
 
     /// Returns whether the logs show processes of a member, but none that is running at this time.
-    pub fn is_down(&self, member: usize, at: Time) -> bool {
+    pub(super) fn is_down(&self, member: usize, at: Time) -> bool {
         !self.processes[member].is_empty() && self.process_at(member, at).is_none()
     }
 
     /// Returns the events from `from` up to and including `until`.
-    pub fn events_between(&self, from: Time, until: Time) -> &[Event] {
+    pub(super) fn events_between(&self, from: Time, until: Time) -> &[Event] {
         let start = self.events.partition_point(|event| event.at < from);
         let end = self.events.partition_point(|event| event.at <= until);
         &self.events[start..end.max(start)]
     }
 
     /// Returns one member's events from `from` up to and including `until`.
-    pub fn member_events(
+    pub(super) fn member_events(
         &self,
         member: usize,
         from: Time,
@@ -255,22 +255,22 @@ impl History {
 
     /// Returns the events in which a member starts an election, from `from` up to and including
     /// `until`.
-    pub fn member_elections(&self, member: usize, from: Time, until: Time) -> Vec<&Event> {
+    pub(super) fn member_elections(&self, member: usize, from: Time, until: Time) -> Vec<&Event> {
         let is_election = |event: &&Event| matches!(event.kind, EventKind::ElectionStarted { .. });
         let events = self.member_events(member, from, until);
         events.filter(is_election).collect()
     }
 
-    pub fn member_id(&self, member: usize) -> u64 {
+    pub(super) fn member_id(&self, member: usize) -> u64 {
         self.members[member].id
     }
 
-    pub fn member_index(&self, id: u64) -> Option<usize> {
+    pub(super) fn member_index(&self, id: u64) -> Option<usize> {
         self.members.iter().position(|member| member.id == id)
     }
 
     /// Returns the member's process that is running at this time, if any.
-    pub fn process_at(&self, member: usize, at: Time) -> Option<&Process> {
+    pub(super) fn process_at(&self, member: usize, at: Time) -> Option<&Process> {
         let all = &self.processes[member];
         let started = all.partition_point(|process| process.from.is_none_or(|from| from <= at));
         all[..started]

@@ -65,9 +65,10 @@ pub(super) fn find_leaderless(
             if gap.member == member {
                 own_gap.get_or_insert((gap.cause, gap.from));
             }
-            match gap.from <= period.from.plus(timeout) {
-                true => period.from = period.from.max(end),
-                false => until = until.min(gap.from),
+            if gap.from <= period.from.plus(timeout) {
+                period.from = period.from.max(end)
+            } else {
+                until = until.min(gap.from)
             }
         }
         // During a shutdown of the whole cluster, it is normal for the last members to lose their

@@ -29,11 +29,12 @@ pub(super) fn find_processes(history: &History) -> Vec<Vec<Process>> {
         }
     }
     for (member, member_processes) in processes.iter_mut().enumerate() {
-        match member_processes.is_empty() {
-            true => *member_processes = processes_reported_by_peers(history, member),
-            false => member_processes
+        if member_processes.is_empty() {
+            *member_processes = processes_reported_by_peers(history, member)
+        } else {
+            member_processes
                 .iter_mut()
-                .for_each(|process| apply_peer_reports(history, member, process)),
+                .for_each(|process| apply_peer_reports(history, member, process))
         }
     }
     processes

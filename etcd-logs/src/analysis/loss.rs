@@ -26,7 +26,7 @@ pub(super) struct LeaderLoss<'s> {
 }
 
 impl<'s> LeaderLoss<'s> {
-    pub fn new(
+    pub(super) fn new(
         history: &'s History,
         leadership: &'s Leadership,
         next: Option<&'s Leadership>,
@@ -82,35 +82,35 @@ impl<'s> LeaderLoss<'s> {
 
     /// Returns whether a member followed this leader. If the leader's election is not in the logs,
     /// every other member counts as a follower.
-    pub fn has_follower(&self, member: usize) -> bool {
+    pub(super) fn has_follower(&self, member: usize) -> bool {
         member != self.leader() && (self.followers.contains(&member) || !self.leadership.elected)
     }
 
     /// Returns whether the leader's log covers this leadership, as opposed to being missing or
     /// starting with a later process.
-    pub fn has_leader_log(&self) -> bool {
+    pub(super) fn has_leader_log(&self) -> bool {
         let is_later =
             |process: &Process| process.from.is_some_and(|from| from > self.leadership.from);
         self.history.has_log(self.leader()) && !self.leader_process().is_some_and(is_later)
     }
 
     /// Returns when the leader's process exited, if it did.
-    pub fn leader_exit_time(&self) -> Option<Time> {
+    pub(super) fn leader_exit_time(&self) -> Option<Time> {
         let process = self.leader_process()?;
         (process.exit != Exit::None).then_some(process.until)
     }
 
-    pub fn leader(&self) -> usize {
+    pub(super) fn leader(&self) -> usize {
         self.leadership.leader
     }
 
-    pub fn leader_id(&self) -> u64 {
+    pub(super) fn leader_id(&self) -> u64 {
         self.history.member_id(self.leader())
     }
 
     /// Returns the leader's process at the start of the leadership, or else its first known
     /// process.
-    pub fn leader_process(&self) -> Option<&'s Process> {
+    pub(super) fn leader_process(&self) -> Option<&'s Process> {
         let all = &self.history.processes[self.leader()];
         let has_started =
             |process: &Process| process.from.is_none_or(|at| at <= self.leadership.from);
@@ -118,18 +118,18 @@ impl<'s> LeaderLoss<'s> {
     }
 
     /// Returns the leader's events from `from` up to and including `until`.
-    pub fn leader_events(&self, from: Time, until: Time) -> impl Iterator<Item = &'s Event> {
+    pub(super) fn leader_events(&self, from: Time, until: Time) -> impl Iterator<Item = &'s Event> {
         self.history.member_events(self.leader(), from, until)
     }
 
     /// Returns the leader's events until it restarts or the next leader is elected.
-    pub fn leader_process_events(&self) -> impl Iterator<Item = &'s Event> {
+    pub(super) fn leader_process_events(&self) -> impl Iterator<Item = &'s Event> {
         let events = self.leader_events(self.leadership.from, self.until);
         events.take_while(|event| event.kind != EventKind::ProcessStarted)
     }
 
     /// Creates a finding about the leader.
-    pub fn leader_finding(
+    pub(super) fn leader_finding(
         &self,
         kind: FindingKind,
         from: Time,
@@ -139,14 +139,14 @@ impl<'s> LeaderLoss<'s> {
     }
 
     /// Returns the event in which the leader stepped down because it lost contact with a quorum.
-    pub fn step_down(&self) -> Option<&'s Event> {
+    pub(super) fn step_down(&self) -> Option<&'s Event> {
         self.leader_process_events()
             .find(|event| event.kind == EventKind::SteppedDown)
     }
 
     /// Returns whether a member had lost contact with a majority when it started its first
     /// election, or else when the leader was lost.
-    pub fn is_isolated(&self, member: usize) -> bool {
+    pub(super) fn is_isolated(&self, member: usize) -> bool {
         let own = self
             .elections
             .iter()

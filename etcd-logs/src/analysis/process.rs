@@ -20,7 +20,7 @@ pub(super) enum Exit {
 
 impl Exit {
     /// Returns the kind of finding for this exit, or `None` if the process did not exit.
-    pub fn finding_kind(self) -> Option<FindingKind> {
+    pub(super) fn finding_kind(self) -> Option<FindingKind> {
         Some(match self {
             Self::None => return None,
             Self::Requested => FindingKind::Stopped,
@@ -54,7 +54,7 @@ pub(super) struct Process {
 
 impl Process {
     /// Creates a process from its first event. `from` is its start time, if that is known.
-    pub fn new(event: &Event, from: Option<Time>, exit: Exit) -> Self {
+    pub(super) fn new(event: &Event, from: Option<Time>, exit: Exit) -> Self {
         Self {
             from,
             first_line: event.at,
@@ -67,11 +67,11 @@ impl Process {
     }
 
     /// Returns whether the process logged its own exit.
-    pub fn logged_its_exit(&self) -> bool {
+    pub(super) fn logged_its_exit(&self) -> bool {
         !matches!(self.exit, Exit::None | Exit::Sudden)
     }
 
-    pub fn is_running(&self, at: Time) -> bool {
+    pub(super) fn is_running(&self, at: Time) -> bool {
         let has_started = self.from.is_none_or(|from| from <= at);
         has_started && (at <= self.until || self.exit == Exit::None)
     }

@@ -22,7 +22,7 @@ type Names = Vec<(u64, Box<[u8]>)>;
 impl Roster {
     /// Builds the roster. If the logs cover several clusters, the one with the most logs is the
     /// main cluster, and the other authors are flagged as foreign.
-    pub fn new(collector: &Collector) -> Self {
+    pub(super) fn new(collector: &Collector) -> Self {
         let authors = count_lines_by_id(collector);
         let mut names = collect_names(collector);
         let groups = group_members(collector, &authors);
@@ -72,12 +72,12 @@ impl Roster {
         roster
     }
 
-    pub fn member_index(&self, id: u64) -> Option<usize> {
+    pub(super) fn member_index(&self, id: u64) -> Option<usize> {
         self.by_id.get(&id).copied()
     }
 
     /// Returns the index of the member that wrote a record, if it can be determined.
-    pub fn author(&self, collector: &Collector, author: Author) -> Option<usize> {
+    pub(super) fn author(&self, collector: &Collector, author: Author) -> Option<usize> {
         let source_at = |index: u32| &collector.sources[index as usize];
         match author {
             Author::Id(id) => self.member_index(id),
@@ -93,7 +93,7 @@ impl Roster {
 
     /// Returns whether a record concerns an election in a different cluster. A member that lost its
     /// data can bootstrap a new cluster and keep its id.
-    pub fn is_from_other_cluster(&self, collector: &Collector, record: &Record) -> bool {
+    pub(super) fn is_from_other_cluster(&self, collector: &Collector, record: &Record) -> bool {
         let is_election_event = matches!(
             record.kind,
             EventKind::Voters(_)

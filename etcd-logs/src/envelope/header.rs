@@ -21,7 +21,7 @@ pub(super) struct Header<'a> {
 
 impl<'a> Header<'a> {
     /// Stores the value if `key` is an envelope field, and ignores it otherwise.
-    pub fn read_field(&mut self, key: &[u8], value: Value<'a>) {
+    pub(super) fn read_field(&mut self, key: &[u8], value: Value<'a>) {
         let is_text = matches!(value, Value::Text(_));
         match key {
             b"level" | b"severity" => {
@@ -48,7 +48,7 @@ impl<'a> Header<'a> {
     }
 
     /// Combines this header with the context of the enclosing envelope.
-    pub fn to_context(&self, outer: Context) -> Context {
+    pub(super) fn to_context(&self, outer: Context) -> Context {
         let timestamp = match self.timestamp {
             Some(inner) => Some(Timestamp::most_precise(outer.timestamp, inner)),
             None => outer.timestamp,

@@ -28,7 +28,7 @@ pub(super) struct Prefix<'a> {
 }
 
 impl<'a> Prefix<'a> {
-    pub fn new(line: &'a [u8]) -> Self {
+    pub(super) fn new(line: &'a [u8]) -> Self {
         Self {
             rest: line.trim_ascii(),
             has_tabs: memchr::memchr(b'\t', line).is_some(),
@@ -37,7 +37,7 @@ impl<'a> Prefix<'a> {
     }
 
     /// Skips spaces, `|` separators, `>` email quoting, ANSI colour codes and control characters.
-    pub fn skip_filler(&mut self) {
+    pub(super) fn skip_filler(&mut self) {
         loop {
             match self.rest {
                 [b' ' | b'\t' | b'|' | b'>', rest @ ..] => self.rest = rest,
@@ -51,14 +51,14 @@ impl<'a> Prefix<'a> {
         }
     }
 
-    pub fn skip_timestamp(&mut self, length: usize) {
+    pub(super) fn skip_timestamp(&mut self, length: usize) {
         self.rest = &self.rest[length..];
         self.after_timestamp = true;
         self.previous_word = b"";
     }
 
     /// Skips capnslog's level and package, such as `I | raft: `. Returns whether they were present.
-    pub fn skip_capnslog_header(&mut self, context: &mut Context) -> bool {
+    pub(super) fn skip_capnslog_header(&mut self, context: &mut Context) -> bool {
         let [level @ b'A'..=b'Z', b' ', b'|', b' ', rest @ ..] = self.rest else {
             return false;
         };
@@ -76,7 +76,7 @@ impl<'a> Prefix<'a> {
 
     /// Skips the opening of a timestamp or a quoted message, such as `msg="`. Returns whether one
     /// was present.
-    pub fn skip_opening(&mut self) -> bool {
+    pub(super) fn skip_opening(&mut self) -> bool {
         let openings = [b"time=\"".as_slice(), b"msg=\"", b"[\"", b"raft2", b"[2"];
         let Some(opening) = openings
             .iter()
@@ -93,7 +93,7 @@ impl<'a> Prefix<'a> {
     }
 
     /// Splits the rest of the line into the message text and its fields.
-    pub fn split_message(&self) -> (&'a [u8], Fields<'a>) {
+    pub(super) fn split_message(&self) -> (&'a [u8], Fields<'a>) {
         if self.is_quoted {
             let end = memchr::memchr(b'"', self.rest).unwrap_or(self.rest.len());
             return (&self.rest[..end], Fields::Brackets(&self.rest[end..]));
@@ -108,7 +108,7 @@ impl<'a> Prefix<'a> {
     }
 
     /// Consumes one word. If a JSON object begins inside the word, returns the line from there on.
-    pub fn read_word(&mut self, context: &mut Context) -> Option<&'a [u8]> {
+    pub(super) fn read_word(&mut self, context: &mut Context) -> Option<&'a [u8]> {
         let end = memchr::memchr2(b' ', b'\t', self.rest).unwrap_or(self.rest.len());
         let word = &self.rest[..end];
         if let Some(start) = memmem::find(word, b"{\"") {

@@ -185,9 +185,10 @@ fn parse_by_prefix<'a>(message: &Message<'a>) -> Option<Parsed<'a>> {
     let is_trace = text == b"trace" || text.starts_with(b"trace[");
     if is_trace || text.starts_with(b"apply request took too long") {
         let took = fields.micros(if is_trace { "duration" } else { "took" })?;
-        return Some(match took >= SLOW_REQUEST {
-            true => Parsed::Local(EventKind::SlowRequest { took }),
-            false => Parsed::Irrelevant,
+        return Some(if took >= SLOW_REQUEST {
+            Parsed::Local(EventKind::SlowRequest { took })
+        } else {
+            Parsed::Irrelevant
         });
     }
     let damaged = text.starts_with(b"tocommit(") || text.starts_with(b"state.commit ");

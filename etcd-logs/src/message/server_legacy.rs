@@ -127,9 +127,10 @@ fn parse_connection<'a>(line: &mut Scanner<'a>) -> Option<Parsed<'a>> {
         let is_reader = memmem::find(line.0, b" reader)").is_some();
         // The error is on the next line, unless the peer closed the stream cleanly.
         let error = ConnectionError::Other;
-        return Some(match is_reader {
-            true => Parsed::Local(EventKind::StreamLost { peer, error }),
-            false => Parsed::Irrelevant,
+        return Some(if is_reader {
+            Parsed::Local(EventKind::StreamLost { peer, error })
+        } else {
+            Parsed::Irrelevant
         });
     }
     if line.eat("failed to read ") {

@@ -22,10 +22,10 @@ pub(crate) struct Message<'a> {
 
 impl<'a> Message<'a> {
     /// Represents an irrelevant etcd line.
-    pub const EMPTY: Self = Self::bare(b"");
+    pub(crate) const EMPTY: Self = Self::bare(b"");
 
     /// Creates a non-fatal message without fields.
-    pub const fn bare(text: &'a [u8]) -> Self {
+    pub(crate) const fn bare(text: &'a [u8]) -> Self {
         Self {
             text,
             fields: Fields::None,
@@ -47,7 +47,7 @@ pub(crate) enum Fields<'a> {
 
 impl<'a> Fields<'a> {
     /// Returns the unescaped value of a field.
-    pub fn text(self, key: &str) -> Option<Cow<'a, [u8]>> {
+    pub(crate) fn text(self, key: &str) -> Option<Cow<'a, [u8]>> {
         match self {
             Self::None => None,
             Self::Json(object) => json::find(object, key)
@@ -93,7 +93,7 @@ pub(crate) struct Timers {
 
 impl Timers {
     /// Overwrites the settings that a later line provides.
-    pub fn update(&mut self, later: Self) {
+    pub(crate) fn update(&mut self, later: Self) {
         self.heartbeat = later.heartbeat.or(self.heartbeat);
         self.election = later.election.or(self.election);
         self.pre_vote = later.pre_vote.or(self.pre_vote);
