@@ -34,6 +34,7 @@ pub(crate) fn analyze(collector: &Collector, files: &[String]) -> Analysis {
     history.leaderships.clone_from(&leaders);
     let mut findings = gaps::find_gaps(&history, &mut leaders);
     let mut gaps: Vec<Gap> = findings.iter().map(Finding::to_gap).collect();
+    // Copy the leaderships again, now that `find_gaps` has set their ends.
     history.leaderships.clone_from(&leaders);
     let (excluded_gaps, excluded) = excluded_members::find_excluded(&history, &gaps);
     gaps.extend(excluded_gaps);
@@ -44,8 +45,7 @@ pub(crate) fn analyze(collector: &Collector, files: &[String]) -> Analysis {
     findings.extend(leaderless);
     gaps.sort_by_key(|gap| gap.from);
     findings.extend(remarks::find_remarks(&history, &findings));
-    // A line in a mixed file may have been attributed to the wrong member, so it proves
-    // nothing.
+    // A line in a mixed file may have been attributed to the wrong member, so it proves nothing.
     let is_mixed = |lines: &[LineLocation]| {
         lines
             .iter()

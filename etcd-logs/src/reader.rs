@@ -78,19 +78,19 @@ impl Reader {
         self.begin_file(name, self.file_inputs.last().map_or(0, |last| last + 1));
     }
 
-    fn begin_file(&mut self, name: &str, source: u32) {
+    fn begin_file(&mut self, name: &str, input: u32) {
         self.collector.location.file = self.files.len() as u32;
         self.collector.location.line = 0;
         self.files.push(name.to_owned());
-        self.file_inputs.push(source);
+        self.file_inputs.push(input);
     }
 
     /// Takes an index into [`Analysis::files`] and returns the index of the [`open`](Self::open)
     /// call that supplied that file. The flag is `true` if line offsets refer to the result of
-    /// [`unpack`](crate::unpack) instead of the raw bytes.
+    /// [`unpack`](crate::unpack()) instead of the raw bytes.
     pub fn source(&self, file: u32) -> (u32, bool) {
-        let source = self.file_inputs.get(file as usize).copied().unwrap_or(file);
-        (source, self.converted_inputs.contains(&source))
+        let input = self.file_inputs.get(file as usize).copied().unwrap_or(file);
+        (input, self.converted_inputs.contains(&input))
     }
 
     /// Reads a chunk of the current file. Lines may span chunks. Compressed files, archives and log
@@ -113,13 +113,13 @@ impl Reader {
             Part::Text(text) => self.read_text(text),
             Part::File(name) => {
                 self.end_file();
-                let source = self.file_inputs.last().copied().unwrap_or(0);
+                let input = self.file_inputs.last().copied().unwrap_or(0);
                 // An archive has no lines of its own, so its first file replaces it in the list.
                 if self.collector.location.line == 0 {
                     self.files.pop();
                     self.file_inputs.pop();
                 }
-                self.begin_file(&format!("{}/{name}", self.input_name), source);
+                self.begin_file(&format!("{}/{name}", self.input_name), input);
             }
             Part::Unreadable(problem) => {
                 let name = self.files.last().cloned().unwrap_or_default();

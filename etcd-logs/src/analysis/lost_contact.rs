@@ -129,11 +129,11 @@ impl LeaderLoss<'_> {
         // therefore means that the leader had been lost already.
         let deadline = higher_term.at.plus(self.history.min_election_delay());
         let is_other = |other| other != member && self.has_follower(other);
-        let all = self
+        let events = self
             .history
             .events_between(self.leadership.from.plus(1), deadline)
             .iter();
-        let mut others = all.filter(|event| event.member.is_some_and(is_other));
+        let mut others = events.filter(|event| event.member.is_some_and(is_other));
         let lost_before = others.any(|event| match event.kind {
             EventKind::ElectionStarted { term, .. } => {
                 term >= self.leadership.term && event.at < higher_term.at
@@ -238,8 +238,8 @@ impl LeaderLoss<'_> {
             false => FindingKind::Unheard,
         };
         let mut cause = self.leader_finding(kind, from, lines).with_certainty(sure);
-        if let Some((place, took)) = slow {
-            cause.lines.insert(0, place);
+        if let Some((location, took)) = slow {
+            cause.lines.insert(0, location);
             cause = cause.with_value(Placeholder::Duration, Value::Duration(took));
         }
         Some(cause.with_missing_log((!has_log).then_some(self.leader())))

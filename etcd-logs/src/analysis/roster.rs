@@ -186,7 +186,7 @@ fn count_lines_by_id(collector: &Collector) -> BTreeMap<u64, u64> {
     let texts: Vec<_> = lines.keys().map(|id| format!("{id:x}")).collect();
     let is_truncated = |id: u64| {
         let text = format!("{id:x}");
-        let is_suffix_of = |whole: &String| whole.len() > text.len() && whole.ends_with(&text);
+        let is_suffix_of = |other: &String| other.len() > text.len() && other.ends_with(&text);
         !is_listed(collector, id) && texts.iter().any(is_suffix_of)
     };
     lines.retain(|id, _| *id != 0 && !is_truncated(*id));
