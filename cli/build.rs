@@ -6,7 +6,7 @@ use std::{env, fs};
 use walkdir::WalkDir;
 
 /// The files and directories that the web app is built from.
-const SOURCES: [&str; 11] = [
+const SOURCES: [&str; 12] = [
     "index.html",
     "static",
     "lessons",
@@ -14,6 +14,7 @@ const SOURCES: [&str; 11] = [
     "sim",
     "web",
     "etcd-logs/src",
+    "etcd-text/src",
     "etcd-wal/src",
     "logs-page",
     "xtask",

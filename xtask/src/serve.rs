@@ -18,7 +18,7 @@ use crate::page::{self, Profile, files_in, root, target_dir};
 pub(crate) const PORT: u16 = 8080;
 
 /// The files and directories that the web app is built from.
-const SOURCES: [&str; 11] = [
+const SOURCES: [&str; 12] = [
     "Cargo.toml",
     "index.html",
     "static",
@@ -28,6 +28,7 @@ const SOURCES: [&str; 11] = [
     "sim",
     "web",
     "etcd-logs/src",
+    "etcd-text/src",
     "etcd-wal/src",
     "logs-page",
 ];

@@ -12,6 +12,7 @@ use std::time::{SystemTime, UNIX_EPOCH};
 use walkdir::WalkDir;
 
 mod json;
+mod templates;
 mod text;
 
 /// The size of the chunks in which files are read.
@@ -54,23 +55,23 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
         read(&mut reader, path)?;
     }
     reader.close();
-    let story = reader.story();
+    let analysis = reader.analysis();
     let progress = reader.progress();
     let language = match options.language {
         LanguageOption::En => Language::English,
         LanguageOption::Zh => Language::Chinese,
     };
     let printed = match options.format {
-        Format::Json => json::format(&story, &progress),
-        Format::Text => text::format(&story, &progress, language),
+        Format::Json => json::format(&analysis, &progress),
+        Format::Text => text::format(&analysis, &progress, language),
     };
     files::write_output(None, &printed)?;
-    for (name, problem) in &story.unreadable {
-        eprintln!("{name} {}", problem.say(language));
+    for (name, problem) in &analysis.unreadable {
+        eprintln!("{name} {}", problem.describe(language));
     }
-    if story.members.is_empty() && story.findings.is_empty() {
+    if analysis.members.is_empty() && analysis.findings.is_empty() {
         return Err(CliError::Failed(
-            match (story.unreadable.is_empty(), progress.etcd) {
+            match (analysis.unreadable.is_empty(), progress.etcd) {
                 (true, 0) => format!(
                     "no line of an etcd member among {} lines; expected the logs of etcd itself, with level info",
                     progress.lines
@@ -82,7 +83,7 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
             },
         ));
     }
-    for name in &story.other_files {
+    for name in &analysis.other_files {
         eprintln!("{name}: no line of an etcd member");
     }
     Ok(Outcome::Passed)

@@ -1,5 +1,5 @@
 //! Formats the analysis of etcd logs as JSON. docs/command-line.md documents the fields.
-use etcd_logs::{Certainty, Progress, Story, Time};
+use etcd_logs::{Analysis, Certainty, ReadProgress, Time};
 use serde::Serialize;
 
 #[derive(Serialize)]
@@ -36,21 +36,21 @@ struct Gap {
 }
 
 /// Returns the analysis as one line of JSON.
-pub(super) fn format(story: &Story, progress: &Progress) -> String {
-    let id = |member: usize| format!("{:x}", story.members[member].id);
+pub(super) fn format(analysis: &Analysis, progress: &ReadProgress) -> String {
+    let id = |member: usize| format!("{:x}", analysis.members[member].id);
     let until = |time: Option<Time>| time.map(|time| time.to_string());
-    let members = story.members.iter().enumerate();
+    let members = analysis.members.iter().enumerate();
     let members = members.map(|(at, member)| Member {
         id: id(at),
         name: member.name.clone(),
     });
-    let leaders = story.leaders.iter().map(|lead| Leadership {
-        term: lead.term,
-        leader: id(lead.leader),
-        from: lead.from.to_string(),
-        until: until(lead.until),
+    let leaders = analysis.leaders.iter().map(|leadership| Leadership {
+        term: leadership.term,
+        leader: id(leadership.leader),
+        from: leadership.from.to_string(),
+        until: until(leadership.until),
     });
-    let gaps = story.gaps.iter().map(|gap| Gap {
+    let gaps = analysis.gaps.iter().map(|gap| Gap {
         from: gap.from.to_string(),
         until: until(gap.until),
         cause: gap.cause.name(),
@@ -60,7 +60,11 @@ pub(super) fn format(story: &Story, progress: &Progress) -> String {
             Certainty::Proved => "proved",
             Certainty::Likely => "likely",
         },
-        lines: gap.lines.iter().map(|line| story.place(*line)).collect(),
+        lines: gap
+            .lines
+            .iter()
+            .map(|line| analysis.format_location(*line))
+            .collect(),
     });
     let printed = Report {
         members: members.collect(),

@@ -1,107 +1,96 @@
 //! Formats the analysis of etcd logs as text: the leaders, then the findings by severity.
-use etcd_logs::{Finding, Language, Member, Progress, Story, Time};
-use std::fmt::Write;
-
-/// Texts around the findings: English, then Chinese.
-type Words = [&'static str; 2];
-
-const LEADS: Words = ["leads term", "是领导者，任期"];
-const COMMA: Words = [", ", "，"];
-const NOW: Words = ["still leads at the end", "直到最后仍是领导者"];
-const UNTIL: Words = ["until", "至"];
-/// For a leader whose end no line shows.
-const FOLLOWED: Words = ["followed until", "有成员跟随至"];
-const MISSING: Words = ["Missing logs:", "缺少日志："];
-const HARMLESS: Words = ["Harmless:", "无害："];
-const LIKE: Words = ["What else it could be:", "还可能是什么："];
-const REMEDY: Words = ["What to do:", "怎么办："];
-const LINES: Words = ["Lines:", "记录："];
+use super::templates;
+use etcd_logs::{Analysis, Finding, Leadership, Member, ReadProgress, Time};
+use etcd_text::{Args, Language, Localized};
 
 /// Returns the report, or an empty string if the logs contain neither members nor findings.
-pub(super) fn format(story: &Story, progress: &Progress, language: Language) -> String {
-    let own = |words: Words| words[language as usize];
-    if story.members.is_empty() && story.findings.is_empty() {
+pub(crate) fn format(analysis: &Analysis, progress: &ReadProgress, language: Language) -> String {
+    if analysis.members.is_empty() && analysis.findings.is_empty() {
         return String::new();
     }
-    let mut text = story.summary(language).replace("**", "") + "\n";
-    let missing: Vec<_> = story.missing_logs().map(Member::label).collect();
-    if !story.leaders.is_empty() || !missing.is_empty() {
-        text.push('\n');
-    }
-    for lead in &story.leaders {
-        let who = story.members[lead.leader].label();
-        let until = match lead.until {
-            Some(until) => {
-                let words = if lead.ended { UNTIL } else { FOLLOWED };
-                format!("{} {}", own(words), time_of_day(until))
-            }
-            None => own(NOW).to_owned(),
-        };
-        let (from, leads, term, comma) = (lead.from, own(LEADS), lead.term, own(COMMA));
-        let _ = writeln!(text, "{from}  {who} {leads} {term}{comma}{until}");
-    }
+    let mut paragraphs = vec![without_bold(&analysis.summary(language))];
+    let leaders = analysis.leaders.iter();
+    let mut overview: Vec<_> = leaders
+        .map(|leadership| format_leadership(analysis, leadership, language))
+        .collect();
+    let missing: Vec<_> = analysis.missing_logs().map(Member::label).collect();
     if !missing.is_empty() {
-        let _ = writeln!(text, "{} {}", own(MISSING), missing.join(", "));
+        let args = Args::new().text("members", missing.join(", "));
+        overview.push(templates::MISSING_LOGS.format(language, &args));
     }
-    for finding in &story.findings {
-        text.push('\n');
-        write_finding(&mut text, story, finding, language);
+    if !overview.is_empty() {
+        paragraphs.push(overview.join("\n"));
+    }
+    for finding in &analysis.findings {
+        paragraphs.push(format_finding(analysis, finding, language));
     }
     if progress.unread > 0 || progress.left_out > 0 {
-        let (lines, unread, left_out) = (progress.lines, progress.unread, progress.left_out);
-        let _ = match language {
-            Language::English => writeln!(
-                text,
-                "\n{unread} of {lines} lines could not be read, {left_out} were too many to keep."
-            ),
-            Language::Chinese => writeln!(
-                text,
-                "\n{lines} 行中有 {unread} 行无法读取，{left_out} 行因过多而未保留。"
-            ),
-        };
+        let args = Args::new()
+            .text("lines", progress.lines)
+            .text("unread", progress.unread)
+            .text("left_out", progress.left_out);
+        paragraphs.push(templates::SKIPPED_LINES.format(language, &args));
     }
-    text
+    paragraphs.join("\n\n") + "\n"
 }
 
-/// Appends a finding to `text`: its time span, explanation, advice and log lines.
-fn write_finding(text: &mut String, story: &Story, finding: &Finding, language: Language) {
-    let own = |words: Words| words[language as usize];
-    let explanation = story.say(finding, language);
-    let until = finding
-        .until
-        .filter(|until| *until > finding.from)
-        .map_or(String::new(), |until| {
-            format!(" {} {}", own(UNTIL), time_of_day(until))
-        });
-    let _ = writeln!(text, "{}{until}", finding.from);
-    let mut line = |start: &str, value: &str| {
-        if !value.is_empty() {
-            let value = value.replace("**", "");
-            let blank = if start.ends_with(':') { " " } else { "" };
-            let _ = writeln!(text, "  {start}{blank}{value}");
+/// Formats one line that names a leader, its term, and when the leadership started and ended.
+fn format_leadership(analysis: &Analysis, leadership: &Leadership, language: Language) -> String {
+    let args = Args::new()
+        .text("from", leadership.from)
+        .text("leader", analysis.members[leadership.leader].label())
+        .text("term", leadership.term);
+    let Some(until) = leadership.until else {
+        return templates::CURRENT_LEADER.format(language, &args);
+    };
+    let template = if leadership.ended {
+        templates::FORMER_LEADER
+    } else {
+        templates::LAST_FOLLOWED_LEADER
+    };
+    template.format(language, &args.text("until", time_of_day(until)))
+}
+
+/// Formats a finding: its time span, then its explanation, advice and log lines, indented.
+fn format_finding(analysis: &Analysis, finding: &Finding, language: Language) -> String {
+    let mut span = Args::new().text("from", finding.from);
+    if let Some(until) = finding.until.filter(|until| *until > finding.from) {
+        span = span.text("until", time_of_day(until));
+    }
+    let mut lines = vec![templates::TIME_SPAN.format(language, &span)];
+    let mut add_line = |template: Localized, text: &str| {
+        if !text.is_empty() {
+            let args = Args::new().text("text", without_bold(text));
+            lines.push(format!("  {}", template.format(language, &args)));
         }
     };
+    let explanation = analysis.explain(finding, language);
     if finding.kind.is_harmless() {
-        line(own(HARMLESS), &explanation.headline);
-        line("", &explanation.why);
+        add_line(templates::HARMLESS, &explanation.headline);
+        add_line(templates::UNLABELLED, &explanation.why);
     } else {
-        line("", &explanation.headline);
-        line("", &explanation.why);
-        line("", &explanation.sure);
-        line(own(LIKE), &explanation.unlike);
-        line(own(REMEDY), &explanation.remedy);
+        for text in [&explanation.headline, &explanation.why, &explanation.sure] {
+            add_line(templates::UNLABELLED, text);
+        }
+        add_line(templates::ALTERNATIVES, &explanation.unlike);
+        add_line(templates::ADVICE, &explanation.remedy);
     }
-    let lines: Vec<_> = finding
+    let locations = finding
         .lines
         .iter()
-        .map(|line| story.place(*line))
-        .collect();
-    line(own(LINES), &lines.join(", "));
+        .map(|line| analysis.format_location(*line));
+    add_line(templates::LINES, &locations.collect::<Vec<_>>().join(", "));
+    lines.join("\n")
+}
+
+/// Removes the Markdown markers for bold text.
+fn without_bold(text: &str) -> String {
+    text.replace("**", "")
 }
 
 /// Formats a time without its date.
 fn time_of_day(time: Time) -> String {
     let text = time.to_string();
     text.split_once('T')
-        .map_or(text.clone(), |(_, time_of_day)| time_of_day.to_owned())
+        .map_or(text.clone(), |(_, time)| time.to_owned())
 }
