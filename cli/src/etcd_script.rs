@@ -8,7 +8,7 @@ use datadriven::Form;
 use raft_core::ProbeStrategy;
 use rafttest::interaction::{self, Interaction, Script};
 use rafttest::suites::{self, Suite};
-use script::{self, Difference, Kind, OpenOptions, ScriptError, is_scenario, kind_of};
+use script::{self, Difference, OpenOptions, ScriptError, ScriptKind, is_scenario, kind_of};
 use std::path::Path;
 
 /// Checks an etcd test script and returns its summary line. The error describes the first
@@ -45,15 +45,15 @@ pub(crate) fn compare(file: &Path, source: &str, probe: ProbeStrategy) -> Result
         return Err(invalid(ScriptError::new(1, reason)));
     }
     let suite = match kind_of(&directives) {
-        Kind::Quorum => Suite::Quorum,
-        Kind::ConfChange => Suite::ConfChange,
-        Kind::Unknown | Kind::Interaction | Kind::Scenario => {
+        ScriptKind::Quorum => Suite::Quorum,
+        ScriptKind::ConfChange => Suite::ConfChange,
+        ScriptKind::Unknown | ScriptKind::Interaction | ScriptKind::Scenario => {
             let script = Script::from_directives(directives).map_err(invalid)?;
             let interaction = Interaction::new(script).with_probe(probe);
-            return play(name, interaction, interaction::judge);
+            return play(name, interaction, interaction::verify);
         }
     };
-    let difference = catch(|| suites::judge(suite, &directives))
+    let difference = catch(|| suites::verify(suite, &directives))
         .map_err(|reason| panicked(name, directives[0].line, "this script", &reason))?
         .map_err(invalid)?;
     difference.map_or(Ok(()), |difference| {

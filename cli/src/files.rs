@@ -1,6 +1,6 @@
 //! Finds, reads and writes files, and prints to the standard streams.
 use crate::error::CliError;
-use cluster::observe::visible;
+use cluster::observe::escape_control_chars;
 use std::fmt::Display;
 use std::fs;
 use std::io::{self, Write};
@@ -106,7 +106,7 @@ pub(crate) fn create_dir(path: &Path) -> Result<(), PathError> {
 /// Prints to stdout or stderr, ignoring errors such as a closed pipe. Control characters are made
 /// visible, so that a file's content cannot control the terminal.
 pub(crate) fn print(mut out: impl Write, text: std::fmt::Arguments<'_>) {
-    let text = visible(text.to_string().into());
+    let text = escape_control_chars(text.to_string().into());
     let _ignored = out.write_all(text.as_bytes()).and_then(|()| out.flush());
 }
 

@@ -9,7 +9,7 @@ use crate::script::{check_completed, check_violations, format_errors, print_warn
 use crate::{etcd_script, files};
 use clap::Args;
 use datadriven::Form;
-use script::{self, Kind, OpenOptions, kind_of};
+use script::{self, OpenOptions, ScriptKind, kind_of};
 use std::path::{Path, PathBuf};
 use trace::recording::{Finding, Recording};
 
@@ -91,7 +91,7 @@ fn is_script(file: &Path) -> bool {
         || source.lines().any(|line| line.trim() == "----")
         || !matches!(
             kind_of(&first[..first.len().min(1)]),
-            Kind::Unknown | Kind::Scenario
+            ScriptKind::Unknown | ScriptKind::Scenario
         )
 }
 
@@ -127,10 +127,10 @@ fn check_trace(file: &Path, recording: &Recording) -> Result<String, CliError> {
         findings += &format!("{file}:{line}: {invariant}: {evidence}\n");
     }
     let mut summary = format!("a trace of {} steps", recording.steps());
-    if recording.is_doubtful() {
+    if recording.has_likely_typos() {
         summary.push_str(", not all of it checked: see the warnings");
     }
-    if findings.is_empty() && !recording.is_doubtful() {
+    if findings.is_empty() && !recording.has_likely_typos() {
         Ok(summary)
     } else {
         Err(CliError::Failed(format!("{findings}{file}: {summary}")))

@@ -33,7 +33,7 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
         .map(|at| resolve_position(file, &mut run.timeline, "--at", at));
     let position = at.transpose()?;
     let link = match &options.challenge {
-        Some(id) => course::challenge::result(id, source, run.timeline.len()),
+        Some(id) => course::challenge::result_link(id, source, run.timeline.len()),
         None => Link {
             position,
             script: source,

@@ -4,7 +4,7 @@ use crate::outcome::Outcome;
 use crate::script::{STEP_LIMIT, check_completed, check_violations, play_file};
 use clap::{Args, ValueEnum};
 use cluster::event::{Event, LabEvent, NodeEvent};
-use script::{Ask, command_text};
+use script::{Question, command_text};
 use serde::Serialize;
 use std::io::{self, BufWriter, ErrorKind, Write};
 use std::path::PathBuf;
@@ -65,7 +65,7 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
 }
 
 /// Returns the position of a question and a line that states its answer.
-fn answer_remark(ask: &Ask) -> (usize, String) {
+fn answer_remark(ask: &Question) -> (usize, String) {
     let right = ask.right.as_ref();
     let right = right.map_or("nothing".to_string(), ToString::to_string);
     (
@@ -84,7 +84,7 @@ fn print_all(
     let mut out = BufWriter::new(io::stdout().lock());
     let mut differs = None;
     timeline.seek(0);
-    let end = if timeline.lab().is_open() {
+    let end = if timeline.lab().is_interactive() {
         timeline.len()
     } else {
         STEP_LIMIT
@@ -119,9 +119,11 @@ fn different_output(event: &Event) -> Option<usize> {
 
 /// Prints the input and the events of the step that was just played.
 fn print_step(out: &mut impl Write, timeline: &Timeline, format: Format) -> io::Result<()> {
-    if let (Format::Text, true, Some(input)) =
-        (format, timeline.lab().is_open(), timeline.last_input())
-    {
+    if let (Format::Text, true, Some(input)) = (
+        format,
+        timeline.lab().is_interactive(),
+        timeline.last_input(),
+    ) {
         let command = command_text(&input);
         if command != "step" {
             writeln!(out, "{command}")?;

@@ -16,7 +16,7 @@ use std::path::PathBuf;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering::Relaxed};
 use std::thread;
 use std::time::{Duration, Instant};
-use swarm::{RUN_LENGTH, RandomRun, Recipe, hunt_of};
+use swarm::{Hunt, RUN_LENGTH, RandomRun, Recipe};
 
 /// The maximum number of inputs in a run with a rule switched off. These runs need more inputs,
 /// because every delivery and every stage is a separate input.
@@ -115,12 +115,12 @@ fn run_worker(shared: &Shared) {
 fn play_seed(seed: u64, shared: &Shared) {
     let rule_off = shared.options.rule_off;
     let (recipe, length) = match rule_off {
-        Some(rule) => (Recipe::Hunt(hunt_of(rule)), HUNT_LENGTH),
+        Some(rule) => (Recipe::Hunt(Hunt::for_rule(rule)), HUNT_LENGTH),
         None => (Recipe::Everything, RUN_LENGTH),
     };
     let mut run = RandomRun::new(seed, recipe, rule_off);
     let panic = panics::catch_with_location(|| run.play(length)).err();
-    shared.events.fetch_add(run.events(), Relaxed);
+    shared.events.fetch_add(run.event_count(), Relaxed);
     let Some(failure) = Failure::from_run(seed, &run, panic) else {
         return;
     };

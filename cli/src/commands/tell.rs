@@ -4,9 +4,9 @@ use crate::outcome::Outcome;
 use crate::script::{check_completed, play_file};
 use clap::Args;
 use std::path::PathBuf;
-use story::prose::plain;
-use story::texts::Locale;
-use story::words::{Depth, time};
+use story::format::{Depth, time};
+use story::i18n::Locale;
+use story::rich_text::plain;
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
@@ -38,15 +38,18 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     timeline.seek(0);
     while timeline.position() < end {
         timeline.step();
-        let told = story::tell(timeline.lab(), timeline.events(), depth);
-        let news = told.news();
-        if news.is_none() || news == last {
+        let step = story::describe_step(timeline.lab(), timeline.events(), depth);
+        let notable = step.notable_headline();
+        if notable.is_none() || notable == last {
             continue;
         }
-        last = news;
-        let (headline, why) = (told.text(locale), plain(&told.reasons(locale)));
+        last = notable;
+        let (headline, reasons) = (
+            step.headline_text(locale),
+            plain(&step.render_reasons(locale)),
+        );
         let at = time(timeline.lab().now_ms());
-        println!("{at}  {}", [headline, why].join(" ").trim_end());
+        println!("{at}  {}", [headline, reasons].join(" ").trim_end());
     }
     check_completed(&options.file, failure)?;
     Ok(Outcome::Passed)

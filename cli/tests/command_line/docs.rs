@@ -1,7 +1,7 @@
 //! Runs the examples in `docs/command-line.md`, and generates its table of events from the doc
 //! comments of the event types. `UPDATE_EXPECT=1 cargo test -p raftglass docs` updates both.
 use crate::support::{TestDir, exits, repo_path, stderr, stdout};
-use course::challenge::result;
+use course::challenge::result_link;
 use expect_test::expect_file;
 use script::OpenOptions;
 use serde_json::Value;
@@ -31,7 +31,7 @@ fn the_command_line_page_shows_the_current_outputs() {
 fn the_page_about_traces_shows_the_current_outputs() {
     let page = regenerate(YOUR_RAFT, &TestDir::new("your-raft"), "");
     expect_file!["../../../docs/your-raft.md"].assert_eq(&page);
-    for checked in trace::recording::CHECKED {
+    for checked in trace::recording::CHECKED_INVARIANTS {
         assert!(page.contains(&format!("| `{checked}` |")), "{checked}");
     }
 }
@@ -88,7 +88,7 @@ fn example_dir() -> TestDir {
             "cluster nodes=5 seed=11\nrun until leader\nrun until quiet\n{commands}\nrun 3s\n"
         );
         let run = script::play(&script, &OpenOptions::default()).expect("it runs");
-        let link = result("01-two-leaders", script::write(&run.timeline), 0);
+        let link = result_link("01-two-leaders", script::write(&run.timeline), 0);
         format!(
             "{name} https://example.org/{}\n",
             link.encode().expect("it fits")

@@ -56,9 +56,9 @@ fn every_scenario_of_a_finding_runs() {
             reader.push(&fs::read(file.path()).expect("a file"));
         }
         reader.close();
-        let story = reader.story();
-        for finding in &story.findings {
-            let Some(script) = story.scenario(finding) else {
+        let analysis = reader.analysis();
+        for finding in &analysis.findings {
+            let Some(script) = analysis.scenario(finding) else {
                 continue;
             };
             let run = script::play(&script, &script::OpenOptions::default());

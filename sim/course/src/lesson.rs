@@ -100,7 +100,7 @@ pub fn card_anchors(run: &Run) -> Vec<CardAnchor> {
     if let Some(goal) = run.goals.first() {
         anchors.push(anchor(GOAL, goal.line, goal.position));
     }
-    cluster::arrange(&mut anchors, |anchor| anchor.line);
+    cluster::insertion_sort_by_key(&mut anchors, |anchor| anchor.line);
     if let Some(last) = anchors.last() {
         anchors.push(anchor(LEAVES_OUT, last.line, last.position));
     }

@@ -202,7 +202,7 @@ impl Link {
     pub fn open(&self) -> Result<Run, Vec<ScriptError>> {
         let mut run = play_lenient(&self.script)?;
         if let Some(position) = self.position {
-            run.timeline.reach(position);
+            run.timeline.play_to(position);
         }
         Ok(run)
     }

@@ -3,7 +3,7 @@
 //! loads, so posters are small and contain no text that needs translation.
 mod style;
 
-use cluster::view::{CellView, Durability, MessageView, NodeView};
+use cluster::view::{Durability, EntryView, MessageView, NodeView};
 use raft_core::{Index, StateType, Term};
 use std::fmt::Write;
 use std::ops::Range;
@@ -202,7 +202,7 @@ fn draw_log(svg: &mut String, lab: &Lab, node: &NodeView, first: u64, slots: u64
     }
     let from = first.max(node.log.first);
     if from <= node.log.last {
-        for entry in lab.cells(node.id, from..=node.log.last) {
+        for entry in lab.entries(node.id, from..=node.log.last) {
             draw_entry(svg, &entry, x(entry.index), y);
         }
     }
@@ -223,7 +223,7 @@ fn draw_log(svg: &mut String, lab: &Lab, node: &NodeView, first: u64, slots: u64
 const MAX_LABEL_CHARS: usize = 6;
 
 /// Returns the text of an entry, shortened with an ellipsis if it does not fit.
-fn entry_label(entry: &CellView) -> String {
+fn entry_label(entry: &EntryView) -> String {
     let mut chars = entry.text.chars();
     let mut label: String = chars.by_ref().take(MAX_LABEL_CHARS).collect();
     if chars.next().is_some() {
@@ -233,7 +233,7 @@ fn entry_label(entry: &CellView) -> String {
     label
 }
 
-fn draw_entry(svg: &mut String, entry: &CellView, x: u64, y: u64) {
+fn draw_entry(svg: &mut String, entry: &EntryView, x: u64, y: u64) {
     let durability_class = match entry.durability {
         Durability::Stored => "",
         Durability::Unstable | Durability::Written => " loose",

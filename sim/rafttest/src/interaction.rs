@@ -30,7 +30,7 @@ pub use storage::HistoryStorage;
 pub use verify::{outputs, verify};
 
 use cluster::event::{Event, LabEvent, Violation};
-use cluster::input::{Input, Refusal, Setting};
+use cluster::input::{Input, InputError, Setting};
 use datadriven::{Directive, ScriptError};
 use env::{CommandError, Env};
 use raft_core::ProbeStrategy;
@@ -107,12 +107,12 @@ impl Interaction {
 
     /// Checks whether an input is allowed. A script accepts only [`Setting::Probe`] and, until it
     /// has finished, [`Input::Next`].
-    pub fn check(&self, input: &Input) -> Result<(), Refusal> {
+    pub fn check(&self, input: &Input) -> Result<(), InputError> {
         match input {
             Input::Set(Setting::Probe(_)) => Ok(()),
-            Input::Next if self.is_finished() => Err(Refusal::NothingScheduled),
+            Input::Next if self.is_finished() => Err(InputError::NothingScheduled),
             Input::Next => Ok(()),
-            _ => Err(Refusal::ScriptRuns),
+            _ => Err(InputError::ScriptRuns),
         }
     }
 

@@ -9,7 +9,7 @@ mod quorum;
 pub use crate::compat::suites::judge;
 
 use datadriven::Directive;
-use datadriven::{Answer, Difference, ScriptError};
+use datadriven::{CommandOutput, Difference, ScriptError};
 use std::sync::Arc;
 
 /// The suite that a script belongs to.
@@ -28,7 +28,7 @@ pub fn verify(
     directives: &[Directive],
 ) -> Result<Option<Box<Difference>>, ScriptError> {
     let outputs = run_all(suite, directives)?;
-    let differs = |(directive, output): (&Directive, Answer)| {
+    let differs = |(directive, output): (&Directive, CommandOutput)| {
         let (expected, actual) = (directive.expected.clone()?, output.recorded());
         (*expected != actual).then(|| {
             Box::new(Difference {
@@ -46,11 +46,11 @@ pub fn verify(
 /// Runs a script and returns the output of every command. Each output ends in a newline.
 pub fn outputs(suite: Suite, directives: &[Directive]) -> Result<Vec<String>, ScriptError> {
     let outputs = run_all(suite, directives)?;
-    Ok(outputs.iter().map(Answer::recorded).collect())
+    Ok(outputs.iter().map(CommandOutput::recorded).collect())
 }
 
 /// Runs every command of a script in `suite` and returns their results.
-fn run_all(suite: Suite, directives: &[Directive]) -> Result<Vec<Answer>, ScriptError> {
+fn run_all(suite: Suite, directives: &[Directive]) -> Result<Vec<CommandOutput>, ScriptError> {
     match suite {
         Suite::Quorum => quorum::run_all(directives),
         Suite::ConfChange => confchange::run_all(directives),

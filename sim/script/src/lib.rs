@@ -136,7 +136,7 @@ fn play_any(
 ) -> Result<(Run, Option<ScriptError>), Vec<ScriptError>> {
     if trace::is_trace(source) {
         let recording = Recording::open(source)?;
-        let remarks = recording.remarks().to_vec();
+        let remarks = recording.warnings().to_vec();
         let run = Run::new(Timeline::new(Lab::Recording(recording)));
         return Ok((Run { remarks, ..run }, None));
     }
@@ -184,7 +184,7 @@ pub fn fresh_cluster(nodes: u64, seed: u64, probe: ProbeStrategy) -> Result<Time
 fn unknown_command(directives: &[datadriven::Directive]) -> ScriptError {
     match directives.first() {
         Some(first) => {
-            let mut names = interaction::names();
+            let mut names = interaction::command_names();
             names.extend(commands::all().map(|spec| spec.name));
             ScriptError::unknown_command(first, &names)
         }

@@ -11,7 +11,7 @@ use timeline::Timeline;
 /// failed. Line numbers are 1-based and refer to `text`.
 pub fn play_commands(timeline: Timeline, text: &str) -> (Timeline, Result<(), Vec<ScriptError>>) {
     let lab = timeline.lab();
-    if !lab.is_open() {
+    if !lab.is_interactive() {
         let reason = "a script or a trace decides what happens here";
         return (timeline, Err(vec![ScriptError::new(1, reason)]));
     }

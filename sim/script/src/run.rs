@@ -228,7 +228,7 @@ impl Goal {
         let (mut from, mut after) = (self.position, here);
         while from + 1 < after {
             let middle = from.midpoint(after);
-            if timeline.mark_at(middle).at_ms <= since_ms {
+            if timeline.summary_at(middle).at_ms <= since_ms {
                 from = middle
             } else {
                 after = middle

@@ -1,6 +1,6 @@
 //! Formats the output of the printing commands in the style of etcd's test driver.
 use super::command::Show;
-use cluster::view::{CellView, NodeView, ProgressView};
+use cluster::view::{EntryView, NodeView, ProgressView};
 use raft_core::NodeId;
 use timeline::Timeline;
 
@@ -10,7 +10,7 @@ pub(super) fn output(show: &Show, timeline: &Timeline) -> String {
     let lines: Vec<String> = match show {
         Show::State => lab.nodes().iter().map(node_line).collect(),
         Show::Log(node) => lab
-            .cells(*node, 1..=u64::MAX)
+            .entries(*node, 1..=u64::MAX)
             .iter()
             .map(entry_line)
             .collect(),
@@ -48,8 +48,8 @@ fn node_line(node: &NodeView) -> String {
     )
 }
 
-fn entry_line(entry: &CellView) -> String {
-    let CellView {
+fn entry_line(entry: &EntryView) -> String {
+    let EntryView {
         term, index, text, ..
     } = entry;
     if entry.conf_change {

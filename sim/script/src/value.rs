@@ -218,7 +218,7 @@ impl fmt::Display for Value {
             Self::Range(from, to) => units::millis_range((*from, *to)),
             Self::Size(NO_LIMIT) => "unlimited".to_string(),
             Self::Size(bytes) => bytes.to_string(),
-            Self::Fraction(thousandths) => units::share(*thousandths),
+            Self::Fraction(thousandths) => units::percent(*thousandths),
             Self::Bool(value) => value.to_string(),
             Self::Switch(on) => if *on { "on" } else { "off" }.to_string(),
             Self::Keyword(word) => word.to_string(),

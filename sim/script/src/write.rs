@@ -19,7 +19,7 @@ pub fn write(timeline: &Timeline) -> String {
     let mut writer = Writer::default();
     writer.write_line(commands::format_cluster(cluster.config()));
     let mut marks = timeline.names().to_vec();
-    cluster::arrange(&mut marks, |(_, at)| *at);
+    cluster::insertion_sort_by_key(&mut marks, |(_, at)| *at);
     let mut marks = marks.into_iter().peekable();
     let actions = timeline
         .inputs()
@@ -99,12 +99,12 @@ impl Writer {
         let now_ms = run.lab().now_ms();
         let run_end = match run.lab().peek() {
             Some(next) if next <= now_ms => {
-                let now = run.marks().partition_point(|mark| mark.at_ms < now_ms);
+                let now = run.summaries().partition_point(|mark| mark.at_ms < now_ms);
                 now.saturating_sub(1)
             }
             _ => to,
         };
-        let at_ms = |position| run.mark_at(position).at_ms;
+        let at_ms = |position| run.summary_at(position).at_ms;
         let (ms, steps) = match at_ms(run_end.max(from)) - at_ms(from) {
             0 => (0, to - from),
             ms => (ms, to - run_end),

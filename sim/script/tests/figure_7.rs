@@ -18,7 +18,7 @@ fn figure_7(probe: ProbeStrategy, seed: Option<u64>) -> Timeline {
 
 /// Returns the terms of a node's log entries, separated by spaces.
 fn terms(timeline: &Timeline, node: NodeId) -> String {
-    let cells = timeline.lab().cells(node, 1..=100);
+    let cells = timeline.lab().entries(node, 1..=100);
     let terms: Vec<_> = cells.iter().map(|cell| cell.term.to_string()).collect();
     terms.join(" ")
 }

@@ -1,6 +1,6 @@
 //! Tests that the quorum and confchange scripts, both ours and etcd's, produce their recorded
 //! outputs, and that `rewrite` preserves them.
-use crate::corpus::{self, File};
+use crate::corpus::{self, ScriptFile};
 use crate::recorded_errors;
 use datadriven::{Directive, Form};
 use expect_test::expect_file;
@@ -17,9 +17,9 @@ fn directives(text: &str) -> Vec<Directive> {
     datadriven::parse(text, Form::Strict).expect("the script should parse")
 }
 
-fn assert_passes(suite: Suite, scripts: &[File]) {
+fn assert_passes(suite: Suite, scripts: &[ScriptFile]) {
     for (path, text) in scripts {
-        let verdict = suites::judge(suite, &directives(text));
+        let verdict = suites::verify(suite, &directives(text));
         assert_eq!(verdict, Ok(None), "{}", path.display());
     }
 }
@@ -27,7 +27,7 @@ fn assert_passes(suite: Suite, scripts: &[File]) {
 #[test]
 fn our_scripts_match_their_recorded_outputs() {
     for (suite, _, directory) in SUITES {
-        let scripts = corpus::ours(directory);
+        let scripts = corpus::own_scripts(directory);
         assert!(scripts.len() >= 4, "{} {directory} scripts", scripts.len());
         assert_passes(suite, &scripts);
     }
@@ -36,20 +36,20 @@ fn our_scripts_match_their_recorded_outputs() {
 #[test]
 fn etcds_scripts_match_their_recorded_outputs() {
     for (suite, _, directory) in SUITES {
-        assert_passes(suite, &corpus::etcds(directory).unwrap_or_default());
+        assert_passes(suite, &corpus::etcd_scripts(directory).unwrap_or_default());
     }
 }
 
-fn scripts_of_all_kinds() -> Vec<(ScriptKind, File)> {
+fn scripts_of_all_kinds() -> Vec<(ScriptKind, ScriptFile)> {
     let kinds = SUITES.map(|(_, kind, directory)| (kind, directory, directory));
     let all = [
         kinds[0],
         kinds[1],
         (ScriptKind::Interaction, "", "interaction"),
     ];
-    let files = all.into_iter().flat_map(|(kind, ours, etcds)| {
-        let etcds = corpus::etcds(etcds).unwrap_or_default();
-        let files = corpus::ours(ours).into_iter().chain(etcds);
+    let files = all.into_iter().flat_map(|(kind, own_dir, etcd_dir)| {
+        let etcd_files = corpus::etcd_scripts(etcd_dir).unwrap_or_default();
+        let files = corpus::own_scripts(own_dir).into_iter().chain(etcd_files);
         files.map(move |file| (kind, file))
     });
     files.collect()
@@ -103,7 +103,7 @@ fn missing_outputs_are_recorded() {
 /// Returns the error at the first difference in a confchange script.
 fn error_at_difference(text: &str) -> String {
     let difference =
-        suites::judge(Suite::ConfChange, &directives(text)).expect("the script should parse");
+        suites::verify(Suite::ConfChange, &directives(text)).expect("the script should parse");
     let error = difference.expect("the output should differ").error;
     error
         .expect("the difference should have an error")

@@ -11,7 +11,7 @@ use cluster::event::Event;
 use cluster::input::Setting;
 use cluster::kv::Reply;
 use cluster::rule::Rule;
-use cluster::view::CellView;
+use cluster::view::EntryView;
 use raft_core::{Index, NodeId};
 use std::fmt::Display;
 
@@ -30,7 +30,7 @@ pub(crate) enum Arg {
     /// The groups of a network partition.
     Groups(Vec<Vec<NodeId>>),
     /// Log entries. A single entry is shown by its data, and several by their index range.
-    Entries(Vec<CellView>),
+    Entries(Vec<EntryView>),
     /// The first and last index of entries whose contents are not available.
     Indexes(Index, Index),
     /// The quorum size, and in a joint configuration also that of the outgoing voters.
@@ -55,7 +55,7 @@ impl Arg {
         rule_key(rule).map_or_else(|| rule.name().into_arg(), Arg::Localized)
     }
 
-    pub(crate) fn entry(entry: &CellView) -> Self {
+    pub(crate) fn entry(entry: &EntryView) -> Self {
         Arg::Entries(vec![entry.clone()])
     }
 
@@ -81,7 +81,7 @@ impl Arg {
 
     /// Returns whether an entry holds a client's data, as opposed to a no-op or a membership
     /// change.
-    pub(crate) fn has_client_data(entry: &CellView) -> bool {
+    pub(crate) fn has_client_data(entry: &EntryView) -> bool {
         !entry.text.is_empty() && !entry.conf_change
     }
 

@@ -4,7 +4,7 @@
 use crate::format::Depth;
 use cluster::event::{Event, NodeEvent};
 use cluster::rule::Rule;
-use cluster::view::{CellView, Durability, NodeView};
+use cluster::view::{Durability, EntryView, NodeView};
 use raft_core::{Index, NodeId, RaftEvent, StateType, Term};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -17,7 +17,7 @@ pub fn running_nodes_by_term(
 ) -> Vec<&NodeView> {
     let matches = |node: &&NodeView| node.up && has_role(node.role);
     let mut found: Vec<_> = nodes.iter().filter(matches).collect();
-    cluster::arrange(&mut found, |node| Reverse(node.term));
+    cluster::insertion_sort_by_key(&mut found, |node| Reverse(node.term));
     found
 }
 
@@ -39,7 +39,7 @@ pub(crate) struct VoterCount {
 /// Returns the voters in a node's configuration, including the outgoing voters of a joint one.
 pub(crate) fn voters(node: &NodeView) -> BTreeSet<NodeId> {
     let config = &node.config;
-    cluster::gather(config.voters.iter().chain(&config.voters_outgoing).copied())
+    cluster::collect_by_insert(config.voters.iter().chain(&config.voters_outgoing).copied())
 }
 
 /// A step's events and the simulator's state after the step.
@@ -159,7 +159,7 @@ impl<'a> StepContext<'a> {
     }
 
     /// Returns the entry at `index` in a node's log.
-    pub(crate) fn entry_at(&self, node: NodeId, index: Index) -> Option<CellView> {
+    pub(crate) fn entry_at(&self, node: NodeId, index: Index) -> Option<EntryView> {
         self.lab.entries(node, index..=index).pop()
     }
 
@@ -170,7 +170,7 @@ impl<'a> StepContext<'a> {
     /// Returns the durability of a node's copy of `entry`, or `None` if the node has no copy. An
     /// entry that the node's snapshot covers counts as durable, unless another was committed in its
     /// place.
-    pub(crate) fn durability_on(&self, node: &NodeView, entry: &CellView) -> Option<Durability> {
+    pub(crate) fn durability_on(&self, node: &NodeView, entry: &EntryView) -> Option<Durability> {
         match self.entry_at(node.id, entry.index) {
             Some(own) => (own.term == entry.term).then_some(own.durability),
             None if node.log.snapshot.0 < entry.index || self.is_replaced(entry) => None,
@@ -179,18 +179,18 @@ impl<'a> StepContext<'a> {
     }
 
     /// Returns the nodes that have persisted `entry`.
-    pub(crate) fn durable_holders(&self, entry: &CellView) -> Vec<NodeId> {
+    pub(crate) fn durable_holders(&self, entry: &EntryView) -> Vec<NodeId> {
         self.node_ids_where(&|node| self.durability_on(node, entry) == Some(Durability::Stored))
     }
 
     /// Returns whether a different entry was committed at the index of `entry`.
-    pub(crate) fn is_replaced(&self, entry: &CellView) -> bool {
+    pub(crate) fn is_replaced(&self, entry: &EntryView) -> bool {
         let committed = self.lab.committed_entry(entry.index);
         committed.is_some_and(|(term, _)| term != entry.term)
     }
 
     /// Returns whether `entry` is committed, even if no node knows that yet.
-    pub(crate) fn is_committed(&self, entry: &CellView) -> bool {
+    pub(crate) fn is_committed(&self, entry: &EntryView) -> bool {
         if let Some((term, _)) = self.lab.committed_entry(entry.index) {
             return term == entry.term;
         }

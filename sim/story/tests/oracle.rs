@@ -3,7 +3,7 @@
 
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::input::Input;
-use cluster::view::{CellView, Durability, MessageView, NodeView};
+use cluster::view::{Durability, EntryView, MessageView, NodeView};
 use raft_core::{ConfState, Index, MessageType, NodeId, Rule, StateType, Term};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -35,9 +35,9 @@ pub(crate) struct Oracle {
     pub nodes: Vec<NodeView>,
     /// The nodes before the last step.
     before: Vec<NodeView>,
-    logs: BTreeMap<NodeId, Vec<CellView>>,
+    logs: BTreeMap<NodeId, Vec<EntryView>>,
     /// The previous contents of the logs that the last step changed.
-    replaced: Vec<CellView>,
+    replaced: Vec<EntryView>,
     /// When each node received each of its entries.
     receipts: BTreeMap<(NodeId, Index), Receipt>,
     /// The leader of each term, and its configuration.
@@ -137,7 +137,7 @@ impl Oracle {
         self.is_quorum(&node.config, |id| self.can_respond(node, id))
     }
 
-    pub(crate) fn entry_at(&self, node: NodeId, index: Index) -> Option<&CellView> {
+    pub(crate) fn entry_at(&self, node: NodeId, index: Index) -> Option<&EntryView> {
         self.logs
             .get(&node)?
             .iter()
@@ -145,7 +145,7 @@ impl Oracle {
     }
 
     /// Returns the entry if the node's log has it with this index and term.
-    pub(crate) fn entry(&self, node: NodeId, (index, term): EntryId) -> Option<&CellView> {
+    pub(crate) fn entry(&self, node: NodeId, (index, term): EntryId) -> Option<&EntryView> {
         self.entry_at(node, index).filter(|view| view.term == term)
     }
 
@@ -198,7 +198,7 @@ impl Oracle {
     }
 
     /// Returns the entries that the last step truncated.
-    pub(crate) fn removed(&self) -> &[CellView] {
+    pub(crate) fn removed(&self) -> &[EntryView] {
         let removed = self.events.iter().find_map(|event| match event {
             Event::Log(LogEvent::Truncated { removed, .. }) => Some(&removed[..]),
             _ => None,
@@ -212,7 +212,7 @@ impl Oracle {
             .strip_prefix("entries ")
             .or(value.strip_prefix("entry "));
         let last = range.and_then(|range| range.rsplit('–').next()?.parse().ok());
-        let matches_value = |view: &&CellView| match value {
+        let matches_value = |view: &&EntryView| match value {
             _ if range.is_some() => last == Some(view.index),
             "the change" => view.conf_change,
             "the empty entry" => view.text.is_empty() && !view.conf_change,
@@ -294,7 +294,7 @@ impl Oracle {
     /// Returns the last index that a node has persisted from the leader of `term`, among the
     /// entries of that term.
     fn last_durable_in_term(&self, node: NodeId, term: Term) -> Index {
-        let counts = |view: &&CellView| {
+        let counts = |view: &&EntryView| {
             view.durability == Durability::Stored
                 && self.receipts.get(&(node, view.index))
                     == Some(&Receipt {

@@ -131,7 +131,7 @@ pub(crate) fn generate(seed: u64, mix: InputMix, length: usize) -> (ClusterConfi
         };
         make_value_unique(&mut input, inputs.len());
         let events = cluster.apply(&input);
-        sent = swarm::last_sent(&events, sent);
+        sent = swarm::last_message_id(&events, sent);
         // Keep only inputs that have an effect, like a user's clicks.
         if !events.is_empty() || input == Input::Next {
             inputs.push(input);

@@ -9,7 +9,7 @@ use swarm::{Hunt, RandomRun, Recipe};
 use timeline::Timeline;
 use timeline::lab::Lab;
 use trace::recording::Recording;
-use trace::{Record, Trace, What, jsonl};
+use trace::{Record, RecordKind, Trace, jsonl};
 
 fn open_trace(text: &str, name: &str) -> Recording {
     Recording::open(text).unwrap_or_else(|errors| {
@@ -43,7 +43,7 @@ fn normalized_jsonl(trace: Trace) -> String {
         }
         Record { position, ..record }
     };
-    let is_fact = |record: &Record| !matches!(record.what, What::Violated { .. });
+    let is_fact = |record: &Record| !matches!(record.what, RecordKind::Violated { .. });
     let records = trace.records.into_iter().filter(is_fact);
     jsonl(&Trace {
         records: records.map(renumber).collect(),
@@ -175,7 +175,7 @@ fn read_everything(text: &str) {
     while timeline.step() {
         let lab = timeline.lab();
         for node in lab.nodes() {
-            lab.cells(node.id, 0..=u64::MAX);
+            lab.entries(node.id, 0..=u64::MAX);
         }
         lab.messages();
         for event in timeline.events() {

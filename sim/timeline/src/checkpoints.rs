@@ -29,7 +29,7 @@ impl Checkpoints {
     /// Creates the checkpoints of a run that starts with `origin`.
     pub(crate) fn new(origin: Lab) -> Self {
         Self {
-            by_position: cluster::gather([(0, Arc::new(origin))]),
+            by_position: cluster::collect_by_insert([(0, Arc::new(origin))]),
             gap: INITIAL_GAP,
         }
     }

@@ -1,11 +1,11 @@
 //! The simulator interface: anything that accepts [`Input`]s and whose state can be inspected. It
 //! is implemented by a simulated cluster, an etcd test script and a recorded trace.
 use cluster::event::{Event, Violation};
-use cluster::input::{Input, Refusal};
+use cluster::input::{Input, InputError};
 use cluster::invariants;
-use cluster::observe::text_of;
+use cluster::observe::payload_text;
 use cluster::rule::Rules;
-use cluster::view::{CellView, LinkView, MessageView, NetworkFault, NodeView, RequestView};
+use cluster::view::{EntryView, LinkView, MessageView, NetworkFault, NodeView, RequestView};
 use cluster::{Cluster, ClusterConfig};
 use raft_core::{ConfState, Index, NodeId, ProbeStrategy, Term};
 use rafttest::interaction::Interaction;
@@ -44,7 +44,7 @@ impl Lab {
     }
 
     /// Checks whether an input can be applied now, and returns the reason if it cannot.
-    pub fn check(&self, input: &Input) -> Result<(), Refusal> {
+    pub fn check(&self, input: &Input) -> Result<(), InputError> {
         dispatch!(self, lab => lab.check(input))
     }
 
@@ -65,9 +65,9 @@ impl Lab {
     }
 
     /// Returns the entries that a node's log holds within `range`, ordered by index.
-    pub fn entries(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<CellView> {
+    pub fn entries(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<EntryView> {
         match self {
-            Self::Cluster(cluster) => cluster.cells(node, range),
+            Self::Cluster(cluster) => cluster.entries(node, range),
             Self::Interaction(script) => script.cells(node, range),
             Self::Recording(recording) => recording.entries(node, range),
         }
@@ -167,8 +167,8 @@ impl Lab {
     /// Returns the term and the data of the first entry that was committed at `index`. Returns
     /// `None` if no such entry is known or this is not a cluster.
     pub fn committed_entry(&self, index: Index) -> Option<(Term, Arc<str>)> {
-        let entry = self.cluster()?.checker().ledger().chosen(index)?;
-        Some((entry.term, text_of(&entry.data)))
+        let entry = self.cluster()?.checker().ledger().committed_entry(index)?;
+        Some((entry.term, payload_text(&entry.data)))
     }
 
     /// Returns the nodes whose disk was replaced by an empty one, ordered by id.

@@ -8,7 +8,7 @@ use crate::checkpoints::Checkpoints;
 use crate::lab::Lab;
 use crate::{Branch, Chronicle, EventKinds, Inputs, StepSummaries, StepSummary, Stop};
 use cluster::event::Event;
-use cluster::input::{Input, Refusal};
+use cluster::input::{Input, InputError};
 use std::sync::Arc;
 
 /// The maximum number of inputs in a run. That is an hour and a half of a three-node cluster, which
@@ -171,7 +171,7 @@ impl Timeline {
     /// # Errors
     /// Fails if the simulator rejects the input, or if the run has reached [`INPUT_LIMIT`] or
     /// [`ACTION_LIMIT`].
-    pub fn push(&mut self, input: Input) -> Result<(), Refusal> {
+    pub fn push(&mut self, input: Input) -> Result<(), InputError> {
         self.lab.check(&input)?;
         if self.position < self.inputs.len() {
             if self.inputs.get(self.position).as_ref() == Some(&input) {
@@ -185,7 +185,7 @@ impl Timeline {
             _ => (self.inputs.actions().len(), ACTION_LIMIT),
         };
         if count >= limit {
-            return Err(Refusal::RunIsFull { limit });
+            return Err(InputError::RunIsFull { limit });
         }
         self.record(input);
         Ok(())

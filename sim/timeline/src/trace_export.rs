@@ -4,7 +4,7 @@ use crate::timeline::Timeline;
 use cluster::event::{
     Event, LabEvent, LogEvent, MachineEvent, NetworkEvent, NodeEvent, TruncateReason,
 };
-use cluster::view::CellView;
+use cluster::view::EntryView;
 use raft_core::{Index, MessageType, NodeId, RaftEvent, Term};
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -108,7 +108,7 @@ impl RecordedLog {
             RecordKind::Restore { .. } => self.0.clear(),
             RecordKind::Start { last, entries, .. } => {
                 let on_disk = lab.entries(node, 1..=*last);
-                let is_new = |entry: &CellView| self.0.get(&entry.index) != Some(&entry.term);
+                let is_new = |entry: &EntryView| self.0.get(&entry.index) != Some(&entry.term);
                 if let Some(from) = on_disk.iter().position(is_new) {
                     *entries = on_disk[from..].to_vec();
                     self.insert_entries(entries);
@@ -119,7 +119,7 @@ impl RecordedLog {
         }
     }
 
-    fn insert_entries(&mut self, entries: &[CellView]) {
+    fn insert_entries(&mut self, entries: &[EntryView]) {
         let terms = entries.iter().map(|entry| (entry.index, entry.term));
         self.0.extend(terms);
     }
@@ -239,14 +239,14 @@ fn appended_entries(
     range: RangeInclusive<Index>,
     later: &[Event],
     lab: &Lab,
-) -> Vec<CellView> {
+) -> Vec<EntryView> {
     let removed_later = later.iter().filter_map(|event| match event {
         Event::Log(LogEvent::Truncated {
             node: at, removed, ..
         }) if *at == node => Some(removed),
         _ => None,
     });
-    let mut by_index: BTreeMap<Index, CellView> = BTreeMap::new();
+    let mut by_index: BTreeMap<Index, EntryView> = BTreeMap::new();
     let now = lab.entries(node, range.clone());
     for entry in removed_later.flatten().cloned().chain(now) {
         if range.contains(&entry.index) {

@@ -1,7 +1,7 @@
 //! Helpers that build timelines of three-node clusters.
 use cluster::event::Event;
 use cluster::prng::Prng;
-use swarm::{last_sent, random_input};
+use swarm::{last_message_id, random_input};
 use timeline::Timeline;
 use timeline::lab::Lab;
 
@@ -26,7 +26,7 @@ pub(crate) fn push_random_inputs(
     for _ in 0..tries {
         let input = random_input(&mut rng, 3, sent, idle_percent);
         if timeline.push(input).is_ok() {
-            sent = last_sent(timeline.events(), sent);
+            sent = last_message_id(timeline.events(), sent);
         }
     }
 }

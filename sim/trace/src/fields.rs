@@ -6,7 +6,7 @@ use cluster::event::LossReason;
 use cluster::input::MessageId;
 use cluster::invariants;
 use cluster::observe::message_view;
-use cluster::view::{CellView, Durability, MessageView};
+use cluster::view::{Durability, EntryView, MessageView};
 use raft_core::{ConfState, Entry, EntryType, Message, MessageType, NodeId, Payload, StateType};
 
 /// The values of the `role` field.
@@ -167,7 +167,7 @@ fn parse_config(line: &Object<'_>) -> Result<ConfState, String> {
 }
 
 /// Parses the `entries` field of a record or message.
-fn parse_entries(object: &Object<'_>) -> Result<Vec<CellView>, String> {
+fn parse_entries(object: &Object<'_>) -> Result<Vec<EntryView>, String> {
     let values = object.array("entries")?;
     let mut entries = Vec::with_capacity(values.len());
     for (at, value) in values.iter().enumerate() {
@@ -178,8 +178,8 @@ fn parse_entries(object: &Object<'_>) -> Result<Vec<CellView>, String> {
 }
 
 /// Parses a log entry. A trace does not say where an entry is stored, so it counts as durable.
-fn parse_entry(object: &Object<'_>) -> Result<CellView, String> {
-    Ok(CellView {
+fn parse_entry(object: &Object<'_>) -> Result<EntryView, String> {
+    Ok(EntryView {
         index: object.integer_or("index", 0)?,
         term: object.integer_or("term", 0)?,
         durability: Durability::Stored,
@@ -219,8 +219,8 @@ fn parse_message(object: &Object<'_>) -> Result<MessageView, String> {
 
 /// Converts entry views to `raft-core` entries. Fields that a trace does not record get their
 /// defaults.
-pub(crate) fn to_raft_entries(entries: &[CellView]) -> Vec<Entry> {
-    let entry = |view: &CellView| Entry {
+pub(crate) fn to_raft_entries(entries: &[EntryView]) -> Vec<Entry> {
+    let entry = |view: &EntryView| Entry {
         term: view.term,
         index: view.index,
         entry_type: if view.conf_change {

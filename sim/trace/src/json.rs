@@ -1,5 +1,5 @@
 //! Typed access to the fields of a JSON object, with errors that name the field.
-use datadriven::similar;
+use datadriven::closest_match;
 use serde_json::{Map, Value};
 use std::cell::RefCell;
 
@@ -83,7 +83,7 @@ impl<'a> Object<'a> {
             let suggestion = match other {
                 Some((_, suggestion)) => absent().find(|name| *name == suggestion),
                 None => {
-                    let similar_name = similar(name, absent().copied());
+                    let similar_name = closest_match(name, absent().copied());
                     absent().find(|name| similar_name.as_deref() == Some(**name))
                 }
             };
@@ -126,7 +126,8 @@ impl<'a> Object<'a> {
         self.get(field).ok_or_else(|| {
             let looked_up = self.looked_up.borrow();
             let others = self.fields.keys().map(|name| &**name);
-            let similar_name = similar(field, others.filter(|name| !looked_up.contains(name)));
+            let similar_name =
+                closest_match(field, others.filter(|name| !looked_up.contains(name)));
             let missing = format!(
                 "`{}` is missing: expected {description}",
                 self.field_path(field)

@@ -27,7 +27,7 @@ pub use write::jsonl;
 
 use cluster::event::LossReason;
 use cluster::input::MessageId;
-use cluster::view::{CellView, MessageView};
+use cluster::view::{EntryView, MessageView};
 use raft_core::{ConfState, Index, NodeId, StateType, Term};
 use std::sync::Arc;
 
@@ -118,7 +118,7 @@ pub enum RecordKind {
                 serialize_with = "write::entries"
             )
         )]
-        entries: Vec<CellView>,
+        entries: Vec<EntryView>,
     },
     /// The node's process crashes.
     Crash,
@@ -139,7 +139,7 @@ pub enum RecordKind {
     Append {
         /// The new entries, ordered by index.
         #[cfg_attr(feature = "serde", serde(serialize_with = "write::entries"))]
-        entries: Vec<CellView>,
+        entries: Vec<EntryView>,
     },
     /// Entries are removed from the end of the log.
     Truncate {

@@ -5,8 +5,8 @@ use super::json::{MAX_NUMBER, Object, UnknownField};
 use super::merge::merged_order;
 use super::objects::{FoundObject, Objects, find_object_start};
 use super::{NodeAtStart, Record, RecordKind, Trace, VERSION};
-use cluster::arrange;
-use datadriven::{ERROR_LIMIT, ScriptError, similar, suggest};
+use cluster::insertion_sort_by_key;
+use datadriven::{ERROR_LIMIT, ScriptError, closest_match, suggest};
 use raft_core::{NodeId, StateType};
 use serde_json::Value;
 use std::cell::RefCell;
@@ -94,7 +94,7 @@ fn parse_header(line: &Object<'_>) -> Result<Vec<NodeAtStart>, String> {
         let path = format!("nodes[{at}].");
         nodes.push(line.read_nested(value, &path, parse_node_at_start)?);
     }
-    cluster::arrange(&mut nodes, |node| node.node);
+    cluster::insertion_sort_by_key(&mut nodes, |node| node.node);
     if let Some(duplicate) = nodes.windows(2).find(|pair| pair[0].node == pair[1].node) {
         return Err(format!("`nodes`: n{} is there twice", duplicate[0].node));
     }
@@ -192,7 +192,7 @@ impl Reader {
             self.records.push(record);
         } else {
             let kind = value["what"].as_str().unwrap_or_default();
-            let suggestion = similar(&kind.to_ascii_lowercase(), RECORD_KINDS.into_iter());
+            let suggestion = closest_match(&kind.to_ascii_lowercase(), RECORD_KINDS.into_iter());
             self.has_likely_typos |= !kind.starts_with(|c: char| c.is_ascii_alphabetic());
             self.note_unknown_name(line, format!("the event {kind:?}"), suggestion);
             return Ok(true);
@@ -275,8 +275,8 @@ impl Reader {
         if self.nodes.is_empty() {
             self.nodes = infer_initial_nodes(&self.records);
         }
-        arrange(&mut self.nodes, |node| node.node);
-        arrange(&mut warnings, ScriptError::line);
+        insertion_sort_by_key(&mut self.nodes, |node| node.node);
+        insertion_sort_by_key(&mut warnings, ScriptError::line);
         Ok(ParsedTrace {
             timed: !self.has_untimed_record && !self.records.is_empty(),
             trace: Trace {

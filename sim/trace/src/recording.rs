@@ -19,8 +19,8 @@ pub use check::CHECKED_INVARIANTS;
 pub use indexed_trace::Finding;
 
 use cluster::event::{Event, Violation};
-use cluster::input::{Input, Refusal};
-use cluster::view::{CellView, MessageView, NodeView};
+use cluster::input::{Input, InputError};
+use cluster::view::{EntryView, MessageView, NodeView};
 use datadriven::ScriptError;
 use indexed_trace::IndexedTrace;
 use raft_core::{ConfState, Index, NodeId};
@@ -106,13 +106,13 @@ impl Recording {
 
     /// Checks whether an input can be applied. A trace only accepts [`Input::Next`], and only until
     /// its last step.
-    pub fn check(&self, input: &Input) -> Result<(), Refusal> {
+    pub fn check(&self, input: &Input) -> Result<(), InputError> {
         match input {
             Input::Next if self.position >= self.trace.step_count() => {
-                Err(Refusal::NothingScheduled)
+                Err(InputError::NothingScheduled)
             }
             Input::Next => Ok(()),
-            _ => Err(Refusal::TraceIsOver),
+            _ => Err(InputError::TraceIsOver),
         }
     }
 
@@ -139,7 +139,7 @@ impl Recording {
     }
 
     /// Returns the known entries of a node's log within `range`, ordered by index.
-    pub fn entries(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<CellView> {
+    pub fn entries(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<EntryView> {
         let node = self.state.nodes.get(&node);
         node.map_or_else(Vec::new, |node| node.entries(range))
     }

@@ -2,7 +2,7 @@
 use super::{NodeAtStart, Trace, VERSION};
 use cluster::input::MessageId;
 use cluster::serialize::text;
-use cluster::view::{CellView, MessageView};
+use cluster::view::{EntryView, MessageView};
 use raft_core::{Index, MessageType, NodeId, Term};
 use serde::{Serialize, Serializer};
 use std::ops::Not;
@@ -47,7 +47,7 @@ struct JsonEntry {
     conf_change: bool,
 }
 
-fn to_json_entry(view: &CellView) -> JsonEntry {
+fn to_json_entry(view: &EntryView) -> JsonEntry {
     JsonEntry {
         index: view.index,
         term: view.term,
@@ -57,7 +57,10 @@ fn to_json_entry(view: &CellView) -> JsonEntry {
 }
 
 /// Serializes the `entries` field of a record.
-pub(super) fn entries<S: Serializer>(views: &[CellView], serializer: S) -> Result<S::Ok, S::Error> {
+pub(super) fn entries<S: Serializer>(
+    views: &[EntryView],
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
     serializer.collect_seq(views.iter().map(to_json_entry))
 }
 

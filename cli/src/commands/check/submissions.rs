@@ -3,7 +3,7 @@ use crate::error::CliError;
 use crate::files::{self, PathError};
 use crate::outcome::Outcome;
 use crate::table;
-use course::challenge::{Challenge, named};
+use course::challenge::{Challenge, challenge_id};
 use course::link::Link;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -139,7 +139,7 @@ impl Challenges {
             return Err("there is no link in this line".to_owned());
         }
         let link = Link::parse(link).map_err(|error| error.to_string())?;
-        let id = sanitize(named(&link).ok_or("the link is not the result of a challenge")?);
+        let id = sanitize(challenge_id(&link).ok_or("the link is not the result of a challenge")?);
         row.challenge.clone_from(&id);
         let challenge = self.challenge(&id)?;
         row.par = challenge.par.to_string();

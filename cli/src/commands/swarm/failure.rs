@@ -71,7 +71,7 @@ impl Failure {
     /// trigger it repeatedly.
     fn shrink(&mut self) {
         if let Fault::Violation(Violation { invariant, .. }) = &self.fault {
-            let fails = |config: &_, inputs: &[_]| swarm::run_breaks(config, inputs, invariant);
+            let fails = |config: &_, inputs: &[_]| swarm::run_violates(config, inputs, invariant);
             let shrunk = catch(|| swarm::shrink(&self.config, &self.inputs, fails));
             if let Ok((config, inputs)) = shrunk {
                 (self.config, self.inputs) = (config, inputs);

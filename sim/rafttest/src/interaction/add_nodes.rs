@@ -5,7 +5,7 @@
 use super::command::AddNodes;
 use super::env::{CommandError, Env, Node};
 use super::storage::HistoryStorage;
-use cluster::event::{Event, LossReason, MachineEvent, NetworkEvent, Was};
+use cluster::event::{Event, LossReason, MachineEvent, NetworkEvent, StateAtCrash};
 use cluster::observe::Observer;
 use raft_core::{Config, Index, NO_LIMIT, NodeId, Storage};
 use std::collections::VecDeque;
@@ -94,7 +94,7 @@ pub(crate) fn restart(env: &mut Env, idx: usize) -> Result<(), CommandError> {
         ..old.config.clone()
     };
     let raft = old.raw.raft();
-    let was = Was {
+    let was = StateAtCrash {
         role: raft.state(),
         term: raft.term(),
         vote: raft.vote(),

@@ -1,6 +1,6 @@
 //! The arguments that each command reads, used to report those that etcd's harness would silently
 //! ignore.
-use datadriven::{Directive, ScriptError, args, similar, suggest};
+use datadriven::{Directive, ScriptError, args, closest_match, suggest};
 
 /// The arguments that one command reads.
 struct Signature {
@@ -103,10 +103,10 @@ pub(super) fn ignored_argument_error(directive: &Directive) -> Option<ScriptErro
         }
     };
     let arg = directive.args.iter().find(is_ignored)?;
-    let similar = similar(&arg.key, named.iter().copied());
+    let similar = closest_match(&arg.key, named.iter().copied());
     let expected = match named {
         [] => "the end of the command".to_string(),
         _ => suggest(&format!("{}=", named.join("=, ")), similar.as_deref()),
     };
-    Some(args::Args::of(directive).wrong(arg, &expected))
+    Some(args::Args::new(directive).wrong(arg, &expected))
 }

@@ -4,7 +4,7 @@
 use super::output::Threshold;
 use super::work::Work;
 use super::{arguments, parse};
-use datadriven::{Answer, Directive, ScriptError, missing_separator};
+use datadriven::{CommandOutput, Directive, ScriptError, missing_separator};
 use raft_core::{ConfChange, ConfChangeV2, Config, Index, NodeId, Snapshot, SnapshotStatus};
 
 /// A command with its arguments. Whether a node id exists is checked only when the command runs.
@@ -98,7 +98,7 @@ impl Command {
     pub(crate) fn mistake(&self, directive: &Directive) -> Option<ScriptError> {
         let printed_error = || match self {
             Self::PrintError(text) => {
-                Answer::to_mistake(directive, text, &arguments::command_names()).fault
+                CommandOutput::error(directive, text, &arguments::command_names()).fault
             }
             _ => None,
         };

@@ -7,7 +7,7 @@ use super::output::Output;
 use super::storage::HistoryStorage;
 use cluster::event::{Event, LossReason, MachineEvent, NetworkEvent, NodeEvent, StageWork};
 use cluster::input::MessageId;
-use cluster::observe::{Observer, heartbeat_answer, message_view};
+use cluster::observe::{Observer, heartbeat_responder, message_view};
 use cluster::view::{HostStage, MessageView};
 use datadriven::ScriptError;
 use raft_core::describe::describe_message;
@@ -123,10 +123,9 @@ impl Env {
         let nodes = self.nodes.len();
         match usize::try_from(id) {
             Ok(id) if (1..=nodes).contains(&id) => Ok(id - 1),
-            _ if nodes == 0 => {
-                Err(self.fatal_error(format!("there is no node {id}: no node exists yet")))
-            }
-            _ => Err(self.fatal_error(format!("there is no node {id}: nodes are 1 to {nodes}"))),
+            _ => Err(CommandError::Fatal(ScriptError::unknown_node(
+                self.line, id, nodes,
+            ))),
         }
     }
 
@@ -186,7 +185,7 @@ impl Env {
         let durability = |entry: &Entry| storage.durability(entry);
         let events = &mut self.events;
         node.observer
-            .after(&node.raw, lines, heartbeat_from, durability, events);
+            .observe(&node.raw, lines, heartbeat_from, durability, events);
         result
     }
 
@@ -227,7 +226,7 @@ impl Env {
                 message: queued.view(),
             }));
         }
-        let heartbeat_from = heartbeat_answer(&queued.message);
+        let heartbeat_from = heartbeat_responder(&queued.message);
         if let Err(error) = self.observe(idx, heartbeat_from, |node| node.raw.step(queued.message))
             && self.panic.is_none()
         {

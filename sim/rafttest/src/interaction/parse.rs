@@ -17,7 +17,7 @@ use raft_core::{
 
 /// Parses a directive. A mistake that etcd's harness only prints becomes [`Command::PrintError`].
 pub(super) fn command(directive: &Directive) -> Result<Command, ScriptError> {
-    match dispatch(directive, Args::of(directive)) {
+    match dispatch(directive, Args::new(directive)) {
         Ok(command) => Ok(command),
         Err(CommandError::Printed(text)) => Ok(Command::PrintError(text)),
         Err(CommandError::Fatal(error)) => Err(error),
@@ -58,7 +58,9 @@ fn dispatch(directive: &Directive, args: Args<'_>) -> Result<Command, CommandErr
         "raft-log" => on_node(NodeCommand::RaftLog),
         "raft-state" => Ok(Command::RaftState),
         "status" => on_node(NodeCommand::Status),
-        "log-level" => parse_threshold(&args.at(0, "a log level")?.key).map(Command::LogLevel),
+        "log-level" => {
+            parse_threshold(&args.positional(0, "a log level")?.key).map(Command::LogLevel)
+        }
         "ext-config" => parse_overrides(args).map(Command::ExtConfig),
         "read-index" => {
             parse_node_and_text(args, "the context of the read", NodeCommand::ReadIndex)
@@ -108,7 +110,7 @@ fn parse_add_nodes_option(
     nodes.bootstraps |= matches!(arg.key.as_str(), "voters" | "learners" | "index");
     let (metadata, config) = (&mut nodes.snapshot.metadata, &mut nodes.config);
     let id = || args.parse(arg, value, "the id of a node");
-    let boolean = || args.truth(arg, value);
+    let boolean = || args.boolean(arg, value);
     match arg.key.as_str() {
         "voters" => metadata.conf_state.voters.push(id()?),
         "learners" => metadata.conf_state.learners.push(id()?),
@@ -160,8 +162,8 @@ fn parse_node_and_text(
     new: fn(String) -> NodeCommand,
 ) -> Result<Command, CommandError> {
     let node = args.node(0)?;
-    let text = arg_text(args.at(1, what)?);
-    args.at_most(2)?;
+    let text = arg_text(args.positional(1, what)?);
+    args.expect_at_most(2)?;
     Ok(Command::OnNode(node, new(text)))
 }
 
@@ -296,7 +298,7 @@ fn parse_send_snapshot(args: Args<'_>) -> Result<Command, CommandError> {
 
 fn parse_compact(args: Args<'_>) -> Result<Command, CommandError> {
     let node = args.node(0)?;
-    let key = &args.at(1, "an index")?.key;
+    let key = &args.positional(1, "an index")?.key;
     let quoted = || quote(key.as_bytes());
     let parse_error = |reason: &str| {
         CommandError::Printed(format!("strconv.ParseUint: parsing {}: {reason}", quoted()))
@@ -323,7 +325,7 @@ fn parse_overrides(args: Args<'_>) -> Result<ConfigOverrides, CommandError> {
             "max-uncommitted-size" => overrides.max_uncommitted_size = Some(size()?),
             "max-inflight-bytes" => overrides.max_inflight_bytes = Some(size()?),
             "disable-proposal-forwarding" => {
-                overrides.disable_proposal_forwarding = Some(args.truth(arg, value)?);
+                overrides.disable_proposal_forwarding = Some(args.boolean(arg, value)?);
             }
             _ => {
                 let known = "max-size-per-msg, max-uncommitted-size, max-inflight-bytes or \
@@ -337,13 +339,13 @@ fn parse_overrides(args: Args<'_>) -> Result<ConfigOverrides, CommandError> {
 
 fn parse_report_snapshot(args: Args<'_>) -> Result<Command, CommandError> {
     let (node, peer) = (args.node(0)?, args.node(1)?);
-    let arg = args.at(2, "finish or failure")?;
+    let arg = args.positional(2, "finish or failure")?;
     let status = match arg.key.as_str() {
         "finish" => SnapshotStatus::Finish,
         "failure" => SnapshotStatus::Failure,
         _ => return Err(args.wrong(arg, "finish or failure").into()),
     };
-    args.at_most(3)?;
+    args.expect_at_most(3)?;
     Ok(Command::OnNode(
         node,
         NodeCommand::ReportSnapshot(peer, status),

@@ -3,7 +3,7 @@ use super::Interaction;
 use super::env::Node;
 use cluster::input::MessageId;
 use cluster::observe;
-use cluster::view::{CellView, HostStage, HostView, MessageView, NodeView};
+use cluster::view::{EntryView, HostStage, HostView, MessageView, NodeView};
 use raft_core::{ConfState, Index, Message, NodeId, Storage, is_local_msg_target};
 use std::ops::RangeInclusive;
 
@@ -14,11 +14,11 @@ impl Interaction {
     }
 
     /// Returns the log entries of `node` in `range`, or nothing if the node does not exist.
-    pub fn cells(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<CellView> {
+    pub fn cells(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<EntryView> {
         match self.env.node_index(node) {
             Ok(idx) => {
                 let raw = &self.env.nodes[idx].raw;
-                observe::cells(raw, range, |entry| raw.storage().durability(entry))
+                observe::entry_views(raw, range, |entry| raw.storage().durability(entry))
             }
             Err(_) => Vec::new(),
         }

@@ -3,7 +3,7 @@
 //!
 //! Source: `confchange/datadriven_test.go`.
 use datadriven::args::Args;
-use datadriven::{Answer, Directive, ScriptError, UNKNOWN_COMMAND};
+use datadriven::{CommandOutput, Directive, ScriptError, UNKNOWN_COMMAND};
 use raft_core::confchange::Changer;
 use raft_core::{Index, ProgressTracker, conf_changes_from_str};
 
@@ -14,7 +14,7 @@ const MAX_INFLIGHT: usize = 10;
 const COMMAND_NAMES: [&str; 3] = ["simple", "enter-joint", "leave-joint"];
 
 /// Runs all commands in order, starting from an empty configuration.
-pub(super) fn run_all(directives: &[Directive]) -> Result<Vec<Answer>, ScriptError> {
+pub(super) fn run_all(directives: &[Directive]) -> Result<Vec<CommandOutput>, ScriptError> {
     let mut tracker = ProgressTracker::new(MAX_INFLIGHT, 0);
     // The leader's log grows by an entry with every command, even a failed one.
     let rounds = directives.iter().zip(0..);
@@ -28,8 +28,8 @@ fn run(
     directive: &Directive,
     tracker: &mut ProgressTracker,
     last_index: Index,
-) -> Result<Answer, ScriptError> {
-    let mistake = |text: &str| Ok(Answer::to_mistake(directive, text, &COMMAND_NAMES));
+) -> Result<CommandOutput, ScriptError> {
+    let mistake = |text: &str| Ok(CommandOutput::error(directive, text, &COMMAND_NAMES));
     let changes = match conf_changes_from_str(&directive.input) {
         Ok(changes) => changes,
         Err(error) => return mistake(&error.to_string()),
@@ -40,12 +40,12 @@ fn run(
     };
     let changed = match directive.command.as_str() {
         "simple" => changer.simple(&changes),
-        "enter-joint" => changer.enter_joint(auto_leave(Args::of(directive))?, &changes),
+        "enter-joint" => changer.enter_joint(auto_leave(Args::new(directive))?, &changes),
         "leave-joint" if changes.is_empty() => changer.leave_joint(),
         "leave-joint" => return mistake("this command takes no input"),
         _ => return mistake(UNKNOWN_COMMAND),
     };
-    Ok(Answer::right(match changed {
+    Ok(CommandOutput::ok(match changed {
         Ok((config, progress)) => {
             let text = format!("{config}\n{progress}");
             tracker.set_config(config, progress);
@@ -64,7 +64,7 @@ fn auto_leave(args: Args<'_>) -> Result<bool, ScriptError> {
     let named = args.all().iter().find(|arg| arg.key == "autoleave");
     let arg = named.ok_or_else(|| args.wrong(first, expected))?;
     match &arg.vals[..] {
-        [value] => args.truth(arg, value),
+        [value] => args.boolean(arg, value),
         _ => Err(args.wrong(arg, expected)),
     }
 }

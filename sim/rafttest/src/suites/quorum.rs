@@ -6,7 +6,7 @@ mod checks;
 mod parse;
 
 use checks::QuorumFns;
-use datadriven::{Answer, Directive, ScriptError};
+use datadriven::{CommandOutput, Directive, ScriptError};
 use raft_core::quorum::{JointConfig, MajorityConfig};
 use raft_core::{Index, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,12 +20,12 @@ type Votes = BTreeMap<NodeId, bool>;
 /// The commands of the suite.
 const COMMAND_NAMES: [&str; 2] = ["committed", "vote"];
 
-pub(super) fn run_all(directives: &[Directive]) -> Result<Vec<Answer>, ScriptError> {
+pub(super) fn run_all(directives: &[Directive]) -> Result<Vec<CommandOutput>, ScriptError> {
     directives.iter().map(run).collect()
 }
 
 /// Runs one `committed` or `vote` command.
-fn run(directive: &Directive) -> Result<Answer, ScriptError> {
+fn run(directive: &Directive) -> Result<CommandOutput, ScriptError> {
     let query = parse::query(directive)?;
     let config = JointConfig {
         incoming: query.incoming.iter().copied().collect(),
@@ -33,11 +33,11 @@ fn run(directive: &Directive) -> Result<Answer, ScriptError> {
     };
     // etcd reports missing values before it reports an unknown command.
     if let Some(text) = mismatch_error(&directive.command, &query, &config) {
-        return Ok(Answer::to_mistake(directive, &text, &COMMAND_NAMES));
+        return Ok(CommandOutput::error(directive, &text, &COMMAND_NAMES));
     }
     let ids = [query.incoming, query.outgoing].concat();
     let (acked, votes) = (by_voter(&ids, query.indexes), by_voter(&ids, query.votes));
-    Ok(Answer::right(
+    Ok(CommandOutput::ok(
         match (directive.command.as_str(), query.joint) {
             ("committed", false) => {
                 describe_majority_committed(&QuorumFns::RAFT, &config.incoming, &acked)
@@ -71,7 +71,7 @@ fn by_voter<T>(ids: &[NodeId], values: Vec<Option<T>>) -> BTreeMap<NodeId, T> {
     let mut seen = BTreeSet::new();
     let voters = ids.iter().filter(|id| seen.insert(**id));
     let known = voters.zip(values);
-    cluster::gather(known.filter_map(|(id, value)| Some((*id, value?))))
+    cluster::collect_by_insert(known.filter_map(|(id, value)| Some((*id, value?))))
 }
 
 /// Formats the output of `committed` for a simple configuration: the table, any failed cross-checks

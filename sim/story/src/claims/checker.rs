@@ -5,7 +5,7 @@ use super::{NodeArg, claims};
 use crate::arg::Arg;
 use crate::keys::Sentence;
 use crate::step_context::StepContext;
-use cluster::view::{CellView, Durability, NodeView};
+use cluster::view::{Durability, EntryView, NodeView};
 use raft_core::StateType;
 
 /// Evaluates claims against a step and the arguments of a sentence.
@@ -25,12 +25,12 @@ impl ClaimChecker<'_> {
     /// or ambiguous. In that case, neither the claim nor its negation holds.
     fn holds(&self, claim: &Claim) -> Option<bool> {
         let step = self.step;
-        let all_entries = |test: &dyn Fn(&CellView) -> bool| match self.arg("value")? {
+        let all_entries = |test: &dyn Fn(&EntryView) -> bool| match self.arg("value")? {
             Arg::Entries(entries) if entries.iter().any(|entry| is_ambiguous(step, entry)) => None,
             Arg::Entries(entries) if !entries.is_empty() => Some(entries.iter().all(test)),
             _ => None,
         };
-        let all_entries_on = |name, test: &dyn Fn(&NodeView, &CellView) -> bool| {
+        let all_entries_on = |name, test: &dyn Fn(&NodeView, &EntryView) -> bool| {
             let nodes = self.nodes(name)?;
             all_entries(&|entry| nodes.iter().all(|node| test(node, entry)))
         };
@@ -100,7 +100,7 @@ impl ClaimChecker<'_> {
 
 /// Returns whether another entry with the same index and term has different data. Two leaders in
 /// one term can cause this, and it is then unclear which entry a sentence means.
-fn is_ambiguous(step: &StepContext, entry: &CellView) -> bool {
+fn is_ambiguous(step: &StepContext, entry: &EntryView) -> bool {
     let nodes = step.nodes.iter();
     let mut others = nodes.filter_map(|node| step.entry_at(node.id, entry.index));
     !step.guarantees_hold()
@@ -108,7 +108,7 @@ fn is_ambiguous(step: &StepContext, entry: &CellView) -> bool {
 }
 
 /// Returns whether no log, no message in flight and no inbox has `entry`.
-fn is_gone(step: &StepContext, entry: &CellView) -> bool {
+fn is_gone(step: &StepContext, entry: &EntryView) -> bool {
     let in_flight = step.lab.messages();
     let waiting = step.nodes.iter().flat_map(|node| &node.host.inbox);
     let messages = in_flight.iter().chain(waiting);

@@ -7,8 +7,8 @@ use crate::draft::Draft;
 use crate::keys::{self, Sentence};
 use crate::step_context::StepContext;
 use cluster::event::{
-    Event, LabEvent, LogEvent, MachineEvent, NetworkEvent, NodeEvent, SettingEffect,
-    TruncateReason, Was,
+    Event, LabEvent, LogEvent, MachineEvent, NetworkEvent, NodeEvent, SettingEffect, StateAtCrash,
+    TruncateReason,
 };
 use cluster::view::NodeView;
 use raft_core::{NodeId, StateType};
@@ -120,7 +120,7 @@ pub(super) fn self_explanatory_input(_: &StepContext, event: &Event) -> Option<D
 }
 
 /// Describes a crash and what the node loses in it.
-fn crashed(step: &StepContext, node: &NodeView, before_crash: &Was) -> Draft {
+fn crashed(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash) -> Draft {
     let lost = step.find_event(|event| match event {
         Event::Log(LogEvent::Truncated {
             removed,

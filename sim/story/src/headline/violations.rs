@@ -8,7 +8,7 @@ use crate::keys::Sentence;
 use crate::step_context::StepContext;
 use cluster::event::{ClientEvent, Event, LabEvent, LogEvent};
 use cluster::rule::Rule;
-use cluster::view::{CellView, Durability, RequestOutcome};
+use cluster::view::{Durability, EntryView, RequestOutcome};
 use raft_core::{Index, NodeId};
 
 /// Describes a violated invariant, with details for the invariants that have their own sentence.
@@ -109,7 +109,7 @@ fn commit_not_durable(step: &StepContext) -> Option<Draft> {
     let index = step.lab.committed()?;
     let (term, text) = step.lab.committed_entry(index)?;
     let value = value_or_index(&text, index);
-    let entry = CellView {
+    let entry = EntryView {
         index,
         term,
         text,

@@ -6,7 +6,7 @@ use crate::format::{entries, nodes, progress_state};
 use crate::i18n::Locale;
 use crate::keys::{self, Key};
 use cluster::event::{LogEvent, TruncateReason};
-use cluster::view::{CellView, ProgressView};
+use cluster::view::{EntryView, ProgressView};
 use raft_core::{ConfChangeV2, ConfState, ProbeStrategy, ProgressState, conf_changes_to_string};
 
 /// Describes a log event. The numbers are [weights](EventDescription::weight).
@@ -166,10 +166,10 @@ pub(super) fn describe(locale: Locale, event: &LogEvent) -> EventDescription {
 fn describe_truncation(
     locale: Locale,
     node: &u64,
-    removed: &[CellView],
+    removed: &[EntryView],
     reason: &TruncateReason,
 ) -> EventDescription {
-    let index = |entry: Option<&CellView>| entry.map_or(0, |entry| entry.index);
+    let index = |entry: Option<&EntryView>| entry.map_or(0, |entry| entry.index);
     let entries = entries(locale, index(removed.first()), index(removed.last()));
     let mut args = node_args![node; entries];
     let mut build = |weight, key: Key, more| {

@@ -3,7 +3,7 @@ use super::node::Node;
 use super::state::{Effects, OutOfOrderApply, State};
 use crate::{NodeAtStart, Record, RecordKind};
 use cluster::event::Violation;
-use cluster::invariants::{Checker, Delta, NodeState, Scene, Voters};
+use cluster::invariants::{Checker, ClusterState, Delta, NodeState, Voters};
 use raft_core::{Entry, Index, NodeId, Payload, Term};
 use std::collections::BTreeMap;
 
@@ -56,7 +56,7 @@ impl TraceChecker {
         let known_from = nodes.iter().map(|node| node.last).max().unwrap_or(0);
         checks.checker.start_after(known_from);
         for node in nodes {
-            checks.checker.follow(&CheckerView(state), node.node);
+            checks.checker.record_state(&CheckerView(state), node.node);
         }
         checks
     }
@@ -146,7 +146,7 @@ impl TraceChecker {
 /// `Progress`.
 struct CheckerView<'a>(&'a State);
 
-impl Scene for CheckerView<'_> {
+impl ClusterState for CheckerView<'_> {
     fn node_count(&self) -> u64 {
         self.0.nodes.keys().next_back().copied().unwrap_or(0)
     }

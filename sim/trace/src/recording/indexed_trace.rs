@@ -6,7 +6,7 @@ use super::in_flight::{MessageLink, link_messages};
 use super::state::{RecordContext, RecordError, State};
 use crate::{ParsedTrace, Record, RecordKind};
 use cluster::event::{Event, LabEvent, Violation};
-use cluster::invariants::{TABLE, keep_new};
+use cluster::invariants::{TABLE, add_new_violations};
 use datadriven::ScriptError;
 use raft_core::ConfState;
 use std::ops::Range;
@@ -99,7 +99,7 @@ impl IndexedTrace {
             }
         }
         for (record, violations) in found {
-            for violation in keep_new(&mut self.violations, violations) {
+            for violation in add_new_violations(&mut self.violations, violations) {
                 self.findings.push(Finding {
                     line: self.parsed.lines[record],
                     position: self.step_containing(record) + 1,

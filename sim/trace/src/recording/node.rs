@@ -3,8 +3,8 @@ use crate::NodeAtStart;
 use cluster::event::TruncateReason;
 use cluster::kv::Kv;
 use cluster::log_tail::LogTail;
-use cluster::observe::cell_view;
-use cluster::view::{CellView, Durability, HostView, LogView, MessageView, NodeView, TimersView};
+use cluster::observe::entry_view;
+use cluster::view::{Durability, EntryView, HostView, LogView, MessageView, NodeView, TimersView};
 use raft_core::{ConfState, Entry, EntryId, Index, NodeId, Payload, StateType, Term};
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -86,7 +86,7 @@ impl Node {
         if let Some(snapshot_log) = self.snapshot_log.take()
             && last > self.log.last()
         {
-            let before = snapshot_log.before();
+            let before = snapshot_log.prev_id();
             self.snapshot = (before.index, before.term);
             self.kv_in_snapshot = None;
             self.log = snapshot_log;
@@ -197,11 +197,11 @@ impl Node {
         &mut self,
         first: Index,
         last: Index,
-    ) -> Result<(Vec<CellView>, TruncateReason), String> {
+    ) -> Result<(Vec<EntryView>, TruncateReason), String> {
         let end = self.log.last();
         // The range is not checked for a node that is down, because a crash can lose less than what
         // was in memory.
-        let before = self.log.before();
+        let before = self.log.prev_id();
         let exists = first > before.index || (first > 0 && before.term == 0);
         if self.up && (first > last || last != end || !exists) {
             return Err(format!(
@@ -246,10 +246,10 @@ impl Node {
     /// Removes the entries after index `last`. If `last` is before the known entries, the remaining
     /// log is unknown.
     fn truncate_after(&mut self, last: Index) {
-        if last < self.log.before().index {
+        if last < self.log.prev_id().index {
             self.log = unknown_log_up_to(last);
         } else if last < self.log.last() {
-            self.log.cut(last);
+            self.log.truncate_after(last);
         }
     }
 
@@ -278,9 +278,12 @@ impl Node {
     }
 
     /// Replaces the log in memory with a leader's snapshot. Returns the removed entries.
-    pub(super) fn restore(&mut self, index: Index, term: Term) -> Vec<CellView> {
+    pub(super) fn restore(&mut self, index: Index, term: Term) -> Vec<EntryView> {
         let removed = self.entries(self.log.first()..=self.log.last());
-        let old = std::mem::replace(&mut self.log, LogTail::after(EntryId { index, term }));
+        let old = std::mem::replace(
+            &mut self.log,
+            LogTail::starting_after(EntryId { index, term }),
+        );
         self.disk_log.get_or_insert(old);
         removed
     }
@@ -337,12 +340,12 @@ impl Node {
 
     /// Returns the known entries within `range`. A trace does not say where they are stored, so
     /// they count as durable.
-    pub(super) fn entries(&self, range: RangeInclusive<Index>) -> Vec<CellView> {
+    pub(super) fn entries(&self, range: RangeInclusive<Index>) -> Vec<EntryView> {
         let first = (*range.start()).max(self.log.first());
         let last = (*range.end()).min(self.log.last());
         let entries = (first..=last).filter_map(|index| self.log.get(index));
         entries
-            .map(|entry| cell_view(entry, Durability::Stored))
+            .map(|entry| entry_view(entry, Durability::Stored))
             .collect()
     }
 
@@ -350,7 +353,7 @@ impl Node {
     /// neutral values.
     pub(super) fn view(&self, id: NodeId) -> NodeView {
         let last = self.log.last_id();
-        let before = self.log.before();
+        let before = self.log.prev_id();
         // Only candidates have votes, because every role change clears them.
         let mut votes = self.votes.clone();
         if self.role == StateType::Candidate && self.vote == id {
@@ -398,7 +401,7 @@ impl Node {
 
 /// Returns a log that ends at index `last` and whose entries are unknown.
 fn unknown_log_up_to(last: Index) -> LogTail {
-    LogTail::after(EntryId {
+    LogTail::starting_after(EntryId {
         index: last,
         term: 0,
     })

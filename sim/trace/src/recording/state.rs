@@ -4,9 +4,10 @@ use super::node::Node;
 use crate::fields::{to_payload, to_raft_entries};
 use crate::{NodeAtStart, Record, RecordKind};
 use cluster::event::{
-    Event, LogEvent, LossReason, MachineEvent, NetworkEvent, NodeEvent, TruncateReason, Was,
+    Event, LogEvent, LossReason, MachineEvent, NetworkEvent, NodeEvent, StateAtCrash,
+    TruncateReason,
 };
-use cluster::view::{CellView, EntryText, MessageView};
+use cluster::view::{EntryText, EntryView, MessageView};
 use raft_core::{
     ConfState, Entry, EntryId, Index, MessageType, NodeId, RaftEvent, StateType, Term,
 };
@@ -266,7 +267,7 @@ fn apply_to_node(
     let Record { node, term, .. } = *record;
     match record.what {
         RecordKind::Crash => {
-            let was = Was {
+            let was = StateAtCrash {
                 role: state.role,
                 term,
                 vote: state.vote,
@@ -340,7 +341,7 @@ fn apply_to_node(
             restore_snapshot(state, node, index, log_term, events)
         }
         RecordKind::Install { index, log_term } => {
-            if state.log.before().index < index {
+            if state.log.prev_id().index < index {
                 restore_snapshot(state, node, index, log_term, events);
             }
             state.install(index, log_term);
@@ -395,7 +396,7 @@ fn restore_snapshot(
     }
 }
 
-fn truncation_event(node: NodeId, removed: Vec<CellView>, reason: TruncateReason) -> Event {
+fn truncation_event(node: NodeId, removed: Vec<EntryView>, reason: TruncateReason) -> Event {
     Event::Log(LogEvent::Truncated {
         node,
         removed,

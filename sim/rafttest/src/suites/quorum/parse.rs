@@ -27,7 +27,7 @@ pub(super) fn query(directive: &Directive) -> Result<Query, ScriptError> {
     if let Some(missing) = missing_separator(directive, 0) {
         return Err(missing);
     }
-    let args = Args::of(directive);
+    let args = Args::new(directive);
     let mut parsed = Query::default();
     for arg in args.all() {
         for value in &arg.vals {

@@ -6,7 +6,7 @@ use datadriven::Form;
 fn run_script(source: &str) -> Result<Vec<String>, String> {
     let directives = datadriven::parse(source, Form::Strict).map_err(|error| error.to_string())?;
     let outputs = run_all(&directives).map_err(|error| error.to_string())?;
-    Ok(outputs.iter().map(Answer::recorded).collect())
+    Ok(outputs.iter().map(CommandOutput::recorded).collect())
 }
 
 /// Runs a script of one command and returns its output.

@@ -6,7 +6,7 @@ use crate::predicate::datum::{Datum, Terms};
 use cluster::input::Request;
 use cluster::kv::Reply;
 use cluster::view::{
-    CellView, HostThread, MessageView, NodeView, ProgressView, RequestOutcome, RequestView,
+    EntryView, HostThread, MessageView, NodeView, ProgressView, RequestOutcome, RequestView,
     ThreadView,
 };
 use raft_core::{NodeId, StateType};
@@ -176,7 +176,7 @@ pub(super) fn voters(evaluator: &Evaluator<'_>, call: &Call) -> Option<Datum> {
 
 pub(super) fn log_terms(evaluator: &Evaluator<'_>, call: &Call) -> Option<Datum> {
     let node = evaluator.node(call, 0)?;
-    let entries = evaluator.lab.cells(node.id, 1..=u64::MAX);
+    let entries = evaluator.lab.entries(node.id, 1..=u64::MAX);
     Some(Datum::Log(Terms {
         before: node.log.snapshot,
         entries: entries
@@ -187,11 +187,11 @@ pub(super) fn log_terms(evaluator: &Evaluator<'_>, call: &Call) -> Option<Datum>
 }
 
 /// Returns the log entry that the arguments `(node, index)` identify.
-pub(super) fn entry_at(evaluator: &Evaluator<'_>, call: &Call) -> Option<CellView> {
+pub(super) fn entry_at(evaluator: &Evaluator<'_>, call: &Call) -> Option<EntryView> {
     let index = evaluator.argument(call, 1)?.as_number()?;
     let mut entries = evaluator
         .lab
-        .cells(evaluator.node_id(call, 0)?, index..=index);
+        .entries(evaluator.node_id(call, 0)?, index..=index);
     entries.pop()
 }
 
