@@ -3,7 +3,7 @@
 
 use crate::recording::{CHECKED_INVARIANTS, Recording};
 use crate::{ParsedTrace, Trace};
-use cluster::view::CellView;
+use cluster::view::{EntryView, MessageView};
 use datadriven::ScriptError;
 use raft_core::{Index, NodeId};
 use std::ops::RangeInclusive;
@@ -14,6 +14,14 @@ pub use crate::RecordKind as What;
 /// The former name of [`ParsedTrace`].
 #[deprecated(note = "renamed to `ParsedTrace`")]
 pub type Source = ParsedTrace;
+
+/// The former type of the entries in a record.
+#[deprecated(note = "replaced by `cluster::view::EntryView`")]
+pub type TraceEntry = EntryView;
+
+/// The former type of the message in a record.
+#[deprecated(note = "replaced by `cluster::view::MessageView`")]
+pub type TraceMessage = MessageView;
 
 /// The former name of [`CHECKED_INVARIANTS`].
 #[deprecated(note = "renamed to `CHECKED_INVARIANTS`")]
@@ -42,7 +50,7 @@ impl Recording {
 
     /// The former name of [`entries`](Self::entries).
     #[deprecated(note = "renamed to `entries`")]
-    pub fn cells(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<CellView> {
+    pub fn cells(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<EntryView> {
         self.entries(node, range)
     }
 }

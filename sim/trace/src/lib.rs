@@ -19,7 +19,7 @@ mod shiviz;
 mod write;
 
 #[allow(deprecated)]
-pub use compat::{Source, What};
+pub use compat::{Source, TraceEntry, TraceMessage, What};
 pub use read::{ParsedTrace, RECORD_LIMIT, is_trace, read};
 pub use shiviz::shiviz;
 #[cfg(feature = "serde")]
