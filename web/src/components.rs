@@ -1,4 +1,4 @@
-//! The components: plain values and callbacks in, markup out.
+//! Components, which turn view models and callbacks into markup.
 pub mod button;
 pub mod checks;
 pub mod client;
@@ -19,9 +19,9 @@ pub mod picker;
 pub mod present;
 pub mod progress;
 pub mod props;
-pub mod prose;
 pub mod quorum;
 pub mod requests;
+pub mod rich_text;
 pub mod script;
 pub mod segment;
 pub mod settings;
@@ -31,18 +31,18 @@ pub mod trace;
 pub mod transport;
 
 pub mod badge;
-pub mod flights;
 pub mod hatches;
 pub mod legend;
 pub mod lesson;
 pub mod library;
 pub mod logs;
+pub mod message_layer;
 pub mod px;
 pub mod ring;
 pub mod strip;
 
 #[cfg(test)]
-mod picture_tests;
+mod diagram_tests;
 
 #[cfg(test)]
 mod panel_tests;

@@ -1,21 +1,22 @@
-//! View models: what is shown, as plain values derived from the store. No markup. Components see nothing else.
+//! View models: plain values, derived from the store, that describe everything the page shows. They
+//! contain no markup, and components render from them.
 pub mod checks;
 pub mod client;
 pub mod compare;
 pub mod folds;
 pub mod header;
+pub mod highlights;
+pub mod labels;
 pub mod legend;
 pub mod lesson;
 pub mod library;
 pub mod logs;
-pub mod mark;
 pub mod menu;
 pub mod message;
 pub mod moment;
 pub mod network;
 pub mod node;
 pub mod notices;
-pub mod pins;
 pub mod progress;
 pub mod quorum;
 pub mod requests;
@@ -27,10 +28,10 @@ pub mod source;
 pub mod speaker;
 pub mod story;
 pub mod strip;
+pub mod style;
 pub mod text;
 pub mod trace;
 pub mod transport;
-pub mod words;
 
 #[cfg(test)]
 pub(crate) mod fixture;

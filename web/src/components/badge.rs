@@ -1,46 +1,56 @@
 //! The badge of a node: a disc whose shape shows the role, in the hue of its term.
 use crate::components::px::px;
 use crate::tenths::Tenths;
-use crate::view_model::mark::{Hue, RoleMark, hue_class};
+use crate::view_model::style::{Hue, RoleStyle, hue_class};
 use yew::prelude::*;
 
-/// Drawn around the origin of an `svg`.
+/// A smaller badge shows only the name.
+const MIN_RADIUS_FOR_SUBTITLE: f64 = 24.0;
+/// The distance from the disc to the election timer around it.
+const TIMER_GAP: f64 = 5.0;
+/// How far the highlight extends beyond the disc.
+const HALO_GAP: f64 = 4.0;
+/// The distance from the edge of the disc to a candidate's inner ring.
+const INNER_RING_INSET: f64 = 4.0;
+
+/// A badge, which is drawn around the origin of an `svg` element.
 pub struct Badge<'a> {
-    pub role: RoleMark,
+    pub role: RoleStyle,
     pub hue: Hue,
-    /// The text in it.
+    /// The text in the disc.
     pub name: &'a str,
-    pub sub: Option<&'a str>,
+    /// A second line of text, which is shown if there is room.
+    pub subtitle: Option<&'a str>,
     pub radius: f64,
-    /// The election timer in percent.
+    /// The elapsed part of the election timeout, in percent.
     pub timer: Option<i32>,
-    /// Whether it changed in this step.
-    pub lit: bool,
+    /// Whether the node changed in this step.
+    pub highlighted: bool,
 }
 
-/// Leaders are filled, candidates have a double ring, followers an outline, stopped nodes a dashed one. The ring around it is the election
-/// timer.
-pub fn badge(mark: &Badge<'_>) -> Html {
-    let (role, radius) = (mark.role, mark.radius);
-    let has_inner_ring = matches!(role, RoleMark::Candidate | RoleMark::PreCandidate);
-    let sub = mark.sub.filter(|_| radius >= 24.0);
-    let rim = px(Tenths(radius + 5.0));
+/// Renders a badge. A leader is filled, a candidate has a double ring, a follower has a solid
+/// outline, and a node that is down has a dashed one. The outer ring is the election timer.
+pub fn badge(badge: &Badge<'_>) -> Html {
+    let (role, radius) = (badge.role, badge.radius);
+    let has_inner_ring = matches!(role, RoleStyle::Candidate | RoleStyle::PreCandidate);
+    let subtitle = badge.subtitle.filter(|_| radius >= MIN_RADIUS_FOR_SUBTITLE);
+    let timer_radius = px(Tenths(radius + TIMER_GAP));
     html! {
-        <g class={classes!("badge", role.class(), hue_class(mark.hue))}>
-            if mark.lit {
-                <circle class="halo" r={px(Tenths(radius + 4.0))} />
+        <g class={classes!("badge", role.class(), hue_class(badge.hue))}>
+            if badge.highlighted {
+                <circle class="halo" r={px(Tenths(radius + HALO_GAP))} />
             }
-            if let Some(percent) = mark.timer {
-                <circle class="badge__ring" r={rim.clone()} />
-                <circle class="badge__timer" r={rim} pathLength="100" transform="rotate(-90)" stroke-dasharray={format!("{percent} 100")} />
+            if let Some(percent) = badge.timer {
+                <circle class="badge__ring" r={timer_radius.clone()} />
+                <circle class="badge__timer" r={timer_radius} pathLength="100" transform="rotate(-90)" stroke-dasharray={format!("{percent} 100")} />
             }
             <circle class="badge__disc" r={px(Tenths(radius))} />
             if has_inner_ring {
-                <circle class="badge__inner" r={px(Tenths(radius - 4.0))} />
+                <circle class="badge__inner" r={px(Tenths(radius - INNER_RING_INSET))} />
             }
-            <text class="badge__name" y={if sub.is_some() { "-1" } else { "5" }}>{ mark.name }</text>
-            if let Some(sub) = sub {
-                <text class="badge__sub" y="14">{ sub }</text>
+            <text class="badge__name" y={if subtitle.is_some() { "-1" } else { "5" }}>{ badge.name }</text>
+            if let Some(subtitle) = subtitle {
+                <text class="badge__sub" y="14">{ subtitle }</text>
             }
         </g>
     }

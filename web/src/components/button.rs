@@ -1,22 +1,23 @@
-//! Buttons with a common look, and a hint at their keyboard shortcut.
+//! Buttons with a common style and a hint for their keyboard shortcut.
 
 use crate::action::Action;
 use yew::prelude::*;
 
-/// A click handler that dispatches an action.
+/// Returns a click handler that dispatches `action`.
 pub fn press(dispatch: &Callback<Action>, action: impl Into<Action>) -> Callback<MouseEvent> {
     let action = action.into();
     dispatch.reform(move |_: MouseEvent| action.clone())
 }
 
+/// A button that dispatches an action.
 pub struct Button {
-    /// For tests.
+    /// The `data-name` attribute, by which tests find the button.
     pub name: &'static str,
     pub text: String,
     /// The keyboard shortcut, or empty.
     pub key: &'static str,
     pub action: Action,
-    /// Whether it is the primary button; there is one on each screen.
+    /// Whether this is the primary button. Each screen has one.
     pub is_primary: bool,
 }
 
@@ -45,14 +46,14 @@ impl Button {
         html! {
             <button type="button" class={classes!("button", self.is_primary.then_some("go"))} data-name={self.name} {onclick}>
                 { self.text }
-                { hint(self.key) }
+                { shortcut_hint(self.key) }
             </button>
         }
     }
 }
 
-/// The keyboard shortcut, or a sign that the button leads to another page.
-pub fn hint(key: &'static str) -> Html {
+/// Renders a keyboard shortcut, or an arrow if the button leads to another panel or page.
+pub fn shortcut_hint(key: &'static str) -> Html {
     match key {
         "" => html! {},
         "›" | "↗" => html! { <span aria-hidden="true">{ key }</span> },

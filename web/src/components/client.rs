@@ -1,21 +1,22 @@
-//! The field for a proposal.
+//! The proposal field.
 
 use super::button::Button;
 use super::focus::focus_page;
-use super::handlers::value_of;
+use super::handlers::input_value;
 use crate::action::{Action, Client};
-use crate::view_model::client::{AnswerVm, ClientVm};
+use crate::view_model::client::{ClientVm, OutcomeVm};
 use yew::prelude::*;
 
 type Props = super::props::Props<ClientVm>;
 
-/// Enter proposes. After Enter and Escape the page has the focus, so that keys act.
+/// Renders the field, in which Enter proposes the value. Enter and Escape both move the focus to
+/// the page, so that keyboard shortcuts work again.
 pub fn client(props: &Props) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
-    if !vm.open {
+    if !vm.accepts_input {
         return html! { <p class="note" data-name="client-closed">{ props.text("client.closed") }</p> };
     }
-    let oninput = dispatch.reform(|event: InputEvent| Client::Draft(value_of(&event)).into());
+    let oninput = dispatch.reform(|event: InputEvent| Client::Draft(input_value(&event)).into());
     let onsubmit = dispatch.reform(|event: SubmitEvent| {
         event.prevent_default();
         focus_page(&event.target_unchecked_into());
@@ -30,8 +31,8 @@ pub fn client(props: &Props) -> Html {
     let button = Button::new("propose", vm.button.clone(), "P", Client::ProposeDraft);
     html! {
         <>
-            if let Some(answer) = &vm.answer {
-                { self::answer(answer) }
+            if let Some(outcome) = &vm.last_write_outcome {
+                { self::outcome(outcome) }
             }
             <form class="client" aria-label={props.text("client.label")} {onsubmit}>
             <input class="value" data-name="value" autocomplete="off" spellcheck="false" size="8"
@@ -43,12 +44,8 @@ pub fn client(props: &Props) -> Html {
     }
 }
 
-/// The outcome of the last proposal.
-fn answer(vm: &AnswerVm) -> Html {
-    let tone = match vm.good {
-        Some(true) => "is-good",
-        Some(false) => "is-bad",
-        None => "",
-    };
+/// Renders the outcome of the last proposal.
+fn outcome(vm: &OutcomeVm) -> Html {
+    let tone = vm.tone.class();
     html! { <span class={classes!("client-answer", tone)} role="status" data-name="client-answer">{ vm.text.clone() }</span> }
 }

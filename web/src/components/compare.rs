@@ -3,13 +3,14 @@ use super::button::{Button, press};
 use super::picker::{Picker, picker};
 use crate::action::Run;
 use crate::i18n::{Locale, args};
-use crate::view_model::compare::pair::{LineVm, MAX_COLUMNS, PairCell};
-use crate::view_model::compare::{BranchVm, CompareVm, RepairVm};
-use crate::view_model::mark::hue_class;
+use crate::view_model::compare::mini_log::{MAX_COLUMNS, MiniCellVm, MiniLogVm};
+use crate::view_model::compare::{BranchVm, CompareVm, StrategyResultVm};
+use crate::view_model::style::hue_class;
 use yew::prelude::*;
 
 type Props = super::props::Props<CompareVm>;
 
+/// Renders the comparison panel.
 pub fn panel(props: &Props) -> Html {
     let vm = &*props.vm;
     let body = html! {
@@ -18,7 +19,7 @@ pub fn panel(props: &Props) -> Html {
             <p class="note">{ props.text("compare.strategies_help") }</p>
             <div class="deeds">{ Button::new("compare-strategies", props.text("compare.run"), "", Run::CompareStrategies).draw(&props.dispatch) }</div>
             if !vm.repairs.is_empty() {
-                { repairs(vm, props.locale) }
+                { strategy_table(vm, props.locale) }
             }
             <h3>{ props.text("compare.branches") }</h3>
             if vm.branches.len() < 2 {
@@ -34,14 +35,15 @@ pub fn panel(props: &Props) -> Html {
     props.panel("compare", "compare-dialog", "compare.title", body)
 }
 
-fn repairs(vm: &CompareVm, locale: Locale) -> Html {
+/// Renders a table of the rejections, appends and time that each probe strategy needs.
+fn strategy_table(vm: &CompareVm, locale: Locale) -> Html {
     let text = |key: &str| locale.text(key).into_owned();
-    let row = |repair: &RepairVm| {
+    let row = |repair: &StrategyResultVm| {
         html! {
             <tr key={repair.name.clone()}>
                 <th scope="row">{ repair.name.clone() }</th>
                 <td class="bar-cell">
-                    <svg viewBox="0 0 100 8" preserveAspectRatio="none" aria-hidden="true"><rect class="repair-bar" width={repair.bar.max(1).to_string()} height="8" /></svg>
+                    <svg viewBox="0 0 100 8" preserveAspectRatio="none" aria-hidden="true"><rect class="repair-bar" width={repair.bar_percent.max(1).to_string()} height="8" /></svg>
                     { repair.rejections }
                 </td>
                 <td>{ repair.appends }</td>
@@ -62,6 +64,7 @@ fn repairs(vm: &CompareVm, locale: Locale) -> Html {
     }
 }
 
+/// Renders the current run and a branch side by side.
 fn branch(vm: &BranchVm, props: &Props) -> Html {
     html! {
         <>
@@ -73,14 +76,14 @@ fn branch(vm: &BranchVm, props: &Props) -> Html {
             <table class="besides">
                 <thead><tr>
                     <th scope="col"><span class="hidden">{ props.text("progress.node") }</span></th>
-                    <th scope="col">{ props.text("compare.here") }{ " " }<span class="note">{ vm.times.0.clone() }</span></th>
-                    <th scope="col">{ props.text("compare.there") }{ " " }<span class="note">{ vm.times.1.clone() }</span></th>
+                    <th scope="col">{ props.text("compare.here") }{ " " }<span class="note">{ vm.current_time.clone() }</span></th>
+                    <th scope="col">{ props.text("compare.there") }{ " " }<span class="note">{ vm.other_run_time.clone() }</span></th>
                 </tr></thead>
                 <tbody>{ for vm.rows.iter().map(|row| html! {
                     <tr key={row.node.clone()} class={row.differs.then_some("differs")}>
                         <th scope="row">{ row.node.clone() }{ if row.differs { " ≠" } else { "" } }</th>
-                        <td>{ row.here.clone() }{ line(&row.logs[0]) }</td>
-                        <td>{ row.there.clone() }{ line(&row.logs[1]) }</td>
+                        <td>{ row.current.clone() }{ mini_log(&row.logs[0]) }</td>
+                        <td>{ row.other_run.clone() }{ mini_log(&row.logs[1]) }</td>
                     </tr>
                 }) }</tbody>
             </table>
@@ -88,13 +91,14 @@ fn branch(vm: &BranchVm, props: &Props) -> Html {
     }
 }
 
-/// The width of a column of the small logs.
-const COLUMN: u64 = 14;
+/// The width of a column in a miniature log, in pixels.
+const COLUMN_WIDTH: u64 = 14;
 
-/// A small log: a cell for each index, with an outline for differences.
-fn line(line: &LineVm) -> Html {
-    let cell = |cell: &PairCell| {
-        let x = cell.column * COLUMN;
+/// Renders a miniature log with a cell for each index. Cells that differ between the runs are
+/// outlined.
+fn mini_log(log: &MiniLogVm) -> Html {
+    let cell = |cell: &MiniCellVm| {
+        let x = cell.column * COLUMN_WIDTH;
         let class = classes!(
             "pair-cell",
             hue_class(cell.hue),
@@ -103,16 +107,16 @@ fn line(line: &LineVm) -> Html {
         );
         html! {
             <g {class} key={cell.column}>
-                <rect x={x.to_string()} y="3" width={(COLUMN - 1).to_string()} height="14" />
-                <text x={(x + COLUMN / 2).to_string()} y="14">{ &cell.term }</text>
+                <rect x={x.to_string()} y="3" width={(COLUMN_WIDTH - 1).to_string()} height="14" />
+                <text x={(x + COLUMN_WIDTH / 2).to_string()} y="14">{ &cell.term }</text>
             </g>
         }
     };
-    let width = MAX_COLUMNS * COLUMN;
+    let width = MAX_COLUMNS * COLUMN_WIDTH;
     html! {
         <svg class="pair" viewBox={format!("0 0 {width} 19")} width={width.to_string()} height="19" aria-hidden="true">
-            <path class="pair__committed" d={format!("M0 1.5H{}", line.committed * COLUMN)} />
-            { for line.cells.iter().map(cell) }
+            <path class="pair__committed" d={format!("M0 1.5H{}", log.committed * COLUMN_WIDTH)} />
+            { for log.cells.iter().map(cell) }
         </svg>
     }
 }

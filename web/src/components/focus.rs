@@ -1,10 +1,11 @@
-//! Moves the focus into panels that open and back when they close, and to the heading of a card that comes.
+//! Focus management. The focus moves into a panel when it opens and back when it closes, and to the
+//! heading of each new lesson card.
 use js_sys::Reflect;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, FocusOptions, HtmlElement};
 use yew::prelude::*;
 
-/// Focuses an element without scrolling, which could also move the page around.
+/// Focuses an element without scrolling, because scrolling could also move the host page.
 pub fn focus_quietly(element: &Element) {
     let options = FocusOptions::new();
     options.set_prevent_scroll(true);
@@ -13,32 +14,34 @@ pub fn focus_quietly(element: &Element) {
         .focus_with_options(&options);
 }
 
-/// Moves the focus to the page.
+/// Moves the focus to the root element of the app that contains `element`.
 pub fn focus_page(element: &HtmlElement) {
-    if let Some(page) = around(element, ".raftglass") {
+    if let Some(page) = closest(element, ".raftglass") {
         let _ = page.focus();
     }
 }
 
-/// Focuses the heading of a text when another `shown` one comes, and when the focused control has vanished with the old one: a screen reader
-/// reads on there, and keys go on working. A focus outside of the page stays where it is.
+/// Focuses `heading` when `shown` changes, or when the focused control disappears. A screen reader
+/// then continues from the heading, and keyboard shortcuts keep working. Focus outside the app is
+/// left alone.
 #[hook]
 pub fn use_focused_heading<T: Clone + PartialEq + 'static>(heading: NodeRef, shown: T) {
-    // Before this rendering replaces the old text.
-    let had_focus = heading.cast().as_ref().map(focus_of) == Some(FocusedPlace::Inside);
+    // Check this now, before the rendering replaces the old content.
+    let had_focus = heading.cast().as_ref().map(focus_location) == Some(FocusLocation::Inside);
     let before = use_mut_ref(|| None);
     use_effect(move || {
         let Some(heading) = heading.cast::<Element>() else {
             return;
         };
         let old = before.replace(Some(shown.clone()));
-        let focus = focus_of(&heading);
-        let is_lost = focus == FocusedPlace::None;
-        // Keys reach a page that stands alone without any focus. When it opens, nobody has pressed one.
+        let focus = focus_location(&heading);
+        let is_lost = focus == FocusLocation::None;
+        // A standalone page receives keys even if nothing has the focus, but an embed does not. On
+        // the first rendering the user has not pressed a key yet.
         let gets_keys = match focus {
-            FocusedPlace::Inside => true,
-            FocusedPlace::None => old.is_some() && around(&heading, ".part").is_none(),
-            FocusedPlace::Outside => false,
+            FocusLocation::Inside => true,
+            FocusLocation::None => old.is_some() && closest(&heading, ".part").is_none(),
+            FocusLocation::Outside => false,
         };
         if had_focus && is_lost || gets_keys && old != Some(shown) {
             focus_quietly(&heading);
@@ -46,74 +49,79 @@ pub fn use_focused_heading<T: Clone + PartialEq + 'static>(heading: NodeRef, sho
     });
 }
 
+/// Where the focus is, relative to an element.
 #[derive(Clone, Copy, PartialEq)]
-enum FocusedPlace {
-    /// In the page that contains the element.
+enum FocusLocation {
+    /// In the app that contains the element.
     Inside,
     Outside,
-    /// Nowhere in the element's document or shadow root.
+    /// Nothing in the element's document or shadow root has the focus.
     None,
 }
 
-fn focus_of(element: &Element) -> FocusedPlace {
+fn focus_location(element: &Element) -> FocusLocation {
     let root = element.get_root_node();
     let focused = Reflect::get(&root, &"activeElement".into());
     let focused: Option<Element> = focused.ok().and_then(|focused| focused.dyn_into().ok());
-    match (focused, around(element, ".raftglass")) {
-        (Some(focused), Some(page)) if page.contains(Some(&focused)) => FocusedPlace::Inside,
-        (Some(focused), _) if !is_document(&focused) => FocusedPlace::Outside,
-        _ => FocusedPlace::None,
+    match (focused, closest(element, ".raftglass")) {
+        (Some(focused), Some(page)) if page.contains(Some(&focused)) => FocusLocation::Inside,
+        (Some(focused), _) if !is_body(&focused) => FocusLocation::Outside,
+        _ => FocusLocation::None,
     }
 }
 
 #[derive(Properties, PartialEq)]
 struct FocusedProps {
-    place: NodeRef,
+    target: NodeRef,
     children: Html,
 }
 
-/// Draws markup in which `place` gets the focus when it appears. When it disappears, the previous focus is restored, or the page focused.
-pub fn focused(name: &'static str, place: NodeRef, children: Html) -> Html {
-    html! { <Focused key={name} {place}>{ children }</Focused> }
+/// Renders `children` and focuses `target` when they appear. When they disappear, the focus returns
+/// to its previous element or to the app.
+pub fn with_focus(name: &'static str, target: NodeRef, children: Html) -> Html {
+    html! { <Focused key={name} {target}>{ children }</Focused> }
 }
 
 #[component]
 fn Focused(props: &FocusedProps) -> Html {
-    let place = props.place.clone();
+    let target = props.target.clone();
     use_effect_with((), move |()| {
-        let restore = place.cast().and_then(take_focus);
+        let restore = target.cast().and_then(take_focus);
         move || restore.map_or((), |restore| restore())
     });
     props.children.clone()
 }
 
-/// Focuses an element. Returns what gives the focus back, unless a person has moved it out of the panel by then.
+/// Focuses an element. Returns a function that restores the previous focus, unless the user has
+/// moved the focus out of the panel in the meantime.
 fn take_focus(element: Element) -> Option<impl FnOnce()> {
     let document = element.owner_document()?;
-    let before = focus_in(&document);
-    let (panel, page) = (around(&element, ".panel"), around(&element, ".raftglass"));
+    let before = focused_element(&document);
+    let (panel, page) = (closest(&element, ".panel"), closest(&element, ".raftglass"));
     focus_quietly(&element);
     Some(move || {
         let is_in_panel = |now: HtmlElement| panel.is_some_and(|panel| panel.contains(Some(&now)));
-        let back = before.filter(|element| element.is_connected()).or(page);
-        if let Some(back) = back.filter(|_| focus_in(&document).is_none_or(is_in_panel)) {
-            let _ = back.focus();
+        let restore_to = before.filter(|element| element.is_connected()).or(page);
+        if let Some(restore_to) =
+            restore_to.filter(|_| focused_element(&document).is_none_or(is_in_panel))
+        {
+            let _ = restore_to.focus();
         }
     })
 }
 
-/// The focused element, unless it is the whole document.
-fn focus_in(document: &Document) -> Option<HtmlElement> {
+/// Returns the focused element, or `None` if nothing has the focus.
+fn focused_element(document: &Document) -> Option<HtmlElement> {
     let element = document.active_element()?;
-    let element = Some(element).filter(|element| !is_document(element));
+    let element = Some(element).filter(|element| !is_body(element));
     element?.dyn_into().ok()
 }
 
-/// Whether an element stands for the whole document, when nothing in it has the focus.
-fn is_document(element: &Element) -> bool {
+/// Returns whether an element is `<body>`, which is the active element when nothing has the focus.
+fn is_body(element: &Element) -> bool {
     element.tag_name().eq_ignore_ascii_case("body")
 }
 
-fn around(element: &Element, selector: &str) -> Option<HtmlElement> {
+fn closest(element: &Element, selector: &str) -> Option<HtmlElement> {
     element.closest(selector).ok().flatten()?.dyn_into().ok()
 }

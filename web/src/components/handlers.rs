@@ -1,11 +1,12 @@
-//! Handlers of DOM events that several components have: pointers, fields, chosen files.
+//! DOM event handlers that several components share.
 use crate::action::{Action, Hover, Select};
 use crate::effects::dropped::{self, PathAndFile};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// A handler for events of which only some are an action.
-pub fn handler<E>(
+/// Returns a handler that dispatches the result of `action`, or ignores the event if that is
+/// `None`.
+pub fn filter_map_event<E>(
     dispatch: &Callback<Action>,
     action: impl Fn(E) -> Option<Action> + 'static,
 ) -> Callback<E> {
@@ -17,33 +18,35 @@ pub fn handler<E>(
     })
 }
 
-/// Says what the pointer rests on.
-pub fn hover(dispatch: &Callback<Action>, on: Option<Hover>) -> Callback<PointerEvent> {
-    dispatch.reform(move |_| Select::Hover(on).into())
+/// Returns a handler that reports `target` as hovered. `None` clears the hover.
+pub fn on_hover(dispatch: &Callback<Action>, target: Option<Hover>) -> Callback<PointerEvent> {
+    dispatch.reform(move |_| Select::Hover(target).into())
 }
 
-/// The text of the field in which an event happened.
-pub fn value_of(event: &Event) -> String {
+/// Returns the value of the input field that an event targets.
+pub fn input_value(event: &Event) -> String {
     event.target_unchecked_into::<HtmlInputElement>().value()
 }
 
-/// For a value that may be refused: returns what was typed, and resets the field to the current value until that changes.
-pub fn typed(event: &Event, current: &str) -> String {
+/// Returns the typed value and resets the field to `current`. If the store accepts the value, the
+/// next rendering shows it, and otherwise the field keeps its old value.
+pub fn take_input_value(event: &Event, current: &str) -> String {
     let field: HtmlInputElement = event.target_unchecked_into();
     let typed = field.value();
     field.set_value(current);
     typed
 }
 
-/// Emits the files of an `<input type="file">` and clears it, so that the same files can be chosen again.
-pub fn chosen(files: &Callback<Vec<PathAndFile>>) -> Callback<Event> {
+/// Returns a handler that emits the files of an `<input type="file">`. It clears the input, so that
+/// the same files can be picked again.
+pub fn on_files_picked(files: &Callback<Vec<PathAndFile>>) -> Callback<Event> {
     let files = files.clone();
     Callback::from(move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
-        let chosen = input.files().map(|list| dropped::of_list(&list));
+        let picked = input.files().map(|list| dropped::of_list(&list));
         input.set_value("");
-        if let Some(chosen) = chosen.filter(|chosen| !chosen.is_empty()) {
-            files.emit(chosen);
+        if let Some(picked) = picked.filter(|picked| !picked.is_empty()) {
+            files.emit(picked);
         }
     })
 }

@@ -1,8 +1,8 @@
-//! The hatch patterns of the pictures, one for each hue.
-use crate::view_model::mark::hue_class;
+//! The hatch patterns that fill unstable entries, one for each hue.
+use crate::view_model::style::hue_class;
 use yew::prelude::*;
 
-/// Invisible definitions.
+/// Renders the pattern definitions, which are invisible themselves.
 pub fn hatches((): &()) -> Html {
     html! {
         <svg class="hatches" width="0" height="0" aria-hidden="true" focusable="false">
@@ -21,7 +21,7 @@ fn hatch(hue: u8) -> Html {
     }
 }
 
-/// The `fill` that uses a hatch.
+/// Returns the `fill` attribute that refers to the pattern of a hue.
 pub fn hatch_fill(hue: u8) -> String {
     format!("url(#hatch-{hue})")
 }

@@ -1,4 +1,4 @@
-//! The header: logo, what is open, and a few links.
+//! The page header: the logo, the title of the open lesson or scenario, and navigation buttons.
 
 use super::button::press;
 use super::props::Props;
@@ -7,22 +7,23 @@ use crate::i18n::Locale;
 use crate::view_model::header::HeaderVm;
 use yew::prelude::*;
 
+/// Renders the header.
 pub fn header(props: &Props<HeaderVm>) -> Html {
     let Props { vm, dispatch, .. } = props;
     let panel_button = |name: &'static str, key: &str, dialog: Dialog| {
-        let on = vm.open == Some(dialog);
-        let class = classes!("top", on.then_some("is-on"));
+        let is_open = vm.open_dialog == Some(dialog);
+        let class = classes!("top", is_open.then_some("is-on"));
         let onclick = press(dispatch, View::Open(dialog));
-        html! { <button type="button" {class} data-name={name} aria-pressed={on.to_string()} {onclick}>{ props.text(key) }</button> }
+        html! { <button type="button" {class} data-name={name} aria-pressed={is_open.to_string()} {onclick}>{ props.text(key) }</button> }
     };
     html! {
         <header class="header">
             <button type="button" class="logo" data-name="home-page" title={props.text("header.fresh")} onclick={press(dispatch, Run::Fresh)}>
                 { logo() }<span>{ props.text("app.name") }</span>
             </button>
-            <h1 class="name" data-name="name">{ vm.name.clone() }
-                if !vm.kind.is_empty() {
-                    <small>{ " · " }{ vm.kind.clone() }</small>
+            <h1 class="name" data-name="name">{ vm.title.clone() }
+                if !vm.subtitle.is_empty() {
+                    <small>{ " · " }{ vm.subtitle.clone() }</small>
                 }
             </h1>
             { modified(vm.modified.as_deref(), props.locale) }
@@ -36,20 +37,20 @@ pub fn header(props: &Props<HeaderVm>) -> Html {
                     { panel_button("share", "header.share", Dialog::Share) }
                     <button type="button" class="top" data-name="present" onclick={press(dispatch, View::Present)}>{ props.text("header.present") }</button>
                 }
-                <button type="button" class={classes!("top", "dots", (vm.open == Some(Dialog::Menu)).then_some("is-on"))} data-name="menu"
-                    aria-label={props.text("menu.title")} aria-pressed={(vm.open == Some(Dialog::Menu)).to_string()}
+                <button type="button" class={classes!("top", "dots", (vm.open_dialog == Some(Dialog::Menu)).then_some("is-on"))} data-name="menu"
+                    aria-label={props.text("menu.title")} aria-pressed={(vm.open_dialog == Some(Dialog::Menu)).to_string()}
                     onclick={press(dispatch, View::Open(Dialog::Menu))}>{ "⋯" }</button>
             </nav>
         </header>
     }
 }
 
-/// The rules that are off; always visible.
-pub fn modified(rule: Option<&str>, locale: Locale) -> Html {
+/// Renders the warning that lists the disabled Raft rules, if there is one.
+pub fn modified(warning: Option<&str>, locale: Locale) -> Html {
     let title = locale.text("settings.modified_title").into_owned();
-    rule.map_or_else(
+    warning.map_or_else(
         || html! {},
-        |rule| html! { <strong class="modified" data-name="modified" {title}>{ rule }</strong> },
+        |warning| html! { <strong class="modified" data-name="modified" {title}>{ warning }</strong> },
     )
 }
 

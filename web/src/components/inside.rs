@@ -1,23 +1,24 @@
-//! The inside of a node: the stages of its host, its WAL and its data.
+//! The internals of a node: the stages of its host, its WAL and its state machine.
 
 use super::button::press;
 use super::node::fields;
 use super::props::Props;
 use crate::action::{Action, View};
 use crate::i18n::{Locale, args};
-use crate::view_model::node::{DiskVm, InsideVm, RecordVm, RowVm, StageProgress, StageVm};
+use crate::view_model::node::{DiskVm, HostVm, RecordVm, RowVm, StageProgress, StageVm};
 use yew::prelude::*;
 
-pub fn inside(props: &Props<InsideVm>) -> Html {
+/// Renders the internals of a node.
+pub fn inside(props: &Props<HostVm>) -> Html {
     let (vm, locale, dispatch) = (&*props.vm, props.locale, &props.dispatch);
     html! {
         <div class="inside" data-name="inside">
             { for vm.stages.iter().map(|row| stages(row, dispatch)) }
-            if vm.open && !vm.stages.is_empty() {
-                { mode(vm.crash_mode, locale, dispatch) }
+            if vm.accepts_input && !vm.stages.is_empty() {
+                { crash_mode_switch(vm.crash_mode, locale, dispatch) }
             }
-            { waiting("node.outbox", &vm.outbox, locale) }
-            { waiting("node.inbox", &vm.inbox, locale) }
+            { message_queue("node.outbox", &vm.outbox, locale) }
+            { message_queue("node.inbox", &vm.inbox, locale) }
             { disk(&vm.disk, locale) }
             <h3>{ props.text("node.kv") }<span class="note">{ vm.applied.clone() }</span></h3>
             if vm.pairs.is_empty() {
@@ -33,8 +34,9 @@ pub fn inside(props: &Props<InsideVm>) -> Html {
     }
 }
 
-/// Switches what a click on a stage does.
-fn mode(crash: bool, locale: Locale, dispatch: &Callback<Action>) -> Html {
+/// Renders the checkbox that switches a click on a stage between running to it and crashing after
+/// it.
+fn crash_mode_switch(crash: bool, locale: Locale, dispatch: &Callback<Action>) -> Html {
     let onchange = dispatch.reform(move |_: Event| Action::View(View::CrashMode(!crash)));
     html! {
         <label class="setting-switch"><input type="checkbox" data-name="mode-crash" checked={crash} {onchange} /><span>{ locale.text("node.mode_crash").into_owned() }</span></label>
@@ -47,7 +49,7 @@ fn stages(row: &RowVm, dispatch: &Callback<Action>) -> Html {
             if !row.title.is_empty() {
                 <p class="thread">{ row.title.clone() }{ " " }<span class="note">{ row.queue.clone() }</span></p>
             }
-            <ol class="stages">{ for row.stages.iter().map(|each| stage(each, dispatch)) }</ol>
+            <ol class="stages">{ for row.stages.iter().map(|item| stage(item, dispatch)) }</ol>
         </>
     }
 }
@@ -56,11 +58,11 @@ fn stage(stage: &StageVm, dispatch: &Callback<Action>) -> Html {
     let (class, current) = match stage.progress {
         StageProgress::Unused => ("stage is-unused", None),
         StageProgress::Done => ("stage is-done", None),
-        StageProgress::Now => ("stage is-now", Some("step")),
-        StageProgress::Later => ("stage", None),
+        StageProgress::Current => ("stage is-now", Some("step")),
+        StageProgress::Pending => ("stage", None),
     };
     let label = html! {
-        <><i aria-hidden="true"></i>{ stage.label }if stage.armed { <span class="armed" aria-hidden="true">{ " ✕" }</span> }</>
+        <><i aria-hidden="true"></i>{ stage.label }if stage.crashes_after { <span class="armed" aria-hidden="true">{ " ✕" }</span> }</>
     };
     html! {
         <li {class} aria-current={current}>
@@ -73,7 +75,9 @@ fn stage(stage: &StageVm, dispatch: &Callback<Action>) -> Html {
     }
 }
 
-fn waiting(title: &str, messages: &[String], locale: Locale) -> Html {
+/// Renders a list of waiting messages under the heading with locale key `title`, unless it is
+/// empty.
+fn message_queue(title: &str, messages: &[String], locale: Locale) -> Html {
     if messages.is_empty() {
         return html! {};
     }
@@ -85,7 +89,7 @@ fn waiting(title: &str, messages: &[String], locale: Locale) -> Html {
     }
 }
 
-/// The records of the WAL with the fsync boundary, and the snapshot files.
+/// Renders the WAL records with a line at the fsync boundary, and the snapshot files.
 fn disk(vm: &DiskVm, locale: Locale) -> Html {
     let text = |key: &str| locale.text(key).into_owned();
     let boundary = vm.records.iter().position(|record| !record.synced);

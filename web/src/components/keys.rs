@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 type Props = super::props::Props<()>;
 
+/// Renders the panel with all keyboard shortcuts.
 pub fn panel(props: &Props) -> Html {
     let body = html! {
         <>

@@ -1,74 +1,96 @@
-//! The legend: marks as drawn, each with a short text.
+//! The legend, which shows each symbol of the diagrams with a short explanation.
 use super::badge::{Badge, badge};
-use super::flights::picture;
 use super::hatches::hatch_fill;
+use super::message_layer::marker_svg;
 use super::props::Props;
-use crate::view_model::legend::{Marks, Sign};
-use crate::view_model::logs::{FlightVm, Look, TagVm};
-use crate::view_model::mark::RoleMark;
+use crate::view_model::legend::{LegendItems, LegendSymbol};
+use crate::view_model::logs::{MessageMarkerVm, MessageStyle, Size, TagVm};
+use crate::view_model::style::RoleStyle;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The legend of the marks that are visible now.
-pub fn line(marks: &Rc<Marks>) -> Html {
-    html! { <ul class="marks" data-name="marks">{ for marks.iter().map(item) }</ul> }
+/// How far the election timer of the sample follower has run.
+const SAMPLE_TIMER_PERCENT: i32 = 62;
+/// The size of a sample message.
+const SAMPLE_MARKER_SIZE: Size = Size {
+    width: 24,
+    height: 17,
+};
+/// The radius of a sample badge.
+const BADGE_RADIUS: f64 = 6.0;
+/// The radius of a sample badge that needs room for its election timer.
+const BADGE_RADIUS_WITH_TIMER: f64 = 2.0;
+
+/// Renders the legend line under the logs.
+pub fn line(items: &Rc<LegendItems>) -> Html {
+    html! { <ul class="marks" data-name="marks">{ for items.iter().map(item) }</ul> }
 }
 
-/// The panel with all marks.
-pub fn panel(props: &Props<Marks>) -> Html {
+/// Renders the panel that explains every symbol.
+pub fn panel(props: &Props<LegendItems>) -> Html {
     html! {
         <section class="panel" data-name="marks-dialog" aria-label={props.text("marks.title")}>
-            { props.head(props.text("marks.title")) }
+            { props.panel_header(props.text("marks.title")) }
             <ul class="marks all">{ for props.vm.iter().map(item) }</ul>
         </section>
     }
 }
 
-fn item((sign, text): &(Sign, String)) -> Html {
+fn item((symbol, text): &(LegendSymbol, String)) -> Html {
     html! {
         <li>
-            <svg class="term-0" width="24" height="16" aria-hidden="true">{ draw(*sign) }</svg>
+            <svg class="term-0" width="24" height="16" aria-hidden="true">{ draw_symbol(*symbol) }</svg>
             <span>{ text }</span>
         </li>
     }
 }
 
-fn draw(sign: Sign) -> Html {
-    let rail = |class| html! { <g {class}><rect y="6" width="24" height="4" rx="2" /></g> };
+/// Draws a symbol for a 24 × 16 pixel icon.
+fn draw_symbol(symbol: LegendSymbol) -> Html {
+    let prefix_bar = |class| html! { <g {class}><rect y="6" width="24" height="4" rx="2" /></g> };
     let block = |class| html! { <g {class}><rect x="1" y="1" width="22" height="14" rx="4" /></g> };
     let caret = |class| html! { <g class="belief"><path {class} d="M6 4h12l-6 9z" /></g> };
-    match sign {
-        Sign::Empty => html! { <text class="cell__text" x="12" y="13">{ "∅" }</text> },
-        Sign::Entry => html! { <text class="cell__term is-alone" x="12" y="13">{ "4" }</text> },
-        Sign::Stored => cell("cell--stored"),
-        Sign::Written => cell("cell--written"),
-        Sign::Unstable => cell("cell--unstable"),
-        Sign::Lit => html! { <rect class="halo" x="2" y="1" width="20" height="14" rx="5" /> },
-        Sign::Committed => rail("rail rail--committed"),
-        Sign::Unknown => rail("rail rail--unknown"),
-        Sign::Applied => rail("rail rail--applied"),
-        Sign::Snapshot => block("snapshot"),
-        Sign::Match => caret("belief__match"),
-        Sign::Next => caret("belief__next"),
-        Sign::Rejected => html! {
+    match symbol {
+        LegendSymbol::NoOp => html! { <text class="cell__text" x="12" y="13">{ "∅" }</text> },
+        LegendSymbol::Entry => {
+            html! { <text class="cell__term is-alone" x="12" y="13">{ "4" }</text> }
+        }
+        LegendSymbol::Stored => cell("cell--stored"),
+        LegendSymbol::Written => cell("cell--written"),
+        LegendSymbol::Unstable => cell("cell--unstable"),
+        LegendSymbol::Changed => {
+            html! { <rect class="halo" x="2" y="1" width="20" height="14" rx="5" /> }
+        }
+        LegendSymbol::Committed => prefix_bar("rail rail--committed"),
+        LegendSymbol::CommittedElsewhere => prefix_bar("rail rail--unknown"),
+        LegendSymbol::Applied => prefix_bar("rail rail--applied"),
+        LegendSymbol::Snapshot => block("snapshot"),
+        LegendSymbol::Match => caret("belief__match"),
+        LegendSymbol::Next => caret("belief__next"),
+        LegendSymbol::Rejected => html! {
             <g class="rejection"><path class="rejection__arc" d="M22 12C18 2 8 2 4 9" /><path class="rejection__head" d="M0 7h9l-5 7z" /></g>
         },
-        Sign::Ghost => block("ghost"),
-        Sign::Paused => html! { <path class="chip__pause" d="M7 3h3v10h-3zM13 3h3v10h-3z" /> },
-        Sign::Leader => role(RoleMark::Leader, None),
-        Sign::Candidate => role(RoleMark::Candidate, None),
-        Sign::Follower => role(RoleMark::Follower, Some(62)),
-        Sign::Down => role(RoleMark::Down, None),
-        Sign::App => message(Look::Copy, "", false),
-        Sign::Reply => message(Look::Answer, "✓", false),
-        Sign::Reject => message(Look::Refusal, "✗", false),
-        Sign::Vote => message(Look::Copy, "?", false),
-        Sign::Heartbeat => message(Look::Beat, "", false),
-        Sign::Lost => message(Look::Copy, "", true),
-        Sign::Disks => {
+        LegendSymbol::RemovedEntry => block("ghost"),
+        LegendSymbol::Paused => {
+            html! { <path class="chip__pause" d="M7 3h3v10h-3zM13 3h3v10h-3z" /> }
+        }
+        LegendSymbol::Leader => role_badge(RoleStyle::Leader, None),
+        LegendSymbol::Candidate => role_badge(RoleStyle::Candidate, None),
+        LegendSymbol::Follower => role_badge(RoleStyle::Follower, Some(SAMPLE_TIMER_PERCENT)),
+        LegendSymbol::Down => role_badge(RoleStyle::Down, None),
+        LegendSymbol::Append => marker_svg(&sample_marker(MessageStyle::Request, "")),
+        LegendSymbol::Response => marker_svg(&sample_marker(MessageStyle::Response, "✓")),
+        LegendSymbol::RejectResponse => marker_svg(&sample_marker(MessageStyle::Rejection, "✗")),
+        LegendSymbol::Vote => marker_svg(&sample_marker(MessageStyle::Request, "?")),
+        LegendSymbol::Heartbeat => marker_svg(&sample_marker(MessageStyle::Heartbeat, "")),
+        LegendSymbol::Lost => marker_svg(&MessageMarkerVm {
+            lost: true,
+            ..sample_marker(MessageStyle::Request, "")
+        }),
+        LegendSymbol::QuorumDots => {
             html! { <><circle class="dot is-full" cx="7" cy="8" r="3.4" /><circle class="dot" cx="17" cy="8" r="3.4" /></> }
         }
-        Sign::Outbox => html! {
+        LegendSymbol::Outbox => html! {
             <g class="waiting"><rect x="2" y="1" width="20" height="14" rx="4" /><text x="12" y="12">{ "2" }</text></g>
         },
     }
@@ -79,24 +101,28 @@ fn cell(class: &'static str) -> Html {
     html! { <g class={classes!("cell", class)}><rect class="cell__box" x="1" y="1" width="22" height="14" rx="4" {fill} /></g> }
 }
 
-fn role(role: RoleMark, timer: Option<i32>) -> Html {
-    let radius = if timer.is_some() { 2.0 } else { 6.0 };
-    html! { <g transform="translate(12 8)" class="marks__role">{ badge(&Badge { role, hue: 0, name: "", sub: None, radius, timer, lit: false }) }</g> }
+fn role_badge(role: RoleStyle, timer: Option<i32>) -> Html {
+    let radius = if timer.is_some() {
+        BADGE_RADIUS_WITH_TIMER
+    } else {
+        BADGE_RADIUS
+    };
+    html! { <g transform="translate(12 8)" class="marks__role">{ badge(&Badge { role, hue: 0, name: "", subtitle: None, radius, timer, highlighted: false }) }</g> }
 }
 
-fn message(look: Look, text: &str, lost: bool) -> Html {
+/// Returns a message marker to show in the legend.
+fn sample_marker(style: MessageStyle, text: &str) -> MessageMarkerVm {
     let tag = TagVm {
         x: 0,
-        width: 24,
+        width: SAMPLE_MARKER_SIZE.width,
         hue: 0,
         text: text.to_owned(),
     };
-    picture(&FlightVm {
-        look,
-        size: (24, 17),
-        points_down: look == Look::Copy,
-        tags: Vec::from_iter((look != Look::Beat).then_some(tag)),
-        lost,
-        ..FlightVm::default()
-    })
+    MessageMarkerVm {
+        style,
+        size: SAMPLE_MARKER_SIZE,
+        points_down: style == MessageStyle::Request,
+        tags: Vec::from_iter((style != MessageStyle::Heartbeat).then_some(tag)),
+        ..MessageMarkerVm::default()
+    }
 }

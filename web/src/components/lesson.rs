@@ -1,32 +1,36 @@
 //! The card of a lesson or a challenge.
 use super::button::Button;
 use super::focus::use_focused_heading;
-use super::handlers::{handler, value_of};
+use super::handlers::{filter_map_event, input_value};
 use crate::action::{Action, Export, Study};
 use crate::view_model::lesson::{Block, CardVm, GoalVm, Inline, OptionVm, QuestionVm};
 use yew::prelude::*;
 
 type CardProps = super::props::Props<CardVm>;
 
+/// Renders a lesson card, and moves the focus and the scroll position when the card changes.
 #[component]
 pub fn LessonCard(props: &CardProps) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let (card, heading) = (use_node_ref(), use_node_ref());
-    use_focused_heading(heading.clone(), (vm.lesson.clone(), vm.ticks));
-    let shown_card = (vm.lesson.clone(), vm.ticks, vm.lane);
+    use_focused_heading(
+        heading.clone(),
+        (vm.lesson.clone(), vm.number, vm.card_count),
+    );
+    let shown_card = (vm.lesson.clone(), vm.number, vm.card_count, vm.lane);
     use_effect_with(shown_card, {
         let card = card.clone();
         // A new card starts at its top.
-        move |(_, _, lane)| {
+        move |(.., lane)| {
             scroll_to_top(&card);
             scroll_to_lane(&card, *lane);
         }
     });
-    let verdict = vm
+    let explanation = vm
         .question
         .as_ref()
-        .and_then(|question| question.verdict.as_ref());
-    let (at, count) = vm.ticks;
+        .and_then(|question| question.explanation.as_ref());
+    let (at, count) = (vm.number, vm.card_count);
     let tick = |index: usize| match index + 1 {
         number if number < at => "is-done",
         number if number == at => "is-here",
@@ -36,19 +40,19 @@ pub fn LessonCard(props: &CardProps) -> Html {
         <section ref={card} class={classes!("card", vm.is_turning.then_some("is-leaving"))} data-name="lesson" aria-label={vm.lesson.clone()}>
             <p class="card-progress">
                 <span class="ticks" aria-hidden="true">{ for (0..count).map(|index| html! { <i class={tick(index)}></i> }) }</span>
-                <span class="note" data-name="lesson-step">{ vm.step.clone() }</span>
+                <span class="note" data-name="lesson-step">{ vm.progress_text.clone() }</span>
             </p>
-            <div class="card-text scrolls" tabindex="0" role="group" aria-label={vm.step.clone()}>
+            <div class="card-text scrolls" tabindex="0" role="group" aria-label={vm.progress_text.clone()}>
                 <h2 ref={heading} tabindex="-1" class="big-title" data-name="card-title">{ vm.title.clone() }</h2>
-                if verdict.is_some() {
-                    <div class="note">{ blocks(&asked_in(&vm.body)) }</div>
+                if explanation.is_some() {
+                    <div class="note">{ blocks(&blocks_kept_after_answer(&vm.body)) }</div>
                 } else {
                     { blocks(&vm.body) }
                 }
                 if let Some(question) = &vm.question {
                     { self::question(question, props) }
                 }
-                if let Some((_, explanation)) = verdict {
+                if let Some(explanation) = explanation {
                     <div data-name="lesson-verdict">{ blocks(explanation) }</div>
                 }
                 if let Some(goal) = &vm.goal {
@@ -56,7 +60,7 @@ pub fn LessonCard(props: &CardProps) -> Html {
                 }
                 if let Some(exam) = &vm.exam {
                     <p data-name="exam"><strong>{ exam.count.clone() }</strong></p>
-                    <ul>{ for exam.wrong.iter().map(|(title, taught)| html! { <li>{ title.clone() }{ " → " }{ inline(taught) }</li> }) }</ul>
+                    <ul>{ for exam.wrong.iter().map(|(title, link)| html! { <li>{ title.clone() }{ " → " }{ inline(link) }</li> }) }</ul>
                 }
                 if !vm.left_out.is_empty() || vm.sources.is_some() {
                     <details class="left-out">
@@ -67,11 +71,11 @@ pub fn LessonCard(props: &CardProps) -> Html {
                 }
             </div>
             <div class="card-ways">
-                if vm.back {
+                if vm.can_go_back {
                     { Button::new("card-back", props.text("lesson.back"), "", Study::Turn(false)).draw(dispatch) }
                 }
-                if vm.can_show {
-                    <button type="button" class="button" data-name="solution" onclick={press_once(dispatch, Study::ShowSolution)}>{ props.text("lesson.show") }</button>
+                if vm.can_show_solution {
+                    <button type="button" class="button" data-name="solution" onclick={on_single_click(dispatch, Study::ShowSolution)}>{ props.text("lesson.show") }</button>
                 }
                 if let Some(next) = &vm.next {
                     { Button::new("card-next", next.clone(), "Enter", Study::Turn(true)).primary(true).draw(dispatch) }
@@ -81,7 +85,7 @@ pub fn LessonCard(props: &CardProps) -> Html {
     }
 }
 
-/// Scrolls the text, and the pane around the card if that scrolls instead.
+/// Scrolls the card's text to the top, and also the surrounding pane in case that scrolls instead.
 fn scroll_to_top(card: &NodeRef) {
     let Some(card) = card.cast::<web_sys::Element>() else {
         return;
@@ -108,43 +112,44 @@ fn scroll_to_lane(card: &NodeRef, lane: Option<u32>) {
     let Some(lane) = lanes.children().item(lane) else {
         return;
     };
-    let middle = |element: &web_sys::Element| {
+    let centre_y = |element: &web_sys::Element| {
         let rect = element.get_bounding_client_rect();
         rect.top() + rect.height() / 2.0
     };
-    logs.set_scroll_top(logs.scroll_top() + (middle(&lane) - middle(&logs)) as i32);
+    logs.set_scroll_top(logs.scroll_top() + (centre_y(&lane) - centre_y(&logs)) as i32);
 }
 
-/// The answers to choose from; after an answer only that one and the right one.
+/// Renders the options or the input field. After an answer, only the chosen option and the correct
+/// one remain.
 fn question(vm: &QuestionVm, props: &CardProps) -> Html {
-    let answered = vm.verdict.is_some();
+    let answered = vm.explanation.is_some();
     let option = |(number, option): (usize, &OptionVm)| {
-        let given = option.given.clone();
-        // A given answer keeps the focus that it has, and does nothing any more.
+        let given = option.value.clone();
+        // An answered option ignores clicks but is not disabled, so that it keeps the focus.
         let onclick =
-            (!answered).then(|| press_once(&props.dispatch, Study::Answer(given.clone())));
-        let sign = match (answered, option.right) {
+            (!answered).then(|| on_single_click(&props.dispatch, Study::Answer(given.clone())));
+        let prefix = match (answered, option.right) {
             (true, true) => html! { <i class="is-right">{ "✓" }</i> },
-            (true, false) => html! { <i>{ vm.own_label.clone() }</i> },
+            (true, false) => html! { <i>{ vm.given_label.clone() }</i> },
             _ => html! { <kbd aria-hidden="true">{ number + 1 }</kbd> },
         };
         html! {
             <button key={given.clone()} type="button" class={classes!("answer", answered.then_some("is-given"))} data-answer={given}
-                aria-disabled={answered.then_some("true")} aria-pressed={option.selected.to_string()} {onclick}>{ sign }{ option.label.clone() }</button>
+                aria-disabled={answered.then_some("true")} aria-pressed={option.selected.to_string()} {onclick}>{ prefix }{ option.label.clone() }</button>
         }
     };
-    let answer = |event| Study::Answer(value_of(&event)).into();
-    let typed = props.dispatch.reform(answer);
+    let answer = |event| Study::Answer(input_value(&event)).into();
+    let onchange = props.dispatch.reform(answer);
     let options = vm.options.iter().enumerate();
     let options = options.filter(|(_, option)| !answered || option.right || option.selected);
-    // Nodes stand beside each other, so that all are seen on a phone.
+    // Short options such as node names share a row, so that all of them fit on a phone.
     let is_short = !answered && vm.options.iter().all(|option| option.label.len() < 4);
     html! {
         <div class={classes!("question", is_short.then_some("is-short"))} data-name="question">
-            if let Some(prompt) = vm.typed.as_ref().filter(|_| !answered) {
+            if let Some(prompt) = vm.input_prompt.as_ref().filter(|_| !answered) {
                 <label class="setting-text"><span>{ prompt.clone() }</span>
-                    <input data-name="answer" inputmode="numeric" autocomplete="off" size="4" value={vm.given.clone()} onchange={typed} />
-                    // A press takes the focus from the field, which is what sends it.
+                    <input data-name="answer" inputmode="numeric" autocomplete="off" size="4" value={vm.given.clone()} {onchange} />
+                    // Clicking the button blurs the field, and the field's change event submits it.
                     <button type="button" class="button" data-name="send">{ props.locale.text("lesson.send") }</button>
                 </label>
             }
@@ -157,12 +162,13 @@ fn question(vm: &QuestionVm, props: &CardProps) -> Html {
 }
 
 /// Handles a click, but not the second half of a double click that was meant for the previous card.
-fn press_once(dispatch: &Callback<Action>, study: Study) -> Callback<MouseEvent> {
-    handler(dispatch, move |event: MouseEvent| {
+fn on_single_click(dispatch: &Callback<Action>, study: Study) -> Callback<MouseEvent> {
+    filter_map_event(dispatch, move |event: MouseEvent| {
         (event.detail() < 2).then(|| study.clone().into())
     })
 }
 
+/// Renders a task with its hints, its status and, once it is solved, the closing text.
 fn goal(vm: &GoalVm, props: &CardProps) -> Html {
     let button = |name, key: &str, action: Action| Button::new(name, props.text(key), "", action);
     html! {
@@ -196,17 +202,18 @@ fn goal(vm: &GoalVm, props: &CardProps) -> Html {
     }
 }
 
-/// What stays of the text of an answered question: the code and histories that the explanation speaks of, and the question, which is last.
-fn asked_in(body: &[Block]) -> Vec<Block> {
-    let stays =
+/// Returns the blocks that stay visible after a question is answered: the code blocks, which the
+/// explanation refers to, and the last block, which is the question.
+fn blocks_kept_after_answer(body: &[Block]) -> Vec<Block> {
+    let is_kept =
         |(at, block): &(usize, &Block)| matches!(block, Block::Code(_)) || at + 1 == body.len();
-    let blocks = body.iter().enumerate().filter(stays);
+    let blocks = body.iter().enumerate().filter(is_kept);
     blocks.map(|(_, block)| block.clone()).collect()
 }
 
 fn blocks(list: &[Block]) -> Html {
     let block = |block: &Block| match block {
-        Block::Paragraph(words) => html! { <p>{ for words.iter().map(inline) }</p> },
+        Block::Paragraph(spans) => html! { <p>{ for spans.iter().map(inline) }</p> },
         Block::Code(code) => html! { <pre>{ code.clone() }</pre> },
         Block::List { numbered, items } => {
             let items = items
@@ -222,11 +229,11 @@ fn blocks(list: &[Block]) -> Html {
     list.iter().map(block).collect()
 }
 
-fn inline(word: &Inline) -> Html {
-    match word {
+fn inline(span: &Inline) -> Html {
+    match span {
         Inline::Text(text) => html! { { text.clone() } },
         Inline::Emphasis(text) => html! { <em>{ text.clone() }</em> },
-        // Spans do not nest: code within it is only strong.
+        // Spans cannot nest, so code inside bold text is shown as plain bold text.
         Inline::Strong(text) => html! { <strong>{ text.replace('`', "") }</strong> },
         Inline::Code(text) => html! { <code>{ text.clone() }</code> },
         Inline::Link { text, to } => {

@@ -1,70 +1,75 @@
 //! The logs pane: a ruler, a lane for each node, and a table for screen readers.
-mod beliefs;
 pub mod cells;
 mod head;
 mod lane;
-mod outcome;
+mod progress;
 mod ruler;
+mod step_effects;
 
-use super::flights::Flights;
-use super::handlers::handler;
+use super::handlers::filter_map_event;
 use super::hatches;
+use super::message_layer::MessageLayer;
 use super::props::Props;
 use crate::action::{Action, Select};
 use crate::components::memo::{keyed, memo};
-use crate::view_model::logs::{FlightsVm, LogsVm, TableVm};
-use crate::view_model::mark::hue_class;
+use crate::view_model::logs::{LogsVm, MessageLayerVm, TableVm};
+use crate::view_model::style::hue_class;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
+/// Renders the logs pane.
 pub fn pane(props: &Props<LogsVm>) -> Html {
     let vm = &props.vm;
-    let frame = vm.frame;
-    let tab_stop = vm.lanes.iter().position(|lane| lane.selected).unwrap_or(0);
+    let geometry = vm.geometry;
+    let tab_stop_row = vm.lanes.iter().position(|lane| lane.selected).unwrap_or(0);
     let asks_index = vm.lanes.iter().any(|lane| lane.asks_index);
-    let onkeydown = handler(&props.dispatch, selection_key);
+    let onkeydown = filter_map_event(&props.dispatch, on_selection_key);
     html! {
-        <div class={classes!("logs", format!("zoom-{}", frame.zoom), (frame.margin < 20).then_some("is-slim"))} role="group" aria-label={vm.label.clone()}>
+        <div class={classes!("logs", format!("zoom-{}", geometry.zoom), geometry.is_slim().then_some("is-slim"))} role="group" aria-label={vm.label.clone()}>
             { memo((), hatches::hatches) }
-            { memo(ruler::RulerProps { ruler: vm.ruler.clone(), width: frame.width, answer: asks_index.then(|| props.dispatch.clone()) }, ruler::ruler) }
+            { memo(ruler::RulerProps { ruler: vm.ruler.clone(), width: geometry.width, answer: asks_index.then(|| props.dispatch.clone()) }, ruler::ruler) }
             <div class="logs__field">
-                { threads(&vm.flights) }
+                { connectors(&vm.messages) }
                 <div class="logs__lanes" role="listbox" aria-label={vm.label.clone()} {onkeydown}>
-                    for (place, lane) in vm.lanes.iter().enumerate() {
-                        if let Some((_, text)) = vm.cut.as_ref().filter(|(at, _)| *at == place) {
-                            <p class="logs__cut" key="cut" aria-hidden="true">{ zigzag() }{ text }{ zigzag() }</p>
+                    for (row, lane) in vm.lanes.iter().enumerate() {
+                        if let Some(divider) = vm.divider.as_ref().filter(|divider| divider.row == row) {
+                            <p class="logs__cut" key="cut" aria-hidden="true">{ zigzag() }{ &divider.label }{ zigzag() }</p>
                         }
-                        { keyed(lane.id, lane::LaneProps { lane: lane.clone(), frame, is_tab_stop: place == tab_stop, dispatch: props.dispatch.clone() }, lane::lane) }
+                        { keyed(lane.id, lane::LaneProps { lane: lane.clone(), geometry, is_tab_stop: row == tab_stop_row, dispatch: props.dispatch.clone() }, lane::lane) }
                     }
                 </div>
-                <Flights vm={vm.flights.clone()} tempo={vm.tempo} dispatch={props.dispatch.clone()} />
+                <MessageLayer vm={vm.messages.clone()} timing={vm.timing} dispatch={props.dispatch.clone()} />
             </div>
             { memo(vm.table.clone(), table) }
         </div>
     }
 }
 
-/// Lines from the messages to their other ends, behind the cells.
-fn threads(vm: &FlightsVm) -> Html {
+/// Renders the lines from the markers to their other ends, underneath the cells.
+fn connectors(vm: &MessageLayerVm) -> Html {
     html! {
         <svg class="threads" width="1" height="1" viewBox="0 0 1 1" overflow="visible" aria-hidden="true">
-            <path class="wire" d={vm.wire.clone()} />
-            for thread in vm.threads.iter() {
-                <path class={classes!("thread", hue_class(thread.hue), thread.lost.then_some("is-lost"))} d={thread.path.clone()} />
+            <path class="wire" d={vm.link_path.clone()} />
+            for connector in vm.connectors.iter() {
+                <path class={classes!("thread", hue_class(connector.hue), connector.lost.then_some("is-lost"))} d={connector.path.clone()} />
             }
         </svg>
     }
 }
 
-/// Wider than any page; the excess is clipped.
+/// Enough teeth to span any page. The excess is clipped.
+const ZIGZAG_TEETH: usize = 200;
+
+/// Renders a zigzag line for the divider.
 fn zigzag() -> Html {
-    html! { <svg height="9"><path d={format!("M0 7{}", "l4 -5l4 5".repeat(200))} /></svg> }
+    html! { <svg height="9"><path d={format!("M0 7{}", "l4 -5l4 5".repeat(ZIGZAG_TEETH))} /></svg> }
 }
 
-/// Arrow keys move between nodes and select them; Enter and Space toggle the selection of the focused node.
-fn selection_key(event: KeyboardEvent) -> Option<Action> {
+/// Handles a key in the list of lanes. The arrow keys select the adjacent node, and Enter and Space
+/// toggle the selection of the focused node.
+fn on_selection_key(event: KeyboardEvent) -> Option<Action> {
     let focused = event.target()?.dyn_into::<HtmlElement>().ok()?;
     let heads = focused
         .closest("[role=listbox]")
@@ -90,6 +95,7 @@ fn selection_key(event: KeyboardEvent) -> Option<Action> {
     }))
 }
 
+/// Renders the logs as a visually hidden table for screen readers.
 fn table(table: &Rc<TableVm>) -> Html {
     html! {
         <div class="hidden">
@@ -100,7 +106,7 @@ fn table(table: &Rc<TableVm>) -> Html {
                 </thead>
                 <tbody>
                     { for table.rows.iter().map(|row| html! {
-                        <tr>{ for row.iter().enumerate().map(fact) }</tr>
+                        <tr>{ for row.iter().enumerate().map(table_cell) }</tr>
                     }) }
                 </tbody>
             </table>
@@ -108,7 +114,7 @@ fn table(table: &Rc<TableVm>) -> Html {
     }
 }
 
-fn fact((at, text): (usize, &String)) -> Html {
+fn table_cell((at, text): (usize, &String)) -> Html {
     match at {
         0 => html! { <th scope="row">{ text }</th> },
         _ => html! { <td>{ text }</td> },

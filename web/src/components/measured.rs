@@ -1,4 +1,5 @@
-//! A box that reports its size, so that pictures can add or remove columns instead of scaling their text.
+//! A container that reports its size, so that diagrams can add or remove columns instead of scaling
+//! their text.
 use crate::action::{Action, View};
 use crate::store::layout::{Pane, Size};
 use wasm_bindgen::JsCast;
@@ -10,7 +11,7 @@ use yew::prelude::*;
 pub struct Props {
     pub pane: Pane,
     pub class: &'static str,
-    /// Whether its content scrolls and the box therefore has to be focusable.
+    /// Whether the content scrolls, in which case the container has to be focusable.
     #[prop_or_default]
     pub scrolls: bool,
     pub dispatch: Callback<Action>,
@@ -18,29 +19,30 @@ pub struct Props {
     pub children: Html,
 }
 
+/// Renders its children in a `div`, and dispatches `View::Resized` whenever the size changes.
 #[component]
 pub fn Measured(props: &Props) -> Html {
-    let place = use_node_ref();
+    let node = use_node_ref();
     use_effect_with((), {
-        let (place, pane, dispatch) = (place.clone(), props.pane, props.dispatch.clone());
+        let (node, pane, dispatch) = (node.clone(), props.pane, props.dispatch.clone());
         move |()| {
-            let observer = place
+            let observer = node
                 .cast::<Element>()
-                .and_then(|element| Watch::new(&element, pane, dispatch));
+                .and_then(|element| SizeObserver::new(&element, pane, dispatch));
             move || drop(observer)
         }
     });
     let tabindex = props.scrolls.then_some("0");
-    html! { <div ref={place} class={props.class} {tabindex}>{ props.children.clone() }</div> }
+    html! { <div ref={node} class={props.class} {tabindex}>{ props.children.clone() }</div> }
 }
 
-/// Observes the size until dropped.
-struct Watch {
+/// Observes the size of an element until it is dropped.
+struct SizeObserver {
     observer: ResizeObserver,
     _callback: Closure<dyn FnMut(js_sys::Array)>,
 }
 
-impl Watch {
+impl SizeObserver {
     fn new(element: &Element, pane: Pane, dispatch: Callback<Action>) -> Option<Self> {
         let callback = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
             if let Ok(entry) = entries.get(0).dyn_into::<ResizeObserverEntry>() {
@@ -51,14 +53,14 @@ impl Watch {
         });
         let observer = ResizeObserver::new(callback.as_ref().unchecked_ref()).ok()?;
         observer.observe(element);
-        Some(Watch {
+        Some(SizeObserver {
             observer,
             _callback: callback,
         })
     }
 }
 
-impl Drop for Watch {
+impl Drop for SizeObserver {
     fn drop(&mut self) {
         self.observer.disconnect();
     }

@@ -1,15 +1,16 @@
-//! Memoised markup of plain values with a single component. A component for each would cost about two kilobytes of generated code each.
+//! Memoizes the markup of any view model with one shared component. A separate component for each
+//! view model would cost about two kilobytes of generated code.
 use std::any::Any;
 use std::rc::Rc;
 use yew::prelude::*;
 use yew::virtual_dom::{Key, VComp};
 
-/// Draws `props` with `draw`, and again only when they change.
+/// Renders `props` with `draw`, and renders them again only when they change.
 pub fn memo<P: PartialEq + 'static>(props: P, draw: fn(&P) -> Html) -> Html {
     component(None, Rc::new(Drawing { props, draw }))
 }
 
-/// Like [`memo`] for one of several siblings.
+/// Like [`memo`], but with a key that identifies the element among its siblings.
 pub fn keyed<P: PartialEq + 'static>(key: impl Into<Key>, props: P, draw: fn(&P) -> Html) -> Html {
     component(Some(key.into()), Rc::new(Drawing { props, draw }))
 }
@@ -18,12 +19,13 @@ fn component(key: Option<Key>, drawable: Rc<dyn Drawable>) -> Html {
     VComp::new::<Memo>(Rc::new(MemoProps { drawable }), key).into()
 }
 
-/// A drawable value of any type.
+/// Props and their render function, with the type erased.
 trait Drawable {
     fn draw(&self) -> Html;
     fn props(&self) -> &dyn Any;
-    /// Whether the other one looks the same. Each type of props has only one `draw` function.
-    fn looks_like(&self, other: &dyn Drawable) -> bool;
+    /// Returns whether `other` has equal props. The markup is then equal too, because each type of
+    /// props has only one `draw` function.
+    fn has_same_props(&self, other: &dyn Drawable) -> bool;
 }
 
 struct Drawing<P> {
@@ -40,7 +42,7 @@ impl<P: PartialEq + 'static> Drawable for Drawing<P> {
         &self.props
     }
 
-    fn looks_like(&self, other: &dyn Drawable) -> bool {
+    fn has_same_props(&self, other: &dyn Drawable) -> bool {
         let other = other.props().downcast_ref::<P>();
         other.is_some_and(|props| *props == self.props)
     }
@@ -53,7 +55,7 @@ struct MemoProps {
 
 impl PartialEq for MemoProps {
     fn eq(&self, other: &Self) -> bool {
-        self.drawable.looks_like(&*other.drawable)
+        self.drawable.has_same_props(&*other.drawable)
     }
 }
 
@@ -72,7 +74,7 @@ impl Component for Memo {
     }
 }
 
-/// Renders markup without a browser.
+/// Renders markup to a string, without a browser.
 #[cfg(test)]
 pub async fn markup(html: Html) -> String {
     #[derive(Clone, PartialEq, Properties)]

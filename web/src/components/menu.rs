@@ -1,7 +1,8 @@
-//! The panel behind `⋯`: this run, the look of the page, and links to the rarer panels.
+//! The menu panel (`⋯`), with the options of the current run, the appearance of the page, and links
+//! to the less common panels.
 
 use super::button::{Button, press};
-use super::handlers::typed;
+use super::handlers::take_input_value;
 use super::picker::{Picker, picker};
 use super::props::Props;
 use super::segment::segment;
@@ -10,33 +11,60 @@ use crate::i18n::Locale;
 use crate::view_model::menu::MenuVm;
 use yew::prelude::*;
 
-/// Links that a wider page shows elsewhere.
-const NARROW: [(&str, &str, &str, Dialog); 3] = [
-    ("library-open", "header.learn", "E", Dialog::Library),
-    ("sharing", "header.share", "U", Dialog::Share),
-    ("pacing", "time.pace", "", Dialog::Pace),
+/// A link from the menu to another panel.
+struct PanelLink {
+    /// The `data-name` attribute.
+    name: &'static str,
+    /// The locale key of the label.
+    label: &'static str,
+    shortcut: &'static str,
+    dialog: Dialog,
+}
+
+impl PanelLink {
+    const fn new(
+        name: &'static str,
+        label: &'static str,
+        shortcut: &'static str,
+        dialog: Dialog,
+    ) -> Self {
+        Self {
+            name,
+            label,
+            shortcut,
+            dialog,
+        }
+    }
+}
+
+/// The links that a wider page shows elsewhere.
+const NARROW_PAGE_LINKS: [PanelLink; 3] = [
+    PanelLink::new("library-open", "header.learn", "E", Dialog::Library),
+    PanelLink::new("sharing", "header.share", "U", Dialog::Share),
+    PanelLink::new("pacing", "time.pace", "", Dialog::Pace),
 ];
 
-/// Rarer panels and their keyboard shortcuts.
-const PANELS: [(&str, &str, &str, Dialog); 8] = [
-    ("settings", "menu.settings", "S", Dialog::Settings),
-    ("compare", "menu.compare", "W", Dialog::Compare),
-    ("requests", "menu.requests", "Q", Dialog::Requests),
-    ("links", "menu.network", "N", Dialog::Network),
-    ("script", "menu.script", "O", Dialog::Script),
-    ("presenting", "menu.present", "V", Dialog::Present),
-    ("marks-all", "menu.marks", "L", Dialog::Marks),
-    ("keys", "menu.keys", "?", Dialog::Keys),
+/// The links to the less common panels.
+const PANEL_LINKS: [PanelLink; 8] = [
+    PanelLink::new("settings", "menu.settings", "S", Dialog::Settings),
+    PanelLink::new("compare", "menu.compare", "W", Dialog::Compare),
+    PanelLink::new("requests", "menu.requests", "Q", Dialog::Requests),
+    PanelLink::new("links", "menu.network", "N", Dialog::Network),
+    PanelLink::new("script", "menu.script", "O", Dialog::Script),
+    PanelLink::new("presenting", "menu.present", "V", Dialog::Present),
+    PanelLink::new("marks-all", "menu.marks", "L", Dialog::Marks),
+    PanelLink::new("keys", "menu.keys", "?", Dialog::Keys),
 ];
 
+/// Renders the menu panel.
 pub fn menu(props: &Props<MenuVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
-    let panel = |(name, key, hint, dialog): (&'static str, &str, &'static str, Dialog)| {
+    let panel = |link: &PanelLink| {
         html! {
-            <li><button type="button" data-name={name} onclick={press(dispatch, View::Open(dialog))}>{ props.text(key) }<kbd aria-hidden="true">{ hint }</kbd></button></li>
+            <li><button type="button" data-name={link.name} onclick={press(dispatch, View::Open(link.dialog))}>{ props.text(link.label) }<kbd aria-hidden="true">{ link.shortcut }</kbd></button></li>
         }
     };
-    let narrow = NARROW.iter().filter(|_| !vm.depths.is_empty());
+    let narrow = NARROW_PAGE_LINKS.iter().filter(|_| !vm.depths.is_empty());
     let nodes = Picker {
         title: vm.nodes_fixed.clone(),
         disabled: vm.nodes_fixed.is_some(),
@@ -44,7 +72,7 @@ pub fn menu(props: &Props<MenuVm>) -> Html {
     };
     html! {
         <section class="panel menu" data-name="menu-dialog" aria-label={props.text("menu.title")}>
-            { props.head(props.text("menu.title")) }
+            { props.panel_header(props.text("menu.title")) }
             <h3>{ props.text("menu.run") }</h3>
             { picker(nodes) }
             { seed(vm.seed, props.locale, dispatch) }
@@ -55,14 +83,15 @@ pub fn menu(props: &Props<MenuVm>) -> Html {
             { picker(Picker::new("theme", props.text("menu.theme"), &vm.themes, dispatch)) }
             { segment("locale", props.text("menu.locale"), &vm.locales, dispatch) }
             <h3>{ props.text("menu.more") }</h3>
-            <ul class="ways">{ for narrow.chain(&PANELS).copied().map(panel) }</ul>
+            <ul class="ways">{ for narrow.chain(&PANEL_LINKS).map(panel) }</ul>
         </section>
     }
 }
 
 fn seed(seed: u64, locale: Locale, dispatch: &Callback<Action>) -> Html {
     let current = seed.to_string();
-    let onchange = dispatch.reform(move |event| Run::SeedText(typed(&event, &current)).into());
+    let onchange =
+        dispatch.reform(move |event| Run::SeedText(take_input_value(&event, &current)).into());
     html! {
         <label class="picker" title={locale.text("menu.seed_title").into_owned()}>
             <span class="picker-label">{ locale.text("menu.seed").into_owned() }</span>

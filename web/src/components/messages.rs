@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 type Props = super::props::Props<MessagesVm>;
 
+/// Renders the list of messages and the details of the selected one.
 pub fn panel(props: &Props) -> Html {
     let vm = &*props.vm;
     html! {
@@ -37,7 +38,7 @@ pub fn panel(props: &Props) -> Html {
             }
             if let Some(message) = &vm.selected {
                 { inspector(message, props) }
-            } else if vm.gone {
+            } else if vm.selected_is_gone {
                 <p class="note">{ props.text("messages.gone") }</p>
             }
         </section>
@@ -48,7 +49,7 @@ fn inspector(vm: &InspectorVm, props: &Props) -> Html {
     html! {
         <div class="inspector" data-name="inspector">
             <p class="inspector-title">{ vm.label.clone() }</p>
-            <div class="deeds">{ for vm.actions.iter().map(|each| action_button(each, &props.dispatch)) }</div>
+            <div class="deeds">{ for vm.actions.iter().map(|action| action_button(action, &props.dispatch)) }</div>
             { fields(&vm.fields) }
             <p class="note">{ props.text("messages.sent") }{ " " }{ vm.sent.clone() }{ " · " }{ props.text("messages.due") }{ " " }{ vm.due.clone() }</p>
             <code class="wire">{ vm.text.clone() }</code>

@@ -1,4 +1,4 @@
-//! The network panel: a partition to pick, every directed link, and all faults.
+//! The network panel: a partition editor, every directed link, and all network faults.
 use super::button::{Button, press};
 use super::settings;
 use crate::action::Command;
@@ -7,11 +7,12 @@ use yew::prelude::*;
 
 type Props = super::props::Props<NetworkVm>;
 
+/// Renders the network panel.
 pub fn panel(props: &Props) -> Html {
     let vm = &*props.vm;
     let body = html! {
         <>
-            if vm.open {
+            if vm.accepts_input {
                 { faults(props) }
                 { partition(props) }
                 { links(props) }
@@ -25,6 +26,7 @@ pub fn panel(props: &Props) -> Html {
     props.panel("network-dialog", "network-dialog", "network.title", body)
 }
 
+/// Renders the list of faults, with buttons that repair them.
 fn faults(props: &Props) -> Html {
     let fault = |fault: &FaultVm| {
         html! {
@@ -51,6 +53,7 @@ fn faults(props: &Props) -> Html {
     }
 }
 
+/// Renders the editor that assigns each node to a side of a partition.
 fn partition(props: &Props) -> Html {
     let divide = press(&props.dispatch, Command::Divide);
     html! {
@@ -66,11 +69,12 @@ fn partition(props: &Props) -> Html {
                     </button>
                 }) }
             </div>
-            <button type="button" class={classes!("button", props.vm.faults.is_empty().then_some("go"))} data-name="divide" onclick={divide}>{ props.text("network.divide") }{ " " }<code>{ props.vm.divided.clone() }</code></button>
+            <button type="button" class={classes!("button", props.vm.faults.is_empty().then_some("go"))} data-name="divide" onclick={divide}>{ props.text("network.divide") }{ " " }<code>{ props.vm.partition_text.clone() }</code></button>
         </>
     }
 }
 
+/// Renders a table of all directed links, with a row for each sender.
 fn links(props: &Props) -> Html {
     let vm = &*props.vm;
     html! {
@@ -92,6 +96,7 @@ fn links(props: &Props) -> Html {
     }
 }
 
+/// Renders the buttons that cut and hold one directed link.
 fn link(vm: &LinkVm, props: &Props) -> Html {
     let hold_title = match vm.held {
         true => props.text("network.release"),
@@ -101,7 +106,7 @@ fn link(vm: &LinkVm, props: &Props) -> Html {
         <span class="link-deeds">
             <button type="button" class={classes!("link-deed", vm.is_cut.then_some("cut"))} data-name={format!("link-{}", vm.name)}
                 title={vm.title.clone()} aria-label={vm.title.clone()}
-                onclick={press(&props.dispatch, vm.cut.clone())}>{ vm.sign }</button>
+                onclick={press(&props.dispatch, vm.cut.clone())}>{ vm.symbol }</button>
             <button type="button" class="link-deed hold" data-name={format!("hold-{}", vm.name)} aria-pressed={vm.held.to_string()}
                 title={hold_title.clone()} aria-label={format!("{hold_title} {}", vm.name)}
                 onclick={press(&props.dispatch, vm.hold.clone())}>{ "‖" }</button>

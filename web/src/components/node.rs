@@ -1,13 +1,14 @@
-//! The selected message or node: its state, and what can be done to it.
+//! The action bar for the selected node or message, and the node panel.
 
-use super::button::{Button, hint, press};
-use super::handlers::value_of;
+use super::button::{Button, press, shortcut_hint};
+use super::handlers::input_value;
 use super::props::Props;
 use crate::action::{Action, Command, Dialog, View};
-use crate::view_model::node::{ActionVm, MoreVm, NodeVm};
-use crate::view_model::words::Field;
+use crate::view_model::labels::Field;
+use crate::view_model::node::{ActionVm, NodePanelVm, NodeVm};
 use yew::prelude::*;
 
+/// Renders the action bar, or a hint if nothing is selected.
 pub fn node(props: &Props<NodeVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     html! {
@@ -25,30 +26,31 @@ pub fn node(props: &Props<NodeVm>) -> Html {
     }
 }
 
+/// Renders the button for an action on a node or a message.
 pub fn action_button(vm: &ActionVm, dispatch: &Callback<Action>) -> Html {
     let onclick = press(dispatch, vm.action.clone());
     html! {
         <button type="button" class="button" data-name={vm.name} title={vm.title.clone()} {onclick}>
             { vm.label.clone() }
-            { hint(vm.key) }
+            { shortcut_hint(vm.key) }
         </button>
     }
 }
 
-/// The rarer actions.
-pub fn more(props: &Props<MoreVm>) -> Html {
+/// Renders the node panel, which has the less common actions.
+pub fn more(props: &Props<NodePanelVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
-    let changes = dispatch.reform(|event| Command::ChangeMembers(value_of(&event)).into());
+    let changes = dispatch.reform(|event| Command::ChangeMembers(input_value(&event)).into());
     html! {
         <section class="panel" data-name="node-dialog" aria-label={vm.name.clone()}>
-            { props.head(vm.name.clone()) }
+            { props.panel_header(vm.name.clone()) }
             <div class="deeds">
-                { for vm.machine.iter().map(|each| action_button(each, dispatch)) }
+                { for vm.machine.iter().map(|action| action_button(action, dispatch)) }
                 { Button::new("network", props.text("network.open"), "›", View::Open(Dialog::Network)).draw(dispatch) }
             </div>
             <h3>{ props.text("node.members") }</h3>
             <p class="note">{ vm.membership.clone() }</p>
-            <div class="deeds">{ for vm.members.iter().map(|each| action_button(each, dispatch)) }</div>
+            <div class="deeds">{ for vm.members.iter().map(|action| action_button(action, dispatch)) }</div>
             <label class="setting-text"><span>{ props.text("node.changes") }</span>
                 <input data-name="changes" autocomplete="off" spellcheck="false" size="8" placeholder="v4 r3" onchange={changes} />
             </label>
@@ -56,6 +58,7 @@ pub fn more(props: &Props<MoreVm>) -> Html {
     }
 }
 
+/// Renders name-value pairs as a description list.
 pub fn fields(fields: &[Field]) -> Html {
     html! {
         <dl class="fields">

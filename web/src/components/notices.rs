@@ -1,4 +1,4 @@
-//! The notices of the page. They have their own row and never cover the picture.
+//! The notices. They have their own row, so that they never cover the diagram.
 use super::button::press;
 use crate::action::View;
 use crate::view_model::notices::NoticeVm;
@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 type Props = super::props::Props<Vec<NoticeVm>>;
 
+/// Renders the notices, each with a button that dismisses it.
 pub fn notices(props: &Props) -> Html {
     html! {
         <div class="notices" role="status" aria-label={props.text("notice.label")}>

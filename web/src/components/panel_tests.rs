@@ -12,7 +12,7 @@ use cluster::input::{Input, NodeInput};
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 
-fn after(actions: &[Action]) -> Store {
+fn store_after(actions: &[Action]) -> Store {
     let mut store = Store::fresh();
     for action in actions {
         store.reduce(action.clone());
@@ -20,7 +20,7 @@ fn after(actions: &[Action]) -> Store {
     store
 }
 
-/// The markup of a part of the page.
+/// Renders a view model with its component and returns the markup.
 pub async fn markup<T: PartialEq + 'static>(vm: T, draw: fn(&Props<T>) -> Html) -> String {
     memo::markup(draw(&props(vm))).await
 }
@@ -34,8 +34,8 @@ fn props<T: PartialEq>(vm: T) -> Props<T> {
 }
 
 #[tokio::test]
-async fn the_sentence_has_its_section_and_function() {
-    let vm = story::story(&after(&[Action::Client(Client::ProposeDraft)]));
+async fn the_headline_has_its_paper_section_and_function() {
+    let vm = story::story(&store_after(&[Action::Client(Client::ProposeDraft)]));
     let facts = super::story::facts(&vm.facts);
     let html = memo::markup(html! { <>{ super::story::story(&props(vm)) }{ facts }</> }).await;
     assert!(html.contains("takes <code>x=1</code> as entry 2"), "{html}");
@@ -45,8 +45,8 @@ async fn the_sentence_has_its_section_and_function() {
 }
 
 #[tokio::test]
-async fn the_next_stage_is_marked() {
-    let store = after(&[Client::ProposeDraft.into(), Time::Step.into()]);
+async fn the_next_stage_is_highlighted() {
+    let store = store_after(&[Client::ProposeDraft.into(), Time::Step.into()]);
     let vm = node::inside(&store).expect("a node is selected");
     let html = markup(vm, super::inside::inside).await;
     assert!(html.contains("aria-current=\"step\""), "{html}");
@@ -55,7 +55,7 @@ async fn the_next_stage_is_marked() {
 
 #[tokio::test]
 async fn a_crashed_node_offers_a_restart_and_no_crash() {
-    let store = after(&[
+    let store = store_after(&[
         Action::from(Input::Node(1, NodeInput::Crash)),
         Action::Select(Select::Node(Some(1))),
     ]);
@@ -75,7 +75,7 @@ async fn a_probed_follower_is_paused_with_a_cause() {
 }
 
 #[tokio::test]
-async fn the_invalid_line_of_a_script_is_marked() {
+async fn the_invalid_line_of_a_script_is_highlighted() {
     let mut store = Store::fresh();
     store.open_text("cluster nodes=3\n\nfly\n");
     let dialog = super::script::dialog(&props(script::dialog(&store)), &Callback::noop());
@@ -110,7 +110,7 @@ async fn the_dialog_of_keys_has_a_row_for_every_key() {
 
 #[tokio::test]
 async fn a_notice_with_an_offer_has_a_button() {
-    let store = after(&[Client::ProposeDraft.into(), Run::SetNodes(5).into()]);
+    let store = store_after(&[Client::ProposeDraft.into(), Run::SetNodes(5).into()]);
     let html = markup(notices::notices(&store), super::notices::notices).await;
     assert!(html.contains("data-name=\"offer\""), "{html}");
 }
@@ -118,7 +118,7 @@ async fn a_notice_with_an_offer_has_a_button() {
 #[tokio::test]
 async fn an_answered_card_has_question_answer_and_explanation() {
     let files = crate::store::fixture::lesson_files("02-an-election");
-    let mut store = after(&[Action::Study(Study::Start(Box::new(files)))]);
+    let mut store = store_after(&[Action::Study(Study::Start(Box::new(files)))]);
     let is_asked = |store: &Store| {
         let lesson = store.study.lesson.as_ref();
         lesson.is_some_and(|lesson| lesson.place().name == "next-term")
@@ -130,6 +130,6 @@ async fn an_answered_card_has_question_answer_and_explanation() {
     let card = props(lesson::card(&store).expect("a lesson is open"));
     let html = memo::markup(html! { <super::lesson::LessonCard ..card /> }).await;
     let parts = ["In which term", "Answer: 2", "begins the next term"];
-    let places = parts.map(|part| html.find(part));
-    assert!(places.is_sorted() && places[0].is_some(), "{html}");
+    let offsets = parts.map(|part| html.find(part));
+    assert!(offsets.is_sorted() && offsets[0].is_some(), "{html}");
 }

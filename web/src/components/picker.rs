@@ -1,16 +1,17 @@
 //! A drop-down list.
-use super::handlers::handler;
+use super::handlers::filter_map_event;
 use crate::action::Action;
 use crate::components::memo::memo;
-use crate::view_model::words::Choice;
+use crate::view_model::labels::Choice;
 use yew::prelude::*;
 
+/// A labelled `<select>` whose options dispatch actions.
 #[derive(Default, PartialEq)]
 pub struct Picker {
-    /// For tests and styles.
+    /// The `data-name` attribute and the suffix of a CSS class.
     pub name: &'static str,
     pub label: String,
-    /// Shown if no choice is selected.
+    /// The text that is shown if no choice is selected.
     pub placeholder: Option<String>,
     pub choices: Vec<Choice>,
     /// The tooltip.
@@ -36,24 +37,25 @@ impl Picker {
     }
 }
 
+/// Renders a drop-down list, memoized.
 pub fn picker(props: Picker) -> Html {
     memo(props, draw)
 }
 
 fn draw(props: &Picker) -> Html {
     let choices = props.choices.clone();
-    let onchange = handler(&props.dispatch, move |event: Event| {
+    let onchange = filter_map_event(&props.dispatch, move |event: Event| {
         let list: web_sys::HtmlSelectElement = event.target_unchecked_into();
         let at: usize = list.value().parse().ok()?;
         Some(choices.get(at)?.action.clone())
     });
-    let none = props.choices.iter().all(|choice| !choice.selected);
-    let first = props.placeholder.clone().filter(|_| none);
+    let nothing_selected = props.choices.iter().all(|choice| !choice.selected);
+    let placeholder = props.placeholder.clone().filter(|_| nothing_selected);
     html! {
         <label class={classes!("picker", format!("picker-{}", props.name))} title={props.title.clone()}>
             <span class="picker-label">{ props.label.clone() }</span>
             <select {onchange} disabled={props.disabled} data-name={props.name}>
-                if let Some(text) = first {
+                if let Some(text) = placeholder {
                     <option value="" selected=true>{ text }</option>
                 }
                 { for props.choices.iter().enumerate().map(|(at, choice)| html! {

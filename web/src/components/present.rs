@@ -1,30 +1,31 @@
-//! The presentation panel: the speaker's window, what is hidden, and exports.
-use super::button::{hint, press};
+//! The presentation panel: display modes, the speaker window and exports.
+use super::button::{press, shortcut_hint};
 use crate::action::{Action, Dialog, Export, Run, View};
 use yew::prelude::*;
 
-/// Whether only the logs are shown, whether type is larger, whether the strip of time is tall.
+/// Whether presentation mode is on, whether the type is large, and whether the timeline is tall.
 type Props = super::props::Props<(bool, bool, bool)>;
 
+/// Renders the presentation panel.
 pub fn panel(props: &Props) -> Html {
     let button = |name: &'static str, label, key, pressed: Option<bool>, action: Action| {
         let onclick = press(&props.dispatch, action);
         html! {
             <button type="button" class="button" data-name={name} aria-pressed={pressed.map(|on| on.to_string())} {onclick}>
                 { props.text(label) }
-                { hint(key) }
+                { shortcut_hint(key) }
             </button>
         }
     };
-    let (logs_only, big, tall) = *props.vm;
+    let (is_presenting, has_large_type, is_timeline_tall) = *props.vm;
     let body = html! {
         <>
             <p class="note">{ props.text("present.help") }</p>
             <h3>{ props.text("present.show") }</h3>
             <div class="deeds">
-                { button("logs-only", "present.logs_only", "F", Some(logs_only), Action::View(View::Present)) }
-                { button("time-big", "present.time_big", "Z", Some(tall), Action::View(View::TimeBig)) }
-                { button("big", "present.big", "G", Some(big), Action::View(View::Big)) }
+                { button("logs-only", "present.logs_only", "F", Some(is_presenting), Action::View(View::Present)) }
+                { button("time-big", "present.time_big", "Z", Some(is_timeline_tall), Action::View(View::TimeBig)) }
+                { button("big", "present.big", "G", Some(has_large_type), Action::View(View::Big)) }
                 { button("black", "present.black", "B", None, Action::View(View::Black)) }
                 { button("speaker", "present.speaker", "", None, Action::View(View::Speaker)) }
             </div>

@@ -1,13 +1,15 @@
-//! The Progress that leaders have of their followers.
+//! The Progress panel, which shows each leader's view of its followers.
 use super::button::press;
 use super::node::fields;
+use super::px::SMALL_TEXT_BASELINE;
 use crate::i18n::{Locale, args};
 use crate::tenths::Tenths;
-use crate::view_model::progress::{DetailVm, MOVES, ProgressVm, RowVm};
+use crate::view_model::progress::{DetailVm, ProgressVm, RowVm, TRANSITIONS};
 use yew::prelude::*;
 
 type Props = super::props::Props<Vec<ProgressVm>>;
 
+/// Renders a table of followers for each leader.
 pub fn panel(props: &Props) -> Html {
     html! { <>{ for props.vm.iter().map(|vm| leader(vm, props)) }</> }
 }
@@ -38,6 +40,7 @@ fn leader(vm: &ProgressVm, props: &Props) -> Html {
     }
 }
 
+/// Renders the table row of a follower and, if it is expanded, a row with its details.
 fn row(row: &RowVm, props: &Props) -> Html {
     let locale = props.locale;
     let onclick = press(&props.dispatch, row.toggle.clone());
@@ -78,7 +81,7 @@ fn row(row: &RowVm, props: &Props) -> Html {
 fn details(vm: &DetailVm, locale: Locale) -> Html {
     html! {
         <div class="belief-box" data-name="belief">
-            { graph(vm, locale) }
+            { state_diagram(vm, locale) }
             <p>{ vm.cause.clone() }</p>
             <p class="sending">{ vm.sending.clone() }</p>
             <div class="slots" role="group" aria-label={locale.text("progress.inflights").into_owned()}>
@@ -93,40 +96,65 @@ fn details(vm: &DetailVm, locale: Locale) -> Html {
     }
 }
 
-/// The half width and the height of a state, and the centres of the states.
-const STATE: (i32, i32) = (38, 22);
-const PLACES: [(i32, i32); 3] = [(44, 18), (196, 18), (120, 66)];
+/// The width of a state in the state diagram.
+const STATE_WIDTH: i32 = 76;
+/// The height of a state in the state diagram.
+const STATE_HEIGHT: i32 = 22;
+/// The distance from the centre of a state to the end of a horizontal arrow.
+const HORIZONTAL_ARROW_GAP: f64 = 41.0;
+/// The distance from the centre of a state to the end of a diagonal arrow.
+const DIAGONAL_ARROW_GAP: f64 = 24.0;
+/// How far an arrow is moved sideways, so that opposite arrows do not overlap.
+const ARROW_OFFSET: f64 = 4.0;
+/// The length of an arrowhead.
+const ARROWHEAD_LENGTH: f64 = 6.0;
+/// Half the width of an arrowhead.
+const ARROWHEAD_HALF_WIDTH: f64 = 3.5;
+/// The centres of Probe, Replicate and Snapshot.
+const STATE_CENTRES: [(i32, i32); 3] = [(44, 18), (196, 18), (120, 66)];
 
-/// The three states with their transitions; the current state and the last transition are highlighted.
-fn graph(vm: &DetailVm, locale: Locale) -> Html {
+/// Renders the three states and their transitions, highlighting the current state and the last
+/// transition.
+fn state_diagram(vm: &DetailVm, locale: Locale) -> Html {
     html! {
         <svg class="states" viewBox="0 0 240 84" role="img" aria-label={locale.text("progress.graph").into_owned()}>
-            { for MOVES.map(|(from, to)| html! {
-                <path class={classes!("state-move", (vm.last_move == Some((from, to))).then_some("last"))} d={arrow(PLACES[from], PLACES[to])} />
+            { for TRANSITIONS.map(|(from, to)| html! {
+                <path class={classes!("state-move", (vm.last_transition == Some((from, to))).then_some("last"))} d={arrow(STATE_CENTRES[from], STATE_CENTRES[to])} />
             }) }
-            { for vm.states.iter().zip(PLACES).map(|(state, (x, y))| html! {
+            { for vm.states.iter().zip(STATE_CENTRES).map(|(state, (x, y))| html! {
                 <g class={classes!("state", (*state == vm.current).then_some("now"))}>
-                    <rect x={(x - STATE.0).to_string()} y={(y - STATE.1 / 2).to_string()} width={(2 * STATE.0).to_string()}
-                        height={STATE.1.to_string()} rx="11" />
-                    <text x={x.to_string()} y={(y + 4).to_string()} text-anchor="middle">{ *state }</text>
+                    <rect x={(x - STATE_WIDTH / 2).to_string()} y={(y - STATE_HEIGHT / 2).to_string()} width={STATE_WIDTH.to_string()}
+                        height={STATE_HEIGHT.to_string()} rx="11" />
+                    <text x={x.to_string()} y={(y + SMALL_TEXT_BASELINE).to_string()} text-anchor="middle">{ *state }</text>
                 </g>
             }) }
         </svg>
     }
 }
 
-/// An arrow between the edges of two states, slightly offset so that opposite arrows do not overlap.
+/// Returns the SVG path of an arrow between the states with these centres.
 fn arrow(from: (i32, i32), to: (i32, i32)) -> String {
     let (dx, dy) = (f64::from(to.0 - from.0), f64::from(to.1 - from.1));
     let length = dx.hypot(dy).max(1.0);
     let (ux, uy) = (dx / length, dy / length);
-    let gap = if dy.abs() < 1.0 { 41.0 } else { 24.0 };
-    let point = |(x, y): (i32, i32), along: f64, aside: f64| {
-        let x = f64::from(x) + ux * along - uy * aside;
-        let y = f64::from(y) + uy * along + ux * aside;
+    let gap = if dy.abs() < 1.0 {
+        HORIZONTAL_ARROW_GAP
+    } else {
+        DIAGONAL_ARROW_GAP
+    };
+    let point = |(x, y): (i32, i32), along: f64, sideways: f64| {
+        let x = f64::from(x) + ux * along - uy * sideways;
+        let y = f64::from(y) + uy * along + ux * sideways;
         format!("{} {}", Tenths(x), Tenths(y))
     };
-    let (start, tip) = (point(from, gap, 4.0), point(to, -gap, 4.0));
-    let barb = |side: f64| point(to, -gap - 6.0, 4.0 + side);
-    format!("M{start}L{tip}M{}L{tip}L{}", barb(3.5), barb(-3.5))
+    let (start, tip) = (
+        point(from, gap, ARROW_OFFSET),
+        point(to, -gap, ARROW_OFFSET),
+    );
+    let barb = |side: f64| point(to, -gap - ARROWHEAD_LENGTH, ARROW_OFFSET + side);
+    format!(
+        "M{start}L{tip}M{}L{tip}L{}",
+        barb(ARROWHEAD_HALF_WIDTH),
+        barb(-ARROWHEAD_HALF_WIDTH)
+    )
 }

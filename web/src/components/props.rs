@@ -1,11 +1,12 @@
-//! What most parts of the page are drawn from, and the frame of a panel.
+//! The props that most components take, and the common markup of a panel.
 use super::button::Button;
-use super::focus::focused;
+use super::focus::with_focus;
 use crate::action::{Action, View};
 use crate::i18n::Locale;
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// A view model, with the language and the callback that dispatches actions.
 #[derive(Properties, PartialEq)]
 pub struct Props<T: PartialEq> {
     pub vm: Rc<T>,
@@ -14,12 +15,13 @@ pub struct Props<T: PartialEq> {
 }
 
 impl<T: PartialEq> Props<T> {
+    /// Returns the translation of `key`.
     pub fn text(&self, key: &str) -> String {
         self.locale.text(key).into_owned()
     }
 
-    /// The same language and dispatch, for a part of this one.
-    pub fn part<P: PartialEq>(&self, vm: &Rc<P>) -> Props<P> {
+    /// Returns props for a child view model, with the same language and callback.
+    pub fn with_vm<P: PartialEq>(&self, vm: &Rc<P>) -> Props<P> {
         Props {
             vm: vm.clone(),
             locale: self.locale,
@@ -27,27 +29,29 @@ impl<T: PartialEq> Props<T> {
         }
     }
 
-    /// The head of a panel: its title and the close button.
-    pub fn head(&self, title: String) -> Html {
-        head(title, self.locale, &self.dispatch)
+    /// Renders the header of a panel, with its title and a close button.
+    pub fn panel_header(&self, title: String) -> Html {
+        panel_header(title, self.locale, &self.dispatch)
     }
 
-    /// A panel that has the focus while it is open.
+    /// Renders a panel that takes the focus while it is open. `name` is its `data-name` attribute
+    /// and `title` is a locale key.
     pub fn panel(&self, class: &'static str, name: &'static str, title: &str, body: Html) -> Html {
         let title = self.text(title);
-        let place = NodeRef::default();
+        let focus_target = NodeRef::default();
         let panel = html! {
-            <section ref={place.clone()} tabindex="-1" class={classes!("panel", class)} data-name={name} aria-label={title.clone()}>
-                { self.head(title) }
+            <section ref={focus_target.clone()} tabindex="-1" class={classes!("panel", class)} data-name={name} aria-label={title.clone()}>
+                { self.panel_header(title) }
                 { body }
             </section>
         };
-        focused(name, place, panel)
+        with_focus(name, focus_target, panel)
     }
 }
 
-/// Not generic, so that the page has its code only once.
-fn head(title: String, locale: Locale, dispatch: &Callback<Action>) -> Html {
+/// Renders a panel header. It is not generic, so that the WebAssembly module contains its code only
+/// once.
+fn panel_header(title: String, locale: Locale, dispatch: &Callback<Action>) -> Html {
     let close = Button::new("close", locale.text("app.close"), "Esc", View::Close);
     html! { <div class="panel-head"><h2>{ title }</h2>{ close.draw(dispatch) }</div> }
 }

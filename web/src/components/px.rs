@@ -1,12 +1,18 @@
-//! Formats numbers as attributes.
+//! Helpers for SVG attributes that are given in pixels.
 use std::fmt::Display;
 use yew::AttrValue;
 
+/// How far below a centre line to put the baseline of normal text, so that it looks centred.
+pub(crate) const TEXT_BASELINE: i32 = 5;
+/// How far below a centre line to put the baseline of small text.
+pub(crate) const SMALL_TEXT_BASELINE: i32 = 4;
+
+/// Formats a number as an attribute value.
 pub fn px(number: impl Display) -> AttrValue {
     number.to_string().into()
 }
 
-/// The `viewBox` of a picture that is drawn in pixels. Only paper shows it smaller.
-pub fn pixels(width: impl Display, height: impl Display) -> AttrValue {
+/// Returns the `viewBox` of an SVG whose unit is one pixel. It is scaled down only in print.
+pub fn view_box(width: impl Display, height: impl Display) -> AttrValue {
     format!("0 0 {width} {height}").into()
 }

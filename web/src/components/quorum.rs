@@ -1,10 +1,11 @@
-//! Majorities and how close they are.
+//! The quorum panel, which shows how close each election or commit is to a majority.
 use crate::i18n::{Locale, args};
-use crate::view_model::quorum::{HalfVm, MeterVm, QuorumVm, Response, SeatVm};
+use crate::view_model::quorum::{MajorityVm, MemberVm, MeterVm, QuorumVm, Response};
 use yew::prelude::*;
 
 type Props = super::props::Props<QuorumVm>;
 
+/// Renders the quorum panel.
 pub fn panel(props: &Props) -> Html {
     let title = props.text("quorum.label");
     let vm = &*props.vm;
@@ -21,36 +22,36 @@ pub fn panel(props: &Props) -> Html {
 
 fn meter(vm: &MeterVm, locale: Locale) -> Html {
     html! {
-        <div class={classes!("meter", vm.won.then_some("won"))} key={vm.title.clone()} role="group" aria-label={vm.title.clone()}>
+        <div class={classes!("meter", vm.reached.then_some("won"))} key={vm.title.clone()} role="group" aria-label={vm.title.clone()}>
             <p class="meter-title">{ vm.title.clone() }</p>
-            { for vm.halves.iter().map(|half| self::half(half, locale)) }
+            { for vm.majorities.iter().map(|majority| self::majority(majority, locale)) }
             if !vm.learners.is_empty() {
                 <p class="half learners">
                     <span class="half-label">{ locale.text("quorum.outside").into_owned() }</span>
-                    { for vm.learners.iter().map(seat) }
+                    { for vm.learners.iter().map(member) }
                 </p>
             }
-            <p class="verdict-line">{ vm.verdict.clone() }</p>
+            <p class="verdict-line">{ vm.status.clone() }</p>
         </div>
     }
 }
 
-fn half(vm: &HalfVm, locale: Locale) -> Html {
+fn majority(vm: &MajorityVm, locale: Locale) -> Html {
     html! {
         <p class="half">
             <span class={classes!("count", (vm.have >= vm.needed).then_some("enough"))}>
-                { locale.fill("quorum.count", args![have = vm.have, all = vm.seats.len(), needed = vm.needed]) }
+                { locale.fill("quorum.count", args![have = vm.have, all = vm.members.len(), needed = vm.needed]) }
             </span>
             if !vm.label.is_empty() {
                 <span class="half-label">{ vm.label.clone() }</span>
             }
-            { for vm.seats.iter().map(seat) }
+            { for vm.members.iter().map(member) }
         </p>
     }
 }
 
-fn seat(vm: &SeatVm) -> Html {
-    let (class, sign) = match vm.response {
+fn member(vm: &MemberVm) -> Html {
+    let (class, symbol) = match vm.response {
         Response::Yes => ("seat yes", "✓"),
         Response::No => ("seat no", "✗"),
         Response::Pending => ("seat", "·"),
@@ -58,7 +59,7 @@ fn seat(vm: &SeatVm) -> Html {
     html! {
         <span {class} title={vm.title.clone()}>
             <span class="hidden">{ vm.title.clone() }</span>
-            <span aria-hidden="true">{ vm.node.clone() }{ " " }{ vm.value.clone() }{ sign }</span>
+            <span aria-hidden="true">{ vm.node.clone() }{ " " }{ vm.value.clone() }{ symbol }</span>
         </span>
     }
 }

@@ -1,6 +1,6 @@
-//! The client's requests: the draft, and the outcomes of the last ones.
+//! The requests panel: a form for the next client request, and recent requests with their outcomes.
 use super::focus::focus_page;
-use super::handlers::value_of;
+use super::handlers::input_value;
 use super::picker::{Picker, picker};
 use crate::action::{Action, Client};
 use crate::store::client::Edit;
@@ -9,11 +9,12 @@ use yew::prelude::*;
 
 type Props = super::props::Props<RequestsVm>;
 
+/// Renders the requests panel.
 pub fn panel(props: &Props) -> Html {
     let vm = &*props.vm;
     let body = html! {
         <>
-            if vm.open {
+            if vm.accepts_input {
                 { form(props) }
             } else {
                 <p class="note">{ props.text("client.closed") }</p>
@@ -24,7 +25,7 @@ pub fn panel(props: &Props) -> Html {
     props.panel("requests", "requests-dialog", "requests.title", body)
 }
 
-/// The last requests and their outcomes.
+/// Renders the recent requests and their outcomes.
 pub fn list(props: &Props) -> Html {
     let vm = &*props.vm;
     html! {
@@ -33,7 +34,7 @@ pub fn list(props: &Props) -> Html {
                 <p class="note">{ props.text("requests.none") }</p>
             }
             <ol class="request-list">{ for vm.list.iter().map(row) }</ol>
-            if let Some(count) = &vm.not_judged {
+            if let Some(count) = &vm.unchecked_note {
                 <p class="note">{ count.clone() }</p>
             }
         </>
@@ -43,8 +44,8 @@ pub fn list(props: &Props) -> Html {
 fn form(props: &Props) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let field = |name: &'static str, label: &str, value: &str, edit: fn(String) -> Edit| {
-        let oninput =
-            dispatch.reform(move |event: InputEvent| Client::Edit(edit(value_of(&event))).into());
+        let oninput = dispatch
+            .reform(move |event: InputEvent| Client::Edit(edit(input_value(&event))).into());
         html! {
             <label class="setting-text">
                 <span>{ props.text(label) }</span>
@@ -55,7 +56,7 @@ fn form(props: &Props) -> Html {
     let onsubmit = dispatch.reform(|event: SubmitEvent| {
         event.prevent_default();
         let form: web_sys::HtmlElement = event.target_unchecked_into();
-        // Enter in a field leaves it; a pressed button keeps the focus.
+        // Pressing Enter in a field moves the focus to the page, but a clicked button keeps it.
         if let Ok(Some(_)) = form.query_selector("input:focus") {
             focus_page(&form);
         }
@@ -73,7 +74,7 @@ fn form(props: &Props) -> Html {
             }
             if !vm.modes.is_empty() {
                 { picker(Picker::new("read-mode", props.text("requests.read"), &vm.modes, dispatch)) }
-                <p class="note">{ vm.promise.clone() }</p>
+                <p class="note">{ vm.guarantee.clone() }</p>
             }
             { picker(Picker::new("request-via", props.text("client.via"), &vm.via, dispatch)) }
             <button type="submit" class="button go" data-name="ask">{ props.text("requests.ask") }{ " " }<code>{ vm.request_text.clone() }</code></button>
@@ -83,7 +84,7 @@ fn form(props: &Props) -> Html {
 
 fn row(vm: &RequestVm) -> Html {
     let class = match vm.status {
-        Status::Open => "open",
+        Status::Pending => "open",
         Status::Answered => "answered",
         Status::Stale => "stale",
         Status::Failed => "failed",
@@ -91,7 +92,7 @@ fn row(vm: &RequestVm) -> Html {
     };
     html! {
         <li class={classes!("request", class)} key={vm.id} data-name={format!("request-{}", vm.id)}>
-            <p><code>{ vm.text.clone() }</code><span class="note">{ vm.times.clone() }</span></p>
+            <p><code>{ vm.text.clone() }</code><span class="note">{ vm.timing.clone() }</span></p>
             <p class="request-fate">{ vm.outcome.clone() }</p>
         </li>
     }

@@ -1,33 +1,33 @@
 //! The panel that opens a script, and the output of the running one.
 use super::button::Button;
-use super::focus::focused;
-use super::handlers::chosen;
+use super::focus::with_focus;
+use super::handlers::on_files_picked;
 use super::props::Props;
 use crate::action::{Action, Export, Run};
 use crate::effects::dropped::PathAndFile;
 use crate::view_model::script::{OutputVm, ScriptDialogVm};
 use yew::prelude::*;
 
-/// `files` receives chosen files to open.
+/// Renders the script panel. `files` receives the files that the user picks.
 pub fn dialog(props: &Props<ScriptDialogVm>, files: &Callback<Vec<PathAndFile>>) -> Html {
     let vm = &*props.vm;
     let oninput = props.dispatch.reform(|event: InputEvent| {
         let area: web_sys::HtmlTextAreaElement = event.target_unchecked_into();
         Action::Run(Run::ScriptText(area.value()))
     });
-    let onchange = chosen(files);
+    let onchange = on_files_picked(files);
     let area = NodeRef::default();
     let panel = html! {
         <section class="panel script-dialog" data-name="script-dialog" aria-label={props.text("script.title")}>
-            { props.head(props.text("script.title")) }
+            { props.panel_header(props.text("script.title")) }
             <p class="note">{ props.text("script.help") }</p>
             <textarea ref={area.clone()} class="script-text" data-name="script-text" aria-label={props.text("script.text")} rows="12" spellcheck="false"
                 aria-invalid={vm.problem.is_some().to_string()} value={vm.text.clone()} {oninput} />
             if let Some(problem) = &vm.problem {
                 <div class="problem" role="alert" data-name="problem">
                     <p>{ problem.clone() }</p>
-                    <ol class="problem-lines">{ for vm.lines.iter().map(|(number, line, here)| html! {
-                        <li class={here.then_some("here")}><span class="line-number">{ *number }</span><code>{ line.clone() }</code></li>
+                    <ol class="problem-lines">{ for vm.lines.iter().map(|line| html! {
+                        <li class={line.has_error.then_some("here")}><span class="line-number">{ line.number }</span><code>{ line.text.clone() }</code></li>
                     }) }</ol>
                 </div>
             }
@@ -40,14 +40,15 @@ pub fn dialog(props: &Props<ScriptDialogVm>, files: &Callback<Vec<PathAndFile>>)
             </div>
         </section>
     };
-    focused("script-dialog", area, panel)
+    with_focus("script-dialog", area, panel)
 }
 
+/// Renders the most recent command of a script with its actual and expected output.
 pub fn output(props: &Props<OutputVm>) -> Html {
     let vm = &*props.vm;
     html! {
         <section class="script-output" aria-label={props.text("script.output")}>
-            <h2>{ props.text("script.output") }{ " " }<span class="place">{ vm.place.clone() }</span></h2>
+            <h2>{ props.text("script.output") }{ " " }<span class="place">{ vm.location.clone() }</span></h2>
             if vm.command.is_empty() {
                 <p class="note">{ props.text("script.waiting") }</p>
             }

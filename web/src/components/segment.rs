@@ -1,10 +1,11 @@
-//! A switch whose choices are all visible.
+//! A segmented control, which shows all of its choices at once.
 
 use super::button::press;
 use crate::action::Action;
-use crate::view_model::words::Choice;
+use crate::view_model::labels::Choice;
 use yew::prelude::*;
 
+/// Renders a button for each choice. `name` is the `data-name` attribute of the group.
 pub fn segment(
     name: &'static str,
     label: String,

@@ -1,6 +1,6 @@
 //! The settings of the running cluster.
 use super::button::press;
-use super::handlers::typed;
+use super::handlers::take_input_value;
 use super::picker::{Picker, picker};
 use crate::action::{Action, Command};
 use crate::view_model::settings::{Control, GroupVm, RowVm};
@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 type Props = super::props::Props<Vec<GroupVm>>;
 
+/// Renders the settings panel.
 pub fn panel(props: &Props) -> Html {
     let body = html! {
         <>
@@ -30,7 +31,7 @@ fn group(vm: &GroupVm, dispatch: &Callback<Action>) -> Html {
     }
 }
 
-/// One setting: its control and its explanation.
+/// Renders one setting with its control and its explanation.
 pub fn row(vm: &RowVm, dispatch: &Callback<Action>) -> Html {
     let name = format!("set-{}", vm.name);
     let control = match &vm.control {
@@ -54,8 +55,9 @@ pub fn row(vm: &RowVm, dispatch: &Callback<Action>) -> Html {
         } => {
             let setting = vm.name;
             let current = value.clone();
-            let onchange =
-                dispatch.reform(move |event| Command::Set(setting, typed(&event, &current)).into());
+            let onchange = dispatch.reform(move |event| {
+                Command::Set(setting, take_input_value(&event, &current)).into()
+            });
             html! {
                 <label class="setting-text">
                     <span>{ vm.label.clone() }</span>

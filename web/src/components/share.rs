@@ -1,11 +1,12 @@
-//! The panel for sharing the current moment.
+//! The panel for sharing the current position.
 use super::button::{Button, press};
 use crate::action::Export;
-use crate::view_model::share::{CodeVm, RowVm, ShareVm};
+use crate::view_model::share::{QrCodeVm, RowVm, ShareVm};
 use yew::prelude::*;
 
 type Props = super::props::Props<ShareVm>;
 
+/// Renders the share panel.
 pub fn panel(props: &Props) -> Html {
     let vm = &*props.vm;
     let export_button =
@@ -15,7 +16,7 @@ pub fn panel(props: &Props) -> Html {
             <p class="note" data-name="share-note">{ vm.note.clone() }</p>
             { for vm.rows.iter().map(|row| self::row(row, props)) }
             if let Some(code) = &vm.code {
-                { self::code(code, &props.text("share.code")) }
+                { self::qr_code(code, &props.text("share.code")) }
             }
             <h3>{ props.text("present.take") }</h3>
             <div class="deeds">
@@ -45,7 +46,7 @@ fn row(row: &RowVm, props: &Props) -> Html {
     }
 }
 
-fn code(vm: &CodeVm, label: &str) -> Html {
+fn qr_code(vm: &QrCodeVm, label: &str) -> Html {
     let size = vm.size;
     html! {
         <svg class="share-code" role="img" aria-label={label.to_owned()} viewBox={format!("0 0 {size} {size}")} shape-rendering="crispEdges">

@@ -1,32 +1,33 @@
-//! The story column: what just happened, why, what to try; earlier steps; and sections that can be opened.
+//! The narration column: the headline with its explanation and suggestion, earlier steps, and
+//! collapsible sections.
 
 use super::button::{Button, press};
 use super::node::fields;
 use super::props::Props;
-use super::prose::prose;
+use super::rich_text::rich_text;
 use crate::action::{Action, Client, Command, Dialog, Run, Study, View};
 use crate::i18n::Locale;
-use crate::view_model::folds::FoldVm;
+use crate::view_model::folds::SectionVm;
 use crate::view_model::prose::Piece;
 use crate::view_model::source::SourceVm;
 use crate::view_model::story::{FactsVm, StoryVm, WelcomeVm};
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The sentence, its reason and a suggestion.
+/// Renders the headline, its explanation, a suggestion and the earlier steps.
 pub fn story(props: &Props<StoryVm>) -> Html {
     let vm = &*props.vm;
     html! {
-        <section class={classes!("told", vm.bad.then_some("is-bad"))} aria-label={props.text("story.title")}>
+        <section class={classes!("told", vm.is_violation.then_some("is-bad"))} aria-label={props.text("story.title")}>
             <h2>{ props.text("story.title") }</h2>
-            <p class="say" data-name="headline">{ prose(&vm.headline) }</p>
-            if !vm.why.is_empty() {
-                <p class="why" data-name="why">{ prose(&vm.why) }</p>
+            <p class="say" data-name="headline">{ rich_text(&vm.headline) }</p>
+            if !vm.explanation.is_empty() {
+                <p class="why" data-name="why">{ rich_text(&vm.explanation) }</p>
             }
             if !vm.next.is_empty() {
-                <p class={classes!("try", vm.next.iter().any(|piece| matches!(piece, Piece::Key(_))).then_some("names-a-key"))} data-name="try">{ prose(&vm.next) }</p>
+                <p class={classes!("try", vm.next.iter().any(|segment| matches!(segment, Piece::Key(_))).then_some("names-a-key"))} data-name="try">{ rich_text(&vm.next) }</p>
             }
-            if let Some(repeats) = &vm.repeats {
+            if let Some(repeats) = &vm.next_input_note {
                 <p class="repeats"><span>{ repeats.clone() }</span>
                     { Button::new("part", props.locale.text("story.part"), "A", Run::Fork).draw(&props.dispatch) }
                 </p>
@@ -40,14 +41,18 @@ pub fn story(props: &Props<StoryVm>) -> Html {
     }
 }
 
-/// The opening page: what this is, and a few ways to begin.
+/// Renders the welcome page, which introduces Raftglass and offers a few ways to start.
 pub fn welcome(props: &Props<WelcomeVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
-    let way = |name: &'static str, title: String, more: String, key: &str, action: Action| {
+    let start_button = |name: &'static str,
+                        title: String,
+                        details: String,
+                        key: &str,
+                        action: Action| {
         let class = classes!("way", (!key.is_empty()).then_some("go"));
         html! {
             <button type="button" {class} data-name={name} onclick={press(dispatch, action)}>
-                <span><b>{ title }</b>{ more }</span>
+                <span><b>{ title }</b>{ details }</span>
                 if key.is_empty() { <i aria-hidden="true">{ "›" }</i> } else { <kbd aria-hidden="true">{ key }</kbd> }
             </button>
         }
@@ -56,10 +61,10 @@ pub fn welcome(props: &Props<WelcomeVm>) -> Html {
         <section class="welcome" data-name="welcome" aria-label={vm.title.clone()}>
             <h2 class="big-title">{ vm.title.clone() }</h2>
             <p>{ props.text("welcome.text") }</p>
-            { way("begin-propose", vm.propose.clone(), props.text("welcome.propose_more"), "P", Client::ProposeDraft.into()) }
-            { way("begin-learn", vm.lesson.1.clone(), vm.lesson.2.clone(), "", Study::Follow(vm.lesson.0.clone(), None).into()) }
-            if let Some((name, title)) = &vm.run {
-                { way("begin-run", props.text("welcome.run"), title.clone(), "", Run::Reopen(name.clone()).into()) }
+            { start_button("begin-propose", vm.propose.clone(), props.text("welcome.propose_more"), "P", Client::ProposeDraft.into()) }
+            { start_button("begin-learn", vm.lesson.label.clone(), vm.lesson.details.clone(), "", Study::Follow(vm.lesson.path.to_owned(), None).into()) }
+            if let Some(run) = &vm.run {
+                { start_button("begin-run", props.text("welcome.run"), run.title.clone(), "", Run::Reopen(run.name.clone()).into()) }
             }
             <a class="way" data-name="begin-logs" href="logs.html">
                 <span><b>{ props.text("welcome.logs") }</b>{ props.text("welcome.logs_more") }</span><i aria-hidden="true">{ "›" }</i>
@@ -68,7 +73,7 @@ pub fn welcome(props: &Props<WelcomeVm>) -> Html {
     }
 }
 
-/// What is wrong with the network, and the way to mend it.
+/// Renders a line that lists the network faults, with a button that heals them.
 pub fn faults(faults: &str, locale: Locale, dispatch: &Callback<Action>) -> Html {
     let text = |key: &str| locale.text(key).into_owned();
     html! {
@@ -81,13 +86,9 @@ pub fn faults(faults: &str, locale: Locale, dispatch: &Callback<Action>) -> Html
     }
 }
 
-/// A section with its content, if it is open.
-pub fn fold(vm: &FoldVm, content: Option<Html>, dispatch: &Callback<Action>) -> Html {
-    let tone = match vm.good {
-        Some(true) => "is-good",
-        Some(false) => "is-bad",
-        None => "",
-    };
+/// Renders the summary line of a collapsible section, followed by `content` if there is any.
+pub fn fold(vm: &SectionVm, content: Option<Html>, dispatch: &Callback<Action>) -> Html {
+    let tone = vm.tone.class();
     let name = format!("fold-{:?}", vm.fold).to_ascii_lowercase();
     html! {
         <div class="fold-line" key={vm.title.clone()}>
@@ -101,7 +102,8 @@ pub fn fold(vm: &FoldVm, content: Option<Html>, dispatch: &Callback<Action>) -> 
     }
 }
 
-/// The details behind the sentence: fields, section of the paper, source code, other events.
+/// Renders the details behind the headline: the step's events, their fields, the section of the
+/// paper and the source code.
 pub fn facts(vm: &FactsVm) -> Html {
     html! {
         <div class="facts" data-name="facts">
@@ -111,20 +113,20 @@ pub fn facts(vm: &FactsVm) -> Html {
                 <p class="note">{ section.clone() }</p>
             }
             if let Some(source) = vm.source {
-                <Code key={source.name} {source} />
+                <SourceCode key={source.name} {source} />
             }
         </div>
     }
 }
 
 #[derive(Clone, Properties, PartialEq)]
-struct CodeProps {
+struct SourceCodeProps {
     source: SourceVm,
 }
 
-/// The source of a function. Its text is inserted when it is opened.
+/// Shows the source of a function. The text enters the DOM only while the element is open.
 #[component]
-fn Code(props: &CodeProps) -> Html {
+fn SourceCode(props: &SourceCodeProps) -> Html {
     let source = &props.source;
     let open = use_state(|| false);
     let ontoggle = {
@@ -145,18 +147,19 @@ fn Code(props: &CodeProps) -> Html {
     }
 }
 
-/// The sentence alone in large type: for an audience, with the remark of a scenario's author, and on embedded pages with the next action.
+/// Renders the headline in large type. A presentation adds the scenario author's caption, and an
+/// embed adds a button labelled `propose`.
 pub fn caption(
     vm: &StoryVm,
-    remark: Option<String>,
+    author_caption: Option<String>,
     propose: Option<String>,
     dispatch: &Callback<Action>,
 ) -> Html {
     html! {
-        <div class={classes!("caption", vm.bad.then_some("is-bad"))}>
-            <p class="say" data-name="headline">{ prose(&vm.headline) }</p>
-            if let Some(remark) = remark {
-                <p class="remark" data-name="why">{ remark }</p>
+        <div class={classes!("caption", vm.is_violation.then_some("is-bad"))}>
+            <p class="say" data-name="headline">{ rich_text(&vm.headline) }</p>
+            if let Some(author_caption) = author_caption {
+                <p class="remark" data-name="why">{ author_caption }</p>
             }
             if let Some(text) = propose {
                 { Button::new("propose", text, "P", Client::ProposeDraft).primary(true).draw(dispatch) }

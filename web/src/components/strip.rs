@@ -1,41 +1,44 @@
-//! The strip of time: a picture of the run that is also a slider.
-mod painting;
+//! The timeline: a diagram of the run that is also a slider.
+mod drawing;
 mod tracks;
 
-use super::handlers::handler;
+use super::handlers::filter_map_event;
 use super::props::Props;
 use crate::action::{Action, Time};
 use crate::components::memo::memo;
-use crate::components::px::{pixels, px};
-use crate::view_model::strip::StripVm;
+use crate::components::px::{px, view_box};
+use crate::view_model::strip::TimelineVm;
 pub use tracks::tracks;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Click or drag to seek. As a slider its value is the position.
-pub fn pane(props: &Props<StripVm>) -> Html {
+/// The space at both ends of the dotted lines that replace the hidden part of a lesson.
+const HIDDEN_LINE_INSET: i32 = 8;
+
+/// Renders the timeline. Clicking or dragging seeks, and the slider's value is the position.
+pub fn pane(props: &Props<TimelineVm>) -> Html {
     let (vm, dispatch) = (&props.vm, &props.dispatch);
-    let painting = &vm.painting;
-    let (x, height) = (vm.cursor, painting.height);
-    let seek = |is_meant: fn(&PointerEvent) -> bool| {
+    let drawing = &vm.drawing;
+    let (x, height) = (vm.cursor, drawing.height);
+    let seek = |should_seek: fn(&PointerEvent) -> bool| {
         let vm = vm.clone();
-        handler(dispatch, move |event: PointerEvent| {
-            let (x, y) = is_meant(&event).then(|| (event.offset_x(), event.offset_y()))?;
-            let position = vm.painting.axis.position(x.into(), y.into());
+        filter_map_event(dispatch, move |event: PointerEvent| {
+            let (x, y) = should_seek(&event).then(|| (event.offset_x(), event.offset_y()))?;
+            let position = vm.drawing.axis.position(x.into(), y.into());
             Some(Time::Seek(position.min(vm.end)).into())
         })
     };
-    // In a lesson the future is hidden.
-    let visible_width = vm.future.unwrap_or(painting.width);
+    // A lesson hides the part of the run that its cards have not reached.
+    let visible_width = vm.future.unwrap_or(drawing.width);
     html! {
         <div class="strip" role="slider" tabindex="0" aria-label={vm.label.clone()} aria-valuemin="0"
-            aria-valuemax={px(vm.end)} aria-valuenow={px(vm.now)} aria-valuetext={vm.value.clone()}
-            onpointerdown={seek(grab)} onpointermove={seek(|event| event.buttons() & 1 == 1)} onkeydown={handler(dispatch, slider_key)}>
-            <svg class="strip__picture" width={px(painting.width)} height={px(height)} viewBox={pixels(painting.width, height)} aria-hidden="true">
-                <svg width={px(visible_width)} height={px(height)}>{ memo(painting.clone(), painting::painting) }</svg>
+            aria-valuemax={px(vm.end)} aria-valuenow={px(vm.position)} aria-valuetext={vm.value.clone()}
+            onpointerdown={seek(capture_pointer)} onpointermove={seek(|event| event.buttons() & 1 == 1)} onkeydown={filter_map_event(dispatch, on_slider_key)}>
+            <svg class="strip__picture" width={px(drawing.width)} height={px(height)} viewBox={view_box(drawing.width, height)} aria-hidden="true">
+                <svg width={px(visible_width)} height={px(height)}>{ memo(drawing.clone(), drawing::drawing) }</svg>
                 if vm.future.is_some() {
-                    { for painting.lanes.iter().map(|lane| html! {
-                        <path class="strip__future" d={format!("M{} {}H{}", visible_width + 8, lane.y, painting.width - 8)} />
+                    { for drawing.lanes.iter().map(|lane| html! {
+                        <path class="strip__future" d={format!("M{} {}H{}", visible_width + HIDDEN_LINE_INSET, lane.y, drawing.width - HIDDEN_LINE_INSET)} />
                     }) }
                 }
                 <g class="strip__cursor" transform={format!("translate({x} 0)")}>
@@ -47,8 +50,8 @@ pub fn pane(props: &Props<StripVm>) -> Html {
     }
 }
 
-/// Captures the pointer, if its main button was pressed.
-fn grab(event: &PointerEvent) -> bool {
+/// Captures the pointer if its primary button was pressed, and returns whether it was.
+fn capture_pointer(event: &PointerEvent) -> bool {
     let is_main = event.button() == 0;
     if is_main {
         let strip = event.target_unchecked_into::<Element>();
@@ -57,8 +60,8 @@ fn grab(event: &PointerEvent) -> bool {
     is_main
 }
 
-/// Keys of a slider in addition to those of the page, which work here as well.
-fn slider_key(event: KeyboardEvent) -> Option<Action> {
+/// Handles the up and down arrow keys, which a slider needs in addition to the page's shortcuts.
+fn on_slider_key(event: KeyboardEvent) -> Option<Action> {
     let time = match event.key().as_str() {
         "ArrowUp" => Time::Step,
         "ArrowDown" => Time::Back,

@@ -1,17 +1,18 @@
-//! The panel of a trace from another raft.
+//! The panel for a trace that another Raft implementation recorded.
 use super::button::press;
 use crate::view_model::trace::{FindingVm, TraceVm};
 use yew::prelude::*;
 
 type Props = super::props::Props<TraceVm>;
 
+/// Renders the findings and the records of the current step.
 pub fn panel(props: &Props) -> Html {
     let vm = &*props.vm;
     html! {
         <section class="trace" aria-label={props.text("trace.title")} data-name="trace">
-            <h2>{ props.text("trace.title") }{ " " }<span class="place" data-name="trace-place">{ vm.place.clone() }</span></h2>
-            <p class={if vm.sound { "verdict good" } else { "verdict bad" }} data-name="trace-verdict">{ vm.verdict.clone() }</p>
-            if !vm.sound {
+            <h2>{ props.text("trace.title") }{ " " }<span class="place" data-name="trace-place">{ vm.location.clone() }</span></h2>
+            <p class={if vm.is_clean { "verdict good" } else { "verdict bad" }} data-name="trace-verdict">{ vm.verdict.clone() }</p>
+            if !vm.is_clean {
                 <ol class="findings">{ for vm.findings.iter().map(|finding| self::finding(finding, props)) }</ol>
             }
             if !vm.more.is_empty() {
@@ -37,8 +38,8 @@ fn finding(vm: &FindingVm, props: &Props) -> Html {
     let onclick = press(&props.dispatch, vm.action.clone());
     html! {
         <li>
-            <button type="button" class="finding" aria-current={vm.here.then_some("step")} {onclick}>
-                <span class="place">{ vm.place.clone() }</span>{ " " }{ vm.text.clone() }
+            <button type="button" class="finding" aria-current={vm.is_current.then_some("step")} {onclick}>
+                <span class="place">{ vm.location.clone() }</span>{ " " }{ vm.text.clone() }
             </button>
         </li>
     }

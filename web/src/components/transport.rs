@@ -1,4 +1,4 @@
-//! The controls of time, and the panel that the clock opens.
+//! The playback controls, and the playback panel that the clock opens.
 
 use super::button::{Button, press};
 use super::picker::{Picker, picker};
@@ -7,16 +7,22 @@ use crate::action::{Dialog, Time, View};
 use crate::view_model::transport::{PaceVm, TransportVm};
 use yew::prelude::*;
 
+/// Renders the back, play and step buttons, and the clock.
 pub fn transport(props: &Props<TransportVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
-    let control = |name: &'static str, key: &str, class, sign: Html, action: Time, on: bool| {
+    let control = |name: &'static str,
+                   key: &str,
+                   class,
+                   icon: Html,
+                   action: Time,
+                   enabled: bool| {
         html! {
-            <button type="button" class={classes!("control", class)} data-name={name} aria-label={props.text(key)} title={props.text(key)} disabled={!on}
-                onclick={press(dispatch, action)}><svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">{ sign }</svg></button>
+            <button type="button" class={classes!("control", class)} data-name={name} aria-label={props.text(key)} title={props.text(key)} disabled={!enabled}
+                onclick={press(dispatch, action)}><svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">{ icon }</svg></button>
         }
     };
     let line = |path: &'static str| html! { <path class="control__line" d={path} /> };
-    let (play, sign) = match vm.playing {
+    let (play, icon) = match vm.playing {
         true => (
             "time.pause",
             html! { <path d="M4 2.5h3v11H4zM9 2.5h3v11H9z" /> },
@@ -26,7 +32,7 @@ pub fn transport(props: &Props<TransportVm>) -> Html {
     html! {
         <div class="transport" role="group" aria-label={props.text("time.label")}>
             { control("back", "time.back", None, line("M11 2 4 8l7 6"), Time::Back, vm.can_go_back) }
-            { control("play", play, Some("play"), sign, Time::TogglePlay, true) }
+            { control("play", play, Some("play"), icon, Time::TogglePlay, true) }
             { control("step", "time.step", vm.forward.then_some("go"), line("m5 2 7 6-7 6"), Time::Step, true) }
             if vm.clock {
                 <button type="button" class="when" data-name="pace" title={props.text("time.pace")} onclick={press(dispatch, View::Open(Dialog::Pace))}>
@@ -38,7 +44,7 @@ pub fn transport(props: &Props<TransportVm>) -> Html {
     }
 }
 
-/// Speed, step size, event filter, branches.
+/// Renders the playback panel: speed, step size, event filter and branches.
 pub fn pace(props: &Props<PaceVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let seek_button = |name, key: &str, hint, action: Time| {
@@ -46,7 +52,7 @@ pub fn pace(props: &Props<PaceVm>) -> Html {
     };
     html! {
         <section class="panel pace" data-name="pace-dialog" aria-label={props.text("time.pace")}>
-            { props.head(props.text("time.pace")) }
+            { props.panel_header(props.text("time.pace")) }
             { picker(Picker::new("speed", props.text("time.speed"), &vm.speeds, dispatch)) }
             { picker(Picker::new("stop", props.text("stop.label"), &vm.stops, dispatch)) }
             { picker(Picker { title: Some(props.text("sought.help")), ..Picker::new("sought", props.text("sought.label"), &vm.event_filter, dispatch) }) }

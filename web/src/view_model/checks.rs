@@ -1,33 +1,38 @@
-//! The invariants of the paper's Figure 3, checked after every input.
+//! The safety properties of the paper's Figure 3, which are checked after every input.
 use crate::store::Store;
 use cluster::event::Violation;
 
+/// The results of the invariant checks.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ChecksVm {
-    /// The violations, with their evidence.
-    pub broken: Vec<String>,
+    /// A description of each violation, with its evidence.
+    pub violations: Vec<String>,
     /// The names of the checked invariants.
     pub checked: Vec<String>,
 }
 
-/// The key of an invariant's name.
-fn key(name: &str) -> String {
+/// Returns the locale key of an invariant's name.
+fn invariant_key(name: &str) -> String {
     format!("check.{name}")
 }
 
+/// Returns the checked invariants and their violations at the current position.
 pub fn checks(store: &Store) -> ChecksVm {
     let lab = store.lab();
-    let name = |invariant| store.text(&key(invariant));
-    let broken = lab.violations().iter().map(|each| sentence(store, each));
+    let name = |invariant| store.text(&invariant_key(invariant));
+    let violations = lab
+        .violations()
+        .iter()
+        .map(|each| describe_violation(store, each));
     ChecksVm {
-        broken: broken.collect(),
+        violations: violations.collect(),
         checked: lab.checked().into_iter().map(name).collect(),
     }
 }
 
-/// The name of the invariant, and the evidence.
-pub fn sentence(store: &Store, violation: &Violation) -> String {
-    let name = store.text(&key(violation.invariant));
+/// Returns the name of the violated invariant, followed by the evidence.
+pub fn describe_violation(store: &Store, violation: &Violation) -> String {
+    let name = store.text(&invariant_key(violation.invariant));
     format!("{name}: {}", violation.evidence)
 }
 
@@ -43,7 +48,7 @@ mod tests {
         for locale in Locale::all() {
             let names = TABLE.iter().map(|invariant| invariant.name);
             for name in names.chain(CHECKED) {
-                let key = key(name);
+                let key = invariant_key(name);
                 assert_ne!(locale.text(&key), key, "{} lacks {key}", locale.tag());
             }
         }

@@ -1,5 +1,6 @@
 //! The proposal field: what to propose, and the outcome of the last request.
-use super::words::{self, Choice};
+use super::labels::{self, Choice};
+use super::style::Tone;
 use crate::action::{Action, Client};
 use crate::i18n::args;
 use crate::store::Store;
@@ -7,72 +8,87 @@ use crate::store::client::Edit;
 use cluster::input::Request;
 use cluster::view::{RequestOutcome, RequestView};
 
+/// The proposal field and its button.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ClientVm {
+    /// The text that the user has typed.
     pub draft: String,
-    /// Proposed if the draft is empty.
+    /// The value that is proposed if the draft is empty.
     pub suggestion: String,
+    /// The label of the button.
     pub button: String,
-    /// The outcome of the last request.
-    pub answer: Option<AnswerVm>,
-    /// Whether proposals are possible: not while a script of etcd's is played.
-    pub open: bool,
+    /// The outcome of the last write; `None` if there has been no write.
+    pub last_write_outcome: Option<OutcomeVm>,
+    /// Whether the user can propose. False while an etcd test script or a trace is playing.
+    pub accepts_input: bool,
 }
 
+/// The outcome of a write.
 #[derive(Clone, Debug, PartialEq)]
-pub struct AnswerVm {
-    /// `x=1: confirmed`.
+pub struct OutcomeVm {
+    /// The value and its outcome, such as `x=1: confirmed`.
     pub text: String,
-    /// Good or bad news; `None` while the client waits.
-    pub good: Option<bool>,
+    /// Neutral while the client is waiting.
+    pub tone: Tone,
 }
 
-/// The outcome of the last write.
-fn answer(store: &Store) -> Option<AnswerVm> {
+/// Returns the outcome of the most recent write, if there is one.
+fn last_write_outcome(store: &Store) -> Option<OutcomeVm> {
     let lab = store.lab();
     let is_write = |request: &&RequestView| !matches!(request.request, Request::Get { .. });
-    let (open, ended) = (lab.open_requests(), lab.finished_requests(MAX_ENDED));
-    let all = open.iter().chain(&ended).filter(is_write);
+    let (open, finished) = (
+        lab.open_requests(),
+        lab.finished_requests(MAX_FINISHED_REQUESTS),
+    );
+    let all = open.iter().chain(&finished).filter(is_write);
     let last = all.max_by_key(|request| request.id)?;
     let outcome = last.ending.as_ref().map(|ending| &ending.outcome);
     let waiting = open.iter().filter(is_write).count();
-    let (key, good) = match outcome {
-        None if waiting > 1 => ("client.many_wait", None),
-        None => ("client.waits", None),
-        Some(RequestOutcome::Answered { .. }) => ("client.confirmed", Some(true)),
-        Some(RequestOutcome::Failed) => ("client.refused", Some(false)),
-        Some(RequestOutcome::Unknown { .. }) => ("client.no_answer", Some(false)),
+    let (key, tone) = match outcome {
+        None if waiting > 1 => ("client.many_wait", Tone::Neutral),
+        None => ("client.waits", Tone::Neutral),
+        Some(RequestOutcome::Answered { .. }) => ("client.confirmed", Tone::Good),
+        Some(RequestOutcome::Failed) => ("client.refused", Tone::Bad),
+        Some(RequestOutcome::Unknown { .. }) => ("client.no_answer", Tone::Bad),
     };
-    let value: String = last.request.to_string().chars().take(20).collect();
+    let value: String = last
+        .request
+        .to_string()
+        .chars()
+        .take(MAX_VALUE_CHARS)
+        .collect();
     let args = args![value, count = waiting];
-    Some(AnswerVm {
+    Some(OutcomeVm {
         text: store.fill(key, args),
-        good,
+        tone,
     })
 }
 
-/// Number of ended requests to search for the last write.
-const MAX_ENDED: usize = 8;
+/// Maximum number of characters shown of a request.
+const MAX_VALUE_CHARS: usize = 20;
+/// Number of finished requests to search for the last write.
+const MAX_FINISHED_REQUESTS: usize = 8;
 
+/// Builds the proposal field.
 pub fn client(store: &Store) -> ClientVm {
     let button = match store.default_via() {
-        Some(node) => store.fill("client.propose_to", args![node = words::node(node)]),
+        Some(node) => store.fill("client.propose_to", args![node = labels::node(node)]),
         None => store.text("client.propose"),
     };
     ClientVm {
         draft: store.client.draft.clone(),
         suggestion: store.suggestion(),
         button,
-        answer: answer(store),
-        open: store.may_act(),
+        last_write_outcome: last_write_outcome(store),
+        accepts_input: store.may_act(),
     }
 }
 
-/// The nodes to choose from: the leader, or one by name.
-pub fn via(store: &Store) -> Vec<Choice> {
+/// Returns the choices for the node that receives a request: automatic, or a specific node.
+pub fn target_node_choices(store: &Store) -> Vec<Choice> {
     let default = store
         .default_via()
-        .map_or_else(|| "–".to_owned(), words::node);
+        .map_or_else(|| "–".to_owned(), labels::node);
     let key = if store.leader().is_some() {
         "client.via_leader"
     } else {
@@ -84,14 +100,14 @@ pub fn via(store: &Store) -> Vec<Choice> {
         action: Action::Client(Client::Edit(Edit::Via(None))),
     };
     let nodes = store.lab().nodes();
-    let each = nodes.iter().map(|node| Choice {
+    let by_id = nodes.iter().map(|node| Choice {
         label: format!(
             "{} · {}",
-            words::node(node.id),
-            words::role(store.locale(), node)
+            labels::node(node.id),
+            labels::role(store.locale(), node)
         ),
         selected: store.client.request.via == Some(node.id),
         action: Action::Client(Client::Edit(Edit::Via(Some(node.id)))),
     });
-    std::iter::once(automatic).chain(each).collect()
+    std::iter::once(automatic).chain(by_id).collect()
 }

@@ -1,106 +1,117 @@
-//! The comparison panel: strategies on the same logs, and this run with a branch, moment by moment.
-pub mod pair;
+//! The comparison panel. It compares probe strategies on the same logs, and the current run with a
+//! branch at the same position.
+pub mod mini_log;
 
+use super::labels::{self, Choice, time};
 use super::narration;
-use super::words::{self, Choice, time};
 use crate::action::{Action, Run, Time};
 use crate::i18n::{Locale, args};
 use crate::store::Store;
 use crate::view_model::menu::branch_name;
 use cluster::view::NodeView;
-use pair::{LineVm, Window};
+use mini_log::{IndexWindow, MiniLogVm};
 use timeline::Timeline;
 use timeline::diff;
 
+/// The content of the comparison panel.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CompareVm {
-    /// Branches to choose from, and none.
+    /// The branches to choose from, after a choice for no branch.
     pub branches: Vec<Choice>,
+    /// The comparison with the selected branch.
     pub branch: Option<BranchVm>,
-    /// Empty until requested.
-    pub repairs: Vec<RepairVm>,
+    /// The cost of repairing the logs with each probe strategy. Empty until the user asks for it.
+    pub repairs: Vec<StrategyResultVm>,
 }
 
-/// This run and a branch at the same position.
+/// The current run and a branch at the same position.
 #[derive(Clone, Debug, PartialEq)]
 pub struct BranchVm {
+    /// A sentence that describes the first difference between the runs.
     pub divergence: String,
+    /// Seeks to the first difference; `None` if there is none.
     pub seek: Option<Action>,
-    pub times: (String, String),
-    pub window: Window,
+    /// The virtual time of the current run.
+    pub current_time: String,
+    /// The virtual time of the branch.
+    pub other_run_time: String,
+    pub window: IndexWindow,
     pub rows: Vec<RowVm>,
 }
 
-/// A node in both runs.
+/// One node in both runs.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RowVm {
     pub node: String,
-    /// Its state in this run.
-    pub here: String,
-    /// Its state in the branch.
-    pub there: String,
+    /// The node's state in the current run.
+    pub current: String,
+    /// The node's state in the branch.
+    pub other_run: String,
     pub differs: bool,
-    /// Its log in this run, and in the branch.
-    pub logs: [LineVm; 2],
+    /// The node's log in the current run and in the branch.
+    pub logs: [MiniLogVm; 2],
 }
 
+/// The cost of repairing the followers' logs with one probe strategy.
 #[derive(Clone, Debug, PartialEq)]
-pub struct RepairVm {
+pub struct StrategyResultVm {
     pub name: String,
     pub rejections: u64,
     pub appends: u64,
     pub time: String,
-    /// The length of its bar, in percent of the longest.
-    pub bar: u64,
+    /// The length of the bar, as a percentage of the longest bar.
+    pub bar_percent: u64,
 }
 
+/// Builds the comparison panel.
 pub fn compare(store: &Store) -> CompareVm {
     let comparison = &store.run.comparison;
     let compared = comparison.branch.as_ref();
-    let chosen = compared.map(|(number, _)| *number);
+    let selected_branch = compared.map(|(number, _)| *number);
     let none = Choice {
         label: store.text("compare.none"),
-        selected: chosen.is_none(),
+        selected: selected_branch.is_none(),
         action: Action::Run(Run::CompareBranch(None)),
     };
     let branches = store.run.timeline.branches().iter().enumerate();
     let branches = branches.map(|(number, branch)| Choice {
         label: branch_name(store, branch),
-        selected: chosen == Some(number),
+        selected: selected_branch == Some(number),
         action: Action::Run(Run::CompareBranch(Some(number))),
     });
     let repairs = comparison.repairs.iter();
-    let most = repairs.clone().map(|repair| repair.rejections).max();
-    let repairs = repairs.map(|repair| RepairVm {
+    let max_rejections = repairs.clone().map(|repair| repair.rejections).max();
+    let repairs = repairs.map(|repair| StrategyResultVm {
         name: store.text(::story::probe_key(repair.probe)),
         rejections: repair.rejections,
         appends: repair.appends,
         time: repair.ms.map_or_else(|| store.text("compare.never"), time),
-        bar: repair.rejections * 100 / most.unwrap_or(1).max(1),
+        bar_percent: repair.rejections * 100 / max_rejections.unwrap_or(1).max(1),
     });
     CompareVm {
         branches: std::iter::once(none).chain(branches).collect(),
-        branch: compared.map(|(_, timeline)| branch(store, timeline)),
+        branch: compared.map(|(_, timeline)| compare_with_branch(store, timeline)),
         repairs: repairs.collect(),
     }
 }
 
-fn branch(store: &Store, branch: &Timeline) -> BranchVm {
+/// Compares the current run with `branch`, node by node.
+fn compare_with_branch(store: &Store, branch: &Timeline) -> BranchVm {
     let locale = store.locale();
-    let (here, there) = (store.lab(), branch.lab());
+    let (current, other_run) = (store.lab(), branch.lab());
     let mut rows: Vec<RowVm> = Vec::new();
-    let (nodes, others) = (here.nodes(), there.nodes());
-    let window = Window::of(nodes.iter().chain(&others));
+    let (nodes, others) = (current.nodes(), other_run.nodes());
+    let window = IndexWindow::covering(nodes.iter().chain(&others));
     for node in nodes {
         let other = others.iter().find(|other| other.id == node.id);
-        let left = state(locale, &node);
-        let right = other.map_or_else(|| "–".to_owned(), |other| state(locale, other));
+        let left = describe_node(locale, &node);
+        let right = other.map_or_else(|| "–".to_owned(), |other| describe_node(locale, other));
         rows.push(RowVm {
-            node: words::node(node.id),
+            node: labels::node(node.id),
             differs: left != right,
-            here: left,
-            there: right,
-            logs: pair::pair([(here, Some(&node)), (there, other)], window),
+            current: left,
+            other_run: right,
+            logs: mini_log::mini_logs([(current, Some(&node)), (other_run, other)], window),
         });
     }
     let first = diff::runs(&store.run.timeline, branch);
@@ -112,24 +123,28 @@ fn branch(store: &Store, branch: &Timeline) -> BranchVm {
         None => store.text("compare.same"),
         Some(first) => {
             let event = store.run.timeline.mark_at(first.position).ordinal;
-            let (here, there) = (sentence(&first.left), sentence(&first.right));
-            store.fill("compare.parts", args![event, here, there])
+            let (current, other_run) = (sentence(&first.left), sentence(&first.right));
+            store.fill(
+                "compare.parts",
+                args![event, here = current, there = other_run],
+            )
         }
     };
     BranchVm {
         divergence,
         seek: first.map(|first| Action::Time(Time::Seek(first.position))),
-        times: (time(here.now_ms()), time(there.now_ms())),
+        current_time: time(current.now_ms()),
+        other_run_time: time(other_run.now_ms()),
         window,
         rows,
     }
 }
 
-/// The state of a node in a line: role, term, last entry, commit and applied.
-fn state(locale: Locale, node: &NodeView) -> String {
+/// Returns one line with a node's role, term, last index and commit index.
+fn describe_node(locale: Locale, node: &NodeView) -> String {
     format!(
         "{} · t{} · {} {} · {} {}",
-        words::role(locale, node),
+        labels::role(locale, node),
         node.term,
         locale.text("compare.last"),
         node.log.last,
@@ -145,7 +160,7 @@ mod tests {
     use cluster::input::{Input, NodeInput};
 
     #[test]
-    fn names_the_first_difference_and_marks_differing_nodes() {
+    fn names_the_first_difference_and_highlights_differing_nodes() {
         let mut store = Store::fresh();
         let fork = store.position();
         store.reduce(Client::ProposeDraft);
@@ -153,7 +168,7 @@ mod tests {
         store.reduce(Time::Seek(fork));
         store.reduce(Input::Node(2, NodeInput::Crash));
         store.reduce(Run::CompareBranch(Some(0)));
-        let shown = compare(&store).branch.expect("it stands beside");
+        let shown = compare(&store).branch.expect("a branch is being compared");
         assert!(
             shown.divergence.contains("n2 crashes"),
             "{}",
@@ -162,13 +177,15 @@ mod tests {
         assert_eq!(shown.seek, Some(Action::Time(Time::Seek(fork + 1))));
         assert!(shown.rows[1].differs, "{:?}", shown.rows);
         store.repeat(30, Time::Step);
-        let shown = compare(&store).branch.expect("it stands beside");
+        let shown = compare(&store).branch.expect("a branch is being compared");
         let mut logs = shown
             .rows
             .into_iter()
             .map(|row| row.logs.map(|log| log.cells));
-        let only_there = logs.find(|[here, there]| there.len() > here.len());
-        let [here, there] = only_there.expect("the proposal is in the other run only");
-        assert!(there.iter().any(|cell| cell.differs) && here.iter().all(|cell| !cell.differs));
+        let only_in_branch = logs.find(|[current, other_run]| other_run.len() > current.len());
+        let [current, other_run] = only_in_branch.expect("the proposal is in the other run only");
+        assert!(
+            other_run.iter().any(|cell| cell.differs) && current.iter().all(|cell| !cell.differs)
+        );
     }
 }

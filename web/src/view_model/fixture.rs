@@ -1,5 +1,5 @@
-//! Moments for tests: of real runs, and of logs too long for a real run.
-use super::moment::{Entries, Moment};
+//! Test fixtures: real runs at known positions, and fake logs that are too long for a real run.
+use super::moment::{EntrySource, Moment};
 use crate::i18n::Locale;
 use crate::store::prefs::Depth;
 use crate::store::selection::leader_of;
@@ -12,8 +12,8 @@ use std::cell::Cell;
 use std::ops::RangeInclusive;
 use timeline::{Stop, Timeline};
 
-/// The current moment of a run, in English and with all details.
-pub fn moment(run: &Timeline) -> Moment<'_> {
+/// Returns the context for the current position of a run, in English and in the etcd view.
+pub fn diagram_context(run: &Timeline) -> Moment<'_> {
     let lab = run.lab();
     Moment {
         nodes: lab.nodes(),
@@ -22,7 +22,7 @@ pub fn moment(run: &Timeline) -> Moment<'_> {
         entries: lab,
         events: run.events(),
         display_ms: lab.now_ms() as f64,
-        scripted: !lab.is_open(),
+        read_only: !lab.is_open(),
         selected: None,
         message: None,
         hovered: None,
@@ -30,16 +30,16 @@ pub fn moment(run: &Timeline) -> Moment<'_> {
         depth: Depth::Etcd,
         big: false,
         presenting: false,
-        pins: Default::default(),
+        highlights: Default::default(),
     }
 }
 
-/// A cluster that has just elected a leader.
-pub fn elected(nodes: u64) -> Timeline {
+/// Returns a cluster that has just elected a leader.
+pub fn elected_cluster(nodes: u64) -> Timeline {
     script::fresh(nodes, 7, ProbeStrategy::TermHint).expect("the opening scenario runs")
 }
 
-/// Figure 7 of the paper, n1 just elected.
+/// Returns the cluster of the paper's Figure 7, just after n1 is elected.
 pub fn figure_7() -> Timeline {
     let source = library::source("figure-7").expect("figure 7 is built in");
     let mut run = script::open(source, &OpenOptions::default()).expect("figure 7 runs");
@@ -47,64 +47,65 @@ pub fn figure_7() -> Timeline {
     run
 }
 
+/// Returns the id of the current leader.
 pub fn leader(run: &Timeline) -> NodeId {
-    leader_of(&run.lab().nodes()).expect("somebody leads").id
+    leader_of(&run.lab().nodes()).expect("there is a leader").id
 }
 
-pub fn act(run: &mut Timeline, input: Input) {
+pub fn push_input(run: &mut Timeline, input: Input) {
     run.push(input).expect("the input applies");
 }
 
 pub fn propose(run: &mut Timeline, node: NodeId, data: &str) {
     let data = data.into();
-    act(run, Input::Node(node, NodeInput::Propose { data }));
+    push_input(run, Input::Node(node, NodeInput::Propose { data }));
 }
 
-/// Three nodes whose leader has just got a proposal, and that leader.
-pub fn proposed(data: &str) -> (Timeline, NodeId) {
-    let mut run = elected(3);
+/// Returns a three-node cluster whose leader has just received a proposal, and the leader's id.
+pub fn cluster_with_proposal(data: &str) -> (Timeline, NodeId) {
+    let mut run = elected_cluster(3);
     let node = leader(&run);
     propose(&mut run, node, data);
     (run, node)
 }
 
-/// Steps until an event matches.
-pub fn step_to(run: &mut Timeline, test: impl Fn(&Event) -> bool) {
+/// Steps until an event satisfies `predicate`. Panics if none does.
+pub fn step_until_event(run: &mut Timeline, predicate: impl Fn(&Event) -> bool) {
     for _ in 0..2_000 {
-        assert!(run.step_until(Stop::Input), "the run goes on");
-        if run.events().iter().any(&test) {
+        assert!(run.step_until(Stop::Input), "the run has another step");
+        if run.events().iter().any(&predicate) {
             return;
         }
     }
     panic!("no such event in 2,000 steps");
 }
 
-/// Long logs that count how many of their entries are read.
+/// Fake long logs that count how many of their entries are read.
 pub struct LongLogs {
     run: Timeline,
     pub entries_read: Cell<usize>,
 }
 
-const LAST: Index = 100_000;
+const LONG_LOG_LAST_INDEX: Index = 100_000;
 
 pub fn long_logs() -> LongLogs {
     LongLogs {
-        run: elected(3),
+        run: elected_cluster(3),
         entries_read: Cell::new(0),
     }
 }
 
-impl Entries for LongLogs {
+impl EntrySource for LongLogs {
     fn cells(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<CellView> {
         let from = (*range.start()).max(1);
-        let to = (*range.end()).min(LAST);
+        let to = (*range.end()).min(LONG_LOG_LAST_INDEX);
         let cells: Vec<CellView> = (from..=to).map(|index| long_cell(node, index)).collect();
         self.entries_read.set(self.entries_read.get() + cells.len());
         cells
     }
 }
 
-/// n2 differs from the others from index 60,000 on.
+/// Returns an entry of the fake logs. n2 differs from the other nodes from index 60,000 on.
 fn long_cell(node: NodeId, index: Index) -> CellView {
     let term = match index {
         60_000.. if node == 2 => 3,
@@ -120,18 +121,19 @@ fn long_cell(node: NodeId, index: Index) -> CellView {
     }
 }
 
-/// The moment of three long logs.
-pub fn long_moment(logs: &LongLogs) -> Moment<'_> {
-    let mut moment = moment(&logs.run);
-    (moment.entries, moment.events) = (logs, &[]);
-    for node in &mut moment.nodes {
+/// Returns a context in which three nodes have the long logs.
+pub fn long_logs_context(logs: &LongLogs) -> Moment<'_> {
+    let mut context = diagram_context(&logs.run);
+    (context.entries, context.events) = (logs, &[]);
+    for node in &mut context.nodes {
         let log = &mut node.log;
-        (log.last, log.unstable_offset) = (LAST, LAST + 1);
-        log.last_term = long_cell(node.id, LAST).term;
+        (log.last, log.unstable_offset) = (LONG_LOG_LAST_INDEX, LONG_LOG_LAST_INDEX + 1);
+        log.last_term = long_cell(node.id, LONG_LOG_LAST_INDEX).term;
         (log.committed, log.applying, log.applied) = (59_990, 59_980, 59_980);
         for progress in &mut node.progress {
-            (progress.matched, progress.next) = (41_000 + progress.follower, LAST + 1);
+            (progress.matched, progress.next) =
+                (41_000 + progress.follower, LONG_LOG_LAST_INDEX + 1);
         }
     }
-    moment
+    context
 }

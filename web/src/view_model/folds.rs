@@ -1,8 +1,10 @@
-//! The sections under the story. Each has a summary line and can be opened; sections without content are left out.
+//! The collapsible sections under the narration. Each has a summary line, and sections without
+//! content are omitted.
 
+use super::labels::{self, progress_state};
 use super::narration;
 use super::progress::followers;
-use super::words::{self, progress_state};
+use super::style::Tone;
 use crate::i18n::args;
 use crate::store::Store;
 use crate::store::prefs::Depth;
@@ -12,79 +14,93 @@ use cluster::view::{Durability, HostStage, NodeView, RequestOutcome, RequestView
 use raft_core::StateType;
 use timeline::lab::Lab;
 
+/// The summary line of a collapsible section.
 #[derive(Clone, Debug, PartialEq)]
-pub struct FoldVm {
+pub struct SectionVm {
     pub fold: Fold,
-    /// `Majority`.
+    /// The heading, such as `Majority`.
     pub title: String,
-    /// `entry 2 is on 1 of 3 disks`.
+    /// The summary, such as `entry 2 is on 1 of 3 disks`.
     pub summary: String,
-    /// Good or bad news; `None`: neither.
-    pub good: Option<bool>,
+    pub tone: Tone,
     pub open: bool,
 }
 
-pub fn folds(store: &Store) -> Vec<FoldVm> {
+/// Returns the sections that have content at the current position, from top to bottom.
+pub fn folds(store: &Store) -> Vec<SectionVm> {
     let lab = store.lab();
     let nodes = lab.nodes();
-    let line = |fold, title: String, summary: String| FoldVm {
+    let section = |fold, title: String, summary: String| SectionVm {
         fold,
         title,
         summary,
-        good: None,
+        tone: Tone::Neutral,
         open: store.view.is_open(fold),
     };
-    let mut lines = Vec::new();
-    if let Some(source) = source(store) {
-        lines.push(line(Fold::Source, store.text("fold.source"), source));
+    let mut sections = Vec::new();
+    if let Some(source) = source_summary(store) {
+        sections.push(section(Fold::Source, store.text("fold.source"), source));
     }
-    let counting = latest(&nodes, |role| role != StateType::Follower);
-    for node in &counting {
-        let title = match counting.len() {
+    let leaders_and_candidates = latest(&nodes, |role| role != StateType::Follower);
+    for node in &leaders_and_candidates {
+        let title = match leaders_and_candidates.len() {
             1 => store.text("fold.majority"),
-            _ => store.fill("fold.majority_of", args![node = words::node(node.id)]),
+            _ => store.fill("fold.majority_of", args![node = labels::node(node.id)]),
         };
-        lines.push(line(Fold::Majority, title, majority(store, lab, node)));
+        sections.push(section(
+            Fold::Majority,
+            title,
+            quorum_summary(store, lab, node),
+        ));
     }
     if store.depth() == Depth::Etcd {
         let leaders = latest(&nodes, |role| role == StateType::Leader);
         for leader in leaders.iter().filter(|leader| leader.progress.len() > 1) {
-            let title = store.fill("fold.beliefs", args![node = words::node(leader.id)]);
-            lines.push(line(Fold::Beliefs, title, beliefs(leader)));
+            let title = store.fill("fold.beliefs", args![node = labels::node(leader.id)]);
+            sections.push(section(Fold::Beliefs, title, progress_summary(leader)));
         }
         let selected = nodes
             .iter()
             .find(|node| store.selection.node == Some(node.id));
-        if let Some(node) = selected.or(counting.first().copied()) {
-            let title = store.fill("fold.inside", args![node = words::node(node.id)]);
-            lines.push(line(Fold::Inside, title, store.text(inside(node))));
+        if let Some(node) = selected.or(leaders_and_candidates.first().copied()) {
+            let title = store.fill("fold.inside", args![node = labels::node(node.id)]);
+            sections.push(section(
+                Fold::Inside,
+                title,
+                store.text(next_stage_key(node)),
+            ));
         }
     }
     let in_flight = lab.messages().len();
     if in_flight > 0 && (store.selection.message.is_some() || store.view.is_open(Fold::Messages)) {
         let summary = store.fill("fold.flying", args![count = in_flight]);
-        lines.push(line(Fold::Messages, store.text("fold.messages"), summary));
+        sections.push(section(
+            Fold::Messages,
+            store.text("fold.messages"),
+            summary,
+        ));
     }
     let open = lab.open_requests();
     if !open.is_empty() || lab.finished_request_count() > 0 {
-        let summary = clients(store, &open);
-        lines.push(line(Fold::Clients, store.text("fold.clients"), summary));
+        let summary = clients_summary(store, &open);
+        sections.push(section(Fold::Clients, store.text("fold.clients"), summary));
     }
     let is_doubtful = lab.recording().is_some_and(|trace| trace.is_doubtful());
-    let (key, count, good) = match (lab.violations().len(), lab.checked().len()) {
-        (0, _) if is_doubtful => ("fold.doubtful", 0, None),
-        (0, 0) => ("fold.not_checked", 0, None),
-        (0, checked) => ("fold.all_hold", checked, Some(true)),
-        (broken, _) => ("fold.broken", broken, Some(false)),
+    let (key, count, tone) = match (lab.violations().len(), lab.checked().len()) {
+        (0, _) if is_doubtful => ("fold.doubtful", 0, Tone::Neutral),
+        (0, 0) => ("fold.not_checked", 0, Tone::Neutral),
+        (0, checked) => ("fold.all_hold", checked, Tone::Good),
+        (violations, _) => ("fold.broken", violations, Tone::Bad),
     };
     let summary = store.fill(key, args![count]);
-    let rules = line(Fold::Rules, store.text("fold.rules"), summary);
-    lines.push(FoldVm { good, ..rules });
-    lines
+    let rules = section(Fold::Rules, store.text("fold.rules"), summary);
+    sections.push(SectionVm { tone, ..rules });
+    sections
 }
 
-/// The section of the paper behind the sentence.
-fn source(store: &Store) -> Option<String> {
+/// Returns the section of the paper that explains the step. The text is empty if no section does,
+/// and `None` means that the step has no narration.
+fn source_summary(store: &Store) -> Option<String> {
     let events = store.run.timeline.events();
     let first = narration::step(store.locale(), events).into_iter().next()?;
     let section = first.source.map_or("", |source| source.section);
@@ -94,11 +110,11 @@ fn source(store: &Store) -> Option<String> {
     })
 }
 
-/// The replication of the next entry, or the votes of a candidate.
-fn majority(store: &Store, lab: &Lab, node: &NodeView) -> String {
+/// Summarizes the replication of a leader's first uncommitted entry, or a candidate's votes.
+fn quorum_summary(store: &Store, lab: &Lab, node: &NodeView) -> String {
     let all = node.config.voters.len();
     if node.role != StateType::Leader {
-        return words::votes(store.locale(), node);
+        return labels::votes(store.locale(), node);
     }
     let log = &node.log;
     if log.last == log.committed {
@@ -107,15 +123,15 @@ fn majority(store: &Store, lab: &Lab, node: &NodeView) -> String {
     let index = log.committed + 1;
     let entry = |id| lab.cells(id, index..=index).pop();
     let stored = entry(node.id).map(|cell| (cell.term, Durability::Stored));
-    let holds = |voter: &&u64| {
+    let has_stored = |voter: &&u64| {
         entry(**voter).is_some_and(|cell| Some((cell.term, cell.durability)) == stored)
     };
-    let have = node.config.voters.iter().filter(holds).count();
+    let have = node.config.voters.iter().filter(has_stored).count();
     store.fill("fold.disks", args![index, have, all])
 }
 
-/// The number of followers in each state: `2 Replicate · 1 Probe`.
-fn beliefs(leader: &NodeView) -> String {
+/// Counts the followers in each Progress state, for example `2 Replicate · 1 Probe`.
+fn progress_summary(leader: &NodeView) -> String {
     let mut counts: Vec<(&'static str, usize)> = Vec::new();
     for row in followers(leader) {
         let state = progress_state(row.state);
@@ -130,8 +146,8 @@ fn beliefs(leader: &NodeView) -> String {
     parts.collect::<Vec<_>>().join(" · ")
 }
 
-/// The next stage of a node's host.
-fn inside(node: &NodeView) -> &'static str {
+/// Returns the locale key that describes the next stage of a node's host, or why it is stopped.
+fn next_stage_key(node: &NodeView) -> &'static str {
     match node.host.stage {
         _ if !node.up => "fold.down",
         _ if node.paused => "fold.paused",
@@ -147,9 +163,10 @@ fn inside(node: &NodeView) -> &'static str {
     }
 }
 
-fn clients(store: &Store, open: &[RequestView]) -> String {
+/// Summarizes the pending requests or, if there are none, the finished ones.
+fn clients_summary(store: &Store, open: &[RequestView]) -> String {
     match open {
-        [] => match unanswered(store) {
+        [] => match unanswered_count(store) {
             0 => store.text("fold.answered"),
             count => store.fill("fold.unanswered", args![count]),
         },
@@ -158,10 +175,12 @@ fn clients(store: &Store, open: &[RequestView]) -> String {
     }
 }
 
-/// Requests whose clients gave up, or lost the node that they had asked.
-fn unanswered(store: &Store) -> usize {
-    let ended = store.lab().finished_requests(usize::MAX);
-    let outcomes = ended.iter().filter_map(|request| request.ending.as_ref());
+/// Counts the requests that timed out or whose node crashed before it responded.
+fn unanswered_count(store: &Store) -> usize {
+    let finished = store.lab().finished_requests(usize::MAX);
+    let outcomes = finished
+        .iter()
+        .filter_map(|request| request.ending.as_ref());
     outcomes
         .filter(|ending| matches!(ending.outcome, RequestOutcome::Unknown { .. }))
         .count()

@@ -1,4 +1,4 @@
-//! The header: what is open.
+//! The page header, which names the open lesson or scenario.
 
 use crate::action::Dialog;
 use crate::i18n::{Locale, args};
@@ -6,26 +6,28 @@ use crate::store::Store;
 use crate::store::setup::{OPENING, Source};
 use crate::store::{catalogue, path};
 
+/// The content of the header.
 #[derive(Clone, Debug, PartialEq)]
 pub struct HeaderVm {
-    pub name: String,
-    /// `Lesson 7`; on a path `Raft in an hour 2/8`; or empty.
-    pub kind: String,
-    /// The rules that are off; always visible.
+    pub title: String,
+    /// For example `Lesson 7`, or `Raft in an hour 2/8` on a path. Empty outside the course.
+    pub subtitle: String,
+    /// A warning that lists the disabled Raft rules; `None` if Raft is unmodified.
     pub modified: Option<String>,
-    /// In a lesson the only link is the way out.
+    /// Whether a lesson is open, in which case the header has fewer links.
     pub in_lesson: bool,
-    pub open: Option<Dialog>,
+    pub open_dialog: Option<Dialog>,
 }
 
+/// Builds the header.
 pub fn header(store: &Store) -> HeaderVm {
     let lesson = store.study.lesson.as_ref();
     let number = lesson.and_then(|lesson| catalogue::number(&lesson.id));
     let plan = lesson.and_then(|lesson| lesson.plan.as_ref());
-    let plan = plan.map(|plan| place(store.locale(), plan));
+    let plan = plan.map(|plan| path_progress(store.locale(), plan));
     HeaderVm {
-        name: name(store),
-        kind: match (number, lesson.map(|lesson| lesson.kind)) {
+        title: title(store),
+        subtitle: match (number, lesson.map(|lesson| lesson.kind)) {
             (Some(_), _) if plan.is_some() => plan.unwrap_or_default(),
             (Some(number), Some(course::lesson::Kind::Lesson)) => {
                 store.fill("header.lesson", args![number])
@@ -35,20 +37,20 @@ pub fn header(store: &Store) -> HeaderVm {
         },
         modified: super::settings::modified(store),
         in_lesson: lesson.is_some(),
-        open: store.view.dialog,
+        open_dialog: store.view.dialog,
     }
 }
 
-/// How far a path was followed.
-fn place(locale: Locale, plan: &path::Plan) -> String {
+/// Returns the name of a learning path and the current step, such as `Raft in an hour 2/8`.
+fn path_progress(locale: Locale, plan: &path::Plan) -> String {
     let named = path::names().find(|name| *name == plan.path);
     let name = named.map(|name| locale.text(&format!("path.{name}")));
     let count = path::steps(&plan.path).map_or(0, |steps| steps.len());
     format!("{} {}/{count}", name.unwrap_or_default(), plan.at + 1)
 }
 
-/// The name of what is open: a lesson, a scenario, or the number of nodes.
-pub fn name(store: &Store) -> String {
+/// Returns the title of the open lesson or scenario, or the size of the default cluster.
+pub fn title(store: &Store) -> String {
     let locale = store.locale();
     let lesson = store.study.lesson.as_ref();
     if let Some(text) = lesson.and_then(|lesson| lesson.text(locale)) {
@@ -60,7 +62,7 @@ pub fn name(store: &Store) -> String {
     }
 }
 
-/// The name of a run by its source and its number of nodes.
+/// Returns the name of a run. The default scenario is named after its number of nodes.
 pub fn run_name(locale: Locale, source: &Source, nodes: usize) -> String {
     match source {
         Source::BuiltIn(id) if id == OPENING => {

@@ -1,24 +1,28 @@
-//! The marks of the picture: the few that are visible now, for the line under the logs, and all of them, for the panel.
+//! The legend. The line under the logs explains the symbols that are currently visible, and the
+//! legend panel explains all of them.
 
-use super::logs::{Durability, FlightsVm, LaneVm, Look, RailKind};
+use super::labels;
+use super::logs::{Durability, LaneVm, MessageLayerVm, MessageStyle, PrefixKind};
 use super::moment::Moment;
-use super::words;
+use crate::store::prefs::Depth;
 use std::rc::Rc;
 
+/// A symbol of the diagrams that the legend explains.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Sign {
-    /// An entry without a command.
-    Empty,
+pub enum LegendSymbol {
+    /// A no-op entry.
+    NoOp,
     Entry,
-    /// Fsynced.
+    /// An entry that is fsynced.
     Stored,
-    /// Written, not fsynced.
+    /// An entry that is written but not fsynced.
     Written,
+    /// An entry that is only in memory.
     Unstable,
     /// The line under committed entries.
     Committed,
-    /// The line under committed entries of which the node does not know that yet.
-    Unknown,
+    /// The line under entries that are committed, although this node has not learned that yet.
+    CommittedElsewhere,
     /// The line under applied entries.
     Applied,
     Snapshot,
@@ -30,132 +34,256 @@ pub enum Sign {
     Paused,
     /// A log that rejected an append.
     Rejected,
-    /// Removed entries.
-    Ghost,
-    /// Changed in this step.
-    Lit,
+    /// An entry that was removed in this step.
+    RemovedEntry,
+    /// The highlight on anything that changed in this step.
+    Changed,
     Leader,
     Candidate,
     Follower,
     Down,
-    /// A message with an entry.
-    App,
-    Reply,
-    Reject,
+    /// A message that carries an entry.
+    Append,
+    Response,
+    RejectResponse,
     Vote,
     Heartbeat,
     Lost,
-    /// The disks that a leader knows to have an entry.
-    Disks,
-    /// Messages that wait for the disk.
+    /// The dots that count the nodes known to have persisted an entry.
+    QuorumDots,
+    /// Messages that are waiting for a disk write.
     Outbox,
 }
 
-/// Every mark with the key of its text, and whether it needs etcd's level of detail.
-const SIGNS: [(Sign, &str, bool); 27] = [
-    (Sign::Entry, "picture.legend.entry", false),
-    (Sign::Empty, "picture.legend.empty", false),
-    (Sign::Stored, "picture.legend.stored", false),
-    (Sign::Written, "picture.legend.written", false),
-    (Sign::Unstable, "picture.legend.unstable", false),
-    (Sign::Committed, "picture.legend.committed", false),
-    (Sign::Unknown, "picture.legend.unknown", false),
-    (Sign::Applied, "picture.legend.applied", false),
-    (Sign::Lit, "picture.legend.lit", false),
-    (Sign::Match, "picture.legend.match", true),
-    (Sign::Next, "picture.legend.next", true),
-    (Sign::Paused, "picture.legend.paused", true),
-    (Sign::Rejected, "picture.legend.next_back", false),
-    (Sign::Ghost, "picture.legend.ghost", false),
-    (Sign::Snapshot, "picture.legend.snapshot", true),
-    (Sign::Leader, "picture.legend.leader", false),
-    (Sign::Candidate, "picture.legend.candidate", false),
-    (Sign::Follower, "picture.legend.follower", false),
-    (Sign::Down, "picture.legend.down", false),
-    (Sign::App, "marks.app", false),
-    (Sign::Reply, "marks.reply", false),
-    (Sign::Reject, "picture.legend.rejected", false),
-    (Sign::Vote, "picture.legend.vote", false),
-    (Sign::Heartbeat, "picture.legend.heartbeat", false),
-    (Sign::Lost, "picture.legend.lost_message", false),
-    (Sign::Disks, "marks.disks", false),
-    (Sign::Outbox, "picture.legend.outbox", true),
+/// Every symbol, with the locale key of its text and the least detailed view that shows it.
+const SYMBOLS: [(LegendSymbol, &str, Depth); 27] = [
+    (LegendSymbol::Entry, "picture.legend.entry", Depth::Paper),
+    (LegendSymbol::NoOp, "picture.legend.empty", Depth::Paper),
+    (LegendSymbol::Stored, "picture.legend.stored", Depth::Paper),
+    (
+        LegendSymbol::Written,
+        "picture.legend.written",
+        Depth::Paper,
+    ),
+    (
+        LegendSymbol::Unstable,
+        "picture.legend.unstable",
+        Depth::Paper,
+    ),
+    (
+        LegendSymbol::Committed,
+        "picture.legend.committed",
+        Depth::Paper,
+    ),
+    (
+        LegendSymbol::CommittedElsewhere,
+        "picture.legend.unknown",
+        Depth::Paper,
+    ),
+    (
+        LegendSymbol::Applied,
+        "picture.legend.applied",
+        Depth::Paper,
+    ),
+    (LegendSymbol::Changed, "picture.legend.lit", Depth::Paper),
+    (LegendSymbol::Match, "picture.legend.match", Depth::Etcd),
+    (LegendSymbol::Next, "picture.legend.next", Depth::Etcd),
+    (LegendSymbol::Paused, "picture.legend.paused", Depth::Etcd),
+    (
+        LegendSymbol::Rejected,
+        "picture.legend.next_back",
+        Depth::Paper,
+    ),
+    (
+        LegendSymbol::RemovedEntry,
+        "picture.legend.ghost",
+        Depth::Paper,
+    ),
+    (
+        LegendSymbol::Snapshot,
+        "picture.legend.snapshot",
+        Depth::Etcd,
+    ),
+    (LegendSymbol::Leader, "picture.legend.leader", Depth::Paper),
+    (
+        LegendSymbol::Candidate,
+        "picture.legend.candidate",
+        Depth::Paper,
+    ),
+    (
+        LegendSymbol::Follower,
+        "picture.legend.follower",
+        Depth::Paper,
+    ),
+    (LegendSymbol::Down, "picture.legend.down", Depth::Paper),
+    (LegendSymbol::Append, "marks.app", Depth::Paper),
+    (LegendSymbol::Response, "marks.reply", Depth::Paper),
+    (
+        LegendSymbol::RejectResponse,
+        "picture.legend.rejected",
+        Depth::Paper,
+    ),
+    (LegendSymbol::Vote, "picture.legend.vote", Depth::Paper),
+    (
+        LegendSymbol::Heartbeat,
+        "picture.legend.heartbeat",
+        Depth::Paper,
+    ),
+    (
+        LegendSymbol::Lost,
+        "picture.legend.lost_message",
+        Depth::Paper,
+    ),
+    (LegendSymbol::QuorumDots, "marks.disks", Depth::Paper),
+    (LegendSymbol::Outbox, "picture.legend.outbox", Depth::Etcd),
 ];
 
-pub type Marks = Vec<(Sign, String)>;
+/// Symbols with their explanations.
+pub type LegendItems = Vec<(LegendSymbol, String)>;
 
-/// All marks at the moment's level of detail.
-pub fn all(moment: &Moment) -> Marks {
-    let visible = SIGNS
+/// Returns every symbol that the current view can show.
+pub fn all(context: &Moment) -> LegendItems {
+    let visible = SYMBOLS
         .iter()
-        .filter(|(_, _, needs_etcd)| !needs_etcd || moment.is_deep());
+        .filter(|(_, _, depth)| *depth == Depth::Paper || context.is_etcd_view());
     visible
-        .map(|(sign, key, _)| {
-            let text = moment.locale.text(key);
-            (*sign, words::with_messages(moment.depth, &text))
+        .map(|(symbol, key, _)| {
+            let text = context.locale.text(key);
+            (*symbol, labels::with_messages(context.depth, &text))
         })
         .collect()
 }
 
-/// The width of a mark in the line under the logs, and of what stands beside them.
-const MARK: i32 = 112;
-const BESIDE: i32 = 260;
+/// The width of one item in the legend line, in pixels.
+const ITEM_WIDTH: i32 = 112;
+/// The width of the controls that share the line with the legend.
+const CONTROLS_WIDTH: i32 = 260;
+/// The legend line has room for at least this many items.
+const MIN_ITEMS: i32 = 3;
+/// The legend line shows at most this many items.
+const MAX_ITEMS: i32 = 7;
 
-/// The most important marks that are in the picture, in the order in which an entry gets them.
-pub fn present(moment: &Moment, lanes: &[Rc<LaneVm>], flights: &FlightsVm, width: i32) -> Marks {
+/// Returns the most important visible symbols that fit in `width` pixels, in the order of an
+/// entry's life cycle.
+pub fn visible(
+    context: &Moment,
+    lanes: &[Rc<LaneVm>],
+    messages: &MessageLayerVm,
+    width: i32,
+) -> LegendItems {
     use Durability::{Stored, Unstable, Written};
-    use RailKind::{Applied, Committed, Unknown};
-    let max_marks = ((width - BESIDE) / MARK).clamp(3, 7) as usize;
+    use PrefixKind::{Applied, Committed, CommittedElsewhere};
+    let max_items = ((width - CONTROLS_WIDTH) / ITEM_WIDTH).clamp(MIN_ITEMS, MAX_ITEMS) as usize;
     let any = |test: fn(&LaneVm) -> bool| lanes.iter().any(|lane| test(lane));
-    let has = |durability| {
+    let has_entry = |durability| {
         let mut cells = lanes.iter().flat_map(|lane| &lane.cells);
         cells.any(|cell| cell.durability == durability)
     };
-    let rail = |kind| {
-        let mut rails = lanes.iter().flat_map(|lane| &lane.rails);
-        rails.any(|rail| rail.kind == kind)
+    let has_prefix_bar = |kind| {
+        let mut bars = lanes.iter().flat_map(|lane| &lane.prefix_bars);
+        bars.any(|bar| bar.kind == kind)
     };
     let has_unlabelled_carets = |lane: &LaneVm| {
-        lane.belief
+        lane.carets
             .as_ref()
-            .is_some_and(|belief| belief.labels.is_empty())
+            .is_some_and(|carets| carets.labels.is_empty())
     };
-    let flies = |look| {
-        let mut list = flights.list.iter();
-        list.any(|flight| flight.look == look && !flight.tags.is_empty())
+    let is_in_flight = |style| {
+        let mut markers = messages.markers.iter();
+        markers.any(|marker| marker.style == style && !marker.tags.is_empty())
     };
     let has_dots = |lane: &LaneVm| !lane.dots.is_empty();
     let has_rejection = |lane: &LaneVm| lane.rejection.is_some();
-    let has_lost_entries = |lane: &LaneVm| lane.ghosts.as_ref().is_some_and(|gone| !gone.replaced);
+    let has_lost_entries = |lane: &LaneVm| {
+        lane.removed
+            .as_ref()
+            .is_some_and(|removed| !removed.replaced)
+    };
     let has_empty_entry = |lane: &LaneVm| lane.cells.iter().any(|cell| cell.text == "∅");
-    // In the order of the line, with their importance.
-    let marks = [
-        (Sign::Unstable, 8, "marks.unstable", has(Unstable)),
-        (Sign::Written, 8, "marks.written", has(Written)),
-        (Sign::Stored, 1, "marks.stored", has(Stored)),
-        (Sign::App, 8, "marks.app", flies(Look::Copy)),
-        (Sign::Reply, 7, "marks.reply", flies(Look::Answer)),
-        (Sign::Disks, 7, "marks.disks", any(has_dots)),
-        (Sign::Committed, 6, "marks.committed", rail(Committed)),
-        (Sign::Unknown, 7, "marks.unknown", rail(Unknown)),
-        (Sign::Applied, 5, "marks.applied", rail(Applied)),
-        (Sign::Match, 3, "marks.match", any(has_unlabelled_carets)),
-        (Sign::Next, 4, "marks.next", any(has_unlabelled_carets)),
-        (Sign::Ghost, 7, "marks.lost", any(has_lost_entries)),
-        (Sign::Rejected, 9, "marks.refused", any(has_rejection)),
-        (Sign::Empty, 0, "marks.empty", any(has_empty_entry)),
+    // Each candidate has a symbol, a weight, a locale key, and whether it is visible. Higher
+    // weights win if not all fit.
+    let candidates = [
+        (
+            LegendSymbol::Unstable,
+            8,
+            "marks.unstable",
+            has_entry(Unstable),
+        ),
+        (
+            LegendSymbol::Written,
+            8,
+            "marks.written",
+            has_entry(Written),
+        ),
+        (LegendSymbol::Stored, 1, "marks.stored", has_entry(Stored)),
+        (
+            LegendSymbol::Append,
+            8,
+            "marks.app",
+            is_in_flight(MessageStyle::Request),
+        ),
+        (
+            LegendSymbol::Response,
+            7,
+            "marks.reply",
+            is_in_flight(MessageStyle::Response),
+        ),
+        (LegendSymbol::QuorumDots, 7, "marks.disks", any(has_dots)),
+        (
+            LegendSymbol::Committed,
+            6,
+            "marks.committed",
+            has_prefix_bar(Committed),
+        ),
+        (
+            LegendSymbol::CommittedElsewhere,
+            7,
+            "marks.unknown",
+            has_prefix_bar(CommittedElsewhere),
+        ),
+        (
+            LegendSymbol::Applied,
+            5,
+            "marks.applied",
+            has_prefix_bar(Applied),
+        ),
+        (
+            LegendSymbol::Match,
+            3,
+            "marks.match",
+            any(has_unlabelled_carets),
+        ),
+        (
+            LegendSymbol::Next,
+            4,
+            "marks.next",
+            any(has_unlabelled_carets),
+        ),
+        (
+            LegendSymbol::RemovedEntry,
+            7,
+            "marks.lost",
+            any(has_lost_entries),
+        ),
+        (
+            LegendSymbol::Rejected,
+            9,
+            "marks.refused",
+            any(has_rejection),
+        ),
+        (LegendSymbol::NoOp, 0, "marks.empty", any(has_empty_entry)),
     ];
-    let mut weights: Vec<i32> = marks
+    let mut weights: Vec<i32> = candidates
         .iter()
         .filter_map(|(_, weight, _, is_present)| is_present.then_some(*weight))
         .collect();
     weights.sort_unstable_by(|a, b| b.cmp(a));
-    let min_weight = weights.get(max_marks - 1).copied().unwrap_or(0);
-    let shown = marks
+    let min_weight = weights.get(max_items - 1).copied().unwrap_or(0);
+    let shown = candidates
         .into_iter()
         .filter(|(_, weight, _, is_present)| *is_present && *weight >= min_weight);
     shown
-        .map(|(sign, _, key, _)| (sign, moment.text(key)))
-        .take(max_marks)
+        .map(|(symbol, _, key, _)| (symbol, context.text(key)))
+        .take(max_items)
         .collect()
 }

@@ -1,5 +1,5 @@
 //! The current card of a lesson, and the result of an exam.
-use super::words;
+use super::labels;
 use crate::i18n::{Locale, args};
 use crate::store::lesson::Lesson;
 use crate::store::setup::is_builtin;
@@ -9,85 +9,98 @@ pub use course::lesson::{Block, Inline};
 use course::lesson::{Card, Text};
 use script::{AnswerKind, Ask, Datum};
 
+/// The current card of a lesson or challenge.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CardVm {
+    /// The title of the lesson.
     pub lesson: String,
-    /// The card's number, from 1, and the number of cards.
-    pub ticks: (usize, usize),
-    /// `5 of 12 · 7 min left`.
-    pub step: String,
+    /// The number of this card, counted from 1.
+    pub number: usize,
+    /// The number of cards in the lesson.
+    pub card_count: usize,
+    /// For example `5 of 12 · 7 min left`.
+    pub progress_text: String,
     pub title: String,
     pub body: Vec<Block>,
     pub question: Option<QuestionVm>,
-    /// The task.
+    /// The task to solve, if the card has one.
     pub goal: Option<GoalVm>,
     /// Whether the answer or the worked solution can be shown.
-    pub can_show: bool,
-    pub back: bool,
-    /// The label of the next card or lesson; `None` while a question is open.
+    pub can_show_solution: bool,
+    pub can_go_back: bool,
+    /// The label of the button to the next card or lesson. `None` while a question is unanswered,
+    /// and at the end of a presentation.
     pub next: Option<String>,
-    /// Whether the picture is moving to the next card.
+    /// Whether the diagram is still playing towards the next card.
     pub is_turning: bool,
-    /// The log that the card is about, counted from 0.
+    /// The lane that the card is about, counted from 0.
     pub lane: Option<u32>,
-    /// On the last card: the sections of the paper and the functions.
+    /// On the last card, the sections of the paper and the functions that the lesson covers.
     pub sources: Option<String>,
-    /// On the last card: what the lesson leaves out.
+    /// On the last card, the topics that the lesson omits.
     pub left_out: Vec<Block>,
-    /// On the last card of an exam: the questions with a wrong answer, each with the link to the card that teaches it.
+    /// On the last card of an exam, the result.
     pub exam: Option<ExamVm>,
 }
 
+/// The result of an exam.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ExamVm {
-    /// `10 of 12 right`.
+    /// The score, such as `10 of 12 right`.
     pub count: String,
-    /// The title of the question, and the link.
+    /// The title of each wrongly answered question, with a link to the card that teaches it.
     pub wrong: Vec<(String, Inline)>,
 }
 
+/// The question on a card.
 #[derive(Clone, Debug, PartialEq)]
 pub struct QuestionVm {
     /// Answers to click; empty if the answer is typed.
     pub options: Vec<OptionVm>,
-    /// What to type: `an index`.
-    pub typed: Option<String>,
+    /// The prompt of the input field, such as `an index`; `None` if the answer is chosen.
+    pub input_prompt: Option<String>,
+    /// The learner's answer, or empty.
     pub given: String,
-    /// Whether it was right, with the explanation.
-    pub verdict: Option<(bool, Vec<Block>)>,
-    /// The label of the given answer.
-    pub own_label: String,
-    /// `Answer: 2`, for an answered question without options.
+    /// The explanation of the learner's answer; `None` until the question is answered.
+    pub explanation: Option<Vec<Block>>,
+    /// The label that identifies the learner's answer.
+    pub given_label: String,
+    /// The correct answer, such as `Answer: 2`, once a question without options is answered.
     pub answer: Option<String>,
 }
 
+/// One option of a multiple-choice question.
 #[derive(Clone, Debug, PartialEq)]
 pub struct OptionVm {
     pub label: String,
-    /// Whether it was given.
+    /// Whether the learner chose this option.
     pub selected: bool,
+    /// Whether this option is correct.
     pub right: bool,
-    pub given: String,
+    /// The answer that choosing this option submits.
+    pub value: String,
 }
 
+/// The task on a card and the learner's progress on it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct GoalVm {
-    /// In a challenge: the inputs so far or in the end, and the par.
+    /// In a challenge, the number of inputs used and the par.
     pub count: Option<String>,
-    /// In a challenge: the forbidden command that was used.
+    /// In a challenge, a warning that a forbidden command was used.
     pub forbidden: Option<String>,
-    /// After a challenge: the fragment of the result's address.
+    /// After a challenge, the URL fragment of the result.
     pub link: Option<String>,
-    /// What is missing, or that time is paused.
+    /// A prompt to act, or the conditions of the goal that are not met yet.
     pub state: Option<String>,
-    /// The closing text with its heading; `None` until the goal is reached.
+    /// The heading and the closing text; `None` until the goal is reached.
     pub done: Option<(String, Vec<Block>)>,
     /// The hints shown so far.
     pub hints: Vec<Vec<Block>>,
-    /// The label of the button for another hint; `None`: no more hints.
+    /// The label of the button for the next hint; `None` if there are no more hints.
     pub more: Option<String>,
 }
 
+/// Builds the current card. Returns `None` if no lesson is open.
 pub fn card(store: &Store) -> Option<CardVm> {
     let lesson = store.study.lesson.as_ref()?;
     let locale = store.view.prefs.locale;
@@ -96,22 +109,23 @@ pub fn card(store: &Store) -> Option<CardVm> {
     let (at, count) = (lesson.at + 1, lesson.count());
     let is_last = at == count;
     let is_open = lesson.is_open();
-    // An audience sees no library.
-    let is_end = store.view.presentation.presenting
+    // A presentation does not end with a button to the library.
+    let is_last_slide = store.view.presentation.presenting
         && lesson.is_last()
         && store.step_after().is_none()
         && lesson.after().is_none();
     Some(CardVm {
         lesson: text.title.clone(),
-        ticks: (at, count),
-        step: step(store, lesson, (at, count)),
-        title: title(store, lesson, card),
-        can_show: is_open || lesson.is_goal() && lesson.reached.is_none(),
+        number: at,
+        card_count: count,
+        progress_text: progress_text(store, lesson, (at, count)),
+        title: card_title(store, lesson, card),
+        can_show_solution: is_open || lesson.is_goal() && lesson.reached.is_none(),
         body: card.body.clone(),
         question: lesson.ask().map(|ask| question(store, lesson, ask, card)),
-        lane: lane(store, lesson),
+        lane: focused_lane(store, lesson),
         goal: lesson.is_goal().then(|| GoalVm {
-            state: state(store, lesson),
+            state: goal_status(store, lesson),
             done: lesson.reached.as_ref().map(|_| {
                 let key = if lesson.solution_shown {
                     "lesson.shown"
@@ -120,7 +134,7 @@ pub fn card(store: &Store) -> Option<CardVm> {
                 };
                 (locale.text(key).into_owned(), card.done.clone())
             }),
-            count: action_count(store, lesson),
+            count: input_count_text(store, lesson),
             forbidden: lesson
                 .forbidden
                 .as_ref()
@@ -139,16 +153,16 @@ pub fn card(store: &Store) -> Option<CardVm> {
                 locale.text(key).into_owned()
             }),
         }),
-        back: lesson.at > 0,
-        next: (!is_open && !is_end).then(|| next(store, lesson)),
+        can_go_back: lesson.at > 0,
+        next: (!is_open && !is_last_slide).then(|| next_label(store, lesson)),
         is_turning: lesson.next_card.is_some(),
         left_out: card.left_out.clone(),
-        exam: is_last.then(|| exam(locale, lesson, text)).flatten(),
+        exam: is_last.then(|| exam_result(locale, lesson, text)).flatten(),
         sources: (is_last && !lesson.is_part).then(|| {
             locale.fill(
                 "lesson.sources",
                 args![
-                    paper = sections(locale, &text.meta.paper),
+                    paper = format_citations(locale, &text.meta.paper),
                     functions = text.meta.functions
                 ],
             )
@@ -156,23 +170,28 @@ pub fn card(store: &Store) -> Option<CardVm> {
     })
 }
 
-/// What a screen reader says without being asked: how an answer or an input turned out. A card that comes has the focus, and the way there is
-/// silent.
+/// Returns the text that a screen reader announces: the result of an answer or an input.
+///
+/// The text is empty during and just after a card change, because the new card takes the focus and
+/// is read anyway.
 pub fn news(store: &Store, card: &CardVm, headline: String) -> String {
-    let verdict = card.question.as_ref().and_then(|it| it.verdict.as_ref());
+    let explanation = card
+        .question
+        .as_ref()
+        .and_then(|question| question.explanation.as_ref());
     let place = store.study.lesson.as_ref().map(Lesson::place);
-    let has_just_come = place.is_some_and(|at| at.position == store.run.timeline.position());
-    match (&card.goal, verdict) {
+    let is_at_card_start = place.is_some_and(|at| at.position == store.run.timeline.position());
+    match (&card.goal, explanation) {
         _ if card.is_turning => String::new(),
-        (_, Some((_, explanation))) => format!("{}. {}", card.title, spoken(explanation)),
+        (_, Some(explanation)) => format!("{}. {}", card.title, plain_text(explanation)),
         (
             Some(GoalVm {
                 done: Some((title, text)),
                 ..
             }),
             _,
-        ) => format!("{title} {}", spoken(text)),
-        (Some(goal), _) if !has_just_come => {
+        ) => format!("{title} {}", plain_text(text)),
+        (Some(goal), _) if !is_at_card_start => {
             let more = goal.forbidden.as_ref().or(goal.state.as_ref());
             format!("{headline} {}", more.map_or("", String::as_str))
         }
@@ -180,12 +199,13 @@ pub fn news(store: &Store, card: &CardVm, headline: String) -> String {
     }
 }
 
-fn spoken(blocks: &[Block]) -> String {
+fn plain_text(blocks: &[Block]) -> String {
     blocks.iter().map(Block::text).collect::<Vec<_>>().join(" ")
 }
 
-/// `Raft paper § 5.3, Figure 2; dissertation § 6.3`, for `5.3, Figure 2, diss. 6.3`.
-fn sections(locale: Locale, sources: &str) -> String {
+/// Expands a citation such as `5.3, Figure 2, diss. 6.3` to `Raft paper § 5.3, Figure 2;
+/// dissertation § 6.3`.
+fn format_citations(locale: Locale, sources: &str) -> String {
     let (paper, dissertation) = sources.split_once("diss. ").unwrap_or((sources, ""));
     let parts = [
         ("lesson.paper", paper.trim_end_matches(", ")),
@@ -201,23 +221,24 @@ fn sections(locale: Locale, sources: &str) -> String {
     parts.join(&locale.text("lesson.and"))
 }
 
-/// An exam is a lesson whose explanations link to the cards that teach the answers.
-fn exam(locale: Locale, lesson: &Lesson, text: &Text) -> Option<ExamVm> {
-    let asked = lesson.places.iter().filter_map(|place| {
+/// Returns the result of an exam, or `None` for any other lesson. An exam is a lesson whose
+/// explanations link to the cards that teach the answers.
+fn exam_result(locale: Locale, lesson: &Lesson, text: &Text) -> Option<ExamVm> {
+    let questions = lesson.places.iter().filter_map(|place| {
         let card = text.card(&place.name)?;
-        let taught = card
+        let link = card
             .answers
             .iter()
             .find_map(|answer| answer.text.iter().find_map(Block::link))?;
-        Some((place, card, taught))
+        Some((place, card, link))
     });
-    let asked: Vec<_> = asked.collect();
+    let questions: Vec<_> = questions.collect();
     let is_wrong = |name: &str| !lesson.answered_right(name);
-    let wrong = asked.iter().filter(|(place, ..)| is_wrong(&place.name));
+    let wrong = questions.iter().filter(|(place, ..)| is_wrong(&place.name));
     let wrong: Vec<_> = wrong
-        .map(|(_, card, taught)| (card.title.clone(), (*taught).clone()))
+        .map(|(_, card, link)| (card.title.clone(), (*link).clone()))
         .collect();
-    let (right, all) = (asked.len() - wrong.len(), asked.len());
+    let (right, all) = (questions.len() - wrong.len(), questions.len());
     (all > 0).then(|| ExamVm {
         count: match wrong.is_empty() {
             true => locale.fill("lesson.exam_all", args![all]),
@@ -227,8 +248,8 @@ fn exam(locale: Locale, lesson: &Lesson, text: &Text) -> Option<ExamVm> {
     })
 }
 
-/// The label of the next card, or of the next lesson.
-fn next(store: &Store, lesson: &Lesson) -> String {
+/// Returns the label of the button that leads to the next card, the next lesson or the library.
+fn next_label(store: &Store, lesson: &Lesson) -> String {
     let locale = store.view.prefs.locale;
     let title = |what: &str| {
         let file = what
@@ -253,16 +274,17 @@ fn next(store: &Store, lesson: &Lesson) -> String {
     }
 }
 
-/// Before the goal is reached: that it is the learner's turn, then what is missing. Both mention if time is paused.
-fn state(store: &Store, lesson: &Lesson) -> Option<String> {
+/// Returns the status of an unreached goal: first a prompt to act, then the unmet conditions. The
+/// text also mentions that playback is paused, if it is.
+fn goal_status(store: &Store, lesson: &Lesson) -> Option<String> {
     let locale = store.view.prefs.locale;
     let timeline = &store.run.timeline;
     let is_paused = !store.playback.playing;
-    // Nothing is missing while the solution plays.
+    // No status is shown once the goal is reached or while the solution is playing.
     if lesson.reached.is_some() || lesson.solution_shown && !is_paused {
         return None;
     }
-    // An audience sees no button for it.
+    // A presentation has no play button, so name the key instead.
     let play = match store.view.presentation.presenting {
         true => "Space",
         false => "▶",
@@ -277,8 +299,8 @@ fn state(store: &Store, lesson: &Lesson) -> Option<String> {
     })
 }
 
-/// The progress in the lesson, and the remaining time.
-fn step(store: &Store, lesson: &Lesson, (at, count): (usize, usize)) -> String {
+/// Returns the number of the card and the estimated time left in the lesson.
+fn progress_text(store: &Store, lesson: &Lesson, (at, count): (usize, usize)) -> String {
     let locale = store.view.prefs.locale;
     let minutes = catalogue::minutes(&lesson.id).unwrap_or(0) as usize;
     match minutes * (count - at) / count {
@@ -287,14 +309,14 @@ fn step(store: &Store, lesson: &Lesson, (at, count): (usize, usize)) -> String {
     }
 }
 
-/// The title of the card; once its question is answered, whether that was right.
-fn title(store: &Store, lesson: &Lesson, card: &Card) -> String {
+/// Returns the title of the card or, once its question is answered, whether the answer is correct.
+fn card_title(store: &Store, lesson: &Lesson, card: &Card) -> String {
     let locale = store.view.prefs.locale;
     let Some((ask, given)) = lesson.ask().zip(lesson.given()) else {
         return card.title.clone();
     };
     let given_node = given.parse().ok().filter(|_| ask.kind == AnswerKind::Node);
-    let given_shown = given_node.map_or_else(|| given.to_owned(), words::node);
+    let given_shown = given_node.map_or_else(|| given.to_owned(), labels::node);
     match (ask.is_right(given), &ask.kind, &ask.right) {
         (true, ..) if lesson.was_shown() => card.title.clone(),
         (true, ..) => locale.text("lesson.right").into_owned(),
@@ -306,8 +328,8 @@ fn title(store: &Store, lesson: &Lesson, card: &Card) -> String {
     }
 }
 
-/// The inputs used in a challenge.
-fn action_count(store: &Store, lesson: &Lesson) -> Option<String> {
+/// Returns how many inputs the learner has used in a challenge; `None` in a lesson.
+fn input_count_text(store: &Store, lesson: &Lesson) -> Option<String> {
     let locale = store.view.prefs.locale;
     let par = lesson.par;
     match (&lesson.reached, lesson.kind) {
@@ -320,8 +342,9 @@ fn action_count(store: &Store, lesson: &Lesson) -> Option<String> {
     }
 }
 
-/// The position of the node that the card is about: the highlighted follower, or else the node.
-fn lane(store: &Store, lesson: &Lesson) -> Option<u32> {
+/// Returns the lane that the card is about: that of its follower if it names one, or else that of
+/// its node.
+fn focused_lane(store: &Store, lesson: &Lesson) -> Option<u32> {
     let look = lesson.place().look?;
     let id = look.follower.unwrap_or(look.node);
     let nodes = store.run.timeline.lab().nodes();
@@ -336,7 +359,7 @@ fn question(store: &Store, lesson: &Lesson, ask: &Ask, card: &Card) -> QuestionV
         label,
         selected: given == answer,
         right: ask.is_right(&answer),
-        given: answer,
+        value: answer,
     };
     let options: Vec<OptionVm> = match &ask.kind {
         AnswerKind::Choice(options) => {
@@ -354,31 +377,31 @@ fn question(store: &Store, lesson: &Lesson, ask: &Ask, card: &Card) -> QuestionV
         AnswerKind::Node => {
             let nodes = store.run.timeline.lab().nodes().into_iter();
             nodes
-                .map(|node| option(words::node(node.id), node.id.to_string()))
+                .map(|node| option(labels::node(node.id), node.id.to_string()))
                 .collect()
         }
         AnswerKind::Number | AnswerKind::Index => Vec::new(),
     };
-    let verdict = lesson.given().map(|given| {
-        let explanation = card.answer(given).map(|answer| answer.text.clone());
-        (ask.is_right(given), explanation.unwrap_or_default())
+    let explanation = lesson.given().map(|given| {
+        let text = card.answer(given).map(|answer| answer.text.clone());
+        text.unwrap_or_default()
     });
-    let answer = right_answer(lesson, card).filter(|_| options.is_empty() && verdict.is_some());
+    let answer = right_answer(lesson, card).filter(|_| options.is_empty() && explanation.is_some());
     QuestionVm {
         answer: answer.map(|answer| locale.fill("present.answer", args![answer])),
-        typed: match ask.kind {
+        input_prompt: match ask.kind {
             AnswerKind::Number => Some(locale.text("lesson.number").into_owned()),
             AnswerKind::Index => Some(locale.text("lesson.index").into_owned()),
             _ => None,
         },
         options,
         given: given.to_owned(),
-        own_label: locale.text("lesson.you").into_owned(),
-        verdict,
+        given_label: locale.text("lesson.you").into_owned(),
+        explanation,
     }
 }
 
-/// The right answer to the question of a card, in the words of the card.
+/// Returns the correct answer to a card's question, as the card words it.
 pub(super) fn right_answer(lesson: &Lesson, card: &Card) -> Option<String> {
     let own = card.answer(&lesson.right_answer()?);
     let label = own.and_then(|answer| answer.label.clone());
@@ -387,7 +410,7 @@ pub(super) fn right_answer(lesson: &Lesson, card: &Card) -> Option<String> {
 
 fn datum_text(right: &Datum) -> String {
     match right {
-        Datum::Node(id) => words::node(*id),
+        Datum::Node(id) => labels::node(*id),
         other => other.to_string(),
     }
 }

@@ -1,5 +1,5 @@
 //! The library: lessons, challenges, scenarios by topic, and saved runs.
-pub mod thumb;
+pub mod thumbnail;
 
 use crate::i18n::{Locale, args};
 use crate::store::catalogue::{CHALLENGES, CatalogueEntry, LESSONS};
@@ -9,6 +9,7 @@ use crate::store::setup::{Source, is_builtin};
 use crate::store::{Store, path};
 use crate::view_model::header;
 
+/// The locale key of each topic, with the ids of its scenarios.
 const TOPICS: [(&str, &[&str]); 9] = [
     (
         "library.elections",
@@ -77,89 +78,103 @@ const TOPICS: [(&str, &[&str]); 9] = [
     ),
 ];
 
+/// A lesson, challenge or scenario in a list.
 #[derive(Clone, Debug, PartialEq)]
-pub struct ChoiceVm {
-    /// Its folder, or the id of a scenario.
+pub struct ItemVm {
+    /// The directory name of a lesson or challenge, or the id of a scenario.
     pub id: String,
-    /// `One leader, one log`.
     pub title: String,
-    /// The duration, or the progress.
+    /// The duration, the learner's progress, or what to watch for.
     pub note: String,
+    /// Whether a lesson is finished, or whether a scenario is currently open.
     pub done: bool,
 }
 
+/// A learning path, which is a sequence of lessons.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PathVm {
     pub name: &'static str,
     pub title: String,
-    /// For whom it is, and how long it takes.
-    pub about: String,
-    /// A thumbnail of some logs.
-    pub picture: Vec<thumb::RowVm>,
-    pub steps: Vec<ChoiceVm>,
+    /// The audience and the duration.
+    pub description: String,
+    pub thumbnail: Vec<thumbnail::RowVm>,
+    pub steps: Vec<ItemVm>,
 }
 
-/// The logs that stand above each path.
-const PICTURES: [&str; 3] = ["*12455 o1245 o1245", "o11 *122 x11", "*1122b o1122 o11"];
+/// The thumbnail above each path, in the format that [`thumbnail::parse`] reads.
+const PATH_THUMBNAILS: [&str; 3] = ["*12455 o1245 o1245", "o11 *122 x11", "*1122b o1122 o11"];
 
+/// A saved run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RunVm {
-    /// Its key in the storage.
+    /// The run's key in browser storage.
     pub name: String,
-    /// Its scenario: `Three nodes`.
+    /// The name of the run's scenario, such as `Three nodes`.
     pub title: String,
-    /// Its age.
+    /// How long ago the run was saved.
     pub note: String,
-    /// A thumbnail of its logs.
-    pub picture: Vec<thumb::RowVm>,
+    pub thumbnail: Vec<thumbnail::RowVm>,
 }
 
+/// A group of related scenarios.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TopicVm {
     pub title: String,
-    pub scenarios: Vec<ChoiceVm>,
+    pub scenarios: Vec<ItemVm>,
 }
 
+/// The content of the library.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LibraryVm {
     /// The progress in the course, and the next lesson.
     pub headline: String,
     /// What to watch for in the next lesson.
     pub watch: String,
-    /// The path that goes on, and the label of its button.
-    pub start: (&'static str, String),
+    /// The name of the path that the main button starts or continues.
+    pub start_path: &'static str,
+    /// The label of the main button.
+    pub start_label: String,
     pub paths: Vec<PathVm>,
     /// The lessons that are on no path.
-    pub lessons: Vec<ChoiceVm>,
+    pub lessons: Vec<ItemVm>,
     pub runs: Vec<RunVm>,
-    pub challenges: Vec<ChoiceVm>,
+    pub challenges: Vec<ItemVm>,
     pub topics: Vec<TopicVm>,
     /// Whether there is progress that could be exported or deleted.
-    pub lesson_progress: bool,
+    pub has_saved_data: bool,
     pub delete_label: String,
 }
 
+/// Maximum number of saved runs that are listed.
 const MAX_RUNS: usize = 6;
+/// Minutes in an hour.
+const MINUTES_PER_HOUR: u64 = 60;
+/// Minutes in a day.
+const MINUTES_PER_DAY: u64 = 24 * MINUTES_PER_HOUR;
+/// Ages from this many minutes on are shown in days.
+const DAYS_FROM_MINUTES: u64 = 2 * MINUTES_PER_DAY;
 
-/// The path on which the learner goes on, and its next lesson: that of this visit, or else the first that was begun and is not finished.
-pub fn next(store: &Store) -> (&'static str, Option<&'static CatalogueEntry>) {
+/// Returns the path to continue and its next lesson. Among the unfinished paths it prefers the one
+/// being followed, then one that was started, then the first.
+pub fn next_lesson(store: &Store) -> (&'static str, Option<&'static CatalogueEntry>) {
     let progress = &store.study.lesson_progress;
-    let open = path::names().filter_map(|name| {
+    let unfinished = path::names().filter_map(|name| {
         let steps = path::steps(name).ok()?;
         let step = &steps[path::next_step(progress, name, &steps)?];
-        Some((name, LESSONS.iter().find(|one| one.0 == step.what)))
+        Some((name, LESSONS.iter().find(|entry| entry.0 == step.what)))
     });
-    let open: Vec<_> = open.collect();
+    let unfinished: Vec<_> = unfinished.collect();
     let plan = store.study.plan.as_ref();
-    let is_here = |name| plan.is_some_and(|plan| plan.path == name);
-    let is_begun = |name| progress.of(&path::record_name(name)).is_some();
-    let found = open.iter().find(|(name, _)| is_here(*name));
-    let found = found.or_else(|| open.iter().find(|(name, _)| is_begun(name)));
+    let is_current = |name| plan.is_some_and(|plan| plan.path == name);
+    let is_started = |name| progress.of(&path::record_name(name)).is_some();
+    let found = unfinished.iter().find(|(name, _)| is_current(*name));
+    let found = found.or_else(|| unfinished.iter().find(|(name, _)| is_started(name)));
     let first = || (path::names().next().unwrap_or(""), LESSONS.first());
-    found.or(open.first()).copied().unwrap_or_else(first)
+    found.or(unfinished.first()).copied().unwrap_or_else(first)
 }
 
-pub fn run(store: &Store, run: &SavedRun) -> RunVm {
+/// Builds the list item for a saved run.
+pub fn saved_run(store: &Store, run: &SavedRun) -> RunVm {
     let saved = SavedText::parse(&run.text);
     let value = |name| saved.as_ref().and_then(|saved| saved.value(name));
     let source = match value("source") {
@@ -168,28 +183,29 @@ pub fn run(store: &Store, run: &SavedRun) -> RunVm {
     };
     let nodes = value("nodes").and_then(|nodes| nodes.parse().ok());
     let age = run.minutes.map(|minutes| match minutes {
-        ..60 => ("library.minutes_ago", minutes),
-        60..2_880 => ("library.hours_ago", minutes / 60),
-        _ => ("library.days_ago", minutes / 1_440),
+        ..MINUTES_PER_HOUR => ("library.minutes_ago", minutes),
+        MINUTES_PER_HOUR..DAYS_FROM_MINUTES => ("library.hours_ago", minutes / MINUTES_PER_HOUR),
+        _ => ("library.days_ago", minutes / MINUTES_PER_DAY),
     });
     RunVm {
         name: run.name.clone(),
         title: header::run_name(store.locale(), &source, nodes.unwrap_or(0)),
         note: age.map_or_else(String::new, |(key, count)| store.fill(key, args![count])),
-        // The first release kept no picture.
-        picture: thumb::parse(value("picture").unwrap_or("o o o")),
+        // Runs saved by the first release have no thumbnail.
+        thumbnail: thumbnail::parse(value("picture").unwrap_or("o o o")),
     }
 }
 
+/// Builds the library.
 pub fn library(store: &Store) -> LibraryVm {
-    let done = |one: &&CatalogueEntry| is_done(store, one.0);
-    let (path, next) = next(store);
+    let done = |entry: &&CatalogueEntry| is_done(store, entry.0);
+    let (path, next) = next_lesson(store);
     let count = LESSONS.iter().filter(done).count();
-    let (title, watch) = next.map_or(("", ""), |one| title_and_watch(store.locale(), one));
-    let minutes = next.map_or(0, |one| one.1);
+    let (title, watch) = next.map_or(("", ""), |entry| title_and_watch(store.locale(), entry));
+    let minutes = next.map_or(0, |entry| entry.1);
     let topic = |(key, ids): &(&str, &[&str])| TopicVm {
         title: store.text(key),
-        scenarios: ids.iter().map(|id| scenario(store, id)).collect(),
+        scenarios: ids.iter().map(|id| scenario_item(store, id)).collect(),
     };
     let headline = match count {
         0 => store.fill("library.first", args![title]),
@@ -202,63 +218,62 @@ pub fn library(store: &Store) -> LibraryVm {
         false => "library.forget",
     };
     let paths: Vec<PathVm> = path::names()
-        .zip(PICTURES)
-        .map(|(name, picture)| self::path(store, name, picture))
+        .zip(PATH_THUMBNAILS)
+        .map(|(name, thumbnail)| self::path(store, name, thumbnail))
         .collect();
-    let is_on_path = |one: &CatalogueEntry| {
+    let is_on_path = |entry: &CatalogueEntry| {
         let mut steps = paths.iter().flat_map(|path| &path.steps);
-        steps.any(|step| step.id == one.0)
+        steps.any(|step| step.id == entry.0)
     };
-    let others = LESSONS.iter().filter(|one| !is_on_path(one));
+    let others = LESSONS.iter().filter(|entry| !is_on_path(entry));
     LibraryVm {
         headline,
         watch: watch.to_owned(),
-        start: (
-            path,
-            match store.study.lesson_progress.is_empty() {
-                true => store.fill("library.start", args![minutes]),
-                false => store.fill("library.continue", args![minutes]),
-            },
-        ),
-        lessons: others.map(|one| choice(store, one)).collect(),
+        start_path: path,
+        start_label: if store.study.lesson_progress.is_empty() {
+            store.fill("library.start", args![minutes])
+        } else {
+            store.fill("library.continue", args![minutes])
+        },
+        lessons: others.map(|entry| lesson_item(store, entry)).collect(),
         paths,
         runs: store
             .saved_runs
             .iter()
             .take(MAX_RUNS)
-            .map(|saved| run(store, saved))
+            .map(|saved| saved_run(store, saved))
             .collect(),
-        challenges: CHALLENGES.iter().map(|one| choice(store, one)).collect(),
+        challenges: CHALLENGES
+            .iter()
+            .map(|entry| lesson_item(store, entry))
+            .collect(),
         topics: TOPICS.iter().map(topic).collect(),
-        lesson_progress: !store.study.lesson_progress.is_empty() || !store.saved_runs.is_empty(),
+        has_saved_data: !store.study.lesson_progress.is_empty() || !store.saved_runs.is_empty(),
         delete_label: store.text(delete_key),
     }
 }
 
-fn path(store: &Store, name: &'static str, picture: &str) -> PathVm {
+fn path(store: &Store, name: &'static str, thumbnail: &str) -> PathVm {
     let steps = path::steps(name).unwrap_or_default();
     let record = store.study.lesson_progress.of(&path::record_name(name));
     let opened = record.map_or(0, |record| record.cards.0);
     let steps = steps.iter().enumerate().filter_map(|(at, step)| {
-        let choice = choice(store, LESSONS.iter().find(|one| one.0 == step.what)?);
-        let done = choice.done || !step.cards.is_empty() && at + 1 < opened;
-        let note = if done { String::new() } else { choice.note };
-        Some(ChoiceVm {
-            done,
-            note,
-            ..choice
-        })
+        let item = lesson_item(store, LESSONS.iter().find(|entry| entry.0 == step.what)?);
+        let done = item.done || !step.cards.is_empty() && at + 1 < opened;
+        let note = if done { String::new() } else { item.note };
+        Some(ItemVm { done, note, ..item })
     });
     PathVm {
         name,
         title: store.text(&format!("path.{name}")),
-        about: store.text(&format!("path.{name}_about")),
-        picture: thumb::parse(picture),
+        description: store.text(&format!("path.{name}_about")),
+        thumbnail: thumbnail::parse(thumbnail),
         steps: steps.collect(),
     }
 }
 
-/// The title of a lesson and what to watch for, in the language of the page or else the first available.
+/// Returns the title of a lesson and what to watch for, in `locale` or else in the first available
+/// language.
 fn title_and_watch(locale: Locale, (_, _, texts): &CatalogueEntry) -> (&'static str, &'static str) {
     let own = texts.iter().find(|(tag, ..)| *tag == locale.tag());
     own.or(texts.first())
@@ -270,9 +285,9 @@ fn is_done(store: &Store, id: &str) -> bool {
     record.is_some_and(Record::is_finished)
 }
 
-fn choice(store: &Store, one: &CatalogueEntry) -> ChoiceVm {
-    let (id, minutes, _) = one;
-    let (title, watch) = title_and_watch(store.locale(), one);
+fn lesson_item(store: &Store, entry: &CatalogueEntry) -> ItemVm {
+    let (id, minutes, _) = entry;
+    let (title, watch) = title_and_watch(store.locale(), entry);
     let record = store.study.lesson_progress.of(id);
     let done = is_done(store, id);
     let is_challenge =
@@ -283,7 +298,7 @@ fn choice(store: &Store, one: &CatalogueEntry) -> ChoiceVm {
         Some((_, (at @ 1.., all))) => store.fill("lesson.step", args![at, all]),
         _ => store.fill("lesson.minutes", args![minutes]),
     };
-    ChoiceVm {
+    ItemVm {
         id: (*id).to_owned(),
         title: title.to_owned(),
         note,
@@ -291,8 +306,8 @@ fn choice(store: &Store, one: &CatalogueEntry) -> ChoiceVm {
     }
 }
 
-fn scenario(store: &Store, id: &str) -> ChoiceVm {
-    ChoiceVm {
+fn scenario_item(store: &Store, id: &str) -> ItemVm {
+    ItemVm {
         id: id.to_owned(),
         title: store.text(&format!("scenario.{id}")),
         note: store.text(&format!("watch.{id}")),
@@ -308,13 +323,13 @@ mod tests {
     use std::collections::{BTreeMap, BTreeSet};
     use std::path::Path;
 
-    fn folders(name: &str) -> Vec<String> {
-        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(name);
-        let entries = std::fs::read_dir(folder)
-            .expect("the folder is there")
+    fn directories(name: &str) -> Vec<String> {
+        let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(name);
+        let entries = std::fs::read_dir(directory)
+            .expect("the directory exists")
             .flatten();
-        let folders = entries.filter(|entry| entry.path().is_dir());
-        let mut names: Vec<String> = folders
+        let directories = entries.filter(|entry| entry.path().is_dir());
+        let mut names: Vec<String> = directories
             .map(|entry| entry.file_name().to_string_lossy().into_owned())
             .collect();
         names.sort();
@@ -329,22 +344,22 @@ mod tests {
             ("lessons", {
                 let on_paths = library.paths.into_iter().flat_map(|path| path.steps);
                 let all = on_paths.chain(library.lessons);
-                let all: BTreeMap<_, _> = all.map(|one| (one.id.clone(), one)).collect();
+                let all: BTreeMap<_, _> = all.map(|entry| (entry.id.clone(), entry)).collect();
                 all.into_values().collect()
             }),
             ("challenges", library.challenges),
         ] {
-            let listed: Vec<ChoiceVm> = listed;
-            let ids: Vec<String> = listed.iter().map(|choice| choice.id.clone()).collect();
-            assert_eq!(ids, folders(name));
-            for choice in &listed {
-                let (_, (folder, _, tags)) = files(&choice.id).expect("it is listed");
-                assert_eq!(folder, name);
+            let listed: Vec<ItemVm> = listed;
+            let ids: Vec<String> = listed.iter().map(|item| item.id.clone()).collect();
+            assert_eq!(ids, directories(name));
+            for item in &listed {
+                let (_, (directory, _, tags)) = files(&item.id).expect("it is listed");
+                assert_eq!(directory, name);
                 assert!(
                     Locale::all().all(|locale| tags.contains(&locale.tag())),
-                    "{choice:?}"
+                    "{item:?}"
                 );
-                assert!(!choice.note.is_empty());
+                assert!(!item.note.is_empty());
             }
         }
     }
@@ -373,15 +388,15 @@ mod tests {
             });
         }
         for name in ["lessons", "challenges"] {
-            for folder in folders(name) {
-                let path = format!("{}/../{name}/{folder}/en.md", env!("CARGO_MANIFEST_DIR"));
-                let text = std::fs::read_to_string(path).expect("a text");
+            for directory in directories(name) {
+                let path = format!("{}/../{name}/{directory}/en.md", env!("CARGO_MANIFEST_DIR"));
+                let text = std::fs::read_to_string(path).expect("the lesson has an English text");
                 let line = text
                     .lines()
                     .find_map(|line| line.strip_prefix("functions:"))
-                    .expect("a line of functions");
+                    .expect("the text has a `functions:` line");
                 for function in line.split(',').map(str::trim) {
-                    assert!(known.contains(function), "{folder} names {function}");
+                    assert!(known.contains(function), "{directory} names {function}");
                 }
             }
         }

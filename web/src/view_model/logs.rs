@@ -1,122 +1,161 @@
-//! The logs: one lane for each node under a common ruler of indexes, as plain values in pixels. `components::logs` draws them.
+//! The logs pane, laid out in pixels: one lane for each node under a shared ruler of indexes.
+//! `components::logs` renders it.
 
-mod beliefs;
 mod columns;
 mod dots;
-mod flights;
-mod frame;
+mod geometry;
 mod lane;
-mod outcome;
-mod speech;
+mod messages;
+mod progress;
+mod screen_reader;
+mod step_effects;
 #[cfg(test)]
 mod tests;
 mod vm;
 
-pub use frame::{CellText, Frame, GAP};
-pub use vm::*;
+pub(crate) use geometry::{BADGE_PADDING, BarMetrics, DISC_RIM_TIGHT};
+pub use geometry::{CELL_GAP, CellText, Geometry};
+pub(crate) use messages::HEARTBEAT_SIZE;
+pub use vm::{
+    AnimationTiming, CaretLabelVm, CellVm, ConnectorVm, DividerVm, Durability, Extent, FoldLabelVm,
+    FoldVm, HeadVm, LaneVm, LogsVm, MessageLayerVm, MessageMarkerVm, MessageStyle, OutboxVm, Point,
+    PrefixBarVm, PrefixKind, ProgressCaretsVm, ProgressChipVm, QuorumCount, QuorumDotsVm,
+    RejectHintVm, RejectionVm, RemovedEntriesVm, RemovedEntryVm, RulerVm, SearchVm, Size,
+    SnapshotVm, TableVm, TagVm, TermRunVm, TextAnchor, TickVm,
+};
 
 use super::legend;
 use super::moment::Moment;
-use super::ring::groups;
+use super::ring::partition_sides;
 use crate::store::Store;
-use crate::store::layout::Size;
+use crate::store::layout::Size as PaneSize;
 use cluster::view::NodeView;
 use columns::{Columns, MIN_COLUMNS};
+use geometry::{LaneCount, ZoomRange};
 use raft_core::Index;
 use std::rc::Rc;
 
-/// How long a message takes to its place at most, real ms.
-const FLIGHT_MS: f64 = 420.0;
-/// The same in virtual time: less than half of the way of a usual message.
-const FLIGHT_VIRTUAL_MS: f64 = 18.0;
+/// The longest time that a message takes to move into position, in real milliseconds.
+const MAX_ANIMATION_MS: f64 = 420.0;
+/// The same limit in virtual milliseconds. It is less than half of a typical message's delay.
+const MAX_ANIMATION_VIRTUAL_MS: f64 = 18.0;
+/// In a narrower pane, large type does not force a larger zoom.
+const MIN_WIDTH_FOR_LARGE_TYPE: f64 = 420.0;
+/// A presentation reserves this many fewer columns for future entries.
+const PRESENTING_FEWER_COLUMNS: Index = 2;
 
-impl Tempo {
-    pub fn of(store: &Store) -> Self {
-        let flight_ms = match store.pace() {
+impl AnimationTiming {
+    /// Returns the timing for the current step. Nothing is animated after a seek or if the user
+    /// prefers reduced motion.
+    pub fn from_store(store: &Store) -> Self {
+        let duration_ms = match store.pace() {
             _ if store.playback.reduced_motion => 0.0,
             None if store.playback.sought == Some(store.position()) => 0.0,
-            None => FLIGHT_MS,
-            Some(pace) => FLIGHT_MS.min(FLIGHT_VIRTUAL_MS / pace),
+            None => MAX_ANIMATION_MS,
+            Some(pace) => MAX_ANIMATION_MS.min(MAX_ANIMATION_VIRTUAL_MS / pace),
         };
-        Tempo {
+        AnimationTiming {
             position: store.position(),
             now_ms: store.lab().now_ms(),
-            flight_ms: flight_ms as u32,
+            duration_ms: duration_ms as u32,
         }
     }
 }
 
-pub fn logs(store: &Store, size: Size) -> LogsVm {
+/// Builds the logs pane for the current position, including the timing of its animations.
+pub fn logs(store: &Store, size: PaneSize) -> LogsVm {
     LogsVm {
-        tempo: Tempo::of(store),
-        ..of_moment(&Moment::of(store), size)
+        timing: AnimationTiming::from_store(store),
+        ..from_context(&Moment::of(store), size)
     }
 }
 
-pub fn of_moment(moment: &Moment, size: Size) -> LogsVm {
-    let (nodes, cut) = by_side(moment);
-    let count = (nodes.len(), usize::from(cut.is_some()));
-    let letters = longest_value(moment);
-    let zooms = match (moment.big, moment.presenting) {
-        (true, _) if size.width >= 420.0 => (120, 200),
-        (_, true) => (100, 200),
-        _ => (100, 140),
+/// Lays out the logs pane for `context`, without animation.
+pub fn from_context(context: &Moment, size: PaneSize) -> LogsVm {
+    let (nodes, divider) = nodes_by_side(context);
+    let count = LaneCount {
+        lanes: nodes.len(),
+        dividers: usize::from(divider.is_some()),
     };
-    // The back row needs large letters more than room for entries to come.
-    let spare = if moment.presenting { 2 } else { 0 };
-    let wanted = columns::end(moment).max(MIN_COLUMNS - spare) as i32 * frame::MAX_COLUMN;
-    let frame = Frame::new(size, count, moment.is_deep(), wanted, zooms);
-    let columns = Columns::choose(moment, frame.width, frame.widths(letters));
-    let frame = frame.for_columns(columns.cell);
-    let picture = flights::Picture {
-        moment,
+    let chars = longest_value_chars(context);
+    let zooms = match (context.big, context.presenting) {
+        (true, _) if size.width >= MIN_WIDTH_FOR_LARGE_TYPE => ZoomRange::LARGE_TYPE,
+        (_, true) => ZoomRange::PRESENTING,
+        _ => ZoomRange::NORMAL,
+    };
+    // An audience needs large text more than it needs room for future entries.
+    let spare = if context.presenting {
+        PRESENTING_FEWER_COLUMNS
+    } else {
+        0
+    };
+    let wanted =
+        columns::last_index(context).max(MIN_COLUMNS - spare) as i32 * geometry::MAX_COLUMN;
+    let geometry = Geometry::new(size, count, context.depth, wanted, zooms);
+    let columns = Columns::choose(context, geometry.width, geometry.column_widths(chars));
+    let geometry = geometry.for_columns(columns.column_width);
+    let layout = messages::MessageLayout {
+        context,
         nodes: &nodes,
-        cut,
+        divider,
         columns: &columns,
-        frame: &frame,
+        geometry: &geometry,
     };
-    let flights = Rc::new(flights::flights(&picture));
+    let messages = Rc::new(messages::message_layer(&layout));
     let lanes = nodes
         .iter()
-        .map(|node| Rc::new(lane::lane(moment, node, &columns, &frame)));
+        .map(|node| Rc::new(lane::lane(context, node, &columns, &geometry)));
     let lanes: Vec<Rc<LaneVm>> = lanes.collect();
     LogsVm {
-        marks: Rc::new(legend::present(moment, &lanes, &flights, size.width as i32)),
-        cut: cut.map(|at| (at, moment.text("picture.logs.cut"))),
-        scrolls: frame.height_of(count) > size.height as i32 * 100 / frame.zoom,
-        table: Rc::new(speech::table(moment.locale, &lanes)),
-        ruler: Rc::new(lane::ruler(moment, &columns)),
+        marks: Rc::new(legend::visible(
+            context,
+            &lanes,
+            &messages,
+            size.width as i32,
+        )),
+        divider: divider.map(|row| DividerVm {
+            row,
+            label: context.text("picture.logs.cut"),
+        }),
+        scrolls: geometry.total_height(count) > size.height as i32 * 100 / geometry.zoom,
+        table: Rc::new(screen_reader::table(context.locale, &lanes)),
+        ruler: Rc::new(lane::ruler(context, &columns)),
         lanes,
-        label: moment.text("picture.logs.label"),
-        flights,
-        tempo: Tempo::default(),
-        frame,
+        label: context.text("picture.logs.label"),
+        messages,
+        timing: AnimationTiming::default(),
+        geometry,
     }
 }
 
-/// Logs up to this length are searched for their longest value.
-const SHORT: Index = 16;
+/// The longest log whose values are measured to choose a column width.
+const MAX_MEASURED_LOG: Index = 16;
 
-/// The number of letters of the longest value; 0 if a log is long.
-fn longest_value(moment: &Moment) -> usize {
-    if moment.nodes.iter().any(|node| node.log.last > SHORT) {
+/// Returns the number of characters in the longest value, or 0 if any log is too long to measure.
+fn longest_value_chars(context: &Moment) -> usize {
+    if context
+        .nodes
+        .iter()
+        .any(|node| node.log.last > MAX_MEASURED_LOG)
+    {
         return 0;
     }
-    let nodes = moment.nodes.iter();
-    let cells = nodes.flat_map(|node| moment.entries.cells(node.id, 1..=node.log.last));
-    let letters = cells.map(|cell| lane::value_of(&cell).chars().count());
-    letters.max().unwrap_or(0)
+    let nodes = context.nodes.iter();
+    let cells = nodes.flat_map(|node| context.entries.cells(node.id, 1..=node.log.last));
+    let chars = cells.map(|cell| lane::display_value(&cell).chars().count());
+    chars.max().unwrap_or(0)
 }
 
-/// The nodes in order of id. In a network of two sides, one side after the other, with the lane at which the second begins.
-fn by_side<'m>(moment: &'m Moment) -> (Vec<&'m NodeView>, Option<usize>) {
-    let sides = groups(moment);
+/// Returns the nodes in lane order, which is normally by id. If the network has exactly two sides,
+/// the nodes are grouped by side and the first row of the second side is returned too.
+fn nodes_by_side<'m>(context: &'m Moment) -> (Vec<&'m NodeView>, Option<usize>) {
+    let sides = partition_sides(context);
     match &sides[..] {
         [first, second] => {
             let order = first.iter().chain(second);
-            let nodes = order.filter_map(|position| moment.nodes.get(*position));
+            let nodes = order.filter_map(|position| context.nodes.get(*position));
             (nodes.collect(), Some(first.len()))
         }
-        _ => (moment.nodes.iter().collect(), None),
+        _ => (context.nodes.iter().collect(), None),
     }
 }

@@ -1,6 +1,6 @@
-//! The panel behind `⋯`: this run, and the look of the page.
+//! The menu panel (`⋯`), with the options of the current run and the appearance of the page.
 
-use super::words::Choice;
+use super::labels::Choice;
 use crate::action::{Action, Run, View};
 use crate::i18n::{Locale, args};
 use crate::store::Store;
@@ -9,6 +9,7 @@ use crate::store::setup::{NODES, OPENING, Source};
 use raft_core::ProbeStrategy;
 use timeline::Branch;
 
+/// The content of the menu panel.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MenuVm {
     pub nodes: Vec<Choice>,
@@ -16,21 +17,22 @@ pub struct MenuVm {
     pub nodes_fixed: Option<String>,
     pub seed: u64,
     pub probes: Vec<Choice>,
-    /// Levels of detail; empty on a wide page, which has that switch above the logs.
+    /// The Paper and etcd views. Empty on a wide page, which has this switch under the logs.
     pub depths: Vec<Choice>,
     pub themes: Vec<Choice>,
     pub locales: Vec<Choice>,
 }
 
+/// Builds the menu panel.
 pub fn menu(store: &Store) -> MenuVm {
     let prefs = store.view.prefs;
     let locale = prefs.locale;
     MenuVm {
-        nodes: nodes(store),
+        nodes: node_count_choices(store),
         nodes_fixed: (store.run.setup.source != Source::BuiltIn(OPENING.to_owned()))
             .then(|| locale.text("menu.nodes_fixed").into_owned()),
         seed: store.run.setup.seed,
-        probes: probes(store, |probe| Run::SetProbe(probe).into()),
+        probes: probe_choices(store, |probe| Run::SetProbe(probe).into()),
         depths: if store.view.is_small() {
             depths(store)
         } else {
@@ -44,15 +46,16 @@ pub fn menu(store: &Store) -> MenuVm {
             })
             .to_vec(),
         locales: Locale::all()
-            .map(|each| Choice {
-                label: each.name(),
-                selected: each == locale,
-                action: Action::View(View::Locale(each)),
+            .map(|option| Choice {
+                label: option.name(),
+                selected: option == locale,
+                action: Action::View(View::Locale(option)),
             })
             .collect(),
     }
 }
 
+/// Returns the choices between the Paper view and the etcd view.
 pub fn depths(store: &Store) -> Vec<Choice> {
     let choice = |depth, key| Choice {
         label: store.text(key),
@@ -65,7 +68,7 @@ pub fn depths(store: &Store) -> Vec<Choice> {
     ]
 }
 
-fn nodes(store: &Store) -> Vec<Choice> {
+fn node_count_choices(store: &Store) -> Vec<Choice> {
     let current = store.lab().nodes().len() as u64;
     let count = |nodes: u64| {
         let key = if nodes == 1 {
@@ -82,7 +85,8 @@ fn nodes(store: &Store) -> Vec<Choice> {
     NODES.map(count).collect()
 }
 
-pub fn probes(store: &Store, choose: fn(ProbeStrategy) -> Action) -> Vec<Choice> {
+/// Returns a choice for each probe strategy. `choose` creates the action that selects one.
+pub fn probe_choices(store: &Store, choose: fn(ProbeStrategy) -> Action) -> Vec<Choice> {
     let choice = |probe| Choice {
         label: store.text(::story::probe_key(probe)),
         selected: probe == store.lab().probe(),
@@ -91,8 +95,8 @@ pub fn probes(store: &Store, choose: fn(ProbeStrategy) -> Action) -> Vec<Choice>
     ProbeStrategy::ALL.map(choice).to_vec()
 }
 
-/// The branches to switch to; empty if time was never forked.
-pub fn branches(store: &Store) -> Vec<Choice> {
+/// Returns a choice for each branch that the user can switch to.
+pub fn branch_choices(store: &Store) -> Vec<Choice> {
     let branches = store.run.timeline.branches().iter().enumerate();
     let choice = |(number, branch): (usize, &Branch)| Choice {
         label: branch_name(store, branch),
@@ -102,7 +106,7 @@ pub fn branches(store: &Store) -> Vec<Choice> {
     branches.map(choice).collect()
 }
 
-/// The name of a branch: where it leaves this run, and its first input.
+/// Names a branch after the event at which it forks and after its first input.
 pub fn branch_name(store: &Store, branch: &Branch) -> String {
     let at = store.run.timeline.mark_at(branch.at).ordinal;
     match branch.first_action() {

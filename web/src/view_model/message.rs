@@ -1,51 +1,56 @@
 //! The list of messages in flight, and the details of the selected one.
+use super::labels::{self, Field, node, time};
 use super::narration::message_fields;
 use super::node::ActionVm;
-use super::words::{self, Field, node, time};
 use crate::action::Action;
 use crate::store::Store;
 use cluster::input::{Input, MessageInput};
 use cluster::view::MessageView;
 
+/// Maximum number of messages in the list.
 const MAX_LISTED: usize = 40;
 
-/// By how much a message is delayed.
-const LATER_MS: u64 = 100;
+/// How long the delay action postpones a message, in virtual milliseconds.
+const DELAY_MS: u64 = 100;
 
+/// The list of messages in flight.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MessagesVm {
-    /// In order of sending.
+    /// The messages in the order in which they were sent.
     pub list: Vec<MessageVm>,
     /// Number of messages beyond the listed ones.
     pub more: usize,
     /// The selected message, while it is in flight.
     pub selected: Option<InspectorVm>,
     /// Whether the selected message is no longer in flight.
-    pub gone: bool,
+    pub selected_is_gone: bool,
 }
 
+/// A message in the list.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MessageVm {
     pub id: u64,
-    /// `MsgApp n1 → n2`.
+    /// The type, sender and receiver, such as `MsgApp n1 → n2`.
     pub label: String,
     pub selected: bool,
     pub held: bool,
 }
 
+/// The details of the selected message.
 #[derive(Clone, Debug, PartialEq)]
 pub struct InspectorVm {
-    /// `MsgApp n1 → n2`.
+    /// The type, sender and receiver, such as `MsgApp n1 → n2`.
     pub label: String,
     pub fields: Vec<Field>,
     pub sent: String,
     pub due: String,
-    /// As etcd prints it.
+    /// The message as etcd prints it.
     pub text: String,
-    /// The rare actions; empty while a script decides.
+    /// The secondary actions; empty if the run accepts no input.
     pub actions: Vec<ActionVm>,
 }
 
+/// Builds the list of messages in flight.
 pub fn messages(store: &Store) -> MessagesVm {
     let mut in_flight = store.lab().messages();
     cluster::arrange(&mut in_flight, |message| message.id);
@@ -58,7 +63,7 @@ pub fn messages(store: &Store) -> MessagesVm {
         held: message.held,
     });
     MessagesVm {
-        gone: store.selection.message.is_some() && selected.is_none(),
+        selected_is_gone: store.selection.message.is_some() && selected.is_none(),
         selected: selected.map(|message| inspector(store, message)),
         more: in_flight.len().saturating_sub(MAX_LISTED),
         list: listed.collect(),
@@ -73,14 +78,22 @@ fn inspector(store: &Store, message: &MessageView) -> InspectorVm {
         due: time(message.due_ms),
         text: message.text.to_string(),
         actions: match store.may_act() {
-            true => actions(store, message)[1].clone(),
+            true => actions(store, message).secondary,
             false => Vec::new(),
         },
     }
 }
 
-/// What can be done to a message: the usual and the rare.
-pub(super) fn actions(store: &Store, view: &MessageView) -> [Vec<ActionVm>; 2] {
+/// The actions that can be applied to a message.
+pub(super) struct MessageActions {
+    /// The common actions, which are shown next to the logs.
+    pub primary: Vec<ActionVm>,
+    /// The less common actions, which are shown with the message's details.
+    pub secondary: Vec<ActionVm>,
+}
+
+/// Returns the actions that can be applied to a message.
+pub(super) fn actions(store: &Store, view: &MessageView) -> MessageActions {
     use MessageInput::{Delay, Deliver, Drop, Duplicate, Hold, Release};
     let action = |name, label: &str, key, input| ActionVm {
         name,
@@ -89,27 +102,28 @@ pub(super) fn actions(store: &Store, view: &MessageView) -> [Vec<ActionVm>; 2] {
         key,
         action: Action::from(Input::Message(view.id, input)),
     };
-    let mut usual = vec![
+    let mut primary = vec![
         action("deliver", "messages.deliver", "D", Deliver),
         action("drop", "messages.drop", "⌫", Drop),
     ];
-    let mut rare = Vec::new();
+    let mut secondary = Vec::new();
     if view.held {
-        usual.push(action("release", "messages.release", "", Release));
+        primary.push(action("release", "messages.release", "", Release));
     } else {
-        usual.push(action("hold", "messages.hold", "", Hold));
-        rare.push(action(
+        primary.push(action("hold", "messages.hold", "", Hold));
+        secondary.push(action(
             "delay",
             "messages.delay",
             "",
-            Delay { ms: LATER_MS },
+            Delay { ms: DELAY_MS },
         ));
     }
-    rare.push(action("duplicate", "messages.duplicate", "", Duplicate));
-    [usual, rare]
+    secondary.push(action("duplicate", "messages.duplicate", "", Duplicate));
+    MessageActions { primary, secondary }
 }
 
-pub(super) fn label(depth: words::Depth, message: &MessageView) -> String {
-    let kind = words::message(depth, message.kind);
+/// Returns a label such as `MsgApp n1 → n2`, with the message name of the current view.
+pub(super) fn label(depth: labels::Depth, message: &MessageView) -> String {
+    let kind = labels::message(depth, message.kind);
     format!("{kind} {} → {}", node(message.from), node(message.to))
 }

@@ -1,9 +1,9 @@
-//! A moment of the laboratory, with the state of the page: everything that the pictures depend on.
+//! The input of the diagrams: the state of the simulator at one position, and the UI state.
 use crate::action::Hover;
 use crate::i18n::Locale;
 use crate::store::Store;
 use crate::store::prefs::{Depth, Theme};
-use crate::view_model::pins::Pins;
+use crate::view_model::highlights::LessonHighlights;
 use ::story::latest;
 use cluster::event::{Event, LogEvent};
 use cluster::view::{CellView, MessageView, NodeView, ProgressView};
@@ -11,23 +11,23 @@ use raft_core::{Index, NodeId, StateType, Term};
 use std::ops::RangeInclusive;
 use timeline::lab::Lab;
 
-/// Access to log entries. Pictures read only the few that they show.
-pub trait Entries {
-    /// The entries of a node's log within `range`, in order.
+/// A source of log entries. The diagrams read only the few entries that they show.
+pub trait EntrySource {
+    /// Returns the entries of a node's log within `range`, in order.
     fn cells(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<CellView>;
 
-    /// The highest committed index.
+    /// Returns the highest index that is committed anywhere in the cluster.
     fn committed(&self) -> Index {
         0
     }
 
-    /// The term of the entry that was committed at an index.
-    fn chosen_term(&self, _: Index) -> Option<Term> {
+    /// Returns the term of the entry that was committed at an index.
+    fn committed_term(&self, _: Index) -> Option<Term> {
         None
     }
 }
 
-impl Entries for Lab {
+impl EntrySource for Lab {
     fn cells(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<CellView> {
         Lab::cells(self, node, range)
     }
@@ -36,41 +36,45 @@ impl Entries for Lab {
         Lab::committed(self).unwrap_or(0)
     }
 
-    fn chosen_term(&self, index: Index) -> Option<Term> {
+    fn committed_term(&self, index: Index) -> Option<Term> {
         self.chosen(index).map(|(term, _)| term)
     }
 }
 
-/// Nodes are in order of id.
+/// Everything that the logs pane and the network diagram are drawn from.
 pub struct Moment<'a> {
+    /// The nodes, ordered by id.
     pub nodes: Vec<NodeView>,
-    /// In order of sending.
+    /// The messages in flight, in the order in which they were sent.
     pub messages: Vec<MessageView>,
-    /// Directed links.
+    /// The sender and receiver of each cut link.
     pub cuts: Vec<(NodeId, NodeId)>,
     /// The events of the last step.
     pub events: &'a [Event],
-    pub entries: &'a dyn Entries,
-    /// The shown virtual time. While playing it lies between two steps.
+    pub entries: &'a dyn EntrySource,
+    /// The virtual time to display. During playback it can be between two steps.
     pub display_ms: f64,
-    /// Whether a script of etcd's controls the run, so that no input is possible.
-    pub scripted: bool,
+    /// Whether the run accepts no input, for example because an etcd test script controls it.
+    pub read_only: bool,
+    /// The selected node.
     pub selected: Option<NodeId>,
+    /// The id of the selected message.
     pub message: Option<u64>,
     pub hovered: Option<Hover>,
     pub locale: Locale,
     pub depth: Depth,
-    /// Larger type, for a projector.
+    /// Whether to use large type, as on a projector.
     pub big: bool,
     pub presenting: bool,
     /// The highlights of a lesson.
-    pub pins: Pins,
+    pub highlights: LessonHighlights,
 }
 
 impl<'a> Moment<'a> {
+    /// Returns the context for the store's current position.
     pub fn of(store: &'a Store) -> Self {
         let lab = store.lab();
-        // The first picture is a calm one.
+        // A first-time visitor sees a still diagram, without messages or highlights.
         let (messages, events) = match store.is_first_visit() {
             true => Default::default(),
             false => (lab.messages(), store.run.timeline.events()),
@@ -82,7 +86,7 @@ impl<'a> Moment<'a> {
             events,
             entries: lab,
             display_ms: store.display_ms(),
-            scripted: !store.may_act(),
+            read_only: !store.may_act(),
             selected: store.shown_selection(),
             message: store.selection.message,
             hovered: store.selection.hovered,
@@ -90,30 +94,32 @@ impl<'a> Moment<'a> {
             depth: store.depth(),
             big: store.view.prefs.big || store.view.prefs.theme == Theme::Projector,
             presenting: store.view.presentation.presenting,
-            pins: Pins::of(store),
+            highlights: LessonHighlights::from_store(store),
         }
     }
 
+    /// Returns the translation of `key`.
     pub fn text(&self, key: &str) -> String {
         self.locale.text(key).into_owned()
     }
 
+    /// Returns the translation of `key` with its placeholders filled in.
     pub fn fill(&self, key: &str, args: &[(&str, String)]) -> String {
         self.locale.fill(key, args)
     }
 
-    /// Whether etcd's details are shown.
-    pub fn is_deep(&self) -> bool {
+    /// Returns whether the etcd view is selected rather than the Paper view.
+    pub fn is_etcd_view(&self) -> bool {
         self.depth == Depth::Etcd
     }
 
-    /// The nodes at these positions: `n1, n3`.
-    pub fn names(&self, positions: &[usize]) -> String {
+    /// Lists the nodes at these positions in `self.nodes`, for example `n1, n3`.
+    pub fn node_names(&self, positions: &[usize]) -> String {
         let ids: Vec<NodeId> = positions.iter().map(|at| self.nodes[*at].id).collect();
-        super::words::nodes(self.locale, &ids)
+        super::labels::nodes(self.locale, &ids)
     }
 
-    /// What the last step did to logs.
+    /// Returns the log events of the last step.
     pub fn log_events(&self) -> impl DoubleEndedIterator<Item = &LogEvent> {
         self.events.iter().filter_map(|event| match event {
             Event::Log(event) => Some(event),
@@ -121,21 +127,22 @@ impl<'a> Moment<'a> {
         })
     }
 
-    /// Running leaders, latest term first. An isolated old leader is one of them.
+    /// Returns the running leaders, highest term first. This includes stale leaders.
     pub fn leaders(&self) -> Vec<&NodeView> {
         latest(&self.nodes, |role| role == StateType::Leader)
     }
 
-    /// A leader's Progress of a follower.
-    pub fn belief(leader: &NodeView, follower: NodeId) -> Option<&ProgressView> {
+    /// Returns a leader's `Progress` for a follower.
+    pub fn progress_of(leader: &NodeView, follower: NodeId) -> Option<&ProgressView> {
         leader
             .progress
             .iter()
             .find(|progress| progress.follower == follower)
     }
 
-    /// The election timer in percent of its timeout; `None` without one. While time runs it also grows between two ticks.
-    pub fn timer(&self, node: &NodeView) -> Option<i32> {
+    /// Returns the elapsed part of a node's election timeout in percent, interpolated between
+    /// ticks. Returns `None` if the node has no running election timer.
+    pub fn election_timer_percent(&self, node: &NodeView) -> Option<i32> {
         let timers = node.timers;
         if !node.up || node.role == StateType::Leader || timers.randomized_election_timeout == 0 {
             return None;
@@ -149,12 +156,13 @@ impl<'a> Moment<'a> {
         Some((fraction.min(1.0) * 100.0).round() as i32)
     }
 
-    /// Up to which index a node has the committed entries, whether or not it knows that they are committed.
-    pub fn holds_committed_to(&self, node: &NodeView) -> Index {
+    /// Returns the last index above a node's commit index at which it holds a committed entry, or 0
+    /// if there is none.
+    pub fn last_committed_entry_held(&self, node: &NodeView) -> Index {
         let last = node.log.last.min(self.entries.committed());
         let is_held = |index: &Index| {
             let term = self.term_at(node.id, *index);
-            term.is_some() && term == self.entries.chosen_term(*index)
+            term.is_some() && term == self.entries.committed_term(*index)
         };
         (node.log.committed + 1..=last)
             .rev()
@@ -162,6 +170,7 @@ impl<'a> Moment<'a> {
             .unwrap_or(0)
     }
 
+    /// Returns the term of a node's entry at `index`, if it has one.
     pub fn term_at(&self, node: NodeId, index: Index) -> Option<u64> {
         Some(self.entries.cells(node, index..=index).first()?.term)
     }

@@ -1,75 +1,87 @@
-//! The network panel: a partition to pick, every directed link, and all faults.
+//! The network panel: a partition editor, every directed link, and all network faults.
+use super::labels;
 use super::moment::Moment;
-use super::ring::groups;
+use super::ring::partition_sides;
 use super::settings::RowVm;
-use super::words;
 use crate::action::{Action, Select};
 use crate::i18n::{Locale, args};
 use crate::store::Store;
 use cluster::input::{Input, LinkSettings, MessageInput, NetworkInput};
 use cluster::view::{LinkView, NetworkFault};
 
+/// The names of the settings that this panel repeats.
+const LINK_SETTINGS: [&str; 4] = ["delay", "loss", "duplication", "reorder"];
+
+/// The content of the network panel.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NetworkVm {
-    /// Whether input is possible: not while a script of etcd's is played.
-    pub open: bool,
+    /// Whether the user can change the network. False while an etcd test script or a trace is
+    /// playing.
+    pub accepts_input: bool,
     pub sides: Vec<SideVm>,
-    /// The picked partition: `n1, n2 | n3`.
-    pub divided: String,
-    /// Directed links, a row for each sender.
+    /// The partition that the user has composed, such as `n1, n2 | n3`.
+    pub partition_text: String,
+    /// The directed links, with a row for each sender.
     pub rows: Vec<LinkRowVm>,
     pub faults: Vec<FaultVm>,
-    /// Delay, loss and duplication of all links.
+    /// The settings for delay, loss, duplication and reordering on all links.
     pub settings: Vec<RowVm>,
 }
 
+/// The side of the partition to which a node is assigned.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SideVm {
     pub node: String,
-    /// `A`, `B`, `C`.
+    /// The letter of the side: `A`, `B` or `C`.
     pub side: char,
-    /// Moves it to the next side.
+    /// Moves the node to the next side.
     pub action: Action,
     pub title: String,
 }
 
+/// The links from one sender.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LinkRowVm {
     pub from: String,
-    /// In order of receiver; `None` for the sender itself.
+    /// The links in order of receiver, with `None` for the sender itself.
     pub links: Vec<Option<LinkVm>>,
 }
 
 /// A directed link.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LinkVm {
-    /// Stable name: `1-3`.
+    /// A stable name, such as `1-3`.
     pub name: String,
-    /// `→` whole, `✕` cut, `‖` held, `%` lossy.
-    pub sign: &'static str,
-    /// The tooltip: its state, and what a click does.
+    /// `→` if the link is up, `✕` if it is cut, `‖` if it is held, and `%` if it is lossy.
+    pub symbol: &'static str,
+    /// The tooltip, which gives the link's state and the effect of a click.
     pub title: String,
-    /// Cuts or restores it.
+    /// Cuts or restores the link.
     pub cut: Action,
-    /// Holds or releases its messages.
+    /// Holds or releases the link's messages.
     pub hold: Action,
     pub held: bool,
     pub is_cut: bool,
 }
 
+/// A fault in the network.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FaultVm {
     pub text: String,
-    /// Repairs it; `None` if only a general heal does.
+    /// Repairs this fault; `None` if only healing the whole network does.
     pub repair: Option<Action>,
 }
 
+/// Builds the network panel.
 pub fn network(store: &Store) -> NetworkVm {
     let locale = store.locale();
     let lab = store.lab();
     let ids: Vec<u64> = lab.nodes().iter().map(|node| node.id).collect();
     let side = |id: &u64| {
-        let (node, side) = (words::node(*id), letter(store.selection.sides.of(*id)));
+        let (node, side) = (
+            labels::node(*id),
+            side_letter(store.selection.sides.of(*id)),
+        );
         SideVm {
             title: store.fill("network.side", args![node, side]),
             node,
@@ -80,28 +92,27 @@ pub fn network(store: &Store) -> NetworkVm {
     let groups = store.selection.sides.groups(ids.iter().copied());
     let names: Vec<String> = groups
         .iter()
-        .map(|group| words::nodes(locale, group))
+        .map(|group| labels::nodes(locale, group))
         .collect();
     let settings = super::settings::settings(store).into_iter();
-    let wanted = ["delay", "loss", "duplication", "reorder"];
     NetworkVm {
-        open: store.may_act(),
+        accepts_input: store.may_act(),
         sides: ids.iter().map(side).collect(),
-        divided: names.join(" | "),
-        rows: rows(locale, &ids, &lab.links()),
+        partition_text: names.join(" | "),
+        rows: link_rows(locale, &ids, &lab.links()),
         faults: faults(store),
         settings: settings
             .flat_map(|group| group.rows)
-            .filter(|row| wanted.contains(&row.name))
+            .filter(|row| LINK_SETTINGS.contains(&row.name))
             .collect(),
     }
 }
 
-fn letter(side: u8) -> char {
+fn side_letter(side: u8) -> char {
     char::from(b'A' + side)
 }
 
-fn rows(locale: Locale, ids: &[u64], links: &[LinkView]) -> Vec<LinkRowVm> {
+fn link_rows(locale: Locale, ids: &[u64], links: &[LinkView]) -> Vec<LinkRowVm> {
     let link = |from: u64, to: u64| {
         links
             .iter()
@@ -110,7 +121,7 @@ fn rows(locale: Locale, ids: &[u64], links: &[LinkView]) -> Vec<LinkRowVm> {
     };
     ids.iter()
         .map(|from| LinkRowVm {
-            from: words::node(*from),
+            from: labels::node(*from),
             links: ids.iter().map(|to| link(*from, *to)).collect(),
         })
         .collect()
@@ -118,7 +129,7 @@ fn rows(locale: Locale, ids: &[u64], links: &[LinkView]) -> Vec<LinkRowVm> {
 
 fn link_vm(locale: Locale, link: &LinkView) -> LinkVm {
     let (from, to) = (link.from, link.to);
-    let (sign, key) = match link {
+    let (symbol, key) = match link {
         LinkView { cut: true, .. } => ("✕", "network.link_cut"),
         LinkView { held: true, .. } => ("‖", "network.link_held"),
         LinkView { loss: 1.., .. } => ("%", "network.link_lossy"),
@@ -126,58 +137,73 @@ fn link_vm(locale: Locale, link: &LinkView) -> LinkVm {
     };
     let ((low, high), loss) = (link.delay_ms, link.loss);
     let mut args = args![low, high, loss].to_vec();
-    args.extend(args_of(from, to));
+    args.extend(link_args(from, to));
     LinkVm {
         name: format!("{from}-{to}"),
-        sign,
+        symbol,
         title: locale.fill(key, &args),
-        cut: cut(from, to, !link.cut),
-        hold: hold(from, to, !link.held),
+        cut: toggle_cut(from, to, link.cut),
+        hold: Input::Network(NetworkInput::HoldLink {
+            from,
+            to,
+            on: !link.held,
+        })
+        .into(),
         held: link.held,
         is_cut: link.cut,
     }
 }
 
-/// Cuts a link, or restores it.
-pub fn cut(from: u64, to: u64, on: bool) -> Action {
-    match on {
-        true => Input::Network(NetworkInput::Cut { from, to }).into(),
-        false => Input::Network(NetworkInput::Uncut { from, to }).into(),
+/// Returns the action that restores a link if it `is_cut`, and otherwise cuts it.
+pub fn toggle_cut(from: u64, to: u64, is_cut: bool) -> Action {
+    if is_cut {
+        Input::Network(NetworkInput::Uncut { from, to }).into()
+    } else {
+        Input::Network(NetworkInput::Cut { from, to }).into()
     }
-}
-
-fn hold(from: u64, to: u64, on: bool) -> Action {
-    Input::Network(NetworkInput::HoldLink { from, to, on }).into()
 }
 
 fn fault_vm(locale: Locale, fault: &NetworkFault) -> FaultVm {
     match *fault {
         NetworkFault::Cut { from, to } => FaultVm {
-            text: locale.fill("network.fault_cut", &args_of(from, to)),
-            repair: Some(cut(from, to, false)),
+            text: locale.fill("network.fault_cut", &link_args(from, to)),
+            repair: Some(Input::Network(NetworkInput::Uncut { from, to }).into()),
         },
         NetworkFault::LinkHeld { from, to } => FaultVm {
-            text: locale.fill("network.fault_held", &args_of(from, to)),
-            repair: Some(hold(from, to, false)),
+            text: locale.fill("network.fault_held", &link_args(from, to)),
+            repair: Some(
+                Input::Network(NetworkInput::HoldLink {
+                    from,
+                    to,
+                    on: false,
+                })
+                .into(),
+            ),
         },
         NetworkFault::MessageHeld { message } => FaultVm {
             text: locale.fill("network.fault_message", args![message = message.0]),
             repair: Some(Input::Message(message, MessageInput::Release).into()),
         },
         NetworkFault::Rules { link, settings } => FaultVm {
-            text: rules_text(locale, link, &settings),
+            text: describe_link_settings(locale, link, &settings),
             repair: None,
         },
     }
 }
 
-fn args_of(from: u64, to: u64) -> [(&'static str, String); 2] {
-    [("from", words::node(from)), ("to", words::node(to))]
+fn link_args(from: u64, to: u64) -> [(&'static str, String); 2] {
+    [("from", labels::node(from)), ("to", labels::node(to))]
 }
 
-fn rules_text(locale: Locale, link: Option<(u64, u64)>, settings: &LinkSettings) -> String {
+/// Describes the delay, loss, duplication and reordering of one link, or of all if `link` is
+/// `None`.
+fn describe_link_settings(
+    locale: Locale,
+    link: Option<(u64, u64)>,
+    settings: &LinkSettings,
+) -> String {
     let name = match link {
-        Some((from, to)) => locale.fill("network.one_link", &args_of(from, to)),
+        Some((from, to)) => locale.fill("network.one_link", &link_args(from, to)),
         None => locale.text("network.all_links").into_owned(),
     };
     let (low, high) = settings.delay_ms.unwrap_or_default();
@@ -199,7 +225,7 @@ fn rules_text(locale: Locale, link: Option<(u64, u64)>, settings: &LinkSettings)
     format!("{name}: {}", parts.join(&locale.text("word.list")))
 }
 
-/// What is wrong with the network. Cut links are one row, however many they are.
+/// Returns the faults in the network. All cut links are combined into one fault.
 fn faults(store: &Store) -> Vec<FaultVm> {
     let locale = store.locale();
     let faults = store.lab().network_faults();
@@ -207,9 +233,10 @@ fn faults(store: &Store) -> Vec<FaultVm> {
         .iter()
         .partition(|fault| matches!(fault, NetworkFault::Cut { .. }));
     let cuts = match links[..] {
-        [one] => Some(fault_vm(locale, one)),
-        _ => cuts(store).map(|links| FaultVm {
-            text: sides(store).unwrap_or_else(|| store.fill("cuts.links", args![links])),
+        [link] => Some(fault_vm(locale, link)),
+        _ => describe_cuts(store).map(|links| FaultVm {
+            text: describe_partition(store)
+                .unwrap_or_else(|| store.fill("cuts.links", args![links])),
             repair: None,
         }),
     };
@@ -217,41 +244,46 @@ fn faults(store: &Store) -> Vec<FaultVm> {
     cuts.into_iter().chain(others).collect()
 }
 
-/// All faults in one line for the bar under the ring.
+/// Returns all faults as one line of text, or `None` if the network is healthy.
 pub fn fault_line(store: &Store) -> Option<String> {
     let texts: Vec<String> = faults(store).into_iter().map(|fault| fault.text).collect();
     (!texts.is_empty()).then(|| texts.join(" · "))
 }
 
-/// The cut links; `None` if there are none.
-fn cuts(store: &Store) -> Option<String> {
+/// Lists the isolated nodes and the other cut links. Returns `None` if there are none.
+fn describe_cuts(store: &Store) -> Option<String> {
     let (lab, locale) = (store.lab(), store.locale());
     let (nodes, cuts) = (lab.nodes(), lab.cuts());
     let isolated = nodes.iter().filter(|node| node.isolated);
     let isolated: Vec<u64> = isolated.map(|node| node.id).collect();
     let mut parts = Vec::new();
     if !isolated.is_empty() && nodes.len() > 1 && !cuts.is_empty() {
-        let nodes = words::nodes(locale, &isolated);
+        let nodes = labels::nodes(locale, &isolated);
         parts.push(locale.fill("cuts.isolated", args![nodes]));
     }
     for (from, to) in cuts {
         if !isolated.contains(&from) && !isolated.contains(&to) {
-            parts.push(format!("{} ↛ {}", words::node(from), words::node(to)));
+            parts.push(format!("{} ↛ {}", labels::node(from), labels::node(to)));
         }
     }
     (!parts.is_empty()).then(|| parts.join(" · "))
 }
 
-/// Two separate sides of several nodes each, if no other link is cut: `Split: n1, n2, n3 | n4, n5`.
-fn sides(store: &Store) -> Option<String> {
-    let moment = Moment::of(store);
-    let groups = groups(&moment);
+/// Describes a clean partition, such as `Split: n1, n2, n3 | n4, n5`. Returns `None` unless there
+/// are exactly two sides, each has several nodes, and no other link is cut.
+fn describe_partition(store: &Store) -> Option<String> {
+    let context = Moment::of(store);
+    let groups = partition_sides(&context);
     let [first, second] = &groups[..] else {
         return None;
     };
-    let is_exact = moment.cuts.len() == 2 * first.len() * second.len();
+    let is_exact = context.cuts.len() == 2 * first.len() * second.len();
     (is_exact && first.len().min(second.len()) > 1).then(|| {
-        let sides = format!("{} | {}", moment.names(first), moment.names(second));
+        let sides = format!(
+            "{} | {}",
+            context.node_names(first),
+            context.node_names(second)
+        );
         store.fill("cuts.split", args![sides])
     })
 }
@@ -264,20 +296,20 @@ mod tests {
     fn each_direction_can_be_cut_held_and_repaired_separately() {
         let mut store = Store::fresh();
         let link = |store: &Store| network(store).rows[0].links[2].clone().expect("n1 to n3");
-        assert_eq!(link(&store).sign, "→");
+        assert_eq!(link(&store).symbol, "→");
         store.reduce(link(&store).cut);
-        assert_eq!(link(&store).sign, "✕");
+        assert_eq!(link(&store).symbol, "✕");
         assert_eq!(
-            network(&store).rows[2].links[0].as_ref().map(|l| l.sign),
+            network(&store).rows[2].links[0].as_ref().map(|l| l.symbol),
             Some("→")
         );
         store.reduce(link(&store).cut);
         store.reduce(link(&store).hold);
-        assert_eq!(link(&store).sign, "‖");
+        assert_eq!(link(&store).symbol, "‖");
         let fault = network(&store).faults[0].clone();
         store.reduce(fault.repair.expect("a held link can be released"));
         assert!(network(&store).faults.is_empty());
-        assert_eq!(link(&store).sign, "→");
+        assert_eq!(link(&store).symbol, "→");
     }
 
     #[test]

@@ -7,8 +7,8 @@ pub use actions::ActionVm;
 pub use disk::{DiskVm, RecordVm};
 pub use stages::{RowVm, StageProgress, StageVm};
 
+use super::labels::{self, Field, node_or_none};
 use super::message;
-use super::words::{self, Field, node_or_none};
 use crate::i18n::{Locale, args};
 use crate::store::Store;
 use cluster::view::{MessageView, NodeView};
@@ -17,59 +17,62 @@ use raft_core::StateType;
 /// Number of listed key-value pairs.
 const MAX_PAIRS: usize = 12;
 
-/// The selected message or node, and what can be done to it.
+/// The bar that names the selected node or message and offers its most common actions.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeVm {
-    /// Its name and state: `n1`, `leads term 1`.
+    /// The name of the selection and, for an inactive node, the reason. `None` if nothing is
+    /// selected.
     pub title: Option<(String, String)>,
     pub actions: Vec<ActionVm>,
-    /// Whether there are more actions, in a panel.
+    /// Whether the node panel offers more actions.
     pub has_more: bool,
-    /// In place of a selection.
+    /// The hint that is shown if nothing is selected.
     pub help: String,
 }
 
-/// The rarer actions on a node.
+/// The node panel, which has the less common actions.
 #[derive(Clone, Debug, PartialEq)]
-pub struct MoreVm {
+pub struct NodePanelVm {
     pub name: String,
-    /// Actions on its machine and on raft.
+    /// Actions on the node's machine and on its Raft instance.
     pub machine: Vec<ActionVm>,
-    /// Its role in the configuration.
+    /// A sentence about the node's role in the configuration.
     pub membership: String,
-    /// Membership changes.
+    /// The possible membership changes.
     pub members: Vec<ActionVm>,
 }
 
-/// The host of a node, its disk and its data.
+/// The internals of a node: its host, its disk and its state machine.
 #[derive(Clone, Debug, PartialEq)]
-pub struct InsideVm {
-    /// The stages of the host with the current one.
+pub struct HostVm {
+    /// The stages of the host, with a row for each thread.
     pub stages: Vec<RowVm>,
-    /// Whether clicking a stage crashes the node after it, rather than running until it is completed.
+    /// Whether clicking a stage crashes the node after that stage, instead of running up to it.
     pub crash_mode: bool,
-    /// Whether a stage can be clicked.
-    pub open: bool,
-    /// Messages that wait for the disk.
+    /// Whether the stages can be clicked.
+    pub accepts_input: bool,
+    /// Messages that are waiting for a disk write.
     pub outbox: Vec<String>,
-    /// Messages that wait for a paused process.
+    /// Messages that are waiting for a paused process.
     pub inbox: Vec<String>,
     pub disk: DiskVm,
+    /// The key-value pairs in the state machine.
     pub pairs: Vec<Field>,
-    /// The last applied entry.
+    /// A text that names the last applied entry.
     pub applied: String,
     /// Number of pairs beyond the listed ones.
     pub more_pairs: usize,
-    /// HardState and other fields of raft.
+    /// The `HardState` and other fields of the Raft instance.
     pub state: Vec<Field>,
 }
 
+/// Builds the action bar for the selected message or, if there is none, for the selected node.
 pub fn node(store: &Store) -> NodeVm {
     let help = match store.is_first_visit() {
         true => "welcome.network",
         false => "node.none",
     };
-    let nothing = NodeVm {
+    let no_selection = NodeVm {
         title: None,
         actions: Vec::new(),
         has_more: false,
@@ -82,23 +85,26 @@ pub fn node(store: &Store) -> NodeVm {
     if let Some(message) = message.filter(|_| store.may_act()) {
         return NodeVm {
             title: Some((message::label(store.depth(), message), String::new())),
-            actions: message::actions(store, message)[0].clone(),
-            ..nothing
+            actions: message::actions(store, message).primary,
+            ..no_selection
         };
     }
     match store.shown_selection().and_then(|id| store.node(id)) {
-        None => nothing,
+        None => no_selection,
         Some(view) => NodeVm {
-            title: Some((words::node(view.id), state_text(store.locale(), &view))),
-            actions: actions::usual(store, &view),
+            title: Some((
+                labels::node(view.id),
+                inactivity_reason(store.locale(), &view),
+            )),
+            actions: actions::primary(store, &view),
             has_more: store.may_act() && store.has_bar(),
-            ..nothing
+            ..no_selection
         },
     }
 }
 
-/// Why a node does nothing.
-fn state_text(locale: Locale, view: &NodeView) -> String {
+/// Explains that a node has panicked, is down or is paused. The text is empty if it is running.
+fn inactivity_reason(locale: Locale, view: &NodeView) -> String {
     match &view.host.panic {
         Some(reason) => locale.fill("node.panicked", args![reason]),
         None if !view.up => locale.text("node.is_down").into_owned(),
@@ -107,30 +113,30 @@ fn state_text(locale: Locale, view: &NodeView) -> String {
     }
 }
 
-/// The rarer actions on the selected node.
-pub fn more(store: &Store) -> Option<MoreVm> {
+/// Builds the node panel. Returns `None` if no node is selected.
+pub fn more(store: &Store) -> Option<NodePanelVm> {
     let view = store.selection.node.and_then(|id| store.node(id))?;
-    Some(MoreVm {
-        name: words::node(view.id),
-        machine: actions::more(store, &view),
-        membership: actions::membership(store, &view),
-        members: actions::members(store, &view),
+    Some(NodePanelVm {
+        name: labels::node(view.id),
+        machine: actions::secondary(store, &view),
+        membership: actions::describe_membership(store, &view),
+        members: actions::membership_changes(store, &view),
     })
 }
 
-/// The inside of the selected node, or else of the leader.
-pub fn inside(store: &Store) -> Option<InsideVm> {
+/// Returns the internals of the selected node or, if none is selected, of the leader.
+pub fn inside(store: &Store) -> Option<HostVm> {
     let id = store.selection.node.or_else(|| store.leader())?;
     let view = store.node(id)?;
-    Some(InsideVm {
+    Some(HostVm {
         stages: match view.up {
             true => stages::rows(store, &view),
             false => Vec::new(),
         },
         crash_mode: store.view.crash_mode,
-        open: store.may_act(),
-        outbox: view.host.outbox.iter().map(short).collect(),
-        inbox: view.host.inbox.iter().map(short).collect(),
+        accepts_input: store.may_act(),
+        outbox: view.host.outbox.iter().map(message_label).collect(),
+        inbox: view.host.inbox.iter().map(message_label).collect(),
         disk: disk::disk(store, &view),
         pairs: view
             .kv
@@ -140,15 +146,15 @@ pub fn inside(store: &Store) -> Option<InsideVm> {
             .collect(),
         applied: store.fill("node.after", args![index = view.log.machine]),
         more_pairs: view.kv.len().saturating_sub(MAX_PAIRS),
-        state: state(store.locale(), &view),
+        state: raft_fields(store.locale(), &view),
     })
 }
 
-fn short(message: &MessageView) -> String {
-    format!("{:?} → {}", message.kind, words::node(message.to))
+fn message_label(message: &MessageView) -> String {
+    format!("{:?} → {}", message.kind, labels::node(message.to))
 }
 
-fn state(locale: Locale, view: &NodeView) -> Vec<Field> {
+fn raft_fields(locale: Locale, view: &NodeView) -> Vec<Field> {
     let mut fields = vec![
         Field::new("Term", view.term),
         Field::new("Vote", node_or_none(view.vote)),
@@ -165,7 +171,7 @@ fn state(locale: Locale, view: &NodeView) -> Vec<Field> {
     let unstable = if view.log.unstable_offset > view.log.last {
         "–".to_owned()
     } else {
-        words::range((view.log.unstable_offset, view.log.last))
+        labels::range((view.log.unstable_offset, view.log.last))
     };
     fields.push(Field::new("unstable", unstable));
     let timers = view.timers;

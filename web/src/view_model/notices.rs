@@ -1,16 +1,17 @@
-//! The notices of the page.
+//! The notices, which report errors and the results of commands to the user.
 use crate::action::Action;
 use crate::store::Store;
 
+/// A notice.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NoticeVm {
     pub id: u32,
     pub text: String,
-    /// A button: its label and its action.
+    /// The label and the action of an optional button.
     pub offer: Option<(String, Action)>,
 }
 
-/// Oldest first.
+/// Returns the current notices, oldest first.
 pub fn notices(store: &Store) -> Vec<NoticeVm> {
     let notices = store.view.notices.list().iter();
     let vms = notices.map(|notice| {

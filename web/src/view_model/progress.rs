@@ -1,5 +1,5 @@
-//! The Progress panel: what leaders believe about their followers (etcd's `tracker.Progress`).
-use super::words::{self, Field};
+//! The Progress panel, which shows each leader's view of its followers (etcd's `tracker.Progress`).
+use super::labels::{self, Field};
 use crate::action::{Action, Select};
 use crate::i18n::args;
 use crate::store::Store;
@@ -11,7 +11,7 @@ use raft_core::{ProgressState, StateType};
 /// The followers of one leader.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ProgressVm {
-    /// `n1 believes`.
+    /// The heading, which names the leader.
     pub title: String,
     pub rows: Vec<RowVm>,
     /// The name of the probe strategy.
@@ -20,50 +20,56 @@ pub struct ProgressVm {
     pub rejections: u64,
 }
 
+/// The `Progress` for one follower.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RowVm {
     pub node: String,
     pub state: &'static str,
     pub matched: u64,
     pub next: u64,
-    /// `2/8`.
+    /// The used and total slots of the `Inflights` window, such as `2/8`.
     pub inflights: String,
-    /// The fill level of the window in eighths.
+    /// How full the `Inflights` window is, in eighths.
     pub filled: u64,
     /// Why the leader has paused sending; `None` if it has not.
     pub paused: Option<String>,
     /// Rejections received in this term.
     pub rejections: u64,
-    /// Whether it answered recently.
+    /// Whether the follower responded recently (`RecentActive`).
     pub active: bool,
     /// Shows or hides the details.
     pub toggle: Action,
-    /// `None` while hidden.
+    /// The details; `None` while they are hidden.
     pub detail: Option<DetailVm>,
 }
 
 /// All details of a Progress.
 #[derive(Clone, Debug, PartialEq)]
 pub struct DetailVm {
+    /// The names of all states, in the order of [`STATES`].
     pub states: [&'static str; 3],
     pub current: &'static str,
-    /// The last one of the [`MOVES`].
-    pub last_move: Option<(usize, usize)>,
+    /// The transition that led to the current state, as in [`TRANSITIONS`].
+    pub last_transition: Option<(usize, usize)>,
     /// Why the current state was entered.
     pub cause: String,
-    /// Unanswered appends, oldest first: the last index of each.
+    /// The last index of each unacknowledged append, oldest first.
     pub slots: Vec<u64>,
-    /// Free slots; at most [`MAX_SLOTS`] are drawn in all.
+    /// Number of free slots to draw. At most [`MAX_SLOTS`] slots are drawn in total.
     pub free: u64,
     /// Number of slots that are not drawn.
     pub more: u64,
     pub fields: Vec<Field>,
+    /// A sentence that says whether the leader is sending, or why it has paused.
     pub sending: String,
 }
 
+/// Maximum number of `Inflights` slots that are drawn.
 const MAX_SLOTS: u64 = 16;
+/// The number of steps in which the fill level of the window is shown.
+const FILL_LEVELS: u64 = 8;
 
-/// In the order of the graph.
+/// The states, in the order in which the state diagram places them.
 const STATES: [ProgressState; 3] = [
     ProgressState::Probe,
     ProgressState::Replicate,
@@ -71,15 +77,16 @@ const STATES: [ProgressState; 3] = [
 ];
 
 /// The transitions of etcd's `Progress`, as indexes into [`STATES`].
-pub const MOVES: [(usize, usize); 5] = [(0, 1), (1, 0), (0, 2), (1, 2), (2, 0)];
+pub const TRANSITIONS: [(usize, usize); 5] = [(0, 1), (1, 0), (0, 2), (1, 2), (2, 0)];
 
-/// A leader's Progress of all nodes but itself.
+/// Returns a leader's `Progress` for every node except itself.
 pub fn followers(leader: &NodeView) -> impl Iterator<Item = &ProgressView> {
     let all = leader.progress.iter();
     all.filter(|row| row.follower != leader.id)
 }
 
-/// One panel for each running leader: the selected one first, then by term. Empty at the paper's level of detail.
+/// Returns a panel for each running leader: the selected one first, then by descending term. The
+/// Paper view has none.
 pub fn progress(store: &Store) -> Vec<ProgressVm> {
     if store.depth() == Depth::Paper {
         return Vec::new();
@@ -97,25 +104,27 @@ pub fn progress(store: &Store) -> Vec<ProgressVm> {
 
 fn panel(store: &Store, node: &NodeView) -> ProgressVm {
     let probe = store.lab().probe();
-    let rows = followers(node).map(|row| follower(store, node.id, row));
+    let rows = followers(node).map(|row| follower_row(store, node.id, row));
     ProgressVm {
-        title: store.fill("progress.title", args![leader = words::node(node.id)]),
+        title: store.fill("progress.title", args![leader = labels::node(node.id)]),
         rejections: followers(node).map(|row| row.rejections).sum(),
         rows: rows.collect(),
         strategy: store.text(::story::probe_key(probe)),
     }
 }
 
-fn follower(store: &Store, leader: u64, row: &ProgressView) -> RowVm {
+fn follower_row(store: &Store, leader: u64, row: &ProgressView) -> RowVm {
     let is_open = store.selection.follower == Some(row.follower);
     let used = row.inflights.slots.len() as u64;
     RowVm {
-        node: words::node(row.follower),
-        state: words::progress_state(row.state),
+        node: labels::node(row.follower),
+        state: labels::progress_state(row.state),
         matched: row.matched,
         next: row.next,
         inflights: format!("{used}/{}", row.inflights.limit),
-        filled: (used * 8).checked_div(row.inflights.limit).unwrap_or(0),
+        filled: (used * FILL_LEVELS)
+            .checked_div(row.inflights.limit)
+            .unwrap_or(0),
         paused: row.paused.then(|| store.text(sending_key(row))),
         rejections: row.rejections,
         active: row.recent_active,
@@ -127,8 +136,8 @@ fn follower(store: &Store, leader: u64, row: &ProgressView) -> RowVm {
 fn detail(store: &Store, leader: u64, row: &ProgressView) -> DetailVm {
     let change = store.run.causes.last(leader, row.follower);
     let change = change.filter(|change| change.to == row.state);
-    let index = |state| STATES.iter().position(|each| *each == state);
-    let last_move = change.and_then(|change| index(change.from).zip(index(change.to)));
+    let index = |state| STATES.iter().position(|candidate| *candidate == state);
+    let last_transition = change.and_then(|change| index(change.from).zip(index(change.to)));
     let window = &row.inflights;
     let used = window.slots.len() as u64;
     let drawn = window.limit.min(MAX_SLOTS).max(used.min(MAX_SLOTS));
@@ -147,9 +156,9 @@ fn detail(store: &Store, leader: u64, row: &ProgressView) -> DetailVm {
         Field::new("Inflights", store.fill("progress.window", inflights)),
     ];
     DetailVm {
-        states: STATES.map(words::progress_state),
-        current: words::progress_state(row.state),
-        last_move,
+        states: STATES.map(labels::progress_state),
+        current: labels::progress_state(row.state),
+        last_transition,
         cause: store.text(change.map_or("progress.cause_unseen", |change| change.cause)),
         slots: window.slots[..used.min(MAX_SLOTS) as usize].to_vec(),
         free: drawn.saturating_sub(used),
@@ -159,7 +168,8 @@ fn detail(store: &Store, leader: u64, row: &ProgressView) -> DetailVm {
     }
 }
 
-/// That a leader sends to a follower, or why it has paused (etcd's `Progress.IsPaused`).
+/// Returns the locale key that says that the leader is sending to a follower, or why it has paused
+/// (etcd's `Progress.IsPaused`).
 fn sending_key(row: &ProgressView) -> &'static str {
     match row.state {
         _ if !row.paused => "progress.sends",
@@ -175,7 +185,7 @@ mod tests {
     use crate::action::{Client, Run, Time};
 
     #[test]
-    fn an_answering_follower_enters_replicate_with_a_cause() {
+    fn a_responding_follower_enters_replicate_with_a_cause() {
         let mut store = Store::fresh();
         store.reduce(Run::Load("figure-7".to_owned()));
         store.selection.follower = Some(2);
@@ -208,6 +218,6 @@ mod tests {
                 return;
             }
         }
-        panic!("never three appends under way");
+        panic!("there were never three appends in flight");
     }
 }

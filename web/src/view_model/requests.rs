@@ -1,6 +1,7 @@
-//! The request panel: the draft of the next request, and the last ones with their outcomes.
+//! The requests panel: the draft of the next client request, and recent requests with their
+//! outcomes.
 use super::client;
-use super::words::{self, Choice};
+use super::labels::{self, Choice};
 use crate::action::{Action, Client};
 use crate::i18n::args;
 use crate::store::Store;
@@ -11,55 +12,60 @@ use cluster::observe::visible;
 use cluster::view::{RequestOutcome, RequestView};
 use timeline::lab::Lab;
 
+/// Maximum number of requests in the list.
 const MAX_LISTED: usize = 12;
 
+/// The content of the requests panel.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RequestsVm {
-    /// Whether requests are possible: not while a script of etcd's is played.
-    pub open: bool,
+    /// Whether the user can send requests. False while an etcd test script or a trace is playing.
+    pub accepts_input: bool,
     pub operations: Vec<Choice>,
     /// The nodes to choose from.
     pub via: Vec<Choice>,
-    /// The guarantees to choose from; empty for a write.
+    /// The read modes to choose from; empty for a write.
     pub modes: Vec<Choice>,
-    /// What the chosen guarantee means; empty for a write.
-    pub promise: String,
+    /// The guarantee of the selected read mode; empty for a write.
+    pub guarantee: String,
     pub key: String,
     /// `None` if the operation has no value.
     pub value: Option<String>,
-    /// `None` if the operation expects none.
+    /// The expected value of a compare-and-swap; `None` for other operations.
     pub expected: Option<String>,
+    /// The draft as it appears on the submit button.
     pub request_text: String,
-    /// Newest first.
+    /// The recent requests, newest first.
     pub list: Vec<RequestVm>,
-    /// The number of answers that were not checked, as text.
-    pub not_judged: Option<String>,
+    /// A note that counts the responses that were not checked for linearizability.
+    pub unchecked_note: Option<String>,
 }
 
+/// A client request.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RequestVm {
     pub id: u64,
-    /// The request and its node.
+    /// The request and the node that received it.
     pub text: String,
     pub outcome: String,
     pub status: Status,
-    /// Its duration and number of attempts, if there is anything to say.
-    pub times: String,
+    /// The duration and the number of attempts, if they are worth showing.
+    pub timing: String,
 }
 
-/// How a request ended.
+/// The state of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Status {
-    Open,
+    Pending,
     Answered,
-    /// Answered with an outdated value.
+    /// The response has a stale value or is not linearizable.
     Stale,
-    /// Certainly not done.
+    /// The request definitely had no effect.
     Failed,
-    /// The client does not know.
+    /// The client does not know whether the request took effect.
     Unknown,
 }
 
+/// Builds the requests panel.
 pub fn requests(store: &Store) -> RequestsVm {
     let draft = &store.client.request;
     let operation = draft.operation;
@@ -70,29 +76,29 @@ pub fn requests(store: &Store) -> RequestsVm {
     list.reverse();
     list.truncate(MAX_LISTED);
     let writes = matches!(operation, Operation::Put | Operation::Cas);
-    let promise = format!("requests.promise_{}", mode_word(draft.mode));
-    let (modes, promise) = match operation {
-        Operation::Get => (modes(store), store.text(&promise)),
+    let guarantee = format!("requests.promise_{}", mode_key_suffix(draft.mode));
+    let (modes, guarantee) = match operation {
+        Operation::Get => (read_mode_choices(store), store.text(&guarantee)),
         _ => Default::default(),
     };
     RequestsVm {
-        open: store.may_act(),
-        operations: operations(store),
-        via: client::via(store),
+        accepts_input: store.may_act(),
+        operations: operation_choices(store),
+        via: client::target_node_choices(store),
         modes,
-        promise,
+        guarantee,
         key: draft.key.clone(),
         value: writes.then(|| draft.value.clone()),
         expected: (operation == Operation::Cas).then(|| draft.expected.clone()),
         request_text: draft.request().to_string(),
         list: list.iter().map(|request| row(store, request)).collect(),
-        not_judged: Some(lab.unchecked_answers())
+        unchecked_note: Some(lab.unchecked_answers())
             .filter(|count| *count > 0)
             .map(|count| store.fill("requests.not_judged", args![count])),
     }
 }
 
-fn operations(store: &Store) -> Vec<Choice> {
+fn operation_choices(store: &Store) -> Vec<Choice> {
     let choice = |operation: Operation| Choice {
         label: store.text(&format!("requests.{}", operation.as_str())),
         selected: operation == store.client.request.operation,
@@ -101,17 +107,17 @@ fn operations(store: &Store) -> Vec<Choice> {
     Operation::ALL.map(choice).to_vec()
 }
 
-fn modes(store: &Store) -> Vec<Choice> {
+fn read_mode_choices(store: &Store) -> Vec<Choice> {
     [ReadMode::Index, ReadMode::Lease, ReadMode::Local]
         .map(|mode| Choice {
-            label: store.text(&format!("requests.read_{}", mode_word(mode))),
+            label: store.text(&format!("requests.read_{}", mode_key_suffix(mode))),
             selected: mode == store.client.request.mode,
             action: Action::Client(Client::Edit(Edit::Mode(mode))),
         })
         .to_vec()
 }
 
-fn mode_word(mode: ReadMode) -> &'static str {
+fn mode_key_suffix(mode: ReadMode) -> &'static str {
     match mode {
         ReadMode::Index => "index",
         ReadMode::Lease => "lease",
@@ -119,7 +125,7 @@ fn mode_word(mode: ReadMode) -> &'static str {
     }
 }
 
-/// Whether the answer contradicts earlier answers.
+/// Returns whether a linearizability violation names this request.
 fn contradicts_history(lab: &Lab, request: &RequestView) -> bool {
     let prefix = format!("request {} (", request.id.0);
     lab.violations()
@@ -130,30 +136,30 @@ fn contradicts_history(lab: &Lab, request: &RequestView) -> bool {
 fn row(store: &Store, request: &RequestView) -> RequestVm {
     let ending = request.ending.as_ref();
     let ms = ending.map_or(store.lab().now_ms(), |ending| ending.at_ms) - request.asked_ms;
-    let (status, outcome) = status(store, request);
-    let mut times = Vec::new();
+    let (status, outcome) = status_and_outcome(store, request);
+    let mut timing = Vec::new();
     if ms > 0 {
-        times.push(store.fill("requests.took", args![ms]));
+        timing.push(store.fill("requests.took", args![ms]));
     }
     if request.attempts > 1 {
-        times.push(store.fill("requests.attempts", args![count = request.attempts]));
+        timing.push(store.fill("requests.attempts", args![count = request.attempts]));
     }
     RequestVm {
         id: request.id.0,
-        text: format!("{} · {}", request.request, words::node(request.node)),
+        text: format!("{} · {}", request.request, labels::node(request.node)),
         outcome,
         status,
-        times: times.join(" · "),
+        timing: timing.join(" · "),
     }
 }
 
-fn status(store: &Store, request: &RequestView) -> (Status, String) {
+fn status_and_outcome(store: &Store, request: &RequestView) -> (Status, String) {
     if contradicts_history(store.lab(), request) {
         return (Status::Stale, store.text("requests.broken"));
     }
     let outcome = request.ending.as_ref().map(|ending| &ending.outcome);
     match outcome {
-        None => (Status::Open, store.text("requests.open")),
+        None => (Status::Pending, store.text("requests.open")),
         Some(RequestOutcome::Answered {
             reply,
             index,
@@ -186,11 +192,11 @@ mod tests {
     use cluster::input::{Input, NetworkInput};
 
     #[test]
-    fn a_request_is_open_and_then_answered() {
+    fn a_request_is_pending_and_then_answered() {
         let mut store = Store::fresh();
         store.reduce(Client::Ask);
         let shown = requests(&store);
-        assert_eq!(shown.list[0].status, Status::Open);
+        assert_eq!(shown.list[0].status, Status::Pending);
         for _ in 0..400 {
             store.run.timeline.step();
         }
@@ -200,7 +206,7 @@ mod tests {
     }
 
     #[test]
-    fn a_local_read_on_an_isolated_node_is_marked_stale() {
+    fn a_local_read_on_an_isolated_node_is_stale() {
         let mut store = Store::fresh();
         let leader = store.leader().expect("the page opens with a leader");
         let other = (1..=3).find(|id| *id != leader).expect("three nodes");
@@ -219,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn an_invalid_key_is_refused_and_the_draft_is_kept() {
+    fn an_invalid_key_is_rejected_and_the_draft_is_kept() {
         let mut store = Store::fresh();
         store.reduce(Client::Edit(Edit::Key("a=b".to_owned())));
         store.reduce(Client::Ask);
@@ -242,7 +248,7 @@ mod tests {
     }
 
     #[test]
-    fn an_old_value_is_marked_however_it_was_read() {
+    fn a_stale_read_is_flagged_in_every_read_mode() {
         let script = include_str!("../../../sim/scenarios/modified/read-quorum-round.raft");
         let mut store = Store::fresh();
         store.reduce(crate::action::Run::ScriptLoaded(script.to_owned(), true));

@@ -1,25 +1,31 @@
-//! The network: nodes on a ring, and the links between them. Messages are drawn at the logs, and here only where there are none.
-mod places;
+//! The network diagram: the nodes on a ring, and the links between them. Messages are drawn here
+//! only if the logs pane is hidden.
+mod layout;
 mod sides;
-pub use sides::groups;
+pub use sides::partition_sides;
 #[cfg(test)]
 mod tests;
 
-use super::logs::{FlightVm, FlightsVm, Look, Tempo};
-use super::mark::{Hue, RoleMark, hue};
+use super::logs::{
+    self, AnimationTiming, HEARTBEAT_SIZE, MessageLayerVm, MessageMarkerVm, MessageStyle,
+};
 use super::moment::Moment;
+use super::style::{Hue, RoleStyle, hue};
 use crate::action::Action;
 use crate::i18n::args;
 use crate::store::Store;
 use crate::store::frame::Pane;
 use crate::store::layout::Size;
 use crate::tenths::Tenths;
-use crate::view_model::words;
+use crate::view_model::labels;
 use cluster::view::NodeView;
-use places::Places;
+use layout::{LARGE_TYPE_SCALE, MAX_NODES, NODE_RADIUS, RingLayout};
 use raft_core::NodeId;
 use std::fmt;
 use std::rc::Rc;
+
+/// The fraction of its link at which a message in flight is drawn.
+const MESSAGE_PROGRESS: f64 = 0.8;
 
 /// A point in the pane, in pixels.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -33,8 +39,8 @@ impl Point {
         Point { x, y }
     }
 
-    /// Moved in the direction of a unit vector, and to the right of that.
-    fn moved(self, unit: Point, ahead: f64, right: f64) -> Self {
+    /// Returns this point moved `ahead` along a unit vector and `right` perpendicular to it.
+    fn offset(self, unit: Point, ahead: f64, right: f64) -> Self {
         Point {
             x: self.x + unit.x * ahead - unit.y * right,
             y: self.y + unit.y * ahead + unit.x * right,
@@ -42,13 +48,14 @@ impl Point {
     }
 }
 
-/// Formatted for SVG paths and transforms.
+/// Formats the point for SVG paths and transforms.
 impl fmt::Display for Point {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}", Tenths(self.x), Tenths(self.y))
     }
 }
 
+/// The content of the network diagram.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RingVm {
     pub width: i32,
@@ -56,184 +63,202 @@ pub struct RingVm {
     pub links: Rc<LinksVm>,
     /// The sides of a partitioned network, or empty.
     pub sides: Vec<SideVm>,
-    /// The line between two sides, as a path.
-    pub cut: Option<String>,
+    /// The SVG path of the divider between two sides.
+    pub divider: Option<String>,
     pub nodes: Vec<Rc<NodeVm>>,
-    /// Messages, if no logs are shown.
-    pub flights: Rc<FlightsVm>,
-    pub tempo: Tempo,
-    /// For screen readers.
+    /// The messages in flight; empty if the logs pane shows them.
+    pub messages: Rc<MessageLayerVm>,
+    pub timing: AnimationTiming,
+    /// The accessible name of the diagram.
     pub label: String,
 }
 
-/// Nodes that are cut off from all others.
+/// One side of a partition: a group of nodes that cannot reach any other node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SideVm {
     /// A path through the nodes.
     pub outline: String,
-    /// The stroke width with which the path surrounds them.
+    /// The stroke width that makes the path enclose the nodes.
     pub width: f64,
     pub title: String,
 }
 
-/// The links. They change only with cuts and heals.
+/// The links, which change only when one is cut or restored.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LinksVm {
-    /// Links that work in both directions.
-    pub whole: Vec<(Point, Point)>,
-    /// Both directions of links with a cut.
+    /// The end points of the links that work in both directions.
+    pub healthy: Vec<(Point, Point)>,
+    /// Both directions of each link that has at least one direction cut.
     pub directions: Vec<DirectionVm>,
-    /// The clickable directions; empty if no input is possible.
-    pub targets: Vec<DirectionVm>,
+    /// The directions that can be clicked; empty if the run accepts no input.
+    pub click_targets: Vec<DirectionVm>,
 }
 
+/// One direction of a link.
 #[derive(Clone, Debug, PartialEq)]
 pub struct DirectionVm {
-    /// At the edge of the sender.
+    /// The end at the edge of the sender.
     pub start: Point,
-    /// At the edge of the receiver.
+    /// The end at the edge of the receiver.
     pub end: Point,
     pub middle: Point,
-    /// Clockwise from the right.
+    /// The angle, clockwise from the positive x axis.
     pub degrees: i32,
     pub cut: bool,
-    /// The tooltip: its state, and what a click does.
+    /// The tooltip, which gives the state and the effect of a click.
     pub title: String,
-    /// Cuts or restores it.
+    /// Cuts or restores this direction.
     pub toggle: Action,
 }
 
+/// A node on the ring.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeVm {
     pub id: u64,
     /// The centre.
     pub at: Point,
     pub radius: f64,
-    pub role: RoleMark,
+    pub role: RoleStyle,
     pub hue: Hue,
-    /// `n1`.
+    /// The node's name, such as `n1`.
     pub name: String,
-    /// `term 6`.
+    /// The term, such as `term 6`.
     pub term: String,
-    /// The election timer in percent; `None` without one.
+    /// The elapsed part of the election timeout in percent; `None` unless the timer is running.
     pub timer: Option<i32>,
     pub selected: bool,
-    /// Whether the pointer rests on it, here or in another pane.
+    /// Whether the pointer is over the node, here or in another pane.
     pub hovered: bool,
     /// The tooltip.
     pub title: String,
 }
 
-/// The network of a page for a pane of this size.
+/// Builds the network diagram for a pane of this size.
 pub fn ring(store: &Store, size: Size) -> RingVm {
-    let moment = Moment::of(store);
-    let mut vm = of_moment(&moment, size);
+    let context = Moment::of(store);
+    let mut vm = from_context(&context, size);
     if !store.view.frame.shows(Pane::Logs) {
-        vm.flights = Rc::new(flights(&moment, size));
-        vm.tempo = Tempo::of(store);
+        vm.messages = Rc::new(message_dots(&context, size));
+        vm.timing = AnimationTiming::from_store(store);
     }
     vm
 }
 
-pub fn of_moment(moment: &Moment, size: Size) -> RingVm {
-    let places = Places::new(moment.nodes.len(), size.width, size.height, moment.big);
-    let nodes = moment.nodes.iter().enumerate();
-    let nodes = nodes.map(|(place, node)| Rc::new(node_vm(moment, node, place, &places)));
+/// Lays out the network diagram for `context`, without messages.
+pub fn from_context(context: &Moment, size: Size) -> RingVm {
+    let layout = RingLayout::new(context.nodes.len(), size, max_node_radius(context));
+    let nodes = context.nodes.iter().enumerate();
+    let nodes = nodes.map(|(position, node)| Rc::new(node_vm(context, node, position, &layout)));
     RingVm {
         width: size.width as i32,
         height: size.height as i32,
-        links: Rc::new(links(moment, &places)),
-        sides: sides::sides(moment, &places),
-        cut: sides::cut(moment, &places),
+        links: Rc::new(links(context, &layout)),
+        sides: sides::sides(context, &layout),
+        divider: sides::divider(context, &layout),
         nodes: nodes.collect(),
-        flights: Rc::default(),
-        tempo: Tempo::default(),
-        label: moment.text("picture.ring.label"),
+        messages: Rc::default(),
+        timing: AnimationTiming::default(),
+        label: context.text("picture.ring.label"),
     }
 }
 
-/// A dot for each message, in front of its receiver.
-fn flights(moment: &Moment, size: Size) -> FlightsVm {
-    let places = Places::new(moment.nodes.len(), size.width, size.height, moment.big);
-    let place = |id: NodeId| moment.nodes.iter().position(|node| node.id == id);
-    let corner = |at: Point| (at.x as i32 - 4, at.y as i32 - 4);
-    let flights = moment.messages.iter().filter_map(|message| {
-        let lane = places.lane(place(message.from)?, place(message.to)?)?;
-        Some(FlightVm {
+/// Returns the largest radius that a node may have, which depends on the type size.
+fn max_node_radius(context: &Moment) -> f64 {
+    if context.big {
+        NODE_RADIUS * LARGE_TYPE_SCALE
+    } else {
+        NODE_RADIUS
+    }
+}
+
+/// Returns a dot for each message in flight, placed just before its receiver.
+fn message_dots(context: &Moment, size: Size) -> MessageLayerVm {
+    let layout = RingLayout::new(context.nodes.len(), size, max_node_radius(context));
+    let position = |id: NodeId| context.nodes.iter().position(|node| node.id == id);
+    let top_left = |at: Point| logs::Point {
+        x: at.x as i32 - HEARTBEAT_SIZE / 2,
+        y: at.y as i32 - HEARTBEAT_SIZE / 2,
+    };
+    let messages = context.messages.iter().filter_map(|message| {
+        let link = layout.directed_link(position(message.from)?, position(message.to)?)?;
+        Some(MessageMarkerVm {
             id: message.id.0,
-            look: Look::Beat,
+            style: MessageStyle::Heartbeat,
             hue: hue(message.term),
-            at: corner(lane.point(0.8)),
-            from: corner(lane.start),
-            to: corner(lane.end),
-            size: (9, 9),
-            selected: moment.message == Some(message.id.0),
+            at: top_left(link.point_at(MESSAGE_PROGRESS)),
+            from: top_left(link.start),
+            to: top_left(link.end),
+            size: logs::Size {
+                width: HEARTBEAT_SIZE,
+                height: HEARTBEAT_SIZE,
+            },
+            selected: context.message == Some(message.id.0),
             title: message.text.to_string(),
-            ..FlightVm::default()
+            ..MessageMarkerVm::default()
         })
     });
-    FlightsVm {
-        list: flights.collect(),
-        ..FlightsVm::default()
+    MessageLayerVm {
+        markers: messages.collect(),
+        ..MessageLayerVm::default()
     }
 }
 
-fn node_vm(moment: &Moment, node: &NodeView, place: usize, places: &Places) -> NodeVm {
-    let (role, term) = (words::role(moment.locale, node), node.term);
+fn node_vm(context: &Moment, node: &NodeView, position: usize, layout: &RingLayout) -> NodeVm {
+    let (role, term) = (labels::role(context.locale, node), node.term);
     NodeVm {
         id: node.id,
-        at: places.at[place.min(8)],
-        radius: places.radius,
-        role: RoleMark::of(node.up, node.role),
+        at: layout.at[position.min(MAX_NODES - 1)],
+        radius: layout.radius,
+        role: RoleStyle::new(node.up, node.role),
         hue: hue(node.term),
         name: format!("n{}", node.id),
-        term: moment.fill("picture.head.term", args![term]),
-        timer: moment.timer(node),
-        selected: moment.selected == Some(node.id),
-        hovered: matches!(moment.hovered, Some(crate::action::Hover::Node(id)) if id == node.id),
-        title: moment.fill("picture.ring.node", args![node = node.id, role, term]),
+        term: context.fill("picture.head.term", args![term]),
+        timer: context.election_timer_percent(node),
+        selected: context.selected == Some(node.id),
+        hovered: matches!(context.hovered, Some(crate::action::Hover::Node(id)) if id == node.id),
+        title: context.fill("picture.ring.node", args![node = node.id, role, term]),
     }
 }
 
-fn links(moment: &Moment, places: &Places) -> LinksVm {
+fn links(context: &Moment, layout: &RingLayout) -> LinksVm {
     let mut links = LinksVm::default();
-    let sides = groups(moment);
-    let side_of = |place| sides.iter().position(|side| side.contains(&place));
-    for a in 0..moment.nodes.len() {
-        for b in a + 1..moment.nodes.len() {
-            let pair = [(a, b), (b, a)].map(|ends| direction(moment, places, ends));
+    let sides = partition_sides(context);
+    let side_of = |position| sides.iter().position(|side| side.contains(&position));
+    for a in 0..context.nodes.len() {
+        for b in a + 1..context.nodes.len() {
+            let pair = [(a, b), (b, a)].map(|ends| direction(context, layout, ends));
             let pair = pair.into_iter().flatten();
             if side_of(a) != side_of(b) {
-                // Between two sides no line is drawn.
+                // No line is drawn between two sides of a partition.
             } else if pair.clone().any(|direction| direction.cut) {
                 links.directions.extend(pair.clone());
-            } else if let Some(end) = places.at.get(b) {
-                links.whole.push((places.at[a], *end));
+            } else if let Some(end) = layout.at.get(b) {
+                links.healthy.push((layout.at[a], *end));
             }
-            if !moment.scripted {
-                links.targets.extend(pair);
+            if !context.read_only {
+                links.click_targets.extend(pair);
             }
         }
     }
     links
 }
 
-fn direction(moment: &Moment, places: &Places, (a, b): (usize, usize)) -> Option<DirectionVm> {
-    let lane = places.lane(a, b)?;
-    let (from, to) = (moment.nodes[a].id, moment.nodes[b].id);
-    let cut = moment.cuts.contains(&(from, to));
+fn direction(context: &Moment, layout: &RingLayout, (a, b): (usize, usize)) -> Option<DirectionVm> {
+    let link = layout.directed_link(a, b)?;
+    let (from, to) = (context.nodes[a].id, context.nodes[b].id);
+    let cut = context.cuts.contains(&(from, to));
     let key = if cut {
         "picture.ring.restore"
     } else {
         "picture.ring.cut"
     };
     Some(DirectionVm {
-        toggle: super::network::cut(from, to, !cut),
-        start: lane.start,
-        end: lane.end,
-        middle: lane.point(0.5),
-        degrees: lane.degrees(),
+        toggle: super::network::toggle_cut(from, to, cut),
+        start: link.start,
+        end: link.end,
+        middle: link.point_at(0.5),
+        degrees: link.degrees(),
         cut,
-        title: moment.fill(key, args![from, to]),
+        title: context.fill(key, args![from, to]),
     })
 }

@@ -1,4 +1,5 @@
-//! Scripts: the one being played with its output next to etcd's recording, and the panel that opens one.
+//! The output of the running script next to etcd's expected output, and the panel that opens a
+//! script.
 use crate::i18n::args;
 use crate::store::Store;
 use crate::store::setup::{OPENING, ScriptDraft, Source};
@@ -6,36 +7,47 @@ use ::script::{Caption, ScriptError};
 use cluster::event::{Event, LabEvent};
 
 /// Number of lines shown around an error.
-const CONTEXT: usize = 2;
+const CONTEXT_LINES: usize = 2;
 /// Maximum length of a shown line.
 const MAX_CHARS: usize = 160;
 
-/// The last command.
+/// The most recent command of a script or scenario, with its output.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OutputVm {
-    /// `line 12`.
-    pub place: String,
+    /// The line of the command, such as `line 12`.
+    pub location: String,
     pub command: String,
-    /// The comment before it.
+    /// The comment above the command.
     pub caption: String,
-    /// Our output; `None` while the command runs.
+    /// The simulator's output; `None` while the command is running.
     pub actual: Option<String>,
-    /// The recorded output of etcd, if it differs.
+    /// The output that etcd recorded, if it differs.
     pub expected: Option<String>,
 }
 
+/// The panel in which the user edits and opens a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScriptDialogVm {
     pub text: String,
+    /// Why the script cannot be opened.
     pub problem: Option<String>,
-    /// The lines around the error: number, text, whether it is the line with the error.
-    pub lines: Vec<(usize, String, bool)>,
+    /// The lines around the error.
+    pub lines: Vec<SourceLineVm>,
 }
 
-/// The last command of the script or scenario that is played.
+/// A line of a script near an error.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SourceLineVm {
+    /// The line number, counted from 1.
+    pub number: usize,
+    pub text: String,
+    pub has_error: bool,
+}
+
+/// Returns the most recent command of the script or scenario that is playing.
 pub fn output(store: &Store) -> Option<OutputVm> {
     if store.lab().is_open() {
-        return scenario(store);
+        return scenario_output(store);
     }
     if !store.lab().is_script() {
         return None;
@@ -48,7 +60,7 @@ pub fn output(store: &Store) -> Option<OutputVm> {
                 text,
                 caption,
             }) => {
-                output.place = store.fill("script.line", args![line = line]);
+                output.location = store.fill("script.line", args![line = line]);
                 output.command = text.to_string();
                 output.caption = caption.to_string();
                 output.actual = None;
@@ -69,25 +81,27 @@ pub fn output(store: &Store) -> Option<OutputVm> {
     Some(output)
 }
 
-/// What the author of the script or scenario says about the current position, at its first stop; about all of it while a scenario stands where
-/// it opened.
+/// Returns the author's caption for the current position. A caption is shown only until the first
+/// stop after it begins. Before the tour of a scenario starts, this is the opening caption.
 pub fn caption(store: &Store) -> Option<String> {
     let caption = output(store)?.caption;
     let notes = &store.run.setup.notes;
     if store.is_to_be_told() {
-        return notes.caption_at(0).map(|caption| text_of(store, caption));
+        return notes
+            .caption_at(0)
+            .map(|caption| caption_text(store, caption));
     }
     let position = store.position();
     let begin = notes.caption_at(position);
     let begin = begin.map_or(position, |caption| caption.position);
-    let mut told = store.run.stops.iter();
-    let is_new = !told.any(|stop| begin < *stop && *stop < position);
+    let mut stops = store.run.stops.iter();
+    let is_new = !stops.any(|stop| begin < *stop && *stop < position);
     (is_new && !caption.is_empty()).then_some(caption)
 }
 
-/// The command and caption of a scenario at the current position. Not for the opening, which has no captions, and not beyond the end of the
-/// scenario.
-fn scenario(store: &Store) -> Option<OutputVm> {
+/// Returns the command and caption of a scenario at the current position. Returns `None` past the
+/// end of the scenario and for the default scenario, which has no captions.
+fn scenario_output(store: &Store) -> Option<OutputVm> {
     let (setup, position) = (&store.run.setup, store.position());
     if position > setup.notes_until || setup.source == Source::BuiltIn(OPENING.to_owned()) {
         return None;
@@ -95,33 +109,34 @@ fn scenario(store: &Store) -> Option<OutputVm> {
     let (line, command) = setup.notes.command_at(position).unwrap_or((0, ""));
     let caption = setup.notes.caption_at(position);
     Some(OutputVm {
-        place: if line > 0 {
+        location: if line > 0 {
             store.fill("script.line", args![line = line])
         } else {
             String::new()
         },
         command: command.to_owned(),
-        caption: caption.map_or_else(String::new, |caption| text_of(store, caption)),
+        caption: caption.map_or_else(String::new, |caption| caption_text(store, caption)),
         ..OutputVm::default()
     })
 }
 
-fn text_of(store: &Store, caption: &Caption) -> String {
+fn caption_text(store: &Store, caption: &Caption) -> String {
     let text = caption.text_in(store.locale().tag());
     text.replace('\n', " ")
 }
 
+/// Builds the script panel.
 pub fn dialog(store: &Store) -> ScriptDialogVm {
     let ScriptDraft { text, problem } = &store.view.script;
     let problem = problem.as_ref();
     ScriptDialogVm {
         text: text.clone(),
-        lines: problem.map_or_else(Vec::new, |problem| around(text, problem.line())),
-        problem: problem.map(|problem| message(store, problem)),
+        lines: problem.map_or_else(Vec::new, |problem| lines_around(text, problem.line())),
+        problem: problem.map(|problem| describe_error(store, problem)),
     }
 }
 
-fn message(store: &Store, problem: &ScriptError) -> String {
+fn describe_error(store: &Store, problem: &ScriptError) -> String {
     let (line, column) = (problem.line(), problem.column().unwrap_or(0));
     let key = match (line, column) {
         (0, _) => "script.problem",
@@ -132,11 +147,16 @@ fn message(store: &Store, problem: &ScriptError) -> String {
     store.fill(key, args)
 }
 
-fn around(text: &str, wrong: usize) -> Vec<(usize, String, bool)> {
-    let short = |line: &str| line.chars().take(MAX_CHARS).collect();
+/// Returns the lines near `error_line`, or none if the error has no line (0).
+fn lines_around(text: &str, error_line: usize) -> Vec<SourceLineVm> {
+    let truncated = |line: &str| line.chars().take(MAX_CHARS).collect();
     (1..)
         .zip(text.lines())
-        .filter(|(number, _)| wrong.abs_diff(*number) <= CONTEXT && wrong > 0)
-        .map(|(number, line)| (number, short(line), number == wrong))
+        .filter(|(number, _)| error_line.abs_diff(*number) <= CONTEXT_LINES && error_line > 0)
+        .map(|(number, line)| SourceLineVm {
+            number,
+            text: truncated(line),
+            has_error: number == error_line,
+        })
         .collect()
 }

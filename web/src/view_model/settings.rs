@@ -1,6 +1,6 @@
-//! The settings panel, and the badge of a modified raft.
-use super::menu::probes;
-use super::words::Choice;
+//! The settings panel, and the warning that Raft rules are disabled.
+use super::labels::Choice;
+use super::menu::probe_choices;
 use crate::action::{Action, Run};
 use crate::i18n::args;
 use crate::store::Store;
@@ -8,27 +8,30 @@ use crate::store::settings::{Kind, Knob};
 use cluster::input::{Input, Setting};
 use cluster::rule::Rule;
 
+/// A collapsible group of settings.
 #[derive(Clone, Debug, PartialEq)]
 pub struct GroupVm {
     pub title: String,
-    /// A remark about the whole group.
+    /// A note that applies to the whole group.
     pub note: Option<String>,
     pub rows: Vec<RowVm>,
 }
 
+/// One setting or Raft rule.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RowVm {
-    /// Stable name.
+    /// A stable name for tests and actions.
     pub name: &'static str,
-    /// In etcd's words if it has one.
+    /// The label, which is etcd's name for the setting if there is one.
     pub label: String,
     pub help: String,
     pub control: Control,
-    /// For a rule: the label and action that open a run in which an invariant breaks without it.
+    /// For a rule, the label and action of a button that opens a run in which disabling the rule
+    /// violates an invariant.
     pub example: Option<(String, Action)>,
 }
 
-/// How a setting is changed.
+/// The input control of a setting.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Control {
     Switch {
@@ -43,7 +46,7 @@ pub enum Control {
     },
 }
 
-/// Empty while a script of etcd's is played.
+/// Builds the groups of settings. There are none while an etcd test script is playing.
 pub fn settings(store: &Store) -> Vec<GroupVm> {
     let group = |title: &str, note: Option<&str>, rows| GroupVm {
         title: store.text(title),
@@ -51,9 +54,12 @@ pub fn settings(store: &Store) -> Vec<GroupVm> {
         rows,
     };
     let mut groups: Vec<GroupVm> = (store.settings().into_iter().flatten())
-        .map(|of| {
-            let rows = of.knobs.into_iter().map(|knob| row(store, knob));
-            group(of.title, of.note, rows.collect())
+        .map(|settings_group| {
+            let rows = settings_group
+                .knobs
+                .into_iter()
+                .map(|knob| row(store, knob));
+            group(settings_group.title, settings_group.note, rows.collect())
         })
         .collect();
     if !groups.is_empty() {
@@ -65,11 +71,11 @@ pub fn settings(store: &Store) -> Vec<GroupVm> {
     groups
 }
 
-/// The rules that are off; `None` if raft is unmodified.
+/// Returns a warning that lists the disabled rules, or `None` if Raft is unmodified.
 pub fn modified(store: &Store) -> Option<String> {
-    let off: Vec<&str> = store.lab().rules().off().map(Rule::name).collect();
-    let rules = off.join(&store.text("word.list"));
-    (!off.is_empty()).then(|| store.fill("settings.modified", args![rules]))
+    let disabled: Vec<&str> = store.lab().rules().off().map(Rule::name).collect();
+    let rules = disabled.join(&store.text("word.list"));
+    (!disabled.is_empty()).then(|| store.fill("settings.modified", args![rules]))
 }
 
 fn row(store: &Store, knob: Knob) -> RowVm {
@@ -79,7 +85,9 @@ fn row(store: &Store, knob: Knob) -> RowVm {
             on,
             action: Action::from(Input::Set(setting)),
         },
-        Kind::Probe => Control::Choice(probes(store, |to| Input::Set(Setting::Probe(to)).into())),
+        Kind::Probe => Control::Choice(probe_choices(store, |to| {
+            Input::Set(Setting::Probe(to)).into()
+        })),
         Kind::Field(field) => Control::Text {
             value: field.text,
             unit: store.text(field.unit),
@@ -158,7 +166,7 @@ mod tests {
             }
         };
         for name in names {
-            // A lease needs CheckQuorum, which is on by then.
+            // Lease reads require CheckQuorum, which an earlier iteration has switched on.
             let Some((on, action)) = control(&store, name) else {
                 continue;
             };
@@ -183,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn a_changed_setting_is_named_in_words() {
+    fn a_changed_setting_is_described_as_text() {
         let tick = Setting::Tick { node: None, ms: 50 };
         for (setting, text) in [
             (Setting::PreVote(true), "PreVote: on"),

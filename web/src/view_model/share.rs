@@ -1,4 +1,5 @@
-//! The share panel: the current moment as a link, a frame, a tag, and a QR code.
+//! The share panel, which offers the current position as a link, an iframe, a `<raft-glass>`
+//! element and a QR code.
 use crate::action::{Export, Shared};
 use crate::i18n::args;
 use crate::store::Store;
@@ -6,43 +7,45 @@ use qrcodegen::{QrCode, QrCodeEcc};
 use std::fmt::Write as _;
 use timeline::lab::Lab;
 
-/// Maximum length of an address in a QR code that cameras can read from a projection.
+/// Maximum length of a URL whose QR code a camera can still read from a projection.
 const MAX_QR_CHARS: usize = 1_200;
 /// The quiet zone that the standard requires around a QR code.
 const QUIET_ZONE: i32 = 4;
 
+/// The content of the share panel.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ShareVm {
     /// Empty if the run does not fit into a link.
     pub rows: Vec<RowVm>,
     /// What the link contains, or why there is none.
     pub note: String,
-    /// `None` if the address is too long.
-    pub code: Option<CodeVm>,
+    /// The QR code of the link; `None` if the URL is too long.
+    pub code: Option<QrCodeVm>,
 }
 
+/// A text that the user can copy.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RowVm {
-    /// A name for tests.
+    /// The suffix of the row's `data-name` attributes.
     pub name: &'static str,
     pub label: String,
     pub text: String,
     pub export: Export,
 }
 
+/// A QR code.
 #[derive(Clone, Debug, PartialEq)]
-pub struct CodeVm {
+pub struct QrCodeVm {
     /// Modules per side, including the quiet zone.
     pub size: i32,
     /// The dark modules as an SVG path.
     pub path: String,
 }
 
-/// The texts that can be copied: address, frame and tag.
-///
-/// `None`: the run does not fit into a link.
+/// Returns the texts that can be copied: the URL, the iframe markup and the element markup. Returns
+/// `None` if the run does not fit in a link.
 pub fn texts(store: &Store) -> Option<[(Shared, String); 3]> {
-    let moment = store.moment_address().ok()?;
+    let relative_url = store.moment_address().ok()?;
     let (base, _) = store.view.address.rsplit_once('/').unwrap_or_default();
     let title = match &store.study.lesson {
         Some(lesson) => lesson
@@ -50,41 +53,46 @@ pub fn texts(store: &Store) -> Option<[(Shared, String); 3]> {
             .map_or_else(|| lesson.id.clone(), |text| text.title.clone()),
         None => "Raft".to_owned(),
     };
-    let frame = format!(
+    let iframe = format!(
         "<iframe title=\"Raftglass: {}\" src=\"{base}/embed.html{}\" loading=\"lazy\" allow=\"fullscreen; clipboard-write\" \
          width=\"100%\" height=\"480\"></iframe>",
-        escaped(&title),
-        escaped(&moment)
+        escape_html(&title),
+        escape_html(&relative_url)
     );
-    let (query, link) = moment.split_once('#').unwrap_or((&moment, ""));
+    let (query, link) = relative_url.split_once('#').unwrap_or((&relative_url, ""));
     let mut attributes = String::new();
     for pair in query.trim_start_matches('?').split('&') {
         let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
-        let _ = write!(attributes, " {name}=\"{}\"", escaped(value));
+        let _ = write!(attributes, " {name}=\"{}\"", escape_html(value));
     }
     if !link.is_empty() {
-        let _ = write!(attributes, " link=\"#{}\"", escaped(link));
+        let _ = write!(attributes, " link=\"#{}\"", escape_html(link));
     }
-    // The link is for feed readers and other places where no script runs.
-    let tag = format!(
+    // The inner link is the fallback for feed readers and other places that run no scripts.
+    let element = format!(
         "<script type=\"module\" src=\"{base}/raft-glass.js\"></script>\n<raft-glass{attributes}><a href=\"{}{}\">Raftglass: {}</a></raft-glass>",
         store.view.address,
-        escaped(&moment),
-        escaped(&title)
+        escape_html(&relative_url),
+        escape_html(&title)
     );
     Some([
-        (Shared::Link, format!("{}{moment}", store.view.address)),
-        (Shared::Frame, frame),
-        (Shared::Tag, tag),
+        (
+            Shared::Link,
+            format!("{}{relative_url}", store.view.address),
+        ),
+        (Shared::Frame, iframe),
+        (Shared::Tag, element),
     ])
 }
 
-fn escaped(text: &str) -> String {
+/// Escapes text for use in HTML content or in a double-quoted attribute.
+fn escape_html(text: &str) -> String {
     text.replace('&', "&amp;")
         .replace('"', "&quot;")
         .replace('<', "&lt;")
 }
 
+/// Builds the share panel.
 pub fn share(store: &Store) -> ShareVm {
     let Some(texts) = texts(store) else {
         return ShareVm {
@@ -93,7 +101,7 @@ pub fn share(store: &Store) -> ShareVm {
             code: None,
         };
     };
-    let address = texts[0].1.clone();
+    let url = texts[0].1.clone();
     let has_disks =
         |lab: &Lab| matches!(lab, Lab::Cluster(cluster) if !cluster.config().disks.is_empty());
     let key = match store.study.lesson {
@@ -107,8 +115,8 @@ pub fn share(store: &Store) -> ShareVm {
         Shared::Tag => ("tag", "share.tag"),
     };
     ShareVm {
-        note: store.fill(key, args![count = address.chars().count()]),
-        code: code(&address),
+        note: store.fill(key, args![count = url.chars().count()]),
+        code: qr_code(&url),
         rows: texts
             .into_iter()
             .map(|(shared, text)| RowVm {
@@ -121,18 +129,19 @@ pub fn share(store: &Store) -> ShareVm {
     }
 }
 
-fn code(address: &str) -> Option<CodeVm> {
-    if address.len() > MAX_QR_CHARS {
+/// Encodes a URL as a QR code. Returns `None` if it is too long.
+fn qr_code(url: &str) -> Option<QrCodeVm> {
+    if url.len() > MAX_QR_CHARS {
         return None;
     }
-    let code = QrCode::encode_text(address, QrCodeEcc::Low).ok()?;
+    let code = QrCode::encode_text(url, QrCodeEcc::Low).ok()?;
     let mut path = String::new();
     for y in 0..code.size() {
         for x in (0..code.size()).filter(|x| code.get_module(*x, y)) {
             let _ = write!(path, "M{} {}h1v1h-1z", x + QUIET_ZONE, y + QUIET_ZONE);
         }
     }
-    Some(CodeVm {
+    Some(QrCodeVm {
         size: code.size() + 2 * QUIET_ZONE,
         path,
     })
@@ -152,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn a_moment_has_a_link_a_frame_and_a_tag() {
+    fn a_position_is_shared_as_a_link_an_iframe_and_an_element() {
         let mut store = store();
         store.reduce(Time::Back);
         let vm = share(&store);
@@ -163,15 +172,18 @@ mod tests {
         );
         let read = Link::parse(link).expect("it is a link");
         assert_eq!(read.position, Some(store.position()));
-        let (frame, tag) = (&vm.rows[1].text, &vm.rows[2].text);
-        assert!(frame.contains("src=\"https://example.org/raft/embed.html?locale=en#r1."));
-        assert!(tag.contains("<raft-glass locale=\"en\" link=\"#r1."));
-        assert!(tag.contains("src=\"https://example.org/raft/raft-glass.js\""));
-        let inside = format!("<a href=\"{link}\">");
-        assert!(tag.contains(&inside), "where no script runs");
+        let (iframe, element) = (&vm.rows[1].text, &vm.rows[2].text);
+        assert!(iframe.contains("src=\"https://example.org/raft/embed.html?locale=en#r1."));
+        assert!(element.contains("<raft-glass locale=\"en\" link=\"#r1."));
+        assert!(element.contains("src=\"https://example.org/raft/raft-glass.js\""));
+        let fallback = format!("<a href=\"{link}\">");
+        assert!(
+            element.contains(&fallback),
+            "the element has a fallback link"
+        );
     }
 
-    /// A run of an hour in class: a few dozen inputs and their consequences.
+    /// Simulates an hour in class: a few dozen inputs and their consequences.
     #[test]
     fn a_classroom_run_fits_into_two_thousand_characters() {
         let mut store = store();
@@ -198,10 +210,10 @@ mod tests {
     }
 
     #[test]
-    fn only_a_short_address_has_a_qr_code() {
-        let code = code("https://example.org").expect("it is short");
+    fn only_a_short_url_has_a_qr_code() {
+        let code = qr_code("https://example.org").expect("it is short");
         assert_eq!(code.size, 25 + 2 * QUIET_ZONE);
         assert!(code.path.starts_with("M4 4h1v1h-1z"));
-        assert_eq!(super::code(&"x".repeat(MAX_QR_CHARS + 1)), None);
+        assert_eq!(super::qr_code(&"x".repeat(MAX_QR_CHARS + 1)), None);
     }
 }

@@ -1,27 +1,29 @@
-//! The source of functions of raft-core, to be read beside what they did. A page fetches it when somebody opens it.
+//! The source code of the `raft-core` functions that the narration refers to. The page fetches it
+//! on demand.
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
-/// The file with the sources, which a test keeps up to date.
+/// The name of the file with the source code. A test keeps it up to date.
 pub const FILE: &str = "functions.json";
 
-/// By name, such as `Raft::step`: the file, and the text with its doc comment.
+/// Maps a function name, such as `Raft::step`, to its file and its source with the doc comment.
 static SOURCES: OnceLock<BTreeMap<String, (String, String)>> = OnceLock::new();
 
-/// A function of raft-core.
+/// A function in `raft-core`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SourceVm {
-    /// `Raft::step`.
+    /// The qualified name, such as `Raft::step`.
     pub name: &'static str,
     pub file: &'static str,
     pub text: &'static str,
 }
 
+/// Returns whether [`load`] has succeeded.
 pub fn is_loaded() -> bool {
     SOURCES.get().is_some()
 }
 
-/// Takes the text of the file; `false` if it cannot be read.
+/// Parses and stores the content of [`FILE`]. Returns `false` if it is invalid.
 pub fn load(file: &str) -> bool {
     let sources = serde_json::from_str(file);
     sources.is_ok_and(|sources| {
@@ -30,7 +32,7 @@ pub fn load(file: &str) -> bool {
     })
 }
 
-/// The source of a function, once the file is loaded.
+/// Returns the source of a function, or `None` if it is unknown or the file is not loaded yet.
 pub fn source(name: &str) -> Option<SourceVm> {
     #[cfg(test)]
     if !is_loaded() {

@@ -1,40 +1,43 @@
-//! The content of the speaker's window: what just happened, the notes, and what comes next.
+//! The content of the speaker window: what just happened, the notes, and what comes next.
+use super::labels::time;
 use super::script;
-use super::words::time;
 use crate::i18n::args;
 use crate::store::Store;
 use course::lesson::Block;
 use timeline::Stop;
 
-/// Maximum number of steps to look ahead, and of upcoming events to show.
+/// Maximum number of steps to look ahead.
 const MAX_STEPS: usize = 30;
+/// Maximum number of upcoming events or cards to list.
 const MAX_EVENTS: usize = 4;
 
+/// The message that `static/speaker.js` receives, so the field names are part of that interface.
 #[derive(Clone, Debug, Default, PartialEq, serde::Serialize)]
 pub struct SpeakerVm {
     /// The title of the window.
     pub title: String,
     /// The value for the `lang` attribute.
     pub lang: String,
-    /// `event 12 of 40`, and virtual time.
+    /// The position and the virtual time, such as `event 12 of 40 · 1.2 s`.
     pub place: String,
+    /// The current headline.
     pub now: String,
     pub notes_title: String,
     /// The notes of the scenario or card.
     pub notes: String,
     pub next_title: String,
-    /// Upcoming events: virtual time and sentence.
+    /// The virtual time and the headline of each upcoming event.
     pub next: Vec<(String, String)>,
     pub clock_title: String,
-    /// The labels of the buttons, by name.
+    /// The name and the label of each button.
     pub buttons: Vec<(&'static str, String)>,
-    /// Shown after the page was closed.
+    /// The text that is shown after the main page is closed.
     pub lost: String,
-    /// What the audience sees, as SVG.
+    /// The diagram that the audience sees, as SVG.
     pub picture: String,
 }
 
-/// The names of the buttons, with the keys of their labels.
+/// The name of each button, with the locale key of its label.
 const BUTTONS: [(&str, &str); 6] = [
     ("back", "time.back"),
     ("play", "time.play"),
@@ -43,7 +46,7 @@ const BUTTONS: [(&str, &str); 6] = [
     ("home", "time.home"),
     ("black", "present.black"),
 ];
-/// The buttons in a lesson, where cards come first.
+/// The buttons during a lesson, where the card controls come first.
 const LESSON_BUTTONS: [(&str, &str); 6] = [
     ("remote-back", "present.card_back"),
     ("remote", "present.card_next"),
@@ -53,6 +56,7 @@ const LESSON_BUTTONS: [(&str, &str); 6] = [
     ("black", "present.black"),
 ];
 
+/// Builds the content of the speaker window, except for the diagram.
 pub fn speaker(store: &Store) -> SpeakerVm {
     let notes = lesson_notes(store).or_else(|| {
         let output = script::output(store)?;
@@ -64,12 +68,12 @@ pub fn speaker(store: &Store) -> SpeakerVm {
     SpeakerVm {
         title: store.text("present.speaker_title"),
         lang: store.locale().lang(),
-        place: super::text::when(store),
+        place: super::text::position_text(store),
         now: super::story::headline(store),
         notes_title: store.text("present.notes"),
         notes: notes.unwrap_or_else(|| store.text("present.no_notes")),
         next_title: store.text("present.next"),
-        next: next(store),
+        next: upcoming(store),
         clock_title: store.text("present.clock"),
         buttons: match store.study.lesson {
             Some(_) => LESSON_BUTTONS,
@@ -82,7 +86,7 @@ pub fn speaker(store: &Store) -> SpeakerVm {
     }
 }
 
-/// The title of the shown card, the answer to its question, and the speaker notes.
+/// Returns the title of the current card, the answer to its question, and its speaker notes.
 fn lesson_notes(store: &Store) -> Option<String> {
     let (lesson, locale) = (store.study.lesson.as_ref()?, store.locale());
     let card = lesson.card(locale)?;
@@ -95,9 +99,9 @@ fn lesson_notes(store: &Store) -> Option<String> {
     Some(lines.collect::<Vec<_>>().join("\n"))
 }
 
-/// In a lesson the next cards. Else the next headlines when stepping on, found on a copy of the run: first the recorded ones, then what would
-/// happen without input.
-fn next(store: &Store) -> Vec<(String, String)> {
+/// Returns the titles of the next cards in a lesson, and otherwise the next headlines. These are
+/// found by stepping a copy of the run, first through its recorded inputs and then without input.
+fn upcoming(store: &Store) -> Vec<(String, String)> {
     let locale = store.locale();
     if let Some(lesson) = &store.study.lesson {
         let titles = lesson.next_titles(locale).take(MAX_EVENTS);
@@ -109,16 +113,16 @@ fn next(store: &Store) -> Vec<(String, String)> {
         if events.len() == MAX_EVENTS || !ahead.step_until(Stop::Event) {
             break;
         }
-        let told = story::tell(ahead.lab(), ahead.events(), store.depth());
-        if told.news().is_some() && told.news() != last {
-            events.push((time(ahead.lab().now_ms()), told.text(locale)));
-            last = told.news();
+        let description = story::tell(ahead.lab(), ahead.events(), store.depth());
+        if description.news().is_some() && description.news() != last {
+            events.push((time(ahead.lab().now_ms()), description.text(locale)));
+            last = description.news();
         }
     }
     events
 }
 
-/// The action of a button, by name.
+/// Returns the action of the button with this name.
 pub fn action(name: &str) -> Option<crate::action::Action> {
     use crate::action::{Action, Time, View};
     Some(match name {

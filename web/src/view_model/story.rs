@@ -1,11 +1,12 @@
-//! The story column: what just happened in one sentence, why, and what to try next. The crate `story` chooses the sentences.
+//! The narration column: a headline for the last step, an explanation, and a suggestion for what to
+//! try next. The `story` crate chooses the sentences.
 
 #[cfg(test)]
 mod tests;
 
+use super::labels::{self, Field, time};
 use super::library;
 use super::source::{self, SourceVm};
-use super::words::{self, Field, time};
 use crate::action::{Action, Time};
 use crate::i18n::args;
 use crate::store::prefs::Depth;
@@ -16,38 +17,51 @@ use ::story::prose::{Piece, Prose};
 
 /// Number of earlier steps that are listed.
 const MAX_PAST: usize = 3;
+/// Sentences up to this weight are never listed among the other events of a step.
+const MAX_TRIVIAL_WEIGHT: u8 = 5;
 
+/// The narration of the last step.
 #[derive(Clone, Debug, PartialEq)]
 pub struct StoryVm {
     pub headline: Prose,
-    pub why: Prose,
-    /// What to try.
+    pub explanation: Prose,
+    /// A suggestion for what to try next.
     pub next: Prose,
-    /// Whether `next` is a step forward.
+    /// Whether the suggestion is to step forward.
     pub forward: bool,
-    /// The next recorded input, which playing on repeats.
-    pub repeats: Option<String>,
+    /// A note about the next recorded input, which playback will repeat.
+    pub next_input_note: Option<String>,
     /// Whether an invariant is violated.
-    pub bad: bool,
-    /// Numbers and source behind the sentence.
+    pub is_violation: bool,
+    /// The details behind the headline.
     pub facts: FactsVm,
     /// Earlier steps, newest first.
-    pub past: Vec<PastVm>,
+    pub past: Vec<RecentStepVm>,
 }
 
-/// What the opening page offers.
+/// The content of the welcome page.
 #[derive(Clone, Debug, PartialEq)]
 pub struct WelcomeVm {
     pub title: String,
-    /// `Propose x=1`.
+    /// The label of the first button, such as `Propose x=1`.
     pub propose: String,
-    /// The lesson to begin or continue: its path, label and details.
-    pub lesson: (String, String, String),
-    /// The last saved run: its name and its title.
-    pub run: Option<(String, String)>,
+    /// The lesson to start or continue.
+    pub lesson: LessonOfferVm,
+    /// The most recently saved run.
+    pub run: Option<library::RunVm>,
 }
 
-/// `None` once anything was done.
+/// The button on the welcome page that starts or continues a lesson.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LessonOfferVm {
+    /// The name of the learning path to follow.
+    pub path: &'static str,
+    pub label: String,
+    /// The duration of the lesson, or the learner's progress in it.
+    pub details: String,
+}
+
+/// Builds the welcome page. Returns `None` once the user has done anything.
 pub fn welcome(store: &Store) -> Option<WelcomeVm> {
     let locale = store.view.prefs.locale;
     let title = match store.run.setup.nodes {
@@ -61,15 +75,15 @@ pub fn welcome(store: &Store) -> Option<WelcomeVm> {
         run: store
             .saved_runs
             .first()
-            .map(|run| (run.name.clone(), library::run(store, run).title)),
+            .map(|run| library::saved_run(store, run)),
     })
 }
 
-/// The first lesson, or the next one.
-fn next_lesson(store: &Store) -> (String, String, String) {
+/// Returns the offer for the first lesson or for the one that the learner should continue with.
+fn next_lesson(store: &Store) -> LessonOfferVm {
     let locale = store.view.prefs.locale;
-    let (path, next) = library::next(store);
-    let (id, minutes) = next.map_or(("", 0), |one| (one.0, one.1));
+    let (path, next) = library::next_lesson(store);
+    let (id, minutes) = next.map_or(("", 0), |entry| (entry.0, entry.1));
     let title = catalogue::title(id, locale).unwrap_or_default();
     let progress = store
         .study
@@ -90,115 +104,125 @@ fn next_lesson(store: &Store) -> (String, String, String) {
             locale.fill("lesson.minutes", args![minutes]),
         ),
     };
-    (path.to_owned(), text, details)
+    LessonOfferVm {
+        path,
+        label: text,
+        details,
+    }
 }
 
-/// The details behind the sentence.
+/// The details behind a headline.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct FactsVm {
-    /// Fields of the most important event.
+    /// The fields of the step's most important event.
     pub fields: Vec<Field>,
-    /// Section of the Raft paper.
+    /// The section of the Raft paper that explains the event.
     pub section: Option<String>,
-    /// The responsible function of `raft-core`.
+    /// The `raft-core` function that caused the event.
     pub source: Option<SourceVm>,
-    /// All other events of the step.
+    /// A sentence for each notable event of the step, most important first.
     pub others: Vec<String>,
 }
 
 /// An earlier step.
 #[derive(Clone, Debug, PartialEq)]
-pub struct PastVm {
-    /// Virtual time, seconds.
+pub struct RecentStepVm {
+    /// The virtual time in seconds.
     pub time: String,
     pub text: String,
-    /// Seeks to it.
+    /// Seeks to the step.
     pub action: Action,
 }
 
-/// The story column.
+/// Builds the narration for the current position.
 pub fn story(store: &Store) -> StoryVm {
-    let (mut told, locale) = (store.told(), store.view.prefs.locale);
+    let (mut description, locale) = (store.told(), store.view.prefs.locale);
     let is_at_end = store.run.timeline.position() == store.run.timeline.len();
     if store.is_to_be_told() {
-        (told.forward, told.next) = (true, Some("told.from_start_next"));
+        (description.forward, description.next) = (true, Some("told.from_start_next"));
     } else if store.next_stop().is_some() {
-        (told.forward, told.next) = (true, Some("told.on_next"));
-    } else if told.forward
+        (description.forward, description.next) = (true, Some("told.on_next"));
+    } else if description.forward
         && is_at_end
         && !store.run.changed
         && store.run.timeline.lab().peek().is_none()
     {
-        (told.forward, told.next) = (false, None);
+        (description.forward, description.next) = (false, None);
     }
-    let text = |key: &str| told.prose(locale, key);
+    let text = |key: &str| description.prose(locale, key);
     let starts_time = |key: &&str| ["told.play_next", "told.crash_led_next"].contains(key);
     let is_running = store.playback.playing;
-    let next = told.next.filter(|key| !is_running || !starts_time(key));
-    // The author of a scenario knows better, except why a promise is broken.
-    let why = match super::script::caption(store).filter(|_| !told.bad) {
+    let next = description
+        .next
+        .filter(|key| !is_running || !starts_time(key));
+    // A scenario's caption replaces the generated explanation, unless an invariant is violated.
+    let explanation = match super::script::caption(store).filter(|_| !description.bad) {
         Some(caption) => vec![Piece::Plain(caption)],
-        None => told.reasons(locale),
+        None => description.reasons(locale),
     };
     StoryVm {
-        headline: text(told.headline),
-        why,
+        headline: text(description.headline),
+        explanation,
         next: next.map(text).unwrap_or_default(),
-        forward: told.forward,
-        repeats: store
+        forward: description.forward,
+        next_input_note: store
             .next_input()
             .map(|input| locale.fill("story.repeats", args![deed = input])),
-        bad: told.bad,
+        is_violation: description.bad,
         facts: facts(store),
-        // Open sections need the space.
+        // Earlier steps are hidden while a section is open, because it needs the space.
         past: match store.view.folds[..] {
-            [] => past(store),
+            [] => recent_steps(store),
             _ => Vec::new(),
         },
     }
 }
 
-/// The headline alone, for the speaker's window and for exported texts.
+/// Returns the headline as plain text, for the speaker window and for exports.
 pub fn headline(store: &Store) -> String {
     store.told().text(store.view.prefs.locale)
 }
 
 fn facts(store: &Store) -> FactsVm {
     let locale = store.view.prefs.locale;
-    let is_deep = store.depth() == Depth::Etcd;
+    let is_etcd_view = store.depth() == Depth::Etcd;
     let mut sentences = narration::step(locale, store.run.timeline.events()).into_iter();
     let Some(first) = sentences.next() else {
         return FactsVm::default();
     };
-    let is_relevant =
-        |sentence: &Sentence| sentence.weight > 5 && (is_deep || sentence.weight >= DETAIL);
+    let is_relevant = |sentence: &Sentence| {
+        sentence.weight > MAX_TRIVIAL_WEIGHT && (is_etcd_view || sentence.weight >= DETAIL)
+    };
     let (section, function) = first
         .source
         .map_or(("", ""), |source| (source.section, source.function));
     FactsVm {
         section: (!section.is_empty()).then(|| locale.fill("explain.section", args![section])),
-        source: source::source(function).filter(|_| is_deep),
+        source: source::source(function).filter(|_| is_etcd_view),
         others: std::iter::once(first.text)
             .chain(sentences.filter(is_relevant).map(|other| other.text))
-            .map(|text| words::with_messages(store.depth(), &text))
+            .map(|text| labels::with_messages(store.depth(), &text))
             .collect(),
         fields: first.fields,
     }
 }
 
-/// Earlier headlines. Of several of one kind in a row the last is enough.
-fn past(store: &Store) -> Vec<PastVm> {
-    let mut later = "";
+/// Returns the earlier headlines, newest first. Of consecutive headlines of the same kind, only the
+/// last is kept.
+fn recent_steps(store: &Store) -> Vec<RecentStepVm> {
+    let mut later_headline = "";
     let steps = store.run.recent.headlines.iter().rev();
     steps
         .filter(|(position, _)| *position < store.position())
-        .filter(|(_, told)| std::mem::replace(&mut later, told.headline) != told.headline)
+        .filter(|(_, description)| {
+            std::mem::replace(&mut later_headline, description.headline) != description.headline
+        })
         .take(MAX_PAST)
-        .map(|(position, told)| {
+        .map(|(position, description)| {
             let at = time(store.run.timeline.mark_at(*position).at_ms);
-            PastVm {
+            RecentStepVm {
                 time: at.trim_end_matches(" s").to_owned(),
-                text: told.text(store.locale()),
+                text: description.text(store.locale()),
                 action: Action::Time(Time::Seek(*position)),
             }
         })

@@ -1,77 +1,122 @@
-//! The strip of time, which is also a slider: a lane for each node with its roles, the messages between the lanes, and marks for important
-//! events. The unit of its axis is the event; quiet steps take no space.
+//! The timeline, which is also a slider. It has a lane for each node's roles, lines for the
+//! messages between them, and markers for important events. Its axis counts events, so steps
+//! without an event take no space.
 mod axis;
-mod paint;
+mod drawing;
 mod requests;
 #[cfg(test)]
 mod tests;
 pub mod tracks;
 
-use super::mark::{Hue, RoleMark};
+use super::style::{Hue, RoleStyle};
 use crate::i18n::{Locale, args};
 use crate::store::Store;
 use axis::Axis;
 use std::rc::Rc;
 use timeline::{Kind, Timeline};
 
+/// The content of the timeline.
 #[derive(Clone, Debug, PartialEq)]
-pub struct StripVm {
-    /// Changes only when the run grows or the window moves.
-    pub painting: Rc<PaintingVm>,
-    /// The x coordinate of the current moment.
+pub struct TimelineVm {
+    /// The drawing, which changes only when the run grows or the visible window moves.
+    pub drawing: Rc<DrawingVm>,
+    /// The x coordinate of the current position.
     pub cursor: i32,
-    /// In a lesson: where the future begins, which is hidden.
+    /// In a lesson, the x coordinate from which the rest of the run is hidden.
     pub future: Option<i32>,
     /// The current position.
-    pub now: usize,
+    pub position: usize,
     /// The last position that can be selected.
     pub end: usize,
-    /// `event 12 of 40, 1,234 ms`.
+    /// The slider's value as text, such as `event 12 of 40, 1,234 ms`.
     pub value: String,
     /// The label of the slider.
     pub label: String,
 }
 
-/// The drawing, in pixels.
+/// The static part of the timeline, in pixels.
 #[derive(Clone, Debug, PartialEq)]
-pub struct PaintingVm {
+pub struct DrawingVm {
     pub width: i32,
     pub height: i32,
-    /// In order of id.
+    /// A lane for each node, ordered by id.
     pub lanes: Vec<LaneVm>,
-    /// Messages as paths: class and path data.
-    pub flights: Vec<(&'static str, String)>,
-    /// Labels of messages, if there is room: x, y, text.
-    pub names: Vec<(i32, i32, &'static str)>,
-    /// Requests of clients as paths: class and path data.
-    pub requests: Vec<(&'static str, String)>,
-    /// The name of the lane of requests and its centre.
-    pub client: Option<(String, i32)>,
-    /// Marks as paths: class and path data.
-    pub marks: Vec<(&'static str, String)>,
-    /// Leaders in the overview: from, to, hue.
-    pub overview_bands: Vec<(i32, i32, Hue)>,
-    /// A remark if messages are left out.
-    pub thinned: Option<String>,
+    /// The lines for messages.
+    pub messages: Vec<PathVm>,
+    /// The labels of messages; empty if there is no room.
+    pub message_labels: Vec<MessageLabelVm>,
+    /// The bars for client requests.
+    pub requests: Vec<PathVm>,
+    /// The lane of client requests, if it is shown.
+    pub client_lane: Option<ClientLaneVm>,
+    /// The markers for important events.
+    pub markers: Vec<PathVm>,
+    /// The periods of leadership in the overview of the whole run.
+    pub overview_bands: Vec<BandVm>,
+    /// A note that not all messages are drawn.
+    pub omission_note: Option<String>,
     pub axis: Axis,
 }
 
+/// All shapes of one style, combined into a single SVG path.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PathVm {
+    /// The value of the `class` attribute.
+    pub class: &'static str,
+    /// The value of the `d` attribute.
+    pub data: String,
+}
+
+impl PathVm {
+    fn empty(class: &'static str) -> Self {
+        Self {
+            class,
+            data: String::new(),
+        }
+    }
+}
+
+/// The type of a message, written next to its line.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct MessageLabelVm {
+    pub x: i32,
+    pub y: i32,
+    pub text: &'static str,
+}
+
+/// The lane of client requests.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ClientLaneVm {
+    pub name: String,
+    /// The vertical centre.
+    pub y: i32,
+}
+
+/// A period in which a node kept its role and its term.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct BandVm {
+    pub left: i32,
+    pub right: i32,
+    pub role: RoleStyle,
+    pub hue: Hue,
+}
+
+/// The history of one node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LaneVm {
     /// The vertical centre.
     pub y: i32,
-    /// The height of a band.
+    /// The height of a leader's band.
     pub height: i32,
-    /// `n1`.
+    /// The node's name, such as `n1`; empty if there is no room.
     pub name: String,
-    /// Bands: from, to, role, hue.
-    pub bands: Vec<(i32, i32, RoleMark, Hue)>,
+    pub bands: Vec<BandVm>,
 }
 
-/// The strip of a page in `width` × `height` pixels.
-pub fn strip(store: &Store, width: f64, height: f64) -> StripVm {
+/// Builds the timeline for a pane of `width` × `height` pixels, leaving room for the branch tracks.
+pub fn strip(store: &Store, width: f64, height: f64) -> TimelineVm {
     let presentation = &store.view.presentation;
-    let look = Look {
+    let options = TimelineOptions {
         zoom: presentation.time_zoom,
         event_filter: store.playback.event_filter,
         tall: presentation.time_big,
@@ -82,38 +127,44 @@ pub fn strip(store: &Store, width: f64, height: f64) -> StripVm {
     };
     let height = height as i32 - tracks::height(store);
     let size = (width as i32, height.max(MIN_HEIGHT));
-    of_timeline(&store.run.timeline, size, store.locale(), look)
+    from_timeline(&store.run.timeline, size, store.locale(), options)
 }
 
-/// Minimum height of the strip, however many branches there are.
+/// The minimum height of the timeline, however many branches there are.
 const MIN_HEIGHT: i32 = 40;
 
-/// Options of the strip.
+/// Display options of the timeline.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Look {
-    /// The zoom, as a power of two.
+pub struct TimelineOptions {
+    /// The zoom level. Each level doubles the scale.
     pub zoom: i8,
-    /// `None`: everything is shown.
+    /// The kind of event to show; `None` shows all.
     pub event_filter: Option<Kind>,
-    /// Whether there is room for names and for requests.
+    /// Whether the timeline is enlarged, which adds the lane of client requests.
     pub tall: bool,
-    /// The last visible position; `None`: all.
+    /// The last visible position; `None` shows the whole run.
     pub visible_to: Option<usize>,
 }
 
-pub fn of_timeline(timeline: &Timeline, size: (i32, i32), locale: Locale, look: Look) -> StripVm {
-    let axis = Axis::new(timeline, size, look);
-    let mark = timeline.mark_at(timeline.position());
+/// Lays out a timeline of `size` (width and height) pixels.
+pub fn from_timeline(
+    timeline: &Timeline,
+    size: (i32, i32),
+    locale: Locale,
+    options: TimelineOptions,
+) -> TimelineVm {
+    let axis = Axis::new(timeline, size, options);
+    let summary = timeline.mark_at(timeline.position());
     let all = timeline.mark_at(timeline.len()).ordinal;
-    let value = args![event = mark.ordinal, all, ms = mark.at_ms];
-    let hidden_after = look.visible_to.filter(|last| *last < timeline.len());
-    StripVm {
+    let value = args![event = summary.ordinal, all, ms = summary.at_ms];
+    let hidden_after = options.visible_to.filter(|last| *last < timeline.len());
+    TimelineVm {
         cursor: axis.x(timeline.position()),
-        now: timeline.position(),
+        position: timeline.position(),
         end: hidden_after.unwrap_or(timeline.len()),
         future: hidden_after.map(|last| axis.x(last)),
         value: locale.fill("picture.strip.value", value),
         label: locale.text("picture.strip.label").into_owned(),
-        painting: Rc::new(paint::paint(timeline, &axis, size, (locale, look))),
+        drawing: Rc::new(drawing::draw(timeline, &axis, size, locale, options)),
     }
 }

@@ -1,24 +1,24 @@
-//! The current moment as text, for a mail, a bug report or a note.
-use super::{story, words};
+//! The current state as plain text, for an email, a bug report or a note.
+use super::{labels, story};
 use crate::i18n::args;
 use crate::store::Store;
 use cluster::view::{Durability, NodeView};
 use raft_core::Index;
 
-/// Number of entries that are written out; earlier ones are counted.
+/// Number of entries that are listed per log. Earlier entries are only counted.
 const MAX_ENTRIES: Index = 24;
 
-/// The lines above a picture.
+/// Returns the caption lines for an exported diagram.
 pub fn caption(store: &Store) -> Vec<String> {
     let text = moment(store);
     let lines = text.lines().take_while(|line| !line.is_empty());
     lines.map(str::to_owned).collect()
 }
 
-/// The run and its position, what just happened, every log, and every Progress.
+/// Describes the run, its position, the last step, every log and every `Progress`.
 pub fn moment(store: &Store) -> String {
     let lab = store.lab();
-    let mut text = format!("Raftglass · {}\n", place(store));
+    let mut text = format!("Raftglass · {}\n", heading(store));
     if let Some(modified) = super::settings::modified(store) {
         text.push_str(&format!("{modified}\n"));
     }
@@ -30,10 +30,10 @@ pub fn moment(store: &Store) -> String {
     for node in &lab.nodes() {
         text.push_str(&format!(
             "{} {} t{}  {}\n    {} {}  {} {}\n",
-            words::node(node.id),
-            words::role(store.locale(), node),
+            labels::node(node.id),
+            labels::role(store.locale(), node),
             node.term,
-            log(store, node),
+            format_log(store, node),
             store.text("text.committed"),
             node.log.committed,
             store.text("text.applied"),
@@ -42,8 +42,8 @@ pub fn moment(store: &Store) -> String {
         for progress in super::progress::followers(node).filter(|_| node.up) {
             text.push_str(&format!(
                 "    → {} {} Match {} Next {}{}\n",
-                words::node(progress.follower),
-                words::progress_state(progress.state),
+                labels::node(progress.follower),
+                labels::progress_state(progress.state),
                 progress.matched,
                 progress.next,
                 if progress.paused { " ‖" } else { "" },
@@ -53,24 +53,25 @@ pub fn moment(store: &Store) -> String {
     text
 }
 
-/// The name of the run, its seed, and its position.
-fn place(store: &Store) -> String {
-    let (name, seed) = (super::header::name(store), store.run.setup.seed);
+/// Returns the name of the run, its seed and its position.
+fn heading(store: &Store) -> String {
+    let (name, seed) = (super::header::title(store), store.run.setup.seed);
     let label = store.text("menu.seed");
-    format!("{name} · {label} {seed} · {}", when(store))
+    format!("{name} · {label} {seed} · {}", position_text(store))
 }
 
-/// `event 12 of 40`, and virtual time.
-pub fn when(store: &Store) -> String {
+/// Returns the position, such as `event 12 of 40`, and the virtual time.
+pub fn position_text(store: &Store) -> String {
     let timeline = &store.run.timeline;
     let ordinal = |position| timeline.mark_at(position).ordinal;
     let (position, len) = (ordinal(timeline.position()), ordinal(timeline.len()));
     let event = store.fill("time.position", args![position, len]);
-    format!("{event} · {}", words::time(timeline.lab().now_ms()))
+    format!("{event} · {}", labels::time(timeline.lab().now_ms()))
 }
 
-/// `[≤3 t1] 4:t1 5:t2 6:t2~`: the snapshot, and each entry with its term; `~` marks entries that are not on disk yet.
-fn log(store: &Store, node: &NodeView) -> String {
+/// Formats a log as in `[≤3 t1] 4:t1 5:t2 6:t2~`: the snapshot, then each entry's index and term.
+/// `~` means that the entry is not durable yet.
+fn format_log(store: &Store, node: &NodeView) -> String {
     let lab = store.lab();
     let (snapshot, last) = (node.log.snapshot, node.log.last);
     let first = node.log.first.max(last.saturating_sub(MAX_ENTRIES - 1));
@@ -82,11 +83,11 @@ fn log(store: &Store, node: &NodeView) -> String {
         parts.push(format!("+{}", first - node.log.first));
     }
     parts.extend(lab.cells(node.id, first..=last).iter().map(|cell| {
-        let sign = match cell.durability {
+        let suffix = match cell.durability {
             Durability::Stored => "",
             Durability::Written | Durability::Unstable => "~",
         };
-        format!("{}:t{}{sign}", cell.index, cell.term)
+        format!("{}:t{}{suffix}", cell.index, cell.term)
     }));
     if parts.is_empty() {
         return "–".to_owned();

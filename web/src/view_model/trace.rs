@@ -1,52 +1,55 @@
-//! The trace panel: its position, and the findings in the whole trace.
+//! The trace panel: the position in a recorded trace, and the violations found in the whole trace.
 use super::checks;
 use crate::action::{Action, Time};
 use crate::i18n::args;
 use crate::store::Store;
 
+/// Maximum number of findings, and of skipped lines, that are listed.
 const MAX_FINDINGS: usize = 8;
 /// Number of shown records of a step.
 const MAX_RECORDS: usize = 8;
 /// Maximum length of a shown record.
 const MAX_CHARS: usize = 240;
 
+/// The content of the trace panel.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TraceVm {
-    /// `Step 3 of 19`.
-    pub place: String,
-    /// The records of the last step: line in the file, and text.
+    /// The position, such as `Step 3 of 19`.
+    pub location: String,
+    /// The line number and the text of each record in the last step.
     pub records: Vec<(usize, String)>,
-    /// The number of further records as text, or empty.
+    /// A note that counts the records that are not listed, or empty.
     pub more_records: String,
     /// The summary of the findings.
     pub verdict: String,
     /// Whether there are no findings, and everything could be checked.
-    pub sound: bool,
+    pub is_clean: bool,
     pub findings: Vec<FindingVm>,
-    /// The number of further findings as text, or empty.
+    /// A note that counts the findings that are not listed, or empty.
     pub more: String,
-    /// Which lines of the file are left out and not checked.
+    /// A note for each line of the file that was skipped and therefore not checked.
     pub left_out: Vec<String>,
 }
 
+/// A violation of an invariant in the trace.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FindingVm {
-    /// `line 18`.
-    pub place: String,
+    /// The line in the file, such as `line 18`.
+    pub location: String,
     pub text: String,
-    /// Whether it belongs to the current step.
-    pub here: bool,
-    /// Seeks to it.
+    /// Whether the violation is in the current step.
+    pub is_current: bool,
+    /// Seeks to the violation.
     pub action: Action,
 }
 
-/// `None` if no trace is played.
+/// Builds the trace panel. Returns `None` unless a trace is playing.
 pub fn trace(store: &Store) -> Option<TraceVm> {
     let recording = store.lab().recording()?;
     let position = store.position();
     let records = recording.last_step();
     let findings = recording.findings();
-    let rest = |all: usize, shown: usize| match all > shown {
+    let more_text = |all: usize, shown: usize| match all > shown {
         true => store.fill("trace.more", args![count = all - shown]),
         false => String::new(),
     };
@@ -56,33 +59,33 @@ pub fn trace(store: &Store) -> Option<TraceVm> {
         1 => store.text("trace.one_finding"),
         count => store.fill("trace.findings", args![count]),
     };
-    let place = |line: usize| store.fill("script.line", args![line]);
+    let location = |line: usize| store.fill("script.line", args![line]);
     let listed = findings.iter().take(MAX_FINDINGS).map(|finding| FindingVm {
-        place: place(finding.line),
-        text: checks::sentence(store, &finding.violation),
-        here: finding.position == position,
+        location: location(finding.line),
+        text: checks::describe_violation(store, &finding.violation),
+        is_current: finding.position == position,
         action: Time::Seek(finding.position).into(),
     });
     Some(TraceVm {
-        place: store.fill(
+        location: store.fill(
             "trace.place",
             args![step = position, steps = recording.steps()],
         ),
-        more_records: rest(records.len(), MAX_RECORDS),
+        more_records: more_text(records.len(), MAX_RECORDS),
         records: records
             .iter()
             .take(MAX_RECORDS)
             .map(|(line, text)| (*line, text.chars().take(MAX_CHARS).collect()))
             .collect(),
         verdict,
-        sound: findings.is_empty() && !recording.is_doubtful(),
+        is_clean: findings.is_empty() && !recording.is_doubtful(),
         findings: listed.collect(),
-        more: rest(findings.len(), MAX_FINDINGS),
+        more: more_text(findings.len(), MAX_FINDINGS),
         left_out: recording
             .remarks()
             .iter()
             .take(MAX_FINDINGS)
-            .map(|remark| format!("{}: {}", place(remark.line()), remark.reason()))
+            .map(|remark| format!("{}: {}", location(remark.line()), remark.reason()))
             .collect(),
     })
 }
@@ -91,9 +94,10 @@ pub fn trace(store: &Store) -> Option<TraceVm> {
 mod tests {
     use super::*;
     use crate::action::{Action, Client, Dialog, Run, View};
+    use crate::view_model::style::Tone;
     use cluster::input::{Input, MessageId, MessageInput, NodeInput};
 
-    /// The first example of `docs/your-raft.md`.
+    /// Returns the first example in `docs/your-raft.md`.
     fn example() -> &'static str {
         let page = include_str!("../../../docs/your-raft.md");
         let (_, from) = page
@@ -102,7 +106,7 @@ mod tests {
         from.split_once("```").expect("it has an end").0
     }
 
-    fn opened(text: &str) -> Store {
+    fn store_with_trace(text: &str) -> Store {
         let mut store = Store::fresh();
         store.reduce(View::Open(Dialog::Script));
         store.open_text(text);
@@ -111,50 +115,50 @@ mod tests {
 
     #[test]
     fn a_trace_opens_at_its_beginning_and_lists_all_findings() {
-        let mut store = opened(example());
+        let mut store = store_with_trace(example());
         assert_eq!(store.view.dialog, None);
         assert_eq!(store.position(), 0);
         let end = store.run.timeline.len();
         let vm = trace(&store).expect("a trace is played");
-        assert!(!vm.sound && vm.records.is_empty());
+        assert!(!vm.is_clean && vm.records.is_empty());
         assert_eq!(vm.findings.len(), 2);
-        assert_eq!(vm.findings[0].place, "line 18");
+        assert_eq!(vm.findings[0].location, "line 18");
         store.reduce(vm.findings[0].action.clone());
         let vm = trace(&store).expect("a trace is played");
-        assert!(vm.findings[0].here && !vm.findings[1].here);
+        assert!(vm.findings[0].is_current && !vm.findings[1].is_current);
         assert_eq!(vm.records[0].0, 18);
         assert_eq!(end, 19);
-        assert_eq!(checks::checks(&store).broken.len(), 1);
+        assert_eq!(checks::checks(&store).violations.len(), 1);
     }
 
     #[test]
-    fn a_finding_far_down_opens_its_event() {
+    fn a_finding_late_in_a_long_trace_seeks_to_its_event() {
         let (head, rest) = example().split_once('\n').expect("it has lines");
         let quiet = "{\"node\":3,\"term\":0,\"what\":\"term\"}\n".repeat(21_000);
-        let mut store = opened(&format!("{head}\n{quiet}{rest}"));
+        let mut store = store_with_trace(&format!("{head}\n{quiet}{rest}"));
         let finding = trace(&store).expect("a trace is played").findings.remove(0);
         store.reduce(finding.action);
         let vm = trace(&store).expect("a trace is played");
-        assert!(vm.findings[0].here && vm.records[0].0 > 21_000);
-        assert_eq!(checks::checks(&store).broken.len(), 1);
+        assert!(vm.findings[0].is_current && vm.records[0].0 > 21_000);
+        assert_eq!(checks::checks(&store).violations.len(), 1);
     }
 
     #[test]
     fn events_that_are_left_out_are_named() {
         let misspelt = example().replacen("\"what\":\"vote\"", "\"what\":\"Vote\"", 1);
-        let vm = trace(&opened(&misspelt)).expect("a trace is played");
+        let vm = trace(&store_with_trace(&misspelt)).expect("a trace is played");
         assert_eq!(vm.left_out.len(), 1);
         assert!(vm.left_out[0].starts_with("line 3: ") && vm.left_out[0].contains("Vote"));
-        assert!(!vm.sound);
-        let rules = crate::view_model::folds::folds(&opened(&misspelt)).pop();
-        assert_eq!(rules.map(|rules| rules.good), Some(None));
-        let whole = trace(&opened(example())).expect("a trace is played");
-        assert!(whole.left_out.is_empty());
+        assert!(!vm.is_clean);
+        let rules = crate::view_model::folds::folds(&store_with_trace(&misspelt)).pop();
+        assert_eq!(rules.map(|rules| rules.tone), Some(Tone::Neutral));
+        let complete = trace(&store_with_trace(example())).expect("a trace is played");
+        assert!(complete.left_out.is_empty());
     }
 
     #[test]
     fn a_trace_accepts_no_input() {
-        let mut store = opened(example());
+        let mut store = store_with_trace(example());
         let before = store.lab().clone();
         for action in [
             Action::Client(Client::ProposeDraft),

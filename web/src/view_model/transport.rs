@@ -1,5 +1,5 @@
-//! The controls of time.
-use super::words::{Choice, time};
+//! The playback controls, and the panel for speed and step size.
+use super::labels::{Choice, time};
 use crate::action::{Action, Time, View};
 use crate::i18n::args;
 use crate::store::Store;
@@ -8,31 +8,35 @@ use crate::store::playback::Speed;
 use crate::store::prefs::StopAt;
 use timeline::Kind;
 
+/// The state of the playback controls.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TransportVm {
     pub playing: bool,
     pub can_go_back: bool,
     /// Whether the step button is the primary one.
     pub forward: bool,
-    /// Whether the clock is shown, which opens the panel for speed and steps.
+    /// Whether to show the clock, which opens the playback panel.
     pub clock: bool,
-    /// `event 12`, or `input 30` if each is a step.
+    /// The position, such as `event 12`, or `input 30` when stepping by input.
     pub position: String,
     /// Virtual time; empty in a run without a clock.
     pub time: String,
 }
 
-/// The panel that the clock opens.
+/// The playback panel, which the clock opens.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PaceVm {
     pub speeds: Vec<Choice>,
+    /// The choices for where a step stops.
     pub stops: Vec<Choice>,
-    /// What bigger steps look for and the strip shows.
+    /// The kinds of event that the jump buttons look for and that the timeline shows.
     pub event_filter: Vec<Choice>,
-    /// Empty if time was never forked.
+    /// The branches to switch to; empty if the run has none.
     pub branches: Vec<Choice>,
 }
 
+/// Builds the playback controls. `clock` shows the clock, and `forward` makes the step button the
+/// primary one.
 pub fn transport(store: &Store, clock: bool, forward: bool) -> TransportVm {
     let timeline = &store.run.timeline;
     let position = timeline.position();
@@ -53,6 +57,7 @@ pub fn transport(store: &Store, clock: bool, forward: bool) -> TransportVm {
     }
 }
 
+/// Builds the playback panel.
 pub fn pace(store: &Store) -> PaceVm {
     let speeds = (Speed::SLOWEST..=Speed::FASTEST).map(Speed::new);
     PaceVm {
@@ -71,7 +76,7 @@ pub fn pace(store: &Store) -> PaceVm {
             })
             .to_vec(),
         event_filter: event_filter(store),
-        branches: super::menu::branches(store),
+        branches: super::menu::branch_choices(store),
     }
 }
 

@@ -1,109 +1,144 @@
-//! Entries, and blocks that stand for many entries.
+//! Renders log entries, and the blocks that replace many entries.
 
 use crate::components::hatches::hatch_fill;
-use crate::components::px::px;
+use crate::components::px::{TEXT_BASELINE, px};
 use crate::view_model::logs::{
-    BlockVm, CellText, CellVm, Durability, FoldVm, Frame, GAP, GhostVm, GhostsVm,
+    CELL_GAP, CellText, CellVm, Durability, FoldVm, Geometry, RemovedEntriesVm, RemovedEntryVm,
+    SnapshotVm, TermRunVm,
 };
-use crate::view_model::mark::{Hue, hue_class};
+use crate::view_model::style::hue_class;
 use yew::prelude::*;
 
-/// The corner radius of a cell.
-fn corner(frame: &Frame) -> String {
-    (frame.cell / 4).min(7).to_string()
+/// The maximum corner radius of a cell.
+const MAX_CORNER_RADIUS: i32 = 7;
+/// How much wider and taller than its cell a highlight is.
+const HALO_GROWTH: i32 = 7;
+/// The space after the value in a side-by-side cell.
+const VALUE_PADDING_RIGHT: i32 = 5;
+/// From this height on, a stacked cell has more space under its value.
+const TALL_CELL_HEIGHT: i32 = 46;
+/// The space under the baseline of the value in a stacked cell.
+const VALUE_PADDING_BOTTOM: i32 = 8;
+/// The space under the baseline of the value in a tall stacked cell.
+const VALUE_PADDING_BOTTOM_TALL: i32 = 11;
+/// The minimum width of a snapshot block.
+const MIN_SNAPSHOT_WIDTH: i32 = 6;
+/// The minimum width of a folded range.
+const MIN_FOLD_WIDTH: i32 = 4;
+/// The space above and below a folded range, and on both sides of each of its term bars.
+const FOLD_INSET: i32 = 4;
+/// The distance from the bottom of a folded range to the top of its term bars.
+const TERM_BAR_RISE: i32 = 5;
+/// The minimum width of a term bar.
+const MIN_TERM_BAR_WIDTH: i32 = 2;
+/// A folded range has a label only if cells are at least this tall.
+const MIN_HEIGHT_FOR_FOLD_LABEL: i32 = 26;
+/// How far the baseline of a fold's label is below its centre.
+const FOLD_LABEL_BASELINE: i32 = 2;
+
+/// Returns the corner radius of a cell.
+fn corner_radius(geometry: &Geometry) -> String {
+    (geometry.cell_height / 4)
+        .min(MAX_CORNER_RADIUS)
+        .to_string()
 }
 
-/// An entry: solid if fsynced, dashed if only written, hatched if only in memory.
-pub fn cell(cell: &CellVm, column: i32, frame: &Frame) -> Html {
-    let (width, height) = (column - GAP, frame.cell);
-    let ink = match cell.durability {
+/// Renders an entry: solid if it is fsynced, dashed if it is only written, and hatched if it is
+/// only in memory.
+pub fn cell(cell: &CellVm, column: i32, geometry: &Geometry) -> Html {
+    let (width, height) = (column - CELL_GAP, geometry.cell_height);
+    let durability = match cell.durability {
         Durability::Unstable => "cell--unstable",
         Durability::Written => "cell--written",
         Durability::Stored => "cell--stored",
     };
     let fill = (cell.durability == Durability::Unstable).then(|| hatch_fill(cell.hue));
     html! {
-        <g key={cell.index} class={classes!("cell", ink, hue_class(cell.hue), cell.lit.then_some("is-lit"))}
-            transform={format!("translate({} {})", cell.x + GAP / 2, frame.top)}>
+        <g key={cell.index} class={classes!("cell", durability, hue_class(cell.hue), cell.highlighted.then_some("is-lit"))}
+            transform={format!("translate({} {})", cell.x + CELL_GAP / 2, geometry.cell_top)}>
             <title>{ &cell.title }</title>
-            if cell.lit {
-                <rect class="halo" x="-3.5" y="-3.5" width={px(width + 7)} height={px(height + 7)} rx="10" />
+            if cell.highlighted {
+                <rect class="halo" x="-3.5" y="-3.5" width={px(width + HALO_GROWTH)} height={px(height + HALO_GROWTH)} rx="10" />
             }
-            <rect class="cell__box" width={px(width)} height={px(height)} rx={corner(frame)} {fill} />
-            { texts((&cell.term, &cell.text), width, frame) }
+            <rect class="cell__box" width={px(width)} height={px(height)} rx={corner_radius(geometry)} {fill} />
+            { cell_texts((&cell.term, &cell.text), width, geometry) }
         </g>
     }
 }
 
-/// Term and value, depending on the available space.
-fn texts((term, value): (&str, &str), width: i32, frame: &Frame) -> Html {
-    let height = frame.cell;
-    let middle = height / 2 + 5;
-    let shown = (!value.is_empty()).then_some(frame.text);
-    match shown.unwrap_or(CellText::Digit) {
-        CellText::Digit => html! {
-            <text class="cell__term is-alone" x={px(width / 2)} y={px(middle)}>{ term }</text>
+/// Renders the term and, if there is room, the value of an entry.
+fn cell_texts((term, value): (&str, &str), width: i32, geometry: &Geometry) -> Html {
+    let height = geometry.cell_height;
+    let baseline = height / 2 + TEXT_BASELINE;
+    let bottom_padding = if height < TALL_CELL_HEIGHT {
+        VALUE_PADDING_BOTTOM
+    } else {
+        VALUE_PADDING_BOTTOM_TALL
+    };
+    let shown = (!value.is_empty()).then_some(geometry.text);
+    match shown.unwrap_or(CellText::TermOnly) {
+        CellText::TermOnly => html! {
+            <text class="cell__term is-alone" x={px(width / 2)} y={px(baseline)}>{ term }</text>
         },
-        CellText::Side => html! {
+        CellText::SideBySide => html! {
             <>
-                <text class="cell__term" x="6" y={px(middle)}>{ term }</text>
-                <text class={classes!("cell__text", "is-side", (value == "∅").then_some("is-empty"))} x={px(width - 5)} y={px(middle)}>{ value }</text>
+                <text class="cell__term" x="6" y={px(baseline)}>{ term }</text>
+                <text class={classes!("cell__text", "is-side", (value == "∅").then_some("is-empty"))} x={px(width - VALUE_PADDING_RIGHT)} y={px(baseline)}>{ value }</text>
             </>
         },
-        CellText::Tall => html! {
+        CellText::Stacked => html! {
             <>
                 <text class="cell__term" x="7" y="15">{ term }</text>
-                <text class="cell__text" x={px(width / 2)} y={px(height - if height < 46 { 8 } else { 11 })}>{ value }</text>
+                <text class="cell__text" x={px(width / 2)} y={px(height - bottom_padding)}>{ value }</text>
             </>
         },
     }
 }
 
-/// Removed entries. Replaced ones fall down; others leave an empty frame.
-pub fn ghosts(gone: &GhostsVm, column: i32, frame: &Frame) -> Html {
-    let width = column - GAP;
-    let class = classes!("ghosts", gone.replaced.then_some("is-replaced"));
-    let ghost = |ghost: &GhostVm| {
+/// Renders removed entries. Replaced entries drop out of the log, and the others leave an outline.
+pub fn removed_entries(removed: &RemovedEntriesVm, column: i32, geometry: &Geometry) -> Html {
+    let width = column - CELL_GAP;
+    let class = classes!("ghosts", removed.replaced.then_some("is-replaced"));
+    let entry = |entry: &RemovedEntryVm| {
         html! {
-            <g class={classes!("ghost", hue_class(ghost.hue))} transform={format!("translate({} {})", ghost.x + GAP / 2, frame.top)}>
+            <g class={classes!("ghost", hue_class(entry.hue))} transform={format!("translate({} {})", entry.x + CELL_GAP / 2, geometry.cell_top)}>
                 <g class="ghost__fall">
-                    <rect width={px(width)} height={px(frame.cell)} rx={corner(frame)} />
-                    { texts((&ghost.term, &ghost.text), width, frame) }
+                    <rect width={px(width)} height={px(geometry.cell_height)} rx={corner_radius(geometry)} />
+                    { cell_texts((&entry.term, &entry.text), width, geometry) }
                 </g>
             </g>
         }
     };
-    html! { <g {class}>{ for gone.cells.iter().map(ghost) }</g> }
+    html! { <g {class}>{ for removed.cells.iter().map(entry) }</g> }
 }
 
-/// The snapshot in place of the entries that it covers.
-pub fn snapshot(block: &BlockVm, frame: &Frame) -> Html {
+/// Renders a snapshot in place of the entries that it covers.
+pub fn snapshot(block: &SnapshotVm, geometry: &Geometry) -> Html {
     html! {
         <g class="snapshot">
             <title>{ &block.title }</title>
-            <rect x={px(block.x + GAP / 2)} y={px(frame.top)} width={px((block.width - GAP).max(6))} height={px(frame.cell)} rx={corner(frame)} />
-            <text x={px(block.x + block.width / 2)} y={px(frame.top + frame.cell / 2 + 5)}>{ &block.text }</text>
+            <rect x={px(block.x + CELL_GAP / 2)} y={px(geometry.cell_top)} width={px((block.width - CELL_GAP).max(MIN_SNAPSHOT_WIDTH))} height={px(geometry.cell_height)} rx={corner_radius(geometry)} />
+            <text x={px(block.x + block.width / 2)} y={px(geometry.cell_top + geometry.cell_height / 2 + TEXT_BASELINE)}>{ &block.text }</text>
         </g>
     }
 }
 
-/// A folded range, with its terms as thin bars.
-pub fn fold(fold: &FoldVm, frame: &Frame) -> Html {
-    let inset = 4;
-    let run = |(x, width, hue): &(i32, i32, Hue)| {
+/// Renders a folded range, with a thin bar for each term in it.
+pub fn fold(fold: &FoldVm, geometry: &Geometry) -> Html {
+    let run = |run: &TermRunVm| {
         html! {
-            <rect class={classes!("fold__run", hue_class(*hue))} x={px(x + 4)} y={px(frame.top + frame.cell - inset - 5)}
-                width={px((width - 8).max(2))} height="3" rx="1.5" />
+            <rect class={classes!("fold__run", hue_class(run.hue))} x={px(run.extent.x + FOLD_INSET)} y={px(geometry.cell_top + geometry.cell_height - FOLD_INSET - TERM_BAR_RISE)}
+                width={px((run.extent.width - 2 * FOLD_INSET).max(MIN_TERM_BAR_WIDTH))} height="3" rx="1.5" />
         }
     };
     html! {
         <g key={fold.x} class="fold">
             <title>{ &fold.title }</title>
-            <rect class="fold__box" x={px(fold.x + GAP / 2)} y={px(frame.top + inset)} width={px((fold.width - GAP).max(4))}
-                height={px(frame.cell - 2 * inset)} rx="4" />
+            <rect class="fold__box" x={px(fold.x + CELL_GAP / 2)} y={px(geometry.cell_top + FOLD_INSET)} width={px((fold.width - CELL_GAP).max(MIN_FOLD_WIDTH))}
+                height={px(geometry.cell_height - 2 * FOLD_INSET)} rx="4" />
             { for fold.runs.iter().map(run) }
-            if frame.cell >= 26 {
-                <text x={px(fold.x + fold.width / 2)} y={px(frame.top + frame.cell / 2 + 2)}>{ &fold.text }</text>
+            if geometry.cell_height >= MIN_HEIGHT_FOR_FOLD_LABEL {
+                <text x={px(fold.x + fold.width / 2)} y={px(geometry.cell_top + geometry.cell_height / 2 + FOLD_LABEL_BASELINE)}>{ &fold.text }</text>
             }
         </g>
     }

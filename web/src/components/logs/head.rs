@@ -1,56 +1,58 @@
-//! The head of a lane: node, role and Progress. A click selects the node.
+//! The head of a lane, with the node's badge, role and `Progress` state. Clicking it selects the
+//! node.
 
 use crate::action::{Action, Hover, Select};
 use crate::components::badge::{Badge, badge};
 use crate::components::button::press;
-use crate::components::handlers::hover;
+use crate::components::handlers::on_hover;
 use crate::components::px::px;
-use crate::view_model::logs::{ChipVm, Frame, HeadVm};
-use crate::view_model::mark::hue_class;
+use crate::view_model::logs::{BADGE_PADDING, DISC_RIM_TIGHT, Geometry, HeadVm, ProgressChipVm};
+use crate::view_model::style::hue_class;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq)]
 pub struct HeadProps {
     pub id: u64,
     pub head: HeadVm,
-    pub frame: Frame,
+    pub geometry: Geometry,
     pub selected: bool,
-    /// Whether the Tab key stops here; arrow keys lead to the others.
+    /// Whether the Tab key stops here. The arrow keys reach the other heads.
     pub is_tab_stop: bool,
-    pub sentence: String,
+    pub summary: String,
     pub dispatch: Callback<Action>,
 }
 
+/// Renders the head as an option in the list of lanes.
 pub fn head(props: &HeadProps) -> Html {
-    let (id, head, frame, dispatch) = (props.id, &props.head, &props.frame, &props.dispatch);
+    let (id, head, geometry, dispatch) = (props.id, &props.head, &props.geometry, &props.dispatch);
     let onclick = press(dispatch, Select::Press(id));
-    let onpointerenter = hover(dispatch, Some(Hover::Node(id)));
-    let onpointerleave = hover(dispatch, None);
+    let onpointerenter = on_hover(dispatch, Some(Hover::Node(id)));
+    let onpointerleave = on_hover(dispatch, None);
     // The election timer surrounds the disc if there is room.
-    let (rim, timer) = match frame.is_tight() {
-        true => (2, None),
-        false => (8, head.timer),
+    let (padding, timer) = match geometry.is_tight() {
+        true => (DISC_RIM_TIGHT, None),
+        false => (BADGE_PADDING, head.timer),
     };
-    let side = (frame.radius + rim) * 2;
-    let corner = -frame.radius - rim;
+    let side = (geometry.radius + padding) * 2;
+    let corner = -geometry.radius - padding;
     let inner = html! {
         <>
-            <svg class={classes!("lane__badge", frame.is_tight().then_some("is-tight"))} width={px(side)} height={px(side)} viewBox={format!("{corner} {corner} {side} {side}")}
+            <svg class={classes!("lane__badge", geometry.is_tight().then_some("is-tight"))} width={px(side)} height={px(side)} viewBox={format!("{corner} {corner} {side} {side}")}
                 aria-hidden="true">
-                { badge(&Badge { role: head.role, hue: head.hue, name: &head.name, sub: None, radius: f64::from(frame.radius), timer, lit: head.lit_role }) }
+                { badge(&Badge { role: head.role, hue: head.hue, name: &head.name, subtitle: None, radius: f64::from(geometry.radius), timer, highlighted: head.role_changed }) }
             </svg>
             <span class="lane__who" aria-hidden="true">
-                <span class="lane__role">{ &head.role_word }
-                    if let Some(pin) = head.pin {
-                        <span class={classes!("pin__sign", pin.class())}>{ pin.sign() }</span>
+                <span class="lane__role">{ &head.role_label }
+                    if let Some(highlight) = head.highlight {
+                        <span class={classes!("pin__sign", highlight.class())}>{ highlight.symbol() }</span>
                     }
                 </span>
-                if !frame.is_tight() {
-                    <span class={classes!("lane__meta", head.lit_meta.then_some("is-lit"))}>{ &head.meta }</span>
+                if !geometry.is_tight() {
+                    <span class={classes!("lane__meta", head.term_changed.then_some("is-lit"))}>{ &head.detail }</span>
                 }
             </span>
             { for head.chip.iter().map(chip) }
-            <span class="hidden">{ &props.sentence }</span>
+            <span class="hidden">{ &props.summary }</span>
         </>
     };
     html! {
@@ -59,9 +61,9 @@ pub fn head(props: &HeadProps) -> Html {
     }
 }
 
-fn chip(chip: &ChipVm) -> Html {
+fn chip(chip: &ProgressChipVm) -> Html {
     html! {
-        <span aria-hidden="true" class={classes!("chip", hue_class(chip.hue), chip.lit.then_some("is-lit"))} title={chip.title.clone()}>
+        <span aria-hidden="true" class={classes!("chip", hue_class(chip.hue), chip.highlighted.then_some("is-lit"))} title={chip.title.clone()}>
             { chip.text }
             if chip.paused {
                 <svg class="chip__pause" width="8" height="10" viewBox="0 0 8 10"><path d="M0 0h3v10h-3zM5 0h3v10h-3z" /></svg>

@@ -1,126 +1,142 @@
-//! A lane: the head and the log. It is only redrawn if its values changed.
+//! A lane, which consists of the head and the log. It is only redrawn when its view model changes.
 
-use super::beliefs::{belief, label};
-use super::cells::{cell, fold, ghosts, snapshot};
+use super::cells::{cell, fold, removed_entries, snapshot};
 use super::head;
-use super::outcome::{rejection, search};
+use super::progress::{carets, label};
+use super::step_effects::{rejection, search};
 use crate::action::{Action, Hover, Select, Study};
-use crate::components::handlers::{handler, hover};
+use crate::components::handlers::{filter_map_event, on_hover};
 use crate::components::memo::memo;
-use crate::components::px::{pixels, px};
+use crate::components::px::{SMALL_TEXT_BASELINE, px, view_box};
 use crate::tenths::Tenths;
-use crate::view_model::logs::{CellVm, DotsVm, Frame, GAP, LaneVm, RailKind, RailVm};
-use crate::view_model::mark::hue_class;
+use crate::view_model::logs::{
+    BarMetrics, CELL_GAP, CellVm, Extent, Geometry, LaneVm, OutboxVm, PrefixBarVm, PrefixKind,
+    QuorumCount, QuorumDotsVm,
+};
+use crate::view_model::style::hue_class;
 use std::rc::Rc;
 use yew::prelude::*;
+
+/// The height of the outbox label.
+const OUTBOX_HEIGHT: i32 = 22;
+/// The distance between two quorum dots if there is enough room.
+const DOT_PITCH: f64 = 10.0;
+/// The radius of a quorum dot if there is enough room.
+const DOT_RADIUS: f64 = 3.5;
+/// The maximum radius of a quorum dot, relative to the distance between dots.
+const DOT_RADIUS_RATIO: f64 = 0.36;
+/// How much lower than the corresponding bar each successive row of dots is centred.
+const DOT_ROW_GAP: i32 = 3;
 
 #[derive(Clone, PartialEq)]
 pub struct LaneProps {
     pub lane: Rc<LaneVm>,
-    pub frame: Frame,
-    /// Whether the Tab key stops at its head.
+    pub geometry: Geometry,
+    /// Whether the Tab key stops at this lane's head.
     pub is_tab_stop: bool,
     pub dispatch: Callback<Action>,
 }
 
+/// Renders a lane.
 pub fn lane(props: &LaneProps) -> Html {
-    let (lane, frame, dispatch) = (&props.lane, &props.frame, &props.dispatch);
+    let (lane, geometry, dispatch) = (&props.lane, &props.geometry, &props.dispatch);
     let classes = classes!(
         "lane",
         lane.head.role.class(),
         hue_class(lane.head.hue),
         lane.selected.then_some("is-selected"),
     );
-    let asks = lane.asks_index.then_some("lane__log--asks");
+    let clickable_class = lane.asks_index.then_some("lane__log--asks");
     html! {
         <div class={classes}>
-            { memo(head::HeadProps { id: lane.id, head: lane.head.clone(), frame: *frame, selected: lane.selected, is_tab_stop: props.is_tab_stop, sentence: lane.sentence.clone(), dispatch: dispatch.clone() }, head::head) }
-            <svg class={classes!("lane__log", asks)} width={px(frame.width)} height={px(frame.lane)} viewBox={pixels(frame.width, frame.lane)} preserveAspectRatio="xMinYMid" aria-hidden="true"
-                onclick={answer(lane, dispatch)} onpointermove={hover_entry(lane, dispatch)}
-                onpointerleave={hover(dispatch, None)}>
-                { picture(lane, frame) }
+            { memo(head::HeadProps { id: lane.id, head: lane.head.clone(), geometry: *geometry, selected: lane.selected, is_tab_stop: props.is_tab_stop, summary: lane.summary.clone(), dispatch: dispatch.clone() }, head::head) }
+            <svg class={classes!("lane__log", clickable_class)} width={px(geometry.width)} height={px(geometry.lane_height)} viewBox={view_box(geometry.width, geometry.lane_height)} preserveAspectRatio="xMinYMid" aria-hidden="true"
+                onclick={on_answer_click(lane, dispatch)} onpointermove={on_entry_hover(lane, dispatch)}
+                onpointerleave={on_hover(dispatch, None)}>
+                { log_svg(lane, geometry) }
             </svg>
         </div>
     }
 }
 
-/// The index of the entry under the pointer.
+/// Returns the index of the entry at `x`.
 fn index_at(lane: &LaneVm, x: i32) -> Option<u64> {
-    let is_under = |cell: &&CellVm| (cell.x..cell.x + lane.column).contains(&x);
+    let is_under = |cell: &&CellVm| (cell.x..cell.x + lane.column_width).contains(&x);
     lane.cells.iter().find(is_under).map(|cell| cell.index)
 }
 
-/// Hovering an entry highlights its column in all lanes.
-fn hover_entry(lane: &Rc<LaneVm>, dispatch: &Callback<Action>) -> Callback<PointerEvent> {
+/// Returns a handler that highlights the hovered entry's column in all lanes.
+fn on_entry_hover(lane: &Rc<LaneVm>, dispatch: &Callback<Action>) -> Callback<PointerEvent> {
     let lane = lane.clone();
-    handler(dispatch, move |event: PointerEvent| {
+    filter_map_event(dispatch, move |event: PointerEvent| {
         let (node, x) = (lane.id, event.offset_x());
-        let hovered = match (index_at(&lane, x), lane.band) {
+        let hovered = match (index_at(&lane, x), lane.highlighted_column) {
             (None, None) => return None,
-            (Some(_), Some((from, width))) if (from..from + width).contains(&x) => return None,
+            (Some(_), Some(column)) if column.contains(x) => return None,
             (index, _) => index.map(|index| Hover::Cell { node, index }),
         };
         Some(Select::Hover(hovered).into())
     })
 }
 
-/// While a question asks for an index, a click on an entry answers it.
-fn answer(lane: &Rc<LaneVm>, dispatch: &Callback<Action>) -> Option<Callback<MouseEvent>> {
+/// Returns a handler that submits the clicked entry's index, if a question asks for an index.
+fn on_answer_click(lane: &Rc<LaneVm>, dispatch: &Callback<Action>) -> Option<Callback<MouseEvent>> {
     let lane = lane.asks_index.then(|| lane.clone())?;
-    Some(handler(dispatch, move |event: MouseEvent| {
+    Some(filter_map_event(dispatch, move |event: MouseEvent| {
         let index = index_at(&lane, event.offset_x())?;
         Some(Study::Answer(index.to_string()).into())
     }))
 }
 
-fn picture(lane: &LaneVm, frame: &Frame) -> Html {
-    let inner = px(lane.column - GAP);
+/// Renders the content of a log's `svg` element, from back to front.
+fn log_svg(lane: &LaneVm, geometry: &Geometry) -> Html {
+    let cell_width = px(lane.column_width - CELL_GAP);
     html! {
         <>
-            if let Some((x, width)) = lane.band {
-                <rect class="lane__band" x={px(x)} y="0" width={px(width)} height={px(frame.lane)} />
+            if let Some(Extent { x, width }) = lane.highlighted_column {
+                <rect class="lane__band" x={px(x)} y="0" width={px(width)} height={px(geometry.lane_height)} />
             }
-            <g>{ for lane.rails.iter().map(|r| rail(r, frame)) }</g>
-            <g>{ for lane.dots.iter().map(|d| dots(d, lane.column - GAP, frame)) }</g>
+            <g>{ for lane.prefix_bars.iter().map(|bar| prefix_bar(bar, geometry)) }</g>
+            <g>{ for lane.dots.iter().map(|group| quorum_dots(group, lane.column_width - CELL_GAP, geometry)) }</g>
             if let Some(block) = &lane.snapshot {
-                { snapshot(block, frame) }
+                { snapshot(block, geometry) }
             }
-            <g>{ for lane.folds.iter().map(|f| fold(f, frame)) }</g>
-            <g>{ for lane.cells.iter().map(|c| cell(c, lane.column, frame)) }</g>
-            { for lane.pins.iter().map(|(x, pin)| html! {
-                <rect class={classes!("pin", pin.class())} x={px(x + GAP / 2)} y={px(frame.top)} width={inner.clone()} height={px(frame.cell)} rx="7" />
+            <g>{ for lane.folds.iter().map(|range| fold(range, geometry)) }</g>
+            <g>{ for lane.cells.iter().map(|entry| cell(entry, lane.column_width, geometry)) }</g>
+            { for lane.highlights.iter().map(|(x, highlight)| html! {
+                <rect class={classes!("pin", highlight.class())} x={px(x + CELL_GAP / 2)} y={px(geometry.cell_top)} width={cell_width.clone()} height={px(geometry.cell_height)} rx="7" />
             }) }
-            if let Some(gone) = &lane.ghosts {
-                { ghosts(gone, lane.column, frame) }
+            if let Some(removed) = &lane.removed {
+                { removed_entries(removed, lane.column_width, geometry) }
             }
-            if let Some((x, width, text, title)) = &lane.waiting {
-                <g class="waiting" transform={format!("translate({x} {})", frame.top + frame.cell / 2)}>
+            if let Some(OutboxVm { x, width, text, title }) = &lane.outbox {
+                <g class="waiting" transform={format!("translate({x} {})", geometry.cell_top + geometry.cell_height / 2)}>
                     <title>{ title }</title>
-                    <rect y="-11" width={px(*width)} height="22" rx="6" />
-                    <text x={px(*width / 2)} y="4">{ text }</text>
+                    <rect y={px(-OUTBOX_HEIGHT / 2)} width={px(*width)} height={px(OUTBOX_HEIGHT)} rx="6" />
+                    <text x={px(*width / 2)} y={px(SMALL_TEXT_BASELINE)}>{ text }</text>
                 </g>
             }
-            { for lane.belief.iter().map(belief) }
-            if let Some(refusal) = &lane.rejection {
-                { rejection(refusal, frame) }
+            { for lane.carets.iter().map(carets) }
+            if let Some(vm) = &lane.rejection {
+                { rejection(vm, geometry) }
             }
-            if let Some(found) = &lane.search {
-                { search(found, frame) }
+            if let Some(range) = &lane.search {
+                { search(range, geometry) }
             }
-            { for lane.belief.iter().flat_map(|belief| belief.labels.iter().map(|text| label(belief.hue, text))) }
+            { for lane.carets.iter().flat_map(|carets| carets.labels.iter().map(|text| label(carets.hue, text))) }
         </>
     }
 }
 
-/// A dot for each disk that is needed.
-fn dots(dots: &DotsVm, width: i32, frame: &Frame) -> Html {
-    let (first, distance, _) = frame.rails();
-    let row = |(row, (have, all)): (usize, (usize, usize))| {
-        let step = 10.0_f64.min(f64::from(width) / all as f64);
-        let y = f64::from(first + 3 + row as i32 * (distance + 3));
-        let start = f64::from(dots.x) - step * (all as f64 - 1.0) / 2.0;
-        (0..all).map(move |at| {
-            let radius = 3.5_f64.min(step * 0.36);
+/// Renders a dot for each node that a majority needs, in a column `width` pixels wide.
+fn quorum_dots(dots: &QuorumDotsVm, width: i32, geometry: &Geometry) -> Html {
+    let BarMetrics { top, spacing, .. } = geometry.bar_metrics();
+    let row = |(row, QuorumCount { have, needed }): (usize, QuorumCount)| {
+        let step = DOT_PITCH.min(f64::from(width) / needed as f64);
+        let y = f64::from(top + DOT_ROW_GAP + row as i32 * (spacing + DOT_ROW_GAP));
+        let start = f64::from(dots.x) - step * (needed as f64 - 1.0) / 2.0;
+        (0..needed).map(move |at| {
+            let radius = DOT_RADIUS.min(step * DOT_RADIUS_RATIO);
             html! {
                 <circle class={classes!("dot", (at < have).then_some("is-full"))} cx={px(Tenths(start + step * at as f64))} cy={px(Tenths(y))} r={px(Tenths(radius))} />
             }
@@ -134,18 +150,22 @@ fn dots(dots: &DotsVm, width: i32, frame: &Frame) -> Html {
     }
 }
 
-/// A rail grows when more is committed or applied.
-fn rail(rail: &RailVm, frame: &Frame) -> Html {
-    let (first, distance, thickness) = frame.rails();
-    let (class, y) = match rail.kind {
-        RailKind::Unknown => ("rail rail--unknown", first),
-        RailKind::Committed => ("rail rail--committed", first),
-        RailKind::Applied => ("rail rail--applied", first + distance),
+/// Renders the bar under a prefix of the log. It grows as more entries are committed or applied.
+fn prefix_bar(prefix_bar: &PrefixBarVm, geometry: &Geometry) -> Html {
+    let BarMetrics {
+        top,
+        spacing,
+        thickness,
+    } = geometry.bar_metrics();
+    let (class, y) = match prefix_bar.kind {
+        PrefixKind::CommittedElsewhere => ("rail rail--unknown", top),
+        PrefixKind::Committed => ("rail rail--committed", top),
+        PrefixKind::Applied => ("rail rail--applied", top + spacing),
     };
     html! {
         <g {class} key={class}>
-            <title>{ &rail.title }</title>
-            <rect x={px(rail.x + GAP / 2)} y={px(y)} width={px(rail.width.max(thickness))} height={px(thickness)} rx={px(thickness / 2)} />
+            <title>{ &prefix_bar.title }</title>
+            <rect x={px(prefix_bar.x + CELL_GAP / 2)} y={px(y)} width={px(prefix_bar.width.max(thickness))} height={px(thickness)} rx={px(thickness / 2)} />
         </g>
     }
 }

@@ -1,36 +1,44 @@
-//! The indexes above the columns.
+//! The ruler, which shows the indexes above the columns.
 
 use crate::action::{Action, Study};
-use crate::components::px::{pixels, px};
-use crate::view_model::logs::RulerVm;
+use crate::components::px::{px, view_box};
+use crate::view_model::logs::{Extent, FoldLabelVm, RulerVm};
 use std::rc::Rc;
 use yew::prelude::*;
+
+/// The distance from the bottom of the ruler up to the baseline of the indexes.
+const BASELINE_ABOVE_BOTTOM: i32 = 11;
+/// The distance from the centre of an index to the symbol of a lesson highlight.
+const SYMBOL_OFFSET: i32 = 11;
+/// The radius of the top corners of the highlighted column.
+const CORNER_RADIUS: i32 = 6;
 
 #[derive(Clone, PartialEq)]
 pub struct RulerProps {
     pub ruler: Rc<RulerVm>,
     pub width: i32,
-    /// Takes an index as the answer to a question.
+    /// Receives a clicked index as the answer to a question; `None` unless a question asks for one.
     pub answer: Option<Callback<Action>>,
 }
 
+/// Renders the ruler.
 pub fn ruler(props: &RulerProps) -> Html {
     let ruler = &*props.ruler;
-    let y = px(ruler.height - 11);
+    let y = px(ruler.height - BASELINE_ABOVE_BOTTOM);
     html! {
         <div class="logs__ruler" aria-hidden="true">
-            <svg class={classes!("ruler", props.answer.is_some().then_some("ruler--asks"))} width={px(props.width)} height={px(ruler.height)} viewBox={pixels(props.width, ruler.height)} preserveAspectRatio="xMinYMid">
-                if let Some((x, width)) = ruler.band {
-                    <path class="lane__band" d={format!("M{x} {0}v-{1}q0 -6 6 -6h{2}q6 0 6 6v{1}z", ruler.height, ruler.height - 12, width - 12)} />
+            <svg class={classes!("ruler", props.answer.is_some().then_some("ruler--asks"))} width={px(props.width)} height={px(ruler.height)} viewBox={view_box(props.width, ruler.height)} preserveAspectRatio="xMinYMid">
+                if let Some(Extent { x, width }) = ruler.highlighted_column {
+                    <path class="lane__band" d={format!("M{x} {0}v-{1}q0 -{r} {r} -{r}h{2}q{r} 0 {r} {r}v{1}z", ruler.height, ruler.height - 2 * CORNER_RADIUS, width - 2 * CORNER_RADIUS, r = CORNER_RADIUS)} />
                 }
                 { for ruler.ticks.iter().map(|tick| html! {
-                    <text key={tick.text.clone()} class={classes!("ruler__index", tick.lit.then_some("is-lit"))}
-                        x={px(tick.x)} y={y.clone()} onclick={answer(props, &tick.text)}>{ &tick.text }</text>
+                    <text key={tick.text.clone()} class={classes!("ruler__index", tick.highlighted.then_some("is-lit"))}
+                        x={px(tick.x)} y={y.clone()} onclick={on_answer_click(props, &tick.text)}>{ &tick.text }</text>
                 }) }
-                { for ruler.pins.iter().map(|(x, pin)| html! {
-                    <text class={classes!("pin__sign", pin.class())} x={px(*x + 11)} y={y.clone()}>{ pin.sign() }</text>
+                { for ruler.highlights.iter().map(|(x, highlight)| html! {
+                    <text class={classes!("pin__sign", highlight.class())} x={px(*x + SYMBOL_OFFSET)} y={y.clone()}>{ highlight.symbol() }</text>
                 }) }
-                { for ruler.folds.iter().map(|(x, text)| html! {
+                { for ruler.folds.iter().map(|FoldLabelVm { x, text }| html! {
                     <text class="ruler__index" x={px(*x)} y={y.clone()}>{ text }</text>
                 }) }
             </svg>
@@ -38,7 +46,7 @@ pub fn ruler(props: &RulerProps) -> Html {
     }
 }
 
-fn answer(props: &RulerProps, index: &str) -> Option<Callback<MouseEvent>> {
+fn on_answer_click(props: &RulerProps, index: &str) -> Option<Callback<MouseEvent>> {
     let (answer, index) = (props.answer.clone()?, index.to_owned());
     Some(answer.reform(move |_| Action::Study(Study::Answer(index.clone()))))
 }

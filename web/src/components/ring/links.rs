@@ -1,19 +1,19 @@
-//! The links of the ring.
+//! The links in the network diagram.
 use crate::action::Action;
 use crate::components::button::press;
 use crate::components::props::Props;
 use crate::view_model::ring::{DirectionVm, LinksVm, Point};
 use yew::prelude::*;
 
-/// Whole links are thin lines; a link with a cut shows both directions.
+/// Renders a healthy link as a thin line, and a link with a cut as two separate directions.
 pub fn links(props: &Props<LinksVm>) -> Html {
     let vm = &*props.vm;
-    let lines: String = vm.whole.iter().map(|(a, b)| line(*a, *b)).collect();
+    let lines: String = vm.healthy.iter().map(|(a, b)| line(*a, *b)).collect();
     html! {
         <g class="links">
             <path class="link" d={lines} />
             { for vm.directions.iter().map(direction) }
-            { for vm.targets.iter().map(|target| click_target(target, &props.dispatch)) }
+            { for vm.click_targets.iter().map(|target| click_target(target, &props.dispatch)) }
         </g>
     }
 }
@@ -23,23 +23,24 @@ fn line(a: Point, b: Point) -> String {
 }
 
 fn direction(vm: &DirectionVm) -> Html {
-    let turn = format!("translate({}) rotate({})", vm.middle, vm.degrees);
+    let transform = format!("translate({}) rotate({})", vm.middle, vm.degrees);
     if vm.cut {
         return html! {
             <g class="link-cut">
                 <path class="link-cut__line" d={line(vm.start, vm.end)} />
-                <path class="link-cut__mark" d="M-3 -6v12M3 -6v12" transform={turn} />
+                <path class="link-cut__mark" d="M-3 -6v12M3 -6v12" transform={transform} />
             </g>
         };
     }
     html! {
         <g class="link-open">
             <path class="link" d={line(vm.start, vm.end)} />
-            <path class="link-open__head" d="M0 -3.5l6 3.5l-6 3.5z" transform={turn} />
+            <path class="link-open__head" d="M0 -3.5l6 3.5l-6 3.5z" transform={transform} />
         </g>
     }
 }
 
+/// Renders a wide invisible line that cuts or restores a direction when it is clicked.
 fn click_target(target: &DirectionVm, dispatch: &Callback<Action>) -> Html {
     html! {
         <path class="link-target" d={line(target.start, target.end)} onclick={press(dispatch, target.toggle.clone())}>

@@ -2,20 +2,24 @@
 use crate::action::{Hover, Select};
 use crate::components::badge::{Badge, badge};
 use crate::components::button::press;
-use crate::components::handlers::hover;
+use crate::components::handlers::on_hover;
 use crate::components::props::Props;
 use crate::components::px::px;
 use crate::tenths::Tenths;
-use crate::view_model::mark::hue_class;
 use crate::view_model::ring::NodeVm;
+use crate::view_model::style::hue_class;
 use yew::prelude::*;
 
+/// How far the background of a selected or hovered node extends beyond its disc.
+const BACKGROUND_GAP: f64 = 11.0;
+
+/// Renders a node. Clicking it selects the node.
 pub fn node(props: &Props<NodeVm>) -> Html {
     let (node, dispatch) = (&*props.vm, &props.dispatch);
     let (id, selected) = (node.id, node.selected);
     let onclick = press(dispatch, Select::Press(id));
-    let onpointerenter = hover(dispatch, Some(Hover::Node(id)));
-    let onpointerleave = hover(dispatch, None);
+    let onpointerenter = on_hover(dispatch, Some(Hover::Node(id)));
+    let onpointerleave = on_hover(dispatch, None);
     let classes = classes!(
         "ring-node",
         hue_class(node.hue),
@@ -26,9 +30,9 @@ pub fn node(props: &Props<NodeVm>) -> Html {
             {onpointerleave}>
             <title>{ &node.title }</title>
             if selected || node.hovered {
-                <circle class="ring-node__ground" r={px(Tenths(node.radius + 11.0))} />
+                <circle class="ring-node__ground" r={px(Tenths(node.radius + BACKGROUND_GAP))} />
             }
-            { badge(&Badge { role: node.role, hue: node.hue, name: &node.name, sub: Some(&node.term), radius: node.radius, timer: node.timer, lit: false }) }
+            { badge(&Badge { role: node.role, hue: node.hue, name: &node.name, subtitle: Some(&node.term), radius: node.radius, timer: node.timer, highlighted: false }) }
         </g>
     }
 }

@@ -1,12 +1,17 @@
-//! Branches as tracks under the strip.
+//! Renders branches as tracks under the timeline.
 use crate::action::Action;
 use crate::components::button::press;
 use crate::components::props::Props;
-use crate::components::px::px;
-use crate::view_model::strip::tracks::{TRACK, TrackVm, TracksVm};
+use crate::components::px::{SMALL_TEXT_BASELINE, px};
+use crate::view_model::strip::tracks::{TRACK_HEIGHT, TrackVm, TracksVm};
 use yew::prelude::*;
 
-/// Each track is a button that switches to its branch.
+/// The space between a label and the start of its track.
+const LABEL_GAP_LEFT: i32 = 10;
+/// The space between the end of a track and its label.
+const LABEL_GAP_RIGHT: i32 = 8;
+
+/// Renders each track as a button that switches to its branch.
 pub fn tracks(props: &Props<TracksVm>) -> Html {
     let vm = &*props.vm;
     html! {
@@ -17,7 +22,7 @@ pub fn tracks(props: &Props<TracksVm>) -> Html {
 }
 
 fn track_button(track: &TrackVm, width: i32, dispatch: &Callback<Action>) -> Html {
-    let (x1, x2) = track.span;
+    let (x1, x2) = (track.left, track.right);
     let y = track.y;
     let onclick = press(dispatch, track.action.clone());
     let (dispatch, action) = (dispatch.clone(), track.action.clone());
@@ -28,23 +33,23 @@ fn track_button(track: &TrackVm, width: i32, dispatch: &Callback<Action>) -> Htm
             dispatch.emit(action.clone());
         }
     });
-    let start = if track.before {
+    let start = if track.forks_before_window {
         format!("M{x1} {y}l7 -5v10Z")
     } else {
         format!("M{} {y}a4 4 0 1 0 8 0a4 4 0 1 0 -8 0", x1 - 4)
     };
-    let (x, side) = if track.is_label_left {
-        (x1 - 10, "track__name is-left")
+    let (x, label_class) = if track.is_label_left {
+        (x1 - LABEL_GAP_LEFT, "track__name is-left")
     } else {
-        (x2 + 8, "track__name")
+        (x2 + LABEL_GAP_RIGHT, "track__name")
     };
     let class = classes!("track", track.is_compared.then_some("is-beside"));
     html! {
-        <g key={track.y} {class} role="button" tabindex="0" aria-label={track.label.clone()} data-name={format!("track-{}", track.y / TRACK)} {onclick} {onkeydown}>
-            <rect class="track__ground" x="0" y={px(y - TRACK / 2)} width={px(width)} height={px(TRACK)} />
-            <path class="track__line" d={format!("M{x1} {}V{y}H{x2}", y - TRACK / 2)} />
+        <g key={track.y} {class} role="button" tabindex="0" aria-label={track.label.clone()} data-name={format!("track-{}", track.y / TRACK_HEIGHT)} {onclick} {onkeydown}>
+            <rect class="track__ground" x="0" y={px(y - TRACK_HEIGHT / 2)} width={px(width)} height={px(TRACK_HEIGHT)} />
+            <path class="track__line" d={format!("M{x1} {}V{y}H{x2}", y - TRACK_HEIGHT / 2)} />
             <path class="track__start" d={start} />
-            <text class={side} x={px(x)} y={px(y + 4)}>{ &track.label }</text>
+            <text class={label_class} x={px(x)} y={px(y + SMALL_TEXT_BASELINE)}>{ &track.label }</text>
         </g>
     }
 }

@@ -1,30 +1,36 @@
-//! The columns of the logs: which indexes get one, which ranges are folded, and the horizontal position of each. All lanes share them, so
-//! an index has the same column in every log.
+//! The columns of the logs: which indexes get a column, which ranges are folded, and where each is
+//! placed. All lanes share the columns, so an index has the same x coordinate in every log.
+use super::Extent;
 use crate::view_model::moment::Moment;
 use cluster::event::{LogEvent, TruncateReason};
 use cluster::view::{LogView, NodeView};
 use raft_core::Index;
 use std::collections::BTreeSet;
 
-/// Space before the first index, for the caret of Match 0.
+/// The space before index 1, where the caret for a Match of 0 is drawn.
 pub const GUTTER: i32 = 16;
 /// Space after the last column.
-const MARGIN: i32 = 6;
+const RIGHT_MARGIN: i32 = 6;
 /// Minimum number of columns, so that a short log does not move when it grows.
 pub(super) const MIN_COLUMNS: Index = 8;
-/// Columns are added in groups of this size, so that the picture does not move with every entry.
-const STRIDE: Index = 4;
+/// Columns are added in groups of this size, so that the diagram does not shift with every entry.
+const COLUMN_GROUP: Index = 4;
+/// Even the narrowest pane is laid out for this many columns.
+const MIN_VISIBLE_COLUMNS: i32 = 3;
+/// The number of truncated entries that get priority for a column.
+const MAX_TRUNCATED_COLUMNS: usize = 3;
 
-/// Widths in pixels.
+/// The possible widths of a column, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Widths {
-    /// A column that shows only the term; preferred to folding.
+pub struct ColumnWidths {
+    /// The width of a column that shows only the term. It is used if it avoids folding.
     pub tight: i32,
-    /// A normal column.
+    /// The minimum width of a normal column.
     pub min: i32,
-    /// A column that shows whole values.
+    /// The width of a column that shows values in full.
     pub value: i32,
     pub max: i32,
+    /// The width of a folded range.
     pub fold: i32,
 }
 
@@ -45,45 +51,50 @@ pub struct Span {
 pub struct Columns {
     pub spans: Vec<Span>,
     /// The width of one column.
-    pub cell: i32,
+    pub column_width: i32,
 }
 
 impl Columns {
-    /// Chooses the columns of a moment for `width` pixels.
-    pub fn choose(moment: &Moment, width: i32, widths: Widths) -> Self {
-        let room = (width - GUTTER - MARGIN).max(widths.min * 3);
-        let end = end(moment);
-        let reserved = reserve(end, room, widths);
-        let fits = (room / widths.min) as Index;
-        let tight = Widths {
+    /// Chooses the columns that fit in `width` pixels, folding ranges of indexes if necessary.
+    pub fn choose(context: &Moment, width: i32, widths: ColumnWidths) -> Self {
+        let available = (width - GUTTER - RIGHT_MARGIN).max(widths.min * MIN_VISIBLE_COLUMNS);
+        let end = last_index(context);
+        let reserved = reserved_columns(end, available, widths);
+        let fits = (available / widths.min) as Index;
+        let tight = ColumnWidths {
             min: widths.tight,
             ..widths
         };
         let (chosen, widths) = if reserved <= fits {
             ((1..=reserved).collect(), widths)
-        } else if end <= (room / tight.min) as Index {
+        } else if end <= (available / tight.min) as Index {
             ((1..=end).collect(), tight)
         } else {
-            (choose_indexes(moment, end, room, widths), widths)
+            (choose_indexes(context, end, available, widths), widths)
         };
-        Self::lay_out(&chosen, end, room, widths)
+        Self::lay_out(&chosen, end, available, widths)
     }
 
-    fn lay_out(chosen: &BTreeSet<Index>, end: Index, room: i32, widths: Widths) -> Self {
+    /// Gives each chosen index a column and folds the gaps between them, up to index `end`.
+    fn lay_out(chosen: &BTreeSet<Index>, end: Index, available: i32, widths: ColumnWidths) -> Self {
         let cells = chosen.len().max(1) as i32;
-        let room = room - fold_count(chosen, end) * widths.fold;
-        let cell = (room / cells).clamp(widths.min, widths.max);
+        let available = available - fold_count(chosen, end) * widths.fold;
+        let column_width = (available / cells).clamp(widths.min, widths.max);
         let spans = Vec::new();
-        let mut columns = Columns { spans, cell };
+        let mut columns = Columns {
+            spans,
+            column_width,
+        };
         for &index in chosen {
             columns.extend_to(index - 1, widths.fold, true);
-            columns.extend_to(index, cell, false);
+            columns.extend_to(index, column_width, false);
         }
         columns.extend_to(end, widths.fold, true);
         columns
     }
 
-    /// Gives this width to the indexes up to `last` that have no span yet.
+    /// Appends a column or a folded range, `width` pixels wide, that ends at index `last`. Does
+    /// nothing if `last` is already covered.
     fn extend_to(&mut self, last: Index, width: i32, folded: bool) {
         let first = self.last() + 1;
         let x = self.spans.last().map_or(GUTTER, |span| span.x + span.width);
@@ -103,7 +114,7 @@ impl Columns {
         }
     }
 
-    /// The left edge of an index; within a folded range proportional.
+    /// Returns the left edge of an index, interpolated if the index is in a folded range.
     pub fn left(&self, index: Index) -> i32 {
         match self.spans.iter().rev().find(|span| span.first <= index) {
             None => 0,
@@ -115,7 +126,7 @@ impl Columns {
         }
     }
 
-    /// The right edge of an index; for 0 the end of the gutter.
+    /// Returns the right edge of an index. For index 0 this is the end of the gutter.
     pub fn right(&self, index: Index) -> i32 {
         if index == 0 {
             GUTTER
@@ -124,12 +135,15 @@ impl Columns {
         }
     }
 
-    /// The left edge and the width of a range of indexes.
-    pub fn extent(&self, first: Index, last: Index) -> (i32, i32) {
-        (self.left(first), self.right(last) - self.left(first))
+    /// Returns the horizontal extent of an inclusive range of indexes.
+    pub fn extent(&self, first: Index, last: Index) -> Extent {
+        Extent {
+            x: self.left(first),
+            width: self.right(last) - self.left(first),
+        }
     }
 
-    /// The horizontal centre of an index; for 0 in the gutter.
+    /// Returns the horizontal centre of an index. For index 0 this is in the gutter.
     pub fn centre(&self, index: Index) -> i32 {
         match index {
             0 => GUTTER / 2,
@@ -138,14 +152,14 @@ impl Columns {
         }
     }
 
-    /// Whether an index has its own column.
+    /// Returns whether an index has its own column.
     pub fn shows(&self, index: Index) -> bool {
-        self.shown()
+        self.expanded()
             .any(|span| (span.first..=span.last).contains(&index))
     }
 
-    /// The ranges that are shown entry by entry.
-    pub fn shown(&self) -> impl Iterator<Item = &Span> {
+    /// Returns the spans that are shown entry by entry.
+    pub fn expanded(&self) -> impl Iterator<Item = &Span> {
         self.spans.iter().filter(|span| !span.folded)
     }
 
@@ -153,39 +167,40 @@ impl Columns {
         self.spans.iter().filter(|span| span.folded)
     }
 
+    /// Returns the last index that a span covers.
     pub fn last(&self) -> Index {
         self.spans.last().map_or(0, |span| span.last)
     }
 }
 
-/// The number of columns for a log that needs `end`: more than necessary as long as cells have room for values, so that columns do not move
-/// when the log grows.
-fn reserve(end: Index, room: i32, widths: Widths) -> Index {
-    let width_of = |columns: Index| room / columns.max(1) as i32;
-    let stride = |step: Index| end.max(MIN_COLUMNS).next_multiple_of(step);
-    let fitting = |width: i32| ((room / width) as Index).clamp(end, stride(STRIDE));
+/// Returns how many columns to reserve for indexes up to `end`. Spare columns are added as long as
+/// the cells stay wide enough, so that the columns do not move when a log grows.
+fn reserved_columns(end: Index, available: i32, widths: ColumnWidths) -> Index {
+    let column_width = |columns: Index| available / columns.max(1) as i32;
+    let rounded_up = |step: Index| end.max(MIN_COLUMNS).next_multiple_of(step);
+    let fitting = |width: i32| ((available / width) as Index).clamp(end, rounded_up(COLUMN_GROUP));
     let middle = (widths.min + widths.max) / 2 - 1;
     let choices = [
-        (stride(STRIDE), widths.value),
-        (stride(2), widths.value),
+        (rounded_up(COLUMN_GROUP), widths.value),
+        (rounded_up(2), widths.value),
         (fitting(widths.value), widths.value),
-        (stride(STRIDE), middle),
-        (stride(2), middle),
+        (rounded_up(COLUMN_GROUP), middle),
+        (rounded_up(2), middle),
         (fitting(middle), middle),
-        (stride(2), widths.min),
+        (rounded_up(2), widths.min),
     ];
     let found = choices
         .into_iter()
-        .find(|(columns, min_width)| width_of(*columns) >= *min_width);
+        .find(|(columns, min_width)| column_width(*columns) >= *min_width);
     found.map_or(end, |(columns, _)| columns)
 }
 
-/// The last index that any node has, compares or would send next.
-pub(super) fn end(moment: &Moment) -> Index {
-    let beliefs = moment.nodes.iter().flat_map(|node| &node.progress);
-    let next = beliefs.map(|progress| progress.next);
-    let logs = moment.nodes.iter().map(|node| node.log.last + 1);
-    let events = moment.log_events().filter_map(|event| match event {
+/// Returns the highest index that any node has, compares or would send next.
+pub(super) fn last_index(context: &Moment) -> Index {
+    let progresses = context.nodes.iter().flat_map(|node| &node.progress);
+    let next = progresses.map(|progress| progress.next);
+    let logs = context.nodes.iter().map(|node| node.log.last + 1);
+    let events = context.log_events().filter_map(|event| match event {
         LogEvent::Truncated { removed, .. } => removed.last().map(|cell| cell.index),
         LogEvent::AppRejected { index, .. } => Some(*index),
         LogEvent::RejectHandled { next_before, .. } => Some(*next_before),
@@ -194,19 +209,20 @@ pub(super) fn end(moment: &Moment) -> Index {
     logs.chain(next).chain(events).max().unwrap_or(1)
 }
 
-/// For every node whose log differs from the most up-to-date one: the first different index. By Log Matching (section 5.3) everything
-/// before it agrees and everything after it differs, so a binary search finds it.
-fn divergences(moment: &Moment) -> Vec<Index> {
-    let nodes = moment.nodes.iter();
-    let newest = nodes
+/// Returns the first differing index of every log that conflicts with the most up-to-date log.
+fn divergences(context: &Moment) -> Vec<Index> {
+    let nodes = context.nodes.iter();
+    let most_up_to_date = nodes
         .clone()
         .max_by_key(|node| (node.log.last_term, node.log.last));
-    let differences = nodes.filter_map(|node| first_difference(moment, newest?, node));
+    let differences = nodes.filter_map(|node| first_difference(context, most_up_to_date?, node));
     differences.collect()
 }
 
-fn first_difference(moment: &Moment, a: &NodeView, b: &NodeView) -> Option<Index> {
-    let differ = |index| moment.term_at(a.id, index) != moment.term_at(b.id, index);
+/// Returns the first index at which two logs have different terms. By the Log Matching Property
+/// (section 5.3), they agree before it and differ after it, so a binary search finds it.
+fn first_difference(context: &Moment, a: &NodeView, b: &NodeView) -> Option<Index> {
+    let differ = |index| context.term_at(a.id, index) != context.term_at(b.id, index);
     let mut low = a.log.first.max(b.log.first);
     let mut high = a.log.last.min(b.log.last);
     if a.id == b.id || low > high || !differ(high) {
@@ -223,27 +239,31 @@ fn first_difference(moment: &Moment, a: &NodeView, b: &NodeView) -> Option<Index
     Some(low)
 }
 
-/// The indexes that should have a column, most important first; each gets one while there is room.
-fn wanted(moment: &Moment) -> Vec<Index> {
-    let of_logs = |indexes: fn(&LogView) -> [Index; 2]| {
-        moment.nodes.iter().flat_map(move |node| indexes(&node.log))
+/// Returns the indexes that should have a column, most important first.
+fn indexes_by_priority(context: &Moment) -> Vec<Index> {
+    let from_each_log = |indexes: fn(&LogView) -> [Index; 2]| {
+        context
+            .nodes
+            .iter()
+            .flat_map(move |node| indexes(&node.log))
     };
-    let mut wanted: Vec<Index> = moment.log_events().flat_map(event_indexes).collect();
-    wanted.extend(of_logs(|log| [log.last, log.last + 1]));
-    wanted.extend(of_logs(|log| [log.committed, log.applied]));
-    for progress in moment.leaders().iter().flat_map(|leader| &leader.progress) {
+    let mut wanted: Vec<Index> = context.log_events().flat_map(event_indexes).collect();
+    wanted.extend(from_each_log(|log| [log.last, log.last + 1]));
+    wanted.extend(from_each_log(|log| [log.committed, log.applied]));
+    for progress in context.leaders().iter().flat_map(|leader| &leader.progress) {
         wanted.extend([progress.next, progress.matched]);
     }
-    for at in divergences(moment) {
+    for at in divergences(context) {
         wanted.extend([at, at.saturating_sub(1)]);
     }
-    wanted.extend(of_logs(|log| [log.unstable_offset, log.snapshot.0]));
-    wanted.extend(of_logs(|log| {
+    wanted.extend(from_each_log(|log| [log.unstable_offset, log.snapshot.0]));
+    wanted.extend(from_each_log(|log| {
         [log.committed + 1, log.last.saturating_sub(1)]
     }));
     wanted
 }
 
+/// Returns the indexes that must be visible to understand an event.
 fn event_indexes(event: &LogEvent) -> Vec<Index> {
     match event {
         LogEvent::AppRejected { index, hint, .. } => vec![*index, *hint],
@@ -261,14 +281,26 @@ fn event_indexes(event: &LogEvent) -> Vec<Index> {
                 _ => None,
             };
             from.into_iter()
-                .chain(removed.iter().take(3).map(|cell| cell.index))
+                .chain(
+                    removed
+                        .iter()
+                        .take(MAX_TRUNCATED_COLUMNS)
+                        .map(|cell| cell.index),
+                )
                 .collect()
         }
         _ => Vec::new(),
     }
 }
 
-fn choose_indexes(moment: &Moment, end: Index, room: i32, widths: Widths) -> BTreeSet<Index> {
+/// Chooses the indexes that get a column in `available` pixels: first the important ones, then as
+/// many as fit from the end of the logs.
+fn choose_indexes(
+    context: &Moment,
+    end: Index,
+    available: i32,
+    widths: ColumnWidths,
+) -> BTreeSet<Index> {
     let mut chosen = BTreeSet::new();
     let mut add = |index: Index| {
         if !(1..=end).contains(&index) || chosen.contains(&index) {
@@ -277,15 +309,15 @@ fn choose_indexes(moment: &Moment, end: Index, room: i32, widths: Widths) -> BTr
         let mut candidate = chosen.clone();
         candidate.insert(index);
         close_small_gaps(&mut candidate, end, widths);
-        if min_width(&candidate, end, widths) <= room {
+        if min_width(&candidate, end, widths) <= available {
             chosen = candidate;
         }
     };
-    wanted(moment).into_iter().for_each(&mut add);
-    let snapshots = moment.nodes.iter().map(|node| node.log.snapshot.0);
+    indexes_by_priority(context).into_iter().for_each(&mut add);
+    let snapshots = context.nodes.iter().map(|node| node.log.snapshot.0);
     let compacted = snapshots.min().unwrap_or(0);
-    for offset in 1..=(room / widths.min) as Index {
-        let index = end.next_multiple_of(STRIDE).saturating_sub(offset);
+    for offset in 1..=(available / widths.min) as Index {
+        let index = end.next_multiple_of(COLUMN_GROUP).saturating_sub(offset);
         if index > compacted {
             add(index);
         }
@@ -293,8 +325,8 @@ fn choose_indexes(moment: &Moment, end: Index, room: i32, widths: Widths) -> BTr
     chosen
 }
 
-/// Unfolds ranges whose fold would be as wide as the hidden columns.
-fn close_small_gaps(chosen: &mut BTreeSet<Index>, end: Index, widths: Widths) {
+/// Adds the indexes of every gap whose columns would be no wider than a fold.
+fn close_small_gaps(chosen: &mut BTreeSet<Index>, end: Index, widths: ColumnWidths) {
     let max_gap = (widths.fold / widths.min) as Index;
     let mut previous = 0;
     let edges: Vec<Index> = chosen.iter().copied().chain([end + 1]).collect();
@@ -306,6 +338,7 @@ fn close_small_gaps(chosen: &mut BTreeSet<Index>, end: Index, widths: Widths) {
     }
 }
 
+/// Counts the gaps that `chosen` leaves in the indexes from 1 to `end`.
 fn fold_count(chosen: &BTreeSet<Index>, end: Index) -> i32 {
     let mut previous = 0;
     let mut folds = 0;
@@ -316,6 +349,7 @@ fn fold_count(chosen: &BTreeSet<Index>, end: Index) -> i32 {
     folds + i32::from(previous < end)
 }
 
-fn min_width(chosen: &BTreeSet<Index>, end: Index, widths: Widths) -> i32 {
+/// Returns the width that the chosen columns and the folds between them need.
+fn min_width(chosen: &BTreeSet<Index>, end: Index, widths: ColumnWidths) -> i32 {
     chosen.len() as i32 * widths.min + fold_count(chosen, end) * widths.fold
 }

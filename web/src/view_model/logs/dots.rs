@@ -1,43 +1,51 @@
-//! How close an entry is to being committed: under what a leader has not committed, a dot for each disk of a majority, filled once the leader
-//! knows that one has the entry. When all are full, the line under committed entries takes their place.
+//! Shows how close an entry is to being committed. An uncommitted entry in a leader's log has one
+//! dot for each member of a majority, and a dot is filled when the leader knows that another node
+//! has persisted the entry. Once the entry is committed, the commit bar replaces the dots.
 
-use super::DotsVm;
 use super::columns::Columns;
+use super::{QuorumCount, QuorumDotsVm};
 use crate::i18n::args;
 use crate::view_model::moment::Moment;
 use cluster::view::{Durability, NodeView};
 use raft_core::{Index, NodeId, StateType};
 
-pub(super) fn dots(moment: &Moment, node: &NodeView, columns: &Columns) -> Vec<DotsVm> {
+/// Returns the dots under the uncommitted entries of `node`; empty unless it is a running leader.
+pub(super) fn quorum_dots(
+    context: &Moment,
+    node: &NodeView,
+    columns: &Columns,
+) -> Vec<QuorumDotsVm> {
     if !node.up || node.role != StateType::Leader {
         return Vec::new();
     }
     let majorities = [&node.config.voters, &node.config.voters_outgoing];
     let majorities = majorities.into_iter().filter(|voters| !voters.is_empty());
-    let rows = |index: Index| -> Vec<(usize, usize)> {
-        // Its own disk it knows before it counts it.
-        let own = moment.entries.cells(node.id, index..=index);
+    let rows = |index: Index| -> Vec<QuorumCount> {
+        // The leader knows that its own write is durable before its Match reflects that.
+        let own = context.entries.cells(node.id, index..=index);
         let is_stored = own.iter().any(|cell| cell.durability == Durability::Stored);
-        let knows = |voter: &&NodeId| match Moment::belief(node, **voter) {
+        let has_persisted = |voter: &&NodeId| match Moment::progress_of(node, **voter) {
             _ if **voter == node.id => is_stored,
             progress => progress.is_some_and(|progress| progress.matched >= index),
         };
         let rows = majorities.clone();
         let row = |voters: &Vec<NodeId>| {
             let needed = voters.len() / 2 + 1;
-            (voters.iter().filter(knows).count().min(needed), needed)
+            let have = voters.iter().filter(has_persisted).count().min(needed);
+            QuorumCount { have, needed }
         };
         rows.map(row).collect()
     };
-    // Entries that are on the same disks need them only once.
-    let is_last = |index: &Index| *index == node.log.last || rows(*index) != rows(*index + 1);
-    let open = (node.log.committed + 1..=node.log.last).filter(|index| columns.shows(*index));
-    let dots = open.filter(is_last).map(|index| {
+    // Consecutive entries with the same counts share the dots under the last of them.
+    let ends_group = |index: &Index| *index == node.log.last || rows(*index) != rows(*index + 1);
+    let uncommitted =
+        (node.log.committed + 1..=node.log.last).filter(|index| columns.shows(*index));
+    let dots = uncommitted.filter(ends_group).map(|index| {
         let rows = rows(index);
-        let (have, needed) = rows[0];
-        DotsVm {
+        let QuorumCount { have, needed } = rows[0];
+        QuorumDotsVm {
             x: columns.centre(index),
-            title: moment.fill("picture.dots", args![index, have, needed]),
+            title: context.fill("picture.dots", args![index, have, needed]),
             rows,
         }
     });

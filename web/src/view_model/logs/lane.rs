@@ -1,179 +1,215 @@
-//! The ruler, and a lane: a node with its role and term (leader, down, cut off), and its entries.
+//! Builds the ruler and the lanes of the logs pane. A lane shows one node's role, term and entries.
 
 use super::columns::{Columns, GUTTER, Span};
-use super::frame::{CellText, GAP, RULER};
-use super::{BlockVm, CellVm, FoldVm, Frame, HeadVm, LaneVm, RailKind, RailVm, RulerVm, TickVm};
-use super::{beliefs, dots, outcome, speech};
+use super::geometry::{CELL_GAP, CellText, RULER_HEIGHT};
+use super::{
+    CellVm, Extent, FoldLabelVm, FoldVm, Geometry, HeadVm, LaneVm, OutboxVm, PrefixBarVm,
+    PrefixKind, RulerVm, SnapshotVm, TermRunVm, TickVm,
+};
+use super::{dots, progress, screen_reader, step_effects};
 use crate::action::Hover;
 use crate::i18n::args;
-use crate::view_model::mark::{RoleMark, hue, text_width};
+use crate::view_model::highlights::LessonHighlight;
+use crate::view_model::labels;
 use crate::view_model::moment::Moment;
-use crate::view_model::pins::Pin;
-use crate::view_model::words;
+use crate::view_model::style::{RoleStyle, hue, text_width};
 use cluster::event::{Event, MachineEvent, NodeEvent};
 use cluster::view::{CellView, NodeView};
 use raft_core::{Index, StateType};
 
-pub(super) fn ruler(moment: &Moment, columns: &Columns) -> RulerVm {
-    let lit = lit_index(moment);
-    let label_width = text_width(&columns.last().to_string(), 12) + 6;
-    let stride = ((label_width + columns.cell - 1) / columns.cell).max(1) as Index;
+/// The font size of the ruler and of the small labels in a lane.
+const FONT_SIZE: i32 = 12;
+/// The minimum space between two indexes on the ruler.
+const TICK_SPACING: i32 = 6;
+/// The total horizontal padding of a snapshot's label.
+const SNAPSHOT_PADDING: i32 = 4;
+/// The total horizontal padding of the outbox label.
+const OUTBOX_PADDING: i32 = 14;
+/// The space between the last entry and the outbox label.
+const OUTBOX_GAP: i32 = 4;
+/// Maximum number of messages that the outbox tooltip lists.
+const MAX_OUTBOX_LINES: usize = 6;
+
+/// Builds the ruler. If the columns are too narrow for their indexes, only every n-th is labelled.
+pub(super) fn ruler(context: &Moment, columns: &Columns) -> RulerVm {
+    let highlighted = highlighted_index(context);
+    let label_width = text_width(&columns.last().to_string(), FONT_SIZE) + TICK_SPACING;
+    let stride = ((label_width + columns.column_width - 1) / columns.column_width).max(1) as Index;
     let ticks = columns
-        .shown()
+        .expanded()
         .flat_map(|span| span.first..=span.last)
-        .filter(|index| index.is_multiple_of(stride) || lit == Some(*index));
+        .filter(|index| index.is_multiple_of(stride) || highlighted == Some(*index));
     let ticks = ticks.map(|index| TickVm {
         x: columns.centre(index),
         text: index.to_string(),
-        lit: lit == Some(index),
+        highlighted: highlighted == Some(index),
     });
     let folds = columns.folded().map(|span| {
         let count = span.last - span.first + 1;
-        let text = moment.fill("picture.logs.fold", args![count]);
-        (span.x + span.width / 2, text)
+        let text = context.fill("picture.logs.fold", args![count]);
+        FoldLabelVm {
+            x: span.x + span.width / 2,
+            text,
+        }
     });
     RulerVm {
-        height: RULER,
+        height: RULER_HEIGHT,
         ticks: ticks.collect(),
         folds: folds.collect(),
-        band: band(moment, columns),
-        pins: moment
-            .pins
+        highlighted_column: highlighted_column(context, columns),
+        highlights: context
+            .highlights
             .columns
             .iter()
             .filter(|(index, _)| columns.shows(*index))
-            .map(|(index, pin)| (columns.centre(*index), *pin))
+            .map(|(index, highlight)| (columns.centre(*index), *highlight))
             .collect(),
     }
 }
 
-/// The highlighted index: the one under the pointer, or the one that a rejection compared.
-fn lit_index(moment: &Moment) -> Option<Index> {
-    match moment.hovered {
+/// Returns the hovered index, or else the index that a rejection compared in this step.
+fn highlighted_index(context: &Moment) -> Option<Index> {
+    match context.hovered {
         Some(Hover::Cell { index, .. }) => Some(index),
-        _ => outcome::compared(moment),
+        _ => step_effects::compared_index(context),
     }
 }
 
-fn band(moment: &Moment, columns: &Columns) -> Option<(i32, i32)> {
-    lit_index(moment)
+fn highlighted_column(context: &Moment, columns: &Columns) -> Option<Extent> {
+    highlighted_index(context)
         .filter(|index| columns.shows(*index))
-        .map(|index| (columns.left(index), columns.cell))
+        .map(|index| Extent {
+            x: columns.left(index),
+            width: columns.column_width,
+        })
 }
 
-pub(super) fn lane(moment: &Moment, node: &NodeView, columns: &Columns, frame: &Frame) -> LaneVm {
+/// Builds the lane of one node.
+pub(super) fn lane(
+    context: &Moment,
+    node: &NodeView,
+    columns: &Columns,
+    geometry: &Geometry,
+) -> LaneVm {
     let cells = columns
-        .shown()
-        .flat_map(|span| moment.entries.cells(node.id, span.first..=span.last));
+        .expanded()
+        .flat_map(|span| context.entries.cells(node.id, span.first..=span.last));
     let cells: Vec<CellView> = cells.collect();
     LaneVm {
         id: node.id,
-        head: head(moment, node, frame),
-        selected: moment.selected == Some(node.id),
-        band: band(moment, columns),
-        pins: moment
-            .pins
-            .places(node.id)
+        head: head(context, node, geometry),
+        selected: context.selected == Some(node.id),
+        highlighted_column: highlighted_column(context, columns),
+        highlights: context
+            .highlights
+            .in_log(node.id)
             .filter(|(index, _)| columns.shows(*index))
-            // The frame of an answer around nothing would look like an entry.
-            .filter(|(index, pin)| *pin == Pin::Look || *index <= node.log.last)
-            .map(|(index, pin)| (columns.left(index), pin))
+            // An outline around an empty slot would look like an entry, so answers skip those.
+            .filter(|(index, highlight)| {
+                *highlight == LessonHighlight::Focus || *index <= node.log.last
+            })
+            .map(|(index, highlight)| (columns.left(index), highlight))
             .collect(),
-        asks_index: moment.pins.asks_index,
-        column: columns.cell,
-        snapshot: snapshot(moment, node, columns),
+        asks_index: context.highlights.asks_index,
+        column_width: columns.column_width,
+        snapshot: snapshot(context, node, columns),
         folds: columns
             .folded()
-            .filter_map(|span| fold(moment, node, span, columns))
+            .filter_map(|span| fold(context, node, span, columns))
             .collect(),
         cells: cells
             .iter()
-            .map(|cell| cell_vm(moment, node, cell, columns, frame))
+            .map(|cell| cell_vm(context, node, cell, columns, geometry))
             .collect(),
-        rails: rails(moment, node, columns),
-        dots: dots::dots(moment, node, columns),
-        waiting: waiting(moment, node, columns).filter(|(x, width, ..)| x + width <= frame.width),
-        belief: beliefs::belief(moment, node, columns, frame),
-        rejection: outcome::rejection(moment, node, columns),
-        search: outcome::search(moment, node, columns),
-        ghosts: outcome::ghosts(moment, node, columns, frame),
-        sentence: speech::sentence(moment, node),
-        facts: std::rc::Rc::new(speech::facts(moment, node, &cells)),
+        prefix_bars: prefix_bars(context, node, columns),
+        dots: dots::quorum_dots(context, node, columns),
+        outbox: outbox(context, node, columns)
+            .filter(|outbox| outbox.x + outbox.width <= geometry.width),
+        carets: progress::carets(context, node, columns, geometry),
+        rejection: step_effects::rejection(context, node, columns),
+        search: step_effects::search(context, node, columns),
+        removed: step_effects::removed_entries(context, node, columns, geometry),
+        summary: screen_reader::summary(context, node),
+        table_row: std::rc::Rc::new(screen_reader::table_row(context, node, &cells)),
     }
 }
 
-/// Whether the node that got a vote still needs it, or has just won with it.
-fn is_candidate(moment: &Moment, voter: &NodeView) -> bool {
-    let mut nodes = moment.nodes.iter().filter(|node| node.id == voter.vote);
+/// Returns whether the node that `voter` voted for is still a candidate, or the leader, in that
+/// term.
+fn voted_for_active_node(context: &Moment, voter: &NodeView) -> bool {
+    let mut nodes = context.nodes.iter().filter(|node| node.id == voter.vote);
     nodes.any(|node| node.up && node.term == voter.term && node.role != StateType::Follower)
 }
 
-/// As the leader sees it: a node that is down may never have heard of it.
-fn is_removed(moment: &Moment, node: &NodeView) -> bool {
-    moment.leaders().first().is_some_and(|leader| {
+/// Returns whether `node` is missing from the leader's configuration. The node's own configuration
+/// is not enough, because a node that is down might never learn of its removal.
+fn is_removed(context: &Moment, node: &NodeView) -> bool {
+    context.leaders().first().is_some_and(|leader| {
         let config = &leader.config;
         let members = [&config.voters, &config.voters_outgoing, &config.learners];
-        !config.voters.is_empty() && !members.iter().any(|some| some.contains(&node.id))
+        !config.voters.is_empty() && !members.iter().any(|ids| ids.contains(&node.id))
     })
 }
 
-fn head(moment: &Moment, node: &NodeView, frame: &Frame) -> HeadVm {
-    let locale = moment.locale;
-    let role = RoleMark::of(node.up, node.role);
-    let term = moment.fill("picture.head.term", args![term = node.term]);
-    let meta = match role {
-        _ if !node.up && is_removed(moment, node) => moment.text("picture.head.outside"),
-        _ if node.up && node.host.disk_stalled => moment.text("picture.head.stalled"),
-        RoleMark::Candidate | RoleMark::PreCandidate => words::votes(locale, node),
-        RoleMark::Follower if node.lead == 0 && is_candidate(moment, node) => {
-            moment.fill("picture.head.voted", args![vote = node.vote])
+/// Builds the head of a lane, which shows the node's badge, role and term.
+fn head(context: &Moment, node: &NodeView, geometry: &Geometry) -> HeadVm {
+    let locale = context.locale;
+    let role = RoleStyle::new(node.up, node.role);
+    let term = context.fill("picture.head.term", args![term = node.term]);
+    let detail = match role {
+        _ if !node.up && is_removed(context, node) => context.text("picture.head.outside"),
+        _ if node.up && node.host.disk_stalled => context.text("picture.head.stalled"),
+        RoleStyle::Candidate | RoleStyle::PreCandidate => labels::votes(locale, node),
+        RoleStyle::Follower if node.lead == 0 && voted_for_active_node(context, node) => {
+            context.fill("picture.head.voted", args![vote = node.vote])
         }
-        _ if node.isolated && node.up && frame.head >= 160 => {
-            moment.fill("picture.head.isolated", args![term])
+        _ if node.isolated && node.up && !geometry.is_narrow() => {
+            context.fill("picture.head.isolated", args![term])
         }
         _ => term,
     };
-    let changed = |node_of: fn(&Event) -> Option<u64>| {
-        let mut nodes = moment.events.iter().filter_map(node_of);
+    let changed = |changed_node: fn(&Event) -> Option<u64>| {
+        let mut nodes = context.events.iter().filter_map(changed_node);
         nodes.any(|id| id == node.id)
     };
     HeadVm {
         name: format!("n{}", node.id),
         role,
-        role_word: words::role(locale, node),
+        role_label: labels::role(locale, node),
         hue: hue(node.term),
-        meta,
-        timer: moment.timer(node),
-        chip: beliefs::chip(moment, node).filter(|_| frame.chips),
-        pin: moment.pins.node(node.id),
-        lit_role: changed(|event| match event {
+        detail,
+        timer: context.election_timer_percent(node),
+        chip: progress::chip(context, node).filter(|_| geometry.has_chips),
+        highlight: context.highlights.node(node.id),
+        role_changed: changed(|event| match event {
             Event::Node(NodeEvent::RoleChanged { node, .. })
             | Event::Machine(MachineEvent::Crashed { node, .. })
             | Event::Machine(MachineEvent::Restarted { node, .. }) => Some(*node),
             _ => None,
         }),
-        lit_meta: changed(|event| match event {
+        term_changed: changed(|event| match event {
             Event::Node(NodeEvent::TermChanged { node, .. }) => Some(*node),
             _ => None,
         }),
-        title: moment.fill("picture.head.title", args![node = node.id]),
+        title: context.fill("picture.head.title", args![node = node.id]),
     }
 }
 
-fn snapshot(moment: &Moment, node: &NodeView, columns: &Columns) -> Option<BlockVm> {
+/// Returns the block that replaces a node's compacted entries, with the longest label that fits.
+fn snapshot(context: &Moment, node: &NodeView, columns: &Columns) -> Option<SnapshotVm> {
     let (index, term) = node.log.snapshot;
     if index == 0 {
         return None;
     }
     let (x, width) = (GUTTER, columns.right(index) - GUTTER);
     let args = args![index, term];
-    let title = moment.fill("picture.logs.snapshot", args);
-    let short = moment.fill("picture.logs.snapshot_short", args);
-    let room = width - GAP - 4;
+    let title = context.fill("picture.logs.snapshot", args);
+    let short = context.fill("picture.logs.snapshot_short", args);
+    let room = width - CELL_GAP - SNAPSHOT_PADDING;
     let text = [title.clone(), short]
         .into_iter()
-        .find(|text| text_width(text, 12) <= room);
-    Some(BlockVm {
+        .find(|text| text_width(text, FONT_SIZE) <= room);
+    Some(SnapshotVm {
         x,
         width,
         text: text.unwrap_or_default(),
@@ -181,30 +217,33 @@ fn snapshot(moment: &Moment, node: &NodeView, columns: &Columns) -> Option<Block
     })
 }
 
-/// Messages that wait for the disk, beside the newest entry.
-fn waiting(
-    moment: &Moment,
-    node: &NodeView,
-    columns: &Columns,
-) -> Option<(i32, i32, String, String)> {
-    let waiting = &node.host.outbox;
-    if !moment.is_deep() || waiting.is_empty() {
+/// Returns the label after the last entry that counts the messages waiting for a disk write. Only
+/// the etcd view has it.
+fn outbox(context: &Moment, node: &NodeView, columns: &Columns) -> Option<OutboxVm> {
+    let queued = &node.host.outbox;
+    if !context.is_etcd_view() || queued.is_empty() {
         return None;
     }
-    let count = waiting.len();
-    let text = moment.fill("picture.ring.waiting", args![count]);
-    let mut title = moment.fill("picture.ring.outbox", args![node = node.id, count]);
-    for message in waiting.iter().take(6) {
+    let count = queued.len();
+    let text = context.fill("picture.ring.waiting", args![count]);
+    let mut title = context.fill("picture.ring.outbox", args![node = node.id, count]);
+    for message in queued.iter().take(MAX_OUTBOX_LINES) {
         title.push_str(&format!("\n{}", message.text));
     }
-    let width = text_width(&text, 12) + 14;
-    Some((columns.right(node.log.last) + 4, width, text, title))
+    let width = text_width(&text, FONT_SIZE) + OUTBOX_PADDING;
+    Some(OutboxVm {
+        x: columns.right(node.log.last) + OUTBOX_GAP,
+        width,
+        text,
+        title,
+    })
 }
 
 /// Maximum number of terms that are distinguished within a fold.
 const MAX_RUNS_PER_FOLD: usize = 8;
 
-fn fold(moment: &Moment, node: &NodeView, span: &Span, columns: &Columns) -> Option<FoldVm> {
+/// Returns the part of a node's log within a folded span, or `None` if it has no entries there.
+fn fold(context: &Moment, node: &NodeView, span: &Span, columns: &Columns) -> Option<FoldVm> {
     let (first, last) = (span.first.max(node.log.first), span.last.min(node.log.last));
     if first > last {
         return None;
@@ -212,42 +251,45 @@ fn fold(moment: &Moment, node: &NodeView, span: &Span, columns: &Columns) -> Opt
     let mut runs = Vec::new();
     let mut at = first;
     while at <= last && runs.len() < MAX_RUNS_PER_FOLD {
-        let term = moment.term_at(node.id, at)?;
+        let term = context.term_at(node.id, at)?;
         let to = if runs.len() + 1 == MAX_RUNS_PER_FOLD {
             last
         } else {
-            run_end(moment, node.id, at, last, term)
+            last_index_of_term(context, node.id, at, last, term)
         };
-        let (x, width) = columns.extent(at, to);
-        runs.push((x, width, hue(term)));
+        runs.push(TermRunVm {
+            extent: columns.extent(at, to),
+            hue: hue(term),
+        });
         at = to + 1;
     }
-    let (x, width) = columns.extent(first, last);
+    let Extent { x, width } = columns.extent(first, last);
     Some(FoldVm {
         x,
         width,
         runs,
-        text: count_or_dots(last - first + 1, width),
-        title: moment.fill("picture.logs.fold_title", args![first, last]),
+        text: fold_label(last - first + 1, width),
+        title: context.fill("picture.logs.fold_title", args![first, last]),
     })
 }
 
-/// The number of hidden entries if it fits.
-fn count_or_dots(count: Index, width: i32) -> String {
+/// Returns the number of folded entries between ellipses, or one ellipsis if that does not fit.
+fn fold_label(count: Index, width: i32) -> String {
     let text = format!("…{count}…");
-    if text_width(&text, 12) <= width {
+    if text_width(&text, FONT_SIZE) <= width {
         text
     } else {
         "…".to_owned()
     }
 }
 
-/// The last index of a run of one term that starts at `first`. Terms never decrease along a log.
-fn run_end(moment: &Moment, node: u64, first: Index, last: Index, term: u64) -> Index {
+/// Returns the last index in `first..=last` that has `term`, the term at `first`. A binary search
+/// works because terms never decrease along a log.
+fn last_index_of_term(context: &Moment, node: u64, first: Index, last: Index, term: u64) -> Index {
     let (mut low, mut high) = (first, last);
     while low < high {
         let middle = high - (high - low) / 2;
-        if moment.term_at(node, middle) == Some(term) {
+        if context.term_at(node, middle) == Some(term) {
             low = middle;
         } else {
             high = middle - 1;
@@ -256,8 +298,8 @@ fn run_end(moment: &Moment, node: u64, first: Index, last: Index, term: u64) -> 
     low
 }
 
-/// The value of an entry in pictures: `∅` for an empty one.
-pub(super) fn value_of(cell: &CellView) -> &str {
+/// Returns the value of an entry as the diagrams show it, which is `∅` for a no-op entry.
+pub(super) fn display_value(cell: &CellView) -> &str {
     match (&*cell.text, cell.conf_change) {
         ("", true) => "conf",
         ("", false) => "∅",
@@ -265,28 +307,28 @@ pub(super) fn value_of(cell: &CellView) -> &str {
     }
 }
 
-/// The part of a value that fits into a cell.
-pub(super) fn value_text(cell: &CellView, columns: &Columns, frame: &Frame) -> String {
-    let value = value_of(cell).lines().next().unwrap_or_default();
-    let room = (frame.value_room(columns.cell) / frame.letter()).max(0) as usize;
+/// Returns as much of an entry's value as fits in a cell.
+pub(super) fn truncated_value(cell: &CellView, columns: &Columns, geometry: &Geometry) -> String {
+    let value = display_value(cell).lines().next().unwrap_or_default();
+    let room = (geometry.value_width(columns.column_width) / geometry.char_width()).max(0) as usize;
     match value.chars().count() {
-        _ if frame.text == CellText::Digit || room == 0 => String::new(),
+        _ if geometry.text == CellText::TermOnly || room == 0 => String::new(),
         count if count <= room => value.to_owned(),
-        _ if frame.text == CellText::Side => String::new(),
+        _ if geometry.text == CellText::SideBySide => String::new(),
         _ => value.chars().take(room - 1).chain(['…']).collect(),
     }
 }
 
 fn cell_vm(
-    moment: &Moment,
+    context: &Moment,
     node: &NodeView,
     cell: &CellView,
     columns: &Columns,
-    frame: &Frame,
+    geometry: &Geometry,
 ) -> CellVm {
     let value = match (cell.text.is_empty(), cell.conf_change) {
-        (_, true) => moment.fill("picture.cell.conf", args![text = cell.text]),
-        (true, false) => moment.text("picture.cell.empty"),
+        (_, true) => context.fill("picture.cell.conf", args![text = cell.text]),
+        (true, false) => context.text("picture.cell.empty"),
         (false, false) => cell.text.to_string(),
     };
     CellVm {
@@ -294,41 +336,47 @@ fn cell_vm(
         x: columns.left(cell.index),
         term: cell.term.to_string(),
         hue: hue(cell.term),
-        text: value_text(cell, columns, frame),
+        text: truncated_value(cell, columns, geometry),
         durability: cell.durability,
-        lit: outcome::cell_changed(moment, node.id, cell.index),
-        title: moment.fill(
+        highlighted: step_effects::cell_changed(context, node.id, cell.index),
+        title: context.fill(
             "picture.cell.title",
             args![
                 node = node.id,
                 index = cell.index,
                 term = cell.term,
                 value = value,
-                state = moment.text(speech::durability_key(cell.durability))
+                state = context.text(screen_reader::durability_key(cell.durability))
             ],
         ),
     }
 }
 
-fn rails(moment: &Moment, node: &NodeView, columns: &Columns) -> Vec<RailVm> {
-    use RailKind::{Applied, Committed, Unknown};
-    let mut rails = Vec::new();
+/// Returns the bars under a log that show its committed and applied prefixes.
+fn prefix_bars(context: &Moment, node: &NodeView, columns: &Columns) -> Vec<PrefixBarVm> {
+    use PrefixKind::{Applied, Committed, CommittedElsewhere};
+    let mut bars = Vec::new();
     let mut add = |kind, after: Index, index: Index, key| {
         if index > after {
-            rails.push(RailVm {
+            bars.push(PrefixBarVm {
                 kind,
                 x: columns.right(after),
-                width: columns.right(index) - columns.right(after) - GAP,
-                title: moment.fill(key, args![index]),
+                width: columns.right(index) - columns.right(after) - CELL_GAP,
+                title: context.fill(key, args![index]),
             });
         }
     };
-    // The dots of a leader say how far it is.
+    // A running leader shows this with its quorum dots instead.
     if !node.up || node.role != StateType::Leader {
-        let actual = moment.holds_committed_to(node);
-        add(Unknown, node.log.committed, actual, "picture.rail.unknown");
+        let actual = context.last_committed_entry_held(node);
+        add(
+            CommittedElsewhere,
+            node.log.committed,
+            actual,
+            "picture.rail.unknown",
+        );
     }
     add(Committed, 0, node.log.committed, "picture.rail.committed");
     add(Applied, 0, node.log.machine, "picture.rail.applied");
-    rails
+    bars
 }

@@ -1,119 +1,184 @@
-//! The plain values that the logs pane draws.
-use super::frame::Frame;
-use crate::view_model::legend::Sign;
-use crate::view_model::mark::{Hue, RoleMark};
-use crate::view_model::pins::Pin;
+//! The types that describe the logs pane. All coordinates are in pixels before zooming.
+use super::geometry::Geometry;
+use crate::view_model::highlights::LessonHighlight;
+use crate::view_model::legend::LegendSymbol;
+use crate::view_model::style::{Hue, RoleStyle};
 pub use cluster::view::Durability;
 use std::rc::Rc;
 
+/// A position in pixels.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Point {
+    pub x: i32,
+    pub y: i32,
+}
+
+/// A size in pixels.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Size {
+    pub width: i32,
+    pub height: i32,
+}
+
+/// A horizontal range in pixels.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Extent {
+    /// The left edge.
+    pub x: i32,
+    pub width: i32,
+}
+
+impl Extent {
+    pub fn centre(self) -> i32 {
+        self.x + self.width / 2
+    }
+
+    pub fn contains(self, x: i32) -> bool {
+        (self.x..self.x + self.width).contains(&x)
+    }
+}
+
+/// The content of the logs pane.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LogsVm {
-    pub frame: Frame,
+    pub geometry: Geometry,
     pub ruler: Rc<RulerVm>,
     /// A lane for each node. Unchanged lanes compare equal and are not redrawn.
     pub lanes: Vec<Rc<LaneVm>>,
-    /// For screen readers.
+    /// The accessible name of the pane.
     pub label: String,
-    /// The legend of the visible marks.
-    pub marks: Rc<Vec<(Sign, String)>>,
-    /// The lane above which the network is split, and the label there.
-    pub cut: Option<(usize, String)>,
+    /// The legend items for the visible symbols.
+    pub marks: Rc<Vec<(LegendSymbol, String)>>,
+    /// The divider between the two sides of a partitioned network.
+    pub divider: Option<DividerVm>,
     /// Whether the pane scrolls and therefore has to be focusable.
     pub scrolls: bool,
     /// The logs as a table for screen readers.
     pub table: Rc<TableVm>,
-    pub flights: Rc<FlightsVm>,
-    pub tempo: Tempo,
+    pub messages: Rc<MessageLayerVm>,
+    pub timing: AnimationTiming,
 }
 
-/// How the picture came about: only what follows the picture before moves there.
+/// The line between the two sides of a partitioned network.
+#[derive(Clone, Debug, PartialEq)]
+pub struct DividerVm {
+    /// The first row below the divider.
+    pub row: usize,
+    pub label: String,
+}
+
+/// The position and time of a rendering. The message layer compares them with those of the previous
+/// rendering and animates only a short step forward.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Tempo {
+pub struct AnimationTiming {
+    /// The position in the timeline.
     pub position: usize,
+    /// The virtual time.
     pub now_ms: u64,
-    /// How long a message takes to its place, real ms; 0: nothing moves.
-    pub flight_ms: u32,
+    /// How long a message takes to move into position, in real milliseconds. 0 disables animation.
+    pub duration_ms: u32,
 }
 
-/// The messages on their way, and those that were lost in this step.
+/// The messages in flight and those that were lost in this step.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct FlightsVm {
-    pub list: Vec<FlightVm>,
-    pub threads: Vec<ThreadVm>,
-    /// Joins nodes that hear each other, as a path.
-    pub wire: String,
+pub struct MessageLayerVm {
+    pub markers: Vec<MessageMarkerVm>,
+    pub connectors: Vec<ConnectorVm>,
+    /// An SVG path that joins the discs of nodes on the same side of the network.
+    pub link_path: String,
 }
 
-/// The kind of a message as drawn.
+/// How a message is drawn.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Look {
-    /// Solid: what the receiver will have, or is asked.
+pub enum MessageStyle {
+    /// A solid tag with the entries or the request that the message carries.
     #[default]
-    Copy,
-    /// Hollow.
-    Answer,
-    /// Hollow, red.
-    Refusal,
-    /// A piece of the line under committed entries.
-    News,
-    /// The dot of a heartbeat.
-    Beat,
+    Request,
+    /// A hollow tag.
+    Response,
+    /// A hollow red tag.
+    Rejection,
+    /// A piece of the commit bar, for an append that only advances the commit index.
+    CommitUpdate,
+    /// A dot.
+    Heartbeat,
 }
 
-/// A message. Positions are those of its upper left corner, from that of the first lane.
+/// The drawing of a message. Its positions are those of its top left corner, relative to the first
+/// lane.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct FlightVm {
+pub struct MessageMarkerVm {
     pub id: u64,
-    pub look: Look,
+    pub style: MessageStyle,
     pub hue: Hue,
-    /// Where it stands until it is read.
-    pub at: (i32, i32),
-    pub from: (i32, i32),
-    pub to: (i32, i32),
-    pub size: (i32, i32),
+    /// The position while the message is in flight.
+    pub at: Point,
+    /// The position at which the animation starts when the message is sent.
+    pub from: Point,
+    /// The position at which the animation ends when the message is delivered.
+    pub to: Point,
+    pub size: Size,
     pub points_down: bool,
-    /// Where the tip is, from the left edge; else in the middle.
+    /// The distance from the left edge to the tip of the tag; `None` centres the tip.
     pub tip: Option<i32>,
     pub tags: Vec<TagVm>,
-    /// The hint of a refusal: its column, from the left edge, and index.
-    pub hint: Option<(i32, String)>,
+    /// The hint of a rejection, if it differs from the rejected index.
+    pub hint: Option<RejectHintVm>,
     pub lost: bool,
     pub held: bool,
     pub selected: bool,
-    /// `×2`.
+    /// The number of identical messages, such as `×2`; `None` for a single message.
     pub count: Option<String>,
     /// The tooltip.
     pub title: String,
 }
 
-/// The copy of an entry, or all there is of another message.
+/// The `RejectHint` of a rejected append.
+#[derive(Clone, Debug, PartialEq)]
+pub struct RejectHintVm {
+    /// The centre of the hinted column, relative to the left edge of the marker.
+    pub x: i32,
+    pub index: String,
+}
+
+/// A labelled shape within a marker. An append has one for each entry, and other messages have one
+/// in total.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TagVm {
-    /// From the left edge of the message.
+    /// The distance from the left edge of the marker.
     pub x: i32,
     pub width: i32,
     pub hue: Hue,
     pub text: String,
 }
 
-/// A line from a message to its other end.
+/// A line from a marker to the node at the message's other end.
 #[derive(Clone, Debug, PartialEq)]
-pub struct ThreadVm {
+pub struct ConnectorVm {
     pub hue: Hue,
     pub lost: bool,
     pub path: String,
 }
 
-/// The disks that a leader knows to have an entry.
+/// The dots under an uncommitted entry that count the nodes known to have persisted it.
 #[derive(Clone, Debug, PartialEq)]
-pub struct DotsVm {
+pub struct QuorumDotsVm {
     /// The centre of the column.
     pub x: i32,
-    /// How many have it, and how many are needed. Joint consensus needs two majorities.
-    pub rows: Vec<(usize, usize)>,
+    /// One row of dots for each majority. Joint consensus has two.
+    pub rows: Vec<QuorumCount>,
     pub title: String,
 }
 
+/// The progress of an entry towards one majority.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct QuorumCount {
+    /// The number of voters that have the entry, at most `needed`.
+    pub have: usize,
+    pub needed: usize,
+}
+
+/// The logs as a table, for screen readers.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TableVm {
     pub caption: String,
@@ -122,103 +187,122 @@ pub struct TableVm {
     pub rows: Vec<Rc<Vec<String>>>,
 }
 
+/// The row of indexes above the lanes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RulerVm {
     pub height: i32,
     pub ticks: Vec<TickVm>,
-    /// Folded ranges: centre and text.
-    pub folds: Vec<(i32, String)>,
-    /// The highlighted column: left edge and width.
-    pub band: Option<(i32, i32)>,
-    /// Highlights of a lesson: centre of the column, and kind.
-    pub pins: Vec<(i32, Pin)>,
+    /// The labels of the folded ranges.
+    pub folds: Vec<FoldLabelVm>,
+    pub highlighted_column: Option<Extent>,
+    /// The highlights of a lesson, each with the centre of its column.
+    pub highlights: Vec<(i32, LessonHighlight)>,
 }
 
+/// The label of a folded range on the ruler.
 #[derive(Clone, Debug, PartialEq)]
-pub struct TickVm {
-    /// The centre.
+pub struct FoldLabelVm {
+    /// The centre of the range.
     pub x: i32,
     pub text: String,
-    pub lit: bool,
 }
 
+/// An index on the ruler.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TickVm {
+    /// The centre of the column.
+    pub x: i32,
+    pub text: String,
+    pub highlighted: bool,
+}
+
+/// One node and its log.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LaneVm {
     pub id: u64,
     pub head: HeadVm,
     pub selected: bool,
-    /// The highlighted column: left edge and width.
-    pub band: Option<(i32, i32)>,
-    /// Highlights of a lesson: left edge of the column, and kind.
-    pub pins: Vec<(i32, Pin)>,
-    /// Whether a click on a column answers the question.
+    pub highlighted_column: Option<Extent>,
+    /// The highlights of a lesson, each with the left edge of its column.
+    pub highlights: Vec<(i32, LessonHighlight)>,
+    /// Whether a click on a column answers the lesson's question.
     pub asks_index: bool,
-    /// The width of a column.
-    pub column: i32,
+    pub column_width: i32,
     /// The entries covered by the snapshot.
-    pub snapshot: Option<BlockVm>,
+    pub snapshot: Option<SnapshotVm>,
     pub folds: Vec<FoldVm>,
     pub cells: Vec<CellVm>,
-    pub rails: Vec<RailVm>,
-    /// Under entries that its leader has not committed.
-    pub dots: Vec<DotsVm>,
-    /// Messages that wait for the disk: left edge, width, text and tooltip.
-    pub waiting: Option<(i32, i32, String, String)>,
-    pub belief: Option<BeliefVm>,
+    pub prefix_bars: Vec<PrefixBarVm>,
+    /// The quorum dots under a leader's uncommitted entries.
+    pub dots: Vec<QuorumDotsVm>,
+    pub outbox: Option<OutboxVm>,
+    pub carets: Option<ProgressCaretsVm>,
     pub rejection: Option<RejectionVm>,
     pub search: Option<SearchVm>,
-    pub ghosts: Option<GhostsVm>,
+    pub removed: Option<RemovedEntriesVm>,
     /// A summary for screen readers.
-    pub sentence: String,
+    pub summary: String,
     /// The row of the table for screen readers.
-    pub facts: Rc<Vec<String>>,
+    pub table_row: Rc<Vec<String>>,
 }
 
+/// The label that counts the messages waiting for a disk write.
+#[derive(Clone, Debug, PartialEq)]
+pub struct OutboxVm {
+    /// The left edge.
+    pub x: i32,
+    pub width: i32,
+    pub text: String,
+    /// The tooltip, which lists the messages.
+    pub title: String,
+}
+
+/// The head of a lane, which identifies the node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct HeadVm {
-    /// `n1`.
+    /// The node's name, such as `n1`.
     pub name: String,
-    pub role: RoleMark,
-    pub role_word: String,
+    pub role: RoleStyle,
+    pub role_label: String,
     pub hue: Hue,
-    /// `term 6`, and whether the node is isolated.
-    pub meta: String,
-    /// The election timer in percent, of a running follower or candidate.
+    /// The line under the role: the term, the votes, or a fault such as a stalled disk.
+    pub detail: String,
+    /// The elapsed part of the election timeout in percent; `None` unless the timer is running.
     pub timer: Option<i32>,
-    pub chip: Option<ChipVm>,
+    pub chip: Option<ProgressChipVm>,
     /// The highlight of a lesson.
-    pub pin: Option<Pin>,
-    /// Whether role or process state changed in this step.
-    pub lit_role: bool,
+    pub highlight: Option<LessonHighlight>,
+    /// Whether the node changed its role, crashed or restarted in this step.
+    pub role_changed: bool,
     /// Whether the term changed in this step.
-    pub lit_meta: bool,
+    pub term_changed: bool,
     /// The tooltip.
     pub title: String,
 }
 
-/// The state of a Progress.
+/// A label with the state of a leader's `Progress` for a follower.
 #[derive(Clone, Debug, PartialEq)]
-pub struct ChipVm {
-    /// `Probe`.
+pub struct ProgressChipVm {
+    /// The name of the state, such as `Probe`.
     pub text: &'static str,
     /// The hue of the leader's term.
     pub hue: Hue,
     /// Whether the leader has paused sending.
     pub paused: bool,
-    /// Whether it changed in this step.
-    pub lit: bool,
-    /// The complete Progress as text.
+    /// Whether the state changed in this step.
+    pub highlighted: bool,
+    /// The tooltip, which describes the whole `Progress`.
     pub title: String,
 }
 
 /// A block in place of compacted entries.
 #[derive(Clone, Debug, PartialEq)]
-pub struct BlockVm {
+pub struct SnapshotVm {
     /// The left edge.
     pub x: i32,
     pub width: i32,
     pub text: String,
-    /// The complete text.
+    /// The tooltip, which has the unabridged text.
     pub title: String,
 }
 
@@ -229,14 +313,22 @@ pub struct FoldVm {
     pub x: i32,
     /// The width that this log fills.
     pub width: i32,
-    /// Runs of one term: left edge, width, hue.
-    pub runs: Vec<(i32, i32, Hue)>,
+    /// The runs of consecutive entries with the same term.
+    pub runs: Vec<TermRunVm>,
     /// The number of hidden entries.
     pub text: String,
     /// The tooltip.
     pub title: String,
 }
 
+/// Consecutive entries with the same term within a folded range.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct TermRunVm {
+    pub extent: Extent,
+    pub hue: Hue,
+}
+
+/// A log entry.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CellVm {
     pub index: u64,
@@ -247,45 +339,64 @@ pub struct CellVm {
     /// The part of the value that fits.
     pub text: String,
     pub durability: Durability,
-    /// Whether it changed in this step.
-    pub lit: bool,
+    /// Whether the entry was appended or changed its durability in this step.
+    pub highlighted: bool,
     /// The tooltip.
     pub title: String,
 }
 
-/// The prefix of the log that a rail marks.
+/// The prefix of a log that a bar underlines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RailKind {
-    /// Committed, but the node does not know it yet.
-    Unknown,
+pub enum PrefixKind {
+    /// Entries that are committed, although this node has not learned that yet.
+    CommittedElsewhere,
     Committed,
     Applied,
 }
 
-/// A line under the log.
+/// A bar under a prefix of the log.
 #[derive(Clone, Debug, PartialEq)]
-pub struct RailVm {
-    pub kind: RailKind,
-    /// The left edge of its first column.
+pub struct PrefixBarVm {
+    pub kind: PrefixKind,
+    /// The left edge of the first column.
     pub x: i32,
     pub width: i32,
     /// The tooltip.
     pub title: String,
 }
 
+/// The horizontal alignment of SVG text.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TextAnchor {
+    Start,
+    Middle,
+    End,
+}
+
+impl TextAnchor {
+    /// Returns the value for the `text-anchor` attribute.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Self::Start => "start",
+            Self::Middle => "middle",
+            Self::End => "end",
+        }
+    }
+}
+
+/// The label of the Match or Next caret.
 #[derive(Clone, Debug, PartialEq)]
-pub struct LabelVm {
+pub struct CaretLabelVm {
     pub x: i32,
     /// The baseline.
     pub y: i32,
-    /// `start`, `middle` or `end`.
-    pub anchor: &'static str,
+    pub anchor: TextAnchor,
     pub text: String,
 }
 
-/// A leader's Progress of a follower.
+/// The carets that show a leader's Match and Next for a follower.
 #[derive(Clone, Debug, PartialEq)]
-pub struct BeliefVm {
+pub struct ProgressCaretsVm {
     /// The hue of the leader's term.
     pub hue: Hue,
     /// The vertical position of the carets.
@@ -294,36 +405,36 @@ pub struct BeliefVm {
     pub matched: i32,
     /// The horizontal position of Next.
     pub next: i32,
-    /// Labels of the carets, if there is room.
-    pub labels: Vec<LabelVm>,
+    /// The labels of the carets; empty if there is no room.
+    pub labels: Vec<CaretLabelVm>,
     /// The tooltip.
     pub title: String,
 }
 
-/// A rejection: the compared index, and the new Next.
+/// A rejected append, with the compared index and the change of Next.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RejectionVm {
-    /// The left edge and width of the compared column.
-    pub compared: (i32, i32),
-    /// The answer is still in flight, so nothing changed at this log in this step.
+    /// The column of the compared index.
+    pub compared: Extent,
+    /// Whether the rejection happened in an earlier step and its response is still in flight.
     pub in_flight: bool,
-    /// How Next moved: from, to.
+    /// The x coordinates of Next before and after the leader handled the rejection.
     pub arc: Option<(i32, i32)>,
-    /// The compared terms: `3, not 6`.
+    /// The compared terms, such as `3, not 6`.
     pub text: String,
 }
 
-/// The range that a leader searched in its own log, as left edge and width of both ends.
+/// The range that a leader searched in its own log, given by the columns at both ends.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SearchVm {
-    pub from: (i32, i32),
-    pub to: (i32, i32),
+    pub from: Extent,
+    pub to: Extent,
     pub text: String,
 }
 
 /// A removed entry.
 #[derive(Clone, Debug, PartialEq)]
-pub struct GhostVm {
+pub struct RemovedEntryVm {
     /// The left edge of its column.
     pub x: i32,
     pub term: String,
@@ -334,8 +445,8 @@ pub struct GhostVm {
 
 /// The entries that were removed in this step.
 #[derive(Clone, Debug, PartialEq)]
-pub struct GhostsVm {
+pub struct RemovedEntriesVm {
     /// Whether other entries replaced them.
     pub replaced: bool,
-    pub cells: Vec<GhostVm>,
+    pub cells: Vec<RemovedEntryVm>,
 }

@@ -1,15 +1,16 @@
-//! The actions on a node: the usual ones, those on its machine, and membership changes.
+//! The actions on a node: common faults, less common operations, and membership changes.
 use crate::action::{Action, Client, Command, Verb};
 use crate::i18n::args;
 use crate::store::Store;
-use crate::view_model::words;
+use crate::view_model::labels;
 use cluster::input::{Input, NodeInput};
 use cluster::view::NodeView;
 use raft_core::{ConfChangeSingle, ConfChangeType, ConfChangeV2, StateType};
 
+/// A button that applies an action to a node or a message.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ActionVm {
-    /// For tests and styles.
+    /// The `data-name` of the button, which tests and styles use.
     pub name: &'static str,
     pub label: String,
     /// A tooltip if the label needs an explanation.
@@ -19,12 +20,14 @@ pub struct ActionVm {
     pub action: Action,
 }
 
-struct Builder<'a> {
+/// Builds the buttons for one node.
+struct ActionBuilder<'a> {
     store: &'a Store,
     node: u64,
 }
 
-impl Builder<'_> {
+impl ActionBuilder<'_> {
+    /// Returns a button whose label and tooltip are looked up by `name`.
     fn action(&self, name: &'static str, key: &'static str, action: Action) -> ActionVm {
         let locale = self.store.locale();
         let id = name.replace('-', "_");
@@ -39,14 +42,19 @@ impl Builder<'_> {
     }
 
     fn input(&self, name: &'static str, input: NodeInput) -> ActionVm {
-        self.keyed(name, "", input)
+        self.input_with_shortcut(name, "", input)
     }
 
-    fn keyed(&self, name: &'static str, key: &'static str, input: NodeInput) -> ActionVm {
+    fn input_with_shortcut(
+        &self,
+        name: &'static str,
+        key: &'static str,
+        input: NodeInput,
+    ) -> ActionVm {
         self.action(name, key, Input::Node(self.node, input).into())
     }
 
-    /// A membership change, proposed through the leader.
+    /// Returns a button that proposes a membership change through the leader.
     fn change(&self, name: &'static str, changes: Vec<ConfChangeSingle>) -> ActionVm {
         let change = ConfChangeV2 {
             changes,
@@ -57,7 +65,7 @@ impl Builder<'_> {
         self.action(name, "", input.into())
     }
 
-    fn single(&self, name: &'static str, change_type: ConfChangeType) -> ActionVm {
+    fn single_change(&self, name: &'static str, change_type: ConfChangeType) -> ActionVm {
         let change = ConfChangeSingle {
             change_type,
             node_id: self.node,
@@ -66,71 +74,71 @@ impl Builder<'_> {
     }
 }
 
-/// The usual actions that are possible now.
-pub(super) fn usual(store: &Store, view: &NodeView) -> Vec<ActionVm> {
+/// Returns the common actions that the node's state allows.
+pub(super) fn primary(store: &Store, view: &NodeView) -> Vec<ActionVm> {
     let node = view.id;
-    let make = Builder { store, node };
+    let builder = ActionBuilder { store, node };
     if !store.may_act() {
         return Vec::new();
     }
     if !view.up {
-        return vec![make.keyed("restart", "R", NodeInput::Restart)];
+        return vec![builder.input_with_shortcut("restart", "R", NodeInput::Restart)];
     }
-    let mut actions = vec![make.keyed("crash", "C", NodeInput::Crash)];
+    let mut actions = vec![builder.input_with_shortcut("crash", "C", NodeInput::Crash)];
     if view.paused {
-        actions.push(make.input("resume", NodeInput::Resume));
+        actions.push(builder.input("resume", NodeInput::Resume));
     }
-    let others = store.lab().nodes().len() > 1;
-    if others {
+    let has_peers = store.lab().nodes().len() > 1;
+    if has_peers {
         let name = if view.isolated {
             "reconnect"
         } else {
             "isolate"
         };
-        actions.push(make.action(name, "X", Command::OnSelected(Verb::Isolate).into()));
+        actions.push(builder.action(name, "X", Command::OnSelected(Verb::Isolate).into()));
     }
     if view.role != StateType::Leader {
-        actions.push(make.keyed("time-out", "T", NodeInput::Campaign));
+        actions.push(builder.input_with_shortcut("time-out", "T", NodeInput::Campaign));
     }
     actions
 }
 
-/// Further actions on the machine and on raft.
-pub(super) fn more(store: &Store, view: &NodeView) -> Vec<ActionVm> {
+/// Returns the less common actions on the node's machine and on its Raft instance.
+pub(super) fn secondary(store: &Store, view: &NodeView) -> Vec<ActionVm> {
     let node = view.id;
-    let make = Builder { store, node };
+    let builder = ActionBuilder { store, node };
     let propose = Client::Propose {
         via: Some(node),
         text: store.proposal(),
     };
     let mut actions = Vec::new();
     if view.up {
-        actions.push(make.action("propose-here", "", Action::Client(propose)));
+        actions.push(builder.action("propose-here", "", Action::Client(propose)));
         if !view.paused {
-            actions.push(make.input("pause", NodeInput::Pause));
+            actions.push(builder.input("pause", NodeInput::Pause));
         }
         let on = !view.host.disk_stalled;
         let name = if on { "stall-disk" } else { "resume-disk" };
-        actions.push(make.input(name, NodeInput::StallDisk { on }));
-        actions.push(make.input("take-snapshot", NodeInput::TakeSnapshot));
-        actions.push(make.input("tick", NodeInput::Tick));
+        actions.push(builder.input(name, NodeInput::StallDisk { on }));
+        actions.push(builder.input("take-snapshot", NodeInput::TakeSnapshot));
+        actions.push(builder.input("tick", NodeInput::Tick));
         if view.role == StateType::Follower && view.lead != 0 {
-            actions.push(make.input("forget-leader", NodeInput::ForgetLeader));
+            actions.push(builder.input("forget-leader", NodeInput::ForgetLeader));
         }
         let leader = store.leader().filter(|leader| *leader != node);
         if let Some(leader) = leader {
             let input = Input::Node(leader, NodeInput::TransferLeader { to: node });
-            actions.push(make.action("transfer-here", "", input.into()));
+            actions.push(builder.action("transfer-here", "", input.into()));
         }
     } else {
-        actions.push(make.input("lose-disk", NodeInput::LoseDisk));
+        actions.push(builder.input("lose-disk", NodeInput::LoseDisk));
     }
     actions
 }
 
-/// Membership changes for the node, and adding a machine.
-pub(super) fn members(store: &Store, view: &NodeView) -> Vec<ActionVm> {
-    let make = Builder {
+/// Returns the possible membership changes for the node, and the action that adds a machine.
+pub(super) fn membership_changes(store: &Store, view: &NodeView) -> Vec<ActionVm> {
+    let builder = ActionBuilder {
         store,
         node: view.id,
     };
@@ -140,23 +148,24 @@ pub(super) fn members(store: &Store, view: &NodeView) -> Vec<ActionVm> {
     let is_learner = config.learners.contains(&view.id);
     let mut actions = Vec::new();
     if !is_voter {
-        actions.push(make.single("make-voter", ConfChangeType::ConfChangeAddNode));
+        actions.push(builder.single_change("make-voter", ConfChangeType::ConfChangeAddNode));
     }
     if !is_learner {
-        actions.push(make.single("make-learner", ConfChangeType::ConfChangeAddLearnerNode));
+        actions
+            .push(builder.single_change("make-learner", ConfChangeType::ConfChangeAddLearnerNode));
     }
     if is_voter || is_learner {
-        actions.push(make.single("remove-member", ConfChangeType::ConfChangeRemoveNode));
+        actions.push(builder.single_change("remove-member", ConfChangeType::ConfChangeRemoveNode));
     }
     if !config.voters_outgoing.is_empty() {
-        actions.push(make.change("leave-joint", Vec::new()));
+        actions.push(builder.change("leave-joint", Vec::new()));
     }
-    actions.push(make.action("add-machine", "", Input::AddNode.into()));
+    actions.push(builder.action("add-machine", "", Input::AddNode.into()));
     actions
 }
 
-/// The role of a node in the leader's configuration.
-pub(super) fn membership(store: &Store, view: &NodeView) -> String {
+/// Describes the node's role in the leader's configuration, or in its own if there is no leader.
+pub(super) fn describe_membership(store: &Store, view: &NodeView) -> String {
     let leader = store.leader().and_then(|id| store.node(id));
     let config = &leader.as_ref().unwrap_or(view).config;
     let key = if config.voters.contains(&view.id) {
@@ -168,5 +177,5 @@ pub(super) fn membership(store: &Store, view: &NodeView) -> String {
     } else {
         "node.is_no_member"
     };
-    store.fill(key, args![node = words::node(view.id)])
+    store.fill(key, args![node = labels::node(view.id)])
 }

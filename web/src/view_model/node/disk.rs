@@ -1,34 +1,40 @@
 //! The disk of a node: the records of its WAL with the fsync boundary, and its snapshot files.
 use crate::i18n::args;
 use crate::store::Store;
-use crate::view_model::words;
+use crate::view_model::labels;
 use cluster::view::{NodeView, WalRecordView};
 
+/// Maximum number of WAL records that are listed.
 const MAX_RECORDS: usize = 5;
+/// Maximum number of characters shown of an entry's value.
+const MAX_VALUE_CHARS: usize = 12;
 
+/// The content of a node's disk.
 #[derive(Clone, Debug, PartialEq)]
 pub struct DiskVm {
     /// The last records, oldest first.
     pub records: Vec<RecordVm>,
     /// The number of earlier records.
     pub earlier: usize,
-    /// A remark if the last record is torn.
+    /// A warning if the last record is torn.
     pub torn: Option<String>,
     pub snapshots: Vec<String>,
 }
 
+/// A WAL record.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RecordVm {
-    /// `entry 4`.
+    /// The kind of record, such as `entry 4`.
     pub name: String,
-    /// `term 1`.
+    /// The term, such as `term 1`, and the vote of a `HardState`.
     pub term: String,
     /// The value of an entry, or the commit index of a HardState.
     pub value: String,
-    /// Whether a restart would use it.
+    /// Whether the record is fsynced and therefore survives a crash.
     pub synced: bool,
 }
 
+/// Builds the view of a node's disk.
 pub(super) fn disk(store: &Store, view: &NodeView) -> DiskVm {
     let host = &view.host;
     let earlier = host.wal_records.len().saturating_sub(MAX_RECORDS);
@@ -38,7 +44,9 @@ pub(super) fn disk(store: &Store, view: &NodeView) -> DiskVm {
         store.fill("node.snapshot", args)
     });
     DiskVm {
-        records: records.map(|each| record(store, view, each)).collect(),
+        records: records
+            .map(|wal_record| record(store, view, wal_record))
+            .collect(),
         earlier,
         torn: host.wal_torn.then(|| store.text("node.wal_torn")),
         snapshots: snapshots.collect(),
@@ -46,18 +54,18 @@ pub(super) fn disk(store: &Store, view: &NodeView) -> DiskVm {
 }
 
 fn record(store: &Store, view: &NodeView, (record, synced): &(WalRecordView, bool)) -> RecordVm {
-    let of_term = |term: u64| store.fill("picture.head.term", args![term]);
+    let term_label = |term: u64| store.fill("picture.head.term", args![term]);
     let (name, term, value) = match record {
         WalRecordView::Entry { index, term } => {
             let cells = store.lab().cells(view.id, *index..=*index);
             let cell = cells.into_iter().find(|cell| cell.term == *term);
             let value = cell.map_or_else(String::new, |cell| match cell.text.is_empty() {
                 true => "∅".to_owned(),
-                false => cell.text.chars().take(12).collect(),
+                false => cell.text.chars().take(MAX_VALUE_CHARS).collect(),
             });
             (
-                words::entries(store.locale(), *index, *index),
-                of_term(*term),
+                labels::entries(store.locale(), *index, *index),
+                term_label(*term),
                 value,
             )
         }
@@ -65,13 +73,13 @@ fn record(store: &Store, view: &NodeView, (record, synced): &(WalRecordView, boo
             store.text("node.record_state"),
             store.fill(
                 "node.record_vote",
-                args![term, vote = words::node_or_none(*vote)],
+                args![term, vote = labels::node_or_none(*vote)],
             ),
             store.fill("node.record_commit", args![commit]),
         ),
         WalRecordView::Snapshot { index, term } => (
             store.text("node.record_snapshot"),
-            of_term(*term),
+            term_label(*term),
             format!("≤ {index}"),
         ),
     };

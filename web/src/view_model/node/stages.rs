@@ -2,12 +2,12 @@
 use crate::action::{Action, Time};
 use crate::i18n::args;
 use crate::store::Store;
-use crate::view_model::words;
+use crate::view_model::labels;
 use cluster::input::{Input, NodeInput};
 use cluster::view::{HostStage, HostThread, NodeView, ThreadView};
 
-/// The stages of a Ready without snapshots. They are always drawn, so that the row does not jump.
-const USUAL: [HostStage; 7] = [
+/// The stages of a `Ready` without a snapshot. They are always drawn, so that the row stays stable.
+const COMMON_STAGES: [HostStage; 7] = [
     HostStage::TakeReady,
     HostStage::WalSave,
     HostStage::WalSync,
@@ -17,44 +17,49 @@ const USUAL: [HostStage; 7] = [
     HostStage::Advance,
 ];
 
+/// The stages of one thread.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RowVm {
-    /// The thread; empty for the main loop.
+    /// The name of the thread; empty for the main loop.
     pub title: String,
     /// The queued work, or empty.
     pub queue: String,
     pub stages: Vec<StageVm>,
 }
 
+/// One stage of handling a `Ready`.
 #[derive(Clone, Debug, PartialEq)]
 pub struct StageVm {
     pub name: String,
-    /// In etcd's words.
+    /// The name of the stage in etcd's terms.
     pub label: &'static str,
     pub progress: StageProgress,
     /// The tooltip.
     pub title: String,
-    /// `None` while a script decides.
+    /// The action of a click; `None` if the run accepts no input.
     pub action: Option<Action>,
-    /// Whether the process will crash after it.
-    pub armed: bool,
+    /// Whether the process will crash after this stage.
+    pub crashes_after: bool,
 }
 
+/// The status of a stage within the current `Ready`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StageProgress {
-    /// Not needed for the current Ready, or the host is idle.
+    /// The current `Ready` does not need this stage, or the host is idle.
     Unused,
     Done,
-    Now,
-    Later,
+    Current,
+    Pending,
 }
 
+/// Returns a row for the host's main loop, followed by one for each storage thread.
 pub(super) fn rows(store: &Store, view: &NodeView) -> Vec<RowVm> {
     let host = &view.host;
     let asynchronous = !host.threads.is_empty();
     let stages = HostStage::ALL.into_iter().filter(|stage| {
         let is_needed = host.stages.contains(stage);
-        is_needed || (USUAL.contains(stage) && !(asynchronous && is_of_thread(*stage)))
+        is_needed
+            || (COMMON_STAGES.contains(stage) && !(asynchronous && runs_on_storage_thread(*stage)))
     });
     let main = RowVm {
         title: String::new(),
@@ -63,18 +68,22 @@ pub(super) fn rows(store: &Store, view: &NodeView) -> Vec<RowVm> {
             .map(|stage| stage_vm(store, view, stage, host.stage, &host.stages))
             .collect(),
     };
-    let threads = host.threads.iter().map(|thread| row(store, view, thread));
+    let threads = host
+        .threads
+        .iter()
+        .map(|thread| thread_row(store, view, thread));
     std::iter::once(main).chain(threads).collect()
 }
 
-fn is_of_thread(stage: HostStage) -> bool {
+/// Returns whether a storage thread performs this stage when writes are asynchronous.
+fn runs_on_storage_thread(stage: HostStage) -> bool {
     !matches!(
         stage,
         HostStage::TakeReady | HostStage::Send | HostStage::Advance
     )
 }
 
-fn row(store: &Store, view: &NodeView, thread: &ThreadView) -> RowVm {
+fn thread_row(store: &Store, view: &NodeView, thread: &ThreadView) -> RowVm {
     let key = match thread.thread {
         HostThread::Append => "node.thread_append",
         HostThread::Apply => "node.thread_apply",
@@ -83,7 +92,7 @@ fn row(store: &Store, view: &NodeView, thread: &ThreadView) -> RowVm {
         .queue
         .iter()
         .skip(1)
-        .map(|range| range.map_or_else(|| "–".to_owned(), words::range))
+        .map(|range| range.map_or_else(|| "–".to_owned(), labels::range))
         .collect();
     RowVm {
         title: store.text(key),
@@ -105,18 +114,18 @@ fn stage_vm(
     store: &Store,
     view: &NodeView,
     stage: HostStage,
-    now: Option<HostStage>,
+    current: Option<HostStage>,
     needed: &[HostStage],
 ) -> StageVm {
-    let progress = match now {
+    let progress = match current {
         None => StageProgress::Unused,
         _ if !needed.contains(&stage) => StageProgress::Unused,
-        Some(next) if stage == next => StageProgress::Now,
+        Some(next) if stage == next => StageProgress::Current,
         Some(next) if stage < next => StageProgress::Done,
-        Some(_) => StageProgress::Later,
+        Some(_) => StageProgress::Pending,
     };
-    let label = words::stage(stage);
-    let node = words::node(view.id);
+    let label = labels::stage(stage);
+    let node = labels::node(view.id);
     let (key, action) = if store.view.crash_mode {
         let input = Input::Node(view.id, NodeInput::CrashAfter { stage });
         ("node.stage_crash", Action::from(input))
@@ -129,6 +138,6 @@ fn stage_vm(
         progress,
         title: store.fill(key, args![node, stage = label]),
         action: store.may_act().then_some(action),
-        armed: view.host.crash_after == Some(stage),
+        crashes_after: view.host.crash_after == Some(stage),
     }
 }

@@ -1,4 +1,4 @@
-//! The sentences at important moments of real runs.
+//! Tests of the narration at key positions of real runs.
 mod every_step;
 
 use super::*;
@@ -16,9 +16,9 @@ fn sentences(store: &Store) -> String {
     text(&story(store))
 }
 
-/// The headline, the reason and the suggestion.
+/// Joins the headline, the explanation and the suggestion.
 fn text(story: &StoryVm) -> String {
-    let parts = [&story.headline, &story.why, &story.next].map(|part| prose::plain(part));
+    let parts = [&story.headline, &story.explanation, &story.next].map(|part| prose::plain(part));
     parts
         .into_iter()
         .filter(|part| !part.is_empty())
@@ -26,8 +26,8 @@ fn text(story: &StoryVm) -> String {
         .join(" | ")
 }
 
-/// The sentences of the next `count` steps, without repetitions.
-fn steps(store: &mut Store, count: usize) -> String {
+/// Returns the narration of the next `count` steps, without consecutive repetitions.
+fn narrate_steps(store: &mut Store, count: usize) -> String {
     let mut lines: Vec<String> = vec![sentences(store)];
     for _ in 0..count {
         store.reduce(Time::Step);
@@ -39,7 +39,7 @@ fn steps(store: &mut Store, count: usize) -> String {
     lines.join("\n")
 }
 
-fn check(text: String, expected: Expect) {
+fn assert_text(text: String, expected: Expect) {
     expected.assert_eq(&text);
 }
 
@@ -47,8 +47,8 @@ fn check(text: String, expected: Expect) {
 fn follows_a_value_to_the_disks() {
     let mut store = store(&[]);
     store.reduce(Client::ProposeDraft);
-    check(
-        steps(&mut store, 30),
+    assert_text(
+        narrate_steps(&mut store, 30),
         expect![[r#"
             n3 takes x=1 as entry 2. | So far it is only in n3’s memory: a crash now would lose it. | Press → to follow it to the disks, or C to crash n3 and see what is left.
             n3 is about to write x=1 to its disk. | Messages that wait until it is there: 2. | Press → to follow it.
@@ -77,8 +77,8 @@ fn a_crash_names_what_is_lost() {
     let mut store = store(&[]);
     store.reduce(Client::ProposeDraft);
     store.reduce(Command::OnSelected(Verb::Crash));
-    check(
-        steps(&mut store, 40),
+    assert_text(
+        narrate_steps(&mut store, 40),
         expect![[r#"
             n3 crashes and loses x=1. | It was not on disk yet, and nobody else had it. | R restarts n3.
             n1 stands for election in term 2. | For a whole election timeout it heard no leader of its term. It votes for itself, which counts once it is on disk, and asks n2, n3. | Press → to see who votes for it.
@@ -109,10 +109,10 @@ fn a_crash_names_what_is_lost() {
 }
 
 #[test]
-fn a_refusal_names_the_compared_entries_and_the_new_next() {
+fn a_rejection_names_the_compared_entries_and_the_new_next() {
     let mut store = store(&[("scenario", "figure-7")]);
-    check(
-        steps(&mut store, 45),
+    assert_text(
+        narrate_steps(&mut store, 45),
         expect![[r#"
             The empty entry of term 8 is on 0 of 7 disks. | As the leader of term 8, n1 has to find out where each of the other logs differs from its own. | Press → to follow it.
             n1 is about to write the empty entry of term 8 to its disk. | Messages that wait until it is there: 6. | Press → to follow it.
@@ -166,7 +166,7 @@ fn distinguishes_an_isolated_leader_from_the_new_one() {
     }
     store.reduce(Input::Network(NetworkInput::Heal));
     lines.push(sentences(&store));
-    check(
+    assert_text(
         lines.join("\n"),
         expect![[r#"
             n3 is cut off, and does not know it. | It still leads term 1, but nobody can confirm what it takes. | P: propose a value to it.
@@ -186,7 +186,7 @@ fn distinguishes_an_isolated_leader_from_the_new_one() {
     );
 }
 
-/// Includes the last event of a section, at which the next one begins.
+/// This includes the last event of a section, at which the next section begins.
 #[test]
 fn a_caption_belongs_to_its_own_events() {
     let mut store = store(&[("scenario", "stale-read")]);
@@ -204,7 +204,7 @@ fn a_caption_belongs_to_its_own_events() {
     );
 }
 
-/// Also an input that changes neither roles nor logs.
+/// This includes inputs that change neither roles nor logs.
 #[test]
 fn every_input_is_the_headline() {
     use cluster::input::Setting;
@@ -229,7 +229,7 @@ fn every_input_is_the_headline() {
         store.reduce(input);
         lines.push(headline(&store));
     }
-    check(
+    assert_text(
         lines.join("\n"),
         expect![[r#"
         Heartbeat from n3 to n1 is kept back.
@@ -241,14 +241,14 @@ fn every_input_is_the_headline() {
 }
 
 #[test]
-fn a_value_passed_to_a_leader_of_the_past_may_get_lost() {
+fn a_proposal_forwarded_to_a_former_leader_may_be_lost() {
     let mut store = store(&[]);
     let leader = store.leader().expect("the page opens with a leader");
     for input in [NodeInput::Crash, NodeInput::Restart] {
         store.reduce(Input::Node(leader, input));
     }
     store.reduce(Client::ProposeDraft);
-    check(
+    assert_text(
         sentences(&store),
         expect![
             "n1 passes x=1 on to n3. | n3 no longer leads, and n1 has not noticed yet. Unless n3 knows who does, x=1 gets lost, and nobody tells the client."
@@ -257,21 +257,24 @@ fn a_value_passed_to_a_leader_of_the_past_may_get_lost() {
 }
 
 #[test]
-fn who_plays_fast_still_reads_the_election_and_what_survived() {
+fn fast_playback_still_lists_the_election_and_the_surviving_entry() {
     let mut store = store(&[("speed", "8")]);
-    for deed in [
+    for action in [
         Client::ProposeDraft.into(),
         Action::from(Command::OnSelected(Verb::Crash)),
     ] {
-        store.reduce(deed);
+        store.reduce(action);
         store.reduce(Time::TogglePlay);
         for _ in 0..10 {
             store.reduce(Time::Elapsed(100.0));
         }
         store.pause();
     }
-    let past: Vec<_> = past(&store).into_iter().map(|step| step.text).collect();
-    check(
+    let past: Vec<_> = recent_steps(&store)
+        .into_iter()
+        .map(|step| step.text)
+        .collect();
+    assert_text(
         past.join("\n"),
         expect![[r#"
         x=1 has outlived its leader: it is committed, and n1 has it.
@@ -281,12 +284,12 @@ fn who_plays_fast_still_reads_the_election_and_what_survived() {
 }
 
 #[test]
-fn a_candidate_that_cannot_win_is_promised_no_votes() {
+fn a_candidate_without_a_reachable_majority_is_said_not_to_win() {
     let mut store = store(&[]);
     store.reduce(Input::Node(2, NodeInput::Crash));
     store.reduce(Input::Node(3, NodeInput::Crash));
     store.reduce(Time::NextMatch);
-    check(
+    assert_text(
         sentences(&store),
         expect![
             "n1 stands for election in term 2. | As things are, it cannot win: it reaches 1 of 3, itself included; 2 are needed. | R restarts a node; H heals the network."
@@ -306,7 +309,7 @@ fn a_single_node_has_a_sentence() {
 fn names_the_actual_cause_of_an_election() {
     let causes = |scenario: &str| {
         let mut store = store(&[("scenario", scenario), ("locale", "en")]);
-        // Its captions would replace the causes.
+        // Remove the scenario's captions, which would replace the causes.
         store.run.setup.notes = Default::default();
         let mut found = std::collections::BTreeSet::new();
         for position in 0..=store.run.timeline.len() {
@@ -318,13 +321,13 @@ fn names_the_actual_cause_of_an_election() {
         }
         found.into_iter().collect::<Vec<_>>().join("\n")
     };
-    check(
+    assert_text(
         causes("transfer"),
         expect![[r#"
             n1 stands for election in term 1. | It was told not to wait for its ring. It votes for itself, which counts once it is on disk, and asks n2, n3. | Press → to see who votes for it.
             n2 stands for election because n1 hands over to it. | It does not wait for its ring, and skips the pre-vote. | Press → to see who votes for it."#]],
     );
-    check(
+    assert_text(
         causes("prevote"),
         expect![[r#"
             n1 stands for election in term 1. | 2 of 3 would vote for it, itself included. Now it asks for real votes. | Press → to see who votes for it.
@@ -333,29 +336,29 @@ fn names_the_actual_cause_of_an_election() {
     );
 }
 
-/// Whether something holds at any moment of a recorded run.
-fn ever(store: &mut Store, holds: impl Fn(&Store) -> bool) -> bool {
+/// Seeks through a recorded run until `predicate` is true. Returns whether it ever was.
+fn seek_until(store: &mut Store, predicate: impl Fn(&Store) -> bool) -> bool {
     (0..=store.run.timeline.len()).any(|position| {
         store.reduce(Time::Seek(position));
-        holds(store)
+        predicate(store)
     })
 }
 
 #[test]
-fn a_follower_that_needs_a_snapshot_is_told() {
+fn reports_a_follower_that_needs_a_snapshot() {
     let mut store = store(&[("scenario", "follower-into-snapshot")]);
-    let is_told = |store: &Store| headline(store).contains("no longer has");
-    assert!(ever(&mut store, is_told));
+    let is_reported = |store: &Store| headline(store).contains("no longer has");
+    assert!(seek_until(&mut store, is_reported));
 }
 
 #[test]
-fn a_broken_promise_names_what_was_committed() {
+fn a_safety_violation_names_the_committed_entry() {
     let script = include_str!("../../../../sim/scenarios/modified/up-to-date-vote.raft");
     let mut store = store(&[]);
     store.reduce(Run::ScriptLoaded(script.to_owned(), true));
-    let is_bad = |store: &Store| story(store).bad;
-    assert!(ever(&mut store, is_bad));
-    check(
+    let is_bad = |store: &Store| story(store).is_violation;
+    assert!(seek_until(&mut store, is_bad));
+    assert_text(
         sentences(&store),
         expect![
             "n2 leads term 3 without entry 1, which was committed. | It can make the others drop it too. Possible only because “up-to-date-vote” is off. | ← goes back to the moment before."
@@ -364,7 +367,7 @@ fn a_broken_promise_names_what_was_committed() {
 }
 
 #[test]
-fn a_value_that_cannot_be_committed_is_promised_nothing() {
+fn warns_about_a_proposal_that_cannot_be_committed() {
     for (is_leader, expected) in [(true, "cannot commit it now"), (false, "gets lost")] {
         let mut store = store(&[]);
         let leader = store.leader().expect("the page opens with a leader");
@@ -380,11 +383,11 @@ fn a_value_that_cannot_be_committed_is_promised_nothing() {
 }
 
 #[test]
-fn a_change_of_members_is_refused_while_another_waits() {
+fn a_membership_change_is_rejected_while_another_is_pending() {
     let mut store = store(&[]);
     store.reduce(Input::AddNode);
     let machine = store.node(4).expect("it was added");
-    assert_eq!(words::role(Locale::EN, &machine), "No member");
+    assert_eq!(labels::role(Locale::EN, &machine), "No member");
     for change in ["v4", "r1"] {
         store.reduce(Command::ChangeMembers(change.to_owned()));
     }

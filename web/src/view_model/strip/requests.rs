@@ -1,55 +1,70 @@
-//! The lane of requests: a bar for each from start to end, with an end shaped by its outcome.
+//! The lane of client requests. Each request is a bar from its start to its end, and the shape of
+//! the end shows the outcome.
+use super::PathVm;
 use super::axis::Axis;
 use std::fmt::Write;
 use timeline::{Chronicle, RequestFate, RequestSpan};
 
 /// Number of rows for simultaneous requests.
 const ROWS: i32 = 3;
-/// Maximum number of drawn requests; more would be illegible.
+/// Maximum number of requests to draw, because more would be illegible.
 const MAX_REQUESTS: usize = 300;
+/// The minimum distance between two rows.
+const MIN_PITCH: i32 = 2;
+/// The minimum length of a bar.
+const MIN_BAR_LENGTH: i32 = 2;
+/// The minimum space between two bars in a row.
+const BAR_GAP: i32 = 4;
 
-/// Paths by class. The lane is given by its centre and its height.
-pub(super) fn paths(
-    chronicle: &Chronicle,
-    axis: &Axis,
-    (middle, height): (i32, i32),
-) -> Vec<(&'static str, String)> {
-    let (from, to) = axis.covers();
+/// The vertical position of the lane.
+#[derive(Clone, Copy)]
+pub(super) struct ClientLane {
+    /// The vertical centre.
+    pub y: i32,
+    pub height: i32,
+}
+
+/// Draws the requests in the window, with one path for each outcome.
+pub(super) fn paths(chronicle: &Chronicle, axis: &Axis, lane: ClientLane) -> Vec<PathVm> {
+    let (from, to) = axis.position_range();
     let is_visible =
         |span: &RequestSpan| span.from <= to && span.end.is_none_or(|(end, _)| end >= from);
-    let pitch = (height / ROWS).max(2);
+    let pitch = (lane.height / ROWS).max(MIN_PITCH);
     let mut row_ends = [i32::MIN; ROWS as usize];
-    let mut bars: [(&'static str, String); 5] = [
-        ("strip-asked is-open", String::new()),
-        ("strip-asked is-answered", String::new()),
-        ("strip-asked is-stale", String::new()),
-        ("strip-asked is-failed", String::new()),
-        ("strip-asked is-unknown", String::new()),
-    ];
+    let mut pending = PathVm::empty("strip-asked is-open");
+    let mut answered = PathVm::empty("strip-asked is-answered");
+    let mut stale = PathVm::empty("strip-asked is-stale");
+    let mut failed = PathVm::empty("strip-asked is-failed");
+    let mut unknown = PathVm::empty("strip-asked is-unknown");
     for span in chronicle.asked().filter(is_visible).take(MAX_REQUESTS) {
         let x1 = axis.x(span.from.max(from));
         let x2 = axis
             .x(span.end.map_or(to, |(end, _)| end.min(to)))
-            .max(x1 + 2);
+            .max(x1 + MIN_BAR_LENGTH);
         let row = row_ends.iter().position(|end| *end < x1).unwrap_or(0);
-        row_ends[row] = x2 + 4;
-        let y = middle + (row as i32 - ROWS / 2) * pitch;
-        let class = match span.end.filter(|(end, _)| *end <= to) {
-            None => 0,
-            Some((_, RequestFate::Answered)) => 1,
-            Some((_, RequestFate::Stale)) => 2,
-            Some((_, RequestFate::Failed)) => 3,
-            Some((_, RequestFate::Unknown)) => 4,
+        row_ends[row] = x2 + BAR_GAP;
+        let y = lane.y + (row as i32 - ROWS / 2) * pitch;
+        let end = span.end.filter(|(end, _)| *end <= to);
+        let outcome = end.map(|(_, outcome)| outcome);
+        let path = match outcome {
+            None => &mut pending.data,
+            Some(RequestFate::Answered) => &mut answered.data,
+            Some(RequestFate::Stale) => &mut stale.data,
+            Some(RequestFate::Failed) => &mut failed.data,
+            Some(RequestFate::Unknown) => &mut unknown.data,
         };
-        let path = &mut bars[class].1;
+        // A bar starts with a tick, and ends with a tick on success or a cross on failure.
         let _ = write!(path, "M{x1} {y}H{x2}M{x1} {}v4", y - 2);
-        let _ = match class {
-            1 => write!(path, "M{x2} {}v6", y - 3),
-            2 | 3 => write!(path, "M{} {}l6 6m0 -6l-6 6", x2 - 3, y - 3),
-            _ => Ok(()),
+        let _ = match outcome {
+            Some(RequestFate::Answered) => write!(path, "M{x2} {}v6", y - 3),
+            Some(RequestFate::Stale | RequestFate::Failed) => {
+                write!(path, "M{} {}l6 6m0 -6l-6 6", x2 - 3, y - 3)
+            }
+            Some(RequestFate::Unknown) | None => Ok(()),
         };
     }
-    bars.into_iter()
-        .filter(|(_, path)| !path.is_empty())
+    [pending, answered, stale, failed, unknown]
+        .into_iter()
+        .filter(|path| !path.data.is_empty())
         .collect()
 }

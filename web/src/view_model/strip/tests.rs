@@ -1,15 +1,15 @@
-//! The strip of time, and that it stays cheap.
+//! Tests of the timeline, including that its size stays bounded.
 use super::*;
-use crate::view_model::fixture::{act, elected, figure_7, leader, propose};
+use crate::view_model::fixture::{elected_cluster, figure_7, leader, propose, push_input};
 use cluster::input::{Input, NodeInput};
 use timeline::{Stop, Timeline};
 
-fn strip_of(run: &Timeline) -> StripVm {
-    of_timeline(run, (900, 92), Locale::EN, Look::default())
+fn timeline_of(run: &Timeline) -> TimelineVm {
+    from_timeline(run, (900, 92), Locale::EN, TimelineOptions::default())
 }
 
 fn long_run(steps: usize) -> Timeline {
-    let mut run = elected(5);
+    let mut run = elected_cluster(5);
     while run.len() < steps {
         let node = leader(&run);
         propose(&mut run, node, "x=1");
@@ -20,26 +20,29 @@ fn long_run(steps: usize) -> Timeline {
     run
 }
 
-fn size_of(vm: &StripVm) -> usize {
-    let paths = vm.painting.flights.iter().chain(&vm.painting.marks);
-    let bands = vm.painting.lanes.iter().map(|lane| lane.bands.len() * 60);
-    paths.map(|(_, path)| path.len()).chain(bands).sum()
+fn estimated_markup_bytes(vm: &TimelineVm) -> usize {
+    let paths = vm.drawing.messages.iter().chain(&vm.drawing.markers);
+    let bands = vm.drawing.lanes.iter().map(|lane| lane.bands.len() * 60);
+    paths.map(|path| path.data.len()).chain(bands).sum()
 }
 
-fn has_class(paths: &[(&str, String)], class: &str) -> bool {
-    paths.iter().any(|(classes, _)| classes.ends_with(class))
+fn has_class(paths: &[PathVm], class: &str) -> bool {
+    paths.iter().any(|path| path.class.ends_with(class))
 }
 
 #[test]
 fn lanes_show_the_roles_and_terms_of_their_node() {
     let run = figure_7();
-    let vm = strip_of(&run);
-    assert_eq!(vm.painting.lanes.len(), 7);
-    let first = &vm.painting.lanes[0];
-    let last = first.bands.last().expect("n1 has a story");
-    assert_eq!((last.2, last.3), (RoleMark::Leader, 8));
+    let vm = timeline_of(&run);
+    assert_eq!(vm.drawing.lanes.len(), 7);
+    let first = &vm.drawing.lanes[0];
+    let last = first.bands.last().expect("n1 has a band");
+    assert_eq!((last.role, last.hue), (RoleStyle::Leader, 8));
     assert!(
-        first.bands.windows(2).all(|pair| pair[0].1 <= pair[1].0),
+        first
+            .bands
+            .windows(2)
+            .all(|pair| pair[0].right <= pair[1].left),
         "bands do not overlap: {:?}",
         first.bands
     );
@@ -50,9 +53,9 @@ fn a_click_at_the_cursor_selects_the_current_position() {
     let mut run = long_run(600);
     for target in [0, 17, 130, 333, 599] {
         run.seek(target);
-        let vm = strip_of(&run);
-        assert_eq!(vm.now, target);
-        let axis = &vm.painting.axis;
+        let vm = timeline_of(&run);
+        assert_eq!(vm.position, target);
+        let axis = &vm.drawing.axis;
         assert!(
             (axis.left..=axis.right).contains(&vm.cursor),
             "{} at {target}",
@@ -69,8 +72,8 @@ fn a_click_at_the_cursor_selects_the_current_position() {
 
 #[test]
 fn a_click_outside_the_axis_selects_its_ends() {
-    let run = elected(3);
-    let axis = strip_of(&run).painting.axis.clone();
+    let run = elected_cluster(3);
+    let axis = timeline_of(&run).drawing.axis.clone();
     assert_eq!(axis.position(-50.0, 10.0), 0);
     assert_eq!(
         run.mark_at(axis.position(5_000.0, 10.0)).ordinal,
@@ -81,9 +84,13 @@ fn a_click_outside_the_axis_selects_its_ends() {
 #[test]
 fn ten_thousand_steps_need_few_paths_and_have_an_overview() {
     let run = long_run(10_000);
-    let vm = strip_of(&run);
-    assert!(size_of(&vm) < 60_000, "{} bytes of paths", size_of(&vm));
-    let axis = &vm.painting.axis;
+    let vm = timeline_of(&run);
+    assert!(
+        estimated_markup_bytes(&vm) < 60_000,
+        "{} bytes of paths",
+        estimated_markup_bytes(&vm)
+    );
+    let axis = &vm.drawing.axis;
     let top = axis.overview_top.expect("an overview");
     let middle = f64::from((axis.left + axis.right) / 2);
     let found = axis.position(middle, f64::from(top) + 2.0);
@@ -98,44 +105,44 @@ fn ten_thousand_steps_need_few_paths_and_have_an_overview() {
 fn the_window_is_stable_while_the_cursor_moves() {
     let mut run = long_run(3_000);
     run.seek(1_500);
-    let before = strip_of(&run);
+    let before = timeline_of(&run);
     run.step_until(Stop::Event);
-    let after = strip_of(&run);
-    assert_eq!(before.painting, after.painting);
+    let after = timeline_of(&run);
+    assert_eq!(before.drawing, after.drawing);
     assert!(after.cursor > before.cursor);
 }
 
 #[test]
-fn crashes_and_rejections_are_marked() {
+fn crashes_and_rejections_are_drawn() {
     let mut run = figure_7();
     for _ in 0..60 {
         run.step_until(Stop::Event);
     }
-    act(&mut run, Input::Node(3, NodeInput::Crash));
-    let vm = strip_of(&run);
-    assert!(has_class(&vm.painting.marks, "strip-mark--crash"));
-    assert!(has_class(&vm.painting.flights, "strip-line--reject"));
+    push_input(&mut run, Input::Node(3, NodeInput::Crash));
+    let vm = timeline_of(&run);
+    assert!(has_class(&vm.drawing.markers, "strip-mark--crash"));
+    assert!(has_class(&vm.drawing.messages, "strip-line--reject"));
 }
 
 #[test]
-fn a_tall_strip_shows_requests_and_a_filter_marks_its_events() {
+fn a_tall_timeline_shows_requests_and_the_events_that_match_the_filter() {
     let source = script::library::source("stale-read").expect("it is built in");
     let run = script::open(source, &script::OpenOptions::default()).expect("it runs");
-    let look = Look {
+    let options = TimelineOptions {
         event_filter: Some(Kind::Client),
         tall: true,
-        ..Look::default()
+        ..TimelineOptions::default()
     };
-    let vm = of_timeline(&run, (900, 300), Locale::EN, look);
-    assert!(has_class(&vm.painting.requests, "is-answered"));
-    assert!(has_class(&vm.painting.requests, "is-stale"));
-    assert!(has_class(&vm.painting.marks, "strip-mark--sought"));
+    let vm = from_timeline(&run, (900, 300), Locale::EN, options);
+    assert!(has_class(&vm.drawing.requests, "is-answered"));
+    assert!(has_class(&vm.drawing.requests, "is-stale"));
+    assert!(has_class(&vm.drawing.markers, "strip-mark--sought"));
 }
 
 #[test]
 fn the_slider_has_a_readable_value() {
-    let run = elected(3);
-    let vm = strip_of(&run);
+    let run = elected_cluster(3);
+    let vm = timeline_of(&run);
     let event = run.mark_at(run.len()).ordinal;
     let start = format!("event {event} of {event}");
     assert!(vm.value.starts_with(&start), "{}", vm.value);

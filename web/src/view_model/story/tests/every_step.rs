@@ -1,10 +1,11 @@
-//! What holds at every step of all scenarios and lessons.
+//! Properties of the narration that hold at every step of every scenario and lesson.
 use super::*;
 use ::script;
 use cluster::view::NodeView;
 use raft_core::StateType;
 
-/// Missing texts, placeholders and markup, and values as Rust prints them.
+/// Fragments that reveal a missing translation, an unfilled placeholder, raw markup or debug
+/// output.
 const RAW: [&str; 8] = ["told.", "event.", "%{", "**", "Some(", "None", "b\"", "nil"];
 
 fn every_step_of_every_scenario_has_a_sentence(locale: &str) {
@@ -16,8 +17,8 @@ fn every_step_of_every_scenario_has_a_sentence(locale: &str) {
             let text = text(&story);
             assert!(!text.is_empty(), "{id}");
             for sentence in story.facts.others.iter().chain([&text]) {
-                let is_bare = RAW.iter().any(|raw| sentence.contains(raw));
-                assert!(!is_bare && !sentence.is_empty(), "{id}: {sentence}");
+                let is_raw = RAW.iter().any(|raw| sentence.contains(raw));
+                assert!(!is_raw && !sentence.is_empty(), "{id}: {sentence}");
             }
             let follows_itself = |node: u64| text.contains(&format!("n{node} follows n{node}"));
             assert!(!(1..=9).any(follows_itself), "{id}: {text}");
@@ -36,32 +37,33 @@ fn every_step_of_every_scenario_has_a_sentence_in_chinese() {
     every_step_of_every_scenario_has_a_sentence("zh");
 }
 
-/// The runs of all scenarios and lessons, by name.
+/// Returns the name and the run of every scenario and lesson.
 fn all_runs() -> Vec<(String, Store)> {
     let scenarios = script::library::ALL.iter().map(|id| {
         let store = store(&[("scenario", id), ("locale", "en")]);
         ((*id).to_owned(), store)
     });
-    let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../lessons");
-    let folders = std::fs::read_dir(folder).expect("the lessons are there");
-    let lessons = folders.flatten().filter_map(|folder| {
+    let directory = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../lessons");
+    let directories = std::fs::read_dir(directory).expect("the lessons are there");
+    let lessons = directories.flatten().filter_map(|directory| {
         let script =
-            std::fs::read_to_string(folder.path().join(course::lesson::Kind::Lesson.script()))
+            std::fs::read_to_string(directory.path().join(course::lesson::Kind::Lesson.script()))
                 .ok()?;
         let mut store = store(&[("locale", "en")]);
         store.reduce(Run::ScriptLoaded(script, true));
-        Some((folder.file_name().to_string_lossy().into_owned(), store))
+        Some((directory.file_name().to_string_lossy().into_owned(), store))
     });
     scenarios.chain(lessons).collect()
 }
 
-/// The most important change between two moments, derived from the nodes alone, as a word that the headline must contain.
+/// Returns a word that the headline must contain for the most important change between two states.
+/// It is derived from the nodes alone, independently of the narration.
 fn most_important(before: &[NodeView], after: &[NodeView]) -> Option<&'static str> {
     let leads = |nodes: &[NodeView], id| {
-        let own = nodes.iter().find(|node| node.id == id);
-        own.is_some_and(|node| node.up && node.role == StateType::Leader)
+        let found = nodes.iter().find(|node| node.id == id);
+        found.is_some_and(|node| node.up && node.role == StateType::Leader)
     };
-    let any = |what: &dyn Fn(&NodeView) -> bool| after.iter().any(what);
+    let any = |predicate: &dyn Fn(&NodeView) -> bool| after.iter().any(predicate);
     let committed = |nodes: &[NodeView]| nodes.iter().map(|node| node.log.committed).max();
     if any(&|node| node.up && leads(before, node.id) != leads(after, node.id)) {
         Some("lead")
@@ -72,7 +74,7 @@ fn most_important(before: &[NodeView], after: &[NodeView]) -> Option<&'static st
     }
 }
 
-/// Changes of leadership and commits outrank everything else that happens by itself.
+/// Leadership changes and commits outrank all other events that the user did not cause.
 #[test]
 fn the_headline_is_the_most_important_change() {
     let (mut checked, mut wrong) = (0, Vec::new());
@@ -99,7 +101,7 @@ fn the_headline_is_the_most_important_change() {
             let headline = prose::plain(&story.headline);
             checked += 1;
             // A violated invariant outranks everything.
-            if !story.bad && !headline.contains(word) {
+            if !story.is_violation && !headline.contains(word) {
                 wrong.push(format!(
                     "{name}, event {position}: {headline:?} without {word:?}"
                 ));
@@ -112,5 +114,5 @@ fn the_headline_is_the_most_important_change() {
         wrong.len(),
         wrong.join("\n")
     );
-    assert!(checked > 300, "only {checked} moments");
+    assert!(checked > 300, "only {checked} steps were checked");
 }

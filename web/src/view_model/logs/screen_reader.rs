@@ -1,12 +1,13 @@
-//! The content of a lane as text, for screen readers.
-use super::{LaneVm, TableVm, beliefs, lane};
+//! Describes the logs as text, for screen readers.
+use super::{LaneVm, TableVm, lane, progress};
 use crate::i18n::{Locale, args};
+use crate::view_model::labels;
 use crate::view_model::moment::Moment;
-use crate::view_model::words;
 use cluster::view::{CellView, Durability, LogView, NodeView};
 use raft_core::Index;
 use std::rc::Rc;
 
+/// Returns the locale key that describes an entry's durability.
 pub(super) fn durability_key(durability: Durability) -> &'static str {
     match durability {
         Durability::Unstable => "picture.cell.unstable",
@@ -15,64 +16,66 @@ pub(super) fn durability_key(durability: Durability) -> &'static str {
     }
 }
 
-/// A node in a sentence or two.
-pub(super) fn sentence(moment: &Moment, node: &NodeView) -> String {
-    let role = words::role(moment.locale, node);
-    let log = extent(moment, &node.log);
+/// Summarizes a node and its log in a few sentences.
+pub(super) fn summary(context: &Moment, node: &NodeView) -> String {
+    let role = labels::role(context.locale, node);
+    let log = describe_range(context, &node.log);
     let (committed, applied) = (node.log.committed, node.log.machine);
     let (term, node) = (node.term, node.id);
     let args = args![node, role, term, log, committed, applied];
-    moment.fill("picture.lane.sentence", args)
+    context.fill("picture.lane.sentence", args)
 }
 
-fn extent(moment: &Moment, log: &LogView) -> String {
+fn describe_range(context: &Moment, log: &LogView) -> String {
     if log.last < log.first && log.snapshot.0 == 0 {
-        return moment.text("picture.lane.empty");
+        return context.text("picture.lane.empty");
     }
     let first = if log.snapshot.0 > 0 { 1 } else { log.first };
-    moment.fill("picture.lane.extent", args![first, last = log.last])
+    context.fill("picture.lane.extent", args![first, last = log.last])
 }
 
-/// The node's row in the table: node, role, term and vote, entries, prefixes, Progress.
-pub(super) fn facts(moment: &Moment, node: &NodeView, cells: &[CellView]) -> Vec<String> {
+/// Returns a node's row in the table: name, role, term and vote, entries, commit and applied
+/// indexes, and each leader's `Progress` for it.
+pub(super) fn table_row(context: &Moment, node: &NodeView, cells: &[CellView]) -> Vec<String> {
     let vote = match node.vote {
-        0 => moment.fill("picture.head.no_vote", args![term = node.term]),
-        vote => moment.fill("picture.head.vote", args![term = node.term, vote]),
+        0 => context.fill("picture.head.no_vote", args![term = node.term]),
+        vote => context.fill("picture.head.vote", args![term = node.term, vote]),
     };
-    let beliefs = moment.leaders().into_iter().filter_map(|leader| {
-        let progress = Moment::belief(leader, node.id).filter(|_| leader.id != node.id)?;
-        Some(beliefs::progress_text(moment, leader, progress))
+    let progress_texts = context.leaders().into_iter().filter_map(|leader| {
+        let progress = Moment::progress_of(leader, node.id).filter(|_| leader.id != node.id)?;
+        Some(progress::progress_text(context, leader, progress))
     });
     vec![
         format!("n{}", node.id),
-        words::role(moment.locale, node),
+        labels::role(context.locale, node),
         vote,
-        entries(moment, node, cells),
-        moment.fill(
+        describe_entries(context, node, cells),
+        context.fill(
             "picture.lane.prefixes",
             args![committed = node.log.committed, applied = node.log.machine],
         ),
-        beliefs.collect::<Vec<_>>().join(" "),
+        progress_texts.collect::<Vec<_>>().join(" "),
     ]
 }
 
-fn entries(moment: &Moment, node: &NodeView, cells: &[CellView]) -> String {
+/// Lists a node's snapshot, its visible `cells` and the folded ranges between them.
+fn describe_entries(context: &Moment, node: &NodeView, cells: &[CellView]) -> String {
     let mut parts = Vec::new();
     if node.log.snapshot.0 > 0 {
         let (index, term) = node.log.snapshot;
-        parts.push(moment.fill("picture.logs.snapshot", args![index, term]));
+        parts.push(context.fill("picture.logs.snapshot", args![index, term]));
     }
     let mut expected: Index = node.log.first;
     for cell in cells {
         if cell.index > expected {
-            parts.push(moment.fill(
+            parts.push(context.fill(
                 "picture.logs.fold_title",
                 args![first = expected, last = cell.index - 1],
             ));
         }
-        let value = lane::value_of(cell);
-        let state = moment.text(durability_key(cell.durability));
-        parts.push(moment.fill(
+        let value = lane::display_value(cell);
+        let state = context.text(durability_key(cell.durability));
+        parts.push(context.fill(
             "picture.lane.entry",
             args![index = cell.index, term = cell.term, value, state],
         ));
@@ -81,6 +84,7 @@ fn entries(moment: &Moment, node: &NodeView, cells: &[CellView]) -> String {
     parts.join("; ")
 }
 
+/// Builds the table that presents all logs to a screen reader.
 pub(super) fn table(locale: Locale, lanes: &[Rc<LaneVm>]) -> TableVm {
     const COLUMNS: [&str; 6] = [
         "picture.logs.columns.node",
@@ -93,6 +97,6 @@ pub(super) fn table(locale: Locale, lanes: &[Rc<LaneVm>]) -> TableVm {
     TableVm {
         caption: locale.text("picture.logs.caption").into_owned(),
         columns: COLUMNS.map(|key| locale.text(key).into_owned()).to_vec(),
-        rows: lanes.iter().map(|lane| lane.facts.clone()).collect(),
+        rows: lanes.iter().map(|lane| lane.table_row.clone()).collect(),
     }
 }

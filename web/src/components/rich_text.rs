@@ -1,14 +1,15 @@
-//! Draws the markup of sentences: subject, values, keys.
+//! Renders narration text with its emphasis, values and keyboard keys.
 
 use crate::view_model::prose::Piece;
 use yew::prelude::*;
 
-pub fn prose(pieces: &[Piece]) -> Html {
-    let piece = |piece: &Piece| match piece {
+/// Renders each segment as plain text, `<b>`, `<code>` or `<kbd>`.
+pub fn rich_text(segments: &[Piece]) -> Html {
+    let segment = |segment: &Piece| match segment {
         Piece::Plain(text) => html! { { text.clone() } },
         Piece::Strong(text) => html! { <b>{ text.clone() }</b> },
         Piece::Code(text) => html! { <code>{ text.clone() }</code> },
         Piece::Key(text) => html! { <kbd>{ text.clone() }</kbd> },
     };
-    pieces.iter().map(piece).collect()
+    segments.iter().map(segment).collect()
 }

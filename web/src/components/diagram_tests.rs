@@ -1,24 +1,31 @@
-//! Tests of the markup of the pictures.
+//! Tests of the markup of the diagrams.
 use super::panel_tests::markup;
 use crate::i18n::Locale;
 use crate::store::layout::Size;
-use crate::view_model::fixture::{elected, figure_7, moment, proposed};
+use crate::view_model::fixture::{
+    cluster_with_proposal, diagram_context, elected_cluster, figure_7,
+};
 use crate::view_model::{logs, ring, strip};
 use script::{self, OpenOptions};
 use std::path::Path;
 use timeline::{Stop, Timeline};
 
-async fn logs_of(run: &Timeline) -> String {
-    let vm = logs::of_moment(&moment(run), Size::new(756.0, 640.0));
+async fn logs_markup(run: &Timeline) -> String {
+    let vm = logs::from_context(&diagram_context(run), Size::new(756.0, 640.0));
     markup(vm, super::logs::pane).await
 }
 
-async fn pictures_of(run: &Timeline) -> String {
-    let vm = ring::of_moment(&moment(run), Size::new(266.0, 250.0));
+async fn diagrams_markup(run: &Timeline) -> String {
+    let vm = ring::from_context(&diagram_context(run), Size::new(266.0, 250.0));
     let ring = markup(vm, super::ring::ring).await;
-    let vm = strip::of_timeline(run, (900, 92), Locale::EN, strip::Look::default());
+    let vm = strip::from_timeline(
+        run,
+        (900, 92),
+        Locale::EN,
+        strip::TimelineOptions::default(),
+    );
     let strip = markup(vm, super::strip::pane).await;
-    format!("{}{ring}{strip}", logs_of(run).await)
+    format!("{}{ring}{strip}", logs_markup(run).await)
 }
 
 fn count(text: &str, part: &str) -> usize {
@@ -27,8 +34,8 @@ fn count(text: &str, part: &str) -> usize {
 
 #[tokio::test]
 async fn a_value_with_markup_is_escaped() {
-    let (run, _) = proposed("<b>x");
-    let markup = pictures_of(&run).await;
+    let (run, _) = cluster_with_proposal("<b>x");
+    let markup = diagrams_markup(&run).await;
     assert!(!markup.contains("<b>") && markup.contains("&lt;b&gt;x"));
 }
 
@@ -37,7 +44,7 @@ async fn no_element_has_an_inline_style() {
     let mut run = figure_7();
     for _ in 0..30 {
         run.step_until(Stop::Event);
-        let markup = pictures_of(&run).await;
+        let markup = diagrams_markup(&run).await;
         assert_eq!(count(&markup, " style="), 0);
         assert_eq!(count(&markup, "NaN") + count(&markup, "inf\""), 0);
     }
@@ -45,7 +52,7 @@ async fn no_element_has_an_inline_style() {
 
 #[tokio::test]
 async fn every_lane_is_an_option_with_a_complete_text() {
-    let markup = logs_of(&figure_7()).await;
+    let markup = logs_markup(&figure_7()).await;
     assert_eq!(count(&markup, "role=\"option\""), 7);
     assert_eq!(
         count(&markup, "tabindex=\"0\""),
@@ -61,9 +68,9 @@ async fn every_lane_is_an_option_with_a_complete_text() {
 }
 
 #[tokio::test]
-async fn the_strip_is_a_slider() {
-    let run = elected(3);
-    let markup = pictures_of(&run).await;
+async fn the_timeline_is_a_slider() {
+    let run = elected_cluster(3);
+    let markup = diagrams_markup(&run).await;
     assert!(
         markup.contains("role=\"slider\"")
             && markup.contains(&format!("aria-valuemax=\"{}\"", run.len()))
@@ -71,20 +78,22 @@ async fn the_strip_is_a_slider() {
 }
 
 #[tokio::test]
-async fn every_moment_of_etcds_own_scripts_can_be_drawn() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../shared/conformance/interaction");
-    let Ok(files) = std::fs::read_dir(&folder) else {
-        println!("skipped: {} is absent", folder.display());
+async fn etcd_test_scripts_can_be_drawn_throughout() {
+    let directory =
+        Path::new(env!("CARGO_MANIFEST_DIR")).join("../../shared/conformance/interaction");
+    let Ok(files) = std::fs::read_dir(&directory) else {
+        println!("skipped: {} is absent", directory.display());
         return;
     };
     for file in files {
         let source = std::fs::read_to_string(file.expect("a file").path()).expect("text");
-        let mut run = script::open(&source, &OpenOptions::default()).expect("a script of etcd's");
+        let mut run =
+            script::open(&source, &OpenOptions::default()).expect("the etcd test script is valid");
         let mut steps = 0;
         while run.step_until(Stop::Input) && steps < 400 {
             steps += 1;
             if steps % 7 == 0 {
-                let markup = pictures_of(&run).await;
+                let markup = diagrams_markup(&run).await;
                 assert_eq!(count(&markup, "picture.") + count(&markup, "%{"), 0);
             }
         }
@@ -97,6 +106,6 @@ async fn figure_7_needs_few_elements() {
     for _ in 0..25 {
         run.step_until(Stop::Event);
     }
-    let elements = count(&pictures_of(&run).await, "<") / 2;
+    let elements = count(&diagrams_markup(&run).await, "<") / 2;
     assert!(elements < 1_100, "{elements} elements");
 }

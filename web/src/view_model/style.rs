@@ -1,44 +1,66 @@
-//! Shared by all pictures: the hue of a term, the mark of a role, and the width of a text.
+//! Styling that the diagrams share: the hue of a term, the look of a role, and text measurement.
 use raft_core::StateType;
 
 /// A hue of the palette: 1 to 8, or 0 for "no term".
 pub type Hue = u8;
 
-/// Hues repeat after this many terms; the printed number distinguishes them.
-const HUES: u64 = 8;
+/// Hues repeat after this many terms. The printed term number tells them apart.
+const HUE_COUNT: u64 = 8;
+/// The average width of a character that is not full-width, relative to the font size.
+const NARROW_CHAR_EMS: f64 = 0.6;
 
+/// Returns the hue in which a term is drawn.
 pub fn hue(term: u64) -> Hue {
     match term {
         0 => 0,
-        _ => ((term - 1) % HUES) as Hue + 1,
+        _ => ((term - 1) % HUE_COUNT) as Hue + 1,
     }
 }
 
-/// The CSS class for the hue of a term (`pictures.css`).
+/// Returns the CSS class that `pictures.css` defines for a hue.
 pub fn hue_class(hue: Hue) -> &'static str {
     const CLASSES: [&str; 9] = [
         "term-0", "term-1", "term-2", "term-3", "term-4", "term-5", "term-6", "term-7", "term-8",
     ];
-    CLASSES[usize::from(hue).min(8)]
+    CLASSES[usize::from(hue).min(CLASSES.len() - 1)]
 }
 
-/// A role as drawn; a stopped process has its own mark.
+/// Whether a status text reports success, failure or neither.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tone {
+    Good,
+    Bad,
+    Neutral,
+}
+
+impl Tone {
+    /// Returns the CSS class, which is empty for a neutral text.
+    pub fn class(self) -> &'static str {
+        match self {
+            Self::Good => "is-good",
+            Self::Bad => "is-bad",
+            Self::Neutral => "",
+        }
+    }
+}
+
+/// How a node is drawn: by its role or, if its process is not running, as down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum RoleMark {
-    /// Filled disc.
+pub enum RoleStyle {
+    /// A filled disc.
     Leader,
-    /// Double ring.
+    /// A double ring.
     Candidate,
-    /// Double ring, the inner one dashed.
+    /// A double ring whose inner ring is dashed.
     PreCandidate,
-    /// Outline.
+    /// A solid outline.
     Follower,
-    /// Dashed outline on hatching.
+    /// A dashed outline.
     Down,
 }
 
-impl RoleMark {
-    pub fn of(up: bool, role: StateType) -> Self {
+impl RoleStyle {
+    pub fn new(up: bool, role: StateType) -> Self {
         match role {
             _ if !up => Self::Down,
             StateType::Leader => Self::Leader,
@@ -48,6 +70,7 @@ impl RoleMark {
         }
     }
 
+    /// Returns the CSS class.
     pub fn class(self) -> &'static str {
         match self {
             Self::Leader => "is-leader",
@@ -59,12 +82,16 @@ impl RoleMark {
     }
 }
 
-/// The approximate width of a text in pixels: pictures place labels before the browser can measure them.
+/// Estimates the width of a text in pixels at font size `size`. The diagrams have to place labels
+/// before the browser can measure them.
 pub fn text_width(text: &str, size: i32) -> i32 {
-    let ems = text.chars().map(|c| if is_wide(c) { 1.0 } else { 0.6 });
+    let ems = text
+        .chars()
+        .map(|c| if is_wide(c) { 1.0 } else { NARROW_CHAR_EMS });
     (ems.sum::<f64>() * f64::from(size)).ceil() as i32
 }
 
+/// Returns whether a character is full-width, like CJK characters and emoji.
 fn is_wide(c: char) -> bool {
     matches!(c as u32, 0x1100..=0x115f | 0x2e80..=0xa4cf | 0xac00..=0xd7a3 | 0xf900..=0xfaff | 0xfe30..=0xfe6f
         | 0xff00..=0xff60 | 0xffe0..=0xffe6 | 0x1f300..=0x1faff | 0x20000..=0x3fffd)

@@ -1,0 +1,97 @@
+//! The highlights that a lesson adds to the diagram: the subject of a card, and the answers to its
+//! question.
+use crate::store::Store;
+use raft_core::{Index, NodeId};
+use script::{AnswerKind, Datum};
+
+/// The meaning of a highlight.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LessonHighlight {
+    /// The entry that the card is about.
+    Focus,
+    /// The correct answer.
+    Correct,
+    /// The learner's answer, if it is incorrect.
+    Incorrect,
+}
+
+impl LessonHighlight {
+    /// Returns the CSS class.
+    pub fn class(self) -> &'static str {
+        match self {
+            Self::Focus => "pin--look",
+            Self::Correct => "pin--right",
+            Self::Incorrect => "pin--wrong",
+        }
+    }
+
+    /// Returns a symbol, so that the meaning does not depend on colour alone.
+    pub fn symbol(self) -> &'static str {
+        match self {
+            Self::Focus => "",
+            Self::Correct => "✓",
+            Self::Incorrect => "✗",
+        }
+    }
+}
+
+/// All highlights of one card.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct LessonHighlights {
+    /// Whether a click on a column answers the question with its index.
+    pub asks_index: bool,
+    /// The indexes that are highlighted in every log.
+    pub columns: Vec<(Index, LessonHighlight)>,
+    nodes: Vec<(NodeId, LessonHighlight)>,
+    /// The entry that the card is about.
+    focus: Option<(NodeId, Index)>,
+}
+
+impl LessonHighlights {
+    /// Returns the highlights of the current card; empty outside a lesson.
+    pub fn from_store(store: &Store) -> Self {
+        let mut highlights = LessonHighlights::default();
+        let Some(lesson) = &store.study.lesson else {
+            return highlights;
+        };
+        highlights.focus = lesson
+            .place()
+            .look
+            .and_then(|look| Some((look.node, look.index?)));
+        let Some(ask) = lesson.ask() else {
+            return highlights;
+        };
+        let Some(given) = lesson.given() else {
+            highlights.asks_index = ask.kind == AnswerKind::Index;
+            return highlights;
+        };
+        let right = match &ask.right {
+            Some(Datum::Node(number) | Datum::Number(number)) => Some(*number),
+            _ => None,
+        };
+        let given = given.strip_prefix('n').unwrap_or(given).parse().ok();
+        let wrong = given.filter(|given| right != Some(*given));
+        let mut answers = Vec::from_iter(right.zip(Some(LessonHighlight::Correct)));
+        answers.extend(wrong.zip(Some(LessonHighlight::Incorrect)));
+        match ask.kind {
+            AnswerKind::Index => highlights.columns = answers,
+            AnswerKind::Node => highlights.nodes = answers,
+            _ => {}
+        }
+        highlights
+    }
+
+    /// Returns the highlight on a node's head.
+    pub fn node(&self, node: NodeId) -> Option<LessonHighlight> {
+        let for_node =
+            |(id, highlight): &(NodeId, LessonHighlight)| (*id == node).then_some(*highlight);
+        self.nodes.iter().find_map(for_node)
+    }
+
+    /// Returns the highlighted indexes in a node's log.
+    pub fn in_log(&self, node: NodeId) -> impl Iterator<Item = (Index, LessonHighlight)> + '_ {
+        let focus = self.focus.filter(|(id, _)| *id == node);
+        let focus = focus.map(|(_, index)| (index, LessonHighlight::Focus));
+        focus.into_iter().chain(self.columns.iter().copied())
+    }
+}

@@ -1,0 +1,144 @@
+//! Tests of where messages are drawn in the logs pane.
+use super::*;
+use cluster::event::NetworkEvent;
+use raft_core::NodeId;
+use timeline::Stop;
+
+fn sent_message(event: &Event) -> Option<&cluster::view::MessageView> {
+    match event {
+        Event::Network(NetworkEvent::Sent { message }) => Some(message),
+        _ => None,
+    }
+}
+
+/// Returns the lane in which a message is drawn, counted from 1.
+fn lane_of(vm: &LogsVm, marker: &MessageMarkerVm) -> NodeId {
+    (marker.at.y / vm.geometry.lane_height) as NodeId + 1
+}
+
+#[test]
+fn an_entry_in_flight_is_drawn_in_the_column_that_it_will_fill() {
+    let (mut run, node) = cluster_with_proposal("x=1");
+    step_until_event(&mut run, |event| {
+        sent_message(event).is_some_and(|item| item.entries.is_some())
+    });
+    let vm = from_context(&diagram_context(&run), SIZE);
+    let entry = vm.lanes[node as usize - 1].cells.last().expect("x=1");
+    let appends = vm
+        .messages
+        .markers
+        .iter()
+        .filter(|item| !item.tags.is_empty());
+    assert_eq!(appends.clone().count(), 2);
+    for marker in appends {
+        assert_eq!(marker.tags[0].text, "x=1");
+        assert_eq!(marker.at.x, vm.geometry.head_width + entry.x + CELL_GAP / 2);
+        assert_ne!(lane_of(&vm, marker), node, "nothing queues at the leader");
+        assert_eq!(
+            marker.from.x, marker.at.x,
+            "it comes straight from the leader's entry"
+        );
+    }
+}
+
+#[test]
+fn a_rejection_points_to_its_hint() {
+    let mut run = figure_7();
+    step_until_event(&mut run, |event| {
+        matches!(event, Event::Log(LogEvent::AppRejected { .. }))
+    });
+    step_until_event(&mut run, |event| {
+        sent_message(event).is_some_and(|item| item.reject)
+    });
+    let vm = from_context(&diagram_context(&run), SIZE);
+    let rejection = vm
+        .messages
+        .markers
+        .iter()
+        .find(|item| item.style == MessageStyle::Rejection);
+    let rejection = rejection.expect("the rejection is in flight");
+    let RejectHintVm { x, index } = rejection.hint.as_ref().expect("etcd gives a hint");
+    assert!(*x < 0 && index.parse::<u64>().is_ok());
+}
+
+#[test]
+fn a_message_lost_on_a_cut_link_is_crossed_out_with_the_reason() {
+    let mut run = elected_cluster(3);
+    let node = leader(&run);
+    push_input(&mut run, Input::Network(NetworkInput::Isolate { node }));
+    propose(&mut run, node, "x=1");
+    step_until_event(&mut run, |event| {
+        matches!(event, Event::Network(NetworkEvent::Lost { .. }))
+    });
+    let vm = from_context(&diagram_context(&run), SIZE);
+    let lost: Vec<&MessageMarkerVm> = vm
+        .messages
+        .markers
+        .iter()
+        .filter(|item| item.lost)
+        .collect();
+    assert!(!lost.is_empty());
+    assert!(
+        lost.iter()
+            .all(|item| item.title.contains("lost at the cut")),
+        "{lost:?}"
+    );
+}
+
+#[test]
+fn every_message_except_heartbeat_responses_is_drawn_within_the_pane() {
+    for mut run in [elected_cluster(5), figure_7()] {
+        for step in 0..400 {
+            if step % 40 == 0 {
+                let node = leader(&run);
+                propose(&mut run, node, "y=2");
+            }
+            run.step_until(Stop::Event);
+            let vm = from_context(&diagram_context(&run), SIZE);
+            let bottom = vm.geometry.lane_height * vm.lanes.len() as i32 + geometry::DIVIDER_HEIGHT;
+            for marker in &vm.messages.markers {
+                let (Point { x, y }, Size { width, height }) = (marker.at, marker.size);
+                assert!(x >= 0 && y >= 0 && width > 0 && height > 0, "{marker:?}");
+                assert!(y + height <= bottom, "{marker:?}");
+            }
+            let messages = run.lab().messages();
+            let shown = messages
+                .iter()
+                .filter(|item| item.kind != raft_core::MessageType::MsgHeartbeatResp);
+            assert_eq!(
+                shown.count() == 0,
+                vm.messages.markers.iter().all(|item| item.lost)
+            );
+        }
+    }
+}
+
+#[test]
+fn dots_count_the_disks_until_the_entry_is_committed() {
+    let (mut run, node) = cluster_with_proposal("x=1");
+    let mut seen = Vec::new();
+    for _ in 0..200 {
+        let vm = from_context(&diagram_context(&run), SIZE);
+        let dots = vm.lanes[node as usize - 1].dots.first();
+        let have = dots.map(|dots| (dots.rows[0].have, dots.rows[0].needed));
+        if seen.last() != Some(&have) {
+            seen.push(have);
+        }
+        run.step();
+    }
+    assert_eq!(seen, [Some((0, 2)), Some((1, 2)), None]);
+}
+
+#[test]
+fn messages_are_animated_after_a_step_but_not_after_a_seek() {
+    use crate::action::Time;
+    let mut store = Store::fresh();
+    store.playback.reduced_motion = false;
+    for (time, is_animated) in [(Time::Seek(20), false), (Time::Step, true)] {
+        store.reduce(time);
+        assert_eq!(
+            AnimationTiming::from_store(&store).duration_ms > 0,
+            is_animated
+        );
+    }
+}

@@ -1,0 +1,468 @@
+//! Draws the timeline with a small, fixed number of SVG paths, however long the run is.
+use super::axis::{Axis, MIN_HEIGHT_FOR_NAMES};
+use super::requests::{self, ClientLane};
+use super::{BandVm, ClientLaneVm, DrawingVm, LaneVm, MessageLabelVm, PathVm, TimelineOptions};
+use crate::i18n::{Locale, args};
+use crate::view_model::style::{RoleStyle, hue};
+use raft_core::{MessageType, NodeId, StateType};
+use std::fmt::Write;
+use timeline::{Chronicle, Fate, Flight, Kind, Kinds, Timeline};
+
+/// Maximum number of messages to draw. Above it, heartbeats are omitted first, then responses that
+/// are not rejections, and then the rest is sampled.
+const MAX_MESSAGES: usize = 420;
+/// A message that was sent more than this many messages before the window is assumed to have ended.
+const MAX_PENDING: usize = 4_000;
+/// Maximum distance between lanes.
+const MAX_PITCH: i32 = 96;
+/// Maximum height of the lane of client requests.
+const MAX_CLIENT_HEIGHT: i32 = 36;
+/// Minimum distance between lanes.
+const MIN_PITCH: i32 = 4;
+/// Minimum height of a leader's band.
+const MIN_BAND_HEIGHT: i32 = 2;
+/// Maximum height of a leader's band.
+const MAX_BAND_HEIGHT: i32 = 8;
+/// Messages have labels only if the lanes are at least this far apart.
+const MIN_PITCH_FOR_LABELS: i32 = 34;
+/// Messages have labels only if there are at most this many.
+const MAX_LABELLED_MESSAGES: usize = 60;
+/// The width of a character in a label.
+const LABEL_CHAR_WIDTH: i32 = 7;
+/// The height of a label.
+const LABEL_HEIGHT: i32 = 13;
+/// The space between a label and its line or the next label.
+const LABEL_GAP: i32 = 4;
+/// How far a label may extend beyond the axis.
+const LABEL_OVERHANG: i32 = 6;
+/// How far along its line a label is placed.
+const LABEL_POSITION_PERCENT: i32 = 30;
+/// The space between the last lane and the overview.
+const OVERVIEW_GAP: i32 = 3;
+/// How much shorter than the distance between lanes the body of a tick is.
+const TICK_INSET: i32 = 8;
+/// How far a tick extends beyond its body at each end.
+const TICK_OVERHANG: i32 = 3;
+/// The length of the vertical line at a violation.
+const VIOLATION_LINE_HEIGHT: i32 = 400;
+/// The height that a lane's name needs.
+const NAME_HEIGHT: i32 = 11;
+/// The space above the first lane, for the handle of the cursor.
+const TOP_MARGIN: i32 = 13;
+
+/// Draws the part of a run that `axis` shows.
+pub(super) fn draw(
+    timeline: &Timeline,
+    axis: &Axis,
+    (width, height): (i32, i32),
+    locale: Locale,
+    options: TimelineOptions,
+) -> DrawingVm {
+    let event_filter = options.event_filter;
+    let chronicle = timeline.chronicle();
+    let bottom = axis.overview_top.map_or(height, |top| top - OVERVIEW_GAP);
+    let rows = LaneLayout::new(chronicle, bottom, options.tall);
+    let (flights, omission_note) = visible_messages(chronicle, axis, locale, event_filter);
+    let (messages, message_labels) = message_lines(&flights, axis, &rows);
+    let lanes = (0..rows.ids.len()).map(|row| lane(chronicle, row, axis, &rows));
+    let client = rows.client_lane;
+    DrawingVm {
+        width,
+        height,
+        lanes: lanes.collect(),
+        messages,
+        message_labels,
+        requests: client.map_or_else(Vec::new, |lane| requests::paths(chronicle, axis, lane)),
+        client_lane: client.map(|lane| ClientLaneVm {
+            name: locale.text("time.client").into_owned(),
+            y: lane.y,
+        }),
+        markers: match event_filter.and_then(Kind::kinds) {
+            Some(kinds) => filtered_markers(timeline, axis, &rows, kinds),
+            None if event_filter.is_some() => Vec::new(),
+            None => markers(timeline, axis, &rows),
+        },
+        overview_bands: axis
+            .overview_top
+            .map_or_else(Vec::new, |_| overview_bands(timeline, axis)),
+        omission_note,
+        axis: axis.clone(),
+    }
+}
+
+/// The vertical layout of the lanes.
+struct LaneLayout {
+    ids: Vec<NodeId>,
+    /// The distance between the centres of two lanes.
+    pitch: i32,
+    /// The height of a leader's band.
+    highlighted_column: i32,
+    has_names: bool,
+    /// If the lanes are close together, only one in this many has a name.
+    stride: usize,
+    /// The lane of client requests, if it is shown.
+    client_lane: Option<ClientLane>,
+}
+
+impl LaneLayout {
+    fn new(chronicle: &Chronicle, bottom: i32, tall: bool) -> Self {
+        let ids: Vec<NodeId> = chronicle.nodes().collect();
+        let has_requests = tall && chronicle.asked().next().is_some();
+        let lanes = ids.len() as i32 + i32::from(has_requests);
+        let pitch = ((bottom - TOP_MARGIN) / lanes.max(1)).clamp(MIN_PITCH, MAX_PITCH);
+        let client = TOP_MARGIN + ids.len() as i32 * pitch + pitch / 2;
+        LaneLayout {
+            client_lane: has_requests.then_some(ClientLane {
+                y: client,
+                height: pitch.min(MAX_CLIENT_HEIGHT),
+            }),
+            ids,
+            pitch,
+            highlighted_column: (pitch * 3 / 4).clamp(MIN_BAND_HEIGHT, MAX_BAND_HEIGHT),
+            has_names: bottom >= MIN_HEIGHT_FOR_NAMES,
+            stride: (NAME_HEIGHT / pitch) as usize + 1,
+        }
+    }
+
+    /// Returns the vertical centre of a node's lane.
+    fn y(&self, node: NodeId) -> Option<i32> {
+        let row = self.ids.iter().position(|id| *id == node)?;
+        Some(TOP_MARGIN + row as i32 * self.pitch + self.pitch / 2)
+    }
+}
+
+/// Returns a node's lane, with a band for each period in which its role and term did not change.
+fn lane(chronicle: &Chronicle, row: usize, axis: &Axis, rows: &LaneLayout) -> LaneVm {
+    let id = rows.ids[row];
+    let (from, to) = axis.position_range();
+    let spans = chronicle.spans(id);
+    let started_by = |position| spans.partition_point(|span| span.from <= position);
+    let mut bands: Vec<BandVm> = Vec::new();
+    for at in started_by(from).saturating_sub(1)..started_by(to) {
+        let span = &spans[at];
+        let end = spans.get(at + 1).map_or(to, |next| next.from.min(to));
+        let (left, right) = (axis.x(span.from), axis.x(end));
+        let (role, hue) = (RoleStyle::new(span.up, span.role), hue(span.term));
+        match bands.last_mut() {
+            Some(last) if (last.role, last.hue) == (role, hue) => last.right = right,
+            _ if right > left => bands.push(BandVm {
+                left,
+                right,
+                role,
+                hue,
+            }),
+            _ => {}
+        }
+    }
+    LaneVm {
+        y: rows.y(id).unwrap_or(TOP_MARGIN),
+        height: rows.highlighted_column,
+        name: if rows.has_names && row.is_multiple_of(rows.stride) {
+            format!("n{id}")
+        } else {
+            String::new()
+        },
+        bands,
+    }
+}
+
+/// Returns the messages in the window that pass the filter, reduced to [`MAX_MESSAGES`]. If
+/// more than heartbeats had to be omitted, it also returns a note that says so.
+fn visible_messages(
+    chronicle: &Chronicle,
+    axis: &Axis,
+    locale: Locale,
+    event_filter: Option<Kind>,
+) -> (Vec<Flight>, Option<String>) {
+    let (from, to) = axis.position_range();
+    let flights = chronicle.flights();
+    let end_index = flights.partition_point(|flight| flight.sent <= to);
+    let begin = flights
+        .partition_point(|flight| flight.sent < from)
+        .saturating_sub(MAX_PENDING);
+    let is_visible = |flight: &Flight| {
+        flight.end.is_none_or(|(end, _)| end >= from)
+            && event_filter.is_none_or(|kind| matches_filter(kind, flight))
+    };
+    let mut shown: Vec<Flight> = flights.range(begin..end_index).filter(is_visible).collect();
+    let is_not_heartbeat = |flight: &Flight| !is_heartbeat(flight.kind);
+    if shown.len() > MAX_MESSAGES && shown.iter().any(is_not_heartbeat) {
+        shown.retain(is_not_heartbeat);
+    }
+    let all = shown.len();
+    if shown.len() > MAX_MESSAGES {
+        shown.retain(|flight| !is_response(flight.kind) || flight.reject);
+    }
+    if shown.len() > MAX_MESSAGES {
+        let stride = shown.len().div_ceil(MAX_MESSAGES);
+        shown = shown.into_iter().skip(stride - 1).step_by(stride).collect();
+    }
+    let omission_note = (shown.len() < all)
+        .then(|| locale.fill("picture.strip.thinned", args![shown = shown.len(), all]));
+    (shown, omission_note)
+}
+
+/// Draws a line for each message, and labels the lines if there is room. The line of a lost
+/// message stops halfway.
+fn message_lines(
+    flights: &[Flight],
+    axis: &Axis,
+    rows: &LaneLayout,
+) -> (Vec<PathVm>, Vec<MessageLabelVm>) {
+    let (from, to) = axis.position_range();
+    let labelled = flights.iter().filter(|flight| !is_heartbeat(flight.kind));
+    let has_labels =
+        rows.pitch >= MIN_PITCH_FOR_LABELS && labelled.count() <= MAX_LABELLED_MESSAGES;
+    let mut paths = Vec::new();
+    let mut labels = Vec::new();
+    for flight in flights {
+        let end = flight.end.map_or(to, |(end, _)| end.min(to));
+        let (Some(y1), Some(y2)) = (rows.y(flight.from), rows.y(flight.to)) else {
+            continue;
+        };
+        let (x1, x2) = (axis.x(flight.sent.max(from)), axis.x(end));
+        let y2 = if is_lost(flight) { (y1 + y2) / 2 } else { y2 };
+        let path = path_for_class(&mut paths, message_class(flight));
+        let _ = write!(path, "M{x1} {y1}L{x2} {y2}");
+        if has_labels && !is_heartbeat(flight.kind) {
+            let along = |from: i32, to: i32| from + (to - from) * LABEL_POSITION_PERCENT / 100;
+            let label = MessageLabelVm {
+                x: along(x1, x2) + LABEL_GAP,
+                y: along(y1, y2),
+                text: short_name(flight.kind),
+            };
+            let fits = label_right(&label) <= axis.max_right + LABEL_OVERHANG;
+            if fits && labels.iter().all(|other| are_apart(&label, other)) {
+                labels.push(label);
+            }
+        }
+    }
+    (paths, labels)
+}
+
+fn is_lost(flight: &Flight) -> bool {
+    matches!(flight.end, Some((_, Fate::Lost(_))))
+}
+
+/// Returns the right edge of a label, including the gap after it.
+fn label_right(label: &MessageLabelVm) -> i32 {
+    label.x + label.text.len() as i32 * LABEL_CHAR_WIDTH + LABEL_GAP
+}
+
+/// Returns whether two labels do not overlap.
+fn are_apart(a: &MessageLabelVm, b: &MessageLabelVm) -> bool {
+    (a.y - b.y).abs() >= LABEL_HEIGHT || label_right(a) <= b.x || label_right(b) <= a.x
+}
+
+/// Returns whether a message is of the type that the filter selects, or can lead to the events that
+/// it selects.
+fn matches_filter(kind: Kind, flight: &Flight) -> bool {
+    use MessageType as M;
+    match kind {
+        Kind::Message(only) => flight.kind == only,
+        Kind::Election => matches!(
+            flight.kind,
+            M::MsgVote | M::MsgVoteResp | M::MsgPreVote | M::MsgPreVoteResp | M::MsgTimeoutNow
+        ),
+        Kind::Commit | Kind::Client => {
+            matches!(flight.kind, M::MsgApp | M::MsgProp)
+                || flight.kind == M::MsgAppResp && !flight.reject
+        }
+        Kind::Rejection => flight.reject,
+        Kind::Truncation => flight.kind == M::MsgApp || flight.reject,
+        Kind::Snapshot => flight.kind == M::MsgSnap,
+        Kind::Fault => is_lost(flight),
+        Kind::Membership | Kind::Crash | Kind::Restart | Kind::Violation => false,
+    }
+}
+
+/// Returns etcd's name for a message type without the `Msg` prefix, or nothing for an unlabelled
+/// type.
+fn short_name(kind: MessageType) -> &'static str {
+    match kind {
+        MessageType::MsgApp => "App",
+        MessageType::MsgAppResp => "AppResp",
+        MessageType::MsgVote => "Vote",
+        MessageType::MsgVoteResp => "VoteResp",
+        MessageType::MsgPreVote => "PreVote",
+        MessageType::MsgPreVoteResp => "PreVoteResp",
+        MessageType::MsgSnap => "Snap",
+        MessageType::MsgProp => "Prop",
+        MessageType::MsgReadIndex => "ReadIndex",
+        MessageType::MsgReadIndexResp => "ReadIndexResp",
+        MessageType::MsgTimeoutNow => "TimeoutNow",
+        MessageType::MsgTransferLeader => "TransferLeader",
+        _ => "",
+    }
+}
+
+/// Returns the data of the path with this class, adding an empty path if there is none.
+fn path_for_class<'p>(paths: &'p mut Vec<PathVm>, class: &'static str) -> &'p mut String {
+    let at = paths.iter().take_while(|path| path.class != class).count();
+    if at == paths.len() {
+        paths.push(PathVm::empty(class));
+    }
+    &mut paths[at].data
+}
+
+fn is_heartbeat(kind: MessageType) -> bool {
+    matches!(
+        kind,
+        MessageType::MsgHeartbeat | MessageType::MsgHeartbeatResp
+    )
+}
+
+fn is_response(kind: MessageType) -> bool {
+    matches!(
+        kind,
+        MessageType::MsgAppResp | MessageType::MsgVoteResp | MessageType::MsgPreVoteResp
+    )
+}
+
+fn message_class(flight: &Flight) -> &'static str {
+    match flight.kind {
+        MessageType::MsgAppResp if flight.reject => "strip-line strip-line--reject",
+        _ if is_lost(flight) => "strip-line strip-line--lost",
+        kind if is_heartbeat(kind) => "strip-line strip-line--heartbeat",
+        MessageType::MsgVote | MessageType::MsgPreVote => "strip-line strip-line--vote",
+        kind if is_response(kind) => "strip-line strip-line--reply",
+        _ => "strip-line strip-line--app",
+    }
+}
+
+/// Draws a marker for each crash, restart and violation.
+fn markers(timeline: &Timeline, axis: &Axis, rows: &LaneLayout) -> Vec<PathVm> {
+    let (from, to) = axis.position_range();
+    let mut paths = Vec::new();
+    let mut drawn = DrawnMarkers::default();
+    for (at, summary) in timeline.marks().range(from..to + 1).enumerate() {
+        let x = axis.x(from + at);
+        let y = rows.y(summary.node).unwrap_or(TOP_MARGIN);
+        for style in MARKER_STYLES {
+            if summary.kinds.intersects(style.kinds) && drawn.insert(style.class, x, y) {
+                (style.draw)(path_for_class(&mut paths, style.class), x, y);
+            }
+        }
+    }
+    paths
+}
+
+/// Draws a tick for each step that matches the filter, and a marker for each violation.
+fn filtered_markers(
+    timeline: &Timeline,
+    axis: &Axis,
+    rows: &LaneLayout,
+    kinds: Kinds,
+) -> Vec<PathVm> {
+    let (from, to) = axis.position_range();
+    let (mut matches, mut violations) = (String::new(), String::new());
+    let mut drawn = DrawnMarkers::default();
+    for (at, summary) in timeline.marks().range(from..to + 1).enumerate() {
+        let x = axis.x(from + at);
+        let y = rows.y(summary.node).unwrap_or(TOP_MARGIN);
+        if summary.kinds.intersects(kinds) && drawn.insert("match", x, y) {
+            draw_tick(&mut matches, x, y, rows.pitch - TICK_INSET);
+        }
+        if summary.kinds.intersects(Kinds::VIOLATION) {
+            draw_vertical_line(&mut violations, x, y);
+        }
+    }
+    let mut paths = vec![
+        PathVm {
+            class: "strip-mark strip-mark--sought",
+            data: matches,
+        },
+        PathVm {
+            class: "strip-mark strip-mark--violation",
+            data: violations,
+        },
+    ];
+    paths.retain(|path| !path.data.is_empty());
+    paths
+}
+
+/// The class and position of the markers at the latest x coordinate. Markers are drawn from left to
+/// right, so this is enough to avoid drawing the same marker twice.
+#[derive(Default)]
+struct DrawnMarkers(Vec<(&'static str, i32, i32)>);
+
+impl DrawnMarkers {
+    /// Records a marker. Returns `false` if an identical one is already drawn.
+    fn insert(&mut self, class: &'static str, x: i32, y: i32) -> bool {
+        self.0.retain(|&(_, drawn_x, _)| drawn_x == x);
+        let is_new = !self.0.contains(&(class, x, y));
+        if is_new {
+            self.0.push((class, x, y));
+        }
+        is_new
+    }
+}
+
+/// How steps with certain kinds of events are marked.
+struct MarkerStyle {
+    kinds: Kinds,
+    class: &'static str,
+    /// Appends the shape at x and y to the path data.
+    draw: fn(&mut String, i32, i32),
+}
+
+const MARKER_STYLES: &[MarkerStyle] = &[
+    MarkerStyle {
+        kinds: Kinds::CRASH,
+        class: "strip-mark strip-mark--crash",
+        draw: draw_cross,
+    },
+    MarkerStyle {
+        kinds: Kinds::RESTART,
+        class: "strip-mark strip-mark--restart",
+        draw: draw_circle,
+    },
+    MarkerStyle {
+        kinds: Kinds::VIOLATION,
+        class: "strip-mark strip-mark--violation",
+        draw: draw_vertical_line,
+    },
+];
+
+fn draw_tick(path: &mut String, x: i32, y: i32, height: i32) {
+    let top = y - height / 2 - TICK_OVERHANG;
+    let _ = write!(path, "M{x} {top}v{}", height + 2 * TICK_OVERHANG);
+}
+
+fn draw_circle(path: &mut String, x: i32, y: i32) {
+    let _ = write!(path, "M{} {y}a4 4 0 1 0 8 0a4 4 0 1 0 -8 0", x - 4);
+}
+
+fn draw_cross(path: &mut String, x: i32, y: i32) {
+    let _ = write!(path, "M{} {}l8 8M{} {}l8 -8", x - 4, y - 4, x - 4, y + 4);
+}
+
+fn draw_vertical_line(path: &mut String, x: i32, _: i32) {
+    let _ = write!(path, "M{x} 0V{VIOLATION_LINE_HEIGHT}");
+}
+
+/// Returns a band for each period of leadership in the whole run.
+fn overview_bands(timeline: &Timeline, axis: &Axis) -> Vec<BandVm> {
+    let chronicle = timeline.chronicle();
+    let summaries = timeline.marks();
+    let end = timeline.len();
+    let x = |position: usize| axis.overview_x(summaries.at(position.min(end)).ordinal);
+    let mut bands = Vec::new();
+    for id in chronicle.nodes() {
+        let spans = chronicle.spans(id);
+        for (at, span) in spans.iter().enumerate() {
+            if span.up && span.role == StateType::Leader {
+                let to = spans.get(at + 1).map_or(end, |next| next.from);
+                let left = x(span.from);
+                bands.push(BandVm {
+                    left,
+                    right: x(to).max(left + 1),
+                    role: RoleStyle::Leader,
+                    hue: hue(span.term),
+                });
+            }
+        }
+    }
+    bands.sort_unstable_by_key(|band| (band.left, band.right, band.hue));
+    bands
+}
