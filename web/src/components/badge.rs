@@ -14,7 +14,7 @@ const HALO_GAP: f64 = 4.0;
 const INNER_RING_INSET: f64 = 4.0;
 
 /// A badge, which is drawn around the origin of an `svg` element.
-pub struct Badge<'a> {
+pub(crate) struct Badge<'a> {
     pub role: RoleStyle,
     pub hue: Hue,
     /// The text in the disc.
@@ -30,7 +30,7 @@ pub struct Badge<'a> {
 
 /// Renders a badge. A leader is filled, a candidate has a double ring, a follower has a solid
 /// outline, and a node that is down has a dashed one. The outer ring is the election timer.
-pub fn badge(badge: &Badge<'_>) -> Html {
+pub(crate) fn badge(badge: &Badge<'_>) -> Html {
     let (role, radius) = (badge.role, badge.radius);
     let has_inner_ring = matches!(role, RoleStyle::Candidate | RoleStyle::PreCandidate);
     let subtitle = badge.subtitle.filter(|_| radius >= MIN_RADIUS_FOR_SUBTITLE);

@@ -4,13 +4,16 @@ use crate::action::Action;
 use yew::prelude::*;
 
 /// Returns a click handler that dispatches `action`.
-pub fn press(dispatch: &Callback<Action>, action: impl Into<Action>) -> Callback<MouseEvent> {
+pub(crate) fn press(
+    dispatch: &Callback<Action>,
+    action: impl Into<Action>,
+) -> Callback<MouseEvent> {
     let action = action.into();
     dispatch.reform(move |_: MouseEvent| action.clone())
 }
 
 /// A button that dispatches an action.
-pub struct Button {
+pub(crate) struct Button {
     /// The `data-name` attribute, by which tests find the button.
     pub name: &'static str,
     pub text: String,
@@ -22,7 +25,7 @@ pub struct Button {
 }
 
 impl Button {
-    pub fn new(
+    pub(crate) fn new(
         name: &'static str,
         text: impl Into<std::borrow::Cow<'static, str>>,
         key: &'static str,
@@ -37,11 +40,11 @@ impl Button {
         }
     }
 
-    pub fn primary(self, is_primary: bool) -> Self {
+    pub(crate) fn primary(self, is_primary: bool) -> Self {
         Button { is_primary, ..self }
     }
 
-    pub fn draw(self, dispatch: &Callback<Action>) -> Html {
+    pub(crate) fn draw(self, dispatch: &Callback<Action>) -> Html {
         let onclick = press(dispatch, self.action);
         html! {
             <button type="button" class={classes!("button", self.is_primary.then_some("go"))} data-name={self.name} {onclick}>
@@ -53,7 +56,7 @@ impl Button {
 }
 
 /// Renders a keyboard shortcut, or an arrow if the button leads to another panel or page.
-pub fn shortcut_hint(key: &'static str) -> Html {
+pub(crate) fn shortcut_hint(key: &'static str) -> Html {
     match key {
         "" => html! {},
         "›" | "↗" => html! { <span aria-hidden="true">{ key }</span> },

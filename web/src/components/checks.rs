@@ -5,7 +5,7 @@ use yew::prelude::*;
 type Props = super::props::Props<ChecksVm>;
 
 /// Renders the violations, or the list of checked invariants if there are none.
-pub fn checks(props: &Props) -> Html {
+pub(crate) fn checks(props: &Props) -> Html {
     let vm = &*props.vm;
     html! {
         <section class="checks" aria-label={props.text("checks.label")} data-broken={vm.violations.len().to_string()}>

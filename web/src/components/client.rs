@@ -11,7 +11,7 @@ type Props = super::props::Props<ClientVm>;
 
 /// Renders the field, in which Enter proposes the value. Enter and Escape both move the focus to
 /// the page, so that keyboard shortcuts work again.
-pub fn client(props: &Props) -> Html {
+pub(crate) fn client(props: &Props) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     if !vm.accepts_input {
         return html! { <p class="note" data-name="client-closed">{ props.text("client.closed") }</p> };

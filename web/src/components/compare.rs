@@ -11,7 +11,7 @@ use yew::prelude::*;
 type Props = super::props::Props<CompareVm>;
 
 /// Renders the comparison panel.
-pub fn panel(props: &Props) -> Html {
+pub(crate) fn panel(props: &Props) -> Html {
     let vm = &*props.vm;
     let body = html! {
         <>

@@ -24,8 +24,8 @@ async fn diagrams_markup(run: &Timeline) -> String {
         Locale::EN,
         strip::TimelineOptions::default(),
     );
-    let strip = markup(vm, super::strip::pane).await;
-    format!("{}{ring}{strip}", logs_markup(run).await)
+    let timeline = markup(vm, super::strip::pane).await;
+    format!("{}{ring}{timeline}", logs_markup(run).await)
 }
 
 fn count(text: &str, part: &str) -> usize {

@@ -6,7 +6,7 @@ use web_sys::{Document, Element, FocusOptions, HtmlElement};
 use yew::prelude::*;
 
 /// Focuses an element without scrolling, because scrolling could also move the host page.
-pub fn focus_quietly(element: &Element) {
+pub(crate) fn focus_quietly(element: &Element) {
     let options = FocusOptions::new();
     options.set_prevent_scroll(true);
     let _ = element
@@ -15,7 +15,7 @@ pub fn focus_quietly(element: &Element) {
 }
 
 /// Moves the focus to the root element of the app that contains `element`.
-pub fn focus_page(element: &HtmlElement) {
+pub(crate) fn focus_page(element: &HtmlElement) {
     if let Some(page) = closest(element, ".raftglass") {
         let _ = page.focus();
     }
@@ -78,7 +78,7 @@ struct FocusedProps {
 
 /// Renders `children` and focuses `target` when they appear. When they disappear, the focus returns
 /// to its previous element or to the app.
-pub fn with_focus(name: &'static str, target: NodeRef, children: Html) -> Html {
+pub(crate) fn with_focus(name: &'static str, target: NodeRef, children: Html) -> Html {
     html! { <Focused key={name} {target}>{ children }</Focused> }
 }
 

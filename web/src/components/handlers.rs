@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 /// Returns a handler that dispatches the result of `action`, or ignores the event if that is
 /// `None`.
-pub fn filter_map_event<E>(
+pub(crate) fn filter_map_event<E>(
     dispatch: &Callback<Action>,
     action: impl Fn(E) -> Option<Action> + 'static,
 ) -> Callback<E> {
@@ -19,18 +19,21 @@ pub fn filter_map_event<E>(
 }
 
 /// Returns a handler that reports `target` as hovered. `None` clears the hover.
-pub fn on_hover(dispatch: &Callback<Action>, target: Option<Hover>) -> Callback<PointerEvent> {
+pub(crate) fn on_hover(
+    dispatch: &Callback<Action>,
+    target: Option<Hover>,
+) -> Callback<PointerEvent> {
     dispatch.reform(move |_| Select::Hover(target).into())
 }
 
 /// Returns the value of the input field that an event targets.
-pub fn input_value(event: &Event) -> String {
+pub(crate) fn input_value(event: &Event) -> String {
     event.target_unchecked_into::<HtmlInputElement>().value()
 }
 
 /// Returns the typed value and resets the field to `current`. If the store accepts the value, the
 /// next rendering shows it, and otherwise the field keeps its old value.
-pub fn take_input_value(event: &Event, current: &str) -> String {
+pub(crate) fn take_input_value(event: &Event, current: &str) -> String {
     let field: HtmlInputElement = event.target_unchecked_into();
     let typed = field.value();
     field.set_value(current);
@@ -39,7 +42,7 @@ pub fn take_input_value(event: &Event, current: &str) -> String {
 
 /// Returns a handler that emits the files of an `<input type="file">`. It clears the input, so that
 /// the same files can be picked again.
-pub fn on_files_picked(files: &Callback<Vec<PathAndFile>>) -> Callback<Event> {
+pub(crate) fn on_files_picked(files: &Callback<Vec<PathAndFile>>) -> Callback<Event> {
     let files = files.clone();
     Callback::from(move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();

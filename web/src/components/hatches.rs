@@ -3,7 +3,7 @@ use crate::view_model::style::hue_class;
 use yew::prelude::*;
 
 /// Renders the pattern definitions, which are invisible themselves.
-pub fn hatches((): &()) -> Html {
+pub(crate) fn hatches((): &()) -> Html {
     html! {
         <svg class="hatches" width="0" height="0" aria-hidden="true" focusable="false">
             <defs>{ for (0..=8).map(hatch) }</defs>
@@ -22,6 +22,6 @@ fn hatch(hue: u8) -> Html {
 }
 
 /// Returns the `fill` attribute that refers to the pattern of a hue.
-pub fn hatch_fill(hue: u8) -> String {
+pub(crate) fn hatch_fill(hue: u8) -> String {
     format!("url(#hatch-{hue})")
 }

@@ -8,7 +8,7 @@ use crate::view_model::header::HeaderVm;
 use yew::prelude::*;
 
 /// Renders the header.
-pub fn header(props: &Props<HeaderVm>) -> Html {
+pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
     let Props { vm, dispatch, .. } = props;
     let panel_button = |name: &'static str, key: &str, dialog: Dialog| {
         let is_open = vm.open_dialog == Some(dialog);
@@ -46,7 +46,7 @@ pub fn header(props: &Props<HeaderVm>) -> Html {
 }
 
 /// Renders the warning that lists the disabled Raft rules, if there is one.
-pub fn modified(warning: Option<&str>, locale: Locale) -> Html {
+pub(crate) fn modified(warning: Option<&str>, locale: Locale) -> Html {
     let title = locale.text("settings.modified_title").into_owned();
     warning.map_or_else(
         || html! {},

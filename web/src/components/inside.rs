@@ -9,7 +9,7 @@ use crate::view_model::node::{DiskVm, HostVm, RecordVm, RowVm, StageProgress, St
 use yew::prelude::*;
 
 /// Renders the internals of a node.
-pub fn inside(props: &Props<HostVm>) -> Html {
+pub(crate) fn inside(props: &Props<HostVm>) -> Html {
     let (vm, locale, dispatch) = (&*props.vm, props.locale, &props.dispatch);
     html! {
         <div class="inside" data-name="inside">

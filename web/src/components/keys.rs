@@ -6,7 +6,7 @@ use yew::prelude::*;
 type Props = super::props::Props<()>;
 
 /// Renders the panel with all keyboard shortcuts.
-pub fn panel(props: &Props) -> Html {
+pub(crate) fn panel(props: &Props) -> Html {
     let body = html! {
         <>
             <p class="note">{ props.text("keys.help") }</p>

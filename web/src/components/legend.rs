@@ -22,12 +22,12 @@ const BADGE_RADIUS: f64 = 6.0;
 const BADGE_RADIUS_WITH_TIMER: f64 = 2.0;
 
 /// Renders the legend line under the logs.
-pub fn line(items: &Rc<LegendItems>) -> Html {
+pub(crate) fn line(items: &Rc<LegendItems>) -> Html {
     html! { <ul class="marks" data-name="marks">{ for items.iter().map(item) }</ul> }
 }
 
 /// Renders the panel that explains every symbol.
-pub fn panel(props: &Props<LegendItems>) -> Html {
+pub(crate) fn panel(props: &Props<LegendItems>) -> Html {
     html! {
         <section class="panel" data-name="marks-dialog" aria-label={props.text("marks.title")}>
             { props.panel_header(props.text("marks.title")) }

@@ -10,7 +10,7 @@ type CardProps = super::props::Props<CardVm>;
 
 /// Renders a lesson card, and moves the focus and the scroll position when the card changes.
 #[component]
-pub fn LessonCard(props: &CardProps) -> Html {
+pub(crate) fn LessonCard(props: &CardProps) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let (card, heading) = (use_node_ref(), use_node_ref());
     use_focused_heading(

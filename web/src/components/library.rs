@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 /// Renders the library, which replaces everything but the header. `files` receives the files of a
 /// lesson directory that the user picks.
-pub fn library(props: &Props<LibraryVm>, files: &Callback<Vec<PathAndFile>>) -> Html {
+pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<PathAndFile>>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let button = |name, key: &str, action: Action| {
         Button::new(name, props.text(key), "", action).draw(dispatch)

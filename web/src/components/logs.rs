@@ -1,5 +1,5 @@
 //! The logs pane: a ruler, a lane for each node, and a table for screen readers.
-pub mod cells;
+pub(crate) mod cells;
 mod head;
 mod lane;
 mod progress;
@@ -20,7 +20,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// Renders the logs pane.
-pub fn pane(props: &Props<LogsVm>) -> Html {
+pub(crate) fn pane(props: &Props<LogsVm>) -> Html {
     let vm = &props.vm;
     let geometry = vm.geometry;
     let tab_stop_row = vm.lanes.iter().position(|lane| lane.selected).unwrap_or(0);
@@ -89,9 +89,10 @@ fn on_selection_key(event: KeyboardEvent) -> Option<Action> {
     event.prevent_default();
     let _ = next.focus();
     let node = next.get_attribute("data-node")?.parse().ok()?;
-    Some(Action::Select(match *next == focused {
-        true => Select::Press(node),
-        false => Select::Node(Some(node)),
+    Some(Action::Select(if *next == focused {
+        Select::Press(node)
+    } else {
+        Select::Node(Some(node))
     }))
 }
 

@@ -8,7 +8,7 @@ use web_sys::{Element, ResizeObserver, ResizeObserverEntry};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct Props {
+pub(crate) struct Props {
     pub pane: Pane,
     pub class: &'static str,
     /// Whether the content scrolls, in which case the container has to be focusable.
@@ -21,7 +21,7 @@ pub struct Props {
 
 /// Renders its children in a `div`, and dispatches `View::Resized` whenever the size changes.
 #[component]
-pub fn Measured(props: &Props) -> Html {
+pub(crate) fn Measured(props: &Props) -> Html {
     let node = use_node_ref();
     use_effect_with((), {
         let (node, pane, dispatch) = (node.clone(), props.pane, props.dispatch.clone());

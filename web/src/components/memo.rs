@@ -6,12 +6,16 @@ use yew::prelude::*;
 use yew::virtual_dom::{Key, VComp};
 
 /// Renders `props` with `draw`, and renders them again only when they change.
-pub fn memo<P: PartialEq + 'static>(props: P, draw: fn(&P) -> Html) -> Html {
+pub(crate) fn memo<P: PartialEq + 'static>(props: P, draw: fn(&P) -> Html) -> Html {
     component(None, Rc::new(Drawing { props, draw }))
 }
 
 /// Like [`memo`], but with a key that identifies the element among its siblings.
-pub fn keyed<P: PartialEq + 'static>(key: impl Into<Key>, props: P, draw: fn(&P) -> Html) -> Html {
+pub(crate) fn keyed<P: PartialEq + 'static>(
+    key: impl Into<Key>,
+    props: P,
+    draw: fn(&P) -> Html,
+) -> Html {
     component(Some(key.into()), Rc::new(Drawing { props, draw }))
 }
 
@@ -76,7 +80,7 @@ impl Component for Memo {
 
 /// Renders markup to a string, without a browser.
 #[cfg(test)]
-pub async fn markup(html: Html) -> String {
+pub(crate) async fn markup(html: Html) -> String {
     #[derive(Clone, PartialEq, Properties)]
     struct Props {
         html: Html,

@@ -57,7 +57,7 @@ const PANEL_LINKS: [PanelLink; 8] = [
 ];
 
 /// Renders the menu panel.
-pub fn menu(props: &Props<MenuVm>) -> Html {
+pub(crate) fn menu(props: &Props<MenuVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let panel = |link: &PanelLink| {
         html! {

@@ -5,8 +5,7 @@
 use super::button::press;
 use super::handlers::on_hover;
 use crate::action::{Action, Hover, Select};
-use crate::components::px::{SMALL_TEXT_BASELINE, TEXT_BASELINE};
-use crate::components::px::{px, view_box};
+use crate::components::px::{SMALL_TEXT_BASELINE, TEXT_BASELINE, px, view_box};
 use crate::tenths::Tenths;
 use crate::view_model::logs::{
     AnimationTiming, HEARTBEAT_SIZE, MessageLayerVm, MessageMarkerVm, MessageStyle, Point,
@@ -21,7 +20,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     pub vm: Rc<MessageLayerVm>,
     pub timing: AnimationTiming,
     pub dispatch: Callback<Action>,
@@ -29,7 +28,7 @@ pub struct Props {
 
 /// The component that shows the messages and animates them when they are sent and delivered.
 #[derive(Default)]
-pub struct MessageLayer {
+pub(crate) struct MessageLayer {
     layer: NodeRef,
     /// The ids of the messages in the previous rendering.
     previous_ids: Vec<u64>,
@@ -91,7 +90,7 @@ impl Component for MessageLayer {
         html! {
             <div ref={&self.layer} class={classes!("letters", (!self.is_animated).then_some("is-still"))} aria-hidden="true">
                 for marker in vm.markers.iter() {
-                    { marker_element(marker, dispatch) }
+                    { interactive_marker(marker, dispatch) }
                 }
             </div>
         }
@@ -162,7 +161,7 @@ fn animate_delivery(marker: &MessageMarkerVm, element: &HtmlElement, duration_ms
 }
 
 /// Renders a marker in the element that is positioned, clicked and hovered.
-fn marker_element(marker: &MessageMarkerVm, dispatch: &Callback<Action>) -> Html {
+fn interactive_marker(marker: &MessageMarkerVm, dispatch: &Callback<Action>) -> Html {
     let (id, selected) = (marker.id, marker.selected);
     let onclick = press(dispatch, Select::Message((!selected).then_some(id)));
     let onpointerenter = on_hover(dispatch, Some(Hover::Message(id)));
@@ -175,7 +174,7 @@ fn marker_element(marker: &MessageMarkerVm, dispatch: &Callback<Action>) -> Html
 }
 
 /// Draws a message. The legend uses this too.
-pub fn marker_svg(marker: &MessageMarkerVm) -> Html {
+pub(crate) fn marker_svg(marker: &MessageMarkerVm) -> Html {
     let Size { width, height } = marker.size;
     let middle = height / 2;
     let style = match marker.style {

@@ -9,7 +9,7 @@ use yew::prelude::*;
 type Props = super::props::Props<MessagesVm>;
 
 /// Renders the list of messages and the details of the selected one.
-pub fn panel(props: &Props) -> Html {
+pub(crate) fn panel(props: &Props) -> Html {
     let vm = &*props.vm;
     html! {
         <section class="messages" aria-label={props.text("messages.label")}>

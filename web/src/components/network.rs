@@ -8,7 +8,7 @@ use yew::prelude::*;
 type Props = super::props::Props<NetworkVm>;
 
 /// Renders the network panel.
-pub fn panel(props: &Props) -> Html {
+pub(crate) fn panel(props: &Props) -> Html {
     let vm = &*props.vm;
     let body = html! {
         <>
@@ -98,9 +98,10 @@ fn links(props: &Props) -> Html {
 
 /// Renders the buttons that cut and hold one directed link.
 fn link(vm: &LinkVm, props: &Props) -> Html {
-    let hold_title = match vm.held {
-        true => props.text("network.release"),
-        false => props.text("network.hold"),
+    let hold_title = if vm.held {
+        props.text("network.release")
+    } else {
+        props.text("network.hold")
     };
     html! {
         <span class="link-deeds">

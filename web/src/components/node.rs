@@ -9,7 +9,7 @@ use crate::view_model::node::{ActionVm, NodePanelVm, NodeVm};
 use yew::prelude::*;
 
 /// Renders the action bar, or a hint if nothing is selected.
-pub fn node(props: &Props<NodeVm>) -> Html {
+pub(crate) fn node(props: &Props<NodeVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     html! {
         <section class="node" aria-label={props.text("node.label")}>
@@ -27,7 +27,7 @@ pub fn node(props: &Props<NodeVm>) -> Html {
 }
 
 /// Renders the button for an action on a node or a message.
-pub fn action_button(vm: &ActionVm, dispatch: &Callback<Action>) -> Html {
+pub(crate) fn action_button(vm: &ActionVm, dispatch: &Callback<Action>) -> Html {
     let onclick = press(dispatch, vm.action.clone());
     html! {
         <button type="button" class="button" data-name={vm.name} title={vm.title.clone()} {onclick}>
@@ -38,7 +38,7 @@ pub fn action_button(vm: &ActionVm, dispatch: &Callback<Action>) -> Html {
 }
 
 /// Renders the node panel, which has the less common actions.
-pub fn more(props: &Props<NodePanelVm>) -> Html {
+pub(crate) fn more(props: &Props<NodePanelVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let changes = dispatch.reform(|event| Command::ChangeMembers(input_value(&event)).into());
     html! {
@@ -59,7 +59,7 @@ pub fn more(props: &Props<NodePanelVm>) -> Html {
 }
 
 /// Renders name-value pairs as a description list.
-pub fn fields(fields: &[Field]) -> Html {
+pub(crate) fn fields(fields: &[Field]) -> Html {
     html! {
         <dl class="fields">
             { for fields.iter().map(|field| html! {

@@ -7,7 +7,7 @@ use yew::prelude::*;
 type Props = super::props::Props<Vec<NoticeVm>>;
 
 /// Renders the notices, each with a button that dismisses it.
-pub fn notices(props: &Props) -> Html {
+pub(crate) fn notices(props: &Props) -> Html {
     html! {
         <div class="notices" role="status" aria-label={props.text("notice.label")}>
             { for props.vm.iter().map(|notice| self::notice(notice, props)) }

@@ -21,7 +21,7 @@ fn store_after(actions: &[Action]) -> Store {
 }
 
 /// Renders a view model with its component and returns the markup.
-pub async fn markup<T: PartialEq + 'static>(vm: T, draw: fn(&Props<T>) -> Html) -> String {
+pub(super) async fn markup<T: PartialEq + 'static>(vm: T, draw: fn(&Props<T>) -> Html) -> String {
     memo::markup(draw(&props(vm))).await
 }
 

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 /// A labelled `<select>` whose options dispatch actions.
 #[derive(Default, PartialEq)]
-pub struct Picker {
+pub(crate) struct Picker {
     /// The `data-name` attribute and the suffix of a CSS class.
     pub name: &'static str,
     pub label: String,
@@ -21,7 +21,7 @@ pub struct Picker {
 }
 
 impl Picker {
-    pub fn new(
+    pub(crate) fn new(
         name: &'static str,
         label: String,
         choices: &[Choice],
@@ -38,7 +38,7 @@ impl Picker {
 }
 
 /// Renders a drop-down list, memoized.
-pub fn picker(props: Picker) -> Html {
+pub(crate) fn picker(props: Picker) -> Html {
     memo(props, draw)
 }
 

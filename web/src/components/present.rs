@@ -7,7 +7,7 @@ use yew::prelude::*;
 type Props = super::props::Props<(bool, bool, bool)>;
 
 /// Renders the presentation panel.
-pub fn panel(props: &Props) -> Html {
+pub(crate) fn panel(props: &Props) -> Html {
     let button = |name: &'static str, label, key, pressed: Option<bool>, action: Action| {
         let onclick = press(&props.dispatch, action);
         html! {

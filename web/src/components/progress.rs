@@ -10,7 +10,7 @@ use yew::prelude::*;
 type Props = super::props::Props<Vec<ProgressVm>>;
 
 /// Renders a table of followers for each leader.
-pub fn panel(props: &Props) -> Html {
+pub(crate) fn panel(props: &Props) -> Html {
     html! { <>{ for props.vm.iter().map(|vm| leader(vm, props)) }</> }
 }
 

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 /// A view model, with the language and the callback that dispatches actions.
 #[derive(Properties, PartialEq)]
-pub struct Props<T: PartialEq> {
+pub(crate) struct Props<T: PartialEq> {
     pub vm: Rc<T>,
     pub locale: Locale,
     pub dispatch: Callback<Action>,
@@ -16,12 +16,12 @@ pub struct Props<T: PartialEq> {
 
 impl<T: PartialEq> Props<T> {
     /// Returns the translation of `key`.
-    pub fn text(&self, key: &str) -> String {
+    pub(crate) fn text(&self, key: &str) -> String {
         self.locale.text(key).into_owned()
     }
 
     /// Returns props for a child view model, with the same language and callback.
-    pub fn with_vm<P: PartialEq>(&self, vm: &Rc<P>) -> Props<P> {
+    pub(crate) fn with_vm<P: PartialEq>(&self, vm: &Rc<P>) -> Props<P> {
         Props {
             vm: vm.clone(),
             locale: self.locale,
@@ -30,13 +30,19 @@ impl<T: PartialEq> Props<T> {
     }
 
     /// Renders the header of a panel, with its title and a close button.
-    pub fn panel_header(&self, title: String) -> Html {
+    pub(crate) fn panel_header(&self, title: String) -> Html {
         panel_header(title, self.locale, &self.dispatch)
     }
 
     /// Renders a panel that takes the focus while it is open. `name` is its `data-name` attribute
     /// and `title` is a locale key.
-    pub fn panel(&self, class: &'static str, name: &'static str, title: &str, body: Html) -> Html {
+    pub(crate) fn panel(
+        &self,
+        class: &'static str,
+        name: &'static str,
+        title: &str,
+        body: Html,
+    ) -> Html {
         let title = self.text(title);
         let focus_target = NodeRef::default();
         let panel = html! {

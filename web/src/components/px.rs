@@ -8,11 +8,11 @@ pub(crate) const TEXT_BASELINE: i32 = 5;
 pub(crate) const SMALL_TEXT_BASELINE: i32 = 4;
 
 /// Formats a number as an attribute value.
-pub fn px(number: impl Display) -> AttrValue {
+pub(crate) fn px(number: impl Display) -> AttrValue {
     number.to_string().into()
 }
 
 /// Returns the `viewBox` of an SVG whose unit is one pixel. It is scaled down only in print.
-pub fn view_box(width: impl Display, height: impl Display) -> AttrValue {
+pub(crate) fn view_box(width: impl Display, height: impl Display) -> AttrValue {
     format!("0 0 {width} {height}").into()
 }

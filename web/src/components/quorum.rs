@@ -6,7 +6,7 @@ use yew::prelude::*;
 type Props = super::props::Props<QuorumVm>;
 
 /// Renders the quorum panel.
-pub fn panel(props: &Props) -> Html {
+pub(crate) fn panel(props: &Props) -> Html {
     let title = props.text("quorum.label");
     let vm = &*props.vm;
     html! {

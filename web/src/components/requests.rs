@@ -10,7 +10,7 @@ use yew::prelude::*;
 type Props = super::props::Props<RequestsVm>;
 
 /// Renders the requests panel.
-pub fn panel(props: &Props) -> Html {
+pub(crate) fn panel(props: &Props) -> Html {
     let vm = &*props.vm;
     let body = html! {
         <>
@@ -26,7 +26,7 @@ pub fn panel(props: &Props) -> Html {
 }
 
 /// Renders the recent requests and their outcomes.
-pub fn list(props: &Props) -> Html {
+pub(crate) fn list(props: &Props) -> Html {
     let vm = &*props.vm;
     html! {
         <>

@@ -4,7 +4,7 @@ use crate::view_model::prose::Piece;
 use yew::prelude::*;
 
 /// Renders each segment as plain text, `<b>`, `<code>` or `<kbd>`.
-pub fn rich_text(segments: &[Piece]) -> Html {
+pub(crate) fn rich_text(segments: &[Piece]) -> Html {
     let segment = |segment: &Piece| match segment {
         Piece::Plain(text) => html! { { text.clone() } },
         Piece::Strong(text) => html! { <b>{ text.clone() }</b> },

@@ -11,7 +11,7 @@ use crate::view_model::ring::{RingVm, SideVm};
 use yew::prelude::*;
 
 /// Renders the network diagram.
-pub fn ring(props: &Props<RingVm>) -> Html {
+pub(crate) fn ring(props: &Props<RingVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     html! {
         <div class="ring">

@@ -9,7 +9,7 @@ use crate::view_model::script::{OutputVm, ScriptDialogVm};
 use yew::prelude::*;
 
 /// Renders the script panel. `files` receives the files that the user picks.
-pub fn dialog(props: &Props<ScriptDialogVm>, files: &Callback<Vec<PathAndFile>>) -> Html {
+pub(crate) fn dialog(props: &Props<ScriptDialogVm>, files: &Callback<Vec<PathAndFile>>) -> Html {
     let vm = &*props.vm;
     let oninput = props.dispatch.reform(|event: InputEvent| {
         let area: web_sys::HtmlTextAreaElement = event.target_unchecked_into();
@@ -44,7 +44,7 @@ pub fn dialog(props: &Props<ScriptDialogVm>, files: &Callback<Vec<PathAndFile>>)
 }
 
 /// Renders the most recent command of a script with its actual and expected output.
-pub fn output(props: &Props<OutputVm>) -> Html {
+pub(crate) fn output(props: &Props<OutputVm>) -> Html {
     let vm = &*props.vm;
     html! {
         <section class="script-output" aria-label={props.text("script.output")}>

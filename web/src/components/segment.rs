@@ -6,7 +6,7 @@ use crate::view_model::labels::Choice;
 use yew::prelude::*;
 
 /// Renders a button for each choice. `name` is the `data-name` attribute of the group.
-pub fn segment(
+pub(crate) fn segment(
     name: &'static str,
     label: String,
     choices: &[Choice],

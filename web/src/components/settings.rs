@@ -9,7 +9,7 @@ use yew::prelude::*;
 type Props = super::props::Props<Vec<GroupVm>>;
 
 /// Renders the settings panel.
-pub fn panel(props: &Props) -> Html {
+pub(crate) fn panel(props: &Props) -> Html {
     let body = html! {
         <>
             <p class="note">{ props.text(if props.vm.is_empty() { "settings.closed" } else { "settings.help" }) }</p>
@@ -32,7 +32,7 @@ fn group(vm: &GroupVm, dispatch: &Callback<Action>) -> Html {
 }
 
 /// Renders one setting with its control and its explanation.
-pub fn row(vm: &RowVm, dispatch: &Callback<Action>) -> Html {
+pub(crate) fn row(vm: &RowVm, dispatch: &Callback<Action>) -> Html {
     let name = format!("set-{}", vm.name);
     let control = match &vm.control {
         Control::Switch { on, action } => {

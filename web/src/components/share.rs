@@ -7,7 +7,7 @@ use yew::prelude::*;
 type Props = super::props::Props<ShareVm>;
 
 /// Renders the share panel.
-pub fn panel(props: &Props) -> Html {
+pub(crate) fn panel(props: &Props) -> Html {
     let vm = &*props.vm;
     let export_button =
         |name, key, export| Button::new(name, props.text(key), "", export).draw(&props.dispatch);

@@ -15,7 +15,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// Renders the headline, its explanation, a suggestion and the earlier steps.
-pub fn story(props: &Props<StoryVm>) -> Html {
+pub(crate) fn story(props: &Props<StoryVm>) -> Html {
     let vm = &*props.vm;
     html! {
         <section class={classes!("told", vm.is_violation.then_some("is-bad"))} aria-label={props.text("story.title")}>
@@ -42,7 +42,7 @@ pub fn story(props: &Props<StoryVm>) -> Html {
 }
 
 /// Renders the welcome page, which introduces Raftglass and offers a few ways to start.
-pub fn welcome(props: &Props<WelcomeVm>) -> Html {
+pub(crate) fn welcome(props: &Props<WelcomeVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let start_button = |name: &'static str,
                         title: String,
@@ -74,7 +74,7 @@ pub fn welcome(props: &Props<WelcomeVm>) -> Html {
 }
 
 /// Renders a line that lists the network faults, with a button that heals them.
-pub fn faults(faults: &str, locale: Locale, dispatch: &Callback<Action>) -> Html {
+pub(crate) fn faults(faults: &str, locale: Locale, dispatch: &Callback<Action>) -> Html {
     let text = |key: &str| locale.text(key).into_owned();
     html! {
         <div class="fold-line faults-line">
@@ -87,7 +87,7 @@ pub fn faults(faults: &str, locale: Locale, dispatch: &Callback<Action>) -> Html
 }
 
 /// Renders the summary line of a collapsible section, followed by `content` if there is any.
-pub fn fold(vm: &SectionVm, content: Option<Html>, dispatch: &Callback<Action>) -> Html {
+pub(crate) fn fold(vm: &SectionVm, content: Option<Html>, dispatch: &Callback<Action>) -> Html {
     let tone = vm.tone.class();
     let name = format!("fold-{:?}", vm.fold).to_ascii_lowercase();
     html! {
@@ -104,7 +104,7 @@ pub fn fold(vm: &SectionVm, content: Option<Html>, dispatch: &Callback<Action>) 
 
 /// Renders the details behind the headline: the step's events, their fields, the section of the
 /// paper and the source code.
-pub fn facts(vm: &FactsVm) -> Html {
+pub(crate) fn facts(vm: &FactsVm) -> Html {
     html! {
         <div class="facts" data-name="facts">
             <ul>{ for vm.others.iter().map(|other| html! { <li>{ other.clone() }</li> }) }</ul>
@@ -149,7 +149,7 @@ fn SourceCode(props: &SourceCodeProps) -> Html {
 
 /// Renders the headline in large type. A presentation adds the scenario author's caption, and an
 /// embed adds a button labelled `propose`.
-pub fn caption(
+pub(crate) fn caption(
     vm: &StoryVm,
     author_caption: Option<String>,
     propose: Option<String>,

@@ -8,7 +8,7 @@ use crate::action::{Action, Time};
 use crate::components::memo::memo;
 use crate::components::px::{px, view_box};
 use crate::view_model::strip::TimelineVm;
-pub use tracks::tracks;
+pub(crate) use tracks::tracks;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -16,7 +16,7 @@ use yew::prelude::*;
 const HIDDEN_LINE_INSET: i32 = 8;
 
 /// Renders the timeline. Clicking or dragging seeks, and the slider's value is the position.
-pub fn pane(props: &Props<TimelineVm>) -> Html {
+pub(crate) fn pane(props: &Props<TimelineVm>) -> Html {
     let (vm, dispatch) = (&props.vm, &props.dispatch);
     let drawing = &vm.drawing;
     let (x, height) = (vm.cursor, drawing.height);
@@ -54,8 +54,8 @@ pub fn pane(props: &Props<TimelineVm>) -> Html {
 fn capture_pointer(event: &PointerEvent) -> bool {
     let is_main = event.button() == 0;
     if is_main {
-        let strip = event.target_unchecked_into::<Element>();
-        let _ = strip.set_pointer_capture(event.pointer_id());
+        let timeline = event.target_unchecked_into::<Element>();
+        let _ = timeline.set_pointer_capture(event.pointer_id());
     }
     is_main
 }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 type Props = super::props::Props<TraceVm>;
 
 /// Renders the findings and the records of the current step.
-pub fn panel(props: &Props) -> Html {
+pub(crate) fn panel(props: &Props) -> Html {
     let vm = &*props.vm;
     html! {
         <section class="trace" aria-label={props.text("trace.title")} data-name="trace">

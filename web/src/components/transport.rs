@@ -8,7 +8,7 @@ use crate::view_model::transport::{PaceVm, TransportVm};
 use yew::prelude::*;
 
 /// Renders the back, play and step buttons, and the clock.
-pub fn transport(props: &Props<TransportVm>) -> Html {
+pub(crate) fn transport(props: &Props<TransportVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let control = |name: &'static str,
                    key: &str,
@@ -22,12 +22,13 @@ pub fn transport(props: &Props<TransportVm>) -> Html {
         }
     };
     let line = |path: &'static str| html! { <path class="control__line" d={path} /> };
-    let (play, icon) = match vm.playing {
-        true => (
+    let (play, icon) = if vm.playing {
+        (
             "time.pause",
             html! { <path d="M4 2.5h3v11H4zM9 2.5h3v11H9z" /> },
-        ),
-        false => ("time.play", html! { <path d="M4.5 2v12l9-6z" /> }),
+        )
+    } else {
+        ("time.play", html! { <path d="M4.5 2v12l9-6z" /> })
     };
     html! {
         <div class="transport" role="group" aria-label={props.text("time.label")}>
@@ -45,7 +46,7 @@ pub fn transport(props: &Props<TransportVm>) -> Html {
 }
 
 /// Renders the playback panel: speed, step size, event filter and branches.
-pub fn pace(props: &Props<PaceVm>) -> Html {
+pub(crate) fn pace(props: &Props<PaceVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let seek_button = |name, key: &str, hint, action: Time| {
         Button::new(name, props.text(key), hint, action).draw(dispatch)

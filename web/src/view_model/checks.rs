@@ -4,7 +4,7 @@ use cluster::event::Violation;
 
 /// The results of the invariant checks.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ChecksVm {
+pub(crate) struct ChecksVm {
     /// A description of each violation, with its evidence.
     pub violations: Vec<String>,
     /// The names of the checked invariants.
@@ -17,7 +17,7 @@ fn invariant_key(name: &str) -> String {
 }
 
 /// Returns the checked invariants and their violations at the current position.
-pub fn checks(store: &Store) -> ChecksVm {
+pub(crate) fn checks(store: &Store) -> ChecksVm {
     let lab = store.lab();
     let name = |invariant| store.text(&invariant_key(invariant));
     let violations = lab
@@ -31,7 +31,7 @@ pub fn checks(store: &Store) -> ChecksVm {
 }
 
 /// Returns the name of the violated invariant, followed by the evidence.
-pub fn describe_violation(store: &Store, violation: &Violation) -> String {
+pub(crate) fn describe_violation(store: &Store, violation: &Violation) -> String {
     let name = store.text(&invariant_key(violation.invariant));
     format!("{name}: {}", violation.evidence)
 }

@@ -10,7 +10,7 @@ use cluster::view::{RequestOutcome, RequestView};
 
 /// The proposal field and its button.
 #[derive(Clone, Debug, PartialEq)]
-pub struct ClientVm {
+pub(crate) struct ClientVm {
     /// The text that the user has typed.
     pub draft: String,
     /// The value that is proposed if the draft is empty.
@@ -25,7 +25,7 @@ pub struct ClientVm {
 
 /// The outcome of a write.
 #[derive(Clone, Debug, PartialEq)]
-pub struct OutcomeVm {
+pub(crate) struct OutcomeVm {
     /// The value and its outcome, such as `x=1: confirmed`.
     pub text: String,
     /// Neutral while the client is waiting.
@@ -70,7 +70,7 @@ const MAX_VALUE_CHARS: usize = 20;
 const MAX_FINISHED_REQUESTS: usize = 8;
 
 /// Builds the proposal field.
-pub fn client(store: &Store) -> ClientVm {
+pub(crate) fn client(store: &Store) -> ClientVm {
     let button = match store.default_via() {
         Some(node) => store.fill("client.propose_to", args![node = labels::node(node)]),
         None => store.text("client.propose"),
@@ -85,7 +85,7 @@ pub fn client(store: &Store) -> ClientVm {
 }
 
 /// Returns the choices for the node that receives a request: automatic, or a specific node.
-pub fn target_node_choices(store: &Store) -> Vec<Choice> {
+pub(crate) fn target_node_choices(store: &Store) -> Vec<Choice> {
     let default = store
         .default_via()
         .map_or_else(|| "–".to_owned(), labels::node);

@@ -1,6 +1,6 @@
 //! The comparison panel. It compares probe strategies on the same logs, and the current run with a
 //! branch at the same position.
-pub mod mini_log;
+pub(crate) mod mini_log;
 
 use super::labels::{self, Choice, time};
 use super::narration;
@@ -15,7 +15,7 @@ use timeline::diff;
 
 /// The content of the comparison panel.
 #[derive(Clone, Debug, PartialEq)]
-pub struct CompareVm {
+pub(crate) struct CompareVm {
     /// The branches to choose from, after a choice for no branch.
     pub branches: Vec<Choice>,
     /// The comparison with the selected branch.
@@ -26,7 +26,7 @@ pub struct CompareVm {
 
 /// The current run and a branch at the same position.
 #[derive(Clone, Debug, PartialEq)]
-pub struct BranchVm {
+pub(crate) struct BranchVm {
     /// A sentence that describes the first difference between the runs.
     pub divergence: String,
     /// Seeks to the first difference; `None` if there is none.
@@ -41,7 +41,7 @@ pub struct BranchVm {
 
 /// One node in both runs.
 #[derive(Clone, Debug, PartialEq)]
-pub struct RowVm {
+pub(crate) struct RowVm {
     pub node: String,
     /// The node's state in the current run.
     pub current: String,
@@ -54,7 +54,7 @@ pub struct RowVm {
 
 /// The cost of repairing the followers' logs with one probe strategy.
 #[derive(Clone, Debug, PartialEq)]
-pub struct StrategyResultVm {
+pub(crate) struct StrategyResultVm {
     pub name: String,
     pub rejections: u64,
     pub appends: u64,
@@ -64,7 +64,7 @@ pub struct StrategyResultVm {
 }
 
 /// Builds the comparison panel.
-pub fn compare(store: &Store) -> CompareVm {
+pub(crate) fn compare(store: &Store) -> CompareVm {
     let comparison = &store.run.comparison;
     let compared = comparison.branch.as_ref();
     let selected_branch = compared.map(|(number, _)| *number);

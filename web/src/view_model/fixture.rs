@@ -13,7 +13,7 @@ use std::ops::RangeInclusive;
 use timeline::{Stop, Timeline};
 
 /// Returns the context for the current position of a run, in English and in the etcd view.
-pub fn diagram_context(run: &Timeline) -> Moment<'_> {
+pub(crate) fn diagram_context(run: &Timeline) -> Moment<'_> {
     let lab = run.lab();
     Moment {
         nodes: lab.nodes(),
@@ -24,45 +24,45 @@ pub fn diagram_context(run: &Timeline) -> Moment<'_> {
         display_ms: lab.now_ms() as f64,
         read_only: !lab.is_open(),
         selected: None,
-        message: None,
+        selected_message: None,
         hovered: None,
         locale: Locale::EN,
         depth: Depth::Etcd,
-        big: false,
+        large_type: false,
         presenting: false,
         highlights: Default::default(),
     }
 }
 
 /// Returns a cluster that has just elected a leader.
-pub fn elected_cluster(nodes: u64) -> Timeline {
+pub(crate) fn elected_cluster(nodes: u64) -> Timeline {
     script::fresh(nodes, 7, ProbeStrategy::TermHint).expect("the opening scenario runs")
 }
 
 /// Returns the cluster of the paper's Figure 7, just after n1 is elected.
-pub fn figure_7() -> Timeline {
+pub(crate) fn figure_7() -> Timeline {
     let source = library::source("figure-7").expect("figure 7 is built in");
     let mut run = script::open(source, &OpenOptions::default()).expect("figure 7 runs");
-    run.seek(run.named("elected").expect("the election is marked"));
+    run.seek(run.named("elected").expect("the election has a mark"));
     run
 }
 
 /// Returns the id of the current leader.
-pub fn leader(run: &Timeline) -> NodeId {
+pub(crate) fn leader(run: &Timeline) -> NodeId {
     leader_of(&run.lab().nodes()).expect("there is a leader").id
 }
 
-pub fn push_input(run: &mut Timeline, input: Input) {
+pub(crate) fn push_input(run: &mut Timeline, input: Input) {
     run.push(input).expect("the input applies");
 }
 
-pub fn propose(run: &mut Timeline, node: NodeId, data: &str) {
+pub(crate) fn propose(run: &mut Timeline, node: NodeId, data: &str) {
     let data = data.into();
     push_input(run, Input::Node(node, NodeInput::Propose { data }));
 }
 
 /// Returns a three-node cluster whose leader has just received a proposal, and the leader's id.
-pub fn cluster_with_proposal(data: &str) -> (Timeline, NodeId) {
+pub(crate) fn cluster_with_proposal(data: &str) -> (Timeline, NodeId) {
     let mut run = elected_cluster(3);
     let node = leader(&run);
     propose(&mut run, node, data);
@@ -70,7 +70,7 @@ pub fn cluster_with_proposal(data: &str) -> (Timeline, NodeId) {
 }
 
 /// Steps until an event satisfies `predicate`. Panics if none does.
-pub fn step_until_event(run: &mut Timeline, predicate: impl Fn(&Event) -> bool) {
+pub(crate) fn step_until_event(run: &mut Timeline, predicate: impl Fn(&Event) -> bool) {
     for _ in 0..2_000 {
         assert!(run.step_until(Stop::Input), "the run has another step");
         if run.events().iter().any(&predicate) {
@@ -81,14 +81,14 @@ pub fn step_until_event(run: &mut Timeline, predicate: impl Fn(&Event) -> bool) 
 }
 
 /// Fake long logs that count how many of their entries are read.
-pub struct LongLogs {
+pub(crate) struct LongLogs {
     run: Timeline,
     pub entries_read: Cell<usize>,
 }
 
 const LONG_LOG_LAST_INDEX: Index = 100_000;
 
-pub fn long_logs() -> LongLogs {
+pub(crate) fn long_logs() -> LongLogs {
     LongLogs {
         run: elected_cluster(3),
         entries_read: Cell::new(0),
@@ -122,7 +122,7 @@ fn long_cell(node: NodeId, index: Index) -> CellView {
 }
 
 /// Returns a context in which three nodes have the long logs.
-pub fn long_logs_context(logs: &LongLogs) -> Moment<'_> {
+pub(crate) fn long_logs_context(logs: &LongLogs) -> Moment<'_> {
     let mut context = diagram_context(&logs.run);
     (context.entries, context.events) = (logs, &[]);
     for node in &mut context.nodes {

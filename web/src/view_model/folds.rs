@@ -16,7 +16,7 @@ use timeline::lab::Lab;
 
 /// The summary line of a collapsible section.
 #[derive(Clone, Debug, PartialEq)]
-pub struct SectionVm {
+pub(crate) struct SectionVm {
     pub fold: Fold,
     /// The heading, such as `Majority`.
     pub title: String,
@@ -27,7 +27,7 @@ pub struct SectionVm {
 }
 
 /// Returns the sections that have content at the current position, from top to bottom.
-pub fn folds(store: &Store) -> Vec<SectionVm> {
+pub(crate) fn folds(store: &Store) -> Vec<SectionVm> {
     let lab = store.lab();
     let nodes = lab.nodes();
     let section = |fold, title: String, summary: String| SectionVm {

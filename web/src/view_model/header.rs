@@ -8,7 +8,7 @@ use crate::store::{catalogue, path};
 
 /// The content of the header.
 #[derive(Clone, Debug, PartialEq)]
-pub struct HeaderVm {
+pub(crate) struct HeaderVm {
     pub title: String,
     /// For example `Lesson 7`, or `Raft in an hour 2/8` on a path. Empty outside the course.
     pub subtitle: String,
@@ -20,7 +20,7 @@ pub struct HeaderVm {
 }
 
 /// Builds the header.
-pub fn header(store: &Store) -> HeaderVm {
+pub(crate) fn header(store: &Store) -> HeaderVm {
     let lesson = store.study.lesson.as_ref();
     let number = lesson.and_then(|lesson| catalogue::number(&lesson.id));
     let plan = lesson.and_then(|lesson| lesson.plan.as_ref());
@@ -50,7 +50,7 @@ fn path_progress(locale: Locale, plan: &path::Plan) -> String {
 }
 
 /// Returns the title of the open lesson or scenario, or the size of the default cluster.
-pub fn title(store: &Store) -> String {
+pub(crate) fn title(store: &Store) -> String {
     let locale = store.locale();
     let lesson = store.study.lesson.as_ref();
     if let Some(text) = lesson.and_then(|lesson| lesson.text(locale)) {
@@ -63,7 +63,7 @@ pub fn title(store: &Store) -> String {
 }
 
 /// Returns the name of a run. The default scenario is named after its number of nodes.
-pub fn run_name(locale: Locale, source: &Source, nodes: usize) -> String {
+pub(crate) fn run_name(locale: Locale, source: &Source, nodes: usize) -> String {
     match source {
         Source::BuiltIn(id) if id == OPENING => {
             let names = locale.text("header.clusters");

@@ -6,7 +6,7 @@ use script::{AnswerKind, Datum};
 
 /// The meaning of a highlight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LessonHighlight {
+pub(crate) enum LessonHighlight {
     /// The entry that the card is about.
     Focus,
     /// The correct answer.
@@ -17,7 +17,7 @@ pub enum LessonHighlight {
 
 impl LessonHighlight {
     /// Returns the CSS class.
-    pub fn class(self) -> &'static str {
+    pub(crate) fn class(self) -> &'static str {
         match self {
             Self::Focus => "pin--look",
             Self::Correct => "pin--right",
@@ -26,7 +26,7 @@ impl LessonHighlight {
     }
 
     /// Returns a symbol, so that the meaning does not depend on colour alone.
-    pub fn symbol(self) -> &'static str {
+    pub(crate) fn symbol(self) -> &'static str {
         match self {
             Self::Focus => "",
             Self::Correct => "✓",
@@ -37,7 +37,7 @@ impl LessonHighlight {
 
 /// All highlights of one card.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct LessonHighlights {
+pub(crate) struct LessonHighlights {
     /// Whether a click on a column answers the question with its index.
     pub asks_index: bool,
     /// The indexes that are highlighted in every log.
@@ -49,7 +49,7 @@ pub struct LessonHighlights {
 
 impl LessonHighlights {
     /// Returns the highlights of the current card; empty outside a lesson.
-    pub fn from_store(store: &Store) -> Self {
+    pub(crate) fn from_store(store: &Store) -> Self {
         let mut highlights = LessonHighlights::default();
         let Some(lesson) = &store.study.lesson else {
             return highlights;
@@ -82,14 +82,17 @@ impl LessonHighlights {
     }
 
     /// Returns the highlight on a node's head.
-    pub fn node(&self, node: NodeId) -> Option<LessonHighlight> {
+    pub(crate) fn node(&self, node: NodeId) -> Option<LessonHighlight> {
         let for_node =
             |(id, highlight): &(NodeId, LessonHighlight)| (*id == node).then_some(*highlight);
         self.nodes.iter().find_map(for_node)
     }
 
     /// Returns the highlighted indexes in a node's log.
-    pub fn in_log(&self, node: NodeId) -> impl Iterator<Item = (Index, LessonHighlight)> + '_ {
+    pub(crate) fn in_log(
+        &self,
+        node: NodeId,
+    ) -> impl Iterator<Item = (Index, LessonHighlight)> + '_ {
         let focus = self.focus.filter(|(id, _)| *id == node);
         let focus = focus.map(|(_, index)| (index, LessonHighlight::Focus));
         focus.into_iter().chain(self.columns.iter().copied())

@@ -1,7 +1,7 @@
 //! Labels and types that several view models share.
 use crate::action::Action;
 use crate::i18n::{Locale, args};
-pub use ::story::words::{
+pub(crate) use ::story::words::{
     Depth, Field, entries, message, node, node_or_none, nodes, progress_state, range, stage, time,
     with_messages,
 };
@@ -10,14 +10,14 @@ use raft_core::StateType;
 
 /// An option in a drop-down list or a segmented control.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Choice {
+pub(crate) struct Choice {
     pub label: String,
     pub selected: bool,
     pub action: Action,
 }
 
 /// Describes the votes that a candidate has, such as `1 of 5 votes`.
-pub fn votes(locale: Locale, view: &NodeView) -> String {
+pub(crate) fn votes(locale: Locale, view: &NodeView) -> String {
     let have = view.votes.iter().filter(|(_, granted)| *granted).count();
     locale.fill("fold.votes", args![have, all = view.config.voters.len()])
 }
@@ -32,7 +32,7 @@ fn is_non_member(view: &NodeView) -> bool {
 
 /// Returns the name of a node's role, which also covers learners, non-members and nodes that are
 /// down.
-pub fn role(locale: Locale, view: &NodeView) -> String {
+pub(crate) fn role(locale: Locale, view: &NodeView) -> String {
     let key = match view.role {
         _ if !view.up => "role.down",
         StateType::Follower if view.is_learner => "role.learner",

@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 /// A symbol of the diagrams that the legend explains.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LegendSymbol {
+pub(crate) enum LegendSymbol {
     /// A no-op entry.
     NoOp,
     Entry,
@@ -139,10 +139,10 @@ const SYMBOLS: [(LegendSymbol, &str, Depth); 27] = [
 ];
 
 /// Symbols with their explanations.
-pub type LegendItems = Vec<(LegendSymbol, String)>;
+pub(crate) type LegendItems = Vec<(LegendSymbol, String)>;
 
 /// Returns every symbol that the current view can show.
-pub fn all(context: &Moment) -> LegendItems {
+pub(crate) fn all(context: &Moment) -> LegendItems {
     let visible = SYMBOLS
         .iter()
         .filter(|(_, _, depth)| *depth == Depth::Paper || context.is_etcd_view());
@@ -163,127 +163,98 @@ const MIN_ITEMS: i32 = 3;
 /// The legend line shows at most this many items.
 const MAX_ITEMS: i32 = 7;
 
-/// Returns the most important visible symbols that fit in `width` pixels, in the order of an
-/// entry's life cycle.
-pub fn visible(
+/// A symbol that the legend line explains while it is visible.
+struct LineItem {
+    symbol: LegendSymbol,
+    /// If not all visible symbols fit, those with a higher priority are shown.
+    priority: u8,
+    /// The locale key of the short explanation.
+    key: &'static str,
+}
+
+impl LineItem {
+    const fn new(symbol: LegendSymbol, priority: u8, key: &'static str) -> Self {
+        Self {
+            symbol,
+            priority,
+            key,
+        }
+    }
+}
+
+/// The items of the legend line, in the order of an entry's life cycle.
+const LINE_ITEMS: [LineItem; 14] = [
+    LineItem::new(LegendSymbol::Unstable, 8, "marks.unstable"),
+    LineItem::new(LegendSymbol::Written, 8, "marks.written"),
+    LineItem::new(LegendSymbol::Stored, 1, "marks.stored"),
+    LineItem::new(LegendSymbol::Append, 8, "marks.app"),
+    LineItem::new(LegendSymbol::Response, 7, "marks.reply"),
+    LineItem::new(LegendSymbol::QuorumDots, 7, "marks.disks"),
+    LineItem::new(LegendSymbol::Committed, 6, "marks.committed"),
+    LineItem::new(LegendSymbol::CommittedElsewhere, 7, "marks.unknown"),
+    LineItem::new(LegendSymbol::Applied, 5, "marks.applied"),
+    LineItem::new(LegendSymbol::Match, 3, "marks.match"),
+    LineItem::new(LegendSymbol::Next, 4, "marks.next"),
+    LineItem::new(LegendSymbol::RemovedEntry, 7, "marks.lost"),
+    LineItem::new(LegendSymbol::Rejected, 9, "marks.refused"),
+    LineItem::new(LegendSymbol::NoOp, 0, "marks.empty"),
+];
+
+/// Returns the most important visible symbols that fit in `width` pixels.
+pub(crate) fn visible(
     context: &Moment,
     lanes: &[Rc<LaneVm>],
     messages: &MessageLayerVm,
     width: i32,
 ) -> LegendItems {
-    use Durability::{Stored, Unstable, Written};
-    use PrefixKind::{Applied, Committed, CommittedElsewhere};
     let max_items = ((width - CONTROLS_WIDTH) / ITEM_WIDTH).clamp(MIN_ITEMS, MAX_ITEMS) as usize;
-    let any = |test: fn(&LaneVm) -> bool| lanes.iter().any(|lane| test(lane));
-    let has_entry = |durability| {
-        let mut cells = lanes.iter().flat_map(|lane| &lane.cells);
-        cells.any(|cell| cell.durability == durability)
+    let is_drawn = |item: &&LineItem| {
+        is_in_flight(item.symbol, messages)
+            || lanes.iter().any(|lane| is_in_lane(item.symbol, lane))
     };
-    let has_prefix_bar = |kind| {
-        let mut bars = lanes.iter().flat_map(|lane| &lane.prefix_bars);
-        bars.any(|bar| bar.kind == kind)
-    };
-    let has_unlabelled_carets = |lane: &LaneVm| {
-        lane.carets
-            .as_ref()
-            .is_some_and(|carets| carets.labels.is_empty())
-    };
-    let is_in_flight = |style| {
-        let mut markers = messages.markers.iter();
-        markers.any(|marker| marker.style == style && !marker.tags.is_empty())
-    };
-    let has_dots = |lane: &LaneVm| !lane.dots.is_empty();
-    let has_rejection = |lane: &LaneVm| lane.rejection.is_some();
-    let has_lost_entries = |lane: &LaneVm| {
-        lane.removed
-            .as_ref()
-            .is_some_and(|removed| !removed.replaced)
-    };
-    let has_empty_entry = |lane: &LaneVm| lane.cells.iter().any(|cell| cell.text == "∅");
-    // Each candidate has a symbol, a weight, a locale key, and whether it is visible. Higher
-    // weights win if not all fit.
-    let candidates = [
-        (
-            LegendSymbol::Unstable,
-            8,
-            "marks.unstable",
-            has_entry(Unstable),
-        ),
-        (
-            LegendSymbol::Written,
-            8,
-            "marks.written",
-            has_entry(Written),
-        ),
-        (LegendSymbol::Stored, 1, "marks.stored", has_entry(Stored)),
-        (
-            LegendSymbol::Append,
-            8,
-            "marks.app",
-            is_in_flight(MessageStyle::Request),
-        ),
-        (
-            LegendSymbol::Response,
-            7,
-            "marks.reply",
-            is_in_flight(MessageStyle::Response),
-        ),
-        (LegendSymbol::QuorumDots, 7, "marks.disks", any(has_dots)),
-        (
-            LegendSymbol::Committed,
-            6,
-            "marks.committed",
-            has_prefix_bar(Committed),
-        ),
-        (
-            LegendSymbol::CommittedElsewhere,
-            7,
-            "marks.unknown",
-            has_prefix_bar(CommittedElsewhere),
-        ),
-        (
-            LegendSymbol::Applied,
-            5,
-            "marks.applied",
-            has_prefix_bar(Applied),
-        ),
-        (
-            LegendSymbol::Match,
-            3,
-            "marks.match",
-            any(has_unlabelled_carets),
-        ),
-        (
-            LegendSymbol::Next,
-            4,
-            "marks.next",
-            any(has_unlabelled_carets),
-        ),
-        (
-            LegendSymbol::RemovedEntry,
-            7,
-            "marks.lost",
-            any(has_lost_entries),
-        ),
-        (
-            LegendSymbol::Rejected,
-            9,
-            "marks.refused",
-            any(has_rejection),
-        ),
-        (LegendSymbol::NoOp, 0, "marks.empty", any(has_empty_entry)),
-    ];
-    let mut weights: Vec<i32> = candidates
-        .iter()
-        .filter_map(|(_, weight, _, is_present)| is_present.then_some(*weight))
-        .collect();
-    weights.sort_unstable_by(|a, b| b.cmp(a));
-    let min_weight = weights.get(max_items - 1).copied().unwrap_or(0);
-    let shown = candidates
+    let items: Vec<&LineItem> = LINE_ITEMS.iter().filter(is_drawn).collect();
+    let mut priorities: Vec<u8> = items.iter().map(|item| item.priority).collect();
+    priorities.sort_unstable_by(|a, b| b.cmp(a));
+    let min_priority = priorities.get(max_items - 1).copied().unwrap_or(0);
+    items
         .into_iter()
-        .filter(|(_, weight, _, is_present)| *is_present && *weight >= min_weight);
-    shown
-        .map(|(symbol, _, key, _)| (symbol, context.text(key)))
+        .filter(|item| item.priority >= min_priority)
+        .map(|item| (item.symbol, context.text(item.key)))
         .take(max_items)
         .collect()
+}
+
+/// Returns whether a message is drawn as `symbol`, which is one of [`LINE_ITEMS`].
+fn is_in_flight(symbol: LegendSymbol, messages: &MessageLayerVm) -> bool {
+    let style = match symbol {
+        LegendSymbol::Append => MessageStyle::Request,
+        LegendSymbol::Response => MessageStyle::Response,
+        _ => return false,
+    };
+    let mut markers = messages.markers.iter();
+    markers.any(|marker| marker.style == style && !marker.tags.is_empty())
+}
+
+/// Returns whether a lane shows `symbol`, which is one of [`LINE_ITEMS`].
+fn is_in_lane(symbol: LegendSymbol, lane: &LaneVm) -> bool {
+    let has_entry = |durability| lane.cells.iter().any(|cell| cell.durability == durability);
+    let has_bar = |kind| lane.prefix_bars.iter().any(|bar| bar.kind == kind);
+    let (carets, removed) = (lane.carets.as_ref(), lane.removed.as_ref());
+    match symbol {
+        LegendSymbol::Unstable => has_entry(Durability::Unstable),
+        LegendSymbol::Written => has_entry(Durability::Written),
+        LegendSymbol::Stored => has_entry(Durability::Stored),
+        LegendSymbol::QuorumDots => !lane.dots.is_empty(),
+        LegendSymbol::Committed => has_bar(PrefixKind::Committed),
+        LegendSymbol::CommittedElsewhere => has_bar(PrefixKind::CommittedElsewhere),
+        LegendSymbol::Applied => has_bar(PrefixKind::Applied),
+        // Carets that have their own labels need no legend.
+        LegendSymbol::Match | LegendSymbol::Next => {
+            carets.is_some_and(|carets| carets.labels.is_empty())
+        }
+        LegendSymbol::RemovedEntry => removed.is_some_and(|removed| !removed.replaced),
+        LegendSymbol::Rejected => lane.rejection.is_some(),
+        LegendSymbol::NoOp => lane.cells.iter().any(|cell| cell.text == "∅"),
+        _ => false,
+    }
 }

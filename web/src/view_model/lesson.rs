@@ -5,13 +5,13 @@ use crate::store::lesson::Lesson;
 use crate::store::setup::is_builtin;
 use crate::store::{Store, catalogue};
 use course::lesson::Kind;
-pub use course::lesson::{Block, Inline};
+pub(crate) use course::lesson::{Block, Inline};
 use course::lesson::{Card, Text};
 use script::{AnswerKind, Ask, Datum};
 
 /// The current card of a lesson or challenge.
 #[derive(Clone, Debug, PartialEq)]
-pub struct CardVm {
+pub(crate) struct CardVm {
     /// The title of the lesson.
     pub lesson: String,
     /// The number of this card, counted from 1.
@@ -45,7 +45,7 @@ pub struct CardVm {
 
 /// The result of an exam.
 #[derive(Clone, Debug, PartialEq)]
-pub struct ExamVm {
+pub(crate) struct ExamVm {
     /// The score, such as `10 of 12 right`.
     pub count: String,
     /// The title of each wrongly answered question, with a link to the card that teaches it.
@@ -54,7 +54,7 @@ pub struct ExamVm {
 
 /// The question on a card.
 #[derive(Clone, Debug, PartialEq)]
-pub struct QuestionVm {
+pub(crate) struct QuestionVm {
     /// Answers to click; empty if the answer is typed.
     pub options: Vec<OptionVm>,
     /// The prompt of the input field, such as `an index`; `None` if the answer is chosen.
@@ -71,7 +71,7 @@ pub struct QuestionVm {
 
 /// One option of a multiple-choice question.
 #[derive(Clone, Debug, PartialEq)]
-pub struct OptionVm {
+pub(crate) struct OptionVm {
     pub label: String,
     /// Whether the learner chose this option.
     pub selected: bool,
@@ -83,7 +83,7 @@ pub struct OptionVm {
 
 /// The task on a card and the learner's progress on it.
 #[derive(Clone, Debug, PartialEq)]
-pub struct GoalVm {
+pub(crate) struct GoalVm {
     /// In a challenge, the number of inputs used and the par.
     pub count: Option<String>,
     /// In a challenge, a warning that a forbidden command was used.
@@ -101,7 +101,7 @@ pub struct GoalVm {
 }
 
 /// Builds the current card. Returns `None` if no lesson is open.
-pub fn card(store: &Store) -> Option<CardVm> {
+pub(crate) fn card(store: &Store) -> Option<CardVm> {
     let lesson = store.study.lesson.as_ref()?;
     let locale = store.view.prefs.locale;
     let text = lesson.text(locale)?;
@@ -174,7 +174,7 @@ pub fn card(store: &Store) -> Option<CardVm> {
 ///
 /// The text is empty during and just after a card change, because the new card takes the focus and
 /// is read anyway.
-pub fn news(store: &Store, card: &CardVm, headline: String) -> String {
+pub(crate) fn news(store: &Store, card: &CardVm, headline: String) -> String {
     let explanation = card
         .question
         .as_ref()
@@ -240,9 +240,10 @@ fn exam_result(locale: Locale, lesson: &Lesson, text: &Text) -> Option<ExamVm> {
         .collect();
     let (right, all) = (questions.len() - wrong.len(), questions.len());
     (all > 0).then(|| ExamVm {
-        count: match wrong.is_empty() {
-            true => locale.fill("lesson.exam_all", args![all]),
-            false => locale.fill("lesson.exam", args![right, all]),
+        count: if wrong.is_empty() {
+            locale.fill("lesson.exam_all", args![all])
+        } else {
+            locale.fill("lesson.exam", args![right, all])
         },
         wrong,
     })
@@ -285,17 +286,19 @@ fn goal_status(store: &Store, lesson: &Lesson) -> Option<String> {
         return None;
     }
     // A presentation has no play button, so name the key instead.
-    let play = match store.view.presentation.presenting {
-        true => "Space",
-        false => "▶",
+    let play = if store.view.presentation.presenting {
+        "Space"
+    } else {
+        "▶"
     };
     if lesson.inputs_used(timeline) == 0 {
         return is_paused.then(|| locale.fill("lesson.your_turn", args![play]));
     }
     let missing = lesson.missing(timeline, locale)?;
-    Some(match is_paused {
-        true => locale.fill("lesson.missing_paused", args![missing, play]),
-        false => locale.fill("lesson.missing", args![missing]),
+    Some(if is_paused {
+        locale.fill("lesson.missing_paused", args![missing, play])
+    } else {
+        locale.fill("lesson.missing", args![missing])
     })
 }
 

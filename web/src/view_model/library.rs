@@ -1,5 +1,5 @@
 //! The library: lessons, challenges, scenarios by topic, and saved runs.
-pub mod thumbnail;
+pub(crate) mod thumbnail;
 
 use crate::i18n::{Locale, args};
 use crate::store::catalogue::{CHALLENGES, CatalogueEntry, LESSONS};
@@ -80,7 +80,7 @@ const TOPICS: [(&str, &[&str]); 9] = [
 
 /// A lesson, challenge or scenario in a list.
 #[derive(Clone, Debug, PartialEq)]
-pub struct ItemVm {
+pub(crate) struct ItemVm {
     /// The directory name of a lesson or challenge, or the id of a scenario.
     pub id: String,
     pub title: String,
@@ -92,7 +92,7 @@ pub struct ItemVm {
 
 /// A learning path, which is a sequence of lessons.
 #[derive(Clone, Debug, PartialEq)]
-pub struct PathVm {
+pub(crate) struct PathVm {
     pub name: &'static str,
     pub title: String,
     /// The audience and the duration.
@@ -106,7 +106,7 @@ const PATH_THUMBNAILS: [&str; 3] = ["*12455 o1245 o1245", "o11 *122 x11", "*1122
 
 /// A saved run.
 #[derive(Clone, Debug, PartialEq)]
-pub struct RunVm {
+pub(crate) struct RunVm {
     /// The run's key in browser storage.
     pub name: String,
     /// The name of the run's scenario, such as `Three nodes`.
@@ -118,14 +118,14 @@ pub struct RunVm {
 
 /// A group of related scenarios.
 #[derive(Clone, Debug, PartialEq)]
-pub struct TopicVm {
+pub(crate) struct TopicVm {
     pub title: String,
     pub scenarios: Vec<ItemVm>,
 }
 
 /// The content of the library.
 #[derive(Clone, Debug, PartialEq)]
-pub struct LibraryVm {
+pub(crate) struct LibraryVm {
     /// The progress in the course, and the next lesson.
     pub headline: String,
     /// What to watch for in the next lesson.
@@ -156,7 +156,7 @@ const DAYS_FROM_MINUTES: u64 = 2 * MINUTES_PER_DAY;
 
 /// Returns the path to continue and its next lesson. Among the unfinished paths it prefers the one
 /// being followed, then one that was started, then the first.
-pub fn next_lesson(store: &Store) -> (&'static str, Option<&'static CatalogueEntry>) {
+pub(crate) fn next_lesson(store: &Store) -> (&'static str, Option<&'static CatalogueEntry>) {
     let progress = &store.study.lesson_progress;
     let unfinished = path::names().filter_map(|name| {
         let steps = path::steps(name).ok()?;
@@ -174,7 +174,7 @@ pub fn next_lesson(store: &Store) -> (&'static str, Option<&'static CatalogueEnt
 }
 
 /// Builds the list item for a saved run.
-pub fn saved_run(store: &Store, run: &SavedRun) -> RunVm {
+pub(crate) fn saved_run(store: &Store, run: &SavedRun) -> RunVm {
     let saved = SavedText::parse(&run.text);
     let value = |name| saved.as_ref().and_then(|saved| saved.value(name));
     let source = match value("source") {
@@ -197,7 +197,7 @@ pub fn saved_run(store: &Store, run: &SavedRun) -> RunVm {
 }
 
 /// Builds the library.
-pub fn library(store: &Store) -> LibraryVm {
+pub(crate) fn library(store: &Store) -> LibraryVm {
     let done = |entry: &&CatalogueEntry| is_done(store, entry.0);
     let (path, next) = next_lesson(store);
     let count = LESSONS.iter().filter(done).count();
@@ -213,9 +213,10 @@ pub fn library(store: &Store) -> LibraryVm {
         _ if count == LESSONS.len() => store.text("library.all_done"),
         _ => store.fill("library.some_done", args![count, title]),
     };
-    let delete_key = match store.study.confirm_delete {
-        true => "library.forget_sure",
-        false => "library.forget",
+    let delete_key = if store.study.confirm_delete {
+        "library.forget_sure"
+    } else {
+        "library.forget"
     };
     let paths: Vec<PathVm> = path::names()
         .zip(PATH_THUMBNAILS)

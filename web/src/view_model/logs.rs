@@ -14,14 +14,14 @@ mod tests;
 mod vm;
 
 pub(crate) use geometry::{BADGE_PADDING, BarMetrics, DISC_RIM_TIGHT};
-pub use geometry::{CELL_GAP, CellText, Geometry};
+pub(crate) use geometry::{CELL_GAP, CellText, Geometry};
 pub(crate) use messages::HEARTBEAT_SIZE;
-pub use vm::{
-    AnimationTiming, CaretLabelVm, CellVm, ConnectorVm, DividerVm, Durability, Extent, FoldLabelVm,
-    FoldVm, HeadVm, LaneVm, LogsVm, MessageLayerVm, MessageMarkerVm, MessageStyle, OutboxVm, Point,
-    PrefixBarVm, PrefixKind, ProgressCaretsVm, ProgressChipVm, QuorumCount, QuorumDotsVm,
-    RejectHintVm, RejectionVm, RemovedEntriesVm, RemovedEntryVm, RulerVm, SearchVm, Size,
-    SnapshotVm, TableVm, TagVm, TermRunVm, TextAnchor, TickVm,
+pub(crate) use vm::{
+    AnimationTiming, ArcVm, CaretLabelVm, CellVm, ConnectorVm, DividerVm, Durability, Extent,
+    FoldLabelVm, FoldVm, HeadVm, HighlightVm, LaneVm, LogsVm, MessageLayerVm, MessageMarkerVm,
+    MessageStyle, OutboxVm, Point, PrefixBarVm, PrefixKind, ProgressCaretsVm, ProgressChipVm,
+    QuorumCount, QuorumDotsVm, RejectHintVm, RejectionVm, RemovedEntriesVm, RemovedEntryVm,
+    RulerVm, SearchVm, Size, SnapshotVm, TableVm, TagVm, TermRunVm, TextAnchor, TickVm,
 };
 
 use super::legend;
@@ -37,7 +37,8 @@ use std::rc::Rc;
 
 /// The longest time that a message takes to move into position, in real milliseconds.
 const MAX_ANIMATION_MS: f64 = 420.0;
-/// The same limit in virtual milliseconds. It is less than half of a typical message's delay.
+/// The longest time that a message takes to move into position during playback, in virtual
+/// milliseconds. It is less than half of a typical message's delay.
 const MAX_ANIMATION_VIRTUAL_MS: f64 = 18.0;
 /// In a narrower pane, large type does not force a larger zoom.
 const MIN_WIDTH_FOR_LARGE_TYPE: f64 = 420.0;
@@ -47,7 +48,7 @@ const PRESENTING_FEWER_COLUMNS: Index = 2;
 impl AnimationTiming {
     /// Returns the timing for the current step. Nothing is animated after a seek or if the user
     /// prefers reduced motion.
-    pub fn from_store(store: &Store) -> Self {
+    pub(crate) fn from_store(store: &Store) -> Self {
         let duration_ms = match store.pace() {
             _ if store.playback.reduced_motion => 0.0,
             None if store.playback.sought == Some(store.position()) => 0.0,
@@ -63,7 +64,7 @@ impl AnimationTiming {
 }
 
 /// Builds the logs pane for the current position, including the timing of its animations.
-pub fn logs(store: &Store, size: PaneSize) -> LogsVm {
+pub(crate) fn logs(store: &Store, size: PaneSize) -> LogsVm {
     LogsVm {
         timing: AnimationTiming::from_store(store),
         ..from_context(&Moment::of(store), size)
@@ -71,14 +72,14 @@ pub fn logs(store: &Store, size: PaneSize) -> LogsVm {
 }
 
 /// Lays out the logs pane for `context`, without animation.
-pub fn from_context(context: &Moment, size: PaneSize) -> LogsVm {
+pub(crate) fn from_context(context: &Moment, size: PaneSize) -> LogsVm {
     let (nodes, divider) = nodes_by_side(context);
     let count = LaneCount {
         lanes: nodes.len(),
         dividers: usize::from(divider.is_some()),
     };
     let chars = longest_value_chars(context);
-    let zooms = match (context.big, context.presenting) {
+    let zooms = match (context.large_type, context.presenting) {
         (true, _) if size.width >= MIN_WIDTH_FOR_LARGE_TYPE => ZoomRange::LARGE_TYPE,
         (_, true) => ZoomRange::PRESENTING,
         _ => ZoomRange::NORMAL,

@@ -11,7 +11,7 @@ use timeline::Branch;
 
 /// The content of the menu panel.
 #[derive(Clone, Debug, PartialEq)]
-pub struct MenuVm {
+pub(crate) struct MenuVm {
     pub nodes: Vec<Choice>,
     /// Why the number of nodes is fixed; `None` if it can be chosen.
     pub nodes_fixed: Option<String>,
@@ -24,7 +24,7 @@ pub struct MenuVm {
 }
 
 /// Builds the menu panel.
-pub fn menu(store: &Store) -> MenuVm {
+pub(crate) fn menu(store: &Store) -> MenuVm {
     let prefs = store.view.prefs;
     let locale = prefs.locale;
     MenuVm {
@@ -56,7 +56,7 @@ pub fn menu(store: &Store) -> MenuVm {
 }
 
 /// Returns the choices between the Paper view and the etcd view.
-pub fn depths(store: &Store) -> Vec<Choice> {
+pub(crate) fn depths(store: &Store) -> Vec<Choice> {
     let choice = |depth, key| Choice {
         label: store.text(key),
         selected: depth == store.view.prefs.depth,
@@ -86,7 +86,7 @@ fn node_count_choices(store: &Store) -> Vec<Choice> {
 }
 
 /// Returns a choice for each probe strategy. `choose` creates the action that selects one.
-pub fn probe_choices(store: &Store, choose: fn(ProbeStrategy) -> Action) -> Vec<Choice> {
+pub(crate) fn probe_choices(store: &Store, choose: fn(ProbeStrategy) -> Action) -> Vec<Choice> {
     let choice = |probe| Choice {
         label: store.text(::story::probe_key(probe)),
         selected: probe == store.lab().probe(),
@@ -96,7 +96,7 @@ pub fn probe_choices(store: &Store, choose: fn(ProbeStrategy) -> Action) -> Vec<
 }
 
 /// Returns a choice for each branch that the user can switch to.
-pub fn branch_choices(store: &Store) -> Vec<Choice> {
+pub(crate) fn branch_choices(store: &Store) -> Vec<Choice> {
     let branches = store.run.timeline.branches().iter().enumerate();
     let choice = |(number, branch): (usize, &Branch)| Choice {
         label: branch_name(store, branch),
@@ -107,7 +107,7 @@ pub fn branch_choices(store: &Store) -> Vec<Choice> {
 }
 
 /// Names a branch after the event at which it forks and after its first input.
-pub fn branch_name(store: &Store, branch: &Branch) -> String {
+pub(crate) fn branch_name(store: &Store, branch: &Branch) -> String {
     let at = store.run.timeline.mark_at(branch.at).ordinal;
     match branch.first_action() {
         Some(input) => store.fill("time.branch", args![at, deed = script::command_text(input)]),

@@ -15,7 +15,7 @@ const DELAY_MS: u64 = 100;
 
 /// The list of messages in flight.
 #[derive(Clone, Debug, PartialEq)]
-pub struct MessagesVm {
+pub(crate) struct MessagesVm {
     /// The messages in the order in which they were sent.
     pub list: Vec<MessageVm>,
     /// Number of messages beyond the listed ones.
@@ -28,7 +28,7 @@ pub struct MessagesVm {
 
 /// A message in the list.
 #[derive(Clone, Debug, PartialEq)]
-pub struct MessageVm {
+pub(crate) struct MessageVm {
     pub id: u64,
     /// The type, sender and receiver, such as `MsgApp n1 → n2`.
     pub label: String,
@@ -38,7 +38,7 @@ pub struct MessageVm {
 
 /// The details of the selected message.
 #[derive(Clone, Debug, PartialEq)]
-pub struct InspectorVm {
+pub(crate) struct InspectorVm {
     /// The type, sender and receiver, such as `MsgApp n1 → n2`.
     pub label: String,
     pub fields: Vec<Field>,
@@ -51,7 +51,7 @@ pub struct InspectorVm {
 }
 
 /// Builds the list of messages in flight.
-pub fn messages(store: &Store) -> MessagesVm {
+pub(crate) fn messages(store: &Store) -> MessagesVm {
     let mut in_flight = store.lab().messages();
     cluster::arrange(&mut in_flight, |message| message.id);
     let is_selected = |message: &&MessageView| store.selection.message == Some(message.id.0);
@@ -77,9 +77,10 @@ fn inspector(store: &Store, message: &MessageView) -> InspectorVm {
         sent: time(message.sent_ms),
         due: time(message.due_ms),
         text: message.text.to_string(),
-        actions: match store.may_act() {
-            true => actions(store, message).secondary,
-            false => Vec::new(),
+        actions: if store.may_act() {
+            actions(store, message).secondary
+        } else {
+            Vec::new()
         },
     }
 }

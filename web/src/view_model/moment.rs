@@ -12,7 +12,7 @@ use std::ops::RangeInclusive;
 use timeline::lab::Lab;
 
 /// A source of log entries. The diagrams read only the few entries that they show.
-pub trait EntrySource {
+pub(crate) trait EntrySource {
     /// Returns the entries of a node's log within `range`, in order.
     fn cells(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<CellView>;
 
@@ -42,7 +42,7 @@ impl EntrySource for Lab {
 }
 
 /// Everything that the logs pane and the network diagram are drawn from.
-pub struct Moment<'a> {
+pub(crate) struct Moment<'a> {
     /// The nodes, ordered by id.
     pub nodes: Vec<NodeView>,
     /// The messages in flight, in the order in which they were sent.
@@ -59,12 +59,12 @@ pub struct Moment<'a> {
     /// The selected node.
     pub selected: Option<NodeId>,
     /// The id of the selected message.
-    pub message: Option<u64>,
+    pub selected_message: Option<u64>,
     pub hovered: Option<Hover>,
     pub locale: Locale,
     pub depth: Depth,
     /// Whether to use large type, as on a projector.
-    pub big: bool,
+    pub large_type: bool,
     pub presenting: bool,
     /// The highlights of a lesson.
     pub highlights: LessonHighlights,
@@ -72,12 +72,13 @@ pub struct Moment<'a> {
 
 impl<'a> Moment<'a> {
     /// Returns the context for the store's current position.
-    pub fn of(store: &'a Store) -> Self {
+    pub(crate) fn of(store: &'a Store) -> Self {
         let lab = store.lab();
         // A first-time visitor sees a still diagram, without messages or highlights.
-        let (messages, events) = match store.is_first_visit() {
-            true => Default::default(),
-            false => (lab.messages(), store.run.timeline.events()),
+        let (messages, events) = if store.is_first_visit() {
+            Default::default()
+        } else {
+            (lab.messages(), store.run.timeline.events())
         };
         Moment {
             nodes: lab.nodes(),
@@ -88,39 +89,39 @@ impl<'a> Moment<'a> {
             display_ms: store.display_ms(),
             read_only: !store.may_act(),
             selected: store.shown_selection(),
-            message: store.selection.message,
+            selected_message: store.selection.message,
             hovered: store.selection.hovered,
             locale: store.locale(),
             depth: store.depth(),
-            big: store.view.prefs.big || store.view.prefs.theme == Theme::Projector,
+            large_type: store.view.prefs.big || store.view.prefs.theme == Theme::Projector,
             presenting: store.view.presentation.presenting,
             highlights: LessonHighlights::from_store(store),
         }
     }
 
     /// Returns the translation of `key`.
-    pub fn text(&self, key: &str) -> String {
+    pub(crate) fn text(&self, key: &str) -> String {
         self.locale.text(key).into_owned()
     }
 
     /// Returns the translation of `key` with its placeholders filled in.
-    pub fn fill(&self, key: &str, args: &[(&str, String)]) -> String {
+    pub(crate) fn fill(&self, key: &str, args: &[(&str, String)]) -> String {
         self.locale.fill(key, args)
     }
 
     /// Returns whether the etcd view is selected rather than the Paper view.
-    pub fn is_etcd_view(&self) -> bool {
+    pub(crate) fn is_etcd_view(&self) -> bool {
         self.depth == Depth::Etcd
     }
 
     /// Lists the nodes at these positions in `self.nodes`, for example `n1, n3`.
-    pub fn node_names(&self, positions: &[usize]) -> String {
+    pub(crate) fn node_names(&self, positions: &[usize]) -> String {
         let ids: Vec<NodeId> = positions.iter().map(|at| self.nodes[*at].id).collect();
         super::labels::nodes(self.locale, &ids)
     }
 
     /// Returns the log events of the last step.
-    pub fn log_events(&self) -> impl DoubleEndedIterator<Item = &LogEvent> {
+    pub(crate) fn log_events(&self) -> impl DoubleEndedIterator<Item = &LogEvent> {
         self.events.iter().filter_map(|event| match event {
             Event::Log(event) => Some(event),
             _ => None,
@@ -128,12 +129,12 @@ impl<'a> Moment<'a> {
     }
 
     /// Returns the running leaders, highest term first. This includes stale leaders.
-    pub fn leaders(&self) -> Vec<&NodeView> {
+    pub(crate) fn leaders(&self) -> Vec<&NodeView> {
         latest(&self.nodes, |role| role == StateType::Leader)
     }
 
     /// Returns a leader's `Progress` for a follower.
-    pub fn progress_of(leader: &NodeView, follower: NodeId) -> Option<&ProgressView> {
+    pub(crate) fn progress_of(leader: &NodeView, follower: NodeId) -> Option<&ProgressView> {
         leader
             .progress
             .iter()
@@ -142,7 +143,7 @@ impl<'a> Moment<'a> {
 
     /// Returns the elapsed part of a node's election timeout in percent, interpolated between
     /// ticks. Returns `None` if the node has no running election timer.
-    pub fn election_timer_percent(&self, node: &NodeView) -> Option<i32> {
+    pub(crate) fn election_timer_percent(&self, node: &NodeView) -> Option<i32> {
         let timers = node.timers;
         if !node.up || node.role == StateType::Leader || timers.randomized_election_timeout == 0 {
             return None;
@@ -158,7 +159,7 @@ impl<'a> Moment<'a> {
 
     /// Returns the last index above a node's commit index at which it holds a committed entry, or 0
     /// if there is none.
-    pub fn last_committed_entry_held(&self, node: &NodeView) -> Index {
+    pub(crate) fn last_committed_entry_held(&self, node: &NodeView) -> Index {
         let last = node.log.last.min(self.entries.committed());
         let is_held = |index: &Index| {
             let term = self.term_at(node.id, *index);
@@ -171,7 +172,7 @@ impl<'a> Moment<'a> {
     }
 
     /// Returns the term of a node's entry at `index`, if it has one.
-    pub fn term_at(&self, node: NodeId, index: Index) -> Option<u64> {
+    pub(crate) fn term_at(&self, node: NodeId, index: Index) -> Option<u64> {
         Some(self.entries.cells(node, index..=index).first()?.term)
     }
 }

@@ -14,7 +14,7 @@ const LINK_SETTINGS: [&str; 4] = ["delay", "loss", "duplication", "reorder"];
 
 /// The content of the network panel.
 #[derive(Clone, Debug, PartialEq)]
-pub struct NetworkVm {
+pub(crate) struct NetworkVm {
     /// Whether the user can change the network. False while an etcd test script or a trace is
     /// playing.
     pub accepts_input: bool,
@@ -30,7 +30,7 @@ pub struct NetworkVm {
 
 /// The side of the partition to which a node is assigned.
 #[derive(Clone, Debug, PartialEq)]
-pub struct SideVm {
+pub(crate) struct SideVm {
     pub node: String,
     /// The letter of the side: `A`, `B` or `C`.
     pub side: char,
@@ -41,7 +41,7 @@ pub struct SideVm {
 
 /// The links from one sender.
 #[derive(Clone, Debug, PartialEq)]
-pub struct LinkRowVm {
+pub(crate) struct LinkRowVm {
     pub from: String,
     /// The links in order of receiver, with `None` for the sender itself.
     pub links: Vec<Option<LinkVm>>,
@@ -49,7 +49,7 @@ pub struct LinkRowVm {
 
 /// A directed link.
 #[derive(Clone, Debug, PartialEq)]
-pub struct LinkVm {
+pub(crate) struct LinkVm {
     /// A stable name, such as `1-3`.
     pub name: String,
     /// `→` if the link is up, `✕` if it is cut, `‖` if it is held, and `%` if it is lossy.
@@ -66,14 +66,14 @@ pub struct LinkVm {
 
 /// A fault in the network.
 #[derive(Clone, Debug, PartialEq)]
-pub struct FaultVm {
+pub(crate) struct FaultVm {
     pub text: String,
     /// Repairs this fault; `None` if only healing the whole network does.
     pub repair: Option<Action>,
 }
 
 /// Builds the network panel.
-pub fn network(store: &Store) -> NetworkVm {
+pub(crate) fn network(store: &Store) -> NetworkVm {
     let locale = store.locale();
     let lab = store.lab();
     let ids: Vec<u64> = lab.nodes().iter().map(|node| node.id).collect();
@@ -155,7 +155,7 @@ fn link_vm(locale: Locale, link: &LinkView) -> LinkVm {
 }
 
 /// Returns the action that restores a link if it `is_cut`, and otherwise cuts it.
-pub fn toggle_cut(from: u64, to: u64, is_cut: bool) -> Action {
+pub(crate) fn toggle_cut(from: u64, to: u64, is_cut: bool) -> Action {
     if is_cut {
         Input::Network(NetworkInput::Uncut { from, to }).into()
     } else {
@@ -207,9 +207,10 @@ fn describe_link_settings(
         None => locale.text("network.all_links").into_owned(),
     };
     let (low, high) = settings.delay_ms.unwrap_or_default();
-    let delay = match low == high {
-        true => locale.fill("network.rule_fixed_delay", args![ms = low]),
-        false => locale.fill("network.rule_delay", args![low, high]),
+    let delay = if low == high {
+        locale.fill("network.rule_fixed_delay", args![ms = low])
+    } else {
+        locale.fill("network.rule_delay", args![low, high])
     };
     let mut parts = vec![delay];
     let mut add = |key, count: Option<u16>| {
@@ -245,7 +246,7 @@ fn faults(store: &Store) -> Vec<FaultVm> {
 }
 
 /// Returns all faults as one line of text, or `None` if the network is healthy.
-pub fn fault_line(store: &Store) -> Option<String> {
+pub(crate) fn fault_line(store: &Store) -> Option<String> {
     let texts: Vec<String> = faults(store).into_iter().map(|fault| fault.text).collect();
     (!texts.is_empty()).then(|| texts.join(" · "))
 }

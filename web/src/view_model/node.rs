@@ -3,9 +3,9 @@ mod actions;
 mod disk;
 mod stages;
 
-pub use actions::ActionVm;
-pub use disk::{DiskVm, RecordVm};
-pub use stages::{RowVm, StageProgress, StageVm};
+pub(crate) use actions::ActionVm;
+pub(crate) use disk::{DiskVm, RecordVm};
+pub(crate) use stages::{RowVm, StageProgress, StageVm};
 
 use super::labels::{self, Field, node_or_none};
 use super::message;
@@ -19,7 +19,7 @@ const MAX_PAIRS: usize = 12;
 
 /// The bar that names the selected node or message and offers its most common actions.
 #[derive(Clone, Debug, PartialEq)]
-pub struct NodeVm {
+pub(crate) struct NodeVm {
     /// The name of the selection and, for an inactive node, the reason. `None` if nothing is
     /// selected.
     pub title: Option<(String, String)>,
@@ -32,7 +32,7 @@ pub struct NodeVm {
 
 /// The node panel, which has the less common actions.
 #[derive(Clone, Debug, PartialEq)]
-pub struct NodePanelVm {
+pub(crate) struct NodePanelVm {
     pub name: String,
     /// Actions on the node's machine and on its Raft instance.
     pub machine: Vec<ActionVm>,
@@ -44,7 +44,7 @@ pub struct NodePanelVm {
 
 /// The internals of a node: its host, its disk and its state machine.
 #[derive(Clone, Debug, PartialEq)]
-pub struct HostVm {
+pub(crate) struct HostVm {
     /// The stages of the host, with a row for each thread.
     pub stages: Vec<RowVm>,
     /// Whether clicking a stage crashes the node after that stage, instead of running up to it.
@@ -67,10 +67,11 @@ pub struct HostVm {
 }
 
 /// Builds the action bar for the selected message or, if there is none, for the selected node.
-pub fn node(store: &Store) -> NodeVm {
-    let help = match store.is_first_visit() {
-        true => "welcome.network",
-        false => "node.none",
+pub(crate) fn node(store: &Store) -> NodeVm {
+    let help = if store.is_first_visit() {
+        "welcome.network"
+    } else {
+        "node.none"
     };
     let no_selection = NodeVm {
         title: None,
@@ -114,7 +115,7 @@ fn inactivity_reason(locale: Locale, view: &NodeView) -> String {
 }
 
 /// Builds the node panel. Returns `None` if no node is selected.
-pub fn more(store: &Store) -> Option<NodePanelVm> {
+pub(crate) fn more(store: &Store) -> Option<NodePanelVm> {
     let view = store.selection.node.and_then(|id| store.node(id))?;
     Some(NodePanelVm {
         name: labels::node(view.id),
@@ -125,13 +126,14 @@ pub fn more(store: &Store) -> Option<NodePanelVm> {
 }
 
 /// Returns the internals of the selected node or, if none is selected, of the leader.
-pub fn inside(store: &Store) -> Option<HostVm> {
+pub(crate) fn inside(store: &Store) -> Option<HostVm> {
     let id = store.selection.node.or_else(|| store.leader())?;
     let view = store.node(id)?;
     Some(HostVm {
-        stages: match view.up {
-            true => stages::rows(store, &view),
-            false => Vec::new(),
+        stages: if view.up {
+            stages::rows(store, &view)
+        } else {
+            Vec::new()
         },
         crash_mode: store.view.crash_mode,
         accepts_input: store.may_act(),

@@ -4,7 +4,7 @@ use crate::store::Store;
 
 /// A notice.
 #[derive(Clone, Debug, PartialEq)]
-pub struct NoticeVm {
+pub(crate) struct NoticeVm {
     pub id: u32,
     pub text: String,
     /// The label and the action of an optional button.
@@ -12,7 +12,7 @@ pub struct NoticeVm {
 }
 
 /// Returns the current notices, oldest first.
-pub fn notices(store: &Store) -> Vec<NoticeVm> {
+pub(crate) fn notices(store: &Store) -> Vec<NoticeVm> {
     let notices = store.view.notices.list().iter();
     let vms = notices.map(|notice| {
         let mut text = store.fill(notice.key, &notice.args);

@@ -10,7 +10,7 @@ use raft_core::{ProgressState, StateType};
 
 /// The followers of one leader.
 #[derive(Clone, Debug, PartialEq)]
-pub struct ProgressVm {
+pub(crate) struct ProgressVm {
     /// The heading, which names the leader.
     pub title: String,
     pub rows: Vec<RowVm>,
@@ -22,7 +22,7 @@ pub struct ProgressVm {
 
 /// The `Progress` for one follower.
 #[derive(Clone, Debug, PartialEq)]
-pub struct RowVm {
+pub(crate) struct RowVm {
     pub node: String,
     pub state: &'static str,
     pub matched: u64,
@@ -45,7 +45,7 @@ pub struct RowVm {
 
 /// All details of a Progress.
 #[derive(Clone, Debug, PartialEq)]
-pub struct DetailVm {
+pub(crate) struct DetailVm {
     /// The names of all states, in the order of [`STATES`].
     pub states: [&'static str; 3],
     pub current: &'static str,
@@ -77,17 +77,17 @@ const STATES: [ProgressState; 3] = [
 ];
 
 /// The transitions of etcd's `Progress`, as indexes into [`STATES`].
-pub const TRANSITIONS: [(usize, usize); 5] = [(0, 1), (1, 0), (0, 2), (1, 2), (2, 0)];
+pub(crate) const TRANSITIONS: [(usize, usize); 5] = [(0, 1), (1, 0), (0, 2), (1, 2), (2, 0)];
 
 /// Returns a leader's `Progress` for every node except itself.
-pub fn followers(leader: &NodeView) -> impl Iterator<Item = &ProgressView> {
+pub(crate) fn followers(leader: &NodeView) -> impl Iterator<Item = &ProgressView> {
     let all = leader.progress.iter();
     all.filter(|row| row.follower != leader.id)
 }
 
 /// Returns a panel for each running leader: the selected one first, then by descending term. The
 /// Paper view has none.
-pub fn progress(store: &Store) -> Vec<ProgressVm> {
+pub(crate) fn progress(store: &Store) -> Vec<ProgressVm> {
     if store.depth() == Depth::Paper {
         return Vec::new();
     }

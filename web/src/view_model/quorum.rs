@@ -11,7 +11,7 @@ use timeline::lab::Lab;
 
 /// The content of the quorum panel.
 #[derive(Clone, Debug, PartialEq)]
-pub struct QuorumVm {
+pub(crate) struct QuorumVm {
     /// A description of the configuration.
     pub config: String,
     /// A description of the pending membership change.
@@ -22,7 +22,7 @@ pub struct QuorumVm {
 
 /// The progress of one election or one commit.
 #[derive(Clone, Debug, PartialEq)]
-pub struct MeterVm {
+pub(crate) struct MeterVm {
     /// The heading, such as `n1 asks for votes in term 3`.
     pub title: String,
     /// One majority, or two in joint consensus.
@@ -36,7 +36,7 @@ pub struct MeterVm {
 
 /// One set of voters, of which a majority must agree.
 #[derive(Clone, Debug, PartialEq)]
-pub struct MajorityVm {
+pub(crate) struct MajorityVm {
     /// `incoming` or `outgoing`; empty if there is only one.
     pub label: String,
     pub members: Vec<MemberVm>,
@@ -47,7 +47,7 @@ pub struct MajorityVm {
 
 /// One member and its response.
 #[derive(Clone, Debug, PartialEq)]
-pub struct MemberVm {
+pub(crate) struct MemberVm {
     pub node: String,
     /// The member's `Match`; empty in an election.
     pub value: String,
@@ -58,7 +58,7 @@ pub struct MemberVm {
 
 /// Whether a member agrees.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Response {
+pub(crate) enum Response {
     /// The member has the entry or has granted its vote.
     Yes,
     /// The member has denied its vote.
@@ -67,7 +67,7 @@ pub enum Response {
 }
 
 /// Builds the quorum panel.
-pub fn quorum(store: &Store) -> QuorumVm {
+pub(crate) fn quorum(store: &Store) -> QuorumVm {
     let locale = store.locale();
     let lab = store.lab();
     let nodes = lab.nodes();
@@ -241,9 +241,10 @@ fn vote_meter(locale: Locale, candidate: &NodeView) -> MeterVm {
     } else {
         "quorum.vote"
     };
-    let status = match reached {
-        true => "quorum.won",
-        false => "quorum.more_votes",
+    let status = if reached {
+        "quorum.won"
+    } else {
+        "quorum.more_votes"
     };
     let node = labels::node(candidate.id);
     MeterVm {

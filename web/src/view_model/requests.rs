@@ -17,7 +17,7 @@ const MAX_LISTED: usize = 12;
 
 /// The content of the requests panel.
 #[derive(Clone, Debug, PartialEq)]
-pub struct RequestsVm {
+pub(crate) struct RequestsVm {
     /// Whether the user can send requests. False while an etcd test script or a trace is playing.
     pub accepts_input: bool,
     pub operations: Vec<Choice>,
@@ -42,7 +42,7 @@ pub struct RequestsVm {
 
 /// A client request.
 #[derive(Clone, Debug, PartialEq)]
-pub struct RequestVm {
+pub(crate) struct RequestVm {
     pub id: u64,
     /// The request and the node that received it.
     pub text: String,
@@ -54,7 +54,7 @@ pub struct RequestVm {
 
 /// The state of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Status {
+pub(crate) enum Status {
     Pending,
     Answered,
     /// The response has a stale value or is not linearizable.
@@ -66,7 +66,7 @@ pub enum Status {
 }
 
 /// Builds the requests panel.
-pub fn requests(store: &Store) -> RequestsVm {
+pub(crate) fn requests(store: &Store) -> RequestsVm {
     let draft = &store.client.request;
     let operation = draft.operation;
     let lab = store.lab();

@@ -2,7 +2,7 @@
 //! only if the logs pane is hidden.
 mod layout;
 mod sides;
-pub use sides::partition_sides;
+pub(crate) use sides::partition_sides;
 #[cfg(test)]
 mod tests;
 
@@ -29,7 +29,7 @@ const MESSAGE_PROGRESS: f64 = 0.8;
 
 /// A point in the pane, in pixels.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Point {
+pub(crate) struct Point {
     pub x: f64,
     pub y: f64,
 }
@@ -57,7 +57,7 @@ impl fmt::Display for Point {
 
 /// The content of the network diagram.
 #[derive(Clone, Debug, PartialEq)]
-pub struct RingVm {
+pub(crate) struct RingVm {
     pub width: i32,
     pub height: i32,
     pub links: Rc<LinksVm>,
@@ -75,7 +75,7 @@ pub struct RingVm {
 
 /// One side of a partition: a group of nodes that cannot reach any other node.
 #[derive(Clone, Debug, PartialEq)]
-pub struct SideVm {
+pub(crate) struct SideVm {
     /// A path through the nodes.
     pub outline: String,
     /// The stroke width that makes the path enclose the nodes.
@@ -85,7 +85,7 @@ pub struct SideVm {
 
 /// The links, which change only when one is cut or restored.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct LinksVm {
+pub(crate) struct LinksVm {
     /// The end points of the links that work in both directions.
     pub healthy: Vec<(Point, Point)>,
     /// Both directions of each link that has at least one direction cut.
@@ -96,7 +96,7 @@ pub struct LinksVm {
 
 /// One direction of a link.
 #[derive(Clone, Debug, PartialEq)]
-pub struct DirectionVm {
+pub(crate) struct DirectionVm {
     /// The end at the edge of the sender.
     pub start: Point,
     /// The end at the edge of the receiver.
@@ -113,7 +113,7 @@ pub struct DirectionVm {
 
 /// A node on the ring.
 #[derive(Clone, Debug, PartialEq)]
-pub struct NodeVm {
+pub(crate) struct NodeVm {
     pub id: u64,
     /// The centre.
     pub at: Point,
@@ -134,7 +134,7 @@ pub struct NodeVm {
 }
 
 /// Builds the network diagram for a pane of this size.
-pub fn ring(store: &Store, size: Size) -> RingVm {
+pub(crate) fn ring(store: &Store, size: Size) -> RingVm {
     let context = Moment::of(store);
     let mut vm = from_context(&context, size);
     if !store.view.frame.shows(Pane::Logs) {
@@ -145,7 +145,7 @@ pub fn ring(store: &Store, size: Size) -> RingVm {
 }
 
 /// Lays out the network diagram for `context`, without messages.
-pub fn from_context(context: &Moment, size: Size) -> RingVm {
+pub(crate) fn from_context(context: &Moment, size: Size) -> RingVm {
     let layout = RingLayout::new(context.nodes.len(), size, max_node_radius(context));
     let nodes = context.nodes.iter().enumerate();
     let nodes = nodes.map(|(position, node)| Rc::new(node_vm(context, node, position, &layout)));
@@ -164,7 +164,7 @@ pub fn from_context(context: &Moment, size: Size) -> RingVm {
 
 /// Returns the largest radius that a node may have, which depends on the type size.
 fn max_node_radius(context: &Moment) -> f64 {
-    if context.big {
+    if context.large_type {
         NODE_RADIUS * LARGE_TYPE_SCALE
     } else {
         NODE_RADIUS
@@ -192,7 +192,7 @@ fn message_dots(context: &Moment, size: Size) -> MessageLayerVm {
                 width: HEARTBEAT_SIZE,
                 height: HEARTBEAT_SIZE,
             },
-            selected: context.message == Some(message.id.0),
+            selected: context.selected_message == Some(message.id.0),
             title: message.text.to_string(),
             ..MessageMarkerVm::default()
         })

@@ -13,7 +13,7 @@ const MAX_CHARS: usize = 160;
 
 /// The most recent command of a script or scenario, with its output.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct OutputVm {
+pub(crate) struct OutputVm {
     /// The line of the command, such as `line 12`.
     pub location: String,
     pub command: String,
@@ -27,7 +27,7 @@ pub struct OutputVm {
 
 /// The panel in which the user edits and opens a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ScriptDialogVm {
+pub(crate) struct ScriptDialogVm {
     pub text: String,
     /// Why the script cannot be opened.
     pub problem: Option<String>,
@@ -37,7 +37,7 @@ pub struct ScriptDialogVm {
 
 /// A line of a script near an error.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SourceLineVm {
+pub(crate) struct SourceLineVm {
     /// The line number, counted from 1.
     pub number: usize,
     pub text: String,
@@ -45,7 +45,7 @@ pub struct SourceLineVm {
 }
 
 /// Returns the most recent command of the script or scenario that is playing.
-pub fn output(store: &Store) -> Option<OutputVm> {
+pub(crate) fn output(store: &Store) -> Option<OutputVm> {
     if store.lab().is_open() {
         return scenario_output(store);
     }
@@ -83,7 +83,7 @@ pub fn output(store: &Store) -> Option<OutputVm> {
 
 /// Returns the author's caption for the current position. A caption is shown only until the first
 /// stop after it begins. Before the tour of a scenario starts, this is the opening caption.
-pub fn caption(store: &Store) -> Option<String> {
+pub(crate) fn caption(store: &Store) -> Option<String> {
     let caption = output(store)?.caption;
     let notes = &store.run.setup.notes;
     if store.is_to_be_told() {
@@ -126,7 +126,7 @@ fn caption_text(store: &Store, caption: &Caption) -> String {
 }
 
 /// Builds the script panel.
-pub fn dialog(store: &Store) -> ScriptDialogVm {
+pub(crate) fn dialog(store: &Store) -> ScriptDialogVm {
     let ScriptDraft { text, problem } = &store.view.script;
     let problem = problem.as_ref();
     ScriptDialogVm {

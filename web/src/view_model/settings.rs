@@ -10,7 +10,7 @@ use cluster::rule::Rule;
 
 /// A collapsible group of settings.
 #[derive(Clone, Debug, PartialEq)]
-pub struct GroupVm {
+pub(crate) struct GroupVm {
     pub title: String,
     /// A note that applies to the whole group.
     pub note: Option<String>,
@@ -19,7 +19,7 @@ pub struct GroupVm {
 
 /// One setting or Raft rule.
 #[derive(Clone, Debug, PartialEq)]
-pub struct RowVm {
+pub(crate) struct RowVm {
     /// A stable name for tests and actions.
     pub name: &'static str,
     /// The label, which is etcd's name for the setting if there is one.
@@ -33,7 +33,7 @@ pub struct RowVm {
 
 /// The input control of a setting.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Control {
+pub(crate) enum Control {
     Switch {
         on: bool,
         action: Action,
@@ -47,7 +47,7 @@ pub enum Control {
 }
 
 /// Builds the groups of settings. There are none while an etcd test script is playing.
-pub fn settings(store: &Store) -> Vec<GroupVm> {
+pub(crate) fn settings(store: &Store) -> Vec<GroupVm> {
     let group = |title: &str, note: Option<&str>, rows| GroupVm {
         title: store.text(title),
         note: note.map(|note| store.text(note)),
@@ -72,7 +72,7 @@ pub fn settings(store: &Store) -> Vec<GroupVm> {
 }
 
 /// Returns a warning that lists the disabled rules, or `None` if Raft is unmodified.
-pub fn modified(store: &Store) -> Option<String> {
+pub(crate) fn modified(store: &Store) -> Option<String> {
     let disabled: Vec<&str> = store.lab().rules().off().map(Rule::name).collect();
     let rules = disabled.join(&store.text("word.list"));
     (!disabled.is_empty()).then(|| store.fill("settings.modified", args![rules]))

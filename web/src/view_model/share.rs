@@ -14,7 +14,7 @@ const QUIET_ZONE: i32 = 4;
 
 /// The content of the share panel.
 #[derive(Clone, Debug, PartialEq)]
-pub struct ShareVm {
+pub(crate) struct ShareVm {
     /// Empty if the run does not fit into a link.
     pub rows: Vec<RowVm>,
     /// What the link contains, or why there is none.
@@ -25,7 +25,7 @@ pub struct ShareVm {
 
 /// A text that the user can copy.
 #[derive(Clone, Debug, PartialEq)]
-pub struct RowVm {
+pub(crate) struct RowVm {
     /// The suffix of the row's `data-name` attributes.
     pub name: &'static str,
     pub label: String,
@@ -35,7 +35,7 @@ pub struct RowVm {
 
 /// A QR code.
 #[derive(Clone, Debug, PartialEq)]
-pub struct QrCodeVm {
+pub(crate) struct QrCodeVm {
     /// Modules per side, including the quiet zone.
     pub size: i32,
     /// The dark modules as an SVG path.
@@ -44,7 +44,7 @@ pub struct QrCodeVm {
 
 /// Returns the texts that can be copied: the URL, the iframe markup and the element markup. Returns
 /// `None` if the run does not fit in a link.
-pub fn texts(store: &Store) -> Option<[(Shared, String); 3]> {
+pub(crate) fn texts(store: &Store) -> Option<[(Shared, String); 3]> {
     let relative_url = store.moment_address().ok()?;
     let (base, _) = store.view.address.rsplit_once('/').unwrap_or_default();
     let title = match &store.study.lesson {
@@ -93,7 +93,7 @@ fn escape_html(text: &str) -> String {
 }
 
 /// Builds the share panel.
-pub fn share(store: &Store) -> ShareVm {
+pub(crate) fn share(store: &Store) -> ShareVm {
     let Some(texts) = texts(store) else {
         return ShareVm {
             rows: Vec::new(),

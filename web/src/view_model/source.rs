@@ -4,14 +4,14 @@ use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
 /// The name of the file with the source code. A test keeps it up to date.
-pub const FILE: &str = "functions.json";
+pub(crate) const FILE: &str = "functions.json";
 
 /// Maps a function name, such as `Raft::step`, to its file and its source with the doc comment.
 static SOURCES: OnceLock<BTreeMap<String, (String, String)>> = OnceLock::new();
 
 /// A function in `raft-core`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct SourceVm {
+pub(crate) struct SourceVm {
     /// The qualified name, such as `Raft::step`.
     pub name: &'static str,
     pub file: &'static str,
@@ -19,12 +19,12 @@ pub struct SourceVm {
 }
 
 /// Returns whether [`load`] has succeeded.
-pub fn is_loaded() -> bool {
+pub(crate) fn is_loaded() -> bool {
     SOURCES.get().is_some()
 }
 
 /// Parses and stores the content of [`FILE`]. Returns `false` if it is invalid.
-pub fn load(file: &str) -> bool {
+pub(crate) fn load(file: &str) -> bool {
     let sources = serde_json::from_str(file);
     sources.is_ok_and(|sources| {
         SOURCES.get_or_init(|| sources);
@@ -33,7 +33,7 @@ pub fn load(file: &str) -> bool {
 }
 
 /// Returns the source of a function, or `None` if it is unknown or the file is not loaded yet.
-pub fn source(name: &str) -> Option<SourceVm> {
+pub(crate) fn source(name: &str) -> Option<SourceVm> {
     #[cfg(test)]
     if !is_loaded() {
         load(include_str!("../../../static/functions.json"));

@@ -13,7 +13,7 @@ const MAX_EVENTS: usize = 4;
 
 /// The message that `static/speaker.js` receives, so the field names are part of that interface.
 #[derive(Clone, Debug, Default, PartialEq, serde::Serialize)]
-pub struct SpeakerVm {
+pub(crate) struct SpeakerVm {
     /// The title of the window.
     pub title: String,
     /// The value for the `lang` attribute.
@@ -57,7 +57,7 @@ const LESSON_BUTTONS: [(&str, &str); 6] = [
 ];
 
 /// Builds the content of the speaker window, except for the diagram.
-pub fn speaker(store: &Store) -> SpeakerVm {
+pub(crate) fn speaker(store: &Store) -> SpeakerVm {
     let notes = lesson_notes(store).or_else(|| {
         let output = script::output(store)?;
         let mut parts = vec![output.caption, output.command];
@@ -123,7 +123,7 @@ fn upcoming(store: &Store) -> Vec<(String, String)> {
 }
 
 /// Returns the action of the button with this name.
-pub fn action(name: &str) -> Option<crate::action::Action> {
+pub(crate) fn action(name: &str) -> Option<crate::action::Action> {
     use crate::action::{Action, Time, View};
     Some(match name {
         "home" => Action::Time(Time::Home),

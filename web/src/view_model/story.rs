@@ -22,7 +22,7 @@ const MAX_TRIVIAL_WEIGHT: u8 = 5;
 
 /// The narration of the last step.
 #[derive(Clone, Debug, PartialEq)]
-pub struct StoryVm {
+pub(crate) struct StoryVm {
     pub headline: Prose,
     pub explanation: Prose,
     /// A suggestion for what to try next.
@@ -41,7 +41,7 @@ pub struct StoryVm {
 
 /// The content of the welcome page.
 #[derive(Clone, Debug, PartialEq)]
-pub struct WelcomeVm {
+pub(crate) struct WelcomeVm {
     pub title: String,
     /// The label of the first button, such as `Propose x=1`.
     pub propose: String,
@@ -53,7 +53,7 @@ pub struct WelcomeVm {
 
 /// The button on the welcome page that starts or continues a lesson.
 #[derive(Clone, Debug, PartialEq)]
-pub struct LessonOfferVm {
+pub(crate) struct LessonOfferVm {
     /// The name of the learning path to follow.
     pub path: &'static str,
     pub label: String,
@@ -62,7 +62,7 @@ pub struct LessonOfferVm {
 }
 
 /// Builds the welcome page. Returns `None` once the user has done anything.
-pub fn welcome(store: &Store) -> Option<WelcomeVm> {
+pub(crate) fn welcome(store: &Store) -> Option<WelcomeVm> {
     let locale = store.view.prefs.locale;
     let title = match store.run.setup.nodes {
         DEFAULT_NODES => "welcome.title",
@@ -113,7 +113,7 @@ fn next_lesson(store: &Store) -> LessonOfferVm {
 
 /// The details behind a headline.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct FactsVm {
+pub(crate) struct FactsVm {
     /// The fields of the step's most important event.
     pub fields: Vec<Field>,
     /// The section of the Raft paper that explains the event.
@@ -126,7 +126,7 @@ pub struct FactsVm {
 
 /// An earlier step.
 #[derive(Clone, Debug, PartialEq)]
-pub struct RecentStepVm {
+pub(crate) struct RecentStepVm {
     /// The virtual time in seconds.
     pub time: String,
     pub text: String,
@@ -135,7 +135,7 @@ pub struct RecentStepVm {
 }
 
 /// Builds the narration for the current position.
-pub fn story(store: &Store) -> StoryVm {
+pub(crate) fn story(store: &Store) -> StoryVm {
     let (mut description, locale) = (store.told(), store.view.prefs.locale);
     let is_at_end = store.run.timeline.position() == store.run.timeline.len();
     if store.is_to_be_told() {
@@ -179,7 +179,7 @@ pub fn story(store: &Store) -> StoryVm {
 }
 
 /// Returns the headline as plain text, for the speaker window and for exports.
-pub fn headline(store: &Store) -> String {
+pub(crate) fn headline(store: &Store) -> String {
     store.told().text(store.view.prefs.locale)
 }
 

@@ -6,7 +6,7 @@ mod drawing;
 mod requests;
 #[cfg(test)]
 mod tests;
-pub mod tracks;
+pub(crate) mod tracks;
 
 use super::style::{Hue, RoleStyle};
 use crate::i18n::{Locale, args};
@@ -17,7 +17,7 @@ use timeline::{Kind, Timeline};
 
 /// The content of the timeline.
 #[derive(Clone, Debug, PartialEq)]
-pub struct TimelineVm {
+pub(crate) struct TimelineVm {
     /// The drawing, which changes only when the run grows or the visible window moves.
     pub drawing: Rc<DrawingVm>,
     /// The x coordinate of the current position.
@@ -36,7 +36,7 @@ pub struct TimelineVm {
 
 /// The static part of the timeline, in pixels.
 #[derive(Clone, Debug, PartialEq)]
-pub struct DrawingVm {
+pub(crate) struct DrawingVm {
     pub width: i32,
     pub height: i32,
     /// A lane for each node, ordered by id.
@@ -60,7 +60,7 @@ pub struct DrawingVm {
 
 /// All shapes of one style, combined into a single SVG path.
 #[derive(Clone, Debug, PartialEq)]
-pub struct PathVm {
+pub(crate) struct PathVm {
     /// The value of the `class` attribute.
     pub class: &'static str,
     /// The value of the `d` attribute.
@@ -78,7 +78,7 @@ impl PathVm {
 
 /// The type of a message, written next to its line.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct MessageLabelVm {
+pub(crate) struct MessageLabelVm {
     pub x: i32,
     pub y: i32,
     pub text: &'static str,
@@ -86,7 +86,7 @@ pub struct MessageLabelVm {
 
 /// The lane of client requests.
 #[derive(Clone, Debug, PartialEq)]
-pub struct ClientLaneVm {
+pub(crate) struct ClientLaneVm {
     pub name: String,
     /// The vertical centre.
     pub y: i32,
@@ -94,7 +94,7 @@ pub struct ClientLaneVm {
 
 /// A period in which a node kept its role and its term.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct BandVm {
+pub(crate) struct BandVm {
     pub left: i32,
     pub right: i32,
     pub role: RoleStyle,
@@ -103,7 +103,7 @@ pub struct BandVm {
 
 /// The history of one node.
 #[derive(Clone, Debug, PartialEq)]
-pub struct LaneVm {
+pub(crate) struct LaneVm {
     /// The vertical centre.
     pub y: i32,
     /// The height of a leader's band.
@@ -114,7 +114,7 @@ pub struct LaneVm {
 }
 
 /// Builds the timeline for a pane of `width` × `height` pixels, leaving room for the branch tracks.
-pub fn strip(store: &Store, width: f64, height: f64) -> TimelineVm {
+pub(crate) fn strip(store: &Store, width: f64, height: f64) -> TimelineVm {
     let presentation = &store.view.presentation;
     let options = TimelineOptions {
         zoom: presentation.time_zoom,
@@ -135,7 +135,7 @@ const MIN_HEIGHT: i32 = 40;
 
 /// Display options of the timeline.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct TimelineOptions {
+pub(crate) struct TimelineOptions {
     /// The zoom level. Each level doubles the scale.
     pub zoom: i8,
     /// The kind of event to show; `None` shows all.
@@ -147,7 +147,7 @@ pub struct TimelineOptions {
 }
 
 /// Lays out a timeline of `size` (width and height) pixels.
-pub fn from_timeline(
+pub(crate) fn from_timeline(
     timeline: &Timeline,
     size: (i32, i32),
     locale: Locale,

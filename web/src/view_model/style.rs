@@ -2,7 +2,7 @@
 use raft_core::StateType;
 
 /// A hue of the palette: 1 to 8, or 0 for "no term".
-pub type Hue = u8;
+pub(crate) type Hue = u8;
 
 /// Hues repeat after this many terms. The printed term number tells them apart.
 const HUE_COUNT: u64 = 8;
@@ -10,7 +10,7 @@ const HUE_COUNT: u64 = 8;
 const NARROW_CHAR_EMS: f64 = 0.6;
 
 /// Returns the hue in which a term is drawn.
-pub fn hue(term: u64) -> Hue {
+pub(crate) fn hue(term: u64) -> Hue {
     match term {
         0 => 0,
         _ => ((term - 1) % HUE_COUNT) as Hue + 1,
@@ -18,7 +18,7 @@ pub fn hue(term: u64) -> Hue {
 }
 
 /// Returns the CSS class that `pictures.css` defines for a hue.
-pub fn hue_class(hue: Hue) -> &'static str {
+pub(crate) fn hue_class(hue: Hue) -> &'static str {
     const CLASSES: [&str; 9] = [
         "term-0", "term-1", "term-2", "term-3", "term-4", "term-5", "term-6", "term-7", "term-8",
     ];
@@ -27,7 +27,7 @@ pub fn hue_class(hue: Hue) -> &'static str {
 
 /// Whether a status text reports success, failure or neither.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Tone {
+pub(crate) enum Tone {
     Good,
     Bad,
     Neutral,
@@ -35,7 +35,7 @@ pub enum Tone {
 
 impl Tone {
     /// Returns the CSS class, which is empty for a neutral text.
-    pub fn class(self) -> &'static str {
+    pub(crate) fn class(self) -> &'static str {
         match self {
             Self::Good => "is-good",
             Self::Bad => "is-bad",
@@ -46,7 +46,7 @@ impl Tone {
 
 /// How a node is drawn: by its role or, if its process is not running, as down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum RoleStyle {
+pub(crate) enum RoleStyle {
     /// A filled disc.
     Leader,
     /// A double ring.
@@ -60,7 +60,7 @@ pub enum RoleStyle {
 }
 
 impl RoleStyle {
-    pub fn new(up: bool, role: StateType) -> Self {
+    pub(crate) fn new(up: bool, role: StateType) -> Self {
         match role {
             _ if !up => Self::Down,
             StateType::Leader => Self::Leader,
@@ -71,7 +71,7 @@ impl RoleStyle {
     }
 
     /// Returns the CSS class.
-    pub fn class(self) -> &'static str {
+    pub(crate) fn class(self) -> &'static str {
         match self {
             Self::Leader => "is-leader",
             Self::Candidate => "is-candidate",
@@ -84,7 +84,7 @@ impl RoleStyle {
 
 /// Estimates the width of a text in pixels at font size `size`. The diagrams have to place labels
 /// before the browser can measure them.
-pub fn text_width(text: &str, size: i32) -> i32 {
+pub(crate) fn text_width(text: &str, size: i32) -> i32 {
     let ems = text
         .chars()
         .map(|c| if is_wide(c) { 1.0 } else { NARROW_CHAR_EMS });

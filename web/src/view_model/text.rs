@@ -9,14 +9,14 @@ use raft_core::Index;
 const MAX_ENTRIES: Index = 24;
 
 /// Returns the caption lines for an exported diagram.
-pub fn caption(store: &Store) -> Vec<String> {
+pub(crate) fn caption(store: &Store) -> Vec<String> {
     let text = moment(store);
     let lines = text.lines().take_while(|line| !line.is_empty());
     lines.map(str::to_owned).collect()
 }
 
 /// Describes the run, its position, the last step, every log and every `Progress`.
-pub fn moment(store: &Store) -> String {
+pub(crate) fn moment(store: &Store) -> String {
     let lab = store.lab();
     let mut text = format!("Raftglass · {}\n", heading(store));
     if let Some(modified) = super::settings::modified(store) {
@@ -61,7 +61,7 @@ fn heading(store: &Store) -> String {
 }
 
 /// Returns the position, such as `event 12 of 40`, and the virtual time.
-pub fn position_text(store: &Store) -> String {
+pub(crate) fn position_text(store: &Store) -> String {
     let timeline = &store.run.timeline;
     let ordinal = |position| timeline.mark_at(position).ordinal;
     let (position, len) = (ordinal(timeline.position()), ordinal(timeline.len()));

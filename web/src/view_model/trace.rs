@@ -13,7 +13,7 @@ const MAX_CHARS: usize = 240;
 
 /// The content of the trace panel.
 #[derive(Clone, Debug, PartialEq)]
-pub struct TraceVm {
+pub(crate) struct TraceVm {
     /// The position, such as `Step 3 of 19`.
     pub location: String,
     /// The line number and the text of each record in the last step.
@@ -33,7 +33,7 @@ pub struct TraceVm {
 
 /// A violation of an invariant in the trace.
 #[derive(Clone, Debug, PartialEq)]
-pub struct FindingVm {
+pub(crate) struct FindingVm {
     /// The line in the file, such as `line 18`.
     pub location: String,
     pub text: String,
@@ -44,14 +44,17 @@ pub struct FindingVm {
 }
 
 /// Builds the trace panel. Returns `None` unless a trace is playing.
-pub fn trace(store: &Store) -> Option<TraceVm> {
+pub(crate) fn trace(store: &Store) -> Option<TraceVm> {
     let recording = store.lab().recording()?;
     let position = store.position();
     let records = recording.last_step();
     let findings = recording.findings();
-    let more_text = |all: usize, shown: usize| match all > shown {
-        true => store.fill("trace.more", args![count = all - shown]),
-        false => String::new(),
+    let more_text = |all: usize, shown: usize| {
+        if all > shown {
+            store.fill("trace.more", args![count = all - shown])
+        } else {
+            String::new()
+        }
     };
     let verdict = match findings.len() {
         0 if recording.is_doubtful() => store.text("trace.doubtful"),

@@ -10,7 +10,7 @@ use timeline::Kind;
 
 /// The state of the playback controls.
 #[derive(Clone, Debug, PartialEq)]
-pub struct TransportVm {
+pub(crate) struct TransportVm {
     pub playing: bool,
     pub can_go_back: bool,
     /// Whether the step button is the primary one.
@@ -25,7 +25,7 @@ pub struct TransportVm {
 
 /// The playback panel, which the clock opens.
 #[derive(Clone, Debug, PartialEq)]
-pub struct PaceVm {
+pub(crate) struct PaceVm {
     pub speeds: Vec<Choice>,
     /// The choices for where a step stops.
     pub stops: Vec<Choice>,
@@ -37,7 +37,7 @@ pub struct PaceVm {
 
 /// Builds the playback controls. `clock` shows the clock, and `forward` makes the step button the
 /// primary one.
-pub fn transport(store: &Store, clock: bool, forward: bool) -> TransportVm {
+pub(crate) fn transport(store: &Store, clock: bool, forward: bool) -> TransportVm {
     let timeline = &store.run.timeline;
     let position = timeline.position();
     let (key, shown) = match store.view.prefs.stop {
@@ -58,7 +58,7 @@ pub fn transport(store: &Store, clock: bool, forward: bool) -> TransportVm {
 }
 
 /// Builds the playback panel.
-pub fn pace(store: &Store) -> PaceVm {
+pub(crate) fn pace(store: &Store) -> PaceVm {
     let speeds = (Speed::SLOWEST..=Speed::FASTEST).map(Speed::new);
     PaceVm {
         speeds: speeds

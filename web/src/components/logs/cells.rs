@@ -45,7 +45,7 @@ fn corner_radius(geometry: &Geometry) -> String {
 
 /// Renders an entry: solid if it is fsynced, dashed if it is only written, and hatched if it is
 /// only in memory.
-pub fn cell(cell: &CellVm, column: i32, geometry: &Geometry) -> Html {
+pub(crate) fn cell(cell: &CellVm, column: i32, geometry: &Geometry) -> Html {
     let (width, height) = (column - CELL_GAP, geometry.cell_height);
     let durability = match cell.durability {
         Durability::Unstable => "cell--unstable",
@@ -96,7 +96,11 @@ fn cell_texts((term, value): (&str, &str), width: i32, geometry: &Geometry) -> H
 }
 
 /// Renders removed entries. Replaced entries drop out of the log, and the others leave an outline.
-pub fn removed_entries(removed: &RemovedEntriesVm, column: i32, geometry: &Geometry) -> Html {
+pub(crate) fn removed_entries(
+    removed: &RemovedEntriesVm,
+    column: i32,
+    geometry: &Geometry,
+) -> Html {
     let width = column - CELL_GAP;
     let class = classes!("ghosts", removed.replaced.then_some("is-replaced"));
     let entry = |entry: &RemovedEntryVm| {
@@ -113,7 +117,7 @@ pub fn removed_entries(removed: &RemovedEntriesVm, column: i32, geometry: &Geome
 }
 
 /// Renders a snapshot in place of the entries that it covers.
-pub fn snapshot(block: &SnapshotVm, geometry: &Geometry) -> Html {
+pub(crate) fn snapshot(block: &SnapshotVm, geometry: &Geometry) -> Html {
     html! {
         <g class="snapshot">
             <title>{ &block.title }</title>
@@ -124,7 +128,7 @@ pub fn snapshot(block: &SnapshotVm, geometry: &Geometry) -> Html {
 }
 
 /// Renders a folded range, with a thin bar for each term in it.
-pub fn fold(fold: &FoldVm, geometry: &Geometry) -> Html {
+pub(crate) fn fold(fold: &FoldVm, geometry: &Geometry) -> Html {
     let run = |run: &TermRunVm| {
         html! {
             <rect class={classes!("fold__run", hue_class(run.hue))} x={px(run.extent.x + FOLD_INSET)} y={px(geometry.cell_top + geometry.cell_height - FOLD_INSET - TERM_BAR_RISE)}

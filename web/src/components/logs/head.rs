@@ -11,7 +11,7 @@ use crate::view_model::style::hue_class;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq)]
-pub struct HeadProps {
+pub(super) struct HeadProps {
     pub id: u64,
     pub head: HeadVm,
     pub geometry: Geometry,
@@ -23,15 +23,16 @@ pub struct HeadProps {
 }
 
 /// Renders the head as an option in the list of lanes.
-pub fn head(props: &HeadProps) -> Html {
+pub(super) fn head(props: &HeadProps) -> Html {
     let (id, head, geometry, dispatch) = (props.id, &props.head, &props.geometry, &props.dispatch);
     let onclick = press(dispatch, Select::Press(id));
     let onpointerenter = on_hover(dispatch, Some(Hover::Node(id)));
     let onpointerleave = on_hover(dispatch, None);
     // The election timer surrounds the disc if there is room.
-    let (padding, timer) = match geometry.is_tight() {
-        true => (DISC_RIM_TIGHT, None),
-        false => (BADGE_PADDING, head.timer),
+    let (padding, timer) = if geometry.is_tight() {
+        (DISC_RIM_TIGHT, None)
+    } else {
+        (BADGE_PADDING, head.timer)
     };
     let side = (geometry.radius + padding) * 2;
     let corner = -geometry.radius - padding;

@@ -25,11 +25,12 @@ const DOT_PITCH: f64 = 10.0;
 const DOT_RADIUS: f64 = 3.5;
 /// The maximum radius of a quorum dot, relative to the distance between dots.
 const DOT_RADIUS_RATIO: f64 = 0.36;
-/// How much lower than the corresponding bar each successive row of dots is centred.
+/// The distance from the top of the commit bar to the centre of the first row of dots. Rows are
+/// this much further apart than the bars.
 const DOT_ROW_GAP: i32 = 3;
 
 #[derive(Clone, PartialEq)]
-pub struct LaneProps {
+pub(super) struct LaneProps {
     pub lane: Rc<LaneVm>,
     pub geometry: Geometry,
     /// Whether the Tab key stops at this lane's head.
@@ -38,7 +39,7 @@ pub struct LaneProps {
 }
 
 /// Renders a lane.
-pub fn lane(props: &LaneProps) -> Html {
+pub(super) fn lane(props: &LaneProps) -> Html {
     let (lane, geometry, dispatch) = (&props.lane, &props.geometry, &props.dispatch);
     let classes = classes!(
         "lane",
@@ -103,8 +104,8 @@ fn log_svg(lane: &LaneVm, geometry: &Geometry) -> Html {
             }
             <g>{ for lane.folds.iter().map(|range| fold(range, geometry)) }</g>
             <g>{ for lane.cells.iter().map(|entry| cell(entry, lane.column_width, geometry)) }</g>
-            { for lane.highlights.iter().map(|(x, highlight)| html! {
-                <rect class={classes!("pin", highlight.class())} x={px(x + CELL_GAP / 2)} y={px(geometry.cell_top)} width={cell_width.clone()} height={px(geometry.cell_height)} rx="7" />
+            { for lane.highlights.iter().map(|highlight| html! {
+                <rect class={classes!("pin", highlight.kind.class())} x={px(highlight.x + CELL_GAP / 2)} y={px(geometry.cell_top)} width={cell_width.clone()} height={px(geometry.cell_height)} rx="7" />
             }) }
             if let Some(removed) = &lane.removed {
                 { removed_entries(removed, lane.column_width, geometry) }

@@ -6,7 +6,7 @@ use crate::view_model::style::{Hue, hue_class};
 use yew::prelude::*;
 
 /// Renders Match as a filled caret and Next as a hollow one. Both slide when they change.
-pub fn carets(carets: &ProgressCaretsVm) -> Html {
+pub(super) fn carets(carets: &ProgressCaretsVm) -> Html {
     let at = |x: i32| format!("translate({x} {})", carets.y);
     html! {
         <g class={classes!("belief", hue_class(carets.hue))}>
@@ -19,7 +19,7 @@ pub fn carets(carets: &ProgressCaretsVm) -> Html {
 
 /// Renders the label of a caret. An outline in the background colour separates it from lines behind
 /// it.
-pub fn label(hue: Hue, label: &CaretLabelVm) -> Html {
+pub(super) fn label(hue: Hue, label: &CaretLabelVm) -> Html {
     html! {
         <text class={classes!("mark-text", hue_class(hue))} x={px(label.x)} y={px(label.y)} text-anchor={label.anchor.as_str()}>{ &label.text }</text>
     }

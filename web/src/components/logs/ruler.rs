@@ -14,7 +14,7 @@ const SYMBOL_OFFSET: i32 = 11;
 const CORNER_RADIUS: i32 = 6;
 
 #[derive(Clone, PartialEq)]
-pub struct RulerProps {
+pub(super) struct RulerProps {
     pub ruler: Rc<RulerVm>,
     pub width: i32,
     /// Receives a clicked index as the answer to a question; `None` unless a question asks for one.
@@ -22,7 +22,7 @@ pub struct RulerProps {
 }
 
 /// Renders the ruler.
-pub fn ruler(props: &RulerProps) -> Html {
+pub(super) fn ruler(props: &RulerProps) -> Html {
     let ruler = &*props.ruler;
     let y = px(ruler.height - BASELINE_ABOVE_BOTTOM);
     html! {
@@ -35,8 +35,8 @@ pub fn ruler(props: &RulerProps) -> Html {
                     <text key={tick.text.clone()} class={classes!("ruler__index", tick.highlighted.then_some("is-lit"))}
                         x={px(tick.x)} y={y.clone()} onclick={on_answer_click(props, &tick.text)}>{ &tick.text }</text>
                 }) }
-                { for ruler.highlights.iter().map(|(x, highlight)| html! {
-                    <text class={classes!("pin__sign", highlight.class())} x={px(*x + SYMBOL_OFFSET)} y={y.clone()}>{ highlight.symbol() }</text>
+                { for ruler.highlights.iter().map(|highlight| html! {
+                    <text class={classes!("pin__sign", highlight.kind.class())} x={px(highlight.x + SYMBOL_OFFSET)} y={y.clone()}>{ highlight.kind.symbol() }</text>
                 }) }
                 { for ruler.folds.iter().map(|FoldLabelVm { x, text }| html! {
                     <text class="ruler__index" x={px(*x)} y={y.clone()}>{ text }</text>

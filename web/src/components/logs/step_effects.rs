@@ -2,7 +2,7 @@
 //! search in the leader's lane.
 
 use crate::components::px::px;
-use crate::view_model::logs::{CELL_GAP, Extent, Geometry, RejectionVm, SearchVm};
+use crate::view_model::logs::{ArcVm, CELL_GAP, Extent, Geometry, RejectionVm, SearchVm};
 use yew::prelude::*;
 
 /// How far an outline extends beyond its cell.
@@ -25,11 +25,17 @@ const ARC_START_INSET: i32 = 6;
 const ARC_END_INSET: i32 = 4;
 /// The distance from the cells up to the arrow that spans a searched range.
 const BRACKET_ABOVE_CELLS: i32 = 13;
-/// The distance from that arrow up to the baseline of its label.
+/// The space between the cells and the start of the search arrow.
+const BRACKET_GAP: i32 = 3;
+/// The distance from the cells up to the point where the search arrow's line ends.
+const BRACKET_END_ABOVE_CELLS: i32 = 6;
+/// The distance from the cells up to the base of the search arrow's head.
+const ARROWHEAD_ABOVE_CELLS: i32 = 9;
+/// The distance from the search arrow up to the baseline of its label.
 const LABEL_ABOVE_BRACKET: i32 = 7;
-/// The arrow is omitted if it would be closer than this to the top of the lane.
+/// The search arrow is omitted if it would be closer than this to the top of the lane.
 const MIN_BRACKET_Y: i32 = 3;
-/// The label is omitted if its baseline would be closer than this to the top of the lane.
+/// The search label is omitted if its baseline would be closer than this to the top of the lane.
 const MIN_LABEL_Y: i32 = 10;
 
 /// Renders an outline around the cell in a column.
@@ -41,7 +47,7 @@ fn outline(class: &'static str, Extent { x, width }: Extent, geometry: &Geometry
 
 /// Renders the compared column with the compared terms, and an arc from the old Next to the new
 /// one.
-pub fn rejection(rejection: &RejectionVm, geometry: &Geometry) -> Html {
+pub(super) fn rejection(rejection: &RejectionVm, geometry: &Geometry) -> Html {
     let below = geometry.cell_top + geometry.cell_height + TEXT_BELOW_CELLS;
     html! {
         <g class={classes!("rejection", rejection.in_flight.then_some("is-under-way"))}>
@@ -49,7 +55,7 @@ pub fn rejection(rejection: &RejectionVm, geometry: &Geometry) -> Html {
             if below <= geometry.lane_height {
                 <text class="mark-text rejection__text" x={px(rejection.compared.centre())} y={px(below)} text-anchor="middle">{ &rejection.text }</text>
             }
-            if let Some((from, to)) = rejection.arc {
+            if let Some(ArcVm { from, to }) = rejection.arc {
                 { arc(from, to, geometry) }
             }
         </g>
@@ -71,7 +77,7 @@ fn arc(from: i32, to: i32, geometry: &Geometry) -> Html {
 }
 
 /// Renders the range that the leader searched, as an arrow from the hinted index to the result.
-pub fn search(search: &SearchVm, geometry: &Geometry) -> Html {
+pub(super) fn search(search: &SearchVm, geometry: &Geometry) -> Html {
     let (from, to) = (search.from.centre(), search.to.centre());
     let bracket_y = geometry.cell_top - BRACKET_ABOVE_CELLS;
     let label_y = bracket_y - LABEL_ABOVE_BRACKET;
@@ -80,8 +86,8 @@ pub fn search(search: &SearchVm, geometry: &Geometry) -> Html {
             { outline("search__place", search.from, geometry) }
             { outline("search__place", search.to, geometry) }
             if bracket_y >= MIN_BRACKET_Y {
-                <path class="search__way" d={format!("M{from} {}V{bracket_y}H{to}V{}", geometry.cell_top - 3, geometry.cell_top - 6)} />
-                <path class="search__head" d={format!("M{} {}h10l-5 7z", to - 5, geometry.cell_top - 9)} />
+                <path class="search__way" d={format!("M{from} {}V{bracket_y}H{to}V{}", geometry.cell_top - BRACKET_GAP, geometry.cell_top - BRACKET_END_ABOVE_CELLS)} />
+                <path class="search__head" d={format!("M{} {}h10l-5 7z", to - 5, geometry.cell_top - ARROWHEAD_ABOVE_CELLS)} />
             }
             if label_y >= MIN_LABEL_Y {
                 <text class="mark-text" x={px((from + to) / 2)} y={px(label_y)} text-anchor="middle">{ &search.text }</text>

@@ -6,7 +6,7 @@ use crate::view_model::ring::{DirectionVm, LinksVm, Point};
 use yew::prelude::*;
 
 /// Renders a healthy link as a thin line, and a link with a cut as two separate directions.
-pub fn links(props: &Props<LinksVm>) -> Html {
+pub(super) fn links(props: &Props<LinksVm>) -> Html {
     let vm = &*props.vm;
     let lines: String = vm.healthy.iter().map(|(a, b)| line(*a, *b)).collect();
     html! {

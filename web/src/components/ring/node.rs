@@ -14,7 +14,7 @@ use yew::prelude::*;
 const BACKGROUND_GAP: f64 = 11.0;
 
 /// Renders a node. Clicking it selects the node.
-pub fn node(props: &Props<NodeVm>) -> Html {
+pub(super) fn node(props: &Props<NodeVm>) -> Html {
     let (node, dispatch) = (&*props.vm, &props.dispatch);
     let (id, selected) = (node.id, node.selected);
     let onclick = press(dispatch, Select::Press(id));

@@ -21,7 +21,7 @@ const OVERVIEW_BAND_INSET: i32 = 3;
 const MIN_WINDOW_WIDTH: i32 = 6;
 
 /// Renders the static part of the timeline.
-pub fn drawing(drawing: &Rc<DrawingVm>) -> Html {
+pub(super) fn drawing(drawing: &Rc<DrawingVm>) -> Html {
     html! {
         <g class="painting">
             { for drawing.lanes.iter().map(|lane| node_lane(lane, drawing.axis.left)) }

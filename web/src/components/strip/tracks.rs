@@ -12,7 +12,7 @@ const LABEL_GAP_LEFT: i32 = 10;
 const LABEL_GAP_RIGHT: i32 = 8;
 
 /// Renders each track as a button that switches to its branch.
-pub fn tracks(props: &Props<TracksVm>) -> Html {
+pub(crate) fn tracks(props: &Props<TracksVm>) -> Html {
     let vm = &*props.vm;
     html! {
         <svg class="tracks" width={px(vm.width)} height={px(vm.height)} role="group" aria-label={vm.label.clone()}>

@@ -4,18 +4,18 @@ use cluster::view::{CellView, Durability, NodeView};
 use timeline::lab::Lab;
 
 /// Maximum number of columns. Longer logs show only their last entries.
-pub const MAX_COLUMNS: u64 = 10;
+pub(crate) const MAX_COLUMNS: u64 = 10;
 
 /// The inclusive range of indexes that all logs of both runs show.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct IndexWindow {
+pub(crate) struct IndexWindow {
     pub first: u64,
     pub last: u64,
 }
 
 impl IndexWindow {
     /// Returns the window that ends at the last entry of the longest log.
-    pub fn covering<'a>(nodes: impl Iterator<Item = &'a NodeView>) -> Self {
+    pub(crate) fn covering<'a>(nodes: impl Iterator<Item = &'a NodeView>) -> Self {
         let last = nodes.map(|node| node.log.last).max().unwrap_or(0).max(1);
         Self {
             first: last.saturating_sub(MAX_COLUMNS - 1).max(1),
@@ -26,7 +26,7 @@ impl IndexWindow {
 
 /// The miniature of one log.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct MiniLogVm {
+pub(crate) struct MiniLogVm {
     pub cells: Vec<MiniCellVm>,
     /// Number of committed columns, counted from the start of the window.
     pub committed: u64,
@@ -34,7 +34,7 @@ pub struct MiniLogVm {
 
 /// An entry in a miniature log.
 #[derive(Clone, Debug, PartialEq)]
-pub struct MiniCellVm {
+pub(crate) struct MiniCellVm {
     /// The column within the window, counted from 0.
     pub column: u64,
     pub term: String,
@@ -45,7 +45,10 @@ pub struct MiniCellVm {
 }
 
 /// Builds a node's miniature log in each run. The node is `None` in a run that does not have it.
-pub fn mini_logs(runs: [(&Lab, Option<&NodeView>); 2], window: IndexWindow) -> [MiniLogVm; 2] {
+pub(crate) fn mini_logs(
+    runs: [(&Lab, Option<&NodeView>); 2],
+    window: IndexWindow,
+) -> [MiniLogVm; 2] {
     let logs = runs.map(|(lab, node)| match node {
         Some(node) => lab.cells(node.id, window.first..=window.last),
         None => Vec::new(),

@@ -4,7 +4,7 @@ use crate::view_model::style::{Hue, RoleStyle, hue};
 
 /// One node in a thumbnail.
 #[derive(Clone, Debug, PartialEq)]
-pub struct RowVm {
+pub(crate) struct RowVm {
     pub role: RoleStyle,
     /// The highest hue among the node's entries.
     pub hue: Hue,
@@ -13,13 +13,13 @@ pub struct RowVm {
 
 /// One entry in a thumbnail.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct EntryVm {
+pub(crate) struct EntryVm {
     pub hue: Hue,
     pub persisted: bool,
 }
 
 /// Parses the text form of a thumbnail, which `store::thumbnail` writes, such as `*122 o12b x11`.
-pub fn parse(rows: &str) -> Vec<RowVm> {
+pub(crate) fn parse(rows: &str) -> Vec<RowVm> {
     rows.split(' ').map(parse_row).collect()
 }
 

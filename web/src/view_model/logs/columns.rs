@@ -8,7 +8,7 @@ use raft_core::Index;
 use std::collections::BTreeSet;
 
 /// The space before index 1, where the caret for a Match of 0 is drawn.
-pub const GUTTER: i32 = 16;
+pub(super) const GUTTER: i32 = 16;
 /// Space after the last column.
 const RIGHT_MARGIN: i32 = 6;
 /// Minimum number of columns, so that a short log does not move when it grows.
@@ -22,7 +22,7 @@ const MAX_TRUNCATED_COLUMNS: usize = 3;
 
 /// The possible widths of a column, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct ColumnWidths {
+pub(super) struct ColumnWidths {
     /// The width of a column that shows only the term. It is used if it avoids folding.
     pub tight: i32,
     /// The minimum width of a normal column.
@@ -36,7 +36,7 @@ pub struct ColumnWidths {
 
 /// A range of indexes that is shown entry by entry, or folded into one block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Span {
+pub(super) struct Span {
     pub first: Index,
     pub last: Index,
     /// The left edge.
@@ -48,7 +48,7 @@ pub struct Span {
 
 /// All indexes from 1 to the end of the longest log, in spans from left to right.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Columns {
+pub(super) struct Columns {
     pub spans: Vec<Span>,
     /// The width of one column.
     pub column_width: i32,
@@ -56,7 +56,7 @@ pub struct Columns {
 
 impl Columns {
     /// Chooses the columns that fit in `width` pixels, folding ranges of indexes if necessary.
-    pub fn choose(context: &Moment, width: i32, widths: ColumnWidths) -> Self {
+    pub(super) fn choose(context: &Moment, width: i32, widths: ColumnWidths) -> Self {
         let available = (width - GUTTER - RIGHT_MARGIN).max(widths.min * MIN_VISIBLE_COLUMNS);
         let end = last_index(context);
         let reserved = reserved_columns(end, available, widths);
@@ -115,7 +115,7 @@ impl Columns {
     }
 
     /// Returns the left edge of an index, interpolated if the index is in a folded range.
-    pub fn left(&self, index: Index) -> i32 {
+    pub(super) fn left(&self, index: Index) -> i32 {
         match self.spans.iter().rev().find(|span| span.first <= index) {
             None => 0,
             Some(span) if index > span.last => span.x + span.width,
@@ -127,7 +127,7 @@ impl Columns {
     }
 
     /// Returns the right edge of an index. For index 0 this is the end of the gutter.
-    pub fn right(&self, index: Index) -> i32 {
+    pub(super) fn right(&self, index: Index) -> i32 {
         if index == 0 {
             GUTTER
         } else {
@@ -136,7 +136,7 @@ impl Columns {
     }
 
     /// Returns the horizontal extent of an inclusive range of indexes.
-    pub fn extent(&self, first: Index, last: Index) -> Extent {
+    pub(super) fn extent(&self, first: Index, last: Index) -> Extent {
         Extent {
             x: self.left(first),
             width: self.right(last) - self.left(first),
@@ -144,7 +144,7 @@ impl Columns {
     }
 
     /// Returns the horizontal centre of an index. For index 0 this is in the gutter.
-    pub fn centre(&self, index: Index) -> i32 {
+    pub(super) fn centre(&self, index: Index) -> i32 {
         match index {
             0 => GUTTER / 2,
             _ if index > self.last() => self.left(index),
@@ -153,22 +153,22 @@ impl Columns {
     }
 
     /// Returns whether an index has its own column.
-    pub fn shows(&self, index: Index) -> bool {
+    pub(super) fn shows(&self, index: Index) -> bool {
         self.expanded()
             .any(|span| (span.first..=span.last).contains(&index))
     }
 
     /// Returns the spans that are shown entry by entry.
-    pub fn expanded(&self) -> impl Iterator<Item = &Span> {
+    pub(super) fn expanded(&self) -> impl Iterator<Item = &Span> {
         self.spans.iter().filter(|span| !span.folded)
     }
 
-    pub fn folded(&self) -> impl Iterator<Item = &Span> {
+    pub(super) fn folded(&self) -> impl Iterator<Item = &Span> {
         self.spans.iter().filter(|span| span.folded)
     }
 
     /// Returns the last index that a span covers.
-    pub fn last(&self) -> Index {
+    pub(super) fn last(&self) -> Index {
         self.spans.last().map_or(0, |span| span.last)
     }
 }

@@ -8,7 +8,7 @@ use crate::store::prefs::Depth;
 
 /// How a cell arranges its term and its value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CellText {
+pub(crate) enum CellText {
     /// Only the term, centred.
     TermOnly,
     /// The term on the left, the value on the right.
@@ -19,7 +19,7 @@ pub enum CellText {
 
 /// The dimensions of the logs pane, in pixels before zooming.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Geometry {
+pub(crate) struct Geometry {
     /// The zoom, in percent.
     pub zoom: i32,
     /// The width of a lane's head, which shows the node.
@@ -41,7 +41,7 @@ pub struct Geometry {
 
 /// The number of rows in the pane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct LaneCount {
+pub(crate) struct LaneCount {
     pub lanes: usize,
     /// The number of dividers between the sides of a partitioned network.
     pub dividers: usize,
@@ -49,20 +49,20 @@ pub struct LaneCount {
 
 /// The allowed zoom, in percent. `pictures.css` has a `zoom-…` class for each step above 100.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct ZoomRange {
+pub(crate) struct ZoomRange {
     pub min: i32,
     pub max: i32,
 }
 
 impl ZoomRange {
-    pub const NORMAL: Self = Self { min: 100, max: 140 };
-    pub const PRESENTING: Self = Self { min: 100, max: 200 };
-    pub const LARGE_TYPE: Self = Self { min: 120, max: 200 };
+    pub(crate) const NORMAL: Self = Self { min: 100, max: 140 };
+    pub(crate) const PRESENTING: Self = Self { min: 100, max: 200 };
+    pub(crate) const LARGE_TYPE: Self = Self { min: 120, max: 200 };
 }
 
 /// The vertical layout of the commit bar and the applied bar under the cells.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct BarMetrics {
+pub(crate) struct BarMetrics {
     /// The distance from the top of the lane to the commit bar.
     pub top: i32,
     /// The distance from the top of the commit bar to the top of the applied bar.
@@ -71,11 +71,11 @@ pub struct BarMetrics {
 }
 
 /// The horizontal space between two cells.
-pub const CELL_GAP: i32 = 5;
+pub(crate) const CELL_GAP: i32 = 5;
 /// The height of the divider between the sides of a partitioned network.
-pub const DIVIDER_HEIGHT: i32 = 34;
+pub(super) const DIVIDER_HEIGHT: i32 = 34;
 /// The height of the ruler.
-pub const RULER_HEIGHT: i32 = 30;
+pub(super) const RULER_HEIGHT: i32 = 30;
 /// The minimum height of a lane. If the lanes do not fit at this height, the pane scrolls.
 const MIN_LANE: i32 = 34;
 /// Below this height a lane has a single line of text, and everything in it is closer together.
@@ -111,7 +111,7 @@ const MARGIN: i32 = 24;
 const MARGIN_SLIM: i32 = 12;
 /// The width of a head whose disc has at most [`BASE_RADIUS`].
 const HEAD_WIDTH: i32 = 162;
-/// The width of such a head in a slim pane.
+/// The width of a head in a slim pane, if its disc has at most [`BASE_RADIUS`].
 const HEAD_WIDTH_SLIM: i32 = 138;
 /// The width of a head with a `Progress` chip.
 const HEAD_WIDTH_WITH_CHIP: i32 = 248;
@@ -194,7 +194,7 @@ fn disc_radius(lane_height: i32) -> i32 {
 impl Geometry {
     /// Returns the dimensions for a pane of this size. It uses the largest zoom within `zooms` at
     /// which the lanes stay tall and the log is at least `wanted_width` wide.
-    pub fn new(
+    pub(crate) fn new(
         size: Size,
         count: LaneCount,
         depth: Depth,
@@ -261,7 +261,7 @@ impl Geometry {
     }
 
     /// Returns the total height of the ruler, the lanes and the dividers.
-    pub fn total_height(&self, count: LaneCount) -> i32 {
+    pub(crate) fn total_height(&self, count: LaneCount) -> i32 {
         RULER_HEIGHT
             + self.lane_height * count.lanes as i32
             + DIVIDER_HEIGHT * count.dividers as i32
@@ -281,7 +281,7 @@ impl Geometry {
     }
 
     /// Returns the centre of the node's disc, relative to its lane.
-    pub fn disc_centre(&self) -> Point {
+    pub(crate) fn disc_centre(&self) -> Point {
         Point {
             x: self.margin + self.radius + BADGE_PADDING,
             y: self.lane_height / 2 + DISC_OFFSET_Y,
@@ -289,7 +289,7 @@ impl Geometry {
     }
 
     /// Returns the radius of a disc including its election timer.
-    pub fn disc_rim(&self) -> i32 {
+    pub(crate) fn disc_rim(&self) -> i32 {
         self.radius
             + if self.is_tight() {
                 DISC_RIM_TIGHT
@@ -299,29 +299,29 @@ impl Geometry {
     }
 
     /// Returns the height of a message tag such that two tags fit between adjacent discs.
-    pub fn tag_height_between_discs(&self) -> i32 {
+    pub(crate) fn tag_height_between_discs(&self) -> i32 {
         let gap = self.lane_height - 2 * (self.radius + DISC_RIM);
         (gap * 45 / 100).clamp(MIN_DISC_TAG_HEIGHT, MAX_DISC_TAG_HEIGHT)
     }
 
     /// Returns whether the head is so narrow that it needs short texts and tags.
-    pub fn is_narrow(&self) -> bool {
+    pub(crate) fn is_narrow(&self) -> bool {
         self.head_width < NARROW_HEAD_WIDTH
     }
 
     /// Returns whether the pane uses the slim left margin.
-    pub fn is_slim(&self) -> bool {
+    pub(crate) fn is_slim(&self) -> bool {
         self.margin == MARGIN_SLIM
     }
 
     /// Returns the height of the cells together with the bars under them.
-    pub fn cells_and_bars_height(&self) -> i32 {
+    pub(crate) fn cells_and_bars_height(&self) -> i32 {
         let bars = self.bar_metrics();
         bars.top + bars.spacing + bars.thickness - self.cell_top
     }
 
     /// Returns the width of one character of a value.
-    pub fn char_width(&self) -> i32 {
+    pub(crate) fn char_width(&self) -> i32 {
         match self.text {
             CellText::Stacked => CHAR_WIDTH_STACKED,
             _ => CHAR_WIDTH,
@@ -336,7 +336,7 @@ impl Geometry {
     }
 
     /// Returns the width available for the value in a column of width `column`.
-    pub fn value_width(&self, column: i32) -> i32 {
+    pub(crate) fn value_width(&self, column: i32) -> i32 {
         match self.text {
             CellText::TermOnly => 0,
             CellText::SideBySide => column - CELL_GAP - TERM_WIDTH,
@@ -345,12 +345,12 @@ impl Geometry {
     }
 
     /// Returns whether a lane has room for only one line of text.
-    pub fn is_tight(&self) -> bool {
+    pub(crate) fn is_tight(&self) -> bool {
         self.lane_height < TIGHT_LANE
     }
 
     /// Returns the y coordinate of the tips of the carets, relative to the lane.
-    pub fn caret_y(&self) -> i32 {
+    pub(crate) fn caret_y(&self) -> i32 {
         self.cell_top
             - if self.is_tight() {
                 CARET_GAP_TIGHT
@@ -360,12 +360,12 @@ impl Geometry {
     }
 
     /// Returns whether every lane has room to label its carets.
-    pub fn always_labels_carets(&self) -> bool {
+    pub(crate) fn always_labels_carets(&self) -> bool {
         self.lane_height > LABELLED_LANE
     }
 
     /// Returns the layout of the bars under the cells.
-    pub fn bar_metrics(&self) -> BarMetrics {
+    pub(crate) fn bar_metrics(&self) -> BarMetrics {
         let (gap, spacing, thickness) = match self.lane_height {
             ..TIGHT_LANE => (2, 3, 2),
             TIGHT_LANE..CLOSE_LANE => (3, 4, 3),

@@ -3,8 +3,8 @@
 use super::columns::{Columns, GUTTER, Span};
 use super::geometry::{CELL_GAP, CellText, RULER_HEIGHT};
 use super::{
-    CellVm, Extent, FoldLabelVm, FoldVm, Geometry, HeadVm, LaneVm, OutboxVm, PrefixBarVm,
-    PrefixKind, RulerVm, SnapshotVm, TermRunVm, TickVm,
+    CellVm, Extent, FoldLabelVm, FoldVm, Geometry, HeadVm, HighlightVm, LaneVm, OutboxVm,
+    PrefixBarVm, PrefixKind, RulerVm, SnapshotVm, TermRunVm, TickVm,
 };
 use super::{dots, progress, screen_reader, step_effects};
 use crate::action::Hover;
@@ -62,7 +62,10 @@ pub(super) fn ruler(context: &Moment, columns: &Columns) -> RulerVm {
             .columns
             .iter()
             .filter(|(index, _)| columns.shows(*index))
-            .map(|(index, highlight)| (columns.centre(*index), *highlight))
+            .map(|&(index, kind)| HighlightVm {
+                x: columns.centre(index),
+                kind,
+            })
             .collect(),
     }
 }
@@ -108,7 +111,10 @@ pub(super) fn lane(
             .filter(|(index, highlight)| {
                 *highlight == LessonHighlight::Focus || *index <= node.log.last
             })
-            .map(|(index, highlight)| (columns.left(index), highlight))
+            .map(|(index, kind)| HighlightVm {
+                x: columns.left(index),
+                kind,
+            })
             .collect(),
         asks_index: context.highlights.asks_index,
         column_width: columns.column_width,
@@ -366,7 +372,7 @@ fn prefix_bars(context: &Moment, node: &NodeView, columns: &Columns) -> Vec<Pref
             });
         }
     };
-    // A running leader shows this with its quorum dots instead.
+    // A running leader has quorum dots in place of this bar.
     if !node.up || node.role != StateType::Leader {
         let actual = context.last_committed_entry_held(node);
         add(

@@ -247,8 +247,9 @@ impl MessageLayout<'_> {
         let sides = partition_sides(self.context);
         let side = |row: usize| {
             let id = self.nodes[row].id;
-            let holds = |side: &Vec<usize>| side.iter().any(|at| self.context.nodes[*at].id == id);
-            sides.iter().position(holds)
+            let contains_node =
+                |side: &Vec<usize>| side.iter().any(|at| self.context.nodes[*at].id == id);
+            sides.iter().position(contains_node)
         };
         let Point { x, y: middle } = self.geometry.disc_centre();
         let lanes = (1..self.nodes.len()).filter(|row| side(row - 1) == side(*row));
@@ -296,10 +297,12 @@ impl MessageLayout<'_> {
             };
         }
         // The tag stays within its own lane if that leaves enough room for text.
-        let own_space = match peer_is_above {
-            _ if crossed.is_some() => bottom - top,
-            true => geometry.cell_top - CELL_CLEARANCE - carets,
-            false => geometry.lane_height - geometry.cell_top - occupied_height,
+        let own_space = if crossed.is_some() {
+            bottom - top
+        } else if peer_is_above {
+            geometry.cell_top - CELL_CLEARANCE - carets
+        } else {
+            geometry.lane_height - geometry.cell_top - occupied_height
         };
         let min_height = (bottom - top - CELL_CLEARANCE).clamp(MIN_TAG_HEIGHT, LEGIBLE_TAG_HEIGHT);
         let height = (own_space - TAG_MARGIN).clamp(min_height, MAX_TAG_HEIGHT);
@@ -367,10 +370,11 @@ impl MessageLayout<'_> {
                 vec![tag(0, width, message.term, text)]
             }
         };
-        let hint = message.reject && message.reject_hint != message.index;
-        let (from, to) = match placed.is_response {
-            true => (self.cells_top(placed.row), self.cells_top(placed.peer_row)),
-            false => (self.cells_top(placed.peer_row), self.cells_top(placed.row)),
+        let has_hint = message.reject && message.reject_hint != message.index;
+        let (from, to) = if placed.is_response {
+            (self.cells_top(placed.row), self.cells_top(placed.peer_row))
+        } else {
+            (self.cells_top(placed.peer_row), self.cells_top(placed.row))
         };
         let inset = (self.geometry.cell_height - height) / 2;
         let marker = MessageMarkerVm {
@@ -380,7 +384,7 @@ impl MessageLayout<'_> {
             size: Size { width, height },
             points_down: peer_is_above != placed.is_response,
             tags,
-            hint: hint.then(|| {
+            hint: has_hint.then(|| {
                 let at = self.cell_left(message.reject_hint)
                     + self.cells_width(message.reject_hint, message.reject_hint) / 2;
                 RejectHintVm {
@@ -396,10 +400,11 @@ impl MessageLayout<'_> {
 
     /// Returns a tag for each entry of an append. The entries in a folded range share one tag.
     fn entry_tags(&self, placed: &PlacedMessage, first: Index, last: Index) -> Vec<TagVm> {
-        let replaces = self.nodes[placed.row].log.last >= first;
+        // Entries that overwrite others show their term, because that is what differs.
+        let overwrites = self.nodes[placed.row].log.last >= first;
         let entries = placed.message.text.entries();
         let mut tags: Vec<TagVm> = Vec::new();
-        let mut folded = 0;
+        let mut last_fold_start = 0;
         for cell in &entries {
             let index = cell.index.clamp(first, last);
             let x = self.cell_left(index) - self.cell_left(first);
@@ -408,8 +413,8 @@ impl MessageLayout<'_> {
                 .folded()
                 .find(|span| (span.first..=span.last).contains(&index));
             if let Some(span) = span {
-                if folded != span.first {
-                    folded = span.first;
+                if last_fold_start != span.first {
+                    last_fold_start = span.first;
                     let width = self.cells_width(index, span.last.min(last));
                     tags.push(tag(x, width, cell.term, String::new()));
                 }
@@ -418,7 +423,7 @@ impl MessageLayout<'_> {
             let width = self.cells_width(index, index);
             let value = display_value(cell);
             let fits = text_width(value, TAG_FONT_SIZE) <= width - TAG_PADDING;
-            let text = if replaces || !fits {
+            let text = if overwrites || !fits {
                 cell.term.to_string()
             } else {
                 value.to_owned()
@@ -456,20 +461,24 @@ impl MessageLayout<'_> {
         };
         let tip = width.min(TAG_WIDTH_NARROW) / 2;
         let x = centre - tip + slot * (tag_width + TAG_SPACING);
-        let y = match peer_is_above {
-            true => disc_y(placed.row) - clearance - height,
-            false => disc_y(placed.row) + clearance,
+        let y = if peer_is_above {
+            disc_y(placed.row) - clearance - height
+        } else {
+            disc_y(placed.row) + clearance
         };
         let end_at = |row: usize| Point {
             x: centre - tip,
             y: disc_y(row) - height / 2,
         };
         let (peer_end, own_end) = (end_at(placed.peer_row), end_at(placed.row));
-        let style = match placed.is_response {
-            _ if is_heartbeat => MessageStyle::Heartbeat,
-            true if message.reject => MessageStyle::Rejection,
-            true => MessageStyle::Response,
-            false => MessageStyle::Request,
+        let style = if is_heartbeat {
+            MessageStyle::Heartbeat
+        } else if !placed.is_response {
+            MessageStyle::Request
+        } else if message.reject {
+            MessageStyle::Rejection
+        } else {
+            MessageStyle::Response
         };
         let starts_here = placed.message.from == self.nodes[placed.row].id;
         let marker = MessageMarkerVm {
@@ -490,9 +499,10 @@ impl MessageLayout<'_> {
             size: Size { width, height },
             tip: Some(tip),
             points_down: peer_is_above != starts_here,
-            tags: match is_heartbeat {
-                true => Vec::new(),
-                false => vec![tag(0, width, message.term, self.disc_tag_text(placed))],
+            tags: if is_heartbeat {
+                Vec::new()
+            } else {
+                vec![tag(0, width, message.term, self.disc_tag_text(placed))]
             },
             ..self.base_marker(placed, style)
         };
@@ -540,7 +550,7 @@ impl MessageLayout<'_> {
             hue: hue(message.term),
             lost: placed.lost.is_some(),
             held: message.held,
-            selected: self.context.message == Some(message.id.0),
+            selected: self.context.selected_message == Some(message.id.0),
             // Identical responses and heartbeats are shown without a count.
             count: (placed.count > 1 && !placed.is_response && style != MessageStyle::Heartbeat)
                 .then(|| format!("×{}", placed.count)),

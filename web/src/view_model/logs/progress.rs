@@ -115,9 +115,10 @@ pub(super) fn carets(
         y: geometry.caret_y(),
         matched,
         next,
-        labels: match has_labels {
-            true => caret_labels(context, geometry, (matched, next)),
-            false => Vec::new(),
+        labels: if has_labels {
+            caret_labels(context, geometry, (matched, next))
+        } else {
+            Vec::new()
         },
         title: progress_text(context, leader, progress),
     })

@@ -2,7 +2,7 @@
 
 use super::columns::Columns;
 use super::lane::truncated_value;
-use super::{Extent, Geometry, RejectionVm, RemovedEntriesVm, RemovedEntryVm, SearchVm};
+use super::{ArcVm, Extent, Geometry, RejectionVm, RemovedEntriesVm, RemovedEntryVm, SearchVm};
 use crate::i18n::args;
 use crate::view_model::moment::Moment;
 use crate::view_model::style::hue;
@@ -113,7 +113,7 @@ fn handled_by_leader(context: &Moment, node_id: NodeId, columns: &Columns) -> Op
             Some(RejectionVm {
                 compared: column_extent(columns, rejected),
                 in_flight: false,
-                arc: (from != to).then_some((from, to)),
+                arc: (from != to).then_some(ArcVm { from, to }),
                 text: describe_mismatch(context, context.term_at(node_id, rejected), leader_term),
             })
         }

@@ -180,7 +180,7 @@ fn an_arc_shows_how_the_leader_moves_next() {
         n1 believes of n7: Probe, Match 0, Next 4. Paused: one append is under way, and a probe waits for its answer.
         ✗ 3, not 6"#]].assert_eq(&annotations(lane).join("\n"));
     let arc = lane.rejection.as_ref().and_then(|rejection| rejection.arc);
-    let (from, to) = arc.expect("an arc");
+    let ArcVm { from, to } = arc.expect("an arc");
     assert!(
         to < from && lane.carets.as_ref().is_some_and(|carets| carets.next == to),
         "the arc ends at Next: {from} to {to}"

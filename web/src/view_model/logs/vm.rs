@@ -3,44 +3,44 @@ use super::geometry::Geometry;
 use crate::view_model::highlights::LessonHighlight;
 use crate::view_model::legend::LegendSymbol;
 use crate::view_model::style::{Hue, RoleStyle};
-pub use cluster::view::Durability;
+pub(crate) use cluster::view::Durability;
 use std::rc::Rc;
 
 /// A position in pixels.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Point {
+pub(crate) struct Point {
     pub x: i32,
     pub y: i32,
 }
 
 /// A size in pixels.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Size {
+pub(crate) struct Size {
     pub width: i32,
     pub height: i32,
 }
 
 /// A horizontal range in pixels.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Extent {
+pub(crate) struct Extent {
     /// The left edge.
     pub x: i32,
     pub width: i32,
 }
 
 impl Extent {
-    pub fn centre(self) -> i32 {
+    pub(crate) fn centre(self) -> i32 {
         self.x + self.width / 2
     }
 
-    pub fn contains(self, x: i32) -> bool {
+    pub(crate) fn contains(self, x: i32) -> bool {
         (self.x..self.x + self.width).contains(&x)
     }
 }
 
 /// The content of the logs pane.
 #[derive(Clone, Debug, PartialEq)]
-pub struct LogsVm {
+pub(crate) struct LogsVm {
     pub geometry: Geometry,
     pub ruler: Rc<RulerVm>,
     /// A lane for each node. Unchanged lanes compare equal and are not redrawn.
@@ -61,7 +61,7 @@ pub struct LogsVm {
 
 /// The line between the two sides of a partitioned network.
 #[derive(Clone, Debug, PartialEq)]
-pub struct DividerVm {
+pub(crate) struct DividerVm {
     /// The first row below the divider.
     pub row: usize,
     pub label: String,
@@ -70,7 +70,7 @@ pub struct DividerVm {
 /// The position and time of a rendering. The message layer compares them with those of the previous
 /// rendering and animates only a short step forward.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct AnimationTiming {
+pub(crate) struct AnimationTiming {
     /// The position in the timeline.
     pub position: usize,
     /// The virtual time.
@@ -81,7 +81,7 @@ pub struct AnimationTiming {
 
 /// The messages in flight and those that were lost in this step.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct MessageLayerVm {
+pub(crate) struct MessageLayerVm {
     pub markers: Vec<MessageMarkerVm>,
     pub connectors: Vec<ConnectorVm>,
     /// An SVG path that joins the discs of nodes on the same side of the network.
@@ -90,7 +90,7 @@ pub struct MessageLayerVm {
 
 /// How a message is drawn.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum MessageStyle {
+pub(crate) enum MessageStyle {
     /// A solid tag with the entries or the request that the message carries.
     #[default]
     Request,
@@ -107,7 +107,7 @@ pub enum MessageStyle {
 /// The drawing of a message. Its positions are those of its top left corner, relative to the first
 /// lane.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct MessageMarkerVm {
+pub(crate) struct MessageMarkerVm {
     pub id: u64,
     pub style: MessageStyle,
     pub hue: Hue,
@@ -135,7 +135,7 @@ pub struct MessageMarkerVm {
 
 /// The `RejectHint` of a rejected append.
 #[derive(Clone, Debug, PartialEq)]
-pub struct RejectHintVm {
+pub(crate) struct RejectHintVm {
     /// The centre of the hinted column, relative to the left edge of the marker.
     pub x: i32,
     pub index: String,
@@ -144,7 +144,7 @@ pub struct RejectHintVm {
 /// A labelled shape within a marker. An append has one for each entry, and other messages have one
 /// in total.
 #[derive(Clone, Debug, PartialEq)]
-pub struct TagVm {
+pub(crate) struct TagVm {
     /// The distance from the left edge of the marker.
     pub x: i32,
     pub width: i32,
@@ -154,7 +154,7 @@ pub struct TagVm {
 
 /// A line from a marker to the node at the message's other end.
 #[derive(Clone, Debug, PartialEq)]
-pub struct ConnectorVm {
+pub(crate) struct ConnectorVm {
     pub hue: Hue,
     pub lost: bool,
     pub path: String,
@@ -162,7 +162,7 @@ pub struct ConnectorVm {
 
 /// The dots under an uncommitted entry that count the nodes known to have persisted it.
 #[derive(Clone, Debug, PartialEq)]
-pub struct QuorumDotsVm {
+pub(crate) struct QuorumDotsVm {
     /// The centre of the column.
     pub x: i32,
     /// One row of dots for each majority. Joint consensus has two.
@@ -172,7 +172,7 @@ pub struct QuorumDotsVm {
 
 /// The progress of an entry towards one majority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct QuorumCount {
+pub(crate) struct QuorumCount {
     /// The number of voters that have the entry, at most `needed`.
     pub have: usize,
     pub needed: usize,
@@ -180,7 +180,7 @@ pub struct QuorumCount {
 
 /// The logs as a table, for screen readers.
 #[derive(Clone, Debug, PartialEq)]
-pub struct TableVm {
+pub(crate) struct TableVm {
     pub caption: String,
     pub columns: Vec<String>,
     /// A row for each node.
@@ -189,19 +189,26 @@ pub struct TableVm {
 
 /// The row of indexes above the lanes.
 #[derive(Clone, Debug, PartialEq)]
-pub struct RulerVm {
+pub(crate) struct RulerVm {
     pub height: i32,
     pub ticks: Vec<TickVm>,
     /// The labels of the folded ranges.
     pub folds: Vec<FoldLabelVm>,
     pub highlighted_column: Option<Extent>,
-    /// The highlights of a lesson, each with the centre of its column.
-    pub highlights: Vec<(i32, LessonHighlight)>,
+    pub highlights: Vec<HighlightVm>,
+}
+
+/// A lesson's highlight on a column.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct HighlightVm {
+    /// The centre of the column on the ruler, and its left edge in a lane.
+    pub x: i32,
+    pub kind: LessonHighlight,
 }
 
 /// The label of a folded range on the ruler.
 #[derive(Clone, Debug, PartialEq)]
-pub struct FoldLabelVm {
+pub(crate) struct FoldLabelVm {
     /// The centre of the range.
     pub x: i32,
     pub text: String,
@@ -209,7 +216,7 @@ pub struct FoldLabelVm {
 
 /// An index on the ruler.
 #[derive(Clone, Debug, PartialEq)]
-pub struct TickVm {
+pub(crate) struct TickVm {
     /// The centre of the column.
     pub x: i32,
     pub text: String,
@@ -218,13 +225,12 @@ pub struct TickVm {
 
 /// One node and its log.
 #[derive(Clone, Debug, PartialEq)]
-pub struct LaneVm {
+pub(crate) struct LaneVm {
     pub id: u64,
     pub head: HeadVm,
     pub selected: bool,
     pub highlighted_column: Option<Extent>,
-    /// The highlights of a lesson, each with the left edge of its column.
-    pub highlights: Vec<(i32, LessonHighlight)>,
+    pub highlights: Vec<HighlightVm>,
     /// Whether a click on a column answers the lesson's question.
     pub asks_index: bool,
     pub column_width: i32,
@@ -248,7 +254,7 @@ pub struct LaneVm {
 
 /// The label that counts the messages waiting for a disk write.
 #[derive(Clone, Debug, PartialEq)]
-pub struct OutboxVm {
+pub(crate) struct OutboxVm {
     /// The left edge.
     pub x: i32,
     pub width: i32,
@@ -259,7 +265,7 @@ pub struct OutboxVm {
 
 /// The head of a lane, which identifies the node.
 #[derive(Clone, Debug, PartialEq)]
-pub struct HeadVm {
+pub(crate) struct HeadVm {
     /// The node's name, such as `n1`.
     pub name: String,
     pub role: RoleStyle,
@@ -282,7 +288,7 @@ pub struct HeadVm {
 
 /// A label with the state of a leader's `Progress` for a follower.
 #[derive(Clone, Debug, PartialEq)]
-pub struct ProgressChipVm {
+pub(crate) struct ProgressChipVm {
     /// The name of the state, such as `Probe`.
     pub text: &'static str,
     /// The hue of the leader's term.
@@ -297,7 +303,7 @@ pub struct ProgressChipVm {
 
 /// A block in place of compacted entries.
 #[derive(Clone, Debug, PartialEq)]
-pub struct SnapshotVm {
+pub(crate) struct SnapshotVm {
     /// The left edge.
     pub x: i32,
     pub width: i32,
@@ -308,7 +314,7 @@ pub struct SnapshotVm {
 
 /// A folded range of one log.
 #[derive(Clone, Debug, PartialEq)]
-pub struct FoldVm {
+pub(crate) struct FoldVm {
     /// The left edge of the range.
     pub x: i32,
     /// The width that this log fills.
@@ -323,14 +329,14 @@ pub struct FoldVm {
 
 /// Consecutive entries with the same term within a folded range.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct TermRunVm {
+pub(crate) struct TermRunVm {
     pub extent: Extent,
     pub hue: Hue,
 }
 
 /// A log entry.
 #[derive(Clone, Debug, PartialEq)]
-pub struct CellVm {
+pub(crate) struct CellVm {
     pub index: u64,
     /// The left edge of the column.
     pub x: i32,
@@ -347,7 +353,7 @@ pub struct CellVm {
 
 /// The prefix of a log that a bar underlines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum PrefixKind {
+pub(crate) enum PrefixKind {
     /// Entries that are committed, although this node has not learned that yet.
     CommittedElsewhere,
     Committed,
@@ -356,7 +362,7 @@ pub enum PrefixKind {
 
 /// A bar under a prefix of the log.
 #[derive(Clone, Debug, PartialEq)]
-pub struct PrefixBarVm {
+pub(crate) struct PrefixBarVm {
     pub kind: PrefixKind,
     /// The left edge of the first column.
     pub x: i32,
@@ -367,7 +373,7 @@ pub struct PrefixBarVm {
 
 /// The horizontal alignment of SVG text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum TextAnchor {
+pub(crate) enum TextAnchor {
     Start,
     Middle,
     End,
@@ -375,7 +381,7 @@ pub enum TextAnchor {
 
 impl TextAnchor {
     /// Returns the value for the `text-anchor` attribute.
-    pub fn as_str(self) -> &'static str {
+    pub(crate) fn as_str(self) -> &'static str {
         match self {
             Self::Start => "start",
             Self::Middle => "middle",
@@ -386,7 +392,7 @@ impl TextAnchor {
 
 /// The label of the Match or Next caret.
 #[derive(Clone, Debug, PartialEq)]
-pub struct CaretLabelVm {
+pub(crate) struct CaretLabelVm {
     pub x: i32,
     /// The baseline.
     pub y: i32,
@@ -396,7 +402,7 @@ pub struct CaretLabelVm {
 
 /// The carets that show a leader's Match and Next for a follower.
 #[derive(Clone, Debug, PartialEq)]
-pub struct ProgressCaretsVm {
+pub(crate) struct ProgressCaretsVm {
     /// The hue of the leader's term.
     pub hue: Hue,
     /// The vertical position of the carets.
@@ -413,20 +419,27 @@ pub struct ProgressCaretsVm {
 
 /// A rejected append, with the compared index and the change of Next.
 #[derive(Clone, Debug, PartialEq)]
-pub struct RejectionVm {
+pub(crate) struct RejectionVm {
     /// The column of the compared index.
     pub compared: Extent,
     /// Whether the rejection happened in an earlier step and its response is still in flight.
     pub in_flight: bool,
-    /// The x coordinates of Next before and after the leader handled the rejection.
-    pub arc: Option<(i32, i32)>,
+    /// How Next moved, if the leader handled the rejection in this step.
+    pub arc: Option<ArcVm>,
     /// The compared terms, such as `3, not 6`.
     pub text: String,
 }
 
+/// An arrow between the x coordinates of the old and the new Next.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct ArcVm {
+    pub from: i32,
+    pub to: i32,
+}
+
 /// The range that a leader searched in its own log, given by the columns at both ends.
 #[derive(Clone, Debug, PartialEq)]
-pub struct SearchVm {
+pub(crate) struct SearchVm {
     pub from: Extent,
     pub to: Extent,
     pub text: String,
@@ -434,7 +447,7 @@ pub struct SearchVm {
 
 /// A removed entry.
 #[derive(Clone, Debug, PartialEq)]
-pub struct RemovedEntryVm {
+pub(crate) struct RemovedEntryVm {
     /// The left edge of its column.
     pub x: i32,
     pub term: String,
@@ -445,7 +458,7 @@ pub struct RemovedEntryVm {
 
 /// The entries that were removed in this step.
 #[derive(Clone, Debug, PartialEq)]
-pub struct RemovedEntriesVm {
+pub(crate) struct RemovedEntriesVm {
     /// Whether other entries replaced them.
     pub replaced: bool,
     pub cells: Vec<RemovedEntryVm>,

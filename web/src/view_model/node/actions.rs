@@ -9,7 +9,7 @@ use raft_core::{ConfChangeSingle, ConfChangeType, ConfChangeV2, StateType};
 
 /// A button that applies an action to a node or a message.
 #[derive(Clone, Debug, PartialEq)]
-pub struct ActionVm {
+pub(crate) struct ActionVm {
     /// The `data-name` of the button, which tests and styles use.
     pub name: &'static str,
     pub label: String,

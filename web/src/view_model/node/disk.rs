@@ -11,7 +11,7 @@ const MAX_VALUE_CHARS: usize = 12;
 
 /// The content of a node's disk.
 #[derive(Clone, Debug, PartialEq)]
-pub struct DiskVm {
+pub(crate) struct DiskVm {
     /// The last records, oldest first.
     pub records: Vec<RecordVm>,
     /// The number of earlier records.
@@ -23,7 +23,7 @@ pub struct DiskVm {
 
 /// A WAL record.
 #[derive(Clone, Debug, PartialEq)]
-pub struct RecordVm {
+pub(crate) struct RecordVm {
     /// The kind of record, such as `entry 4`.
     pub name: String,
     /// The term, such as `term 1`, and the vote of a `HardState`.
@@ -59,9 +59,12 @@ fn record(store: &Store, view: &NodeView, (record, synced): &(WalRecordView, boo
         WalRecordView::Entry { index, term } => {
             let cells = store.lab().cells(view.id, *index..=*index);
             let cell = cells.into_iter().find(|cell| cell.term == *term);
-            let value = cell.map_or_else(String::new, |cell| match cell.text.is_empty() {
-                true => "∅".to_owned(),
-                false => cell.text.chars().take(MAX_VALUE_CHARS).collect(),
+            let value = cell.map_or_else(String::new, |cell| {
+                if cell.text.is_empty() {
+                    "∅".to_owned()
+                } else {
+                    cell.text.chars().take(MAX_VALUE_CHARS).collect()
+                }
             });
             (
                 labels::entries(store.locale(), *index, *index),

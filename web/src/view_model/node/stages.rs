@@ -19,7 +19,7 @@ const COMMON_STAGES: [HostStage; 7] = [
 
 /// The stages of one thread.
 #[derive(Clone, Debug, PartialEq)]
-pub struct RowVm {
+pub(crate) struct RowVm {
     /// The name of the thread; empty for the main loop.
     pub title: String,
     /// The queued work, or empty.
@@ -29,7 +29,7 @@ pub struct RowVm {
 
 /// One stage of handling a `Ready`.
 #[derive(Clone, Debug, PartialEq)]
-pub struct StageVm {
+pub(crate) struct StageVm {
     pub name: String,
     /// The name of the stage in etcd's terms.
     pub label: &'static str,
@@ -44,7 +44,7 @@ pub struct StageVm {
 
 /// The status of a stage within the current `Ready`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum StageProgress {
+pub(crate) enum StageProgress {
     /// The current `Ready` does not need this stage, or the host is idle.
     Unused,
     Done,

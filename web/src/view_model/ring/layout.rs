@@ -93,7 +93,8 @@ const MAX_RADIUS_RATIO: f64 = 0.28;
 /// smaller nodes can be further apart.
 const FITTING_ROUNDS: usize = 6;
 
-/// Each direction of a link is shifted to its right-hand side by this much, so that the two do not overlap.
+/// Each direction of a link is shifted to its right-hand side by this much, so that the two do not
+/// overlap.
 pub(super) const LINK_OFFSET: f64 = 6.0;
 
 /// The layout of the ring in a pane.
@@ -107,7 +108,7 @@ pub(super) struct RingLayout {
 impl RingLayout {
     /// Lays out `count` nodes, with a radius of at most `max_radius`, in a pane of this size. Only
     /// the first [`MAX_NODES`] nodes get their own position.
-    pub fn new(count: usize, Size { width, height }: Size, max_radius: f64) -> Self {
+    pub(super) fn new(count: usize, Size { width, height }: Size, max_radius: f64) -> Self {
         let max_radius = max_radius
             .min(width.min(height) / RADII_PER_PANE)
             .max(MIN_INITIAL_RADIUS);
@@ -148,7 +149,7 @@ impl RingLayout {
 
     /// Returns the link from the edge of one node to the edge of another, offset to its right-hand
     /// side. Returns `None` if a node has no position or if both coincide.
-    pub fn directed_link(&self, from: usize, to: usize) -> Option<DirectedLink> {
+    pub(super) fn directed_link(&self, from: usize, to: usize) -> Option<DirectedLink> {
         let (a, b) = (*self.at.get(from)?, *self.at.get(to)?);
         let (dx, dy) = (b.x - a.x, b.y - a.y);
         let length = dx.hypot(dy);
@@ -189,7 +190,7 @@ pub(super) struct DirectedLink {
 
 impl DirectedLink {
     /// Returns the point at this fraction of the way from `start` to `end`.
-    pub fn point_at(&self, fraction: f64) -> Point {
+    pub(super) fn point_at(&self, fraction: f64) -> Point {
         Point {
             x: self.start.x + (self.end.x - self.start.x) * fraction,
             y: self.start.y + (self.end.y - self.start.y) * fraction,
@@ -197,7 +198,7 @@ impl DirectedLink {
     }
 
     /// Returns the angle in whole degrees, clockwise from the positive x axis.
-    pub fn degrees(&self) -> i32 {
+    pub(super) fn degrees(&self) -> i32 {
         self.along.y.atan2(self.along.x).to_degrees().round() as i32
     }
 }

@@ -1,4 +1,5 @@
-//! The sides of a partition: nodes that can reach each other, directly or through others, are on the same side.
+//! The sides of a partition: nodes that can reach each other, directly or through others, are on
+//! the same side.
 use super::layout::RingLayout;
 use super::{Point, SideVm};
 use crate::i18n::args;
@@ -73,7 +74,7 @@ const SIDE_PADDING: f64 = 11.0;
 
 /// Returns the nodes on each side, as indexes into `context.nodes`. A connected network has a
 /// single side.
-pub fn partition_sides(context: &Moment) -> Vec<Vec<usize>> {
+pub(crate) fn partition_sides(context: &Moment) -> Vec<Vec<usize>> {
     let ids: Vec<NodeId> = context.nodes.iter().map(|node| node.id).collect();
     connected_groups(&ids, &context.cuts)
 }

@@ -28,7 +28,7 @@ const MAX_ZOOM: i8 = 8;
 
 /// The window of visible events and its scale. Events are identified by their ordinal number.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Axis {
+pub(crate) struct Axis {
     pub left: i32,
     /// The right edge of the used space.
     pub right: i32,
@@ -55,7 +55,11 @@ pub struct Axis {
 impl Axis {
     /// Chooses the window for a timeline of this size. Each zoom level doubles the minimum width of
     /// an event.
-    pub fn new(timeline: &Timeline, (width, height): (i32, i32), options: TimelineOptions) -> Self {
+    pub(crate) fn new(
+        timeline: &Timeline,
+        (width, height): (i32, i32),
+        options: TimelineOptions,
+    ) -> Self {
         let min_event = MIN_EVENT_WIDTH << options.zoom.clamp(0, MAX_ZOOM);
         let summaries = timeline.marks();
         let all = summaries.last().ordinal;
@@ -99,7 +103,7 @@ impl Axis {
     }
 
     /// Returns the x coordinate of a position, clamped to the window.
-    pub fn x(&self, position: usize) -> i32 {
+    pub(crate) fn x(&self, position: usize) -> i32 {
         let ordinal = match position.checked_sub(self.from) {
             None => self.first,
             Some(at) => self.ordinals.get(at).copied().unwrap_or(self.last),
@@ -109,7 +113,7 @@ impl Axis {
     }
 
     /// Returns the position that a pointer at these coordinates selects.
-    pub fn position(&self, x: f64, y: f64) -> usize {
+    pub(crate) fn position(&self, x: f64, y: f64) -> usize {
         let width = f64::from(self.right - self.left).max(1.0);
         let fraction = ((x - f64::from(self.left)) / width).clamp(0.0, 1.0);
         let stops = match self.overview_top {
@@ -121,18 +125,18 @@ impl Axis {
     }
 
     /// Returns the average width of a step in hundredths of a pixel, at least 1.
-    pub fn step_width_hundredths(&self) -> i32 {
+    pub(crate) fn step_width_hundredths(&self) -> i32 {
         let steps = self.ordinals.len().max(1) as i32;
         ((self.right - self.left) * 100 / steps).max(1)
     }
 
     /// Returns the first and the last position in the window.
-    pub fn position_range(&self) -> (usize, usize) {
+    pub(crate) fn position_range(&self) -> (usize, usize) {
         (self.from, self.from + self.ordinals.len().saturating_sub(1))
     }
 
     /// Returns the x coordinate of an event in the overview.
-    pub fn overview_x(&self, ordinal: usize) -> i32 {
+    pub(crate) fn overview_x(&self, ordinal: usize) -> i32 {
         self.left + ((self.max_right - self.left) as usize * ordinal / self.all.max(1)) as i32
     }
 }

@@ -398,7 +398,7 @@ impl DrawnMarkers {
     }
 }
 
-/// How steps with certain kinds of events are marked.
+/// How steps with certain kinds of events are drawn.
 struct MarkerStyle {
     kinds: Kinds,
     class: &'static str,

@@ -8,9 +8,9 @@ use crate::view_model::menu::branch_name;
 use timeline::Branch;
 
 /// The height of a track.
-pub const TRACK_HEIGHT: i32 = 22;
+pub(crate) const TRACK_HEIGHT: i32 = 22;
 /// Maximum number of tracks, latest first. The playback panel lists all branches.
-pub const MAX_TRACKS: usize = 3;
+pub(crate) const MAX_TRACKS: usize = 3;
 /// Minimum length of a track, so that it can be clicked.
 const MIN_LENGTH: i32 = 28;
 /// The space that a label needs after the end of its track.
@@ -20,7 +20,7 @@ const MAX_MEASURED_STEPS: usize = 1_000_000;
 
 /// One branch.
 #[derive(Clone, Debug, PartialEq)]
-pub struct TrackVm {
+pub(crate) struct TrackVm {
     /// The x coordinate of the fork.
     pub left: i32,
     /// The x coordinate of the branch's end.
@@ -39,7 +39,7 @@ pub struct TrackVm {
 
 /// The tracks of the most recent branches.
 #[derive(Clone, Debug, PartialEq)]
-pub struct TracksVm {
+pub(crate) struct TracksVm {
     pub width: i32,
     pub height: i32,
     /// The tracks, latest first.
@@ -49,15 +49,16 @@ pub struct TracksVm {
 }
 
 /// Returns the height of all tracks, which is 0 unless the timeline is enlarged and has branches.
-pub fn height(store: &Store) -> i32 {
-    match store.view.presentation.time_big {
-        true => store.run.timeline.branches().len().min(MAX_TRACKS) as i32 * TRACK_HEIGHT,
-        false => 0,
+pub(crate) fn height(store: &Store) -> i32 {
+    if store.view.presentation.time_big {
+        store.run.timeline.branches().len().min(MAX_TRACKS) as i32 * TRACK_HEIGHT
+    } else {
+        0
     }
 }
 
 /// Builds the tracks. Returns `None` if there are none to draw.
-pub fn tracks(store: &Store, width: f64) -> Option<TracksVm> {
+pub(crate) fn tracks(store: &Store, width: f64) -> Option<TracksVm> {
     let timeline = &store.run.timeline;
     if height(store) == 0 {
         return None;

@@ -61,7 +61,7 @@ fn an_entry_lost_in_a_crash_keeps_its_value_on_a_narrow_projector() {
     let (mut run, node) = cluster_with_proposal("x=1");
     push_input(&mut run, Input::Node(node, NodeInput::Crash));
     let mut context = diagram_context(&run);
-    context.big = true;
+    context.large_type = true;
     let size = PaneSize::new(498.0, 480.0);
     let vm = from_context(&context, size);
     let removed = vm.lanes[node as usize - 1]
