@@ -50,7 +50,7 @@ pub(crate) fn badge(badge: &Badge<'_>) -> Html {
             }
             <text class="badge__name" y={if subtitle.is_some() { "-1" } else { "5" }}>{ badge.name }</text>
             if let Some(subtitle) = subtitle {
-                <text class="badge__sub" y="14">{ subtitle }</text>
+                <text class="badge__subtitle" y="14">{ subtitle }</text>
             }
         </g>
     }

@@ -73,7 +73,7 @@ fn branch(vm: &BranchVm, props: &Props) -> Html {
                 <div class="deeds"><button type="button" class="button" onclick={press(&props.dispatch, action.clone())}>{ props.text("compare.go") }</button></div>
             }
             <p class="note">{ props.locale.fill("compare.columns", args![first = vm.window.first, last = vm.window.last]) }</p>
-            <table class="besides">
+            <table class="branch-comparison">
                 <thead><tr>
                     <th scope="col"><span class="hidden">{ props.text("progress.node") }</span></th>
                     <th scope="col">{ props.text("compare.here") }{ " " }<span class="note">{ vm.current_time.clone() }</span></th>
@@ -100,7 +100,7 @@ fn mini_log(log: &MiniLogVm) -> Html {
     let cell = |cell: &MiniCellVm| {
         let x = cell.column * COLUMN_WIDTH;
         let class = classes!(
-            "pair-cell",
+            "mini-log-cell",
             hue_class(cell.hue),
             cell.unstable.then_some("is-unstable"),
             cell.differs.then_some("is-different")
@@ -114,8 +114,8 @@ fn mini_log(log: &MiniLogVm) -> Html {
     };
     let width = MAX_COLUMNS * COLUMN_WIDTH;
     html! {
-        <svg class="pair" viewBox={format!("0 0 {width} 19")} width={width.to_string()} height="19" aria-hidden="true">
-            <path class="pair__committed" d={format!("M0 1.5H{}", log.committed * COLUMN_WIDTH)} />
+        <svg class="mini-log" viewBox={format!("0 0 {width} 19")} width={width.to_string()} height="19" aria-hidden="true">
+            <path class="mini-log__committed" d={format!("M0 1.5H{}", log.committed * COLUMN_WIDTH)} />
             { for log.cells.iter().map(cell) }
         </svg>
     }

@@ -15,7 +15,7 @@ fn hatch(hue: u8) -> Html {
     html! {
         <pattern id={format!("hatch-{hue}")} class={hue_class(hue)} width="7" height="7" patternUnits="userSpaceOnUse"
             patternTransform="rotate(45)">
-            <rect class="hatch__ground" width="7" height="7" />
+            <rect class="hatch__background" width="7" height="7" />
             <rect class="hatch__line" width="2.6" height="7" />
         </pattern>
     }

@@ -47,7 +47,7 @@ fn stages(row: &RowVm, dispatch: &Callback<Action>) -> Html {
     html! {
         <>
             if !row.title.is_empty() {
-                <p class="thread">{ row.title.clone() }{ " " }<span class="note">{ row.queue.clone() }</span></p>
+                <p class="host-thread">{ row.title.clone() }{ " " }<span class="note">{ row.queue.clone() }</span></p>
             }
             <ol class="stages">{ for row.stages.iter().map(|item| stage(item, dispatch)) }</ol>
         </>
@@ -58,11 +58,11 @@ fn stage(stage: &StageVm, dispatch: &Callback<Action>) -> Html {
     let (class, current) = match stage.progress {
         StageProgress::Unused => ("stage is-unused", None),
         StageProgress::Done => ("stage is-done", None),
-        StageProgress::Current => ("stage is-now", Some("step")),
+        StageProgress::Current => ("stage is-current", Some("step")),
         StageProgress::Pending => ("stage", None),
     };
     let label = html! {
-        <><i aria-hidden="true"></i>{ stage.label }if stage.crashes_after { <span class="armed" aria-hidden="true">{ " ✕" }</span> }</>
+        <><i aria-hidden="true"></i>{ stage.label }if stage.crashes_after { <span class="crash-point" aria-hidden="true">{ " ✕" }</span> }</>
     };
     html! {
         <li {class} aria-current={current}>
@@ -99,7 +99,7 @@ fn disk(vm: &DiskVm, locale: Locale) -> Html {
                 if boundary == Some(at) {
                     <li class="fsync-line">{ text("node.fsync_line") }</li>
                 }
-                <li class={classes!("record", (!record.synced).then_some("is-behind"))}>
+                <li class={classes!("record", (!record.synced).then_some("is-unsynced"))}>
                     <b>{ record.name.clone() }</b><span>{ record.term.clone() }</span><code>{ record.value.clone() }</code>
                 </li>
             </>

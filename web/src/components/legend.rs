@@ -23,7 +23,7 @@ const BADGE_RADIUS_WITH_TIMER: f64 = 2.0;
 
 /// Renders the legend line under the logs.
 pub(crate) fn line(items: &Rc<LegendItems>) -> Html {
-    html! { <ul class="marks" data-name="marks">{ for items.iter().map(item) }</ul> }
+    html! { <ul class="legend" data-name="marks">{ for items.iter().map(item) }</ul> }
 }
 
 /// Renders the panel that explains every symbol.
@@ -31,7 +31,7 @@ pub(crate) fn panel(props: &Props<LegendItems>) -> Html {
     html! {
         <section class="panel" data-name="marks-dialog" aria-label={props.text("marks.title")}>
             { props.panel_header(props.text("marks.title")) }
-            <ul class="marks all">{ for props.vm.iter().map(item) }</ul>
+            <ul class="legend all">{ for props.vm.iter().map(item) }</ul>
         </section>
     }
 }
@@ -49,11 +49,11 @@ fn item((symbol, text): &(LegendSymbol, String)) -> Html {
 fn draw_symbol(symbol: LegendSymbol) -> Html {
     let prefix_bar = |class| html! { <g {class}><rect y="6" width="24" height="4" rx="2" /></g> };
     let block = |class| html! { <g {class}><rect x="1" y="1" width="22" height="14" rx="4" /></g> };
-    let caret = |class| html! { <g class="belief"><path {class} d="M6 4h12l-6 9z" /></g> };
+    let caret = |class| html! { <g class="carets"><path {class} d="M6 4h12l-6 9z" /></g> };
     match symbol {
         LegendSymbol::NoOp => html! { <text class="cell__text" x="12" y="13">{ "∅" }</text> },
         LegendSymbol::Entry => {
-            html! { <text class="cell__term is-alone" x="12" y="13">{ "4" }</text> }
+            html! { <text class="cell__term is-centered" x="12" y="13">{ "4" }</text> }
         }
         LegendSymbol::Stored => cell("cell--stored"),
         LegendSymbol::Written => cell("cell--written"),
@@ -61,16 +61,18 @@ fn draw_symbol(symbol: LegendSymbol) -> Html {
         LegendSymbol::Changed => {
             html! { <rect class="halo" x="2" y="1" width="20" height="14" rx="5" /> }
         }
-        LegendSymbol::Committed => prefix_bar("rail rail--committed"),
-        LegendSymbol::CommittedElsewhere => prefix_bar("rail rail--unknown"),
-        LegendSymbol::Applied => prefix_bar("rail rail--applied"),
+        LegendSymbol::Committed => prefix_bar("prefix-bar prefix-bar--committed"),
+        LegendSymbol::CommittedElsewhere => {
+            prefix_bar("prefix-bar prefix-bar--committed-elsewhere")
+        }
+        LegendSymbol::Applied => prefix_bar("prefix-bar prefix-bar--applied"),
         LegendSymbol::Snapshot => block("snapshot"),
-        LegendSymbol::Match => caret("belief__match"),
-        LegendSymbol::Next => caret("belief__next"),
+        LegendSymbol::Match => caret("carets__match"),
+        LegendSymbol::Next => caret("carets__next"),
         LegendSymbol::Rejected => html! {
             <g class="rejection"><path class="rejection__arc" d="M22 12C18 2 8 2 4 9" /><path class="rejection__head" d="M0 7h9l-5 7z" /></g>
         },
-        LegendSymbol::RemovedEntry => block("ghost"),
+        LegendSymbol::RemovedEntry => block("removed-entry"),
         LegendSymbol::Paused => {
             html! { <path class="chip__pause" d="M7 3h3v10h-3zM13 3h3v10h-3z" /> }
         }
@@ -91,7 +93,7 @@ fn draw_symbol(symbol: LegendSymbol) -> Html {
             html! { <><circle class="dot is-full" cx="7" cy="8" r="3.4" /><circle class="dot" cx="17" cy="8" r="3.4" /></> }
         }
         LegendSymbol::Outbox => html! {
-            <g class="waiting"><rect x="2" y="1" width="20" height="14" rx="4" /><text x="12" y="12">{ "2" }</text></g>
+            <g class="outbox"><rect x="2" y="1" width="20" height="14" rx="4" /><text x="12" y="12">{ "2" }</text></g>
         },
     }
 }
@@ -107,7 +109,7 @@ fn role_badge(role: RoleStyle, timer: Option<i32>) -> Html {
     } else {
         BADGE_RADIUS
     };
-    html! { <g transform="translate(12 8)" class="marks__role">{ badge(&Badge { role, hue: 0, name: "", subtitle: None, radius, timer, highlighted: false }) }</g> }
+    html! { <g transform="translate(12 8)" class="legend__role">{ badge(&Badge { role, hue: 0, name: "", subtitle: None, radius, timer, highlighted: false }) }</g> }
 }
 
 /// Returns a message marker to show in the legend.

@@ -33,7 +33,7 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
     let (at, count) = (vm.number, vm.card_count);
     let tick = |index: usize| match index + 1 {
         number if number < at => "is-done",
-        number if number == at => "is-here",
+        number if number == at => "is-current",
         _ => "",
     };
     html! {
@@ -70,7 +70,7 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
                     </details>
                 }
             </div>
-            <div class="card-ways">
+            <div class="card-actions">
                 if vm.can_go_back {
                     { Button::new("card-back", props.text("lesson.back"), "", Study::Turn(false)).draw(dispatch) }
                 }

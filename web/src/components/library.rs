@@ -29,7 +29,7 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<PathAndFile
                 </section>
                 <div class="paths">{ for vm.paths.iter().map(|item| path(item, dispatch)) }</div>
                 <h3>{ props.text("library.more") }</h3>
-                <ul class="ways more">{ for vm.lessons.iter().map(|item| item_button(item, Study::Open(item.id.clone()).into(), dispatch)) }</ul>
+                <ul class="item-list more">{ for vm.lessons.iter().map(|item| item_button(item, Study::Open(item.id.clone()).into(), dispatch)) }</ul>
             </div>
             <div class="others">
                 if !vm.runs.is_empty() {
@@ -37,12 +37,12 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<PathAndFile
                     <ul class="runs">{ for vm.runs.iter().map(|run| saved_run(run, dispatch)) }</ul>
                 }
                 <h3>{ props.text("library.challenges") }</h3>
-                <ul class="ways">{ for vm.challenges.iter().map(|item| item_button(item, Study::Open(item.id.clone()).into(), dispatch)) }</ul>
+                <ul class="item-list">{ for vm.challenges.iter().map(|item| item_button(item, Study::Open(item.id.clone()).into(), dispatch)) }</ul>
                 <h3>{ props.text("library.scenarios") }</h3>
                 <div class="topics">{ for vm.topics.iter().map(|topic| html! {
                     <details class="topic" key={topic.title.clone()}>
                         <summary><b>{ topic.title.clone() }</b><span>{ topic.scenarios.len() }</span></summary>
-                        <ul class="ways">{ for topic.scenarios.iter().map(|item| item_button(item, Run::Load(item.id.clone()).into(), dispatch)) }</ul>
+                        <ul class="item-list">{ for topic.scenarios.iter().map(|item| item_button(item, Run::Load(item.id.clone()).into(), dispatch)) }</ul>
                     </details>
                 }) }</div>
                 <h3>{ props.text("library.own") }</h3>
@@ -73,10 +73,10 @@ fn path(vm: &PathVm, dispatch: &Callback<Action>) -> Html {
     };
     html! {
         <section key={vm.name} data-path={vm.name}>
-            <span class="thumb">{ thumbnail(&vm.thumbnail) }</span>
+            <span class="thumbnail">{ thumbnail(&vm.thumbnail) }</span>
             <h3>{ vm.title.clone() }</h3>
             <p class="note">{ vm.description.clone() }</p>
-            <ol class="ways">{ for vm.steps.iter().enumerate().map(step) }</ol>
+            <ol class="item-list">{ for vm.steps.iter().enumerate().map(step) }</ol>
         </section>
     }
 }
@@ -85,7 +85,7 @@ fn saved_run(run: &RunVm, dispatch: &Callback<Action>) -> Html {
     html! {
         <li key={run.name.clone()}>
             <button type="button" class="lesson" data-run={run.name.clone()} onclick={press(dispatch, Run::Reopen(run.name.clone()))}>
-                <span class="thumb">{ thumbnail(&run.thumbnail) }</span>
+                <span class="thumbnail">{ thumbnail(&run.thumbnail) }</span>
                 <b>{ run.title.clone() }</b><small>{ run.note.clone() }</small>
             </button>
         </li>

@@ -35,7 +35,7 @@ pub(crate) fn pane(props: &Props<LogsVm>) -> Html {
                 <div class="logs__lanes" role="listbox" aria-label={vm.label.clone()} {onkeydown}>
                     for (row, lane) in vm.lanes.iter().enumerate() {
                         if let Some(divider) = vm.divider.as_ref().filter(|divider| divider.row == row) {
-                            <p class="logs__cut" key="cut" aria-hidden="true">{ zigzag() }{ &divider.label }{ zigzag() }</p>
+                            <p class="logs__divider" key="cut" aria-hidden="true">{ zigzag() }{ &divider.label }{ zigzag() }</p>
                         }
                         { keyed(lane.id, lane::LaneProps { lane: lane.clone(), geometry, is_tab_stop: row == tab_stop_row, dispatch: props.dispatch.clone() }, lane::lane) }
                     }
@@ -50,10 +50,10 @@ pub(crate) fn pane(props: &Props<LogsVm>) -> Html {
 /// Renders the lines from the markers to their other ends, underneath the cells.
 fn connectors(vm: &MessageLayerVm) -> Html {
     html! {
-        <svg class="threads" width="1" height="1" viewBox="0 0 1 1" overflow="visible" aria-hidden="true">
-            <path class="wire" d={vm.link_path.clone()} />
+        <svg class="connectors" width="1" height="1" viewBox="0 0 1 1" overflow="visible" aria-hidden="true">
+            <path class="link-path" d={vm.link_path.clone()} />
             for connector in vm.connectors.iter() {
-                <path class={classes!("thread", hue_class(connector.hue), connector.lost.then_some("is-lost"))} d={connector.path.clone()} />
+                <path class={classes!("connector", hue_class(connector.hue), connector.lost.then_some("is-lost"))} d={connector.path.clone()} />
             }
         </svg>
     }

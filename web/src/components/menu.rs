@@ -83,7 +83,7 @@ pub(crate) fn menu(props: &Props<MenuVm>) -> Html {
             { picker(Picker::new("theme", props.text("menu.theme"), &vm.themes, dispatch)) }
             { segment("locale", props.text("menu.locale"), &vm.locales, dispatch) }
             <h3>{ props.text("menu.more") }</h3>
-            <ul class="ways">{ for narrow.chain(&PANEL_LINKS).map(panel) }</ul>
+            <ul class="item-list">{ for narrow.chain(&PANEL_LINKS).map(panel) }</ul>
         </section>
     }
 }

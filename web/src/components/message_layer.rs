@@ -88,7 +88,7 @@ impl Component for MessageLayer {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { vm, dispatch, .. } = ctx.props();
         html! {
-            <div ref={&self.layer} class={classes!("letters", (!self.is_animated).then_some("is-still"))} aria-hidden="true">
+            <div ref={&self.layer} class={classes!("message-layer", (!self.is_animated).then_some("is-static"))} aria-hidden="true">
                 for marker in vm.markers.iter() {
                     { interactive_marker(marker, dispatch) }
                 }
@@ -167,7 +167,7 @@ fn interactive_marker(marker: &MessageMarkerVm, dispatch: &Callback<Action>) -> 
     let onpointerenter = on_hover(dispatch, Some(Hover::Message(id)));
     let onpointerleave = on_hover(dispatch, None);
     html! {
-        <div class={classes!("letter", selected.then_some("is-selected"))} key={id} title={marker.title.clone()} {onclick} {onpointerenter} {onpointerleave}>
+        <div class={classes!("message-marker", selected.then_some("is-selected"))} key={id} title={marker.title.clone()} {onclick} {onpointerenter} {onpointerleave}>
             { marker_svg(marker) }
         </div>
     }
@@ -179,9 +179,9 @@ pub(crate) fn marker_svg(marker: &MessageMarkerVm) -> Html {
     let middle = height / 2;
     let style = match marker.style {
         MessageStyle::Request | MessageStyle::Heartbeat => "",
-        MessageStyle::Response => "is-answer",
-        MessageStyle::Rejection => "is-answer is-refusal",
-        MessageStyle::CommitUpdate => "is-news",
+        MessageStyle::Response => "is-response",
+        MessageStyle::Rejection => "is-response is-rejection",
+        MessageStyle::CommitUpdate => "is-commit-update",
     };
     let dot_radius = px(Tenths(f64::from(HEARTBEAT_SIZE) / 2.0));
     let classes = classes!(

@@ -16,13 +16,13 @@ pub(crate) fn panel(props: &Props) -> Html {
             if vm.list.is_empty() {
                 <p class="note">{ props.text("messages.none") }</p>
             }
-            <ul class="flights">
+            <ul class="message-list">
                 { for vm.list.iter().map(|message| {
                     let id = (!message.selected).then_some(message.id);
                     let onclick = press(&props.dispatch, Select::Message(id));
                     html! {
                         <li key={message.id}>
-                            <button type="button" class={classes!("flight", message.held.then_some("held"))} data-message={message.id.to_string()}
+                            <button type="button" class={classes!("message-item", message.held.then_some("held"))} data-message={message.id.to_string()}
                                 aria-pressed={message.selected.to_string()} {onclick}>
                                 { message.label.clone() }
                                 if message.held {
@@ -52,7 +52,7 @@ fn inspector(vm: &InspectorVm, props: &Props) -> Html {
             <div class="deeds">{ for vm.actions.iter().map(|action| action_button(action, &props.dispatch)) }</div>
             { fields(&vm.fields) }
             <p class="note">{ props.text("messages.sent") }{ " " }{ vm.sent.clone() }{ " · " }{ props.text("messages.due") }{ " " }{ vm.due.clone() }</p>
-            <code class="wire">{ vm.text.clone() }</code>
+            <code class="message-text">{ vm.text.clone() }</code>
         </div>
     }
 }

@@ -104,11 +104,11 @@ fn link(vm: &LinkVm, props: &Props) -> Html {
         props.text("network.hold")
     };
     html! {
-        <span class="link-deeds">
-            <button type="button" class={classes!("link-deed", vm.is_cut.then_some("cut"))} data-name={format!("link-{}", vm.name)}
+        <span class="link-actions">
+            <button type="button" class={classes!("link-action", vm.is_cut.then_some("cut"))} data-name={format!("link-{}", vm.name)}
                 title={vm.title.clone()} aria-label={vm.title.clone()}
                 onclick={press(&props.dispatch, vm.cut.clone())}>{ vm.symbol }</button>
-            <button type="button" class="link-deed hold" data-name={format!("hold-{}", vm.name)} aria-pressed={vm.held.to_string()}
+            <button type="button" class="link-action hold" data-name={format!("hold-{}", vm.name)} aria-pressed={vm.held.to_string()}
                 title={hold_title.clone()} aria-label={format!("{hold_title} {}", vm.name)}
                 onclick={press(&props.dispatch, vm.hold.clone())}>{ "‖" }</button>
         </span>

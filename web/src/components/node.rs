@@ -14,13 +14,13 @@ pub(crate) fn node(props: &Props<NodeVm>) -> Html {
     html! {
         <section class="node" aria-label={props.text("node.label")}>
             if let Some((name, state)) = &vm.title {
-                <p class="who" data-name="node-title"><b>{ name.clone() }</b>{ " " }{ state.clone() }</p>
+                <p class="selection-title" data-name="node-title"><b>{ name.clone() }</b>{ " " }{ state.clone() }</p>
                 { for vm.actions.iter().map(|vm| action_button(vm, dispatch)) }
                 if vm.has_more {
                     { Button::new("more", props.text("node.more"), "›", View::Open(Dialog::Node)).draw(dispatch) }
                 }
             } else {
-                <p class="who" data-name="first-help">{ vm.help.clone() }</p>
+                <p class="selection-title" data-name="first-help">{ vm.help.clone() }</p>
             }
         </section>
     }

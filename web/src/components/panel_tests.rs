@@ -80,7 +80,7 @@ async fn the_invalid_line_of_a_script_is_highlighted() {
     store.open_text("cluster nodes=3\n\nfly\n");
     let dialog = super::script::dialog(&props(script::dialog(&store)), &Callback::noop());
     let html = memo::markup(dialog).await;
-    let line = "<li class=\"here\"><span class=\"line-number\">3</span><code>fly</code></li>";
+    let line = "<li class=\"has-error\"><span class=\"line-number\">3</span><code>fly</code></li>";
     assert!(html.contains(line), "{html}");
     assert!(html.contains("aria-invalid=\"true\""), "{html}");
 }

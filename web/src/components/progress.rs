@@ -72,7 +72,7 @@ fn row(row: &RowVm, props: &Props) -> Html {
             <td class={if row.rejections > 0 { "rejected" } else { "" }}>{ row.rejections }</td>
         </tr>
         if let Some(detail) = &row.detail {
-            <tr class="belief" key={format!("{}-detail", row.node)}><td colspan="6">{ details(detail, locale) }</td></tr>
+            <tr class="progress-details-row" key={format!("{}-detail", row.node)}><td colspan="6">{ details(detail, locale) }</td></tr>
         }
         </>
     }
@@ -80,7 +80,7 @@ fn row(row: &RowVm, props: &Props) -> Html {
 
 fn details(vm: &DetailVm, locale: Locale) -> Html {
     html! {
-        <div class="belief-box" data-name="belief">
+        <div class="progress-details" data-name="belief">
             { state_diagram(vm, locale) }
             <p>{ vm.cause.clone() }</p>
             <p class="sending">{ vm.sending.clone() }</p>
@@ -119,7 +119,7 @@ fn state_diagram(vm: &DetailVm, locale: Locale) -> Html {
     html! {
         <svg class="states" viewBox="0 0 240 84" role="img" aria-label={locale.text("progress.graph").into_owned()}>
             { for TRANSITIONS.map(|(from, to)| html! {
-                <path class={classes!("state-move", (vm.last_transition == Some((from, to))).then_some("last"))} d={arrow(STATE_CENTRES[from], STATE_CENTRES[to])} />
+                <path class={classes!("state-transition", (vm.last_transition == Some((from, to))).then_some("last"))} d={arrow(STATE_CENTRES[from], STATE_CENTRES[to])} />
             }) }
             { for vm.states.iter().zip(STATE_CENTRES).map(|(state, (x, y))| html! {
                 <g class={classes!("state", (*state == vm.current).then_some("now"))}>

@@ -26,8 +26,8 @@ fn meter(vm: &MeterVm, locale: Locale) -> Html {
             <p class="meter-title">{ vm.title.clone() }</p>
             { for vm.majorities.iter().map(|majority| self::majority(majority, locale)) }
             if !vm.learners.is_empty() {
-                <p class="half learners">
-                    <span class="half-label">{ locale.text("quorum.outside").into_owned() }</span>
+                <p class="majority learners">
+                    <span class="majority-label">{ locale.text("quorum.outside").into_owned() }</span>
                     { for vm.learners.iter().map(member) }
                 </p>
             }
@@ -38,12 +38,12 @@ fn meter(vm: &MeterVm, locale: Locale) -> Html {
 
 fn majority(vm: &MajorityVm, locale: Locale) -> Html {
     html! {
-        <p class="half">
+        <p class="majority">
             <span class={classes!("count", (vm.have >= vm.needed).then_some("enough"))}>
                 { locale.fill("quorum.count", args![have = vm.have, all = vm.members.len(), needed = vm.needed]) }
             </span>
             if !vm.label.is_empty() {
-                <span class="half-label">{ vm.label.clone() }</span>
+                <span class="majority-label">{ vm.label.clone() }</span>
             }
             { for vm.members.iter().map(member) }
         </p>
@@ -52,9 +52,9 @@ fn majority(vm: &MajorityVm, locale: Locale) -> Html {
 
 fn member(vm: &MemberVm) -> Html {
     let (class, symbol) = match vm.response {
-        Response::Yes => ("seat yes", "✓"),
-        Response::No => ("seat no", "✗"),
-        Response::Pending => ("seat", "·"),
+        Response::Yes => ("member yes", "✓"),
+        Response::No => ("member no", "✗"),
+        Response::Pending => ("member", "·"),
     };
     html! {
         <span {class} title={vm.title.clone()}>

@@ -93,7 +93,7 @@ fn row(vm: &RequestVm) -> Html {
     html! {
         <li class={classes!("request", class)} key={vm.id} data-name={format!("request-{}", vm.id)}>
             <p><code>{ vm.text.clone() }</code><span class="note">{ vm.timing.clone() }</span></p>
-            <p class="request-fate">{ vm.outcome.clone() }</p>
+            <p class="request-outcome">{ vm.outcome.clone() }</p>
         </li>
     }
 }

@@ -18,7 +18,7 @@ pub(crate) fn ring(props: &Props<RingVm>) -> Html {
             <svg width={px(vm.width)} height={px(vm.height)} role="img" aria-label={vm.label.clone()}>
                 { for vm.sides.iter().map(side) }
                 if let Some(divider) = &vm.divider {
-                    <path class="ring__cut" d={divider.to_string()} />
+                    <path class="ring__divider" d={divider.to_string()} />
                 }
                 { memo(props.with_vm(&vm.links), links::links) }
                 <g>
@@ -35,6 +35,6 @@ pub(crate) fn ring(props: &Props<RingVm>) -> Html {
 /// Renders one side of a partition as a wide band around its nodes.
 fn side(side: &SideVm) -> Html {
     html! {
-        <path class="side-of-net" d={side.outline.clone()} stroke-width={px(Tenths(side.width))}><title>{ &side.title }</title></path>
+        <path class="partition-side" d={side.outline.clone()} stroke-width={px(Tenths(side.width))}><title>{ &side.title }</title></path>
     }
 }

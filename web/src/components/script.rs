@@ -27,7 +27,7 @@ pub(crate) fn dialog(props: &Props<ScriptDialogVm>, files: &Callback<Vec<PathAnd
                 <div class="problem" role="alert" data-name="problem">
                     <p>{ problem.clone() }</p>
                     <ol class="problem-lines">{ for vm.lines.iter().map(|line| html! {
-                        <li class={line.has_error.then_some("here")}><span class="line-number">{ line.number }</span><code>{ line.text.clone() }</code></li>
+                        <li class={line.has_error.then_some("has-error")}><span class="line-number">{ line.number }</span><code>{ line.text.clone() }</code></li>
                     }) }</ol>
                 </div>
             }
@@ -57,11 +57,11 @@ pub(crate) fn output(props: &Props<OutputVm>) -> Html {
                 <p class={if vm.expected.is_none() { "verdict good" } else { "verdict bad" }} data-name="verdict">
                     { props.text(if vm.expected.is_none() { "script.matches" } else { "script.differs" }) }
                 </p>
-                <pre class="printed" tabindex="0" aria-label={props.text("script.ours")}>{ actual.clone() }</pre>
+                <pre class="command-output" tabindex="0" aria-label={props.text("script.ours")}>{ actual.clone() }</pre>
             }
             if let Some(expected) = &vm.expected {
                 <h3>{ props.text("script.expected") }</h3>
-                <pre class="printed" tabindex="0" aria-label={props.text("script.expected")}>{ expected.clone() }</pre>
+                <pre class="command-output" tabindex="0" aria-label={props.text("script.expected")}>{ expected.clone() }</pre>
             }
         </section>
     }

@@ -18,22 +18,22 @@ use yew::prelude::*;
 pub(crate) fn story(props: &Props<StoryVm>) -> Html {
     let vm = &*props.vm;
     html! {
-        <section class={classes!("told", vm.is_violation.then_some("is-bad"))} aria-label={props.text("story.title")}>
+        <section class={classes!("narration", vm.is_violation.then_some("is-bad"))} aria-label={props.text("story.title")}>
             <h2>{ props.text("story.title") }</h2>
             <p class="say" data-name="headline">{ rich_text(&vm.headline) }</p>
             if !vm.explanation.is_empty() {
                 <p class="why" data-name="why">{ rich_text(&vm.explanation) }</p>
             }
             if !vm.next.is_empty() {
-                <p class={classes!("try", vm.next.iter().any(|segment| matches!(segment, Piece::Key(_))).then_some("names-a-key"))} data-name="try">{ rich_text(&vm.next) }</p>
+                <p class={classes!("try", vm.next.iter().any(|segment| matches!(segment, Piece::Key(_))).then_some("has-shortcut"))} data-name="try">{ rich_text(&vm.next) }</p>
             }
             if let Some(repeats) = &vm.next_input_note {
-                <p class="repeats"><span>{ repeats.clone() }</span>
+                <p class="next-input"><span>{ repeats.clone() }</span>
                     { Button::new("part", props.locale.text("story.part"), "A", Run::Fork).draw(&props.dispatch) }
                 </p>
             }
             if !vm.past.is_empty() {
-                <ol class="past">{ for vm.past.iter().map(|past| html! {
+                <ol class="recent-steps">{ for vm.past.iter().map(|past| html! {
                     <li><button type="button" onclick={press(&props.dispatch, past.action.clone())}><time>{ past.time.clone() }</time>{ past.text.clone() }</button></li>
                 }) }</ol>
             }
@@ -77,8 +77,8 @@ pub(crate) fn welcome(props: &Props<WelcomeVm>) -> Html {
 pub(crate) fn faults(faults: &str, locale: Locale, dispatch: &Callback<Action>) -> Html {
     let text = |key: &str| locale.text(key).into_owned();
     html! {
-        <div class="fold-line faults-line">
-            <button type="button" class="fold-head" data-name="cuts" onclick={press(dispatch, View::Open(Dialog::Network))}>
+        <div class="collapsible faults-line">
+            <button type="button" class="collapsible__header" data-name="cuts" onclick={press(dispatch, View::Open(Dialog::Network))}>
                 <i aria-hidden="true">{ "›" }</i><b>{ text("app.network") }</b><span>{ faults }</span>
             </button>
             { Button::new("heal", text("deed.heal"), "H", Command::Heal).draw(dispatch) }
@@ -91,12 +91,12 @@ pub(crate) fn fold(vm: &SectionVm, content: Option<Html>, dispatch: &Callback<Ac
     let tone = vm.tone.class();
     let name = format!("fold-{:?}", vm.fold).to_ascii_lowercase();
     html! {
-        <div class="fold-line" key={vm.title.clone()}>
-            <button type="button" class="fold-head" data-name={name} aria-expanded={vm.open.to_string()} onclick={press(dispatch, View::Fold(vm.fold))}>
+        <div class="collapsible" key={vm.title.clone()}>
+            <button type="button" class="collapsible__header" data-name={name} aria-expanded={vm.open.to_string()} onclick={press(dispatch, View::Fold(vm.fold))}>
                 <i aria-hidden="true">{ "›" }</i><b>{ vm.title.clone() }</b><span class={tone}>{ vm.summary.clone() }</span>
             </button>
             if let Some(content) = content {
-                <div class="fold-body">{ content }</div>
+                <div class="collapsible__body">{ content }</div>
             }
         </div>
     }
@@ -159,7 +159,7 @@ pub(crate) fn caption(
         <div class={classes!("caption", vm.is_violation.then_some("is-bad"))}>
             <p class="say" data-name="headline">{ rich_text(&vm.headline) }</p>
             if let Some(author_caption) = author_caption {
-                <p class="remark" data-name="why">{ author_caption }</p>
+                <p class="author-caption" data-name="why">{ author_caption }</p>
             }
             if let Some(text) = propose {
                 { Button::new("propose", text, "P", Client::ProposeDraft).primary(true).draw(dispatch) }

@@ -31,17 +31,17 @@ pub(crate) fn pane(props: &Props<TimelineVm>) -> Html {
     // A lesson hides the part of the run that its cards have not reached.
     let visible_width = vm.future.unwrap_or(drawing.width);
     html! {
-        <div class="strip" role="slider" tabindex="0" aria-label={vm.label.clone()} aria-valuemin="0"
+        <div class="timeline" role="slider" tabindex="0" aria-label={vm.label.clone()} aria-valuemin="0"
             aria-valuemax={px(vm.end)} aria-valuenow={px(vm.position)} aria-valuetext={vm.value.clone()}
             onpointerdown={seek(capture_pointer)} onpointermove={seek(|event| event.buttons() & 1 == 1)} onkeydown={filter_map_event(dispatch, on_slider_key)}>
-            <svg class="strip__picture" width={px(drawing.width)} height={px(height)} viewBox={view_box(drawing.width, height)} aria-hidden="true">
+            <svg class="timeline__diagram" width={px(drawing.width)} height={px(height)} viewBox={view_box(drawing.width, height)} aria-hidden="true">
                 <svg width={px(visible_width)} height={px(height)}>{ memo(drawing.clone(), drawing::drawing) }</svg>
                 if vm.future.is_some() {
                     { for drawing.lanes.iter().map(|lane| html! {
-                        <path class="strip__future" d={format!("M{} {}H{}", visible_width + HIDDEN_LINE_INSET, lane.y, drawing.width - HIDDEN_LINE_INSET)} />
+                        <path class="timeline__hidden" d={format!("M{} {}H{}", visible_width + HIDDEN_LINE_INSET, lane.y, drawing.width - HIDDEN_LINE_INSET)} />
                     }) }
                 }
-                <g class="strip__cursor" transform={format!("translate({x} 0)")}>
+                <g class="timeline__cursor" transform={format!("translate({x} 0)")}>
                     <path d={format!("M0 6V{height}")} />
                     <circle cy="7" r="6" />
                 </g>

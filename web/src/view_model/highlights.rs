@@ -19,9 +19,9 @@ impl LessonHighlight {
     /// Returns the CSS class.
     pub(crate) fn class(self) -> &'static str {
         match self {
-            Self::Focus => "pin--look",
-            Self::Correct => "pin--right",
-            Self::Incorrect => "pin--wrong",
+            Self::Focus => "highlight--focus",
+            Self::Correct => "highlight--correct",
+            Self::Incorrect => "highlight--incorrect",
         }
     }
 

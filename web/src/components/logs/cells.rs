@@ -54,7 +54,7 @@ pub(crate) fn cell(cell: &CellVm, column: i32, geometry: &Geometry) -> Html {
     };
     let fill = (cell.durability == Durability::Unstable).then(|| hatch_fill(cell.hue));
     html! {
-        <g key={cell.index} class={classes!("cell", durability, hue_class(cell.hue), cell.highlighted.then_some("is-lit"))}
+        <g key={cell.index} class={classes!("cell", durability, hue_class(cell.hue), cell.highlighted.then_some("is-highlighted"))}
             transform={format!("translate({} {})", cell.x + CELL_GAP / 2, geometry.cell_top)}>
             <title>{ &cell.title }</title>
             if cell.highlighted {
@@ -78,7 +78,7 @@ fn cell_texts((term, value): (&str, &str), width: i32, geometry: &Geometry) -> H
     let shown = (!value.is_empty()).then_some(geometry.text);
     match shown.unwrap_or(CellText::TermOnly) {
         CellText::TermOnly => html! {
-            <text class="cell__term is-alone" x={px(width / 2)} y={px(baseline)}>{ term }</text>
+            <text class="cell__term is-centered" x={px(width / 2)} y={px(baseline)}>{ term }</text>
         },
         CellText::SideBySide => html! {
             <>
@@ -102,11 +102,11 @@ pub(crate) fn removed_entries(
     geometry: &Geometry,
 ) -> Html {
     let width = column - CELL_GAP;
-    let class = classes!("ghosts", removed.replaced.then_some("is-replaced"));
+    let class = classes!("removed-entries", removed.replaced.then_some("is-replaced"));
     let entry = |entry: &RemovedEntryVm| {
         html! {
-            <g class={classes!("ghost", hue_class(entry.hue))} transform={format!("translate({} {})", entry.x + CELL_GAP / 2, geometry.cell_top)}>
-                <g class="ghost__fall">
+            <g class={classes!("removed-entry", hue_class(entry.hue))} transform={format!("translate({} {})", entry.x + CELL_GAP / 2, geometry.cell_top)}>
+                <g class="removed-entry__drop">
                     <rect width={px(width)} height={px(geometry.cell_height)} rx={corner_radius(geometry)} />
                     { cell_texts((&entry.term, &entry.text), width, geometry) }
                 </g>

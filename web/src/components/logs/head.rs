@@ -42,14 +42,14 @@ pub(super) fn head(props: &HeadProps) -> Html {
                 aria-hidden="true">
                 { badge(&Badge { role: head.role, hue: head.hue, name: &head.name, subtitle: None, radius: f64::from(geometry.radius), timer, highlighted: head.role_changed }) }
             </svg>
-            <span class="lane__who" aria-hidden="true">
+            <span class="lane__labels" aria-hidden="true">
                 <span class="lane__role">{ &head.role_label }
                     if let Some(highlight) = head.highlight {
-                        <span class={classes!("pin__sign", highlight.class())}>{ highlight.symbol() }</span>
+                        <span class={classes!("highlight__symbol", highlight.class())}>{ highlight.symbol() }</span>
                     }
                 </span>
                 if !geometry.is_tight() {
-                    <span class={classes!("lane__meta", head.term_changed.then_some("is-lit"))}>{ &head.detail }</span>
+                    <span class={classes!("lane__meta", head.term_changed.then_some("is-highlighted"))}>{ &head.detail }</span>
                 }
             </span>
             { for head.chip.iter().map(chip) }
@@ -64,7 +64,7 @@ pub(super) fn head(props: &HeadProps) -> Html {
 
 fn chip(chip: &ProgressChipVm) -> Html {
     html! {
-        <span aria-hidden="true" class={classes!("chip", hue_class(chip.hue), chip.highlighted.then_some("is-lit"))} title={chip.title.clone()}>
+        <span aria-hidden="true" class={classes!("chip", hue_class(chip.hue), chip.highlighted.then_some("is-highlighted"))} title={chip.title.clone()}>
             { chip.text }
             if chip.paused {
                 <svg class="chip__pause" width="8" height="10" viewBox="0 0 8 10"><path d="M0 0h3v10h-3zM5 0h3v10h-3z" /></svg>

@@ -47,7 +47,7 @@ pub(super) fn lane(props: &LaneProps) -> Html {
         hue_class(lane.head.hue),
         lane.selected.then_some("is-selected"),
     );
-    let clickable_class = lane.asks_index.then_some("lane__log--asks");
+    let clickable_class = lane.asks_index.then_some("lane__log--clickable");
     html! {
         <div class={classes}>
             { memo(head::HeadProps { id: lane.id, head: lane.head.clone(), geometry: *geometry, selected: lane.selected, is_tab_stop: props.is_tab_stop, summary: lane.summary.clone(), dispatch: dispatch.clone() }, head::head) }
@@ -95,7 +95,7 @@ fn log_svg(lane: &LaneVm, geometry: &Geometry) -> Html {
     html! {
         <>
             if let Some(Extent { x, width }) = lane.highlighted_column {
-                <rect class="lane__band" x={px(x)} y="0" width={px(width)} height={px(geometry.lane_height)} />
+                <rect class="column-highlight" x={px(x)} y="0" width={px(width)} height={px(geometry.lane_height)} />
             }
             <g>{ for lane.prefix_bars.iter().map(|bar| prefix_bar(bar, geometry)) }</g>
             <g>{ for lane.dots.iter().map(|group| quorum_dots(group, lane.column_width - CELL_GAP, geometry)) }</g>
@@ -105,13 +105,13 @@ fn log_svg(lane: &LaneVm, geometry: &Geometry) -> Html {
             <g>{ for lane.folds.iter().map(|range| fold(range, geometry)) }</g>
             <g>{ for lane.cells.iter().map(|entry| cell(entry, lane.column_width, geometry)) }</g>
             { for lane.highlights.iter().map(|highlight| html! {
-                <rect class={classes!("pin", highlight.kind.class())} x={px(highlight.x + CELL_GAP / 2)} y={px(geometry.cell_top)} width={cell_width.clone()} height={px(geometry.cell_height)} rx="7" />
+                <rect class={classes!("highlight", highlight.kind.class())} x={px(highlight.x + CELL_GAP / 2)} y={px(geometry.cell_top)} width={cell_width.clone()} height={px(geometry.cell_height)} rx="7" />
             }) }
             if let Some(removed) = &lane.removed {
                 { removed_entries(removed, lane.column_width, geometry) }
             }
             if let Some(OutboxVm { x, width, text, title }) = &lane.outbox {
-                <g class="waiting" transform={format!("translate({x} {})", geometry.cell_top + geometry.cell_height / 2)}>
+                <g class="outbox" transform={format!("translate({x} {})", geometry.cell_top + geometry.cell_height / 2)}>
                     <title>{ title }</title>
                     <rect y={px(-OUTBOX_HEIGHT / 2)} width={px(*width)} height={px(OUTBOX_HEIGHT)} rx="6" />
                     <text x={px(*width / 2)} y={px(SMALL_TEXT_BASELINE)}>{ text }</text>
@@ -159,9 +159,9 @@ fn prefix_bar(prefix_bar: &PrefixBarVm, geometry: &Geometry) -> Html {
         thickness,
     } = geometry.bar_metrics();
     let (class, y) = match prefix_bar.kind {
-        PrefixKind::CommittedElsewhere => ("rail rail--unknown", top),
-        PrefixKind::Committed => ("rail rail--committed", top),
-        PrefixKind::Applied => ("rail rail--applied", top + spacing),
+        PrefixKind::CommittedElsewhere => ("prefix-bar prefix-bar--committed-elsewhere", top),
+        PrefixKind::Committed => ("prefix-bar prefix-bar--committed", top),
+        PrefixKind::Applied => ("prefix-bar prefix-bar--applied", top + spacing),
     };
     html! {
         <g {class} key={class}>

@@ -9,10 +9,10 @@ use yew::prelude::*;
 pub(super) fn carets(carets: &ProgressCaretsVm) -> Html {
     let at = |x: i32| format!("translate({x} {})", carets.y);
     html! {
-        <g class={classes!("belief", hue_class(carets.hue))}>
+        <g class={classes!("carets", hue_class(carets.hue))}>
             <title>{ &carets.title }</title>
-            <path class="belief__match" d="M-5.5 -8h11l-5.5 8z" transform={at(carets.matched)} />
-            <path class="belief__next" d="M-5.5 -8h11l-5.5 8z" transform={at(carets.next)} />
+            <path class="carets__match" d="M-5.5 -8h11l-5.5 8z" transform={at(carets.matched)} />
+            <path class="carets__next" d="M-5.5 -8h11l-5.5 8z" transform={at(carets.next)} />
         </g>
     }
 }
@@ -21,6 +21,6 @@ pub(super) fn carets(carets: &ProgressCaretsVm) -> Html {
 /// it.
 pub(super) fn label(hue: Hue, label: &CaretLabelVm) -> Html {
     html! {
-        <text class={classes!("mark-text", hue_class(hue))} x={px(label.x)} y={px(label.y)} text-anchor={label.anchor.as_str()}>{ &label.text }</text>
+        <text class={classes!("diagram-label", hue_class(hue))} x={px(label.x)} y={px(label.y)} text-anchor={label.anchor.as_str()}>{ &label.text }</text>
     }
 }

@@ -27,16 +27,16 @@ pub(super) fn ruler(props: &RulerProps) -> Html {
     let y = px(ruler.height - BASELINE_ABOVE_BOTTOM);
     html! {
         <div class="logs__ruler" aria-hidden="true">
-            <svg class={classes!("ruler", props.answer.is_some().then_some("ruler--asks"))} width={px(props.width)} height={px(ruler.height)} viewBox={view_box(props.width, ruler.height)} preserveAspectRatio="xMinYMid">
+            <svg class={classes!("ruler", props.answer.is_some().then_some("ruler--clickable"))} width={px(props.width)} height={px(ruler.height)} viewBox={view_box(props.width, ruler.height)} preserveAspectRatio="xMinYMid">
                 if let Some(Extent { x, width }) = ruler.highlighted_column {
-                    <path class="lane__band" d={format!("M{x} {0}v-{1}q0 -{r} {r} -{r}h{2}q{r} 0 {r} {r}v{1}z", ruler.height, ruler.height - 2 * CORNER_RADIUS, width - 2 * CORNER_RADIUS, r = CORNER_RADIUS)} />
+                    <path class="column-highlight" d={format!("M{x} {0}v-{1}q0 -{r} {r} -{r}h{2}q{r} 0 {r} {r}v{1}z", ruler.height, ruler.height - 2 * CORNER_RADIUS, width - 2 * CORNER_RADIUS, r = CORNER_RADIUS)} />
                 }
                 { for ruler.ticks.iter().map(|tick| html! {
-                    <text key={tick.text.clone()} class={classes!("ruler__index", tick.highlighted.then_some("is-lit"))}
+                    <text key={tick.text.clone()} class={classes!("ruler__index", tick.highlighted.then_some("is-highlighted"))}
                         x={px(tick.x)} y={y.clone()} onclick={on_answer_click(props, &tick.text)}>{ &tick.text }</text>
                 }) }
                 { for ruler.highlights.iter().map(|highlight| html! {
-                    <text class={classes!("pin__sign", highlight.kind.class())} x={px(highlight.x + SYMBOL_OFFSET)} y={y.clone()}>{ highlight.kind.symbol() }</text>
+                    <text class={classes!("highlight__symbol", highlight.kind.class())} x={px(highlight.x + SYMBOL_OFFSET)} y={y.clone()}>{ highlight.kind.symbol() }</text>
                 }) }
                 { for ruler.folds.iter().map(|FoldLabelVm { x, text }| html! {
                     <text class="ruler__index" x={px(*x)} y={y.clone()}>{ text }</text>

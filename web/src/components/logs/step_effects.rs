@@ -50,10 +50,10 @@ fn outline(class: &'static str, Extent { x, width }: Extent, geometry: &Geometry
 pub(super) fn rejection(rejection: &RejectionVm, geometry: &Geometry) -> Html {
     let below = geometry.cell_top + geometry.cell_height + TEXT_BELOW_CELLS;
     html! {
-        <g class={classes!("rejection", rejection.in_flight.then_some("is-under-way"))}>
-            { outline("rejection__place", rejection.compared, geometry) }
+        <g class={classes!("rejection", rejection.in_flight.then_some("is-in-flight"))}>
+            { outline("rejection__outline", rejection.compared, geometry) }
             if below <= geometry.lane_height {
-                <text class="mark-text rejection__text" x={px(rejection.compared.centre())} y={px(below)} text-anchor="middle">{ &rejection.text }</text>
+                <text class="diagram-label rejection__text" x={px(rejection.compared.centre())} y={px(below)} text-anchor="middle">{ &rejection.text }</text>
             }
             if let Some(ArcVm { from, to }) = rejection.arc {
                 { arc(from, to, geometry) }
@@ -83,14 +83,14 @@ pub(super) fn search(search: &SearchVm, geometry: &Geometry) -> Html {
     let label_y = bracket_y - LABEL_ABOVE_BRACKET;
     html! {
         <g class="search">
-            { outline("search__place", search.from, geometry) }
-            { outline("search__place", search.to, geometry) }
+            { outline("search__outline", search.from, geometry) }
+            { outline("search__outline", search.to, geometry) }
             if bracket_y >= MIN_BRACKET_Y {
-                <path class="search__way" d={format!("M{from} {}V{bracket_y}H{to}V{}", geometry.cell_top - BRACKET_GAP, geometry.cell_top - BRACKET_END_ABOVE_CELLS)} />
+                <path class="search__arrow" d={format!("M{from} {}V{bracket_y}H{to}V{}", geometry.cell_top - BRACKET_GAP, geometry.cell_top - BRACKET_END_ABOVE_CELLS)} />
                 <path class="search__head" d={format!("M{} {}h10l-5 7z", to - 5, geometry.cell_top - ARROWHEAD_ABOVE_CELLS)} />
             }
             if label_y >= MIN_LABEL_Y {
-                <text class="mark-text" x={px((from + to) / 2)} y={px(label_y)} text-anchor="middle">{ &search.text }</text>
+                <text class="diagram-label" x={px((from + to) / 2)} y={px(label_y)} text-anchor="middle">{ &search.text }</text>
             }
         </g>
     }

@@ -28,7 +28,7 @@ fn direction(vm: &DirectionVm) -> Html {
         return html! {
             <g class="link-cut">
                 <path class="link-cut__line" d={line(vm.start, vm.end)} />
-                <path class="link-cut__mark" d="M-3 -6v12M3 -6v12" transform={transform} />
+                <path class="link-cut__symbol" d="M-3 -6v12M3 -6v12" transform={transform} />
             </g>
         };
     }

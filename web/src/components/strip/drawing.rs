@@ -23,15 +23,15 @@ const MIN_WINDOW_WIDTH: i32 = 6;
 /// Renders the static part of the timeline.
 pub(super) fn drawing(drawing: &Rc<DrawingVm>) -> Html {
     html! {
-        <g class="painting">
+        <g class="timeline-drawing">
             { for drawing.lanes.iter().map(|lane| node_lane(lane, drawing.axis.left)) }
             { for drawing.messages.iter().map(path) }
             { for drawing.message_labels.iter().map(|label| html! {
-                <text class="strip-label" x={px(label.x)} y={px(label.y)}>{ label.text }</text>
+                <text class="timeline-label" x={px(label.x)} y={px(label.y)}>{ label.text }</text>
             }) }
             if let Some(ClientLaneVm { name, y }) = &drawing.client_lane {
-                <text class="strip-lane__name" x={px(drawing.axis.left - NAME_GAP)} y={px(y + SMALL_TEXT_BASELINE)}>{ name }</text>
-                <path class="strip-lane__base" d={format!("M{} {y}H{}", drawing.axis.left, drawing.axis.right)} />
+                <text class="timeline-lane__name" x={px(drawing.axis.left - NAME_GAP)} y={px(y + SMALL_TEXT_BASELINE)}>{ name }</text>
+                <path class="timeline-lane__base" d={format!("M{} {y}H{}", drawing.axis.left, drawing.axis.right)} />
             }
             { for drawing.requests.iter().map(path) }
             { for drawing.markers.iter().map(path) }
@@ -40,7 +40,7 @@ pub(super) fn drawing(drawing: &Rc<DrawingVm>) -> Html {
             }
             if let Some(text) = &drawing.omission_note {
                 // The margin avoids the cursor, which is usually at the end.
-                <text class="strip__note" x={px(drawing.width - NOTE_MARGIN)} y="9">{ text }</text>
+                <text class="timeline__note" x={px(drawing.width - NOTE_MARGIN)} y="9">{ text }</text>
             }
         </g>
     }
@@ -53,8 +53,8 @@ fn path(path: &PathVm) -> Html {
 fn node_lane(lane: &LaneVm, left: i32) -> Html {
     let y = lane.y;
     html! {
-        <g class="strip-lane">
-            <text class="strip-lane__name" x={px(left - NAME_GAP)} y={px(y + SMALL_TEXT_BASELINE)}>{ &lane.name }</text>
+        <g class="timeline-lane">
+            <text class="timeline-lane__name" x={px(left - NAME_GAP)} y={px(y + SMALL_TEXT_BASELINE)}>{ &lane.name }</text>
             { for lane.bands.iter().map(|band| self::band(lane, *band)) }
         </g>
     }
@@ -77,7 +77,7 @@ fn band(
     };
     let y = f64::from(lane.y) - f64::from(height) / 2.0;
     html! {
-        <rect class={classes!("strip-band", role.class(), hue_class(hue))} x={px(left)} y={px(Tenths(y))} width={px((right - left - 1).max(1))}
+        <rect class={classes!("timeline-band", role.class(), hue_class(hue))} x={px(left)} y={px(Tenths(y))} width={px((right - left - 1).max(1))}
             height={px(height)} rx={px(Tenths(f64::from(height) / 2.0))} />
     }
 }
@@ -89,9 +89,9 @@ fn overview(drawing: &DrawingVm, top: i32) -> Html {
     let (from, to) = (axis.overview_x(axis.first), axis.overview_x(axis.last));
     html! {
         <g class="overview">
-            <rect class="overview__ground" x={px(left)} y={px(top + OVERVIEW_TRACK_INSET)} width={px(right - left)} height="7" rx="3.5" />
+            <rect class="overview__background" x={px(left)} y={px(top + OVERVIEW_TRACK_INSET)} width={px(right - left)} height="7" rx="3.5" />
             { for drawing.overview_bands.iter().map(|band| html! {
-                <rect class={classes!("strip-band", "is-leader", hue_class(band.hue))} x={px(band.left)} y={px(top + OVERVIEW_BAND_INSET)} width={px((band.right - band.left).max(1))} height="3" />
+                <rect class={classes!("timeline-band", "is-leader", hue_class(band.hue))} x={px(band.left)} y={px(top + OVERVIEW_BAND_INSET)} width={px((band.right - band.left).max(1))} height="3" />
             }) }
             <rect class="overview__window" x={px(from)} y={px(top)} width={px((to - from).max(MIN_WINDOW_WIDTH))} height="9" rx="4" />
         </g>

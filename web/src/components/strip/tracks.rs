@@ -43,10 +43,10 @@ fn track_button(track: &TrackVm, width: i32, dispatch: &Callback<Action>) -> Htm
     } else {
         (x2 + LABEL_GAP_RIGHT, "track__name")
     };
-    let class = classes!("track", track.is_compared.then_some("is-beside"));
+    let class = classes!("track", track.is_compared.then_some("is-compared"));
     html! {
         <g key={track.y} {class} role="button" tabindex="0" aria-label={track.label.clone()} data-name={format!("track-{}", track.y / TRACK_HEIGHT)} {onclick} {onkeydown}>
-            <rect class="track__ground" x="0" y={px(y - TRACK_HEIGHT / 2)} width={px(width)} height={px(TRACK_HEIGHT)} />
+            <rect class="track__background" x="0" y={px(y - TRACK_HEIGHT / 2)} width={px(width)} height={px(TRACK_HEIGHT)} />
             <path class="track__line" d={format!("M{x1} {}V{y}H{x2}", y - TRACK_HEIGHT / 2)} />
             <path class="track__start" d={start} />
             <text class={label_class} x={px(x)} y={px(y + SMALL_TEXT_BASELINE)}>{ &track.label }</text>

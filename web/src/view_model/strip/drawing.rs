@@ -321,12 +321,12 @@ fn is_response(kind: MessageType) -> bool {
 
 fn message_class(flight: &Flight) -> &'static str {
     match flight.kind {
-        MessageType::MsgAppResp if flight.reject => "strip-line strip-line--reject",
-        _ if is_lost(flight) => "strip-line strip-line--lost",
-        kind if is_heartbeat(kind) => "strip-line strip-line--heartbeat",
-        MessageType::MsgVote | MessageType::MsgPreVote => "strip-line strip-line--vote",
-        kind if is_response(kind) => "strip-line strip-line--reply",
-        _ => "strip-line strip-line--app",
+        MessageType::MsgAppResp if flight.reject => "timeline-line timeline-line--reject",
+        _ if is_lost(flight) => "timeline-line timeline-line--lost",
+        kind if is_heartbeat(kind) => "timeline-line timeline-line--heartbeat",
+        MessageType::MsgVote | MessageType::MsgPreVote => "timeline-line timeline-line--vote",
+        kind if is_response(kind) => "timeline-line timeline-line--response",
+        _ => "timeline-line timeline-line--append",
     }
 }
 
@@ -369,11 +369,11 @@ fn filtered_markers(
     }
     let mut paths = vec![
         PathVm {
-            class: "strip-mark strip-mark--sought",
+            class: "timeline-marker timeline-marker--match",
             data: matches,
         },
         PathVm {
-            class: "strip-mark strip-mark--violation",
+            class: "timeline-marker timeline-marker--violation",
             data: violations,
         },
     ];
@@ -409,17 +409,17 @@ struct MarkerStyle {
 const MARKER_STYLES: &[MarkerStyle] = &[
     MarkerStyle {
         kinds: Kinds::CRASH,
-        class: "strip-mark strip-mark--crash",
+        class: "timeline-marker timeline-marker--crash",
         draw: draw_cross,
     },
     MarkerStyle {
         kinds: Kinds::RESTART,
-        class: "strip-mark strip-mark--restart",
+        class: "timeline-marker timeline-marker--restart",
         draw: draw_circle,
     },
     MarkerStyle {
         kinds: Kinds::VIOLATION,
-        class: "strip-mark strip-mark--violation",
+        class: "timeline-marker timeline-marker--violation",
         draw: draw_vertical_line,
     },
 ];

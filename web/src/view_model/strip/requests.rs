@@ -31,11 +31,11 @@ pub(super) fn paths(chronicle: &Chronicle, axis: &Axis, lane: ClientLane) -> Vec
         |span: &RequestSpan| span.from <= to && span.end.is_none_or(|(end, _)| end >= from);
     let pitch = (lane.height / ROWS).max(MIN_PITCH);
     let mut row_ends = [i32::MIN; ROWS as usize];
-    let mut pending = PathVm::empty("strip-asked is-open");
-    let mut answered = PathVm::empty("strip-asked is-answered");
-    let mut stale = PathVm::empty("strip-asked is-stale");
-    let mut failed = PathVm::empty("strip-asked is-failed");
-    let mut unknown = PathVm::empty("strip-asked is-unknown");
+    let mut pending = PathVm::empty("timeline-request is-open");
+    let mut answered = PathVm::empty("timeline-request is-answered");
+    let mut stale = PathVm::empty("timeline-request is-stale");
+    let mut failed = PathVm::empty("timeline-request is-failed");
+    let mut unknown = PathVm::empty("timeline-request is-unknown");
     for span in chronicle.asked().filter(is_visible).take(MAX_REQUESTS) {
         let x1 = axis.x(span.from.max(from));
         let x2 = axis

@@ -120,8 +120,8 @@ fn crashes_and_rejections_are_drawn() {
     }
     push_input(&mut run, Input::Node(3, NodeInput::Crash));
     let vm = timeline_of(&run);
-    assert!(has_class(&vm.drawing.markers, "strip-mark--crash"));
-    assert!(has_class(&vm.drawing.messages, "strip-line--reject"));
+    assert!(has_class(&vm.drawing.markers, "timeline-marker--crash"));
+    assert!(has_class(&vm.drawing.messages, "timeline-line--reject"));
 }
 
 #[test]
@@ -136,7 +136,7 @@ fn a_tall_timeline_shows_requests_and_the_events_that_match_the_filter() {
     let vm = from_timeline(&run, (900, 300), Locale::EN, options);
     assert!(has_class(&vm.drawing.requests, "is-answered"));
     assert!(has_class(&vm.drawing.requests, "is-stale"));
-    assert!(has_class(&vm.drawing.markers, "strip-mark--sought"));
+    assert!(has_class(&vm.drawing.markers, "timeline-marker--match"));
 }
 
 #[test]
