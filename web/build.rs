@@ -1,4 +1,4 @@
-//! Lists the lessons and the challenges.
+//! Generates the catalogue of built-in lessons and challenges that `store/catalogue.rs` includes.
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
@@ -14,8 +14,8 @@ fn main() {
     }
 }
 
-/// The lessons, or the challenges: folder, minutes, and for each language its tag, the title and what to watch for. `raftglass check`
-/// validates them.
+/// Returns Rust code for a slice with one `CatalogueEntry` per subdirectory that contains a file
+/// named `script`. It does not validate the lessons, because `raftglass check` does.
 fn lessons(folder: &Path, script: &str) -> String {
     let entries = fs::read_dir(folder).expect("the folder of lessons can be read");
     let mut folders: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();

@@ -1,5 +1,7 @@
-//! Everything that a person, the clock or the host page can ask of the page, as one closed enum in groups. One function of the store
-//! matches each group exhaustively, so a forgotten case does not compile.
+//! Every action that the user, the clock or the host page can dispatch.
+//!
+//! Actions are grouped by topic. The store has one reducer per group, which matches it
+//! exhaustively, so a forgotten case does not compile.
 
 use crate::i18n::Locale;
 use crate::store::client::Edit;
@@ -15,6 +17,7 @@ use cluster::view::HostStage;
 use raft_core::ProbeStrategy;
 use timeline::Kind;
 
+/// An input to [`Store::reduce`](crate::store::Store::reduce).
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {
     Time(Time),
@@ -25,192 +28,224 @@ pub enum Action {
     Study(Study),
     View(View),
     Export(Export),
-    /// New options of the host page. `true` starts another run, `false` only changes how this one looks.
+    /// The host page changed the options. If `is_new_run` is false, only the appearance changes.
     Options(Box<Options>, bool),
 }
 
+/// Actions that move through the run or control playback.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Time {
-    /// Real time since the last frame, ms.
+    /// Real time has passed since the last animation frame, in milliseconds.
     Elapsed(f64),
     TogglePlay,
-    /// One step forward; `StopAt` says how far.
+    /// Steps forward. The [`StopAt`] preference sets how far.
     Step,
+    /// Steps back. The [`StopAt`] preference sets how far.
     Back,
+    /// Jumps to this position.
     Seek(usize),
-    /// To the opening position; from there to position 0.
+    /// Jumps back to the position at which the run opened, or from there to position 0.
     Home,
+    /// Jumps to the last recorded position.
     End,
-    /// Forward to the next event that the filter matches.
+    /// Jumps to the next event that matches the event filter.
     NextMatch,
-    /// Back to the previous one.
+    /// Jumps to the previous event that matches the event filter.
     PrevMatch,
-    /// Which events `NextMatch` and `PrevMatch` look for and the strip shows. `None`: the strip shows everything, and they go to whatever
-    /// changes the story (a role, a commit, a rejection, a crash, ...).
+    /// Sets which events `NextMatch` and `PrevMatch` search for and the timeline shows. With
+    /// `None`, the timeline shows all events and the search stops at any notable one, such as a
+    /// role change, commit, rejection or crash.
     SetEventFilter(Option<Kind>),
     Faster,
     Slower,
     SetSpeed(Speed),
-    /// Run until a node's host has completed a stage.
+    /// Runs until the node's host has completed the stage.
     RunTo(u64, HostStage),
-    /// A key of a presenter remote: the next card of a lesson (`true`) or the previous one; without a lesson, a step.
+    /// A button on a presentation clicker was pressed. It turns the card in a lesson, and otherwise
+    /// steps.
     Remote(bool),
 }
 
+/// Actions that change the selection.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Select {
+    /// Selects the node with this ID, or clears the selection.
     Node(Option<u64>),
-    /// A press on a node in a picture.
+    /// The user clicked this node in a diagram.
     Press(u64),
-    /// A digit key: an answer to the open question, or else a node.
+    /// The user pressed a digit key. It answers the open question if there is one, and otherwise
+    /// selects a node.
     Number(u64),
+    /// Selects the message with this ID, or clears the selection.
     Message(Option<u64>),
-    /// The next message in flight in order of sending; after the last one the first.
+    /// Selects the next message in flight, in the order of sending, and wraps around.
     NextMessage,
-    /// What the pointer rests on.
+    /// The pointer entered or left something that can be highlighted.
     Hover(Option<Hover>),
-    /// The follower whose Progress is shown in full.
+    /// Selects the follower whose Progress is shown in detail.
     Follower(Option<u64>),
-    /// Moves a node to the next side of the partition that is being picked.
+    /// Moves this node to the next side in the partition editor.
     Side(u64),
 }
 
+/// Actions that edit or send client requests.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Client {
-    /// Edits the text of the proposal.
+    /// Replaces the text of the proposal field.
     Draft(String),
-    /// Proposes the drafted text, or the suggestion if there is none.
+    /// Proposes the drafted text, or the suggested value if the draft is empty.
     ProposeDraft,
+    /// Proposes a value without using the draft.
     Propose {
-        /// `None`: the leader, or else the first node that runs.
+        /// The node that receives the proposal. `None` means the leader, or the first running node
+        /// if there is no leader.
         via: Option<u64>,
-        /// A key-value command.
+        /// The key and value, such as `x=1`.
         text: String,
     },
-    /// Edits the request of the client panel.
+    /// Edits one field of the request in the client panel.
     Edit(Edit),
-    /// Sends that request.
+    /// Sends the request in the client panel.
     Ask,
 }
 
-/// What a person does to the cluster.
+/// Actions that change the simulated cluster.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Command {
+    /// Applies a simulator input.
     Input(Box<Input>),
+    /// Restores all cut links.
     Heal,
+    /// Partitions the network as set up in the partition editor.
     Divide,
-    /// Membership changes as typed, proposed together: `v4 r3`.
+    /// Proposes the typed membership changes together, for example `v4 r3`.
     ChangeMembers(String),
-    /// A number or range of the settings, as typed.
+    /// Changes the setting `name` to the typed number or range.
     Set(&'static str, String),
-    /// A key that acts on the selected node or message.
+    /// Applies a keyboard shortcut to the selected node or message.
     OnSelected(Verb),
 }
 
-/// Which run is shown.
+/// Actions that choose which run or branch is shown.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Run {
-    /// Starts a built-in scenario, by id.
+    /// Starts the built-in scenario with this ID.
     Load(String),
-    /// Restarts the opening scenario with this many nodes.
+    /// Restarts the default scenario with this number of nodes.
     SetNodes(u64),
+    /// Restarts the scenario with this seed.
     SetSeed(u64),
-    /// The seed as typed.
+    /// Parses the typed seed and restarts the scenario with it.
     SeedText(String),
     /// Restarts the scenario with this probe strategy.
     SetProbe(ProbeStrategy),
-    /// Restarts the opening scenario with its defaults; can be undone.
+    /// Restarts the default scenario with default settings. This can be undone.
     Fresh,
-    /// Undoes the last action; without one, returns to the run that this one replaced.
+    /// Undoes the last command. If there is none, returns to the previous run.
     Undo,
     Redo,
-    /// Branches off here: the recorded future is kept as a branch, and is not replayed.
+    /// Starts a new branch here. The recorded steps after this position stay on the old branch and
+    /// are not replayed.
     Fork,
-    /// The saved runs, read from the browser's storage.
+    /// The saved runs have been read from browser storage.
     SavedRuns(Vec<SavedRun>),
-    /// Opens a saved run, by name.
+    /// Opens the saved run with this name.
     Reopen(String),
+    /// Switches to the branch with this index.
     SwitchBranch(usize),
+    /// Opens the text in the script panel as a new run.
     OpenScript,
+    /// Replaces the text in the script panel.
     ScriptText(String),
-    /// Writes the current run into the script panel.
+    /// Writes the current run into the script panel as a script.
     TakeScript,
-    /// A script was dropped, chosen or fetched. `true` opens it at once, `false` only shows its text.
+    /// A script was dropped, chosen or fetched. Unless `open_now` is set, it is only shown in the
+    /// script panel.
     ScriptLoaded(String, bool),
-    /// The key of the notice that says why, and the name of the file.
+    /// A dropped or chosen file could not be opened.
     FileUnreadable(&'static str, String),
-    /// Fetches and opens a lesson, a challenge or a script at an address.
+    /// Fetches and opens the lesson, challenge or script at this URL.
     OpenSource(String),
+    /// Nothing could be fetched from this URL.
     SourceMissing(String),
-    /// Runs every probe strategy on the logs of the opening.
+    /// Measures how each probe strategy repairs the logs that the run opens with.
     CompareStrategies,
-    /// Shows a branch next to this run, or none.
+    /// Shows the branch with this index next to the current run. `None` ends the comparison.
     CompareBranch(Option<usize>),
 }
 
-/// Lessons and challenges.
+/// Actions for lessons, challenges and paths.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Study {
-    /// Fetches the files of a lesson or challenge and begins it.
+    /// Fetches and starts the built-in lesson or challenge with this ID.
     Open(String),
-    /// Opens a step of a path; without a number the next one for this learner.
+    /// Opens the step of a path with this index. `None` continues where the learner stopped.
     Follow(String, Option<usize>),
+    /// Starts a lesson or challenge whose files have been loaded.
     Start(Box<Files>),
-    /// Its files could not be fetched.
+    /// The files of the lesson with this ID could not be fetched.
     Missing(String),
-    /// The texts of the lesson with this id in another language, by tag.
+    /// The Markdown `text` of lesson `id` has been fetched in the language `tag`.
     Translated(String, &'static str, String),
-    /// The next card (`true`), or the one before.
+    /// Shows the next or the previous card.
     Turn(bool),
+    /// Answers the question on the current card.
     Answer(String),
+    /// Shows one more hint.
     Hint,
-    /// Shows the right answer, or plays the worked solution.
+    /// Reveals the right answer, or plays the worked solution.
     ShowSolution,
-    /// Ends the lesson; the run stays.
+    /// Closes the lesson but keeps its run.
     Leave,
-    /// Resumes the lesson that was left.
+    /// Returns to the lesson that was closed last.
     Return,
+    /// Shows the first card.
     First,
-    /// Deletes the learning progress; has to be pressed twice.
+    /// Deletes the lesson progress and the saved runs. The first time, it only asks for
+    /// confirmation.
     DeleteProgress,
 }
 
+/// Actions that change the appearance without affecting the run.
 #[derive(Clone, Debug, PartialEq)]
 pub enum View {
     Theme(Theme),
     Locale(Locale),
     Depth(Depth),
-    /// Where a step stops.
+    /// Sets how far a step goes.
     Stop(StopAt),
-    /// Opens a panel, or closes it if it is open.
+    /// Opens a panel, or closes it if it is already open.
     Open(Dialog),
+    /// Closes the open panel.
     Close,
+    /// Expands or collapses a section below the narration.
     Fold(Fold),
+    /// Dismisses the notice with this ID.
     Dismiss(u32),
-    /// Closes or deselects one thing at a time: panel, message, node.
+    /// Closes or deselects one thing, as the Escape key does.
     Leave,
-    /// Toggles the view for an audience: only the logs, the sentence and the strip.
+    /// Toggles presentation mode, which shows only the logs, the headline and the timeline.
     Present,
-    /// Toggles a black screen.
     Black,
     Big,
-    /// Toggles a strip of time that is tall enough to read.
     TimeBig,
-    /// Zooms the strip in (1) or out (-1).
     ZoomTime(i8),
-    /// Whether clicking a stage crashes the node after it, rather than running until it is completed.
+    /// Sets whether a click on a stage crashes the node after that stage. If off, the click only
+    /// runs until the stage is complete.
     CrashMode(bool),
-    /// Focuses the field for a proposal.
+    /// Focuses the proposal field.
     FocusValue,
-    /// Opens the speaker's window, or brings it to the front.
+    /// Opens the speaker window, or brings it to the front.
     Speaker,
+    /// A measured pane has a new size.
     Resized(Pane, Size),
-    /// Shows a notice with this key: the result of something done outside of the store.
+    /// Shows the notice with this locale key, to report the result of an effect.
     Notify(&'static str),
-    /// Of several files only the one with this name was opened.
+    /// Several files were dropped or chosen, but only the named one was opened.
     OnlyOpened(String),
 }
 
+/// Implements `From<Group> for Action` for each group of actions.
 macro_rules! groups {
     ($($group:ident),*) => { $(
         impl From<$group> for Action {
@@ -228,7 +263,7 @@ impl From<Input> for Action {
     }
 }
 
-/// What the pointer rests on. Everything that shows the same thing is highlighted.
+/// The thing under the pointer. Every part of the app that shows it highlights it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Hover {
     Node(u64),
@@ -236,27 +271,30 @@ pub enum Hover {
     Cell { node: u64, index: u64 },
 }
 
+/// Something to download, copy or open outside the app.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Export {
+    /// Downloads the diagrams as an SVG file.
     Svg,
+    /// Downloads the diagrams as a PNG file.
     Png,
-    /// The current moment as text, to the clipboard.
+    /// Copies a text description of the current step.
     Text,
-    /// The text of the script panel, as a file.
+    /// Downloads the text in the script panel.
     Script,
-    /// The result of a challenge as a link, to the clipboard.
+    /// Copies the result link of a solved challenge.
     Result,
-    /// The learning progress, as a file.
+    /// Downloads the lesson progress.
     LessonProgress,
-    /// The current moment on the full page, in a new window.
+    /// Opens the current step in the full app, in a new window.
     Whole,
-    /// The run as a script, as a file.
+    /// Downloads the run as a script.
     Run,
-    /// The current moment as a link or a snippet, to the clipboard.
+    /// Copies a link or an HTML snippet that shows the current step.
     Share(Shared),
 }
 
-/// The form in which the current moment is shared.
+/// The format in which the current step is shared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shared {
     Link,
@@ -266,7 +304,7 @@ pub enum Shared {
     Tag,
 }
 
-/// What a key does to the selected node or message.
+/// A keyboard shortcut that acts on the selected node or message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verb {
     Crash,
@@ -277,27 +315,33 @@ pub enum Verb {
     Drop,
 }
 
-/// A panel. It replaces the story column, the selected node or the whole page, but never the picture.
+/// A panel. It replaces the narration, the selected node's details or, in the case of the library,
+/// the main area.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Dialog {
-    /// This run, the look of the page, and links to the rarer panels.
+    /// Run options, appearance, and links to the less common panels.
     Menu,
+    /// The list of keyboard shortcuts.
     Keys,
-    /// What the marks of the picture mean.
+    /// The legend of the diagrams.
     Marks,
-    /// Opens a script, a trace, a link or the logs of an etcd.
+    /// Opens a script, a trace, a link or the logs of an etcd cluster.
     Script,
+    /// The settings of the simulated cluster.
     Settings,
+    /// The client panel and the list of requests.
     Requests,
+    /// Options for presenting.
     Present,
-    /// Probe strategies, and this run next to a branch.
+    /// Compares probe strategies, or the current run with a branch.
     Compare,
     /// Links, partitions and network faults.
     Network,
-    /// The rarer actions on the selected node.
+    /// The less common commands for the selected node.
     Node,
-    /// Speed, step size, event filter.
+    /// Speed, step size and event filter.
     Pace,
+    /// The list of lessons, scenarios and saved runs.
     Library,
     Share,
 }

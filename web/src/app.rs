@@ -1,4 +1,5 @@
-//! The root component. It owns the store, passes it the actions of people, the clock and the host page, and draws the page.
+//! The root component. It owns the store, dispatches actions from the user, the clock and the host
+//! page, and renders the app.
 
 mod autosave;
 mod export;
@@ -29,42 +30,48 @@ use redraws::Redraws;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
+/// The properties of the root component.
 #[derive(Clone, PartialEq, Properties)]
 pub struct AppProps {
     pub options: Options,
-    /// Preferences of the last visit.
+    /// The preferences from the last visit.
     pub prefs: Prefs,
-    /// The system setting for reduced motion.
+    /// Whether the system asks for reduced motion.
     pub reduced_motion: bool,
-    /// A function of the host page, called with the name of an event and its detail.
+    /// The host page's callback, which receives each event's name and detail.
     pub on_event: Option<Function>,
-    /// Delivers what the host page sends.
+    /// Delivers messages from the host page.
     pub mailbox: Mailbox,
 }
 
-/// Resolves a call of the host page.
+/// Resolves the promise of a host API call.
 pub type Reply = Box<dyn FnOnce(Result<JsValue, ApiError>)>;
 
+/// A message to the root component.
 pub enum Msg {
     Act(Action),
-    /// A run was fetched, or could not be. The number is that of the request.
+    /// The fetch with this request number has finished. `action` opens the result or reports the
+    /// failure.
     Open(u32, Action),
-    /// A key, or a button of the speaker's window.
+    /// An action from a key or from a button in the speaker window.
     Key(Action),
-    /// An animation frame, with its time stamp.
+    /// An animation frame, with its timestamp in milliseconds.
     Frame(f64),
+    /// Files were dropped or chosen.
     Dropped(Dropped),
-    /// The speaker's window requests an action, by name.
+    /// The speaker window sent a request.
     SpeakerRequest(String),
-    /// Saves the run, some time after a change.
+    /// The autosave delay has expired.
     Save,
-    /// The page is being closed or reloaded.
+    /// The browser tab is being closed or reloaded.
     Leave,
+    /// The host page called the API.
     Call(Call, Reply),
-    /// The page scrolled out of view (`true`) or back. Nothing moves while it is out of view.
+    /// The app became hidden or visible. Playback is suspended while it is hidden.
     SetHidden(bool),
 }
 
+/// The root component of one app instance.
 pub struct App {
     store: Store,
     redraws: Redraws,
@@ -72,6 +79,7 @@ pub struct App {
     dispatch: Callback<Action>,
     frame_turn: FrameTurn,
     root: NodeRef,
+    /// Dropping these removes the keyboard and focus listeners.
     keys: Vec<EventListener>,
     autosave: Autosave,
     speaker: Option<Speaker>,
@@ -126,7 +134,7 @@ impl Component for App {
         match message {
             Msg::Act(action) => self.act(ctx, action),
             Msg::Open(number, action) => self.opening.end(number) && self.act(ctx, action),
-            // On a black screen the first key only restores the picture.
+            // While the screen is black, a key only brings the app back.
             Msg::Key(_) if self.store.view.presentation.black => self.act(ctx, View::Black),
             Msg::Key(action) => self.act(ctx, action),
             Msg::Frame(at_ms) => self.frame(ctx, at_ms),
@@ -185,7 +193,8 @@ impl Component for App {
 }
 
 impl App {
-    /// Passes an action to the store and performs its effects. Returns whether to redraw the page.
+    /// Applies an action and performs its effects, first fetching any asset that it needs. Returns
+    /// whether to redraw.
     fn act(&mut self, ctx: &Context<Self>, action: impl Into<Action>) -> bool {
         let action = action.into();
         if let Some(file) = assets::missing_file(&action, &self.store) {
@@ -205,7 +214,8 @@ impl App {
         self.settle(ctx, before, effects)
     }
 
-    /// After a change of the store: performs the effects, and draws what is new since a revision. Returns whether anything is.
+    /// Performs the effects of a store update and reports it to the host page. Returns whether the
+    /// store changed since revision `before`.
     fn settle(&mut self, ctx: &Context<Self>, before: u64, effects: Vec<Effect>) -> bool {
         self.perform_all(ctx, effects);
         self.keep_running(ctx);
@@ -218,7 +228,8 @@ impl App {
         changed
     }
 
-    /// An animation frame. The browser moves what is drawn, so that while time runs most frames draw nothing.
+    /// Advances playback and returns whether to redraw. Most frames need no redraw, because the
+    /// browser animates what is already drawn.
     fn frame(&mut self, ctx: &Context<Self>, at_ms: f64) -> bool {
         let elapsed = self.clock.elapsed(at_ms);
         let snapshot = |store: &Store| (store.revision, store.display_ms());
@@ -235,6 +246,7 @@ impl App {
         changed && self.redraws.advance(self.store.revision, has_turn)
     }
 
+    /// Saves the run if it has changed. Always returns `false`, because no redraw is needed.
     fn save(&mut self, ctx: &Context<Self>) -> bool {
         if self.autosave.save_current(&self.store) {
             self.store.save_run();
@@ -244,7 +256,7 @@ impl App {
         false
     }
 
-    /// Requests frames while something moves and the page is in view.
+    /// Requests animation frames while the app is playing and visible, and stops them otherwise.
     fn keep_running(&mut self, ctx: &Context<Self>) {
         if self.store.moving() && !self.is_hidden {
             let link = ctx.link().clone();
@@ -256,7 +268,7 @@ impl App {
     }
 }
 
-/// Whether the host page asks for another run.
+/// Returns whether the action is a change of options that starts a new run.
 fn is_new_run(action: &Action) -> bool {
     matches!(action, Action::Options(_, true))
 }

@@ -1,5 +1,5 @@
-//! Files that are fetched next to the page, only by visits that need them: the texts of a language, the scripts of scenarios,
-//! the source of functions.
+//! Assets that are fetched on demand: translations, scenario scripts, and the source code of
+//! raft-core functions.
 use crate::action::{Action, Run, View};
 use crate::i18n::Locale;
 use crate::store::Store;
@@ -10,7 +10,7 @@ use crate::store::setup::is_builtin;
 use crate::store::view::Fold;
 use crate::view_model::source;
 
-/// The file that an action needs and that has not been fetched yet.
+/// Returns the path of an asset that the action needs and that has not been fetched yet.
 pub fn missing_file(action: &Action, store: &Store) -> Option<String> {
     match action {
         Action::View(View::Locale(locale)) => texts_file(*locale),
@@ -27,19 +27,20 @@ pub fn missing_file(action: &Action, store: &Store) -> Option<String> {
     }
 }
 
-/// The missing files that options need. `preferred` is the language if they name none.
+/// Returns the paths of the unfetched assets that the options need. `preferred` is the language to
+/// use if the options set none.
 pub fn for_options(options: &Options, preferred: Option<Locale>) -> Vec<String> {
     let texts = options.locale.or(preferred).and_then(texts_file);
     let script = options.scenario.as_deref().and_then(script_file);
     texts.into_iter().chain(script).collect()
 }
 
-/// The missing file that a saved run needs.
+/// Returns the path of the scenario script that a saved run needs, unless it has been fetched.
 pub fn for_saved_run(text: &str) -> Option<String> {
     script_file(SavedText::parse(text)?.value("source")?)
 }
 
-/// Stores a fetched file; `false` if its name is unknown or its text cannot be read.
+/// Stores a fetched asset. Returns `false` if its path is unknown or its text is invalid.
 pub fn add(name: &str, text: &str) -> bool {
     let named = |folder: &str, end: &str| name.strip_prefix(folder)?.strip_suffix(end);
     if let Some(tag) = named("locales/", ".json") {
@@ -52,10 +53,12 @@ pub fn add(name: &str, text: &str) -> bool {
     id.map(|id| scripts::keep(id, text)).is_some()
 }
 
+/// Returns the path of the locale's texts, unless they are loaded.
 fn texts_file(locale: Locale) -> Option<String> {
     (!locale.is_loaded()).then(|| locale.file())
 }
 
+/// Returns the path of the scenario's script, unless it is loaded.
 fn script_file(id: &str) -> Option<String> {
     scripts::is_missing(id).then(|| format!("scenarios/{id}.raft"))
 }

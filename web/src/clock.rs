@@ -1,7 +1,7 @@
-//! The animation clock: requests one frame at a time while something moves.
+//! The animation clock, which requests one animation frame at a time during playback.
 use gloo_render::{AnimationFrame, request_animation_frame};
 
-/// Dropping it cancels the requested frame.
+/// Measures the time between animation frames. Dropping it cancels the pending frame.
 #[derive(Default)]
 pub struct Clock {
     frame: Option<AnimationFrame>,
@@ -9,19 +9,21 @@ pub struct Clock {
 }
 
 impl Clock {
-    /// Requests the next frame unless one is pending. `callback` gets its time stamp.
+    /// Requests the next animation frame unless one is pending. `callback` receives its timestamp.
     pub fn run(&mut self, callback: impl Fn(f64) + 'static) {
         if self.frame.is_none() {
             self.frame = Some(request_animation_frame(callback));
         }
     }
 
+    /// Cancels the pending frame and forgets the last timestamp.
     pub fn stop(&mut self) {
         self.frame = None;
         self.last_ms = None;
     }
 
-    /// Called for each frame. Returns the ms since the previous one, 0 for the first.
+    /// Records that the requested frame has arrived. Returns the milliseconds since the previous
+    /// frame, or 0 for the first.
     pub fn elapsed(&mut self, at_ms: f64) -> f64 {
         self.frame = None;
         let before = self.last_ms.replace(at_ms);

@@ -1,5 +1,8 @@
-//! Browser APIs for what the store cannot do itself: storing preferences, reading the environment, reading files. Storage may be forbidden
-//! (a frame from another site, a private window); then nothing is stored and nothing fails.
+//! Wrappers around the browser APIs that the store cannot use: storage, files, the network and the
+//! keyboard.
+//!
+//! Storage may be blocked, for example in a cross-site iframe or a private window. Nothing is
+//! stored then, and nothing fails.
 pub mod dropped;
 pub mod files;
 pub mod keys;
@@ -13,7 +16,7 @@ pub mod speaker;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlInputElement, Storage, Window};
 
-/// The system setting for reduced motion.
+/// Returns whether the system asks for reduced motion.
 pub fn reduced_motion() -> bool {
     let query = window().and_then(|window| {
         window
@@ -24,7 +27,7 @@ pub fn reduced_motion() -> bool {
     query.is_some_and(|query| query.matches())
 }
 
-/// Focuses the field for a proposal; `false` if there is none.
+/// Focuses the proposal field and selects its text. Returns `false` if there is no such field.
 pub fn focus_value(root: Option<Element>) -> bool {
     let field = root.and_then(|root| root.query_selector("[data-name=value]").ok().flatten());
     let Some(field) = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) else {
@@ -34,13 +37,14 @@ pub fn focus_value(root: Option<Element>) -> bool {
     field.focus().is_ok()
 }
 
+/// Opens a URL in a new tab or window.
 pub fn open_window(address: &str) {
     if let Some(window) = window() {
         let _ = window.open_with_url_and_target_and_features(address, "_blank", "noopener");
     }
 }
 
-/// The address of the page without query and fragment.
+/// Returns the URL of the HTML page, without query and fragment.
 pub fn address() -> Option<String> {
     let href = window()?.location().href().ok()?;
     href.split(['?', '#']).next().map(str::to_owned)
@@ -50,6 +54,7 @@ pub fn document() -> Option<Document> {
     window()?.document()
 }
 
+/// Returns `localStorage`, or `None` if it is blocked.
 fn storage() -> Option<Storage> {
     window()?.local_storage().ok().flatten()
 }

@@ -1,5 +1,7 @@
-//! Shares animation frames among the pages of one document. Besides what moves, a frame redraws parts of one page only, so that ten
-//! pages that play cost little more than one.
+//! Shares animation frames among the app instances in one document.
+//!
+//! Only one instance redraws per frame, so ten instances that are playing cost little more than
+//! one.
 use std::cell::{Cell, RefCell};
 
 thread_local! {
@@ -7,7 +9,7 @@ thread_local! {
     static PAGES: Cell<u64> = const { Cell::new(0) };
 }
 
-/// A page's claim on frames.
+/// Identifies one app instance in the queue for animation frames.
 pub struct FrameTurn(u64);
 
 impl Default for FrameTurn {
@@ -17,24 +19,29 @@ impl Default for FrameTurn {
 }
 
 impl FrameTurn {
-    /// Whether the page may redraw in the frame with this time stamp. If not, it has to ask again in the next frame.
+    /// Returns whether this instance may redraw in the frame with this timestamp. If not, it must
+    /// ask again in the next frame to keep its place in the queue.
     pub fn has_turn(&self, frame_ms: f64) -> bool {
         TURNS.with_borrow_mut(|frame_turns| frame_turns.ask(self.0, frame_ms))
     }
 }
 
+/// The instances that are waiting to redraw.
 #[derive(Default)]
 struct Turns {
+    /// The timestamp of the current frame.
     frame_ms: f64,
+    /// Whether an instance has already had its turn in the current frame.
     is_given: bool,
-    /// Waiting pages, longest wait first, with the frame in which each last asked.
+    /// The waiting instances, longest wait first.
     waiting: Vec<(u64, f64)>,
 }
 
 impl Turns {
+    /// Queues the instance if necessary and returns whether it is its turn.
     fn ask(&mut self, page: u64, frame_ms: f64) -> bool {
         if self.frame_ms != frame_ms {
-            // Pages that did not ask in the last frame are gone.
+            // Drop the instances that did not ask in the previous frame.
             let last = self.frame_ms;
             self.waiting.retain(|(_, asked)| *asked == last);
             self.frame_ms = frame_ms;
@@ -60,7 +67,7 @@ impl Turns {
 mod tests {
     use super::*;
 
-    /// The pages that had a turn, for each frame.
+    /// Takes the instances that ask in each frame and returns those that get a turn in each frame.
     fn frames(turns: &mut Turns, pages: &[&[u64]]) -> Vec<Vec<u64>> {
         let frames = (1..).zip(pages).map(|(frame, pages)| {
             let all = pages.iter().copied();

@@ -1,4 +1,5 @@
-//! What a host page can ask of a mounted page: version 1 of the API. Every call returns a value or an error with a code; none throws.
+//! Version 1 of the API that a host page can call on a mounted app. Every call returns a value or
+//! an error with a code, and none throws.
 use crate::action::Time;
 use crate::store::Store;
 use crate::store::frame::Start;
@@ -6,6 +7,7 @@ use crate::view_model::text;
 use serde::Serialize;
 use timeline::Stop;
 
+/// A parsed API call.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Call {
     Play,
@@ -13,21 +15,26 @@ pub enum Call {
     Step,
     Back,
     Seek(Start),
-    /// Runs commands of the script language.
+    /// Runs commands in the script language.
     Input(String),
+    /// Returns the [`State`].
     State,
+    /// Returns a URL fragment that opens the current step.
     Link,
-    /// The current moment as text.
+    /// Returns a text description of the current step.
     ExportText,
-    /// The run as a script.
+    /// Returns the run as a script.
     ExportScript,
+    /// Returns the diagrams as SVG.
     ExportSvg,
 }
 
+/// The error of a failed call, as the host page receives it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ApiError {
+    /// A stable code that programs can compare.
     pub code: &'static str,
-    /// In English.
+    /// A description in English.
     pub message: String,
 }
 
@@ -40,74 +47,84 @@ impl ApiError {
     }
 }
 
-/// The result of a call.
+/// The result of a successful call.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(untagged)]
 pub enum Output {
     Done,
     Text(String),
     State(Box<State>),
-    /// A request for the picture of the moment with these lines above it, which only the browser can draw.
+    /// Asks the root component to render the diagrams as SVG with these caption lines, which needs
+    /// the DOM.
     #[serde(skip)]
     Picture(Vec<String>),
 }
 
-/// The state of the page, for programs.
+/// The result of the `state` call.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct State {
-    /// Inputs applied.
+    /// The number of inputs applied.
     pub position: usize,
-    /// Inputs recorded.
+    /// The number of inputs recorded.
     pub length: usize,
-    /// Virtual time, ms.
+    /// The virtual time in milliseconds.
     pub ms: u64,
     pub playing: bool,
-    /// Named positions, in order of naming.
+    /// The named positions, in the order in which they were named.
     pub marks: Vec<Mark>,
+    /// The ID of the open lesson.
     pub lesson: Option<String>,
-    /// The current card of the lesson.
+    /// The current card of the open lesson.
     pub card: Option<CardState>,
     pub nodes: Vec<NodeState>,
+    /// The number of invariant violations so far.
     pub violations: usize,
 }
 
+/// A named position in the script.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Mark {
     pub name: String,
     pub position: usize,
 }
 
+/// The current card of a lesson.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct CardState {
-    /// From 1.
+    /// The one-based number of the card.
     pub number: usize,
+    /// The number of cards in the lesson.
     pub of: usize,
     pub name: String,
 }
 
+/// The Raft state of one node.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct NodeState {
     pub id: u64,
     pub up: bool,
-    /// etcd's name: `StateLeader`.
+    /// The role as etcd names it, such as `StateLeader`.
     pub role: String,
     pub term: u64,
-    /// 0: none.
+    /// The node that this node voted for, or 0 for none.
     pub vote: u64,
-    /// 0: none.
+    /// The leader that this node knows of, or 0 for none.
     pub lead: u64,
+    /// The first index of the log.
     pub first: u64,
+    /// The last index of the log.
     pub last: u64,
     pub committed: u64,
-    /// The last index that its state machine applied.
+    /// The last index applied to the state machine.
     pub applied: u64,
 }
 
-/// Upper limit for `input`, bytes.
+/// Maximum size of the argument of an `input` call.
 const MAX_INPUT_BYTES: usize = 10_000;
 
 impl Call {
+    /// Parses the name and argument of a call from JavaScript.
     pub fn parse(name: &str, argument: Option<Argument>) -> Result<Self, ApiError> {
         let wrong = |expected: &str| {
             ApiError::new("argument-wrong", format!("{name}: expected {expected}"))
@@ -153,18 +170,19 @@ impl Call {
     }
 }
 
-/// An argument from JavaScript.
+/// The argument of a call from JavaScript.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Argument {
     Number(f64),
     Text(String),
 }
 
+/// Returns whether the number is a whole number that can be a position.
 fn is_position(number: f64) -> bool {
     number >= 0.0 && number.fract() == 0.0 && number <= f64::from(u32::MAX)
 }
 
-/// Carries out a call of the host page.
+/// Executes a call from the host page.
 pub fn call(store: &mut Store, call: Call) -> Result<Output, ApiError> {
     if matches!(call, Call::Step | Call::Back | Call::Seek(_)) {
         store.view.notices.go_on();
@@ -192,6 +210,7 @@ pub fn call(store: &mut Store, call: Call) -> Result<Output, ApiError> {
     Ok(Output::Done)
 }
 
+/// Seeks to a position, mark or card. Fails if the name does not exist.
 fn seek(store: &mut Store, start: &Start) -> Result<(), ApiError> {
     if let Start::Mark(name) = start {
         let (kind, found) = match &store.study.lesson {
@@ -209,6 +228,7 @@ fn seek(store: &mut Store, start: &Start) -> Result<(), ApiError> {
     Ok(())
 }
 
+/// Runs script commands at the current position as one undoable command.
 fn input(store: &mut Store, text: &str) -> Result<(), ApiError> {
     if !store.may_act() {
         return Err(ApiError::new("closed", "nothing can be done here"));

@@ -1,7 +1,7 @@
-//! Events for the host page: the page is ready, time moved, a question was answered, a goal was reached, an invariant broke, an error
-//! occurred.
+//! Reports events to the host page: `ready`, `step`, `answer`, `goal`, `violation` and `error`.
 //!
-//! Events are plain values, found by comparing the store with its state at the last report; only the last step touches the browser.
+//! Events are plain values, found by comparing the store with its state at the previous report.
+//! Only their delivery uses the browser.
 use crate::store::Store;
 use crate::store::history::Cursor;
 use js_sys::Function;
@@ -9,54 +9,56 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 use wasm_bindgen::JsValue;
 
-/// An event for the host page. Variants are named like the events.
+/// An event for the host page. The fields become the event's `detail`.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase", untagged)]
 pub enum HostEvent {
-    /// Everything that the options ask for is loaded.
+    /// Everything that the options ask for has been loaded.
     Ready {
-        /// Version of Raftglass.
+        /// The version of Raftglass.
         version: &'static str,
     },
-    /// Another position is shown.
+    /// The position or branch has changed.
     Step {
-        /// Inputs applied.
+        /// The number of inputs applied.
         position: usize,
-        /// Inputs recorded.
+        /// The number of inputs recorded.
         length: usize,
-        /// Virtual time, ms.
+        /// The virtual time in milliseconds.
         ms: u64,
     },
-    /// A question of a lesson was answered.
+    /// A question in a lesson was answered.
     Answer {
         lesson: String,
-        /// The name of the question's card.
+        /// The name of the card with the question.
         card: String,
         given: String,
         right: bool,
     },
-    /// The goal of a lesson or a challenge was reached.
+    /// The goal of a lesson or challenge was reached.
     Goal {
         lesson: String,
-        /// Inputs used, not counting the passing of time.
+        /// The number of inputs used, not counting the passing of time.
         inputs: usize,
-        /// The result link of a challenge.
+        /// The result link, if the lesson is a challenge.
         link: Option<String>,
     },
+    /// A safety invariant was violated.
     Violation {
         invariant: &'static str,
         evidence: String,
     },
-    /// A request failed; the page goes on with what it has.
+    /// Something could not be loaded or applied. The app continues with what it has.
     Error {
-        /// For programs.
+        /// A stable code that programs can compare.
         code: &'static str,
-        /// For people.
+        /// A description in the current language.
         message: String,
     },
 }
 
 impl HostEvent {
+    /// Returns the event name that the host page sees.
     pub fn name(&self) -> &'static str {
         match self {
             Self::Ready { .. } => "ready",
@@ -69,18 +71,20 @@ impl HostEvent {
     }
 }
 
-/// The state of the page at the last report.
+/// The parts of the store that are compared to detect events.
 #[derive(Debug)]
 struct Reported {
     cursor: Cursor,
+    /// The given answers by card name.
     answers: BTreeMap<String, String>,
     lesson: Option<String>,
     reached: bool,
     violations: usize,
+    /// The ID of the newest notice, or 0 for none.
     notice: u32,
 }
 
-/// Reports events to a function of the host page.
+/// Reports events to the host page's callback.
 pub struct HostEvents {
     callback: Option<Function>,
     last: Reported,
@@ -88,7 +92,7 @@ pub struct HostEvents {
 }
 
 impl HostEvents {
-    /// Starts with the present state; existing errors will be reported.
+    /// Starts from the current state, except that existing errors are still reported.
     pub fn new(callback: Option<Function>, store: &Store) -> Self {
         let mut last = Reported::of(store);
         last.notice = 0;
@@ -99,12 +103,12 @@ impl HostEvents {
         }
     }
 
-    /// Another run was requested: `ready` is reported again once it is loaded.
+    /// Starts over for a new run, so that `ready` is reported again once the run is loaded.
     pub fn restart(&mut self, store: &Store) {
         *self = Self::new(self.callback.take(), store);
     }
 
-    /// Reports new events, once everything requested is loaded.
+    /// Reports the events since the previous report. Does nothing while a fetch is pending.
     pub fn report(&mut self, store: &Store) {
         let (Some(callback), None) = (&self.callback, &store.pending) else {
             return;
@@ -119,13 +123,13 @@ impl HostEvents {
         self.last = now;
         for event in events {
             let detail = to_js(&event);
-            // Exceptions of the host page are its own business.
+            // Ignore exceptions thrown by the host page's callback.
             let _ = callback.call2(&JsValue::NULL, &event.name().into(), &detail);
         }
     }
 }
 
-/// Converts a value for JavaScript; maps become objects.
+/// Converts a value to JavaScript, with maps as plain objects.
 pub fn to_js(value: &impl Serialize) -> JsValue {
     let serializer = serde_wasm_bindgen::Serializer::json_compatible();
     value.serialize(&serializer).unwrap_or(JsValue::NULL)
@@ -149,6 +153,7 @@ impl Reported {
     }
 }
 
+/// Returns the events that lead from `before` to `now`, which is the state of `store`.
 fn events_between(before: &Reported, now: &Reported, store: &Store) -> Vec<HostEvent> {
     let mut events = Vec::new();
     if before.cursor != now.cursor {
@@ -196,7 +201,7 @@ fn events_between(before: &Reported, now: &Reported, store: &Store) -> Vec<HostE
     events
 }
 
-/// The error code of a notice; `None` if it is no error.
+/// Returns the API error code for a kind of notice, or `None` if it is not an error.
 fn code(key: &str) -> Option<&'static str> {
     Some(match key {
         "notice.lesson" => "lesson-wrong",

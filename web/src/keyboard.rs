@@ -1,31 +1,33 @@
-//! The table of keys: what each does, and its text in the dialog of keys.
+//! The keyboard shortcuts: the action of each key and its label in the shortcuts panel.
 use crate::action::{Action, Client, Command, Dialog, Run, Select, Study, Time, Verb, View};
 use crate::store::Store;
 use crate::store::presentation::Presentation;
 use cluster::input::{Input, NetworkInput};
 
-/// What has the focus while a key is pressed.
+/// The kind of element that has the focus when a key is pressed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Focus {
+    /// An element that handles no keys itself.
     Free,
-    /// A button or link handles Space and Enter itself.
+    /// A button or link, which handles Space and Enter itself.
     Button,
-    /// A field or list handles every key but Escape and those of a remote itself.
+    /// A single-line field or a list, which handles every key except Escape and the clicker's keys.
     Field,
-    /// A text of several lines handles every key but Escape itself.
+    /// A multi-line field, which handles every key except Escape.
     Text,
 }
 
-/// Keys that do the same.
+/// A keyboard shortcut: one action and the keys that trigger it.
 pub struct Binding {
-    /// `KeyboardEvent.key` values.
+    /// The keys as `KeyboardEvent.key` values, or as combinations such as `Ctrl+z`.
     keys: &'static [&'static str],
+    /// The locale key of the description.
     pub text: &'static str,
     action: Action,
 }
 
 impl Binding {
-    /// Its keys as written in the dialog, without those that only stand in for another.
+    /// Returns the keys as the shortcuts panel shows them, omitting mere aliases.
     pub fn shown(&self) -> impl Iterator<Item = String> {
         self.keys.iter().filter_map(|key| {
             Some(String::from(match *key {
@@ -53,7 +55,7 @@ fn bind(text: &'static str, keys: &'static [&'static str], action: impl Into<Act
 
 const DIGITS: [&str; 9] = ["1", "2", "3", "4", "5", "6", "7", "8", "9"];
 
-/// All bindings, under the headings of the dialog of keys.
+/// Returns all bindings, grouped as in the shortcuts panel.
 pub fn groups() -> [(&'static str, Vec<Binding>); 4] {
     let time = vec![
         bind("keys.step", &["ArrowRight"], Time::Step),
@@ -119,11 +121,13 @@ pub fn groups() -> [(&'static str, Vec<Binding>); 4] {
     ]
 }
 
+/// Returns all bindings.
 pub fn bindings() -> impl Iterator<Item = Binding> {
     groups().into_iter().flat_map(|(_, bindings)| bindings)
 }
 
-/// The name of a key pressed together with Ctrl, or Cmd on a Mac, if the page binds it.
+/// Returns the name under which a key press is looked up in the bindings. Returns `None` for a
+/// combination with Ctrl, Alt or Meta that the app leaves to the browser.
 pub fn with_control(key: &str, shift: bool) -> Option<String> {
     let shift = if shift { "Shift+" } else { "" };
     let name = format!("Ctrl+{shift}{}", key.to_ascii_lowercase());
@@ -131,18 +135,18 @@ pub fn with_control(key: &str, shift: bool) -> Option<String> {
     keys.any(|key| **key == name).then_some(name)
 }
 
-/// Whether the focused element handles a key itself.
+/// Returns whether the focused element handles the key itself.
 pub fn is_taken(key: &str, focus: Focus) -> bool {
     match focus {
         Focus::Free => false,
         Focus::Button => key == " " || key == "Enter",
-        // A presenter remote works wherever the focus was left.
         Focus::Text => key != "Escape",
+        // The clicker's keys must work even if the focus was left in a field.
         Focus::Field => !["Escape", "PageDown", "PageUp"].contains(&key),
     }
 }
 
-/// What a key does. `modified`: Ctrl, Alt or Meta is held; those combinations belong to the browser.
+/// Returns the action for a key, given its name from [`key_name`].
 pub fn action(key: &str, modified: bool, focus: Focus) -> Option<Action> {
     if modified || is_taken(key, focus) {
         return None;
@@ -152,7 +156,7 @@ pub fn action(key: &str, modified: bool, focus: Focus) -> Option<Action> {
     } else {
         key.to_owned()
     };
-    // Leaves the field and closes the panel that contains it; the selection stays.
+    // Escape leaves the field and closes its panel, but keeps the selection.
     if matches!(focus, Focus::Field | Focus::Text) && key == "Escape" {
         return Some(Action::View(View::Close));
     }
@@ -163,7 +167,8 @@ pub fn action(key: &str, modified: bool, focus: Focus) -> Option<Action> {
     })
 }
 
-/// Whether the action of a key does anything. In a part of another page the others are for the page around it.
+/// Returns whether a key's action applies in the current state. An embed leaves the other keys to
+/// its host page.
 pub fn has_use_for(store: &Store, action: &Action) -> bool {
     let (view, selection) = (&store.view, &store.selection);
     if !view.frame.is_embedded {

@@ -1,11 +1,13 @@
-//! The page: one store, a pure reduction, plain view models, components that draw them, and one timer.
+//! The Raftglass web app: one store, a pure reducer, plain view models, and the components that
+//! render them.
 //!
 //! ```text
 //! DOM event, clock, key -> Action -> Store::reduce -> Timeline -> view_model::* -> components -> Html
 //! ```
 //!
-//! `components` use neither `sim` nor `raft_core`; only `app`, `mount`, `roots`, `clock`, `effects` and `report`
-//! touch the browser (components handle their own typed DOM events, and one of them watches its size).
+//! `components` use neither the simulator nor `raft_core`. Only `app`, `host`, `clock`, `effects`
+//! and `crash_report` call browser APIs, except that components handle their own DOM events and
+//! measure their own size.
 #![forbid(unsafe_code)]
 
 #[cfg(test)]

@@ -1,5 +1,7 @@
-//! The module that browsers load, with the library's exports to JavaScript. As a separate binary, cargo can compile the library while it
-//! still compiles the laboratory.
+//! The WebAssembly module that browsers load, which contains the library's JavaScript exports.
+//!
+//! It is a separate binary so that Cargo can start compiling the library while it is still
+//! compiling the simulator.
 #![forbid(unsafe_code)]
 
 use raftglass_web as _;

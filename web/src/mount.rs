@@ -1,4 +1,5 @@
-//! The interface to host pages: `mount(element, options, tell)` and the handle that it returns.
+//! The functions exported to JavaScript: `mount`, `needs`, `learn`, and the `Handle` that `mount`
+//! returns.
 use crate::action::Action;
 use crate::app::{AppProps, Msg, Reply};
 use crate::assets;
@@ -13,18 +14,20 @@ use js_sys::{Array, Function, Object, Promise, Reflect};
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 
-/// A mounted page. Dropping the handle leaves the page in place; call `unmount` to remove it.
+/// A mounted app. Dropping the handle leaves the app in place. Call `unmount` to remove it.
 #[wasm_bindgen]
 pub struct Handle {
+    /// `None` after the app has been unmounted.
     root: Option<Root>,
+    /// The ID under which the app is registered for crash reports.
     number: u32,
-    /// The options as passed, to see which ones change.
+    /// The options as they were last passed, to detect which ones change.
     entries: Vec<(String, String)>,
 }
 
 #[wasm_bindgen]
 impl Handle {
-    /// Removes the page with its timer and listeners. A second call does nothing.
+    /// Removes the app with its timers and listeners. A second call does nothing.
     pub fn unmount(&mut self) {
         if let Some(root) = self.root.take() {
             root.clear();
@@ -32,8 +35,8 @@ impl Handle {
         }
     }
 
-    /// Performs a call of version 1 of the API. The promise resolves to `{ok: true, value}` or `{ok: false, error: {code, message}}`, and
-    /// is never rejected.
+    /// Calls version 1 of the API. The promise resolves to `{ok: true, value}` or
+    /// `{ok: false, error: {code, message}}`, and is never rejected.
     pub fn call(&self, name: &str, argument: JsValue) -> Promise {
         Promise::new(&mut |resolve: Function, _| {
             let reply: Reply = Box::new(move |result| {
@@ -48,8 +51,8 @@ impl Handle {
         })
     }
 
-    /// Applies new options. If they choose another run, it is started and `ready` is reported again; else only the looks change. Returns
-    /// whether a run was started.
+    /// Applies new options and returns whether they start a new run. A new run reports `ready`
+    /// again. Otherwise only the appearance changes.
     pub fn update(&mut self, options: &JsValue) -> bool {
         let entries = entries(options);
         let chooses_run = |(name, _): &&(String, String)| RUN_OPTIONS.contains(&name.as_str());
@@ -63,7 +66,8 @@ impl Handle {
         is_new_run && self.root.is_some()
     }
 
-    /// The page scrolled out of view (`true`) or back.
+    /// Suspends playback while `is_hidden` is true, for example when the app is scrolled out of
+    /// view.
     pub fn rest(&self, is_hidden: bool) {
         if let Some(root) = &self.root {
             root.send(Msg::SetHidden(is_hidden));
@@ -71,9 +75,13 @@ impl Handle {
     }
 }
 
-/// Shows a laboratory in `place`. `options` is an object with texts, numbers or booleans as values; the page reports options that it does
-/// not understand, and uses their defaults. `tell` is called with the name of an event and its detail. Fails with the browser's exception
-/// if `place` takes no children.
+/// Mounts the app in `container`, replacing its children.
+///
+/// `options` is an object whose values are strings, numbers or booleans. The app reports invalid
+/// options and uses their defaults. `on_event` is called with the name and detail of each event.
+///
+/// # Errors
+/// Returns the browser's exception if the app's element cannot be created.
 #[wasm_bindgen]
 pub fn mount(
     place: &Element,
@@ -99,7 +107,8 @@ pub fn mount(
     })
 }
 
-/// The files next to the page that `mount` needs for these options: texts and scenarios. Pass each to `learn` first.
+/// Returns the paths of the assets that `mount` needs for these options, such as translations and
+/// scenarios. Fetch each one and pass it to `learn` before mounting.
 #[wasm_bindgen]
 pub fn needs(options: &JsValue) -> Vec<String> {
     let options = Options::parse(entries(options));
@@ -110,13 +119,14 @@ pub fn needs(options: &JsValue) -> Vec<String> {
     files
 }
 
-/// Stores the text of a needed file. Returns whether it could be read.
+/// Stores the text of an asset that `needs` listed. Returns whether the asset is known and valid.
 #[wasm_bindgen]
 pub fn learn(name: &str, text: &str) -> bool {
     assets::add(name, text)
 }
 
-/// Stored preferences apply to the page on its own; an embedded page looks as its host page says.
+/// Returns the stored preferences for a standalone app, and the defaults for an embed, whose host
+/// page controls its appearance.
 fn prefs(options: &Options) -> Prefs {
     match options.page_keys {
         true => effects::prefs::load(),
@@ -127,7 +137,7 @@ fn prefs(options: &Options) -> Prefs {
     }
 }
 
-/// The result of a call as a JavaScript object.
+/// Converts the result of a call to `{ok, value}` or `{ok, error}`.
 fn result_object(result: Result<JsValue, ApiError>) -> JsValue {
     let object = Object::new();
     let (name, value) = match &result {
@@ -139,6 +149,7 @@ fn result_object(result: Result<JsValue, ApiError>) -> JsValue {
     object.into()
 }
 
+/// Converts the argument of a call. `undefined` and `null` mean no argument.
 fn argument_of(value: &JsValue) -> Result<Option<Argument>, ApiError> {
     if value.is_undefined() || value.is_null() {
         return Ok(None);
@@ -149,7 +160,7 @@ fn argument_of(value: &JsValue) -> Result<Option<Argument>, ApiError> {
     argument.map(Some).ok_or_else(wrong)
 }
 
-/// Names and values of a plain object; empty for any other value.
+/// Returns the property names and values of an object as strings, or nothing for any other value.
 fn entries(options: &JsValue) -> Vec<(String, String)> {
     let Some(object) = options.dyn_ref::<Object>() else {
         return Vec::new();
@@ -162,7 +173,7 @@ fn entries(options: &JsValue) -> Vec<(String, String)> {
     Object::entries(object).into_iter().map(entry).collect()
 }
 
-/// Numbers and switches as JavaScript writes them.
+/// Converts an option value to a string. Numbers and booleans are formatted as JavaScript would.
 fn text(value: &JsValue) -> String {
     let is_plain = value.as_f64().is_some() || value.as_bool().is_some() || value.is_bigint();
     match value.as_string() {

@@ -1,4 +1,5 @@
-//! The crash report. After a panic the last picture stays, with a card above it whose report can be copied.
+//! The crash report. After a panic the last render stays on screen, below a card with a report that
+//! the user can copy.
 use crate::action::{Action, Command, Select, Time, View};
 use crate::i18n::Locale;
 use std::cell::RefCell;
@@ -7,12 +8,12 @@ use std::panic::PanicHookInfo;
 use std::sync::Once;
 use web_sys::Element;
 
-/// Number of actions in a report.
+/// The number of recent actions that a report lists.
 const ACTIONS: usize = 20;
-/// Characters of an action in a report.
+/// Maximum number of characters per action in a report.
 const WIDTH: usize = 120;
 
-/// A mounted page.
+/// A mounted app that shows the report after a panic.
 struct Page {
     number: u32,
     root: Element,
@@ -24,7 +25,7 @@ thread_local! {
     static RECENT_ACTIONS: RefCell<VecDeque<Action>> = const { RefCell::new(VecDeque::new()) };
 }
 
-/// Registers a mounted page and returns its number.
+/// Registers a mounted app and returns its ID. The first call installs the panic hook.
 pub fn watch(root: &Element, locale: Locale) -> u32 {
     static HOOK: Once = Once::new();
     HOOK.call_once(|| yew::set_custom_panic_hook(Box::new(show)));
@@ -39,11 +40,12 @@ pub fn watch(root: &Element, locale: Locale) -> u32 {
     })
 }
 
+/// Removes the app with this ID, after it was unmounted.
 pub fn forget(number: u32) {
     PAGES.with_borrow_mut(|pages| pages.retain(|page| page.number != number));
 }
 
-/// Remembers an action for the report, and formats it only there.
+/// Records an action for the report, except hovers and resizes. It is formatted only after a panic.
 pub fn note(action: &Action) {
     if matches!(
         action,
@@ -59,11 +61,12 @@ pub fn note(action: &Action) {
     });
 }
 
+/// Describes an action in one short line.
 fn brief(action: &Action) -> String {
     let text = match action {
         Action::Command(Command::Input(input)) => script::command_text(input),
         Action::Command(_) => "Command".to_owned(),
-        // More of these would make the module 5 kB larger.
+        // Naming every action would add 5 kB to the WebAssembly module.
         Action::Time(Time::Step) => "Step".to_owned(),
         Action::Time(_) => "Time".to_owned(),
         Action::Select(_) => "Select".to_owned(),
@@ -77,6 +80,7 @@ fn brief(action: &Action) -> String {
     text.chars().take(WIDTH).collect()
 }
 
+/// The panic hook. Logs the report to the console and shows it in every mounted app.
 fn show(info: &PanicHookInfo) {
     let actions = RECENT_ACTIONS.try_with(|actions| {
         actions
@@ -96,6 +100,7 @@ fn show(info: &PanicHookInfo) {
     });
 }
 
+/// Inserts the card with the report at the top of an app.
 fn card(page: &Page, report: &str) -> Option<()> {
     let document = page.root.owner_document()?;
     let element = |tag: &str, class: &str, text: &str| {

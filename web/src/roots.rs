@@ -1,5 +1,8 @@
-//! The elements in which pages are mounted. Yew keeps such an element and its listeners as long as the program runs, even when its
-//! component is gone. So an unmounted root is kept, empty, and reused for the next page: pages that come and go do not leak.
+//! A pool of the root elements that apps are mounted in.
+//!
+//! Yew never frees a root element or its listeners, even after its component is destroyed. An
+//! unmounted root is therefore emptied and reused, so that mounting and unmounting repeatedly does
+//! not leak memory.
 use crate::app::{App, AppProps, Msg};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -9,11 +12,11 @@ use yew::html::Scope;
 use yew::{AppHandle, Component, Context, Html, html};
 
 thread_local! {
-    /// Empty roots: never more than the most pages that existed at one time.
+    /// The empty roots. There are never more than the peak number of mounted apps.
     static IDLE: RefCell<Vec<Root>> = const { RefCell::new(Vec::new()) };
 }
 
-/// An element that shows one page, or none.
+/// A Yew root element that shows one app or nothing.
 pub struct Root {
     element: Element,
     slot: AppHandle<Slot>,
@@ -21,7 +24,8 @@ pub struct Root {
 }
 
 impl Root {
-    /// Shows a page in `place`, replacing its children. Fails with the browser's exception if `place` takes no children.
+    /// Mounts an app in `container`, replacing its children. Returns the browser's exception if the
+    /// root element cannot be created.
     pub fn show(place: &Element, props: AppProps) -> Result<Root, JsValue> {
         let mut root = match IDLE.with_borrow_mut(Vec::pop) {
             Some(root) => root,
@@ -45,11 +49,12 @@ impl Root {
         })
     }
 
+    /// Sends a message to the mounted app.
     pub fn send(&self, message: Msg) {
         self.mailbox.send(message);
     }
 
-    /// Removes the page.
+    /// Unmounts the app and returns the root to the pool.
     pub fn clear(self) {
         self.element.remove();
         self.slot.send_message(None);
@@ -57,7 +62,8 @@ impl Root {
     }
 }
 
-/// The component of a root. Every page gets its own key, so that none inherits the state of another.
+/// The permanent component of a root. It gives each app a new key, so that no app inherits the
+/// state of the previous one.
 #[derive(Default)]
 struct Slot {
     page: Option<AppProps>,
@@ -86,7 +92,7 @@ impl Component for Slot {
     }
 }
 
-/// Messages to a page. They can be sent before its component exists.
+/// Delivers messages to an app, and queues them until its component exists.
 #[derive(Clone, Default)]
 pub struct Mailbox(Rc<RefCell<MailboxState>>);
 

@@ -1,5 +1,10 @@
-//! The state of a page and the only function that changes it. Free of browser APIs: time arrives as `Elapsed`, sizes as `Resized`, and what
-//! only a browser can do is returned as an [`Effect`].
+//! The state of the app and the reducer that changes it.
+//!
+//! The store uses no browser API. Time arrives as an `Elapsed` action and sizes as `Resized`. Work
+//! that needs a browser is returned as an [`Effect`].
+//!
+//! Unless its comment says otherwise, a reducer method that returns `bool` returns whether the
+//! state changed, and therefore whether the app must be redrawn.
 
 mod address;
 pub mod catalogue;
@@ -52,45 +57,53 @@ use selection::Selection;
 use timeline::lab::Lab;
 use view::ViewState;
 
-/// Upper limit of steps played to reach the requested start.
+/// Maximum number of steps that are simulated to reach the requested start position.
 const START_STEPS: usize = 20_000;
 
-/// How to begin a run or lesson that is still being fetched.
+/// How to start a run or lesson that is still being fetched.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct PendingStart {
+    /// The position or card that the options ask for.
     start: Option<Start>,
     autoplay: bool,
-    /// The saved text of a reloaded lesson.
+    /// The saved text from which to restore a lesson after a reload.
     saved: Option<String>,
-    /// The seed of the address, for a challenge that begins.
+    /// The seed from the URL. Only challenges use it.
     seed: Option<u64>,
-    /// For a step of a path that one returns to: the card, or the position in its script. Its end, if it has fewer.
+    /// Where to resume when the user returns to a path step: a card index for a lesson, or a
+    /// position for a script. A value past the end selects the end.
     within_step: Option<usize>,
+    /// Whether the fetched script is a step of a path.
     is_script_of_path: bool,
 }
 
-/// Everything on the page is a function of this.
+/// The complete state of one app instance. Everything on screen is derived from it.
 pub struct Store {
-    /// The run, with the laboratory at the current position.
+    /// The current run, including the simulator at the current position.
     pub run: RunState,
     pub playback: Playback,
     pub selection: Selection,
-    /// The drafts of the client panel.
+    /// The proposal and the request that the user is typing.
     pub client: ClientState,
+    /// The open lesson and the user's progress through all lessons.
     pub study: StudyState,
     pub view: ViewState,
-    /// The runs before and after this one, for undo and redo.
+    /// The runs before and after the current one, for undo and redo.
     history: History,
+    /// Set while a lesson or script is being fetched and its start has to wait.
     pub pending: Option<PendingStart>,
-    /// Saved runs, newest first; loaded when the library opens.
+    /// Saved runs, newest first. They are reloaded whenever the library opens.
     pub saved_runs: Vec<SavedRun>,
-    /// Changes with everything but the shown time, so that what does not depend on time is redrawn only when needed.
+    /// Incremented by every change except the passing of displayed time, so the app is redrawn only
+    /// when necessary.
     pub revision: u64,
+    /// Effects that are waiting for [`Store::take_effects`].
     effects: Vec<Effect>,
 }
 
 impl Store {
-    /// The store of a new page. Its [`effects`](Store::take_effects) include what has to be fetched first.
+    /// Creates the store of a new app instance. Call [`Store::take_effects`] next, because the
+    /// options may name a lesson or script to fetch.
     pub fn new(options: Options, prefs: Prefs, reduced_motion: bool) -> Self {
         let run = RunState::open(&options);
         let mut store = Store {
@@ -121,7 +134,7 @@ impl Store {
             ..PendingStart::default()
         };
         match lesson.or(source) {
-            // Its start has to wait until it is fetched.
+            // The start position can only be applied once the fetch has finished.
             Some(fetch) => {
                 store.pending = Some(pending);
                 store.apply(fetch);
@@ -131,14 +144,14 @@ impl Store {
         store
     }
 
-    /// Restores the learning progress of earlier visits, and what the page showed before it was reloaded.
+    /// Restores the lesson progress of earlier visits and, after a reload, the `saved` run.
     pub fn resuming(mut self, lesson_progress: LessonProgress, saved: Option<String>) -> Self {
         self.study.lesson_progress = lesson_progress;
         match (saved, self.study.plan.take()) {
             (Some(saved), _) => {
                 self.resume(&saved);
             }
-            // Where a path goes on is known only now.
+            // Reopen the path, because the step to continue at depends on the progress.
             (None, Some(plan)) => {
                 self.effects.clear();
                 self.follow(&plan.path, None);
@@ -148,21 +161,23 @@ impl Store {
         self
     }
 
-    /// Applies an action, and returns the effects for the browser to perform.
+    /// Applies an action and returns the effects that the browser must perform.
     pub fn reduce(&mut self, action: impl Into<Action>) -> Vec<Effect> {
         self.apply(action.into());
         self.take_effects()
     }
 
+    /// Removes and returns the queued effects.
     pub fn take_effects(&mut self) -> Vec<Effect> {
         std::mem::take(&mut self.effects)
     }
 
-    /// The laboratory at the current position.
+    /// Returns the simulator at the current position.
     pub fn lab(&self) -> &Lab {
         self.run.timeline.lab()
     }
 
+    /// Returns the current position: the number of inputs applied so far.
     pub fn position(&self) -> usize {
         self.run.timeline.position()
     }
@@ -171,25 +186,27 @@ impl Store {
         self.view.prefs.locale
     }
 
-    /// A text in the language of the page.
+    /// Returns the text for `key` in the current language.
     pub fn text(&self, key: &str) -> String {
         self.locale().text(key).into_owned()
     }
 
+    /// Returns the text for `key` in the current language, with its placeholders filled in.
     pub fn fill(&self, key: &str, args: &[(&str, String)]) -> String {
         self.locale().fill(key, args)
     }
 
-    /// Shows a notice. Returns `true`, because that always changes the page.
+    /// Shows an informational notice. Always returns `true`.
     fn notify(&mut self, key: &'static str, args: notice::Args) -> bool {
         self.view.notices.show(key, args)
     }
 
-    /// Whether the laboratory accepts input.
+    /// Returns whether the user may send inputs to the simulator.
     pub fn may_act(&self) -> bool {
         self.lab().is_open() && !self.view.frame.readonly
     }
 
+    /// Applies an action and leaves its effects in the queue.
     pub(super) fn apply(&mut self, action: Action) {
         let changed = match action {
             Action::Time(Time::Elapsed(ms)) => {
@@ -211,13 +228,13 @@ impl Store {
         self.translate_lesson();
     }
 
-    /// Queues an effect. Returns `false`, because the state does not change.
+    /// Queues an effect. Always returns `false`, because nothing visible changes.
     pub fn effect(&mut self, effect: Effect) -> bool {
         self.effects.push(effect);
         false
     }
 
-    /// Seeks to the requested start, and plays if requested.
+    /// Seeks to the requested start and begins playback if autoplay is on.
     fn apply_start(&mut self, pending: PendingStart) {
         if let Some(saved) = pending.saved {
             return self.resume_lesson(&saved);
@@ -239,14 +256,14 @@ impl Store {
         }
     }
 
-    /// A fetch ended, successfully or not.
+    /// Applies the pending start after a fetch has succeeded or failed.
     fn fetch_ended(&mut self) {
         if let Some(pending) = self.pending.take() {
             self.apply_start(pending);
         }
     }
 
-    /// Seeks to the requested start; shows a notice if the name is unknown.
+    /// Seeks to a position or lesson card. Shows a notice if it does not exist.
     pub fn start_at(&mut self, start: &Start) {
         let found = match (start, &self.study.lesson) {
             (Start::Mark(name), Some(lesson)) => lesson.card_named(name),
@@ -261,7 +278,8 @@ impl Store {
                 self.show_card(card);
             }
             (Some(position), false) => {
-                // Steps that are not recorded yet may still come: a script of etcd's opens at position 0.
+                // The position may not be recorded yet. For example, an etcd test script opens at
+                // position 0.
                 while self.run.timeline.len() < position.min(START_STEPS)
                     && self.run.timeline.step()
                 {}
@@ -278,7 +296,8 @@ impl Store {
         }
     }
 
-    /// Applies new options of the host page: another run, or other looks of this one.
+    /// Applies new options from the host page. Starts over if `is_new_run` is set, and otherwise
+    /// changes only the appearance and the speed.
     fn set_options(&mut self, options: Options, is_new_run: bool) -> bool {
         let stored = match self.view.page_keys {
             true => self.view.prefs,
@@ -302,7 +321,7 @@ impl Store {
         true
     }
 
-    /// Records the events of the step that led here.
+    /// Updates everything that depends on the step that led to the current position.
     fn record_step(&mut self) {
         let timeline = &self.run.timeline;
         let (position, events) = (timeline.position(), timeline.events());
@@ -314,13 +333,13 @@ impl Store {
     }
 }
 
-/// Toggles a flag. Returns `true`, because that always changes the state.
+/// Flips a flag. Always returns `true`, because the state always changes.
 fn toggle(on: &mut bool) -> bool {
     *on = !*on;
     true
 }
 
-/// Sets a value. Returns whether it changed.
+/// Stores `value` in `slot` and returns whether it differs from the old value.
 fn replace<T: PartialEq>(slot: &mut T, value: T) -> bool {
     let changed = *slot != value;
     *slot = value;

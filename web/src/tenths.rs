@@ -1,7 +1,8 @@
 //! Formats lengths for SVG.
 use std::fmt;
 
-/// A length with one decimal digit. Enough for a picture, and far less code than formatting all digits.
+/// Formats a length with one decimal digit. That is precise enough for a diagram and needs far less
+/// code than full float formatting.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Tenths(pub f64);
 

@@ -1,10 +1,10 @@
-//! Computes the contrast of every pair of colours that the page combines from the design tokens, as WCAG 2.2 defines it.
+//! Checks the WCAG 2.2 contrast ratio of every pair of design-token colours that the app combines.
 #![forbid(unsafe_code)]
 use std::collections::BTreeMap;
 
 const TOKENS: &str = include_str!("../../static/tokens.css");
 
-/// Text on its background: at least 4.5, and 7 in the projector theme.
+/// Pairs of text and background colours. They need a ratio of 4.5, or 7 in the projector theme.
 const TEXT: [(&str, &str); 22] = [
     ("ink", "bg"),
     ("ink", "card"),
@@ -30,7 +30,7 @@ const TEXT: [(&str, &str); 22] = [
     ("on-term", "no-term"),
 ];
 
-/// Graphical marks on their background: at least 3.
+/// Pairs of graphic and background colours. They need a ratio of 3.
 const MARKS: [(&str, &str); 9] = [
     ("line-2", "card"),
     ("line-2", "bg"),
@@ -43,9 +43,11 @@ const MARKS: [(&str, &str); 9] = [
     ("lit-line", "card"),
 ];
 
+/// The RGB components, from 0 to 1, of each colour token.
 type Theme = BTreeMap<String, [f64; 3]>;
 
-/// Light, dark and projector; the last one overrides the first.
+/// Returns the name, the colours and the required text contrast of each theme. The projector theme
+/// overrides the light one.
 fn themes() -> [(&'static str, Theme, f64); 3] {
     let split = TOKENS
         .rfind("[data-theme=\"projector\"]")
@@ -61,7 +63,8 @@ fn themes() -> [(&'static str, Theme, f64); 3] {
     ]
 }
 
-/// The colours declared in `css`. `which` chooses from `var(--light, a) var(--dark, b)`.
+/// Parses the colour tokens in `css`. For a value like `var(--light, a) var(--dark, b)`, `which` is
+/// 0 to select `a` and 1 to select `b`.
 fn declarations(css: &str, which: usize) -> Theme {
     css.lines()
         .filter_map(|line| {
@@ -89,6 +92,7 @@ fn rgb(hex: &str) -> Option<[f64; 3]> {
     Some([part(0)?, part(2)?, part(4)?])
 }
 
+/// Returns the relative luminance as WCAG defines it.
 fn luminance(colour: [f64; 3]) -> f64 {
     let linear = |c: f64| {
         if c <= 0.040_45 {
@@ -100,6 +104,7 @@ fn luminance(colour: [f64; 3]) -> f64 {
     0.2126 * linear(colour[0]) + 0.7152 * linear(colour[1]) + 0.0722 * linear(colour[2])
 }
 
+/// Returns the contrast ratio between two colour tokens.
 fn contrast(theme: &Theme, a: &str, b: &str) -> f64 {
     let of = |name: &str| match theme.get(name) {
         Some(colour) => luminance(*colour),

@@ -1,8 +1,10 @@
-//! Checks the layers of ARCHITECTURE.md in the sources: which module may use which.
+//! Checks that the source files respect the layers described in ARCHITECTURE.md.
 #![cfg(not(target_arch = "wasm32"))]
 use crate::view_model::source::tests::sources;
 use std::path::Path;
 
+/// Asserts that no code in the file or directory `below` contains any of `words`. Comments and test
+/// files are ignored.
 fn assert_free_of(below: &str, words: &[&str]) {
     let src = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
     for (path, text) in sources(&src.join(below)) {
@@ -53,7 +55,7 @@ fn the_store_uses_nothing_above_it() {
             assert_free_of(below, &[&format!("crate::{above}")]);
         }
     }
-    // A method from elsewhere would be a way up that no `use` shows.
+    // A `Store` method defined in a higher layer would be a dependency that no `use` reveals.
     for elsewhere in [
         "app",
         "assets.rs",

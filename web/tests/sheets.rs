@@ -1,9 +1,9 @@
-//! Reads every rule of every style sheet: none acts outside of our own pages, and none needs a browser of today.
+//! Checks that no CSS rule affects a host page or needs a browser newer than 2022.
 #![forbid(unsafe_code)]
 use std::{fs, path::Path};
 
-/// What browsers of 2022 lack: where it stands, text turns black, or a part of the page is missing. `text-wrap` may stay: without it
-/// lines only break elsewhere.
+/// CSS features that browsers from 2022 lack, and without which text turns black or part of the app
+/// disappears. `text-wrap` is allowed, because without it lines merely break elsewhere.
 const TOO_NEW: [&str; 14] = [
     "light-dark(",
     "color-mix(",
@@ -21,15 +21,17 @@ const TOO_NEW: [&str; 14] = [
     "overflow: auto hidden",
 ];
 
-/// Units and values that are ignored with their whole declaration. The line has to name an older one first.
+/// Units that make older browsers ignore the whole declaration. A fallback must precede them on the
+/// same line.
 const NEEDS_A_FALLBACK: [&str; 3] = ["dvh", "dvw", "svh"];
 
-/// A selector or at-rule, and what stands in its braces.
+/// A selector or at-rule and the contents of its braces.
 struct Rule<'a> {
     head: &'a str,
     body: &'a str,
 }
 
+/// Returns the path and the text, without comments, of every style sheet.
 fn sheets() -> Vec<(String, String)> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../static");
     let files = fs::read_dir(folder).expect("the folder of the style sheets");
@@ -52,7 +54,7 @@ fn without_comments(css: &str) -> String {
     rests.fold(start, |css, (_, rest)| css + rest)
 }
 
-/// The rules of a sheet. Those of a media query are a sheet of their own.
+/// Parses the rules of a style sheet, flattening `@media` and `@supports` blocks.
 fn rules(css: &str) -> Vec<Rule<'_>> {
     let (mut rules, mut rest) = (Vec::new(), css);
     while let Some((head, after)) = rest.split_once('{') {
@@ -73,7 +75,7 @@ fn rules(css: &str) -> Vec<Rule<'_>> {
     rules
 }
 
-/// The selectors of a list, whose commas in parentheses separate nothing.
+/// Splits a selector list at the commas outside parentheses.
 fn selectors(list: &str) -> Vec<&str> {
     let mut depth = 0;
     let parts = list.split(|letter| {
@@ -83,7 +85,7 @@ fn selectors(list: &str) -> Vec<&str> {
     parts.map(str::trim).collect()
 }
 
-/// Whether a selector matches nothing in a page that is not ours.
+/// Returns whether a selector can only match within Raftglass.
 fn is_ours(selector: &str) -> bool {
     let own = |part: &str| part.trim().starts_with(".raftglass");
     let list = [":is(", ":where("]
@@ -95,7 +97,7 @@ fn is_ours(selector: &str) -> bool {
     }
 }
 
-/// Some generators of books load every style sheet of a folder into all of their pages.
+/// Some site generators load every style sheet in a directory into all of their pages.
 #[test]
 fn no_rule_acts_outside_of_our_pages() {
     for (sheet, css) in sheets() {

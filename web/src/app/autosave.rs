@@ -1,4 +1,5 @@
-//! Saves runs, preferences and the learning progress. An embedded page takes its look from its host page, and saves only the progress.
+//! Decides when to save runs, preferences and lesson progress. An embed saves only the progress,
+//! because its host page controls the rest.
 
 use super::{App, Msg};
 use crate::effects;
@@ -11,30 +12,33 @@ use gloo_timers::callback::Timeout;
 use js_sys::Date;
 use yew::html::Scope;
 
-/// Delay between a change and saving the run, ms; longer while time runs.
+/// The delay between a change and saving the run.
 const DELAY_MS: u32 = 1_000;
+/// The delay between a change and saving the run during playback.
 const DELAY_PLAYING_MS: u32 = 5_000;
-/// Writing a run takes at most one part in this many of the time.
+/// The delay is at least this multiple of the last save's duration, which limits the share of time
+/// spent saving.
 const SHARE: u32 = 20;
 
-/// What was saved last.
+/// Tracks what was saved last and schedules the next save.
 pub struct Autosave {
     is_standalone: bool,
-    /// The full address when the page was opened. The address changes before another page is loaded.
+    /// The full URL at startup. It is captured early because the URL has already changed when the
+    /// user navigates away.
     address: String,
-    /// The time when the page was opened, which makes the names of its runs unique.
+    /// The startup time, which makes the names of this instance's saved runs unique.
     page_name: String,
     prefs: Prefs,
     lesson_progress: LessonProgress,
     revision: u64,
-    /// How long it took to save the run, ms.
+    /// How long the last save took.
     cost_ms: u32,
     timeout: Option<Timeout>,
     pagehide: Option<EventListener>,
 }
 
 impl Autosave {
-    /// Treats the present state as saved.
+    /// Creates an autosave that treats the current state as already saved.
     pub fn new(store: &Store) -> Self {
         Autosave {
             is_standalone: store.view.page_keys,
@@ -49,7 +53,7 @@ impl Autosave {
         }
     }
 
-    /// Saves the run when the page is closed.
+    /// Arranges for the run to be saved when the tab is closed or reloaded.
     pub fn save_on_leave(&mut self, link: &Scope<App>) {
         let window = web_sys::window().filter(|_| self.is_standalone);
         let link = link.clone();
@@ -58,7 +62,8 @@ impl Autosave {
         });
     }
 
-    /// Saves what changed. The run is saved after a delay, which is the most that a crash of the tab can lose.
+    /// Saves changed preferences and progress at once, and schedules saving the run. A tab crash
+    /// loses at most the changes made during that delay.
     pub fn update(&mut self, store: &Store, link: &Scope<App>) {
         if self.is_standalone && self.prefs != store.view.prefs {
             self.prefs = store.view.prefs;
@@ -78,7 +83,7 @@ impl Autosave {
         }
     }
 
-    /// Saves the current run, to restore it after a reload. Returns whether it changed.
+    /// Saves the current run so that a reload can restore it. Returns whether it had changed.
     pub fn save_current(&mut self, store: &Store) -> bool {
         self.timeout = None;
         let has_changed = self.revision != store.revision;

@@ -1,4 +1,4 @@
-//! Exports: pictures, texts, files, addresses.
+//! Performs exports: downloads images and files, and copies texts and links.
 
 use super::{App, Msg};
 use crate::action::{Export, View};
@@ -7,10 +7,11 @@ use crate::view_model::{share, text};
 use web_sys::Element;
 use yew::Context;
 
+/// The locale key of the notice for a run that does not fit in a link.
 const TOO_LONG: &str = "notice.too_long";
 
 impl App {
-    /// Carries out an export. An error is the key of a notice.
+    /// Performs an export. On failure, returns the locale key of the notice to show.
     pub(super) fn export(&self, ctx: &Context<Self>, export: Export) -> Result<(), &'static str> {
         let store = &self.store;
         let root: Element = self.root.cast().ok_or("notice.no_picture")?;
@@ -46,6 +47,7 @@ impl App {
         Ok(())
     }
 
+    /// Copies text to the clipboard and reports the outcome in a notice.
     fn copy(&self, ctx: &Context<Self>, text: String) {
         let root = self.root.cast();
         ctx.link().send_future(async move {

@@ -1,5 +1,7 @@
-//! The layout of the page: the logs with the selected node, the story or a lesson's card, and time. A panel replaces the story, the library
-//! everything but header and time.
+//! Arranges the components: the logs with the selected node, the narration or lesson card, and the
+//! timeline.
+//!
+//! An open panel replaces the narration. The library replaces everything below the header.
 
 mod panels;
 
@@ -30,10 +32,11 @@ use crate::view_model::{self, strip::tracks};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Up to this width, everything moves closer together.
+/// Up to this width in CSS pixels, the app uses tighter spacing.
 const COMPACT: f64 = 1100.0;
 
-/// What several parts of the page need. Other view models are made where they are drawn.
+/// The inputs and view models that several parts of the layout share. Other view models are built
+/// where they are rendered.
 struct Parts<'a> {
     store: &'a Store,
     logs: Rc<LogsVm>,
@@ -44,6 +47,7 @@ struct Parts<'a> {
     locale: Locale,
 }
 
+/// Renders the whole app.
 pub fn page(
     store: &Store,
     dispatch: &Callback<Action>,
@@ -75,7 +79,7 @@ pub fn page(
     }
 }
 
-/// Handlers for files and folders that are dropped on the page.
+/// Returns the `drop` and `dragover` handlers that accept dropped files and folders.
 fn on_drop(dropped: &Callback<Dropped>) -> (Callback<DragEvent>, Callback<DragEvent>) {
     let dropped = dropped.clone();
     let drop = Callback::from(move |event: DragEvent| {
@@ -90,10 +94,12 @@ fn on_drop(dropped: &Callback<Dropped>) -> (Callback<DragEvent>, Callback<DragEv
 }
 
 impl Parts<'_> {
+    /// Wraps a view model in component properties.
     fn props<T: PartialEq>(&self, vm: T) -> Props<T> {
         self.shared(&Rc::new(vm))
     }
 
+    /// Wraps a shared view model in component properties.
     fn shared<T: PartialEq>(&self, vm: &Rc<T>) -> Props<T> {
         Props {
             vm: vm.clone(),
@@ -106,6 +112,7 @@ impl Parts<'_> {
         self.store.view.frame.shows(pane)
     }
 
+    /// Returns the CSS classes of the root element.
     fn classes(&self) -> Classes {
         let view = &self.store.view;
         classes!(
@@ -124,7 +131,7 @@ impl Parts<'_> {
         )
     }
 
-    /// The text of the only live region.
+    /// Returns the text of the app's only ARIA live region.
     fn news(&self) -> String {
         let headline = plain(&self.story.headline);
         match &self.card {
@@ -133,6 +140,7 @@ impl Parts<'_> {
         }
     }
 
+    /// Renders the presentation, embed or full layout.
     fn content(&self) -> Html {
         match () {
             () if self.store.view.presentation.presenting => self.presentation(),
@@ -151,7 +159,7 @@ impl Parts<'_> {
         }
     }
 
-    /// For an audience: the logs, one sentence, the strip.
+    /// Renders presentation mode: the logs, the headline or lesson card, and the timeline.
     fn presentation(&self) -> Html {
         html! {
             <>
@@ -168,7 +176,7 @@ impl Parts<'_> {
         }
     }
 
-    /// In another page: all nodes, the sentence or card, one row of controls.
+    /// Renders an embed: the selected panes, the headline or lesson card, and one row of controls.
     fn embedded(&self) -> Html {
         let controls = self.store.view.frame.controls;
         let whole = Button::new(
@@ -214,7 +222,7 @@ impl Parts<'_> {
         memo(self.props(vm), notices::notices)
     }
 
-    /// The network, if it is shown.
+    /// Renders the network diagram, if it is visible.
     fn ring(&self) -> Option<Html> {
         let (is_shown, size) = (self.store.shows_network(), self.store.view.sizes.ring);
         let vm = is_shown.then(|| view_model::ring::ring(self.store, size))?;
@@ -223,10 +231,12 @@ impl Parts<'_> {
         })
     }
 
+    /// Renders the selected node and its commands.
     fn node(&self) -> Html {
         memo(self.props(view_model::node::node(self.store)), node::node)
     }
 
+    /// Renders the logs with the toolbar above them and the legend below.
     fn sheet(&self) -> Html {
         let in_lesson = self.card.is_some() && !self.is_task();
         let depths = menu::depths(self.store);
@@ -256,7 +266,7 @@ impl Parts<'_> {
         }
     }
 
-    /// Whether the lesson card asks for input.
+    /// Returns whether the current lesson card is the task.
     fn is_task(&self) -> bool {
         let lesson = self.store.study.lesson.as_ref();
         lesson.is_some_and(|lesson| lesson.is_goal())
@@ -273,7 +283,7 @@ impl Parts<'_> {
         }
     }
 
-    /// The story, the lesson card, or the panel that replaces them.
+    /// Renders the side column: the open panel, else the lesson card, else the narration.
     fn column(&self) -> Html {
         let inner = match (self.panel(), &self.card) {
             (Some(panel), _) => {
@@ -285,6 +295,7 @@ impl Parts<'_> {
         html! { <div class="column">{ self.notices() }{ inner }</div> }
     }
 
+    /// Renders the narration and its sections, or the welcome text on a first visit.
     fn story(&self) -> Html {
         if let Some(vm) = welcome(self.store) {
             return story::welcome(&self.props(vm));
@@ -302,6 +313,7 @@ impl Parts<'_> {
         }
     }
 
+    /// Renders the footer with the playback controls and the timeline.
     fn time(&self) -> Html {
         html! {
             <footer class="time" aria-label={self.store.text("app.time")}>
@@ -311,12 +323,14 @@ impl Parts<'_> {
         }
     }
 
+    /// Renders the playback controls, with the time display if `shows_clock` is set.
     fn transport(&self, clock: bool) -> Html {
         let forward = clock && self.story.forward && welcome(self.store).is_none();
         let vm = view_model::transport::transport(self.store, clock, forward);
         memo(self.props(vm), transport::transport)
     }
 
+    /// Renders the timeline.
     fn strip(&self) -> Html {
         let size = self.store.view.sizes.strip;
         let vm = view_model::strip::strip(self.store, size.width, size.height);
@@ -340,7 +354,8 @@ mod tests {
     use super::*;
     use crate::action::Run;
 
-    /// With asynchronous storage writes, a script can leave storage longer or shorter than raft expects.
+    /// With asynchronous storage writes, a script can leave the storage longer or shorter than Raft
+    /// expects.
     #[test]
     fn inconsistent_logs_are_drawn() {
         let scripts = [

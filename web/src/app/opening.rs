@@ -1,38 +1,39 @@
-//! The run that is being fetched. What the host page asks for meanwhile waits until it is shown.
+//! Tracks the fetch of a run, and defers host API calls until that run is shown.
 
 use super::{Msg, Reply};
 use crate::host_api::{ApiError, Call};
 
+/// The state of the most recent fetch of a run.
 #[derive(Default)]
 pub struct Opening {
-    /// The number of the newest request. What arrives for an older one is dropped.
+    /// The number of the latest request. Responses to older requests are ignored.
     newest: u32,
     is_fetching: bool,
     waiting: Vec<(Call, Reply)>,
 }
 
 impl Opening {
-    /// Another run is being fetched. Returns the number of the request.
+    /// Starts a new request and returns its number.
     pub fn begin(&mut self) -> u32 {
         self.newest += 1;
         self.is_fetching = true;
         self.newest
     }
 
-    /// Something has arrived for a request. Returns whether it is still wanted.
+    /// Ends a request. Returns whether it is the latest one, whose result should be used.
     pub fn end(&mut self, number: u32) -> bool {
         let is_wanted = number == self.newest;
         self.is_fetching &= !is_wanted;
         is_wanted
     }
 
-    /// Another run begins that needs no fetching.
+    /// Abandons the current request, because a run that needs no fetch has started.
     pub fn cancel(&mut self) {
         self.newest += 1;
         self.is_fetching = false;
     }
 
-    /// Keeps a call of the host page that comes too early, or returns it.
+    /// Queues a host API call if a fetch is in progress. Otherwise returns it to be executed now.
     pub fn delay(&mut self, call: Call, reply: Reply) -> Option<(Call, Reply)> {
         if !self.is_fetching {
             return Some((call, reply));
@@ -41,7 +42,7 @@ impl Opening {
         None
     }
 
-    /// The calls that can be carried out now.
+    /// Removes and returns the deferred calls once no fetch is in progress.
     pub fn due(&mut self) -> Vec<Msg> {
         if self.is_fetching {
             return Vec::new();

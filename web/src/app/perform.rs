@@ -1,4 +1,4 @@
-//! Performs effects of the store and turns the browser's results into actions.
+//! Performs the store's effects and turns their results into actions.
 
 use super::{App, Msg, is_new_run};
 use crate::action::{Action, Client, Run, Study, View};
@@ -22,7 +22,8 @@ impl App {
         }
     }
 
-    /// Fetches a file that an action needs, and then dispatches the action.
+    /// Fetches an asset that an action needs, then dispatches the action. Shows a notice if the
+    /// fetch fails.
     pub(super) fn fetch_then_act(&mut self, ctx: &Context<Self>, file: String, action: Action) {
         let address = format!("{}{file}", self.store.view.base);
         let run = is_new_run(&action).then(|| self.opening.begin());
@@ -40,6 +41,7 @@ impl App {
         });
     }
 
+    /// Performs one effect. Asynchronous results come back as messages.
     fn perform(&mut self, ctx: &Context<Self>, effect: Effect) {
         let link = ctx.link();
         match effect {
@@ -86,7 +88,8 @@ impl App {
         }
     }
 
-    /// Converts the output of a call for JavaScript.
+    /// Converts the result of a host API call to a JavaScript value, rendering the SVG if one was
+    /// requested.
     pub(super) fn output_to_js(&self, output: Output) -> Result<JsValue, ApiError> {
         let Output::Picture(caption) = output else {
             return Ok(host_events::to_js(&output));
@@ -97,11 +100,13 @@ impl App {
         picture.map(|picture| picture.text.into()).ok_or_else(error)
     }
 
+    /// Dispatches an action through the component's message queue.
     fn send(&self, action: impl Into<Action>) {
         self.dispatch.emit(action.into());
     }
 
-    /// Reads files that were chosen or dropped.
+    /// Reads dropped or chosen files in the background and opens them. Always returns `false`,
+    /// because nothing has changed yet.
     pub(super) fn read(&mut self, ctx: &Context<Self>, dropped: Dropped) -> bool {
         let link = ctx.link().clone();
         ctx.link().send_future(async move {
@@ -119,6 +124,7 @@ impl App {
         false
     }
 
+    /// Opens or raises the speaker window. Shows a notice if the browser blocks it.
     fn open_speaker(&mut self, ctx: &Context<Self>) {
         let is_open = match &self.speaker {
             Some(speaker) => speaker.show().is_some(),
@@ -132,18 +138,20 @@ impl App {
         }
     }
 
-    /// The speaker's window has opened (`hello`), is closing (`bye`), or requests an action by its name.
+    /// Handles a request from the speaker window. Always returns `false`, because any action is
+    /// dispatched separately.
     pub(super) fn speaker_request(&mut self, ctx: &Context<Self>, name: &str) -> bool {
         if let Some(action) = speaker::action(name) {
             ctx.link().send_message(Msg::Key(action));
         } else if let (Some(window), "hello" | "bye") = (&mut self.speaker, name) {
-            // The channel stays: the window may only be reloading.
+            // Keep the channel open, because the window may only be reloading.
             window.is_open = name == "hello";
             self.update_speaker();
         }
         false
     }
 
+    /// Sends the current notes and diagram to the speaker window if an update is due.
     pub(super) fn update_speaker(&mut self) {
         let playing = self.store.playback.playing;
         if let Some(window) = &mut self.speaker
@@ -158,7 +166,6 @@ impl App {
     }
 }
 
-/// The action that opens what was loaded. `at_once`: a script is opened rather than only shown.
 fn open_action(loaded: Loaded, at_once: bool) -> Action {
     match loaded {
         Loaded::Lesson(files) => Study::Start(Box::new(files)).into(),

@@ -1,12 +1,13 @@
-//! When the page is drawn again: at once after a change, but only six times a second while time runs.
+//! Throttles redraws to about six per second during playback. Other changes are drawn immediately.
 
-/// Minimum number of frames between two drawings while time runs.
+/// The minimum number of animation frames between two redraws during playback.
 const FRAMES_PER_ROUND: u32 = 10;
 
+/// Decides which animation frames redraw the app.
 pub struct Redraws {
-    /// The revision of the store that is drawn.
+    /// The store revision that was drawn last.
     revision: u64,
-    /// Frames since playback drew it.
+    /// The number of animation frames since playback last caused a redraw.
     frames: u32,
 }
 
@@ -18,14 +19,16 @@ impl Redraws {
         }
     }
 
-    /// A revision is drawn at once. Playback need not wait after that.
+    /// Records that `revision` is being drawn immediately. The next redraw during playback then
+    /// does not have to wait.
     pub fn at_once(&mut self, revision: u64) {
         if self.revision != revision {
             *self = Redraws::new(revision);
         }
     }
 
-    /// A frame of playback. Returns whether it draws the page.
+    /// Counts an animation frame during playback and returns whether it should redraw. `has_turn`
+    /// is only called if a redraw is due.
     pub fn advance(&mut self, revision: u64, has_turn: impl FnOnce() -> bool) -> bool {
         self.frames = self.frames.saturating_add(1);
         let is_due = self.revision != revision && self.frames >= FRAMES_PER_ROUND && has_turn();

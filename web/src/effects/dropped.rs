@@ -1,4 +1,4 @@
-//! Files that were dropped on the page or chosen: which of them belong together, and why one is refused.
+//! Reads dropped or chosen files and decides which of them to open together.
 use super::lessons::Loaded;
 use crate::store::lesson::Files;
 use crate::store::setup::MAX_TRACE_BYTES;
@@ -11,19 +11,21 @@ use web_sys::{
     DataTransfer, File, FileList, FileSystemDirectoryEntry, FileSystemEntry, FileSystemFileEntry,
 };
 
-/// Upper limit for a folder; a lesson has a handful, a whole course some hundreds.
+/// Maximum number of files read from a directory. A lesson has a handful and a whole course a few
+/// hundred.
 const MAX_FILES: usize = 2_000;
 
-/// Path, if known, and file.
+/// A dropped or chosen file.
 pub type PathAndFile = (String, File);
 
+/// The contents of a drop or a file picker.
 pub enum Dropped {
     Files(Vec<PathAndFile>),
-    /// Folders, and files next to them.
+    /// Directories, and any files that were dropped with them.
     Entries(Vec<FileSystemEntry>),
 }
 
-/// The content of a drop event. Available only while the event is handled.
+/// Extracts the contents of a drop event. It must be called while the event is being handled.
 pub fn of_event(data: &DataTransfer) -> Option<Dropped> {
     let items = data.items();
     let entries: Vec<FileSystemEntry> = (0..items.length())
@@ -36,7 +38,7 @@ pub fn of_event(data: &DataTransfer) -> Option<Dropped> {
     (!files.is_empty()).then_some(Dropped::Files(files))
 }
 
-/// The files of a list; with paths if a folder was chosen.
+/// Converts a file picker's list. The files have relative paths if a folder was chosen.
 pub fn of_list(list: &FileList) -> Vec<PathAndFile> {
     let named = |file: File| {
         let path = Reflect::get(&file, &JsValue::from_str("webkitRelativePath"));
@@ -50,7 +52,7 @@ pub fn of_list(list: &FileList) -> Vec<PathAndFile> {
     files.take(MAX_FILES).map(named).collect()
 }
 
-/// Reads the folders. What cannot be read is skipped.
+/// Lists all dropped files, descending into directories. Skips anything unreadable.
 async fn files(dropped: Dropped) -> Vec<PathAndFile> {
     let entries = match dropped {
         Dropped::Files(files) => return files,
@@ -71,6 +73,7 @@ async fn files(dropped: Dropped) -> Vec<PathAndFile> {
     files
 }
 
+/// Resolves a file system entry to its file.
 async fn file(entry: FileSystemFileEntry) -> Option<File> {
     let mut read = |resolve: js_sys::Function, reject: js_sys::Function| {
         entry.file_with_callback_and_callback(&resolve, &reject);
@@ -82,7 +85,7 @@ async fn file(entry: FileSystemFileEntry) -> Option<File> {
         .ok()
 }
 
-/// The entries of a folder. The reader returns them in batches, the last of which is empty.
+/// Lists a directory. The browser returns the entries in batches and ends with an empty batch.
 async fn entries_of(folder: FileSystemDirectoryEntry) -> Vec<FileSystemEntry> {
     let reader = folder.create_reader();
     let mut entries = Vec::new();
@@ -106,9 +109,10 @@ async fn entries_of(folder: FileSystemDirectoryEntry) -> Vec<FileSystemEntry> {
     }
 }
 
-/// The key of the notice that says why, and the name of the file.
+/// What to open from a set of dropped files.
 type Refused = (&'static str, String);
 
+/// Reads a file and decodes it as text.
 async fn read_text(file: &File) -> Result<String, Refused> {
     if file.size() > MAX_TRACE_BYTES as f64 {
         return Err(("notice.file_long", file.name()));
@@ -121,11 +125,11 @@ async fn read_text(file: &File) -> Result<String, Refused> {
     }
 }
 
-/// Reads files that were dropped or chosen together: a lesson, the traces of several machines, or else one script. Returns also what was
-/// opened if something was left out.
+/// Reads files that were dropped or chosen together. They are opened as a lesson, as the merged
+/// traces of several machines, or else as one script.
 pub async fn read(dropped: Dropped) -> Result<(Loaded, Option<String>), Refused> {
     let files = files(dropped).await;
-    // Where the page about etcd is at hand, it takes over meanwhile.
+    // If the etcd logs page is available, it opens these files instead.
     let is_wal = |(path, _): &&PathAndFile| path.trim_end_matches(".gz").ends_with(".wal");
     if let Some((_, file)) = files.iter().find(is_wal) {
         return Err(("notice.file_etcd", file.name()));
@@ -180,17 +184,18 @@ pub async fn read(dropped: Dropped) -> Result<(Loaded, Option<String>), Refused>
     Ok((Loaded::Script(text), (!is_all).then_some(names)))
 }
 
-/// What Windows puts into the folders of people; files of other systems begin with a dot.
+/// Files that Windows adds to directories. Other systems start such names with a dot.
 const SYSTEM_FILES: [&str; 2] = ["Thumbs.db", "desktop.ini"];
 
-/// Whether a text is surely more than a note beside a run.
+/// Returns whether the text is clearly a scenario or a trace, and not just a note stored with one.
 fn is_run(text: &str) -> bool {
     script::is_scenario(text) || trace::is_trace(text)
 }
 
+/// Returns whether both texts are traces and are small enough to merge.
 fn belong_together(text: &str, other: &str) -> bool {
     text.len() + other.len() < MAX_TRACE_BYTES && trace::is_trace(text) && trace::is_trace(other)
 }
 
-/// Separates the traces of several machines, of which each may lack its first line.
+/// The header line inserted between merged traces, because each of them may lack its own.
 const TRACE_HEAD: &str = r#"{"trace":"raftglass","version":1,"nodes":[]}"#;

@@ -1,4 +1,4 @@
-//! Downloads and the clipboard.
+//! Downloads files and copies text to the clipboard.
 use crate::components::focus::focus_quietly;
 use js_sys::Reflect;
 use wasm_bindgen::JsCast;
@@ -8,6 +8,7 @@ use web_sys::{
     HtmlTextAreaElement, Url,
 };
 
+/// Downloads `text` as a file with this name and MIME type.
 pub fn download_text(root: &Element, name: &str, kind: &str, text: &str) {
     let parts = js_sys::Array::of1(&text.into());
     let options = BlobPropertyBag::new();
@@ -21,7 +22,7 @@ pub fn download_text(root: &Element, name: &str, kind: &str, text: &str) {
     }
 }
 
-/// Downloads the content of an address.
+/// Downloads the contents of a URL as a file with this name.
 pub fn download(root: &Element, name: &str, address: &str) -> Option<()> {
     let document = root.owner_document()?;
     let link: HtmlAnchorElement = document.create_element("a").ok()?.dyn_into().ok()?;
@@ -31,12 +32,14 @@ pub fn download(root: &Element, name: &str, address: &str) -> Option<()> {
     Some(())
 }
 
-/// Copies a text. Returns whether the browser allowed it. `root` is an element of the page.
+/// Copies text to the clipboard and returns whether the browser allowed it. `root` is the app's
+/// root element, which the fallback needs.
 pub async fn copy(root: Option<Element>, text: String) -> bool {
     let Some(window) = web_sys::window() else {
         return false;
     };
-    // Only pages from `https` and from the own machine have it, and a frame only if its host page allows it.
+    // The Clipboard API exists only on HTTPS and localhost. In an iframe it also needs the host
+    // page's permission.
     let clipboard = Reflect::get(&window.navigator(), &"clipboard".into());
     if let Ok(clipboard) = clipboard.and_then(JsCast::dyn_into::<Clipboard>)
         && JsFuture::from(clipboard.write_text(&text)).await.is_ok()
@@ -46,7 +49,7 @@ pub async fn copy(root: Option<Element>, text: String) -> bool {
     root.and_then(|root| copy_selection(&root, &text)) == Some(true)
 }
 
-/// Copies a text by selecting it in a field.
+/// Copies text by selecting it in a temporary text area.
 fn copy_selection(root: &Element, text: &str) -> Option<bool> {
     let document: HtmlDocument = root.owner_document()?.dyn_into().ok()?;
     let field: HtmlTextAreaElement = document.create_element("textarea").ok()?.dyn_into().ok()?;

@@ -1,4 +1,5 @@
-//! Maps key presses to actions.
+//! Listens for key presses, dispatches their actions, and manages the focus so that shortcuts keep
+//! working.
 
 use crate::action::Action;
 use crate::components::focus::focus_quietly;
@@ -10,8 +11,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, EventTarget, HtmlElement, HtmlInputElement, KeyboardEvent};
 use yew::{NodeRef, TargetCast};
 
-/// Takes the focus from a control after it was clicked, so that a presenter remote or the space bar does not press it again. A part of
-/// another page keeps it, because keys act only inside. With the keyboard the focus stays.
+/// Installs listeners that blur a control after a mouse click, so that a clicker or the space bar
+/// does not activate it again. A control that is activated by keyboard keeps the focus.
 pub fn release_focus(root: &NodeRef) -> Vec<EventListener> {
     let Some(root) = root.cast::<Element>() else {
         return Vec::new();
@@ -22,7 +23,7 @@ pub fn release_focus(root: &NodeRef) -> Vec<EventListener> {
         let options = EventListenerOptions::run_in_capture_phase();
         EventListener::new_with_options(&root, kind, options, move |_| by_mouse.set(mouse))
     };
-    // A select that loses the focus on `click` would close again.
+    // Blur a `<select>` on `change`, because blurring it on `click` would close it again.
     let release = |kind: &'static str, controls: &'static str| {
         let by_mouse = by_mouse.clone();
         EventListener::new(&root, kind, move |event| {
@@ -45,7 +46,8 @@ pub fn release_focus(root: &NodeRef) -> Vec<EventListener> {
     ]
 }
 
-/// Takes the focus from a control.
+/// Removes the focus from a control. In an embed the focus moves to the root element, because an
+/// embed only receives keys while it has the focus.
 fn leave(control: &Element) {
     match control.closest(".raftglass.part") {
         Ok(Some(page)) => focus_quietly(&page),
@@ -53,15 +55,15 @@ fn leave(control: &Element) {
     }
 }
 
-/// Whether an element accepts text: clicking it means that a person is going to type.
+/// Returns whether the element is an `<input>` that the user types into.
 fn takes_text(element: &Element) -> bool {
     element.tag_name().eq_ignore_ascii_case("input") && !is_switch(element)
 }
 
-/// Listens for keys. `act` carries out an action, and returns whether there was a use for it.
+/// Installs the key listeners. `dispatch` applies an action and returns whether it was applicable.
 ///
-/// A page that stands alone gets all keys. A part of another page gets those that are pressed inside it, before any listener of the page
-/// around it, which then sees only the keys that had no use here.
+/// An embed sees its keys before any listener of the host page, which then receives only the keys
+/// that the embed did not use.
 pub fn listen(
     root: &NodeRef,
     whole_page: bool,
@@ -85,7 +87,8 @@ pub fn listen(
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else {
             return;
         };
-        // For a listener outside of a shadow root, the event's own target is the root's host.
+        // Use the composed path, because outside a shadow root the event's target is the shadow
+        // host.
         let path = event.composed_path();
         if !whole_page && !path.includes(&place, 0) {
             return;
@@ -112,16 +115,17 @@ pub fn listen(
     listeners
 }
 
-/// What became of a key.
+/// Who handled a key press.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Pressed {
-    /// The page carried out its action.
+    /// The app dispatched the key's action.
     Acted,
-    /// The focused element handles it.
+    /// The focused element handles the key itself.
     Taken,
     Free,
 }
 
+/// Handles a key press on `target` within the app whose root element is `root`.
 fn key_pressed(
     page: &Element,
     event: &KeyboardEvent,
@@ -137,7 +141,8 @@ fn key_pressed(
     let modified = held && combination.is_none();
     let key = combination.unwrap_or_else(|| event.key());
     let focus = target.as_ref().map_or(Focus::Free, focus_of);
-    // A digit goes into the field of an open question. In front of a class it selects a node.
+    // A digit goes into the answer field of an open question, except in presentation mode, where it
+    // selects a node.
     if key.len() == 1 && key.as_bytes()[0].is_ascii_digit() && !modified && focus != Focus::Field {
         let field = page.query_selector(".raftglass:not(.presenting) [data-name=answer]");
         if let Ok(Some(field)) = field {
@@ -145,7 +150,7 @@ fn key_pressed(
             return Pressed::Taken;
         }
     }
-    // Enter commits the text and leaves the field. Forms handle it themselves.
+    // Enter commits the text by blurring the field. A form handles Enter itself.
     let submits = |field: &&Element| {
         event.key() == "Enter" && takes_text(field) && matches!(field.closest("form"), Ok(None))
     };
@@ -156,7 +161,7 @@ fn key_pressed(
     let is_used = keyboard::action(&key, modified, focus).is_some_and(act);
     if is_used {
         event.prevent_default();
-        // Leave the text field, so that keys act again.
+        // Blur the text field so that shortcuts work again.
         if let Some(field) = target.filter(|_| matches!(focus, Focus::Field | Focus::Text)) {
             leave(&field);
         }
@@ -173,7 +178,7 @@ fn key_pressed(
     }
 }
 
-/// Which keys an element handles itself.
+/// Classifies an element by the keys that it handles itself.
 fn focus_of(element: &Element) -> Focus {
     match element.tag_name().to_ascii_lowercase().as_str() {
         "input" if is_switch(element) => Focus::Button,
@@ -188,6 +193,7 @@ fn focus_of(element: &Element) -> Focus {
     }
 }
 
+/// Returns whether the element is an `<input>` that is clicked instead of typed into.
 fn is_switch(element: &Element) -> bool {
     let input = element.dyn_ref::<HtmlInputElement>();
     let switches = ["checkbox", "radio", "button", "file"];

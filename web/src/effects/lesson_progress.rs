@@ -1,16 +1,17 @@
-//! Stores the learning progress in the browser, where that is allowed.
+//! Loads and saves the lesson progress in `localStorage`, if that is available.
 use super::storage;
 use crate::store::lesson_progress::LessonProgress;
 
 const KEY: &str = "raftglass.learned.1";
 
-/// The progress of earlier visits.
+/// Loads the progress from earlier visits.
 pub fn load() -> LessonProgress {
     let text = storage().and_then(|storage| storage.get_item(KEY).ok().flatten());
     text.map_or_else(LessonProgress::default, |text| LessonProgress::parse(&text))
 }
 
-/// Adds the progress to what was stored, perhaps by another page.
+/// Merges the progress into the stored one, which another tab may have updated. Empty progress
+/// deletes the stored one.
 pub fn save(progress: &LessonProgress) {
     if let Some(storage) = storage() {
         let _ = match progress.is_empty() {

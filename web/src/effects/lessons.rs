@@ -1,4 +1,4 @@
-//! Fetches lessons, challenges and scripts: from next to the page, or from an address.
+//! Fetches lessons, challenges and scripts, either built-in ones or from a given URL.
 use crate::i18n::Locale;
 use crate::store::catalogue;
 use crate::store::lesson::Files;
@@ -9,13 +9,13 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;
 
-/// What was fetched or dropped.
+/// A lesson or script that was fetched or dropped.
 pub enum Loaded {
     Lesson(Files),
     Script(String),
 }
 
-/// Fetches a built-in lesson or challenge; `None` if one of its files is missing.
+/// Fetches a built-in lesson or challenge. Returns `None` if any of its files is missing.
 pub async fn fetch(
     base: &str,
     id: &str,
@@ -37,12 +37,12 @@ pub async fn fetch(
     })
 }
 
-/// Fetches a folder with a script and texts, or a single script.
+/// Fetches a single script, or a lesson directory with its script and texts.
 pub async fn fetch_from(address: &str, base: &str) -> Option<Loaded> {
     let own = own_place(address, base);
     let ends = match own {
         Some(_) => &["txt"][..],
-        // Site generators make pages of `.md`, so that an author can choose the other name.
+        // Site generators turn `.md` files into HTML pages, so authors can use `.txt` instead.
         None => &["md", "txt"],
     };
     let address = own.unwrap_or_else(|| address.to_owned());
@@ -79,7 +79,8 @@ pub async fn fetch_from(address: &str, base: &str) -> Option<Loaded> {
     None
 }
 
-/// Where a script or lesson of the page lies that is addressed beside the page, as it lay in earlier releases.
+/// Returns the current URL of a built-in lesson or scenario if `url` points to where earlier
+/// releases served it, next to the HTML page.
 fn own_place(address: &str, base: &str) -> Option<String> {
     let (site, _) = base
         .trim_end_matches('/')
@@ -101,7 +102,8 @@ fn own_place(address: &str, base: &str) -> Option<String> {
     }
 }
 
-/// Fetches a text. A change of the network breaks requests, so a broken one is repeated.
+/// Fetches a text file. Retries once after a network error, because a network change aborts
+/// requests.
 pub async fn text(address: String) -> Option<String> {
     let window = web_sys::window()?;
     let request = || JsFuture::from(window.fetch_with_str(&address));

@@ -1,11 +1,13 @@
-//! Exports the shown pictures as one SVG. Styles are inlined, so that it needs neither the page's style sheets nor its fonts and looks the
-//! same in any viewer. A canvas converts it to PNG.
+//! Exports the visible diagrams as one SVG image, or as a PNG drawn from it.
+//!
+//! Styles are inlined, so the image needs neither the app's style sheets nor its fonts and looks
+//! the same in any viewer.
 use crate::tenths::Tenths;
 use cluster::observe::visible;
 use wasm_bindgen::{JsCast, closure::Closure};
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageElement, Window};
 
-/// The style properties that the pictures use.
+/// The CSS properties that the diagrams use.
 const PROPERTIES: [&str; 18] = [
     "fill",
     "fill-opacity",
@@ -26,21 +28,24 @@ const PROPERTIES: [&str; 18] = [
     "paint-order",
     "visibility",
 ];
-/// Texts next to the pictures that belong to them: roles, and the Progress of followers.
+/// Selects the HTML labels that belong to the diagrams: roles and the followers' Progress.
 const LABELS: &str = ".logs .lane__role, .logs .lane__meta, .logs .chip";
-/// Padding, and the height of a line of text above the pictures.
+/// The padding around the image, in CSS pixels.
 const MARGIN: f64 = 16.0;
+/// The height of a caption line, in CSS pixels.
 const LINE: f64 = 22.0;
-/// Pixels of the PNG per CSS pixel.
+/// PNG pixels per CSS pixel.
 const SCALE: f64 = 2.0;
 
-/// The pictures below `root` with lines of text above them; `None` if there are none.
+/// Combines the diagrams inside `root` into one image, with the caption `lines` above them. Returns
+/// `None` if there are no diagrams.
 pub fn svg(root: &Element, lines: &[String]) -> Option<Picture> {
     let window = root.owner_document()?.default_view()?;
     let found = root.query_selector_all(".logs svg, .ring svg").ok()?;
     let pictures: Vec<Element> = (0..found.length())
         .filter_map(|at| found.get(at)?.dyn_into().ok())
-        // The hatches of entries in memory have no size.
+        // Keep the SVG that defines the hatch patterns for unpersisted entries, although it has no
+        // size.
         .filter(|svg: &Element| {
             svg.get_bounding_client_rect().width() > 0.0
                 || svg.query_selector("pattern").is_ok_and(|it| it.is_some())
@@ -88,7 +93,7 @@ pub fn svg(root: &Element, lines: &[String]) -> Option<Picture> {
         set("height", rect.height()).ok()?;
         copy.set_attribute("xmlns", "http://www.w3.org/2000/svg")
             .ok()?;
-        // HTML has an entity for hard spaces, XML has none; and XML takes no control characters.
+        // XML has no `&nbsp;` entity and does not allow control characters.
         let html = copy.outer_html().replace("&nbsp;", "&#160;");
         text.push_str(&visible(html.into()));
         text.push('\n');
@@ -98,7 +103,7 @@ pub fn svg(root: &Element, lines: &[String]) -> Option<Picture> {
     for label in labels {
         let rect = label.get_bounding_client_rect();
         let content = label.text_content().unwrap_or_default();
-        // Enlarged with the picture, as its style does not say.
+        // The label is scaled with the diagram, which its computed font size does not reflect.
         let zoom = label.parent_element().map_or(1.0, |parent| {
             parent.get_bounding_client_rect().height() / f64::from(parent.client_height().max(1))
         });
@@ -123,6 +128,7 @@ pub fn svg(root: &Element, lines: &[String]) -> Option<Picture> {
     })
 }
 
+/// SVG source text and its size in CSS pixels.
 pub struct Picture {
     pub text: String,
     width: f64,
@@ -130,7 +136,8 @@ pub struct Picture {
 }
 
 impl Picture {
-    /// Draws it as PNG and passes that as a `data:` address to `done`, if the browser can.
+    /// Renders the image as a PNG and passes its `data:` URL to `done`. Does not call `done` if the
+    /// browser fails to render it.
     pub fn draw_png(self, done: impl FnOnce(String) + 'static) -> Option<()> {
         let canvas = super::document()?.create_element("canvas").ok()?;
         let canvas: HtmlCanvasElement = canvas.dyn_into().ok()?;
@@ -154,6 +161,7 @@ impl Picture {
     }
 }
 
+/// Recursively copies the computed styles of `shown` to attributes on `copy`.
 fn write_styles(window: &Window, shown: &Element, copy: &Element) {
     for property in PROPERTIES {
         let value = style_of(window, shown, property);
@@ -173,6 +181,7 @@ fn write_styles(window: &Window, shown: &Element, copy: &Element) {
     }
 }
 
+/// Returns the computed value of a CSS property, quoted for use in an XML attribute.
 fn style_of(window: &Window, element: &Element, property: &str) -> String {
     let style = window.get_computed_style(element).ok().flatten();
     let value = style.and_then(|style| style.get_property_value(property).ok());

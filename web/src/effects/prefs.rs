@@ -1,13 +1,13 @@
-//! The theme, language and level of detail with which a visit begins, and storing them.
+//! Loads and saves the user's preferences in `localStorage`.
 use super::{storage, window};
 use crate::i18n::Locale;
 use crate::store::prefs::{self, Depth, Prefs, StopAt, Theme};
 
 const KEY: &str = "raftglass.prefs.1";
-/// Stored for larger type.
+/// The stored word that turns large text on.
 const BIG: &str = "big";
 
-/// The preferences of the last visit; without a stored language, the browser's.
+/// Loads the preferences from the last visit. If no language is stored, uses the browser's.
 pub fn load() -> Prefs {
     let stored = storage()
         .and_then(|storage| storage.get_item(KEY).ok().flatten())
@@ -19,14 +19,14 @@ pub fn load() -> Prefs {
         locale: Locale::from_tag(next())
             .or_else(|| Locale::from_tag(&window()?.navigator().language()?))
             .unwrap_or_default(),
-        // A first visit starts with the paper's level of detail.
+        // A first visit starts in the Paper view.
         depth: prefs::find_by_name(&Depth::ALL, Depth::as_str, next()).unwrap_or(Depth::Paper),
         stop: prefs::find_by_name(&StopAt::ALL, StopAt::as_str, next()).unwrap_or_default(),
         big: next() == BIG,
     }
 }
 
-/// Stores the preferences, where storage is allowed.
+/// Saves the preferences, if storage is available.
 pub fn save(prefs: Prefs) {
     let words = [
         prefs.theme.as_str(),

@@ -1,5 +1,7 @@
-//! Stores runs in the browser, where that is allowed: the current one of each tab, to restore it after a reload; and a list of changed
-//! runs, to open them later.
+//! Stores runs in the browser, if storage is available.
+//!
+//! Each tab keeps its current run in `sessionStorage` to survive a reload. Runs that the user has
+//! changed are kept in `localStorage` so that they can be reopened later.
 use super::storage;
 use crate::store::options::Options;
 use crate::store::saved_run::{RunToSave, SavedRun};
@@ -7,17 +9,19 @@ use js_sys::Date;
 use std::cmp::Reverse;
 use web_sys::{PerformanceNavigation, Storage};
 
-/// Prefix of the keys of saved runs, followed by the time at which their page was opened.
+/// The key prefix of saved runs. It is followed by the app's startup time and the run's number.
 const PREFIX: &str = "raftglass.work.";
-/// The name of the only run that the first release kept, without its time.
+/// The name of the single run that the first release saved. It contains no timestamp.
 const FIRST: &str = "1";
-/// Key of a tab's current run.
+/// The `sessionStorage` key of the tab's current run.
 const CURRENT: &str = "raftglass.here.1";
-/// Number of saved runs; the oldest are deleted first.
+/// Maximum number of saved runs. The oldest are deleted first.
 const MAX_RUNS: usize = 12;
 
-/// The run that this tab showed at this address before it was reloaded. A link that names a moment shows that moment again when it is followed
-/// again. A part of another page has none.
+/// Loads the run that this tab showed at the same URL before a reload.
+///
+/// Returns `None` for an embed, and when the user has just followed a link that selects a run, so
+/// that the link always opens what it names.
 pub fn load_current(options: &Options) -> Option<String> {
     let window = super::window().filter(|_| options.page_keys)?;
     let navigation = window.performance()?.navigation();
@@ -30,7 +34,7 @@ pub fn load_current(options: &Options) -> Option<String> {
     (address == self::address()?).then(|| text.to_owned())
 }
 
-/// Stores the current run of this tab, until the tab is closed; without a text, deletes it.
+/// Stores the tab's current run until the tab is closed. `None` deletes it.
 pub fn save_current(address: &str, text: Option<&str>) {
     if let Some(tab) = session_storage() {
         let _ = match text {
@@ -40,12 +44,12 @@ pub fn save_current(address: &str, text: Option<&str>) {
     }
 }
 
-/// A unique name for this page.
+/// Returns the current time as a name for this app instance.
 pub fn page_name() -> String {
     (Date::now() as u64).to_string()
 }
 
-/// Stores a run under a name. It replaces the one that it continues.
+/// Saves a run under `name` and deletes the saved run that it continues.
 pub fn save(name: &str, run: &RunToSave) {
     let Some(storage) = storage() else {
         return;
@@ -56,7 +60,7 @@ pub fn save(name: &str, run: &RunToSave) {
     let mut names = names(&storage);
     names.retain(|other| other != name);
     let key = format!("{PREFIX}{name}");
-    // The oldest make room.
+    // Delete the oldest runs until this one fits.
     while names.len() >= MAX_RUNS || storage.set_item(&key, &run.text).is_err() {
         let Some(oldest) = names.pop() else {
             return;
@@ -65,7 +69,7 @@ pub fn save(name: &str, run: &RunToSave) {
     }
 }
 
-/// Newest first.
+/// Loads all saved runs, newest first.
 pub fn load_all() -> Vec<SavedRun> {
     let Some(storage) = storage() else {
         return Vec::new();
@@ -91,7 +95,7 @@ pub fn delete_all() {
     }
 }
 
-/// Newest first.
+/// Returns the names of the saved runs, newest first.
 fn names(storage: &Storage) -> Vec<String> {
     let count = storage.length().unwrap_or(0);
     let keys = (0..count).filter_map(|at| storage.key(at).ok().flatten());
@@ -101,12 +105,12 @@ fn names(storage: &Storage) -> Vec<String> {
     names
 }
 
-/// Storage that lasts as long as the tab.
+/// Returns `sessionStorage`, or `None` if it is blocked.
 pub fn session_storage() -> Option<Storage> {
     super::window()?.session_storage().ok().flatten()
 }
 
-/// The full address of this page.
+/// Returns the full URL of the HTML page.
 pub fn address() -> Option<String> {
     super::window()?.location().href().ok()
 }

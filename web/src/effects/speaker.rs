@@ -1,6 +1,8 @@
-//! The speaker's window: a page without an engine. This page sends it what to show, and it sends back requests, over a channel that only
-//! pages of the same site can use. Both can be reloaded: the window keeps the name of the channel in its address, this page in its session
-//! storage.
+//! The connection to the speaker window, a separate HTML page that runs no simulator.
+//!
+//! The app sends the window what to show and receives its requests over a same-origin
+//! `BroadcastChannel`. Either side can be reloaded, because the window keeps the channel name in
+//! its URL and the app keeps it in `sessionStorage`.
 use super::saved_runs::session_storage;
 use gloo_events::EventListener;
 use js_sys::{Date, Reflect};
@@ -8,23 +10,24 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{BroadcastChannel, MessageEvent};
 use yew::Callback;
 
-/// Minimum time between updates while time runs.
+/// The minimum time between updates during playback.
 const UPDATE_INTERVAL_MS: f64 = 400.0;
-/// Key under which a tab stores the name of its channel.
+/// The `sessionStorage` key of the channel name.
 const KEY: &str = "raftglass.speaker.1";
 
-/// The channel to the window.
+/// The app's end of the channel to the speaker window.
 pub struct Speaker {
     channel: BroadcastChannel,
     name: String,
-    /// Whether the window has said that it is open.
+    /// Whether the window has reported that it is open.
     pub is_open: bool,
     updated_at: f64,
     _listener: EventListener,
 }
 
 impl Speaker {
-    /// Opens the window. `ask` gets the names of its requests, starting with `hello`. `None` if the browser forbids it.
+    /// Opens the window. `on_request` receives its requests, starting with `Opened`. Returns `None`
+    /// if the browser blocks the window.
     pub fn new(ask: Callback<String>) -> Option<Self> {
         let speaker = Self::on(format!("raftglass-{}", Date::now() as u64), ask)?;
         speaker.show()?;
@@ -34,7 +37,7 @@ impl Speaker {
         Some(speaker)
     }
 
-    /// Reconnects to a window that was open before this page was reloaded.
+    /// Reconnects to a window that was opened before the app was reloaded.
     pub fn reconnect(ask: Callback<String>) -> Option<Self> {
         let name = session_storage()?.get_item(KEY).ok()??;
         let speaker = Self::on(name, ask)?;
@@ -42,6 +45,7 @@ impl Speaker {
         Some(speaker)
     }
 
+    /// Joins the channel with this name.
     fn on(name: String, ask: Callback<String>) -> Option<Self> {
         let channel = BroadcastChannel::new(&name).ok()?;
         let listener = EventListener::new(&channel, "message", move |event| {
@@ -60,7 +64,7 @@ impl Speaker {
         })
     }
 
-    /// Brings the window to the front or opens it; `None` if the browser forbids it.
+    /// Opens the window or brings it to the front. Returns `None` if the browser blocks it.
     pub fn show(&self) -> Option<()> {
         let address = format!("speaker.html#{}", self.name);
         let features = "popup,width=960,height=720";
@@ -69,16 +73,18 @@ impl Speaker {
         opened.ok().flatten().map(drop)
     }
 
-    /// Tells the window that this page is closing. If it is only being reloaded, it will reconnect.
+    /// Notifies the window that the app is closing. After a reload, the app reconnects.
     pub fn leave(&self) {
         self.send("gone", &true.into());
     }
 
+    /// Returns whether the window is open and should be updated now. Updates are throttled during
+    /// playback.
     pub fn is_due(&self, playing: bool) -> bool {
         self.is_open && (!playing || Date::now() - self.updated_at >= UPDATE_INTERVAL_MS)
     }
 
-    /// Sends the window what to show.
+    /// Sends the window the content to show.
     pub fn update(&mut self, shown: &impl serde::Serialize) {
         self.updated_at = Date::now();
         if let Ok(value) = serde_wasm_bindgen::to_value(shown) {
@@ -86,6 +92,7 @@ impl Speaker {
         }
     }
 
+    /// Posts the message `{name: value}`.
     fn send(&self, name: &str, value: &JsValue) {
         let message = js_sys::Object::new();
         let _ = Reflect::set(&message, &name.into(), value);

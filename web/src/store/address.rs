@@ -1,14 +1,16 @@
-//! The current moment as an address.
+//! Builds the URLs that lead back to the current step.
 use super::{Store, catalogue};
 use course::link::{Link, LinkError};
 
 impl Store {
+    /// Returns the URL fragment that records the solved challenge, if there is one.
     pub fn result_link(&self) -> Option<&str> {
         let lesson = self.study.lesson.as_ref()?;
         lesson.reached.as_ref()?.link.as_deref()
     }
 
-    /// The current moment as query and fragment of the page's address: a card of a lesson by its name, everything else as a link.
+    /// Returns the query and fragment of a URL that opens the current step. A card of a built-in
+    /// lesson is referenced by name. Any other run is encoded in the fragment.
     pub fn moment_address(&self) -> Result<String, LinkError> {
         let locale = self.locale().tag();
         if let Some(lesson) = &self.study.lesson
@@ -20,7 +22,7 @@ impl Store {
         Ok(format!("?locale={locale}{}", self.moment_link()?))
     }
 
-    /// The current moment as the fragment of an address.
+    /// Encodes the run and the current position as a URL fragment. Fails if the run is too long.
     pub fn moment_link(&self) -> Result<String, LinkError> {
         let link = Link {
             position: Some(self.position()),

@@ -1,9 +1,9 @@
-//! The lessons and challenges of this build, listed by `build.rs`.
+//! The catalogue of built-in lessons and challenges, which `build.rs` generates.
 
 use crate::i18n::Locale;
 use course::lesson::Kind;
 
-/// Folder, minutes, and for each language its tag, the title and what to watch for.
+/// A built-in lesson or challenge.
 pub type CatalogueEntry = (
     &'static str,
     u32,
@@ -13,10 +13,12 @@ pub type CatalogueEntry = (
 pub const LESSONS: &[CatalogueEntry] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 pub const CHALLENGES: &[CatalogueEntry] = include!(concat!(env!("OUT_DIR"), "/challenges.rs"));
 
-/// The files of a lesson or a challenge: the folder next to the page, the script, and the tags of its languages.
+/// Where to fetch a built-in lesson or challenge: its parent directory relative to the base URL,
+/// its kind, and its language tags.
 pub type Files = (&'static str, Kind, Vec<&'static str>);
 
-/// The full name of a lesson or a challenge, and its files. The number is enough to name a lesson: `07`.
+/// Looks up a lesson or challenge and returns its full ID and its location. `id` can also be just
+/// the two-digit number, such as `07`.
 pub fn files(id: &str) -> Option<(&'static str, Files)> {
     let short = format!("{id}-");
     let of = |list: &'static [CatalogueEntry], folder, kind| {
@@ -29,7 +31,8 @@ pub fn files(id: &str) -> Option<(&'static str, Files)> {
     of(LESSONS, "lessons", Kind::Lesson).or_else(|| of(CHALLENGES, "challenges", Kind::Challenge))
 }
 
-/// The title of a lesson or a challenge; if it lacks the language, in its first one.
+/// Returns the title of a lesson or challenge. Falls back to its first language if it has no
+/// translation for `locale`.
 pub fn title(id: &str, locale: Locale) -> Option<&'static str> {
     let mut all = LESSONS.iter().chain(CHALLENGES);
     let (_, _, texts) = all.find(|(name, ..)| *name == id)?;
@@ -37,18 +40,20 @@ pub fn title(id: &str, locale: Locale) -> Option<&'static str> {
     own.or(texts.first()).map(|(_, title, _)| *title)
 }
 
-/// The next lesson by number; `None` after the last one, for an exam and for a challenge.
+/// Returns the ID of the next numbered lesson. Returns `None` for the last lesson, an exam or a
+/// challenge.
 pub fn next(id: &str) -> Option<&'static str> {
     let at = LESSONS.iter().position(|(name, ..)| *name == id)?;
     let next = LESSONS.get(at + 1).map(|(next, ..)| *next);
     next.filter(|next| number(next).is_some())
 }
 
-/// The number with which the folder's name begins.
+/// Returns the number that a lesson ID starts with, if any.
 pub fn number(id: &str) -> Option<u32> {
     id.split('-').next()?.parse().ok()
 }
 
+/// Returns the estimated duration of a lesson or challenge in minutes.
 pub fn minutes(id: &str) -> Option<u32> {
     let mut all = LESSONS.iter().chain(CHALLENGES);
     all.find(|(name, ..)| *name == id)

@@ -1,24 +1,26 @@
-//! Why a leader's Progress for a follower last changed its state, as far as events show it.
+//! Tracks why a leader's Progress for a follower changed state, as inferred from the events.
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use raft_core::{MessageType, ProgressState, StateType};
 use std::collections::BTreeMap;
 
+/// One change of a follower's Progress state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Change {
-    /// The position after the step.
+    /// The position after the step that changed the state.
     pub position: usize,
     pub from: ProgressState,
     pub to: ProgressState,
-    /// The key of the text that says why.
+    /// The locale key of the explanation.
     pub cause: &'static str,
 }
 
-/// Changes by leader and follower, in order of position.
+/// The state changes for each `(leader, follower)` pair, ordered by position.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Causes(BTreeMap<(u64, u64), Vec<Change>>);
 
 impl Causes {
-    /// Adds the changes of a step and drops those after it, which time going back or a fork made invalid.
+    /// Records the changes in the step that led to `position`. Discards changes from that position
+    /// on, because a rewind or a new branch has made them invalid.
     pub fn record(&mut self, position: usize, events: &[Event]) {
         for changes in self.0.values_mut() {
             changes.retain(|change| change.position < position);
@@ -43,12 +45,13 @@ impl Causes {
         }
     }
 
-    /// The last change that was seen.
+    /// Returns the most recent recorded change of the leader's Progress for the follower.
     pub fn last(&self, leader: u64, follower: u64) -> Option<Change> {
         self.0.get(&(leader, follower))?.last().copied()
     }
 }
 
+/// Returns the locale key that explains a state change, given the events of its step.
 fn cause(
     events: &[Event],
     leader: u64,

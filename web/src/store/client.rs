@@ -1,4 +1,5 @@
-//! Requests of clients and proposals: their drafts, what is suggested, and who gets them.
+//! Client requests and proposals: their drafts, the suggested value, and the node that receives
+//! them.
 use super::commands::refusal_notice;
 use super::selection::leader_of;
 use super::{Store, replace};
@@ -6,10 +7,11 @@ use crate::action::Client;
 use cluster::input::{Input, NodeInput, ReadMode, Refusal, Request};
 use raft_core::StateType;
 
-/// Upper limit for keys and values in the fields. Larger than what the simulator accepts, so that its refusal can be shown.
+/// Maximum length of a key or value field. It exceeds the simulator's limit so that the user can
+/// see the simulator reject the request.
 const MAX_FIELD_CHARS: usize = 4_000;
 
-/// The kinds of requests.
+/// The type of a client request.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Operation {
     #[default]
@@ -23,7 +25,7 @@ pub enum Operation {
 impl Operation {
     pub const ALL: [Self; 4] = [Self::Put, Self::Get, Self::Cas, Self::Delete];
 
-    /// The name in attributes and keys.
+    /// Returns the name used in HTML attributes and locale keys.
     pub fn as_str(self) -> &'static str {
         match self {
             Self::Put => "put",
@@ -34,20 +36,21 @@ impl Operation {
     }
 }
 
-/// An edit of one field.
+/// A change to one field of the [`RequestDraft`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Edit {
     Operation(Operation),
-    /// The guarantee of a read.
+    /// The consistency guarantee of a read.
     Mode(ReadMode),
     Key(String),
     Value(String),
-    /// The value that a compare-and-set expects; empty: the key must not exist.
+    /// The value that a compare-and-set expects. Empty means that the key must not exist.
     Expected(String),
-    /// `None`: the leader, or else the first node that runs.
+    /// The node that receives the request. `None` means [`Store::default_via`].
     Via(Option<u64>),
 }
 
+/// The request that is being edited in the client panel.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RequestDraft {
     pub operation: Operation,
@@ -55,7 +58,7 @@ pub struct RequestDraft {
     pub key: String,
     pub value: String,
     pub expected: String,
-    /// `None`: the leader, or else the first node that runs.
+    /// The node that receives the request. `None` means [`Store::default_via`].
     pub via: Option<u64>,
 }
 
@@ -73,6 +76,7 @@ impl Default for RequestDraft {
 }
 
 impl RequestDraft {
+    /// Builds the request, using only the fields that its operation needs.
     pub fn request(&self) -> Request {
         let key = self.key.trim().into();
         let value = self.value.as_str().into();
@@ -92,14 +96,16 @@ impl RequestDraft {
     }
 }
 
+/// What the user has typed but not yet sent.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ClientState {
-    /// The proposal; empty: the suggestion.
+    /// The text of the proposal field. If it is empty, the suggested value is proposed.
     pub draft: String,
     pub request: RequestDraft,
 }
 
-/// Upper limit for the proposal, larger than what the simulator accepts, so that its refusal can be shown.
+/// Maximum length of the proposal field. It exceeds the simulator's limit so that the user can see
+/// the simulator reject the proposal.
 const MAX_DRAFT_CHARS: usize = 20_000;
 
 impl Store {
@@ -116,7 +122,7 @@ impl Store {
         }
     }
 
-    /// The proposal if nothing was drafted: `x=1`, then `x=2`, ...
+    /// Returns the value to propose when the draft is empty: `x=1`, then `x=2`, and so on.
     pub fn suggestion(&self) -> String {
         let nodes = self.lab().nodes();
         let values = nodes.iter().flat_map(|node| node.kv.iter());
@@ -126,7 +132,8 @@ impl Store {
         format!("x={}", last + 1)
     }
 
-    /// The node that gets a request if none is chosen: the leader, or else the first that runs.
+    /// Returns the node that receives a request unless the user chooses one: the selected node if
+    /// it is a leader, else the current leader, else the first running node.
     pub fn default_via(&self) -> Option<u64> {
         let nodes = self.lab().nodes();
         let mut running = nodes.iter().filter(|node| node.up);
@@ -137,7 +144,7 @@ impl Store {
         Some(selected.or(leader_of(&nodes)).or(running.next())?.id)
     }
 
-    /// The drafted proposal, or else the suggestion.
+    /// Returns the drafted proposal, or the suggested one if the draft is empty.
     pub fn proposal(&self) -> String {
         match self.client.draft.as_str() {
             "" => self.suggestion(),
@@ -145,7 +152,7 @@ impl Store {
         }
     }
 
-    /// Sends the text `x=1` as a put request; without `=` it is a key with an empty value.
+    /// Sends text such as `x=1` as a put request. Text without `=` is a key with an empty value.
     pub(super) fn propose(&mut self, via: Option<u64>, text: String) -> bool {
         let Some(node) = via.or_else(|| self.default_via()) else {
             return self.notify("notice.nobody_up", Vec::new());
@@ -180,7 +187,7 @@ impl Store {
         }
     }
 
-    /// Sends the request through the chosen node, or through the leader.
+    /// Sends the drafted request to the chosen node, or to the default one.
     pub(super) fn ask(&mut self) -> bool {
         let Some(node) = self.client.request.via.or_else(|| self.default_via()) else {
             return self.notify("notice.nobody_up", Vec::new());

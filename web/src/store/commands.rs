@@ -1,4 +1,5 @@
-//! What a command to the cluster does, and to which node: crash, isolate, restart. A refusal becomes a notice.
+//! Applies commands such as crash, isolate and restart to the cluster, and turns rejected inputs
+//! into notices.
 use super::Store;
 use super::history::Cursor;
 use super::notice::NoticeText;
@@ -20,7 +21,7 @@ impl Store {
         }
     }
 
-    /// Proposes membership changes as typed: `v4 r3`.
+    /// Parses membership changes such as `v4 r3` and proposes them together.
     pub(super) fn change_members(&mut self, text: &str) -> bool {
         let Some(node) = self.default_via() else {
             return self.notify("notice.nobody_up", Vec::new());
@@ -44,6 +45,8 @@ impl Store {
         self.push(Input::Node(node, NodeInput::ProposeConfChange { change }))
     }
 
+    /// Applies a shortcut to the selected node or message. Shows a notice if nothing suitable is
+    /// selected.
     fn on_selected(&mut self, verb: Verb) -> bool {
         let (node, message) = (self.selection.node, self.selection.message.map(MessageId));
         let input = match verb {
@@ -66,7 +69,8 @@ impl Store {
         }
     }
 
-    /// The selected node, unless it runs and another one is down.
+    /// Returns the node that the restart shortcut applies to: the selected node if it is down, else
+    /// the first node that is down, else the selected node.
     fn node_to_restart(&self) -> Option<u64> {
         let selected = self.selection.node;
         let nodes = self.lab().nodes();
@@ -75,17 +79,19 @@ impl Store {
         selected_down.or(down.next()).or(selected)
     }
 
+    /// Applies one input as an undoable command. Always returns `true`, because a rejected input
+    /// shows a notice.
     pub(super) fn push(&mut self, input: Input) -> bool {
         self.push_all([input]);
         true
     }
 
-    /// Whether all links of a node are cut.
+    /// Returns whether all links to and from the node are cut.
     pub fn is_cut_off(&self, node: u64) -> bool {
         self.node(node).is_some_and(|view| view.isolated)
     }
 
-    /// Restores the links of a node, except those to other isolated nodes.
+    /// Restores the node's links, except those to nodes that were isolated themselves.
     fn reconnect(&mut self, node: u64) -> bool {
         let position = self.position();
         let inputs = self.run.timeline.inputs().actions();
@@ -107,14 +113,17 @@ impl Store {
         self.push_all(restored.into_iter().map(uncut))
     }
 
-    /// Applies inputs as one undoable action. Returns whether they were accepted. In the past this forks: the old future is kept as a
-    /// branch, and a notice says so.
+    /// Applies inputs as one undoable command and returns whether all were accepted.
+    ///
+    /// At an earlier position than the end, this starts a new branch and shows a notice that the
+    /// old branch is kept.
     pub(super) fn push_all(&mut self, inputs: impl IntoIterator<Item = Input>) -> bool {
         if self.view.frame.readonly {
             self.notify("refusal.readonly", Vec::new());
             return false;
         }
-        // While a step is played the picture is still behind: nobody means to act in that past.
+        // While a step is animated, the diagram lags behind. Finish the step first, because the
+        // user does not intend to branch off in the middle of it.
         if let Some(position) = self.step_target() {
             self.seek(position);
         }
@@ -139,7 +148,7 @@ impl Store {
         }
     }
 
-    /// Rejects an input that would change nothing: its event would have no sentence.
+    /// Rejects an input that would change nothing, because there would be nothing to narrate.
     fn has_effect(&self, input: &Input) -> Result<(), NoticeText> {
         let lab = self.lab();
         let may_change_nothing = matches!(
@@ -162,6 +171,7 @@ impl Store {
         }
     }
 
+    /// Returns the notice that explains why the node cannot start an election.
     fn why_no_campaign(&self, node: u64) -> NoticeText {
         let key = match self.node(node).map(|view| view.role) {
             Some(StateType::Leader) => "notice.leads_already",
@@ -170,13 +180,14 @@ impl Store {
         (key, vec![("node", node.to_string())])
     }
 
-    /// Updates the state after input. `before`: where the run was, `branches`: how many branches it had.
+    /// Updates the undo stack, the notices and the display after inputs were applied. `before` and
+    /// `branches` are the cursor and the number of branches before the inputs.
     pub fn after_input(&mut self, before: Cursor, branches: usize) {
         (self.run.touched, self.run.changed) = (true, true);
         self.record_act(before);
         self.run.update_notes_until();
         self.view.notices.go_on();
-        // In front of a class the notice would cover the logs.
+        // In presentation mode the notice would cover the logs.
         if self.run.timeline.branches().len() > branches && !self.view.presentation.presenting {
             self.notify("notice.forked", Vec::new());
         }
@@ -185,6 +196,7 @@ impl Store {
     }
 }
 
+/// Returns the notice that explains why the simulator rejected an input.
 pub fn refusal_notice(refusal: &Refusal) -> NoticeText {
     let node_arg = |node: &u64| vec![("node", node.to_string())];
     match refusal {

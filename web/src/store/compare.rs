@@ -1,4 +1,4 @@
-//! Comparisons: the three probe strategies on the same logs, and this run with a branch.
+//! Compares the three probe strategies on the same logs, and the current run with another branch.
 use super::Store;
 use super::selection::leader_of;
 use super::setup::Setup;
@@ -7,31 +7,32 @@ use raft_core::ProbeStrategy;
 use timeline::Timeline;
 use timeline::lab::Lab;
 
-/// Upper limit of inputs for a strategy to repair all logs.
+/// Maximum number of inputs that a strategy gets to repair all logs.
 const MAX_REPAIR_INPUTS: usize = 20_000;
 
-/// What one strategy needed to repair the logs.
+/// The cost of repairing the logs with one probe strategy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Repair {
     pub probe: ProbeStrategy,
-    /// Rejections that leaders received.
+    /// The number of rejections that leaders handled, excluding stale ones.
     pub rejections: u64,
+    /// The number of `MsgApp` messages sent.
     pub appends: u64,
-    /// Virtual time until all running followers have the leader's log; `None` if that never happened.
+    /// Virtual time until all running followers had the leader's log, or `None` if they never did.
     pub ms: Option<u64>,
 }
 
-/// Results of comparisons, kept until another run begins.
+/// The results of comparisons. They are discarded when the run or the branch changes.
 #[derive(Clone, Default)]
 pub struct Comparison {
-    /// One for each strategy, once requested.
+    /// One result per strategy. Empty until the user asks for the comparison.
     pub repairs: Vec<Repair>,
-    /// The branch next to this run, and its timeline at the same position.
+    /// The branch that is shown next to the current run.
     pub branch: Option<(usize, Box<Timeline>)>,
 }
 
 impl Store {
-    /// Plays the opening of this run under every strategy until the logs agree.
+    /// Restarts the run once per probe strategy and measures how each repairs the logs.
     pub(super) fn compare_strategies(&mut self) -> bool {
         self.run.comparison.repairs = ProbeStrategy::ALL
             .into_iter()
@@ -40,7 +41,7 @@ impl Store {
         true
     }
 
-    /// Shows a branch next to this run, or none.
+    /// Shows the branch with this index next to the current run. `None` ends the comparison.
     pub(super) fn compare_branch(&mut self, branch: Option<usize>) -> bool {
         self.run.comparison.branch = branch.and_then(|number| {
             let timeline = self.run.timeline.on_branch(number)?;
@@ -50,7 +51,7 @@ impl Store {
         true
     }
 
-    /// Moves the branch next to this run to the current position.
+    /// Moves the compared branch to the current position, simulating further if necessary.
     pub(super) fn sync_comparison(&mut self) {
         let position = self.position();
         if let Some((_, branch)) = &mut self.run.comparison.branch {
@@ -60,6 +61,8 @@ impl Store {
     }
 }
 
+/// Runs `setup` with one probe strategy until the logs match. Returns `None` if it cannot be
+/// started.
 fn repair(setup: &Setup, probe: ProbeStrategy) -> Option<Repair> {
     let mut setup = Setup {
         probe,
@@ -96,7 +99,7 @@ fn repair(setup: &Setup, probe: ProbeStrategy) -> Option<Repair> {
     Some(repair)
 }
 
-/// Whether the leader knows that all running nodes have its log.
+/// Returns whether the leader's Match for every running node equals its own last index.
 fn agree(lab: &Lab) -> bool {
     let nodes = lab.nodes();
     let Some(leader) = leader_of(&nodes) else {
@@ -136,7 +139,7 @@ mod tests {
         store.reduce(Time::Seek(fork));
         store.reduce(Input::Node(2, NodeInput::Crash));
         store.reduce(Run::CompareBranch(Some(0)));
-        // Longer than the branch was recorded.
+        // Step past the recorded end of the compared branch.
         for _ in 0..90 {
             store.reduce(Time::Step);
             let compared = store.run.comparison.branch.as_ref();

@@ -1,25 +1,28 @@
-//! What only a browser can do, as values: `reduce` returns them, and the root component performs them.
+//! Side effects as values. `Store::reduce` returns them and the root component performs them.
 
 use super::catalogue::Files;
 use super::saved_run::RunToSave;
 use crate::action::Export;
 
-/// Something for the browser to do.
+/// A side effect that needs the browser.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Effect {
-    /// Fetches the files of a lesson or a challenge and begins it.
+    /// Fetches and starts the built-in lesson or challenge with this ID.
     FetchLesson(&'static str, Files),
-    /// Fetches the texts of a lesson in another language: its id, the file next to the page, and the tag.
+    /// Fetches the text of lesson `id` in the language `tag`. `file` is relative to the base URL.
     FetchTranslation(&'static str, String, &'static str),
-    /// Fetches a lesson or a script from an address and opens it.
+    /// Fetches and opens the lesson or script at this URL.
     FetchSource(String),
-    /// Opens the speaker's window, or brings it to the front.
+    /// Opens the speaker window, or brings it to the front.
     Speaker,
+    /// Adds a run to the saved runs in browser storage.
     SaveRun(RunToSave),
+    /// Reads the saved runs from browser storage.
     ListRuns,
+    /// Deletes all saved runs from browser storage.
     DeleteRuns,
-    /// Focuses the field for a proposal.
+    /// Focuses the proposal field.
     FocusValue,
-    /// Writes down what is shown, as a view model reads it.
+    /// Downloads, copies or opens an export.
     Export(Export),
 }

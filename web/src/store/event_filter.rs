@@ -1,9 +1,9 @@
-//! The event filter: which events the bigger steps look for and the strip shows.
+//! The event filter, which selects the events that a search stops at and the timeline shows.
 use super::Store;
 use raft_core::MessageType;
 use timeline::{Direction, Kind, Stop};
 
-/// Every filter in the order of the picker, with the key of its name.
+/// Every filter with the locale key of its name, in the order that the picker lists them.
 pub const EVENT_FILTERS: &[(Kind, &str)] = &[
     (Kind::Election, "sought.election"),
     (Kind::Commit, "sought.commit"),
@@ -24,7 +24,8 @@ pub const EVENT_FILTERS: &[(Kind, &str)] = &[
 ];
 
 impl Store {
-    /// Goes to the next or previous event that the filter matches.
+    /// Jumps to the next or previous event that matches the filter. Shows a notice if there is
+    /// none.
     pub(super) fn seek_match(&mut self, direction: Direction) -> bool {
         if direction == Direction::Next {
             self.start_clock();

@@ -1,16 +1,19 @@
-//! The names of the panes and controls that an embedded page can ask for, and whether it accepts input.
+//! The options of an embed: which panes and controls it shows, and whether it accepts input.
 
-/// The panes, in the order in which messages list them.
+/// A part of the app that the `panes` option can select. Error messages list the panes in this
+/// order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pane {
-    /// The nodes and their links, and the selected node.
+    /// The nodes with their links, and the selected node.
     Network,
     Logs,
-    /// The leaders' Progress of their followers, and majorities.
+    /// The leader's Progress for each follower, and the quorums.
     Progress,
-    /// The story, and the cards of lessons.
+    /// The narration and the lesson cards.
     Explain,
+    /// The timeline.
     Time,
+    /// The button that proposes a value.
     Client,
 }
 
@@ -24,7 +27,7 @@ impl Pane {
         Self::Client,
     ];
 
-    /// Its name in attributes and addresses.
+    /// Returns the name used in element attributes and URLs.
     pub fn as_str(self) -> &'static str {
         match self {
             Self::Network => "network",
@@ -37,13 +40,13 @@ impl Pane {
     }
 }
 
-/// How many controls there are.
+/// The set of controls that the `controls` option selects.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Controls {
-    /// The top bar, and all controls of time.
+    /// The top bar and all playback controls.
     #[default]
     Full,
-    /// Steps, play, and the link to the whole page.
+    /// Only the step and play buttons and the link to the full app.
     Mini,
     None,
 }
@@ -51,7 +54,7 @@ pub enum Controls {
 impl Controls {
     pub const ALL: [Self; 3] = [Self::Full, Self::Mini, Self::None];
 
-    /// Its name in attributes and addresses.
+    /// Returns the name used in element attributes and URLs.
     pub fn as_str(self) -> &'static str {
         match self {
             Self::Full => "full",
@@ -61,34 +64,37 @@ impl Controls {
     }
 }
 
+/// Where a run or lesson starts, from the `mark` or `step` option.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Start {
-    /// A named position; in a lesson, the card of that name.
+    /// A named position or, in a lesson, the card with that name.
     Mark(String),
-    /// A position; in a lesson, the number of a card, from 1.
+    /// A position or, in a lesson, a one-based card number.
     Step(usize),
 }
 
-/// What the options ask for.
+/// The options that restrict what the app shows and allows.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Frame {
-    /// Empty: all.
+    /// The panes to show. Empty means all of them.
     pub panes: Vec<Pane>,
     pub controls: Controls,
-    /// Whether one can only look, step and answer.
+    /// Whether commands are disabled. The user can still step and answer questions.
     pub readonly: bool,
-    /// Whether the page is laid out for another page; so is a page on its own of which only parts are asked for.
+    /// Whether the compact embed layout is used. A standalone app also uses it if the options
+    /// select only some panes or controls.
     pub is_embedded: bool,
 }
 
 impl Frame {
-    /// The cards of a lesson are always shown.
+    /// Returns whether the options include this pane. Lesson cards are shown regardless.
     pub fn shows(&self, pane: Pane) -> bool {
         self.panes.is_empty() || self.panes.contains(&pane)
     }
 }
 
-/// The panes named in a text, separated by spaces or commas, and the unknown words.
+/// Parses pane names separated by spaces or commas. Returns the known panes, without duplicates,
+/// and the unknown words.
 pub fn panes(text: &str) -> (Vec<Pane>, Vec<&str>) {
     let words = text.split([' ', ',', '\n', '\t']);
     let (mut known, mut unknown) = (Vec::new(), Vec::new());

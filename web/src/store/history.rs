@@ -1,4 +1,4 @@
-//! Undo and redo: of every action in a run, and of replacing one run by another.
+//! Undo and redo, both of commands within a run and of replacing the run.
 #[cfg(test)]
 mod tests;
 
@@ -7,7 +7,7 @@ use super::lesson::Lesson;
 use super::run::RunState;
 use std::sync::Arc;
 
-/// Number of replaced runs that are kept.
+/// Maximum number of replaced runs that are kept for undo.
 const MAX_RUNS: usize = 8;
 
 /// A position on a branch of the timeline.
@@ -17,46 +17,47 @@ pub struct Cursor {
     position: usize,
 }
 
-/// An action that can be undone.
+/// One undoable command: the cursor before and after it.
 #[derive(Clone, Debug, PartialEq)]
 struct Act {
     before: Cursor,
     after: Cursor,
-    /// The number of proposals before it.
+    /// The number of accepted proposals before the command.
     proposals: u64,
 }
 
-/// The actions of a run, in order.
+/// The undoable commands of one run, oldest first.
 #[derive(Clone, Debug, Default)]
 pub struct Acts {
     done: Vec<Act>,
-    /// Undone actions, to be redone from the end.
+    /// Undone commands. The last one is redone first.
     undone: Vec<Act>,
 }
 
-/// A run with its lesson, while another one is shown.
+/// A run and its lesson, kept while another run is shown.
 struct StashedRun {
     run: RunState,
     lesson: Option<Lesson>,
 }
 
-/// The runs before and after the current one.
+/// The runs that undo and redo can return to.
 #[derive(Default)]
 pub struct History {
     before: Vec<StashedRun>,
     after: Vec<StashedRun>,
-    /// Numbers the runs of this page.
+    /// The number of runs started so far, used to give each run a number.
     runs_begun: u32,
 }
 
 impl History {
-    /// Whether the previous run was a lesson.
+    /// Returns whether undoing the current run would return to a lesson.
     pub(super) fn is_after_lesson(&self) -> bool {
         self.before.last().is_some_and(|left| left.lesson.is_some())
     }
 }
 
 impl Store {
+    /// Returns the current branch and position.
     pub fn cursor(&self) -> Cursor {
         Cursor {
             line: self.run.timeline.line().clone(),
@@ -64,7 +65,7 @@ impl Store {
         }
     }
 
-    /// Records an action that began at `before`. Undone actions can no longer be redone.
+    /// Records an undoable command that began at `before`, and clears the redo history.
     pub(super) fn record_act(&mut self, before: Cursor) {
         let act = Act {
             before,
@@ -76,7 +77,7 @@ impl Store {
         self.history.after.clear();
     }
 
-    /// Replaces the run. One can return to the old run if it was touched.
+    /// Replaces the current run. The old run is kept for undo if the user has moved in it.
     pub(super) fn switch_run(&mut self, mut run: RunState) {
         self.history.runs_begun += 1;
         run.number = self.history.runs_begun;
@@ -90,7 +91,7 @@ impl Store {
         }
     }
 
-    /// Undoes the last action; without one in this run, returns to the previous run.
+    /// Undoes the last command. If this run has none, returns to the previous run.
     pub(super) fn undo(&mut self) -> bool {
         self.pause();
         let done = self.run.acts.done.pop();
@@ -109,7 +110,7 @@ impl Store {
         }
     }
 
-    /// Undoes all actions in this run. Returns whether there were any.
+    /// Undoes all commands in this run and returns whether there were any.
     pub(super) fn undo_all(&mut self) -> bool {
         let count = self.run.acts.done.len();
         for _ in 0..count {
@@ -118,7 +119,7 @@ impl Store {
         count > 0
     }
 
-    /// Redoes the last undone action, or returns to the next run.
+    /// Redoes the last undone command. If there is none, returns to the next run.
     pub(super) fn redo(&mut self) -> bool {
         self.pause();
         if let Some(act) = self.run.acts.undone.pop() {
@@ -136,7 +137,7 @@ impl Store {
         }
     }
 
-    /// Drops the recorded future from here on; it is kept as a branch.
+    /// Starts a new branch at the current position. The later steps stay on the old branch.
     pub(super) fn fork(&mut self) -> bool {
         self.pause();
         let before = self.cursor();
@@ -148,7 +149,7 @@ impl Store {
         true
     }
 
-    /// The next recorded action of a person after this moment, as a command; playing on repeats it.
+    /// Returns the next recorded user input as a script command. Playback will replay that input.
     pub fn next_input(&self) -> Option<String> {
         let from = self.position().max(self.run.setup.notes_until);
         let mut inputs = self.run.timeline.inputs().actions();
@@ -156,7 +157,8 @@ impl Store {
         Some(script::command_text(input))
     }
 
-    /// The last action of a person according to the timeline: after a reload, `acts` is empty.
+    /// Reconstructs the last undoable command from the timeline. This is needed after a reload,
+    /// when the undo stack is empty.
     fn last_recorded_act(&self) -> Option<Act> {
         let cursor = self.cursor();
         let after_notes = self.run.setup.notes_until..cursor.position;
@@ -173,9 +175,11 @@ impl Store {
         })
     }
 
+    /// Returns to the state before a command.
     fn revert(&mut self, act: &Act) {
         self.go(&act.before);
-        // An action at the end of a branch extended it; one in the past began a new branch.
+        // A command at the end of a branch extended that branch, so cut it off. A command at an
+        // earlier position started a new branch, so switching back is enough.
         if act.before.line == act.after.line || *self.run.timeline.line() != act.before.line {
             self.run.timeline.part();
         }
@@ -183,9 +187,10 @@ impl Store {
         self.timeline_changed();
     }
 
+    /// Returns to the state after a command that was undone.
     fn reapply(&mut self, act: &Act) {
         self.go(&act.after);
-        // Actions undone after it remain undone.
+        // Commands that came after this one must stay undone.
         let next = self.run.acts.undone.last().map(|next| next.before.clone());
         let cursor = self.cursor();
         if let Some(next) = next.filter(|next| next.line == cursor.line) {
@@ -196,6 +201,7 @@ impl Store {
         self.timeline_changed();
     }
 
+    /// Switches to the cursor's branch, if it still exists, and seeks to its position.
     fn go(&mut self, cursor: &Cursor) {
         self.view.notices.go_on();
         let timeline = &mut self.run.timeline;
@@ -207,7 +213,7 @@ impl Store {
         timeline.seek(cursor.position);
     }
 
-    /// Another branch or position is shown.
+    /// Resets everything derived from the timeline after a switch to another branch or position.
     pub(super) fn timeline_changed(&mut self) {
         self.run.update_notes_until();
         self.run.recent = Default::default();
@@ -216,7 +222,7 @@ impl Store {
         self.show_position();
     }
 
-    /// Makes a run the current one, and returns the one that was.
+    /// Makes `stashed` the current run and returns the run that it replaces.
     fn exchange(&mut self, stashed: StashedRun) -> StashedRun {
         self.save_run();
         self.pause();

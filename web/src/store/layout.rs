@@ -1,6 +1,6 @@
-//! Sizes of the measured panes.
+//! The measured sizes of the panes whose drawing depends on their size.
 
-/// A pane whose drawing depends on its size.
+/// A pane that reports its size to the store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pane {
     Page,
@@ -22,6 +22,7 @@ impl Size {
     }
 }
 
+/// The last measured size of each [`MeasuredPane`].
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Sizes {
     pub page: Size,
@@ -31,7 +32,8 @@ pub struct Sizes {
 }
 
 impl Default for Sizes {
-    /// The sizes at 1440×900, so that the first frame is close before anything is measured.
+    /// Returns the sizes in a 1440×900 window, so that the first render is close before anything
+    /// has been measured.
     fn default() -> Self {
         Sizes {
             page: Size::new(1440.0, 900.0),
@@ -43,7 +45,8 @@ impl Default for Sizes {
 }
 
 impl Sizes {
-    /// Stores a measured size in whole pixels. Returns whether it changed. Hidden panes keep their last size.
+    /// Stores a size, rounded down to whole pixels, and returns whether it changed. Ignores empty
+    /// sizes, so a hidden pane keeps its last size.
     pub fn set(&mut self, pane: Pane, size: Size) -> bool {
         let slot = match pane {
             Pane::Page => &mut self.page,

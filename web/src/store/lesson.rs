@@ -1,5 +1,6 @@
-//! The current lesson: which card is shown, what was answered, whether the goal is reached. Its run is the script up to the goal, and cards
-//! are positions in it.
+//! The state of the open lesson: the current card, the answers, and whether the goal is reached.
+//!
+//! The lesson's run is its script up to the goal. Each card is anchored to a position in that run.
 mod cards;
 mod study;
 #[cfg(test)]
@@ -18,67 +19,74 @@ use std::rc::Rc;
 use std::sync::Arc;
 use timeline::{Inputs, Timeline};
 
-/// The fetched files of a lesson.
+/// The source files of a lesson or challenge.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Files {
-    /// The name of its folder.
+    /// The name of the lesson's directory.
     pub id: String,
     pub kind: Kind,
     pub script: String,
-    /// By the tag of their language.
+    /// The language tag and the Markdown source of each translation.
     pub texts: Vec<(String, String)>,
-    /// Whether it is a lesson of this build, whose other languages can be fetched.
+    /// Whether the lesson is built in, which means that other translations can be fetched.
     pub is_built_in: bool,
 }
 
+/// An open lesson, exam or challenge.
 #[derive(Clone, Debug)]
 pub struct Lesson {
-    /// The name of its folder.
+    /// The name of the lesson's directory.
     pub id: String,
     pub kind: Kind,
-    /// Inputs of the worked solution, not counting the passing of time.
+    /// The number of inputs in the worked solution, not counting the passing of time.
     pub par: usize,
+    /// The parsed texts by language tag.
     texts: BTreeMap<String, Rc<Text>>,
-    /// Its files, if they do not come with the page.
+    /// The source files if the lesson is not built in. They are saved to survive a reload.
     pub own_files: Option<Rc<Files>>,
-    /// The language that was asked for, until the page has one whose texts are there.
+    /// The language tag of the last translation that was requested. It is cleared once the current
+    /// language is available.
     translation: Option<&'static str>,
-    /// The cards in order; never empty.
+    /// The name and position of each card, in order. Never empty.
     pub places: Vec<Place>,
-    /// The step of a path that it is.
+    /// The path step that opened this lesson, if any.
     pub plan: Option<Plan>,
-    /// Whether the step has only some of its cards.
+    /// Whether the path step selects only some of the lesson's cards.
     pub is_part: bool,
     asks: Vec<Ask>,
     goal: Option<Goal>,
-    /// The branch of the cards, and its inputs.
+    /// The branch that the cards are anchored to.
     line: Arc<str>,
+    /// The inputs on that branch.
     inputs: Inputs,
-    /// The script including the solution.
+    /// The complete script, including the worked solution.
     solved_script: String,
-    /// The index of the shown card.
+    /// The index of the current card.
     pub at: usize,
-    /// The next card, while the picture moves to its position.
+    /// The index of the card to show once playback reaches its position.
     pub next_card: Option<usize>,
-    /// Answers by question.
+    /// The learner's answers by card name.
     given: BTreeMap<String, String>,
-    /// Questions whose answer was shown, not given.
+    /// The names of the cards whose answer was revealed instead of given by the learner.
     pub shown_answers: BTreeSet<String>,
-    /// Number of hints shown.
+    /// The number of hints that have been revealed.
     pub hints: usize,
+    /// Set once the goal has been reached.
     pub reached: Option<Reached>,
-    /// Whether the solution was played before the goal was reached; then the result does not count.
+    /// Whether the solution was played before the goal was reached. If so, the result does not
+    /// count.
     pub solution_shown: bool,
-    /// The command of an input that the challenge forbids.
+    /// The first input that the challenge does not allow, as a script command.
     pub forbidden: Option<String>,
 }
 
-/// The result at the goal.
+/// The learner's result on reaching the goal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reached {
-    /// Inputs used, not counting the passing of time.
+    /// The number of inputs used, not counting the passing of time.
     pub inputs: usize,
-    /// The result of a challenge as the fragment of an address; `None` for a lesson, or if the run is too long.
+    /// The URL fragment that records a solved challenge. It is `None` for a lesson, after the
+    /// solution was played, or if the run is too long for a link.
     pub link: Option<String>,
 }
 
@@ -87,21 +95,22 @@ impl Lesson {
         self.places.len()
     }
 
-    /// The shown card's name and position.
+    /// Returns the name and position of the current card.
     pub fn place(&self) -> &Place {
         &self.places[self.at.min(self.places.len() - 1)]
     }
 
-    /// Its index by its name, or by an earlier one.
+    /// Returns the index of the card with this name or former name.
     pub fn card_named(&self, name: &str) -> Option<usize> {
         let named = |name| self.places.iter().position(|place| place.name == name);
         named(name).or_else(|| named(earlier::card(&self.id, name)?))
     }
 
-    /// Keeps the cards of these ranges: `start..committed`.
+    /// Keeps only the cards in the given inclusive ranges, such as `start..committed`. Keeps all
+    /// cards if there are no ranges.
     ///
     /// # Errors
-    /// The name of a card that does not exist.
+    /// Returns the first name that does not match a card.
     fn keep(&mut self, ranges: &[String]) -> Result<(), String> {
         let mut kept = BTreeSet::new();
         for range in ranges {
@@ -120,7 +129,7 @@ impl Lesson {
         Ok(())
     }
 
-    /// Every answer: the name of its card, the answer, whether it is right.
+    /// Returns all answers so far, including revealed ones.
     pub fn answers(&self) -> impl Iterator<Item = (&str, &str, bool)> {
         self.given.iter().map(|(name, given)| {
             let ask = self.asks.iter().find(|ask| *ask.id == **name);
@@ -129,31 +138,32 @@ impl Lesson {
         })
     }
 
-    /// Whether the learner answered a question, and rightly.
+    /// Returns whether the learner answered the card's question correctly without revealing the
+    /// answer.
     pub fn answered_right(&self, name: &str) -> bool {
         let is_right = |(of, _, right): (&str, &str, bool)| of == name && right;
         !self.shown_answers.contains(name) && self.answers().any(is_right)
     }
 
-    /// The texts of the lesson in a language, or else in English.
+    /// Returns the lesson's text in `locale`. Falls back to English, then to any language.
     pub fn text(&self, locale: Locale) -> Option<&Rc<Text>> {
         let own = self.texts.get(locale.tag());
         own.or_else(|| self.texts.get(Locale::EN.tag()))
             .or_else(|| self.texts.values().next())
     }
 
-    /// The text of the shown card.
+    /// Returns the text of the current card.
     pub fn card(&self, locale: Locale) -> Option<&Card> {
         self.text(locale)?.card(&self.place().name)
     }
 
-    /// The question of the shown card.
+    /// Returns the question on the current card, if it has one.
     pub fn ask(&self) -> Option<&Ask> {
         let name = &self.place().name;
         self.asks.iter().find(|ask| *ask.id == **name)
     }
 
-    /// The right answer to the question of the card, as a learner gives it.
+    /// Returns the right answer to the current question, in the form that a learner would enter.
     pub fn right_answer(&self) -> Option<String> {
         Some(match self.ask()?.right.as_ref()? {
             Datum::Truth(truth) => if *truth { "yes" } else { "no" }.to_owned(),
@@ -162,44 +172,46 @@ impl Lesson {
         })
     }
 
-    /// Whether the answer of the card was shown, not given.
+    /// Returns whether the answer to the current question was revealed instead of given.
     pub fn was_shown(&self) -> bool {
         self.shown_answers.contains(&self.place().name)
     }
 
-    /// The titles of the cards after the shown one.
+    /// Returns the titles of the cards after the current one.
     pub fn next_titles(&self, locale: Locale) -> impl Iterator<Item = String> {
         let text = self.text(locale).cloned();
         let next = self.places[self.at + 1..].iter();
         next.filter_map(move |place| Some(text.as_ref()?.card(&place.name)?.title.clone()))
     }
 
-    /// The answer to the question of the card.
+    /// Returns the answer that is recorded for the current question.
     pub fn given(&self) -> Option<&str> {
         self.given.get(&self.place().name).map(String::as_str)
     }
 
-    /// Inputs since the goal's card up to the current position, not counting the passing of time.
+    /// Counts the inputs between the current card's position and the current position, not counting
+    /// the passing of time.
     pub fn inputs_used(&self, timeline: &Timeline) -> usize {
         count_actions(timeline, self.place().position, timeline.position())
     }
 
+    /// Returns whether the current card is the task that the learner must solve.
     pub fn is_goal(&self) -> bool {
         self.place().name == GOAL
     }
 
-    /// Whether it is about the Progress of followers.
+    /// Returns whether any card focuses on a follower's Progress.
     pub fn is_about_beliefs(&self) -> bool {
         let mut looks = self.places.iter().filter_map(|place| place.look);
         looks.any(|look| look.follower.is_some())
     }
 
-    /// Whether the open question expects a click on a node.
+    /// Returns whether the current question is unanswered and expects a click on a node.
     pub fn asks_for_node(&self) -> bool {
         self.is_open() && self.ask().is_some_and(|ask| ask.kind == AnswerKind::Node)
     }
 
-    /// Whether the card has an unanswered question.
+    /// Returns whether the current card has an unanswered question.
     pub fn is_open(&self) -> bool {
         self.ask().is_some() && self.given().is_none()
     }
@@ -208,7 +220,8 @@ impl Lesson {
         self.at + 1 == self.places.len()
     }
 
-    /// Stores the answer to the question of a card. Returns whether it is right; `None` if there is no such question.
+    /// Records an answer and returns whether it is right. Returns `None` if the named card has no
+    /// question.
     pub fn take_answer(&mut self, name: &str, given: &str) -> Option<bool> {
         let ask = self.asks.iter().find(|ask| *ask.id == *name)?;
         let right = ask.is_right(given);
@@ -216,12 +229,13 @@ impl Lesson {
         Some(right)
     }
 
-    /// The next lesson by number, unless it is a step of a path.
+    /// Returns the ID of the next numbered lesson. Returns `None` if this lesson is a path step.
     pub fn after(&self) -> Option<&'static str> {
         catalogue::next(&self.id).filter(|_| self.plan.is_none())
     }
 
-    /// What is missing to reach the goal.
+    /// Describes what is still needed to reach the goal. Returns `None` unless the goal card is
+    /// shown.
     pub fn missing(&self, timeline: &Timeline, locale: Locale) -> Option<String> {
         let goal = self.goal.as_ref().filter(|_| self.is_goal())?;
         lesson::missing(goal, self.card(locale)?, timeline)

@@ -1,25 +1,27 @@
-//! The learning progress, stored in the browser: how far each lesson and challenge was read, which questions were answered right at first,
-//! and with how many inputs the goal was reached.
+//! The learner's progress and its storage format.
+//!
+//! For each lesson and challenge it records the furthest card, which questions were answered
+//! correctly on the first try, and how many inputs it took to reach the goal.
 
 use course::earlier;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// First line of the text: format and version.
+/// The first line of the stored text, which names the format and its version.
 const HEAD: &str = "raftglass-learned 1";
 
-/// The progress in a lesson or challenge.
+/// The progress in one lesson or challenge.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Record {
-    /// The furthest card seen, from 1, and the number of cards.
+    /// The one-based number of the furthest card that was shown.
     pub cards: (usize, usize),
-    /// By question: whether the first answer was right.
+    /// Whether the first answer was right, by card name.
     pub answers: BTreeMap<String, bool>,
-    /// The fewest inputs with which the goal was reached.
+    /// The fewest inputs with which the goal was reached, or `None` if it has not been reached.
     pub inputs: Option<usize>,
 }
 
 impl Record {
-    /// Whether the goal was reached or, without a goal, the last card read.
+    /// Returns whether the goal was reached or the last card was shown.
     pub fn is_finished(&self) -> bool {
         self.inputs.is_some() || self.saw_all()
     }
@@ -28,7 +30,7 @@ impl Record {
         self.cards.0 > 0 && self.cards.0 == self.cards.1
     }
 
-    /// Adds the progress of another visit. First answers stay.
+    /// Merges in the progress from another visit. Existing first answers take precedence.
     fn add(&mut self, other: &Record) {
         if !self.saw_all() && (other.saw_all() || other.cards.0 > self.cards.0) {
             self.cards = other.cards;
@@ -40,15 +42,16 @@ impl Record {
     }
 }
 
-/// The progress in all lessons and challenges, by the name of their folder.
+/// The progress in all lessons and challenges, by ID.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LessonProgress {
     records: BTreeMap<String, Record>,
-    /// Stored lines that say more than this version understands. They are written back.
+    /// Stored lines that this version does not fully understand. They are written back unchanged.
     others: BTreeSet<String>,
 }
 
 impl LessonProgress {
+    /// Returns the progress in a lesson, or `None` if it was never opened.
     pub fn of(&self, id: &str) -> Option<&Record> {
         self.records.get(id)
     }
@@ -57,7 +60,8 @@ impl LessonProgress {
         self.records.is_empty() && self.others.is_empty()
     }
 
-    /// Records that card number `card` of `of` was shown. A lesson that was read to its end stays so if it gets more cards.
+    /// Records that the one-based `card` was shown. A lesson that was read to the end stays
+    /// finished if it later gains cards.
     pub fn card_shown(&mut self, id: &str, card: usize, of: usize) {
         let record = self.records.entry(id.to_owned()).or_default();
         let furthest = match record.saw_all() {
@@ -67,18 +71,19 @@ impl LessonProgress {
         record.cards = (furthest, of);
     }
 
-    /// Records an answer; only the first one counts.
+    /// Records whether an answer was right. Only the first answer to a question counts.
     pub fn answered(&mut self, id: &str, question: &str, right: bool) {
         let record = self.records.entry(id.to_owned()).or_default();
         record.answers.entry(question.to_owned()).or_insert(right);
     }
 
+    /// Records that the goal was reached. Only the attempt with the fewest inputs counts.
     pub fn goal_reached(&mut self, id: &str, inputs: usize) {
         let record = self.records.entry(id.to_owned()).or_default();
         record.inputs = Some(record.inputs.map_or(inputs, |before| before.min(inputs)));
     }
 
-    /// Adds the progress of another visit.
+    /// Merges in the progress from another visit or tab.
     pub fn add(&mut self, other: &LessonProgress) {
         for (id, record) in &other.records {
             self.records.entry(id.clone()).or_default().add(record);
@@ -86,7 +91,7 @@ impl LessonProgress {
         self.others.extend(other.others.iter().cloned());
     }
 
-    /// The text to store: a line for each lesson.
+    /// Serializes the progress, one line per lesson.
     pub fn write(&self) -> String {
         let records = self.records.iter().map(|(id, record)| line(id, record));
         let lines = std::iter::once(HEAD.to_owned()).chain(records);
@@ -94,7 +99,8 @@ impl LessonProgress {
         lines.map(|line| line + "\n").collect()
     }
 
-    /// Parses a stored text. Who finished a lesson under an earlier name has finished those that took its place.
+    /// Parses the stored text. A lesson that was finished under a former name also finishes the
+    /// lessons that replaced it.
     pub fn parse(text: &str) -> Self {
         let mut progress = Self::default();
         for stored in text.lines().filter(|line| !["", HEAD].contains(line)) {
@@ -114,6 +120,7 @@ impl LessonProgress {
     }
 }
 
+/// Formats one line of the stored text, such as `01-a 3/10 who=wrong,why=right -`.
 fn line(id: &str, record: &Record) -> String {
     let answers = record.answers.iter();
     let answers =
@@ -130,6 +137,7 @@ fn line(id: &str, record: &Record) -> String {
     format!("{id} {card}/{of} {answers} {inputs}")
 }
 
+/// Parses one line of the stored text into a lesson ID and its record.
 fn record(line: &str) -> Option<(&str, Record)> {
     let mut words = line.split(' ');
     let (id, cards) = (words.next()?, words.next()?);

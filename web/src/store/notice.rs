@@ -1,32 +1,34 @@
-//! Notices: short messages of the page itself, such as why something was refused or which option was not understood.
+//! Notices: short messages from the app itself, for example why an input was rejected or which
+//! option is invalid.
 
 use crate::action::Action;
 
-/// At most this many are shown. The oldest goes first, those with an offer last.
+/// Maximum number of visible notices. The oldest one without an offer is removed first.
 const MAX_SHOWN: usize = 2;
 
-/// The values of a text's placeholders, by name.
+/// The name and value of each placeholder in a text.
 pub type Args = Vec<(&'static str, String)>;
 
-/// The key of a text, and its arguments.
+/// The content of a notice.
 pub type NoticeText = (&'static str, Args);
 
-/// The key of a button's label, and its action.
+/// A button on a notice.
 pub type Offer = (&'static str, Action);
 
-/// A notice. It holds keys and arguments, so that it follows the language.
+/// A visible notice. It stores a locale key and arguments instead of text, so that it follows
+/// language changes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Notice {
-    /// Unique within a page.
+    /// Unique within one app instance, and increasing.
     pub id: u32,
     pub key: &'static str,
     pub args: Args,
-    /// Further texts of the same notice.
+    /// Additional texts that are shown in the same notice.
     pub more: Vec<NoticeText>,
     pub offer: Option<Offer>,
-    /// Whether it outlasts the next press: an offer, or what is wrong with the address of the page.
+    /// Whether the notice survives the next [`Notices::expire`]. Offers and option errors do.
     lasts: bool,
-    /// How often it was repeated in a row.
+    /// How many times in a row the same notice was shown.
     pub times: u32,
 }
 
@@ -38,23 +40,24 @@ pub struct Notices {
 }
 
 impl Notices {
-    /// Oldest first.
+    /// Returns the visible notices, oldest first.
     pub fn list(&self) -> &[Notice] {
         &self.list
     }
 
-    /// Shows a notice. Returns `true`, because that always changes the page.
+    /// Shows a notice. Always returns `true`, so that a reducer can return the result.
     pub fn show(&mut self, key: &'static str, args: Args) -> bool {
         self.push(key, args, None)
     }
 
-    /// Shows a notice with an offer, replacing earlier offers.
+    /// Shows an informational notice with a button, and removes earlier offers.
     pub fn offer(&mut self, key: &'static str, args: Args, offer: Offer) {
         self.remove_offers();
         self.push(key, args, Some(offer));
     }
 
-    /// Shows what there is to say of the options as one notice, which outlasts the opening of their run.
+    /// Shows several texts as one notice that survives the opening of a run. This is used for
+    /// problems with the options.
     pub fn show_together(&mut self, texts: Vec<NoticeText>) {
         let mut texts = texts.into_iter();
         if let Some((key, args)) = texts.next() {
@@ -66,29 +69,31 @@ impl Notices {
         }
     }
 
-    /// A person goes on: removes what was shown before. Only what lasts stays for one more press.
+    /// Removes the notices because the user has moved on. Offers and option errors stay until the
+    /// next call.
     pub fn go_on(&mut self) {
         self.list
             .retain_mut(|notice| std::mem::take(&mut notice.lasts));
     }
 
-    /// Returns whether it existed.
+    /// Removes the notice with this ID and returns whether it existed.
     pub fn dismiss(&mut self, id: u32) -> bool {
         let before = self.list.len();
         self.list.retain(|notice| notice.id != id);
         self.list.len() != before
     }
 
-    /// Removes the newest notice. Returns whether there was one.
+    /// Removes the newest notice and returns whether there was one.
     pub fn dismiss_last(&mut self) -> bool {
         self.list.pop().is_some()
     }
 
-    /// Removes offers after one was taken, or when they no longer make sense.
+    /// Removes all notices with an offer, after one was accepted or when they no longer apply.
     pub fn remove_offers(&mut self) {
         self.list.retain(|notice| notice.offer.is_none());
     }
 
+    /// Adds a notice, replacing any visible notice with the same key.
     fn push(&mut self, key: &'static str, args: Args, offer: Option<Offer>) -> bool {
         let same = self.list.iter().position(|notice| notice.key == key);
         let times = match same.map(|at| self.list.remove(at)) {

@@ -1,4 +1,4 @@
-//! The options of `mount`: names and values with defaults. Options that are not understood become notices.
+//! Parses the options passed to `mount`. An invalid option keeps its default and produces a notice.
 #[cfg(test)]
 mod tests;
 
@@ -13,22 +13,24 @@ use course::link::Link;
 use raft_core::ProbeStrategy;
 use script::library::{DEFAULT_NODES, DEFAULT_SEED};
 
-/// The names of the options that people write.
+/// The documented option names, used to suggest a correction for a misspelled one.
 const NAMES: [&str; 19] = [
     "nodes", "seed", "scenario", "probe", "theme", "locale", "depth", "speed", "lesson", "src",
     "link", "mark", "step", "panes", "controls", "readonly", "autoplay", "path", "present",
 ];
-/// Options that choose the run: if one changes, another run begins.
+/// The options that select the run. Changing any of them starts a new run.
 pub const RUN_OPTIONS: [&str; 10] = [
     "nodes", "seed", "scenario", "probe", "lesson", "src", "link", "mark", "step", "path",
 ];
-/// Length to which a notice shortens a bad value.
+/// Maximum number of characters of an invalid value that a notice quotes.
 const MAX_VALUE_CHARS: usize = 40;
 
+/// The options of one app instance, from URL parameters or element attributes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Options {
     pub nodes: u64,
     pub seed: u64,
+    /// The ID of a built-in scenario.
     pub scenario: Option<String>,
     pub probe: ProbeStrategy,
     /// Overrides the stored preference.
@@ -38,27 +40,30 @@ pub struct Options {
     /// Overrides the stored preference.
     pub depth: Option<Depth>,
     pub speed: Option<Speed>,
-    /// Whether the page stands alone: keys act wherever the focus is, not only inside the element.
+    /// Whether the app is the whole page. If so, it handles keys wherever the focus is, and it
+    /// saves runs and preferences.
     pub page_keys: bool,
-    /// A built-in lesson or challenge, by its folder.
+    /// The ID or number of a built-in lesson or challenge.
     pub lesson: Option<String>,
-    /// The name of a path, or its steps.
+    /// The name of a built-in path, or a list of steps.
     pub path: Option<String>,
-    /// The address of a lesson's folder, or of a script.
+    /// The URL of a lesson directory or a script.
     pub src: Option<String>,
+    /// A shared run.
     pub link: Option<Link>,
     pub start: Option<Start>,
     pub frame: Frame,
     pub autoplay: bool,
-    /// Whether the page opens as an audience sees it.
+    /// Whether the app opens in presentation mode.
     pub presenting: bool,
-    /// The address of the full page, without query and fragment.
+    /// The URL of the full app, without query and fragment.
     pub address: String,
-    /// The address of the page's files, ending in `/`; empty if they are next to the page.
+    /// The URL of the app's assets, ending in `/`. Empty if they are next to the HTML page.
     pub base: String,
-    /// Whether an option chooses the run. Then the run of the last visit is not restored.
+    /// Whether any of [`RUN_OPTIONS`] is set. If so, following a link does not restore the tab's
+    /// previous run.
     pub chooses_run: bool,
-    /// Errors in the options.
+    /// One notice for each invalid option.
     pub notices: Vec<NoticeText>,
 }
 
@@ -91,7 +96,8 @@ impl Default for Options {
 }
 
 impl Options {
-    /// Parses options. Misspelt and wrong ones keep their defaults and become notices.
+    /// Parses option names and values. Invalid and misspelled options keep their defaults and are
+    /// reported in [`Options::notices`].
     pub fn parse(entries: impl IntoIterator<Item = (String, String)>) -> Self {
         let mut options = Options::default();
         for (name, value) in entries {
@@ -103,6 +109,7 @@ impl Options {
         options
     }
 
+    /// Sets one option, or returns the notice that explains why its name or value is invalid.
     fn take(&mut self, name: &str, value: &str) -> Result<(), NoticeText> {
         let wrong = |key, used: &str| (key, notice_args(name, value, used));
         let choice = |used: &str, known: &str| choice(name, value, used, known);
@@ -181,7 +188,7 @@ impl Options {
             }
             "readonly" => self.frame.readonly = switch(name, value)?,
             "autoplay" => self.autoplay = switch(name, value)?,
-            // Set by the element and the frame, not by people.
+            // These options are internal. The loader scripts set them.
             "home" => {
                 self.frame.is_embedded |= !value.is_empty();
                 self.address = value.to_owned();
@@ -197,7 +204,7 @@ impl Options {
         Ok(())
     }
 
-    /// The stored preferences, overridden by these options.
+    /// Returns the stored preferences with these options applied on top.
     pub fn override_prefs(&self, stored: Prefs) -> Prefs {
         Prefs {
             theme: self.theme.unwrap_or(stored.theme),
@@ -208,7 +215,7 @@ impl Options {
     }
 }
 
-/// A boolean: an attribute without a value as in HTML, or a word for on or off.
+/// Parses a boolean. As in HTML, an empty value or the attribute's own name means true.
 fn switch(name: &str, value: &str) -> Result<bool, NoticeText> {
     match value {
         "" | "true" | "on" | "1" | "yes" => Ok(true),
@@ -218,7 +225,8 @@ fn switch(name: &str, value: &str) -> Result<bool, NoticeText> {
     }
 }
 
-/// Names the option that was probably meant. Course systems and search engines add parameters of their own; they are ignored.
+/// Returns a notice if `name` resembles a known option. Other unknown names are ignored, because
+/// LMSs and search engines add their own URL parameters.
 fn misspelt(name: &str) -> Option<NoticeText> {
     let is_near = |known: &&str| known.len().abs_diff(name.len()) <= 1;
     let meant = script::similar(name, NAMES.into_iter().filter(is_near))?;
@@ -228,7 +236,8 @@ fn misspelt(name: &str) -> Option<NoticeText> {
     ))
 }
 
-/// Reads `0.5` and `.5`. `str::parse` would do the same with 20 kB of tables.
+/// Parses a decimal such as `0.5` or `.5`. It avoids `str::parse`, which would add 20 kB of tables
+/// to the WebAssembly module.
 fn number(value: &str) -> Option<f64> {
     match value.strip_prefix('.') {
         Some(decimals) => serde_json::from_str(&format!("0.{decimals}")).ok(),
@@ -236,13 +245,15 @@ fn number(value: &str) -> Option<f64> {
     }
 }
 
-/// The exponent of the power of two nearest to a speed; `None` outside of 1/64 to 8.
+/// Returns the exponent of the power of two nearest to `speed`, or `None` if that power is outside
+/// 1/64 to 8.
 fn exponent(speed: f64) -> Option<i8> {
     let exponent = speed.log2().round();
     let bounds = f64::from(Speed::SLOWEST)..=f64::from(Speed::FASTEST);
     (speed > 0.0 && bounds.contains(&exponent)).then_some(exponent as i8)
 }
 
+/// Returns the arguments of a notice about an invalid `value`. `used` is the fallback.
 fn notice_args(name: &str, value: &str, used: &str) -> Vec<(&'static str, String)> {
     vec![
         ("name", name.to_owned()),
@@ -251,17 +262,20 @@ fn notice_args(name: &str, value: &str, used: &str) -> Vec<(&'static str, String
     ]
 }
 
+/// Returns the supported language tags, separated by commas.
 fn locale_tags() -> String {
     let tags: Vec<&str> = Locale::all().map(Locale::tag).collect();
     tags.join(", ")
 }
 
+/// Returns the notice for a value that is not one of the `known` choices.
 fn choice(name: &str, value: &str, used: &str, known: &str) -> NoticeText {
     let mut args = notice_args(name, value, used);
     args.push(("known", known.to_owned()));
     ("option.choice", args)
 }
 
+/// Truncates a value to [`MAX_VALUE_CHARS`] and adds an ellipsis if it was longer.
 fn shorten(text: &str) -> String {
     let short: String = text.chars().take(MAX_VALUE_CHARS).collect();
     if short.len() < text.len() {

@@ -1,11 +1,12 @@
-//! The partition that is being picked: each node is on a side.
+//! The partition editor, in which the user assigns each node to a side.
 use super::Store;
 use cluster::input::{Input, NetworkInput};
 use std::collections::BTreeMap;
 
+/// The number of sides that a node can be assigned to.
 pub const SIDES: u8 = 3;
 
-/// The side of each node; nodes without an entry are on side 0.
+/// The side of each node. Nodes without an entry are on side 0.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sides(BTreeMap<u64, u8>);
 
@@ -14,7 +15,7 @@ impl Sides {
         self.0.get(&node).copied().unwrap_or(0)
     }
 
-    /// The sides as groups of nodes, without empty ones.
+    /// Groups the nodes by side, omitting empty sides.
     pub fn groups(&self, nodes: impl IntoIterator<Item = u64>) -> Vec<Vec<u64>> {
         let mut groups = vec![Vec::new(); usize::from(SIDES)];
         for node in nodes {
@@ -26,7 +27,7 @@ impl Sides {
 }
 
 impl Store {
-    /// Puts a minority on the other side, unless sides were picked already.
+    /// Moves a minority of the nodes to side 1, unless sides have already been assigned.
     pub(super) fn pick_sides(&mut self) {
         let nodes = self.lab().nodes();
         let sides = &mut self.selection.sides.0;
@@ -36,13 +37,14 @@ impl Store {
         }
     }
 
+    /// Moves a node to the next side, wrapping around.
     pub(super) fn next_side(&mut self, node: u64) -> bool {
         let side = (self.selection.sides.of(node) + 1) % SIDES;
         self.selection.sides.0.insert(node, side);
         true
     }
 
-    /// Partitions the network. That needs nodes on at least two sides.
+    /// Partitions the network by side. Shows a notice if all nodes are on the same side.
     pub(super) fn divide(&mut self) -> bool {
         let nodes = self.lab().nodes();
         let groups = self

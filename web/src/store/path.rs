@@ -1,4 +1,6 @@
-//! Paths: lessons, single cards, own lessons and scripts, one after the other. A path is a line of text, also in an address:
+//! Paths: sequences of lessons, card ranges, custom lessons and scripts.
+//!
+//! A path is written as one line, so that it fits in a URL:
 //! `01:whose-log..committed,26:survive,my-lesson/`.
 #[cfg(test)]
 mod tests;
@@ -9,58 +11,63 @@ use super::{PendingStart, Store, catalogue};
 use crate::action::{Run, Study};
 use timeline::Stop;
 
-/// The paths of this build: a name and a line of steps.
+/// The built-in paths. Each line holds a name followed by the steps.
 const PATHS: &str = include_str!("../../../lessons/paths.txt");
 
-/// A script is followed beyond its last command if it comes to rest within so many events, as the repair of Figure 7 does.
+/// A script step continues past its last command if the cluster becomes quiet within this many
+/// events, as it does after the repair in Figure 7.
 const MAX_EVENTS_TO_REST: usize = 300;
 
-/// A step of a path.
+/// One step of a path.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// The folder of a lesson of this build, or an address.
+    /// The ID of a built-in lesson, or the URL of a custom lesson or script.
     pub what: String,
-    /// Its cards, such as `start` or `start..committed`; none: all.
+    /// The cards or card ranges to show, such as `start` or `start..committed`. Empty means all
+    /// cards.
     pub cards: Vec<String>,
 }
 
-/// The step of a path that was opened last.
+/// A position on a path: a step and a card within it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plan {
-    /// A name, or the line itself.
+    /// The name of a built-in path, or the list of steps.
     pub path: String,
     pub at: usize,
-    /// The card that was shown last.
+    /// The name of the card that was shown last. `None` if the step has not shown a card.
     pub card: Option<String>,
 }
 
 impl Plan {
+    /// Returns the step at this position, or `None` if the path has no such step.
     fn step(&self) -> Option<Step> {
         steps(&self.path).ok()?.into_iter().nth(self.at)
     }
 }
 
 impl Step {
+    /// Returns the name that the first range starts with. It is empty for an open range.
     fn first(&self) -> Option<&str> {
         let range = self.cards.first()?;
         Some(range.split_once("..").map_or(range, |(first, _)| first))
     }
 
+    /// Returns the name that the last range ends with. It is empty for an open range.
     fn last(&self) -> Option<&str> {
         let range = self.cards.last()?;
         Some(range.split_once("..").map_or(range, |(_, last)| last))
     }
 }
 
-/// The names of the paths of this build.
+/// Returns the names of the built-in paths.
 pub fn names() -> impl Iterator<Item = &'static str> {
     PATHS.lines().filter_map(|line| line.split(' ').next())
 }
 
-/// The steps of a path by its name or its line.
+/// Returns the steps of a path, given its name or its list of steps.
 ///
 /// # Errors
-/// The part that names neither a lesson nor an address.
+/// Returns the first part that is neither a lesson nor a URL.
 pub fn steps(path: &str) -> Result<Vec<Step>, String> {
     let mut named = PATHS.lines().filter_map(|line| line.split_once(' '));
     let line = named
@@ -68,7 +75,7 @@ pub fn steps(path: &str) -> Result<Vec<Step>, String> {
         .map_or(path, |(_, line)| line);
     let mut steps: Vec<Step> = Vec::new();
     for part in line.split([',', ' ']).filter(|part| !part.is_empty()) {
-        // The colon of `https://` is followed by a slash.
+        // Do not split at the colon of `https://`, which is followed by a slash.
         let split = part
             .rsplit_once(':')
             .filter(|(_, cards)| !cards.contains('/'));
@@ -92,7 +99,8 @@ pub fn steps(path: &str) -> Result<Vec<Step>, String> {
     }
 }
 
-/// The step with which a learner goes on: the last one that was opened or, if its lesson is finished, the next. `None` after the last.
+/// Returns the index of the step at which a learner continues: the first unfinished one, starting
+/// at the furthest step opened. Returns `None` if all of those are finished.
 pub fn next_step(progress: &LessonProgress, path: &str, steps: &[Step]) -> Option<usize> {
     let opened = progress.of(&record_name(path));
     let from = opened.map_or(0, |record| record.cards.0.saturating_sub(1));
@@ -100,13 +108,13 @@ pub fn next_step(progress: &LessonProgress, path: &str, steps: &[Step]) -> Optio
     (from..steps.len()).find(|at| !is_done(&steps[*at]))
 }
 
-/// The name of its progress among the lessons.
+/// Returns the ID under which a path is recorded in the lesson progress.
 pub fn record_name(path: &str) -> String {
     format!("path-{path}")
 }
 
 impl Store {
-    /// Opens a step of a path. Without a number it goes on where the learner stopped.
+    /// Opens the step of a path with this index. `None` continues where the learner stopped.
     pub(super) fn follow(&mut self, path: &str, at: Option<usize>) -> bool {
         let Ok(steps) = steps(path) else {
             return false;
@@ -134,6 +142,7 @@ impl Store {
         self.open_step(&steps[here])
     }
 
+    /// Requests the lesson or script of a step.
     fn open_step(&mut self, step: &Step) -> bool {
         if let Some((id, _)) = catalogue::files(&step.what) {
             return self.reduce_study(Study::Open(id.to_owned()));
@@ -148,7 +157,7 @@ impl Store {
         self.reduce_run(Run::OpenSource(step.what.clone()))
     }
 
-    /// The opened step of the path, if this is its lesson.
+    /// Returns the current path position and step if that step refers to this lesson.
     pub(super) fn plan_for(&self, lesson: &str) -> Option<(Plan, Step)> {
         let plan = self.study.plan.clone().filter(|plan| plan.path != lesson)?;
         let step = plan.step()?;
@@ -156,13 +165,13 @@ impl Store {
         (folder == Some(lesson)).then_some((plan, step))
     }
 
-    /// The path and the number of the step after the current one.
+    /// Returns the position and the step that follow the current step of the path.
     pub fn step_after(&self) -> Option<(Plan, Step)> {
         let plan = match &self.study.lesson {
             Some(lesson) => lesson.plan.as_ref(),
             None => self.study.plan.as_ref(),
         }?;
-        // A step that could not be opened has shown no card, and is passed over.
+        // Skip a step that failed to open. Such a step has not shown a card.
         let failed = self.study.plan.as_ref().filter(|tried| {
             tried.path == plan.path && tried.card.is_none() && self.pending.is_none()
         });
@@ -175,7 +184,7 @@ impl Store {
         Some((next, step))
     }
 
-    /// Returns to a step: to a card of its lesson, or to a position in its script.
+    /// Reopens a step. `offset` is a card index for a lesson, or a position for a script.
     pub(super) fn return_to_step(&mut self, path: &str, at: usize, within: usize) {
         self.pending = Some(PendingStart {
             within_step: Some(within),
@@ -184,7 +193,7 @@ impl Store {
         self.follow(path, Some(at));
     }
 
-    /// Opens the step before the current one, at its end.
+    /// Opens the previous step at its end. Returns whether there is one to open.
     pub(super) fn step_before(&mut self) -> bool {
         let plan = self.study.plan.clone();
         let Some(plan) = plan.filter(|plan| plan.at > 0 && self.pending.is_none()) else {
@@ -194,7 +203,8 @@ impl Store {
         true
     }
 
-    /// Sets up the fetched script of the current step. One that opens at its end is replayed from its beginning.
+    /// Prepares the script of the current step after it was fetched, and seeks to `position` if
+    /// given. A script that opens at its end starts a tour from its beginning.
     pub(super) fn begin_script(&mut self, position: Option<usize>) {
         let Some(step) = self.study.plan.as_ref().and_then(Plan::step) else {
             return;
@@ -221,13 +231,17 @@ impl Store {
         }
     }
 
-    /// A remote was pressed backwards at the beginning of a script.
+    /// Handles the clicker's back button at the start of a script by opening the previous step.
+    /// Returns whether it did.
     pub(super) fn back_in_plan(&mut self) -> bool {
         let part = self.run.part_of_path;
         part.is_some_and(|(first, _)| self.position() <= first) && self.step_before()
     }
 
-    /// A remote was pressed outside of a lesson: returns to what was left, or goes on after the end of a script.
+    /// Handles the clicker's forward button outside a lesson, and returns whether the path used it.
+    ///
+    /// In a script step, it undoes the user's commands, or opens the next step at the script's end.
+    /// In any other run, it returns to the step that the user left.
     pub(super) fn continue_plan(&mut self) -> bool {
         let plan = self.study.plan.clone();
         let Some((step, plan)) = plan.as_ref().and_then(Plan::step).zip(plan) else {

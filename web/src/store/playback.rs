@@ -1,4 +1,4 @@
-//! Stepping, seeking and playing, and how fast. Real time enters only as `Elapsed`.
+//! Playback and its speed. Real time enters only through the `Elapsed` action.
 mod steps;
 mod telling;
 
@@ -9,22 +9,24 @@ use cluster::event::{Event, LabEvent};
 use story::News;
 use timeline::{Direction, Kind, Stop};
 
-/// The speed of virtual time, as a power of two.
+/// The ratio of virtual time to real time, stored as a power-of-two exponent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Speed(i8);
 
 impl Default for Speed {
-    /// 1/16: a message of 40 ms takes two thirds of a second.
+    /// Returns 1/16, at which a message delay of 40 ms takes about two thirds of a second.
     fn default() -> Self {
         Speed(-4)
     }
 }
 
 impl Speed {
+    /// The smallest exponent.
     pub const SLOWEST: i8 = -6;
+    /// The largest exponent.
     pub const FASTEST: i8 = 3;
 
-    /// The speed 2^exponent, clamped.
+    /// Returns the speed 2^`exponent`, clamped to the supported range.
     pub fn new(exponent: i8) -> Self {
         Speed(exponent.clamp(Self::SLOWEST, Self::FASTEST))
     }
@@ -33,12 +35,12 @@ impl Speed {
         self.0
     }
 
-    /// Virtual ms per real ms.
+    /// Returns the virtual milliseconds that pass per real millisecond.
     pub fn factor(self) -> f64 {
         f64::from(self.0).exp2()
     }
 
-    /// For people: `1/16×`, `2×`.
+    /// Formats the speed for display, such as `1/16×` or `2×`.
     pub fn label(self) -> String {
         match self.0 {
             e if e < 0 => format!("1/{}×", 1u32 << -e),
@@ -47,70 +49,76 @@ impl Speed {
     }
 }
 
-/// Upper limit for a frame, so that a long pause of the browser does not skip time.
+/// Maximum real time that one animation frame counts for, so that a browser stall does not skip
+/// virtual time.
 const MAX_FRAME_MS: f64 = 100.0;
-/// Upper limit of inputs per frame; the rest waits for the next one.
+/// Maximum number of inputs applied per animation frame. The rest wait for the next frame.
 const INPUTS_PER_FRAME: usize = 200;
+/// Returns whether the events include output from an etcd test script.
 fn has_output(events: &[Event]) -> bool {
     let output = |event: &Event| matches!(event, Event::Lab(LabEvent::ScriptOutput { .. }));
     events.iter().any(output)
 }
 
-/// Virtual time per micro-step of a script of etcd's, which has no clock.
+/// Virtual time per step of an etcd test script, which has no clock of its own.
 const SCRIPT_STEP_MS: f64 = 40.0;
-/// While all nodes wait for an election, each real ms skips `1 / FAST_FORWARD_MS` of the remaining time.
+/// While all nodes wait for an election timeout, each real millisecond skips `1 / FAST_FORWARD_MS`
+/// of the remaining wait.
 const FAST_FORWARD_MS: f64 = 700.0;
 
-/// Playback up to a position.
+/// The position at which an animated step or card change ends, and its pace.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Target {
     position: usize,
-    /// Virtual ms per real ms.
+    /// Virtual milliseconds per real millisecond.
     factor: f64,
-    /// Steps per frame, if the run has no clock.
+    /// Maximum number of steps per animation frame that do not advance virtual time.
     steps: usize,
 }
 
-/// Upper limit for playing from one card to the next, real time.
+/// Maximum real time for the animation from one card to the next.
 pub(super) const MAX_SPAN_MS: f64 = 2_500.0;
-/// The same for a step to the next sentence.
+/// Maximum real time for the animation from one headline to the next.
 const MAX_STEP_MS: f64 = 900.0;
-/// Events after which a step ends although there is nothing new to say.
+/// Maximum number of events in one step if no new headline appears.
 const MAX_EVENTS_TO_NEWS: usize = 100;
-/// How long a new sentence stays while time runs, in virtual time at the chosen speed.
+/// How long playback holds a new headline, in virtual time at the selected speed.
 const READING_MS: f64 = 75.0;
-/// The same in real time, at most.
+/// Maximum real time for which playback holds a new headline.
 const MAX_READING_MS: f64 = 2_000.0;
-/// At higher speeds nobody reads.
+/// The highest speed exponent at which playback holds new headlines.
 const READING_SPEED: i8 = -2;
-/// The same in frames, for a run without a clock.
+/// Maximum number of animation frames for playing up to a position in a run without a clock.
 const MAX_SPAN_FRAMES: usize = 150;
 
+/// The state of playback.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Playback {
     pub playing: bool,
     pub speed: Speed,
-    /// The shown virtual time. While playing it lies between two steps.
+    /// The virtual time on display. During playback it lies between two steps.
     pub display_ms: f64,
+    /// Whether the user prefers reduced motion. If so, steps jump instead of being animated.
     pub reduced_motion: bool,
-    /// The position that was sought last, unless time has moved since. Nothing flies to get there.
+    /// The target of the last action if that was a seek. Messages are not animated on a seek.
     pub sought: Option<usize>,
-    /// What bigger steps look for; `None`: whatever changes the story.
+    /// The kind of event that a search stops at. `None` means any notable event.
     pub event_filter: Option<Kind>,
+    /// Set while a step or card change is being animated.
     target: Option<Target>,
-    /// Virtual time since the last micro-step of a script of etcd's.
+    /// Virtual time since the last step of an etcd test script.
     script_ms: f64,
-    /// The last news that was held, and how long it still stays, real time.
+    /// The last headline that playback held.
     held: (Option<News>, f64),
 }
 
 impl Playback {
-    /// Whether time waits for a new sentence to be read.
+    /// Returns whether playback is waiting so that the user can read a new headline.
     pub fn is_holding(&self) -> bool {
         self.target.is_none() && self.held.1 > 0.0
     }
 
-    /// Paused at a time.
+    /// Creates a playback state that is paused at the given virtual time.
     pub fn at(now_ms: u64, options: &Options, reduced_motion: bool) -> Self {
         Playback {
             display_ms: now_ms as f64,
@@ -148,28 +156,29 @@ impl Store {
         }
     }
 
-    /// Virtual ms per real ms, while time runs.
+    /// Returns the virtual milliseconds per real millisecond, or `None` while paused.
     pub fn pace(&self) -> Option<f64> {
         let target = self.playback.target.map(|target| target.factor);
         let pace = target.unwrap_or(self.playback.speed.factor());
         self.playback.playing.then_some(pace)
     }
 
-    /// Whether animation frames are needed.
+    /// Returns whether the app needs animation frames.
     pub fn moving(&self) -> bool {
         self.playback.playing
     }
 
-    /// The shown virtual time.
+    /// Returns the virtual time on display.
     pub fn display_ms(&self) -> f64 {
         self.playback.display_ms
     }
 
-    /// The virtual time of the current position.
+    /// Returns the virtual time at the current position.
     pub fn now_ms(&self) -> f64 {
         self.run.timeline.lab().now_ms() as f64
     }
 
+    /// Advances playback by `ms` of real time.
     pub(super) fn elapsed(&mut self, ms: f64) -> bool {
         let ms = if ms.is_finite() {
             ms.clamp(0.0, MAX_FRAME_MS)
@@ -192,13 +201,15 @@ impl Store {
         }
     }
 
-    /// The speed while nothing happens until an election timeout, virtual ms per real ms. It falls to the chosen speed before the election
-    /// starts.
+    /// Returns the speed for skipping the idle time before an election timeout, in virtual
+    /// milliseconds per real millisecond. It falls to zero as the timeout approaches, so the
+    /// election itself plays at the selected speed.
     fn fast_forward_factor(&self) -> f64 {
         story::ms_until_election(self.run.timeline.lab())
             .map_or(0.0, |ms| ms as f64 / FAST_FORWARD_MS)
     }
 
+    /// Applies the steps that are due within `virtual_ms`. Stops early at a new headline.
     fn play_on(&mut self, virtual_ms: f64) -> bool {
         if self.run.timeline.lab().is_script() {
             return self.play_script(virtual_ms);
@@ -229,18 +240,19 @@ impl Store {
         true
     }
 
-    /// What is said of the present step.
+    /// Returns the narration of the current step.
     pub fn told(&self) -> story::Told {
         let timeline = &self.run.timeline;
         story::tell(timeline.lab(), timeline.events(), self.depth())
     }
 
-    /// What the present step has to say that is worth a stop.
+    /// Returns the current step's headline if it is worth stopping for.
     pub fn news(&self) -> Option<News> {
         self.told().news()
     }
 
-    /// Stops time for a moment when there is a new sentence, so that it can be read.
+    /// Holds playback briefly if the headline is new, so that the user can read it. Returns whether
+    /// it did.
     fn hold_news(&mut self) -> bool {
         if self.playback.speed.exponent() > READING_SPEED {
             return false;
@@ -254,7 +266,8 @@ impl Store {
         is_new
     }
 
-    /// Plays the recorded steps up to a position within a limit of real time.
+    /// Starts playing the recorded steps up to `position`, fast enough to arrive within `limit_ms`
+    /// of real time.
     pub(super) fn play_until(&mut self, position: usize, limit_ms: f64) {
         let start = self.run.timeline.position();
         let span = self.run.timeline.mark_at(position).at_ms as f64 - self.now_ms();
@@ -267,6 +280,7 @@ impl Store {
         self.playback.display_ms = self.now_ms();
     }
 
+    /// Advances an animated step or card change by `ms` of real time.
     fn play_span(&mut self, target: Target, ms: f64) -> bool {
         let target_ms = self.playback.display_ms + ms * target.factor;
         let mut same_moment = 0;
@@ -289,6 +303,7 @@ impl Store {
         true
     }
 
+    /// Advances an etcd test script by one event every [`SCRIPT_STEP_MS`].
     fn play_script(&mut self, virtual_ms: f64) -> bool {
         self.playback.script_ms += virtual_ms;
         if self.playback.script_ms < SCRIPT_STEP_MS {
@@ -304,7 +319,7 @@ impl Store {
         true
     }
 
-    /// Virtual time of the next step, recorded or scheduled.
+    /// Returns the virtual time of the next recorded or scheduled step.
     fn next_at_ms(&self) -> Option<f64> {
         let position = self.run.timeline.position();
         let at = if position < self.run.timeline.len() {
@@ -315,18 +330,20 @@ impl Store {
         at.map(|ms| ms as f64)
     }
 
+    /// Pauses at the current position and forces a redraw.
     fn pause_at_end(&mut self) {
         self.pause();
         self.playback.display_ms = self.now_ms();
         self.revision += 1;
     }
 
-    /// Shows the current position after it changed other than by playing.
+    /// Updates the display after the position changed by any means other than playback.
     pub(super) fn show_position(&mut self) {
         self.playback.display_ms = self.now_ms();
         self.record_step();
     }
 
+    /// Plays or pauses. At the end of a scenario that has just opened, this starts the tour.
     pub(super) fn toggle_play(&mut self) -> bool {
         if self.is_to_be_told() {
             self.begin_telling();
@@ -345,7 +362,8 @@ impl Store {
         self.playback.target = None;
     }
 
-    /// Where the step ends that is being played. Between the cards of a lesson it is a card, and there is none.
+    /// Returns the position at which the step being animated ends. Returns `None` if nothing is
+    /// animated or the animation leads to a lesson card.
     pub(super) fn step_target(&self) -> Option<usize> {
         let target = self.playback.target?;
         let lesson = self.study.lesson.as_ref();

@@ -1,23 +1,23 @@
-//! Preferences. They are stored between visits and are not part of a run.
+//! User preferences. They persist between visits and are not part of a run.
 use crate::i18n::Locale;
 pub use story::words::Depth;
 use timeline::Stop;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Theme {
-    /// As the system is set.
+    /// Follows the system's light or dark setting.
     #[default]
     Auto,
     Light,
     Dark,
-    /// High contrast and larger type.
+    /// High contrast and larger text.
     Projector,
 }
 
 impl Theme {
     pub const ALL: [Theme; 4] = [Theme::Auto, Theme::Light, Theme::Dark, Theme::Projector];
 
-    /// The name in options, storage and the `data-theme` attribute.
+    /// Returns the name used in options, browser storage and the `data-theme` attribute.
     pub fn as_str(self) -> &'static str {
         match self {
             Theme::Auto => "auto",
@@ -28,18 +28,19 @@ impl Theme {
     }
 }
 
-/// Where a step forward or back stops.
+/// The step size: where a step forward or back stops.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum StopAt {
-    /// When the page has something new to say.
+    /// At the next new headline.
     #[default]
     News,
-    /// At the next relevant event: heartbeats and ticks that change nothing are skipped.
+    /// At the next relevant event. Heartbeats and ticks that change nothing are skipped.
     Event,
-    /// When a message arrives or is lost.
+    /// When a message is delivered or lost.
     Message,
+    /// After each stage that a host completes.
     Stage,
-    /// After every input, heartbeats included.
+    /// After every input, including heartbeats.
     Input,
     /// After each command of the script or scenario.
     Command,
@@ -55,7 +56,7 @@ impl StopAt {
         StopAt::Command,
     ];
 
-    /// The name in storage.
+    /// Returns the name used in browser storage.
     pub fn as_str(self) -> &'static str {
         match self {
             StopAt::News => "news",
@@ -67,7 +68,8 @@ impl StopAt {
         }
     }
 
-    /// As a stop of the simulator. It does not know commands; outside of a script such a step ends at the next event.
+    /// Converts to the timeline's [`Stop`]. The timeline knows nothing of headlines or commands, so
+    /// those become the next event.
     pub fn stop(self) -> Stop {
         match self {
             StopAt::News | StopAt::Event | StopAt::Command => Stop::Event,
@@ -78,17 +80,19 @@ impl StopAt {
     }
 }
 
+/// The user's preferences.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Prefs {
     pub theme: Theme,
     pub locale: Locale,
+    /// Whether the app uses the paper's vocabulary or shows etcd's details.
     pub depth: Depth,
     pub stop: StopAt,
     pub big: bool,
 }
 
 impl Prefs {
-    /// Steps from event to event, as most tests count them.
+    /// Returns preferences that step from event to event, which is how most tests count steps.
     #[cfg(test)]
     pub fn by_event() -> Self {
         Prefs {
@@ -98,6 +102,7 @@ impl Prefs {
     }
 }
 
+/// Returns the value in `all` whose name, according to `as_str`, is `name`.
 pub fn find_by_name<T: Copy>(all: &[T], as_str: fn(T) -> &'static str, name: &str) -> Option<T> {
     all.iter().copied().find(|value| as_str(*value) == name)
 }

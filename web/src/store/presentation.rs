@@ -1,21 +1,23 @@
-//! How the page is shown to an audience. Not part of a run, and not stored between visits.
+//! Display settings for presenting. They are not part of a run or of the stored preferences.
 
-/// Upper limit for zooming into the strip of time, as a power of two.
+/// Maximum zoom level of the timeline, as a power-of-two exponent.
 const MAX_ZOOM: i8 = 5;
 
+/// How the app is shown to an audience.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Presentation {
-    /// Only the logs, the sentence and the strip are shown.
+    /// Whether presentation mode is on, which shows only the logs, the headline and the timeline.
     pub presenting: bool,
-    /// A black screen directs the attention to the speaker.
+    /// Whether the screen is blacked out to direct attention to the speaker.
     pub black: bool,
-    /// The strip of time is tall enough to read.
+    /// Whether the timeline is enlarged so that its details are readable.
     pub time_big: bool,
-    /// The width of an event on the strip, as a power of two.
+    /// The zoom level of the timeline, as a power-of-two exponent.
     pub time_zoom: i8,
 }
 
 impl Presentation {
+    /// Zooms the timeline by one level and returns whether the level changed.
     pub(super) fn zoom(&mut self, by: i8) -> bool {
         let zoom = self.time_zoom.saturating_add(by).clamp(0, MAX_ZOOM);
         super::replace(&mut self.time_zoom, zoom)

@@ -1,20 +1,23 @@
-//! What is remembered of the last few steps. The simulator keeps only the current one.
+//! Keeps the events and headlines of the last few steps, because the simulator keeps only those of
+//! the current step.
 use cluster::event::Event;
 use story::Told;
 use story::words::Depth;
 use timeline::{Stop, Timeline};
 
+/// Maximum length of each list in [`RecentSteps`].
 const MAX_STEPS: usize = 24;
 
-/// Each with the position after it, oldest first.
+/// The most recent steps, oldest first. Each item is paired with the position after its step.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Recent {
     pub events: Vec<(usize, Vec<Event>)>,
-    /// What nobody should miss, however many steps came after it.
+    /// Only the important headlines, which stay available however many other steps follow.
     pub headlines: Vec<(usize, Told)>,
 }
 
 impl Recent {
+    /// Records the step that led to the timeline's current position.
     pub fn record(&mut self, timeline: &Timeline, depth: Depth) {
         let (position, events) = (timeline.position(), timeline.events());
         let told = (Stop::Interesting.at(&timeline.mark_at(position)))
@@ -24,7 +27,8 @@ impl Recent {
     }
 }
 
-/// Also drops the later steps, which time going back or a fork made invalid.
+/// Appends `step` if there is one. First discards the items from `position` on, because a rewind or
+/// a new branch has made them invalid.
 fn put<T>(steps: &mut Vec<(usize, T)>, position: usize, step: Option<T>) {
     steps.retain(|(earlier, _)| *earlier < position);
     steps.extend(step.map(|step| (position, step)));

@@ -1,4 +1,4 @@
-//! The current run.
+//! The current run: its timeline, how it was started, and what the user has done in it.
 
 use super::causes::Causes;
 use super::compare::Comparison;
@@ -9,30 +9,30 @@ use super::setup::{OPENING, Setup, Source, is_builtin};
 use script::library::DEFAULT_NODES;
 use timeline::Timeline;
 
+/// A run and everything derived from it.
 pub struct RunState {
-    /// Numbers the runs of this page.
+    /// Identifies the run within this app instance.
     pub number: u32,
     pub timeline: Timeline,
     pub setup: Setup,
-    /// For undo.
     pub acts: Acts,
     pub recent: Recent,
-    /// Why the Progress of followers changed.
+    /// Why each follower's Progress changed state.
     pub causes: Causes,
     pub comparison: Comparison,
-    /// The positions at which it begins and ends as a script of a path.
+    /// Where the run starts and ends if it is a script step of a path.
     pub part_of_path: Option<(usize, usize)>,
-    /// The positions at which → stops while a scenario is told, in order; empty before that.
+    /// The positions at which the tour stops, in order. Empty until the tour starts.
     pub stops: Vec<usize>,
-    /// Number of accepted proposals; numbers the next suggestion.
+    /// The number of accepted proposals, used to number the next suggested value.
     pub proposals: u64,
-    /// Whether a person stepped, played or acted in it.
+    /// Whether the user has stepped, played or applied a command in this run.
     pub touched: bool,
-    /// Whether a person gave its text, which the address of the page does not bring back.
+    /// Whether the user supplied the script, so that the URL alone cannot restore it.
     pub is_given: bool,
-    /// Whether a person changed it; only such runs are saved.
+    /// Whether the user has applied an input. Only such runs are added to the saved runs.
     pub changed: bool,
-    /// The saved run that this one continues and replaces.
+    /// The name of the saved run that this run continues and will replace.
     pub from: Option<String>,
 }
 
@@ -56,13 +56,15 @@ impl RunState {
         }
     }
 
-    /// Updates up to which position the notes of the scenario are valid: as long as the inputs are the scenario's.
+    /// Recomputes how far the scenario's captions and commands apply, which is as far as the run's
+    /// inputs match the scenario's.
     pub fn update_notes_until(&mut self) {
         let inputs = &self.setup.notes.inputs;
         self.setup.notes_until = inputs.common_prefix(self.timeline.inputs());
     }
 
-    /// Starts the scenario of the options; falls back to the opening scenario if it is unknown or fails.
+    /// Starts the scenario that the options name. Falls back to the default scenario if that one is
+    /// unknown or fails.
     pub fn open(options: &Options) -> Self {
         let id = options.scenario.as_deref().filter(|id| is_builtin(id));
         let source = Source::BuiltIn(id.unwrap_or(OPENING).to_owned());

@@ -1,5 +1,7 @@
-//! A run as a text, which survives a reload, a crash of the tab and being replaced: its origin, settings, position and lesson, and the run
-//! itself as a script. Branches are not included.
+//! Serializes and restores a run, so that it survives a reload, a tab crash or being replaced.
+//!
+//! The text has header lines for the source, settings, position and lesson, then a blank line, then
+//! the run as a script. Other branches are not included.
 #[cfg(test)]
 mod tests;
 
@@ -16,41 +18,44 @@ use script::{self, OpenOptions};
 use std::fmt::Write;
 use timeline::{INPUT_LIMIT, Timeline};
 
-/// First line of the text: format and version.
+/// The first line of the text, which names the format and its version.
 const HEAD: &str = "raftglass-work 1";
-/// Upper limit for the text, bytes: browsers keep about five million characters of a page.
+/// Maximum size of the text. Browsers store about five million characters per origin.
 const MAX_BYTES: usize = 4 << 20;
 
-/// Stands for the line ends of a file, which is written as one line.
+/// Replaces the newlines in a lesson file, so that the file fits on one header line.
 const LINE_END: &str = "\u{1}";
 
+/// A serialized run that is about to be written to browser storage.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RunToSave {
-    /// Its number on this page.
+    /// The run's number within this app instance.
     pub number: u32,
-    /// The saved run that it replaces.
+    /// The name of the saved run that this one replaces.
     pub from: Option<String>,
     pub text: String,
 }
 
+/// A serialized run that was read from browser storage.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SavedRun {
-    /// Its name in the storage.
+    /// The name under which the run is stored.
     pub name: String,
-    /// Age in minutes, if it is known.
+    /// The run's age, if known.
     pub minutes: Option<u64>,
     pub text: String,
 }
 
 impl Store {
-    /// What a reload needs; `None` if the page would open the same way without it.
+    /// Serializes the run for restoring it after a reload. Returns `None` if the app would open in
+    /// the same state anyway, or if the run is too long.
     pub fn to_resume(&self) -> Option<String> {
         let run = &self.run;
         let differs = run.touched || run.is_given || self.view.presentation.presenting;
         differs.then(|| self.to_text()).flatten()
     }
 
-    /// The run as a text; `None` if it is too long to be kept.
+    /// Serializes the run. Returns `None` if the text would exceed [`MAX_BYTES`].
     pub fn to_text(&self) -> Option<String> {
         let timeline = &self.run.timeline;
         let setup = &self.run.setup;
@@ -108,7 +113,8 @@ impl Store {
         (text.len() <= MAX_BYTES).then_some(text)
     }
 
-    /// Saves a run that a person changed. Of a lesson only the progress is saved.
+    /// Queues the run for saving if the user has applied an input. Lessons are excluded, because
+    /// their progress is saved instead.
     pub fn save_run(&mut self) {
         let is_relevant = self.run.changed && self.study.lesson.is_none();
         if let Some(text) = self.to_text().filter(|_| is_relevant) {
@@ -120,12 +126,13 @@ impl Store {
         }
     }
 
-    /// Restores what this page showed before it was reloaded. Returns whether the text was valid.
+    /// Restores the state from before a reload. Returns whether the text was valid.
     pub fn resume(&mut self, text: &str) -> bool {
         let Some(saved) = SavedText::parse(text) else {
             return false;
         };
-        // Drops pending fetches of the options, whose results would be replaced anyway. The author of a lesson may have changed it.
+        // Drop the fetches that the options queued, because the saved state would replace their
+        // results. Keep the fetch of a custom lesson, whose author may have changed it.
         let mut fetches = std::mem::take(&mut self.effects).into_iter();
         let is_source = |effect: &Effect| {
             matches!(effect, Effect::FetchSource(address)
@@ -158,7 +165,7 @@ impl Store {
             return true;
         }
         let changed = saved.value("changed") == Some("true");
-        // The saved script lacks the remarks of its author.
+        // Fetch the path's script again, because the saved script lacks its captions.
         if let Some(plan) = self.study.plan.clone().filter(|_| !changed) {
             self.return_to_step(&plan.path, plan.at, saved.number("position").unwrap_or(0));
             return true;
@@ -177,6 +184,7 @@ impl Store {
         true
     }
 
+    /// Opens the saved run with this name. Shows a notice if it cannot be restored.
     pub(super) fn reopen(&mut self, name: &str) -> bool {
         let run = self.saved_runs.iter().find(|run| run.name == name).cloned();
         let opened = run.is_some_and(|run| {
@@ -190,11 +198,12 @@ impl Store {
         true
     }
 
+    /// Replaces the current run with a saved one. Returns whether the saved text was valid.
     fn restore(&mut self, saved: &SavedText) -> bool {
         let Some((mut setup, timeline)) = saved.setup().zip(saved.timeline()) else {
             return false;
         };
-        // The scenario's notes come from playing it.
+        // Play the original scenario to recover its captions and commands.
         let start = setup.start;
         let _ = setup.start();
         setup.start = start;
@@ -208,7 +217,7 @@ impl Store {
         true
     }
 
-    /// Restores the lesson: its card, its answers, and the learner's actions.
+    /// Restores the card, the answers and the learner's inputs of the lesson that has just started.
     pub(super) fn resume_lesson(&mut self, text: &str) {
         let Some((saved, lesson)) = SavedText::parse(text).zip(self.study.lesson.as_mut()) else {
             return;
@@ -238,7 +247,8 @@ impl Store {
         }
     }
 
-    /// Replays the inputs that a person gave another run after the common start, and goes to its position.
+    /// Seeks to the position of `other`. If `has_user_input` is set, first replays the inputs of
+    /// `other` from where the two runs diverge.
     fn replay(&mut self, other: &Timeline, is_changed: bool) {
         let timeline = &mut self.run.timeline;
         let inputs = other.inputs();
@@ -257,14 +267,14 @@ impl Store {
     }
 }
 
-/// A parsed text: header lines and script.
+/// The text of a saved run, split into its header lines and its script.
 pub struct SavedText<'a> {
     head: &'a str,
     script: &'a str,
 }
 
 impl<'a> SavedText<'a> {
-    /// `None` if the text has another format.
+    /// Splits the text. Returns `None` if it is too long or not in this format.
     pub fn parse(text: &'a str) -> Option<Self> {
         if text.len() > MAX_BYTES {
             return None;
@@ -274,22 +284,23 @@ impl<'a> SavedText<'a> {
         Some(SavedText { head, script })
     }
 
+    /// Returns the values of all header lines with this name.
     fn values(&self, name: &'a str) -> impl Iterator<Item = &'a str> {
         let lines = self.head.lines().filter_map(|line| line.split_once(' '));
         lines.filter_map(move |(key, value)| (key == name).then_some(value))
     }
 
-    /// The value of a header line.
+    /// Returns the value of the first header line with this name.
     pub fn value(&self, name: &'a str) -> Option<&'a str> {
         self.values(name).next()
     }
 
-    /// The value of a header line as a number.
+    /// Parses the value of the first header line with this name.
     pub fn number<T: std::str::FromStr>(&self, name: &'a str) -> Option<T> {
         self.value(name)?.trim().parse().ok()
     }
 
-    /// The files of a lesson that does not come with the page.
+    /// Returns the saved files of a custom lesson, or `None` if the text has none.
     fn files(&self, id: &str) -> Option<Files> {
         let files = self.values("file").filter_map(|line| line.split_once(' '));
         let files = files.map(|(name, text)| (name.to_owned(), text.replace(LINE_END, "\n")));
@@ -305,6 +316,7 @@ impl<'a> SavedText<'a> {
         })
     }
 
+    /// Returns how the run was started, or `None` if a header line is missing or invalid.
     fn setup(&self) -> Option<Setup> {
         let source = match self.value("source")?.trim() {
             "" => Source::Own(self.script.to_owned()),
@@ -317,6 +329,7 @@ impl<'a> SavedText<'a> {
         NODES.contains(&nodes).then_some(setup)
     }
 
+    /// Plays the saved script and seeks to the saved position.
     fn timeline(&self) -> Option<Timeline> {
         let position: usize = self.number("position")?;
         if position > INPUT_LIMIT {

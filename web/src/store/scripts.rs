@@ -1,4 +1,4 @@
-//! The scripts of scenarios, which are fetched when a visit needs them.
+//! A cache of built-in scenario scripts, which are fetched on demand.
 use super::setup::{OPENING, is_builtin};
 use script::library;
 use std::cell::RefCell;
@@ -8,16 +8,17 @@ thread_local! {
     static FETCHED: RefCell<BTreeMap<String, String>> = const { RefCell::new(BTreeMap::new()) };
 }
 
+/// Caches the fetched script of a scenario.
 pub fn keep(id: &str, text: &str) {
     FETCHED.with_borrow_mut(|all| all.insert(id.to_owned(), text.to_owned()));
 }
 
-/// Whether a scenario's script has to be fetched.
+/// Returns whether the scenario is built in and its script has not been fetched yet.
 pub fn is_missing(id: &str) -> bool {
     is_builtin(id) && id != OPENING && !FETCHED.with_borrow(|all| all.contains_key(id))
 }
 
-/// The script of a scenario; empty if it was not fetched.
+/// Returns the script of a scenario, or an empty string if it has not been fetched.
 pub fn script(id: &str) -> String {
     if id == OPENING {
         return library::FIRST_LIGHT_SCRIPT.to_owned();

@@ -1,21 +1,22 @@
-//! What is selected, and what the pointer rests on.
+//! The selected node, message and follower, and the thing under the pointer.
 use super::partition::Sides;
 use super::{Store, replace};
 use crate::action::{Hover, Select};
 use cluster::view::NodeView;
 use raft_core::StateType;
 
+/// What the user has selected or is pointing at.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Selection {
     pub node: Option<u64>,
-    /// Whether a person selected the node.
+    /// Whether the user selected the node, as opposed to the app selecting the leader.
     pub by_hand: bool,
-    /// It may have arrived meanwhile.
+    /// The ID of the selected message, which may no longer be in flight.
     pub message: Option<u64>,
     pub hovered: Option<Hover>,
-    /// The follower whose Progress is shown in full.
+    /// The follower whose Progress is shown in detail.
     pub follower: Option<u64>,
-    /// The partition that is being picked.
+    /// The sides assigned in the partition editor.
     pub sides: Sides,
 }
 
@@ -28,17 +29,19 @@ impl Store {
                 if existing.is_some() {
                     self.view.notices.go_on();
                 }
-                // The first press on the leader marks it, though it was selected before.
+                // The first click on the leader highlights it, even though the app had already
+                // selected it.
                 let is_marked = replace(&mut self.selection.by_hand, true);
                 replace(&mut self.selection.node, existing) || is_marked
             }
-            // Where its actions lie over the logs, a second press puts them away.
+            // If the node's commands overlay the logs, a second click hides them.
             Select::Press(node) => {
                 let is_open = !self.has_bar() && self.shown_selection() == Some(node);
                 let puts_away = is_open && !self.asks_for_node();
                 self.reduce_selection(Select::Node((!puts_away).then_some(node)))
             }
-            // In front of a class a number is always a node: the remote gives the answer.
+            // In presentation mode a digit always selects a node, because the clicker reveals the
+            // answers.
             Select::Number(number) => {
                 let is_answer = !self.view.presentation.presenting;
                 let answered = is_answer.then(|| self.answer_number(number)).flatten();
@@ -52,26 +55,30 @@ impl Store {
         }
     }
 
-    /// The selected node, as the picture shows it. The leader that is selected from the beginning is marked only where its actions stand,
-    /// too.
+    /// Returns the node that the diagrams highlight as selected. A node that the app selected is
+    /// highlighted only while the toolbar shows its commands.
     pub fn shown_selection(&self) -> Option<u64> {
         let is_marked = self.selection.by_hand || (self.has_bar() && !self.is_first_visit());
         self.selection.node.filter(|_| is_marked)
     }
 
+    /// Returns whether the lesson is waiting for a click on a node as an answer.
     fn asks_for_node(&self) -> bool {
         let lesson = self.study.lesson.as_ref();
         lesson.is_some_and(|lesson| lesson.asks_for_node())
     }
 
+    /// Returns the state of the node with this ID at the current position.
     pub fn node(&self, id: u64) -> Option<NodeView> {
         self.lab().nodes().into_iter().find(|node| node.id == id)
     }
 
+    /// Returns the ID of the running leader with the highest term.
     pub fn leader(&self) -> Option<u64> {
         leader_of(&self.lab().nodes()).map(|node| node.id)
     }
 
+    /// Selects the leader and clears the selected message and the hover.
     pub(super) fn select_leader(&mut self) {
         self.selection.node = self.leader();
         self.selection.by_hand = false;
@@ -79,6 +86,7 @@ impl Store {
         self.selection.hovered = None;
     }
 
+    /// Selects the message in flight with the next higher ID, wrapping around.
     fn select_next_message(&mut self) -> bool {
         let messages = self.lab().messages();
         let ids = messages.iter().map(|message| message.id.0);
@@ -91,7 +99,7 @@ impl Store {
     }
 }
 
-/// The running leader with the highest term.
+/// Returns the running leader with the highest term.
 pub fn leader_of(nodes: &[NodeView]) -> Option<&NodeView> {
     let leads = |node: &&NodeView| node.up && node.role == StateType::Leader;
     nodes.iter().filter(leads).max_by_key(|node| node.term)
@@ -102,7 +110,7 @@ mod tests {
     use super::*;
     use crate::action::View;
 
-    /// The node whose actions are shown, and whether the press is drawn.
+    /// Clicks a node. Returns the highlighted node and whether the click caused a redraw.
     fn press(store: &mut Store, node: u64) -> (Option<u64>, bool) {
         let before = store.revision;
         store.reduce(Select::Press(node));
@@ -119,7 +127,7 @@ mod tests {
             let leader = store.leader().expect("the opening run has one");
             assert_eq!(store.shown_selection(), None);
             assert_eq!(press(&mut store, leader), (Some(leader), true));
-            // In front of a class they lie over the logs, and a second press puts them away.
+            // In presentation mode the commands overlay the logs, so a second click hides them.
             let kept = (!is_presenting).then_some(leader);
             assert_eq!(press(&mut store, leader).0, kept);
         }

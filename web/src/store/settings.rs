@@ -1,46 +1,54 @@
-//! Settings of the running cluster: their values, and what changes them.
+//! The settings of the running cluster: their current values and the inputs that change them.
 use super::Store;
 use cluster::input::{Input, LinkSettings, Setting};
 use cluster::view::LinkView;
 use raft_core::NO_LIMIT;
 
-/// Both ends of a value; a single number is both.
+/// An inclusive range. A single number has the same value at both ends.
 type Range = (u64, u64);
 
+/// A titled group of controls in the settings panel.
 pub struct Group {
-    /// Keys of its title and of a remark.
+    /// The locale key of the title.
     pub title: &'static str,
+    /// The locale key of a note about the group.
     pub note: Option<&'static str>,
     pub knobs: Vec<Knob>,
 }
 
+/// The control for one setting.
 pub struct Knob {
-    /// Stable, in attributes and keys.
+    /// The stable name used in HTML attributes and locale keys.
     pub name: &'static str,
     pub kind: Kind,
 }
 
+/// The type of a control, with its current value.
 pub enum Kind {
-    /// Whether it is on, and what changes that.
+    /// A checkbox. Applying `toggle` flips it.
     Switch(bool, Setting),
+    /// The probe strategy picker.
     Probe,
     Field(Field),
 }
 
-/// A number or a range `a..b` as text.
+/// A text field for a number or a range `a..b`.
 pub struct Field {
-    /// Empty if the links differ, and for no limit.
+    /// The current value. Empty if the links have different values or if there is no limit.
     pub text: String,
-    /// Its key.
+    /// The locale key of the unit.
     pub unit: &'static str,
+    /// Builds the setting that applies a new value.
     put: Box<dyn Fn(Range) -> Setting>,
 }
 
+/// Creates a checkbox.
 fn switch(name: &'static str, on: bool, put: fn(bool) -> Setting) -> Knob {
     let kind = Kind::Switch(on, put(!on));
     Knob { name, kind }
 }
 
+/// Creates a text field that accepts a range or a single number.
 fn range(
     name: &'static str,
     unit: &'static str,
@@ -57,6 +65,7 @@ fn range(
     Knob { name, kind }
 }
 
+/// Creates a text field that accepts a single number.
 fn number(
     name: &'static str,
     unit: &'static str,
@@ -67,12 +76,13 @@ fn number(
     range(name, unit, value, move |(value, _)| put(value))
 }
 
-/// A number that is too large becomes the largest, which the simulator refuses with its limits.
+/// Converts `value`, or returns `max` if it does not fit. The simulator then rejects it with a
+/// message that states the allowed range.
 fn fit<T: TryFrom<u64>>(value: u64, most: T) -> T {
     T::try_from(value).unwrap_or(most)
 }
 
-/// Changes one thing of all links.
+/// Returns a setting that applies `change` to every link.
 fn links(change: impl FnOnce(&mut LinkSettings)) -> Setting {
     let (link, mut settings) = (None, LinkSettings::default());
     change(&mut settings);
@@ -80,7 +90,7 @@ fn links(change: impl FnOnce(&mut LinkSettings)) -> Setting {
 }
 
 impl Store {
-    /// `None` while a script of etcd's is played.
+    /// Returns the controls of the settings panel, or `None` if the run is not a simulated cluster.
     pub fn settings(&self) -> Option<[Group; 4]> {
         let lab = self.lab();
         let config = lab.config()?;
@@ -167,7 +177,7 @@ impl Store {
         ])
     }
 
-    /// Applies a typed value, or shows a notice about what is wrong with it.
+    /// Parses the typed value of a setting and applies it. Shows a notice if it is invalid.
     pub(super) fn set_typed(&mut self, name: &str, text: &str) -> bool {
         let text = text.trim();
         let Some(groups) = self.settings() else {
@@ -200,10 +210,9 @@ impl Store {
     }
 }
 
-/// The setting that an empty text removes.
 const UNLIMITED: &str = "max_size_per_msg";
 
-/// The settings that all links share; `None` if they differ or there are none.
+/// Returns the settings that all links share, or `None` if they differ or there are no links.
 fn common(links: &[LinkView]) -> Option<LinkSettings> {
     let of = |link: &LinkView| LinkSettings {
         delay_ms: Some(link.delay_ms),
@@ -221,7 +230,7 @@ mod tests {
     use crate::action::{Command, Time};
     use std::collections::BTreeMap;
 
-    /// The text fields, by name.
+    /// Returns the text of each text field, by setting name.
     fn texts(store: &Store) -> BTreeMap<&'static str, String> {
         let groups = store.settings().expect("a cluster has settings");
         let knobs = groups.into_iter().flat_map(|group| group.knobs);

@@ -1,4 +1,5 @@
-//! What a run is started from: a built-in scenario or a person's script, the number of nodes, the seed, the probe strategy.
+//! Starts runs from a built-in scenario or a custom script, with a node count, seed and probe
+//! strategy.
 #[cfg(test)]
 mod tests;
 
@@ -17,59 +18,63 @@ use std::rc::Rc;
 use timeline::lab::Lab;
 use timeline::{Inputs, Timeline};
 
-/// The scenario that the page opens with.
+/// The ID of the scenario that the app opens with.
 pub const OPENING: &str = FIRST_LIGHT;
-/// The numbers of nodes to choose from.
+/// The cluster sizes that the user can choose.
 pub const NODES: std::ops::RangeInclusive<u64> = 1..=9;
-/// Upper limit for scripts, bytes.
+/// Maximum size of a script.
 pub const MAX_SCRIPT_BYTES: usize = 1 << 20;
-/// Upper limit for traces, bytes.
+/// Maximum size of a trace.
 pub const MAX_TRACE_BYTES: usize = 64 << 20;
-/// Steps of a trace that are played when it is opened, so that the strip shows its whole duration.
+/// Maximum number of steps played when a trace is opened, so that the timeline can show its
+/// duration.
 const TRACE_STEPS: usize = 20_000;
 
+/// Where the script of a run comes from.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Source {
-    /// A built-in scenario, by its id.
+    /// The ID of a built-in scenario.
     BuiltIn(String),
-    /// The text of a script that a person opened.
+    /// The text of a script or trace from a lesson, a link or the user.
     Own(String),
 }
 
-/// What a run was started from.
+/// Everything needed to start a run again.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Setup {
     pub source: Source,
-    /// Used if the scenario does not fix the number.
+    /// The number of nodes. Only the default scenario uses it.
     pub nodes: u64,
     pub seed: u64,
     pub probe: ProbeStrategy,
-    /// Whether the script fixes seed and strategy, as in a lesson.
+    /// Whether the script's own seed and probe strategy apply, as they do in a lesson.
     pub uses_script_seed: bool,
-    /// The position at which the run opened; the steps before it prepare the scene.
+    /// The position at which the run opened. The steps before it set the scene.
     pub start: usize,
-    /// Captions and commands of the scenario.
+    /// The captions and commands of the scenario.
     pub notes: Rc<ScenarioNotes>,
-    /// The last position for which `notes` are valid: the end of the scenario's own run, or the point where this run forked from it.
+    /// The last position to which `notes` apply: the end of the scenario, or the point at which
+    /// this run branched off from it.
     pub notes_until: usize,
 }
 
-/// What the text of a scenario says about its run, by position; empty for a script of etcd's.
+/// The captions and commands of a scenario, by position. An etcd test script has none.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ScenarioNotes {
+    /// The source text of the script.
     pub text: String,
-    /// Comments before commands, in order.
+    /// The comments that precede commands, in order.
     pub captions: Vec<Caption>,
-    /// For each command its line, from 1, and the position before it, in order.
+    /// The one-based line and the starting position of each command, in order.
     pub commands: Vec<(usize, usize)>,
-    /// The scenario's inputs; empty for a trace, which has no notes.
+    /// The inputs that the scenario produced. Empty for a trace, which has no notes.
     pub inputs: Inputs,
-    /// The first command that could not be done, after which the run went on.
+    /// The first command that failed and was skipped.
     pub departure: Option<ScriptError>,
 }
 
 impl ScenarioNotes {
-    /// The command in progress at a position: the last one that began there or before.
+    /// Returns the line number and text of the last command that started before `position`.
     pub fn command_at(&self, position: usize) -> Option<(usize, &str)> {
         let after = self.commands.partition_point(|(_, at)| *at < position);
         let (line, _) = self.commands.get(after.checked_sub(1)?)?;
@@ -77,7 +82,8 @@ impl ScenarioNotes {
         Some((*line, text))
     }
 
-    /// The caption at a position: that of the command whose event led there, and in the beginning that of the whole scenario.
+    /// Returns the caption of the command that led to `position`. At position 0, returns the
+    /// caption of the whole scenario.
     pub fn caption_at(&self, position: usize) -> Option<&Caption> {
         let first_line = self.commands.first().map_or(usize::MAX, |(line, _)| *line);
         let after = self
@@ -88,33 +94,34 @@ impl ScenarioNotes {
         (is_of_scenario == (position == 0)).then_some(latest)
     }
 
-    /// The position at which the next command begins.
+    /// Returns the starting position of the first command after `position`.
     pub fn next_command(&self, position: usize) -> Option<usize> {
         let starts = self.commands.iter().map(|(_, at)| *at);
         starts.filter(|at| *at > position).min()
     }
 
-    /// The position at which the first caption begins.
+    /// Returns the position of the first caption, or 0 if there is none.
     pub fn first_command(&self) -> usize {
         self.captions.first().map_or(0, |caption| caption.position)
     }
 
-    /// The position at which the previous command began.
+    /// Returns the starting position of the last command before `position`.
     pub fn previous_command(&self, position: usize) -> Option<usize> {
         let starts = self.commands.iter().map(|(_, at)| *at);
         starts.filter(|at| *at < position).max()
     }
 }
 
+/// The contents of the script panel.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ScriptDraft {
     pub text: String,
-    /// Found when the text was last opened.
+    /// The error from the last attempt to open the text.
     pub problem: Option<ScriptError>,
 }
 
 impl Setup {
-    /// What is not started yet.
+    /// Creates a setup that has not been started and so has no notes yet.
     pub fn new(source: Source, nodes: u64, seed: u64, probe: ProbeStrategy) -> Self {
         Setup {
             source,
@@ -128,7 +135,8 @@ impl Setup {
         }
     }
 
-    /// Starts the run, and records the scenario's notes and the opening position.
+    /// Plays the script and returns its timeline. Also stores the notes and the opening position in
+    /// `self`.
     pub(super) fn start(&mut self) -> Result<Timeline, ScriptError> {
         let (source, nodes) = match &self.source {
             Source::BuiltIn(id) => (scripts::script(id), (id == OPENING).then_some(self.nodes)),
@@ -166,7 +174,7 @@ impl Setup {
     }
 }
 
-/// Upper limit for a text of this kind, bytes.
+/// Returns the maximum size in bytes for this text, depending on whether it is a trace or a script.
 fn size_limit(text: &str) -> usize {
     match trace::is_trace(text) {
         true => MAX_TRACE_BYTES,
@@ -212,7 +220,7 @@ impl Store {
             Run::TakeScript => self.write_script(self.run_text()),
             Run::ScriptLoaded(text, at_once) => self.script_loaded(text, at_once),
             Run::FileUnreadable(why, name) => {
-                // The library would hide the notice.
+                // Close the library, which would hide the notice.
                 self.view.dialog = None;
                 self.fetch_ended();
                 let limit = (MAX_TRACE_BYTES >> 20).to_string();
@@ -237,13 +245,14 @@ impl Store {
         true
     }
 
-    /// A script was loaded. The panel shows it if it is not to be opened at once, or if it has an error.
+    /// Handles a loaded script or trace. Shows it in the script panel unless it is opened at once
+    /// without an error.
     fn script_loaded(&mut self, text: String, at_once: bool) -> bool {
         if self.is_too_big(&text) {
             self.fetch_ended();
             return true;
         }
-        // A trace is never edited before it is opened.
+        // A dropped trace always opens at once, because traces are not edited.
         let is_dropped = !at_once && trace::is_trace(&text);
         let at_once = at_once || is_dropped;
         self.write_script(text);
@@ -261,7 +270,7 @@ impl Store {
         true
     }
 
-    /// Whether a text is too big to be opened. Then a notice says so.
+    /// Shows a notice and returns `true` if the text exceeds its size limit.
     fn is_too_big(&mut self, text: &str) -> bool {
         let megabytes = |bytes: usize| {
             let tenths = bytes as f64 / f64::from(1 << 20) * 10.0;
@@ -272,7 +281,8 @@ impl Store {
         size > limit && self.notify("notice.too_big", args)
     }
 
-    /// Opens the run of a link at its moment, and shows notices about it.
+    /// Opens the run in a link at the link's position. Shows notices if the run diverges, comes
+    /// from another engine version, or is a challenge result.
     pub(super) fn open_link(&mut self, link: &Link) {
         let mut opened = Setup {
             source: Source::Own(link.script.clone()),
@@ -314,6 +324,7 @@ impl Store {
         }
     }
 
+    /// Restarts with the typed seed, or shows a notice if it is not a number.
     fn seed_text(&mut self, text: &str) -> bool {
         match text.parse() {
             Ok(seed) => self.reduce_run(Run::SetSeed(seed)),
@@ -327,7 +338,7 @@ impl Store {
         }
     }
 
-    /// Starts another run, from a change of what this one was started from.
+    /// Starts a new run from the current setup with `change` applied.
     fn restart(&mut self, change: &dyn Fn(&mut Setup)) -> bool {
         let mut setup = self.run.setup.clone();
         change(&mut setup);
@@ -338,8 +349,9 @@ impl Store {
         }
     }
 
+    /// Switches to a new run, and offers to undo that if the user had moved in the old one.
     pub(super) fn replace_run(&mut self, setup: Setup, timeline: Timeline) -> bool {
-        // Nobody misses the run of the lesson before, or of the step of a path.
+        // Do not offer to return to the run of a lesson or a path step.
         let is_own = self.study.lesson.is_none() && self.run.part_of_path.is_none();
         let was_touched = self.run.touched && is_own;
         self.switch_run(RunState::new(setup, timeline));
@@ -350,14 +362,16 @@ impl Store {
         true
     }
 
+    /// Opens the text in the script panel as a new run, or records its error.
     fn open_script(&mut self) -> bool {
         let text = self.view.script.text.clone();
         if self.is_too_big(&text) {
             return true;
         }
-        // Numbers of messages and stages fit only the run that the script was written for.
+        // Keep a seed that the script names, because its message and stage numbers only fit that
+        // run.
         let names_seed = |line: &str| line.starts_with("cluster ") && line.contains(" seed=");
-        // Nor does a step of a path depend on the one before it.
+        // A path step also keeps its own seed, so that it does not depend on the previous step.
         let is_step = self.pending.as_ref().is_some_and(|it| it.is_script_of_path);
         let mut setup = Setup {
             uses_script_seed: is_step || text.lines().any(names_seed),
@@ -376,7 +390,7 @@ impl Store {
         }
     }
 
-    /// The run as a script; for a script of etcd's or a trace, the original text.
+    /// Returns the run as a script. For an etcd test script or a trace, returns the original text.
     pub fn run_text(&self) -> String {
         match self.lab().is_open() {
             true => script::write(&self.run.timeline),
@@ -384,6 +398,7 @@ impl Store {
         }
     }
 
+    /// Switches to the branch with this index. The switch can be undone.
     fn switch_branch(&mut self, branch: usize) -> bool {
         if branch >= self.run.timeline.branches().len() {
             return false;

@@ -1,4 +1,4 @@
-//! What each action does to the store.
+//! Tests how actions change the store.
 use super::*;
 use crate::action::{Client, Command, Dialog, Run, Select, Verb, View};
 use crate::i18n::Locale;
@@ -6,6 +6,7 @@ use crate::store::client::Edit;
 use crate::store::playback::Speed;
 use cluster::input::{Input, MessageId, MessageInput, NetworkInput, NodeInput};
 
+/// Repeats `action` until `done` holds. Panics after 400 attempts.
 fn run_until(store: &mut Store, action: Time, done: impl Fn(&Store) -> bool) {
     for _ in 0..400 {
         if done(store) {

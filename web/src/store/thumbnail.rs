@@ -1,16 +1,20 @@
-//! The current moment in a few letters, for a thumbnail: a row for each node. `*` is a leader, `o` a follower, `?` a candidate, `x` a
-//! crashed node; then a digit for each entry's term, a letter if the entry is not on disk yet, `[` for a snapshot.
+//! Encodes the current logs as short strings, one per node, from which the library draws a
+//! thumbnail.
+//!
+//! The first character is the role: `*` leader, `o` follower, `?` candidate or `x` crashed. `[`
+//! follows if the log was compacted. Then each entry has one character for its term: a digit if it
+//! is persisted, or a letter if not.
 
 use cluster::view::{Durability, NodeView};
 use raft_core::StateType;
 use std::collections::BTreeSet;
 use timeline::lab::Lab;
 
-/// Number of entries in a row: the last ones.
+/// Maximum number of entries in a row. A longer log shows its last entries.
 const MAX_ENTRIES: u64 = 14;
 const MAX_ROWS: usize = 4;
 
-/// The rows; if there are too many nodes, one for each different log.
+/// Returns one row per node. If there are too many nodes, returns only rows with distinct logs.
 pub fn rows(lab: &Lab) -> Vec<String> {
     let mut rows: Vec<String> = lab.nodes().iter().map(|node| row(lab, node)).collect();
     if rows.len() > MAX_ROWS {
@@ -21,6 +25,7 @@ pub fn rows(lab: &Lab) -> Vec<String> {
     rows
 }
 
+/// Encodes the role and the log of one node.
 fn row(lab: &Lab, node: &NodeView) -> String {
     let role = match node.role {
         _ if !node.up => 'x',

@@ -1,4 +1,4 @@
-//! The look of the page and what is open on it; not part of a run.
+//! The appearance of the app and its open panels. None of this is part of a run.
 
 use super::frame::{Frame, Pane};
 use super::layout::Sizes;
@@ -11,53 +11,63 @@ use super::{Store, replace, toggle};
 use crate::action::{Dialog, View};
 use crate::store::effect::Effect;
 
-/// Below this width the page has one column. An embedded page needs less.
+/// Below this width in CSS pixels, the app uses a single column.
 const NARROW: f64 = 700.0;
+/// Below this width in CSS pixels, an embed uses a single column.
 const NARROW_EMBEDDED: f64 = 560.0;
-/// Below this height, logs and text stand side by side from this width on: a phone held sideways, a laptop with large type.
+/// Below this height in CSS pixels, the app uses the short layout, for example on a phone in
+/// landscape or a laptop with large text.
 const SHORT: f64 = 560.0;
+/// The minimum width for the short layout, which puts the logs and the text side by side.
 const WIDE_ENOUGH: f64 = 560.0;
-/// An embedded page shows the network next to the logs from this width on.
+/// The minimum width at which an embed shows the network next to the logs.
 const RING: f64 = 740.0;
 
+/// The part of the state that affects only the appearance.
 pub struct ViewState {
     pub prefs: Prefs,
     pub presentation: Presentation,
     pub frame: Frame,
+    /// The open panel, if any.
     pub dialog: Option<Dialog>,
-    /// The open sections of the story column.
+    /// The expanded sections below the narration.
     pub folds: Vec<Fold>,
-    /// The text in the script panel, and its error.
     pub script: ScriptDraft,
-    /// Whether clicking a stage crashes the node after it, rather than running until it is completed.
+    /// Whether a click on a stage crashes the node after that stage. If false, the click only runs
+    /// until the stage is complete.
     pub crash_mode: bool,
     pub notices: Notices,
     pub sizes: Sizes,
-    /// The address of the full page, without query and fragment.
+    /// The URL of the full app, without query and fragment.
     pub address: String,
-    /// The address of the page's files, ending in `/`; empty if they are next to the page.
+    /// The URL of the app's assets, ending in `/`. Empty if they are next to the HTML page.
     pub base: String,
-    /// Whether the page stands alone: keys act wherever the focus is.
+    /// Whether the app is the whole page. If so, it handles keys wherever the focus is, and it
+    /// saves runs and preferences.
     pub page_keys: bool,
 }
 
-/// A section of the story column that can be opened.
+/// A collapsible section below the narration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fold {
-    /// The fields and the source code behind the sentence.
+    /// The message fields and the source code that the current headline is based on.
     Source,
+    /// The quorums for elections and commits.
     Majority,
-    /// The leaders' Progress of their followers.
+    /// The leader's Progress for each follower.
     Beliefs,
-    /// Host, disk and data of the selected node.
+    /// The host, disk and state machine of the selected node.
     Inside,
+    /// The messages in flight.
     Messages,
+    /// The client requests.
     Clients,
+    /// The safety checks.
     Rules,
 }
 
 impl ViewState {
-    /// The look that the options ask for, with the preferences as defaults.
+    /// Creates the view state from the options, with `prefs` as the defaults.
     pub fn new(options: &Options, prefs: Prefs) -> Self {
         let mut notices = Notices::default();
         notices.show_together(options.notices.clone());
@@ -80,7 +90,7 @@ impl ViewState {
         }
     }
 
-    /// Applies new options that only change the look.
+    /// Applies the options that affect only the appearance.
     pub fn set_appearance(&mut self, options: &Options, stored: Prefs) {
         self.prefs = options.override_prefs(stored);
         self.frame = options.frame.clone();
@@ -88,7 +98,7 @@ impl ViewState {
         self.notices.show_together(options.notices.clone());
     }
 
-    /// Whether the page has one column.
+    /// Returns whether the app uses the single-column layout.
     pub fn is_narrow(&self) -> bool {
         let least = if self.frame.is_embedded {
             NARROW_EMBEDDED
@@ -98,47 +108,50 @@ impl ViewState {
         self.sizes.page.width < least && !self.is_short()
     }
 
-    /// Whether the page has no room for anything above or below logs and text.
+    /// Returns whether the window is too short for anything above or below the logs and the text.
     pub fn is_short(&self) -> bool {
         let page = self.sizes.page;
         !self.frame.is_embedded && page.height < SHORT && page.width >= WIDE_ENOUGH
     }
 
-    /// Whether only the most important parts are shown.
+    /// Returns whether the window has room for only the most important parts.
     pub fn is_small(&self) -> bool {
         self.is_narrow() || self.is_short()
     }
 
-    /// Shows a panel, and ends the presentation, which has no room for it.
+    /// Opens a panel. This ends presentation mode, which has no room for panels.
     pub fn show_panel(&mut self, dialog: Dialog) -> bool {
         self.presentation.presenting = false;
         replace(&mut self.dialog, Some(dialog))
     }
 
+    /// Returns whether a section is expanded.
     pub fn is_open(&self, fold: Fold) -> bool {
         self.folds.contains(&fold)
     }
 }
 
 impl Store {
-    /// Whether this is a standalone page with the untouched opening run.
+    /// Returns whether the full app shows the default scenario and the user has not moved in it
+    /// yet.
     pub fn is_first_visit(&self) -> bool {
         let opening = self.run.setup.source == Source::BuiltIn(OPENING.to_owned());
         opening && !self.run.touched && !self.view.frame.is_embedded && self.may_act()
     }
 
-    /// The level of detail: in a lesson what it needs, else the preference.
+    /// Returns the level of detail: the one that the open lesson needs, or else the preferred one.
     pub fn depth(&self) -> Depth {
         match &self.study.lesson {
             Some(lesson) if lesson.is_about_beliefs() => Depth::Etcd,
             Some(_) => Depth::Paper,
-            // The paper has no beliefs to show in that pane.
+            // The Paper view has nothing to show in the Progress pane.
             None if self.view.frame.panes.contains(&Pane::Progress) => Depth::Etcd,
             None => self.view.prefs.depth,
         }
     }
 
-    /// Whether the network is shown: where a host page asks for it, and in the panel in which it is cut.
+    /// Returns whether the network diagram is visible. It is if the `panes` option selects it and
+    /// there is room, or if the network panel is open.
     pub fn shows_network(&self) -> bool {
         let view = &self.view;
         let has_room = view.sizes.page.width >= RING || !view.frame.shows(Pane::Logs);
@@ -146,7 +159,8 @@ impl Store {
         (is_wanted && has_room) || view.dialog == Some(Dialog::Network)
     }
 
-    /// Whether a bar above the logs has the actions on the selected node. Elsewhere they appear over the logs when somebody selects one.
+    /// Returns whether a toolbar above the logs shows the selected node's commands. Otherwise they
+    /// overlay the logs when the user selects a node.
     pub fn has_bar(&self) -> bool {
         let lesson = self.study.lesson.as_ref();
         let is_exploring = lesson.is_none_or(|lesson| lesson.is_goal());
@@ -160,7 +174,8 @@ impl Store {
             View::Locale(locale) => replace(&mut state.prefs.locale, locale),
             View::Depth(depth) => replace(&mut state.prefs.depth, depth),
             View::Stop(stop) => replace(&mut state.prefs.stop, stop),
-            // An audience sees no panels. The speaker's window is the one thing of the presentation's panel that is needed then.
+            // Panels are hidden in presentation mode. The only part of the presentation panel that
+            // is needed then is the speaker window.
             View::Open(Dialog::Present) if state.presentation.presenting => {
                 self.reduce_view(View::Speaker)
             }
@@ -208,7 +223,8 @@ impl Store {
         }
     }
 
-    /// Closes or deselects one thing at a time: the black screen, the panel, the presentation, the message, the newest notice, the node.
+    /// Closes or deselects the first of these that applies: the black screen, the panel, the tall
+    /// timeline, presentation mode, the message, the newest notice, the node.
     fn leave(&mut self) -> bool {
         let presentation = &mut self.view.presentation;
         std::mem::take(&mut presentation.black)

@@ -1,4 +1,4 @@
-//! Draws panels and open sections, each with its component.
+//! Maps each panel and each collapsible section to its view model and component.
 
 use super::Parts;
 use crate::action::Dialog;
@@ -13,6 +13,7 @@ use crate::view_model::{self as vm, moment::Moment};
 use yew::prelude::*;
 
 impl Parts<'_> {
+    /// Returns the callback for files chosen in a file picker.
     fn files(&self) -> Callback<Vec<PathAndFile>> {
         self.dropped.reform(Dropped::Files)
     }
@@ -21,7 +22,7 @@ impl Parts<'_> {
         library::library(&self.props(vm::library::library(self.store)), &self.files())
     }
 
-    /// The open panel, if it stands in place of the story.
+    /// Renders the open panel. Returns `None` if none is open or the library is.
     pub(super) fn panel(&self) -> Option<Html> {
         let (store, view) = (self.store, &self.store.view);
         Some(match view.dialog? {
@@ -48,11 +49,11 @@ impl Parts<'_> {
         })
     }
 
-    /// The sections under the story, each with its content if it is open.
+    /// Renders the sections below the narration, including the content of the expanded ones.
     pub(super) fn folds(&self) -> impl Iterator<Item = Html> {
         let mut seen = Vec::new();
         vm::folds::folds(self.store).into_iter().map(move |line| {
-            // Two leaders have a section each, but their content is shown once.
+            // With two leaders a section appears twice, but its content is shown once.
             let is_first = line.open && !seen.contains(&line.fold);
             seen.push(line.fold);
             let body = if is_first { self.fold(line.fold) } else { None };
@@ -60,7 +61,7 @@ impl Parts<'_> {
         })
     }
 
-    /// The content of an open section of the story column.
+    /// Renders the content of one section.
     pub(super) fn fold(&self, fold: Fold) -> Option<Html> {
         let store = self.store;
         Some(match fold {
@@ -74,7 +75,7 @@ impl Parts<'_> {
         })
     }
 
-    /// The output of the script or trace that is being played.
+    /// Renders the output of the script or trace that is being played.
     pub(super) fn output(&self) -> Html {
         let is_script = self.store.lab().is_script();
         html! {

@@ -1,11 +1,12 @@
-//! Every action can be undone and redone, in any order.
+//! Tests that every command can be undone and redone, in any order.
 use crate::action::{Action, Client, Command, Run, Select, Time, Verb};
 use crate::store::Store;
 use cluster::input::{Input, NetworkInput, NodeInput};
 use raft_core::StateType;
 use timeline::lab::Lab;
 
-/// Performs actions with steps in between. Returns the laboratory before and after each.
+/// Applies five commands with steps in between. Returns the simulator state before and after each
+/// command.
 fn act(store: &mut Store) -> Vec<(Lab, Lab)> {
     let actions: [Action; 5] = [
         Client::ProposeDraft.into(),

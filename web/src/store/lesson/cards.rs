@@ -1,4 +1,4 @@
-//! Turning the cards of a lesson, and going on with the next one.
+//! Moves between the cards of a lesson, and from the last card to the next lesson.
 use crate::action::{Dialog, Study};
 use crate::store::path::Plan;
 use crate::store::playback::MAX_SPAN_MS;
@@ -6,7 +6,8 @@ use crate::store::{PendingStart, Store};
 use course::lesson::LEAVES_OUT;
 
 impl Store {
-    /// A presenter remote: whatever comes next in the lesson.
+    /// Handles the clicker's forward button in a lesson. Reveals the answer or plays the solution
+    /// if the card is unsolved, and otherwise turns the card.
     pub(in crate::store) fn advance_lesson(&mut self) -> bool {
         let Some(lesson) = &self.study.lesson else {
             return false;
@@ -18,9 +19,10 @@ impl Store {
         }
     }
 
-    /// Goes to another card. Forward, it first plays the steps in between; a second press skips that.
+    /// Shows the next or previous card. Going forward first animates the steps between the cards,
+    /// and a second call skips the animation.
     pub(in crate::store) fn change_card(&mut self, forward: bool) -> bool {
-        // The worked solution is played, or a step: its end comes first.
+        // If the worked solution or a step is playing, jump to its end instead.
         if let Some(end) = self.step_target().filter(|_| forward) {
             return self.seek(end);
         }
@@ -37,14 +39,15 @@ impl Store {
             (false, Some(_), _) => self.show_card(lesson.at),
             (false, None, Some(before)) => self.show_card(before),
             (false, None, None) if lesson.plan.is_some() => self.step_before(),
-            // Before the first card comes the previous lesson, if this one followed it.
+            // From the first card, go back to the previous lesson if this one followed it.
             (false, None, None) => self.history.is_after_lesson() && self.undo(),
         }
     }
 
-    /// Opens the next step of the path, or the next lesson; after the last one the library, which an audience does not see.
+    /// Opens the next path step or the next lesson. After the last one, opens the library unless
+    /// the app is in presentation mode.
     fn next_lesson(&mut self) -> bool {
-        // Already being fetched.
+        // The next lesson is already being fetched.
         if self.pending.is_some() {
             return false;
         }
@@ -55,7 +58,8 @@ impl Store {
         };
         match next {
             Some(next) => {
-                // From the first card, even if it was read before.
+                // A pending start makes the lesson open at its first card, even if the learner has
+                // read it before.
                 self.pending = Some(PendingStart::default());
                 self.reduce_study(next)
             }
@@ -64,7 +68,8 @@ impl Store {
         }
     }
 
-    /// A remote was pressed after somebody acted on the run of a card, or let time run: shows the card as it was.
+    /// Restores the current card's position if the user has since stepped or applied a command.
+    /// Returns whether it did.
     pub(in crate::store) fn return_to_card(&mut self) -> bool {
         let timeline = &self.run.timeline;
         let lesson = self.study.lesson.as_ref().filter(|lesson| {
@@ -77,7 +82,7 @@ impl Store {
         at.is_some_and(|at| self.show_card(at))
     }
 
-    /// Plays up to the position of another card, and shows the card then.
+    /// Plays up to the position of the card with this index and then shows the card.
     fn play_to_card(&mut self, at: usize) -> bool {
         let Some(lesson) = &mut self.study.lesson else {
             return false;
@@ -91,7 +96,7 @@ impl Store {
         let position = place.position;
         lesson.next_card = Some(at);
         self.pause();
-        // An audience has not seen it before.
+        // Play more slowly for an audience, which sees the steps for the first time.
         let pace = if self.view.presentation.presenting {
             2.0
         } else {
@@ -101,7 +106,7 @@ impl Store {
         true
     }
 
-    /// Playback reached the position of the next card.
+    /// Shows the card that was waiting for playback to reach its position, if any.
     pub(in crate::store) fn show_next_card(&mut self) {
         let next_card = self
             .study
@@ -113,6 +118,8 @@ impl Store {
         }
     }
 
+    /// Shows the card with this index: records the progress, seeks to the card's position and
+    /// applies its selection.
     pub(in crate::store) fn show_card(&mut self, at: usize) -> bool {
         let Some(lesson) = &mut self.study.lesson else {
             return false;
@@ -136,9 +143,10 @@ impl Store {
         let (name, line) = (lesson.place().name.clone(), lesson.line.clone());
         let position = lesson.place().position;
         let look = lesson.place().look;
-        // The actions on a node are those of somebody who just pressed it.
+        // Hide the node's commands, which only appear right after the user clicks a node.
         self.selection.by_hand = false;
-        // The last card is about the whole lesson, and leaves the run as it is; a link to it shows the end.
+        // The closing card is about the whole lesson, so it leaves the run as it is. A link to that
+        // card still seeks to the end.
         if name == LEAVES_OUT && self.run.timeline.position() >= position {
             return true;
         }
@@ -160,7 +168,7 @@ impl Store {
             self.select_leader();
         }
         if let Some(lesson) = &mut self.study.lesson {
-            // A question that expects a click on a node starts without a selected node.
+            // A question that expects a click on a node starts with no node selected.
             if lesson.asks_for_node() {
                 self.selection.node = None;
             }

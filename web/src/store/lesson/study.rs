@@ -1,4 +1,5 @@
-//! What a learner does in a lesson or an exam: begins and leaves it, answers, asks for hints.
+//! Handles the learner's actions in a lesson or exam: starting, leaving, answering and asking for
+//! hints.
 use super::{Files, Lesson, Reached};
 use crate::action::Study;
 use crate::store::effect::Effect;
@@ -15,15 +16,17 @@ use script::{self, AnswerKind, Ask};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+/// The open lesson and the learner's progress.
 #[derive(Default)]
 pub struct StudyState {
     pub lesson: Option<Lesson>,
-    /// The lesson that was left last, as long as its run exists.
+    /// The lesson that was closed last, so that the learner can return to it.
     left: Option<Lesson>,
     pub lesson_progress: LessonProgress,
-    /// Where the learner, or the lecturer, is on a path.
+    /// The current step and card on a path. A lesson opened on its own counts as a path with one
+    /// step.
     pub plan: Option<Plan>,
-    /// Whether "forget" was pressed once; a second press confirms.
+    /// Whether deleting the progress has been requested once and awaits confirmation.
     pub confirm_delete: bool,
 }
 
@@ -91,7 +94,8 @@ impl Store {
         }
     }
 
-    /// Fetches a lesson or a challenge by its name, its number, or an earlier name.
+    /// Requests the files of a built-in lesson or challenge, given its ID, its number or a former
+    /// name.
     fn open_lesson(&mut self, id: &str) -> bool {
         let today = self.todays_lesson(id).unwrap_or(id);
         let Some((id, (folder, kind, mut languages))) = catalogue::files(today) else {
@@ -104,8 +108,11 @@ impl Store {
         self.effect(Effect::FetchLesson(id, (folder, kind, languages)))
     }
 
-    /// Today's lesson for an earlier name or number; the pending start becomes a card of it. A number with a card that the
-    /// earlier lesson did not have is one of today's.
+    /// Maps a former lesson name or number to the current lesson, and rewrites the pending start to
+    /// a card of that lesson.
+    ///
+    /// Returns `None` if `id` is not a former name or number. A number combined with a card that
+    /// the former lesson did not have refers to the current numbering, so that also returns `None`.
     fn todays_lesson(&mut self, id: &str) -> Option<&'static str> {
         let earlier = earlier::lesson(id)?;
         let pending = self.pending.as_mut();
@@ -136,7 +143,8 @@ impl Store {
         Some(lesson)
     }
 
-    /// Fetches the texts of the lesson when the page has changed to a language in which they were not fetched yet.
+    /// Requests the lesson's text in the current language, unless it is already loaded or
+    /// requested.
     pub(in crate::store) fn translate_lesson(&mut self) {
         let own = self.view.prefs.locale.tag();
         let lesson = self.study.lesson.as_mut();
@@ -157,6 +165,8 @@ impl Store {
         }
     }
 
+    /// Asks for confirmation on the first call. Deletes the progress and the saved runs on the
+    /// second.
     fn delete_progress(&mut self) -> bool {
         if std::mem::replace(&mut self.study.confirm_delete, true) {
             self.study.confirm_delete = false;
@@ -167,7 +177,8 @@ impl Store {
         true
     }
 
-    /// Resumes a lesson of an earlier visit at the card where it was left.
+    /// Resumes at the one-based `card` from an earlier visit, unless the number of cards has
+    /// changed since.
     fn resume_at(&mut self, card: usize, of: usize) {
         let count = self.study.lesson.as_ref().map(Lesson::count);
         if count == Some(of) {
@@ -178,7 +189,7 @@ impl Store {
         }
     }
 
-    /// Ends the lesson. Its run stays, and a notice offers to return.
+    /// Closes the lesson but keeps its run, and offers to return in a notice.
     fn leave_lesson(&mut self) -> bool {
         self.study.left = self.study.lesson.take();
         let back = ("notice.return", Study::Return.into());
@@ -188,7 +199,8 @@ impl Store {
         self.study.left.is_some()
     }
 
-    /// Answers the open question with option number `place`, from 1; `None` if no such question is open.
+    /// Answers the open question with a digit key: a one-based choice or a node ID. Returns `None`
+    /// if no such question is open.
     pub(in crate::store) fn answer_number(&mut self, place: u64) -> Option<bool> {
         let lesson = self.study.lesson.as_ref()?;
         let ask = lesson.ask().filter(|_| lesson.given().is_none())?;
@@ -198,16 +210,16 @@ impl Store {
                 options.get(at)?.to_string()
             }
             AnswerKind::Node => place.to_string(),
-            // A number is typed into the field.
+            // Numeric answers are typed into the answer field instead.
             AnswerKind::Number | AnswerKind::Index => return None,
         };
         Some(self.answer(given))
     }
 
-    /// Begins a lesson. Invalid files are reported and change nothing.
+    /// Starts a lesson. If its files are invalid, shows a notice and keeps the current run.
     pub(in crate::store) fn start_lesson(&mut self, files: &Files) -> bool {
         let args = |why: String| vec![("id", files.id.clone()), ("why", why)];
-        // The library would hide what is wrong.
+        // Close the library, which would hide an error notice.
         self.view.dialog = None;
         let mut texts = BTreeMap::new();
         for (tag, source) in &files.texts {
@@ -298,7 +310,8 @@ impl Store {
         self.show_card(0)
     }
 
-    /// Answers the question of the shown card.
+    /// Records an answer to the current question. Shows a notice if a numeric answer is not a
+    /// number.
     pub(in crate::store) fn answer(&mut self, given: String) -> bool {
         let given = given.trim();
         let Some(lesson) = self.study.lesson.as_mut().filter(|_| !given.is_empty()) else {
@@ -329,7 +342,8 @@ impl Store {
         true
     }
 
-    /// Opens the question of the card again if its answer was only shown, so that a remote can go back to it.
+    /// Reopens the current question if its answer was revealed, so that the clicker can step back
+    /// to it. Returns whether it did.
     pub(in crate::store) fn take_answer_back(&mut self) -> bool {
         let Some(lesson) = &mut self.study.lesson else {
             return false;
@@ -344,7 +358,8 @@ impl Store {
         was_shown
     }
 
-    /// Answers the open question correctly; it counts as missed.
+    /// Reveals the answer to the open question and records it as wrong in the progress. Returns
+    /// `None` if no question is open.
     fn show_answer(&mut self) -> Option<bool> {
         let lesson = self.study.lesson.as_mut()?;
         let right = lesson.right_answer().filter(|_| lesson.is_open())?;
@@ -357,7 +372,8 @@ impl Store {
         Some(true)
     }
 
-    /// Answers the question, or plays the worked solution from the goal's card on.
+    /// Reveals the answer if a question is open. Otherwise plays the worked solution from the
+    /// current card.
     pub(in crate::store) fn show_solution(&mut self) -> bool {
         if let Some(shown) = self.show_answer() {
             return shown;
@@ -391,7 +407,8 @@ impl Store {
         true
     }
 
-    /// Checks whether the goal is reached; once reached it stays so.
+    /// Records the result if the goal is reached at the current position. A reached goal stays
+    /// reached.
     pub(in crate::store) fn check_goal(&mut self) {
         let Some(lesson) = &mut self.study.lesson else {
             return;
@@ -408,7 +425,7 @@ impl Store {
         };
         let inputs = timeline.inputs();
         if lesson.kind == Kind::Challenge {
-            // After going back before the goal and acting there, the run is another one.
+            // A run that branches off before the goal card does not count.
             if inputs.common_prefix(&lesson.inputs) < from {
                 return;
             }
@@ -432,7 +449,7 @@ impl Store {
         if !lesson.solution_shown {
             self.study.lesson_progress.goal_reached(&lesson.id, count);
         }
-        // The panel with which it was done would hide the card.
+        // Close the panel that the learner used, because it would hide the card.
         self.view.dialog = None;
         lesson.reached = Some(Reached {
             inputs: count,

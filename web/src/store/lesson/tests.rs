@@ -1,4 +1,4 @@
-//! Cards, answers, goals and results of lessons and challenges.
+//! Tests the cards, answers, goals and results of lessons and challenges.
 use super::*;
 use crate::action::{Client, Select, Study, Time, View};
 use crate::store::Store;
@@ -8,6 +8,7 @@ use crate::store::prefs::Prefs;
 use crate::view_model;
 use cluster::input::{Input, NetworkInput, NodeInput};
 
+/// Returns the files of the first lesson, in English and Chinese.
 fn files() -> Files {
     let text = |text: &str| text.to_owned();
     Files {
@@ -48,6 +49,7 @@ fn card(store: &Store) -> String {
         .map_or_else(String::new, |lesson| lesson.place().name.clone())
 }
 
+/// Answers questions with `1` and turns cards until the named card is shown.
 fn next_until(store: &mut Store, name: &str) {
     for _ in 0..20 {
         if card(store) == name {
@@ -325,7 +327,7 @@ fn texts_of_another_language_are_fetched_once_when_the_language_changes() {
     assert_eq!(asks(store.reduce(Study::Start(Box::new(files.clone())))), 0);
     assert_eq!(asks(store.reduce(View::Locale(Locale::ZH))), 1);
     assert_eq!(asks(store.reduce(Study::Turn(true))), 0);
-    // It did not arrive; the next change asks again.
+    // The fetch failed, so the next language change requests the text again.
     store.reduce(Study::Translated(files.id.clone(), "zh", String::new()));
     store.reduce(View::Locale(Locale::EN));
     assert_eq!(asks(store.reduce(View::Locale(Locale::ZH))), 1);
@@ -472,7 +474,7 @@ fn a_class_asks_and_the_remote_leads_back() {
     let mut store = store();
     next_until(&mut store, "enough");
     store.reduce(View::Present);
-    // A number is a node there, and no answer; and time may run.
+    // In presentation mode a digit selects a node instead of answering, and the presenter can step.
     store.reduce(Select::Number(3));
     store.reduce(Time::Step);
     assert_eq!(store.selection.node, Some(3));

@@ -1,10 +1,10 @@
-//! Which options are accepted, and what is reported about the others.
+//! Tests which options are accepted and how invalid ones are reported.
 use super::*;
 use crate::action::Run;
 use crate::store::Store;
 use crate::view_model;
 
-/// What the page says about an option.
+/// Returns the texts of the notices that the app shows for one option.
 fn notices(name: &str, value: &str) -> Vec<String> {
     let shown = view_model::notices::notices(&Store::opened_with(&[(name, value)]));
     shown.into_iter().map(|notice| notice.text).collect()
@@ -126,7 +126,8 @@ fn good_options_are_applied() {
     assert_eq!(store.playback.speed.label(), "1/4×");
 }
 
-/// etcd ends a process that is asked to remove the last voter; the first release did not know that.
+/// etcd panics when it is asked to remove the last voter. The first release did not simulate that,
+/// so its links can diverge.
 #[test]
 fn a_link_whose_run_goes_another_way_opens_and_says_so() {
     let start =

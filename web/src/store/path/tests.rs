@@ -1,4 +1,4 @@
-//! Paths that are shipped, those of an address, and the way along them.
+//! Tests built-in paths, paths given in a URL, and moving along a path.
 use super::*;
 use crate::action::{Time, View};
 use crate::store::effect::Effect;
@@ -6,12 +6,13 @@ use crate::store::lesson::Files;
 use course::lesson::Kind;
 use std::fs::read_to_string;
 
+/// Reads a file, given its path from the repository root.
 fn file(name: &str) -> String {
     let path = format!("{}/../{name}", env!("CARGO_MANIFEST_DIR"));
     read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))
 }
 
-/// Does what the browser does with a fetched lesson or scenario.
+/// Performs the fetch effects by reading the files from the repository.
 fn fetch(store: &mut Store, effects: Vec<Effect>) {
     for effect in effects {
         if let Effect::FetchSource(address) = &effect {
@@ -36,7 +37,7 @@ fn opened(options: &[(&str, &str)]) -> Store {
     store
 }
 
-/// In a script, the position.
+/// Returns the lesson number and card name, or the position if a script is shown.
 fn card(store: &Store) -> String {
     let Some(lesson) = &store.study.lesson else {
         return store.position().to_string();
@@ -44,6 +45,7 @@ fn card(store: &Store) -> String {
     format!("{}/{}", &lesson.id[..2], lesson.place().name)
 }
 
+/// Presses a clicker button and returns the card that is shown afterwards.
 fn press(store: &mut Store, forward: bool) -> String {
     let effects = store.reduce(Time::Remote(forward));
     fetch(store, effects);
@@ -57,7 +59,7 @@ fn reloaded(store: &Store, options: &[(&str, &str)]) -> Store {
     again
 }
 
-/// Presses the key of a remote, and returns the cards that it shows.
+/// Presses the clicker's forward button repeatedly and returns the distinct cards shown.
 fn remote(store: &mut Store, times: usize) -> Vec<String> {
     let mut cards = Vec::new();
     for _ in 0..times {

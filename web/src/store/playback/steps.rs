@@ -1,4 +1,4 @@
-//! Steps of every size, forward and back, and the presentation remote.
+//! Stepping forward and back by each step size, seeking, and the presentation clicker.
 use super::{MAX_EVENTS_TO_NEWS, MAX_STEP_MS, has_output};
 use crate::store::Store;
 use crate::store::commands::refusal_notice;
@@ -10,7 +10,7 @@ use timeline::{INPUT_LIMIT, Stop};
 use trace::recording::Recording;
 
 impl Store {
-    /// Goes on until there is a new sentence, and plays the way there.
+    /// Animates forward to the next new headline. If an animation is in progress, jumps to its end.
     pub(super) fn step_to_news(&mut self) -> bool {
         if let Some(target) = self.playback.target {
             return self.seek(target.position);
@@ -41,14 +41,14 @@ impl Store {
         true
     }
 
-    /// Goes back to where the sentence before the present one was new.
+    /// Steps back to the position at which the previous headline first appeared.
     pub(super) fn back_to_news(&mut self) -> bool {
         if let Some(changed) = self.tell_back() {
             return changed;
         }
         self.pause();
         self.run.touched = true;
-        // What a person did is taken back alone.
+        // Step back over a user's input on its own.
         let is_own = (self.run.timeline.last_input()).is_some_and(|input| input != Input::Next);
         if is_own {
             return self.step_back(Stop::Input);
@@ -70,7 +70,8 @@ impl Store {
         true
     }
 
-    /// Where the clock is off nothing happens by itself. Once a person has changed such a run and goes on at its end, it starts.
+    /// Turns the virtual clock on when the user continues past the end of a run that they have
+    /// changed. Without the clock, nothing would happen in response to their input.
     pub(in crate::store) fn start_clock(&mut self) {
         let timeline = &self.run.timeline;
         let is_at_end = timeline.position() == timeline.len();
@@ -80,7 +81,7 @@ impl Store {
         }
     }
 
-    /// One step of the size that the preferences say.
+    /// Steps forward by the preferred step size.
     pub(in crate::store) fn step_by_preference(&mut self) -> bool {
         if self.is_to_be_told() {
             return self.begin_telling();
@@ -105,7 +106,7 @@ impl Store {
         self.step_forward(self.view.prefs.stop.stop())
     }
 
-    /// One step back of the size that the preferences say.
+    /// Steps back by the preferred step size.
     pub(in crate::store) fn back_by_preference(&mut self) -> bool {
         if self.view.prefs.stop == StopAt::News && !self.run.timeline.lab().is_script() {
             return self.back_to_news();
@@ -123,7 +124,7 @@ impl Store {
         self.step_back(self.view.prefs.stop.stop())
     }
 
-    /// Plays a script of etcd's until a command has printed output.
+    /// Advances an etcd test script until a command prints output.
     pub(super) fn play_to_output(&mut self) -> bool {
         self.pause();
         self.run.touched = true;
@@ -139,7 +140,7 @@ impl Store {
         true
     }
 
-    /// Goes back to the output of the previous command.
+    /// Rewinds an etcd test script to the previous command's output.
     pub(super) fn back_to_output(&mut self) -> bool {
         self.pause();
         self.run.touched = true;
@@ -148,6 +149,7 @@ impl Store {
         true
     }
 
+    /// Steps forward to the next `stop`. Shows a notice if there is none.
     pub fn step_forward(&mut self, stop: Stop) -> bool {
         self.pause();
         self.run.touched = true;
@@ -159,8 +161,8 @@ impl Store {
         true
     }
 
-    /// Runs until a node's host has completed a stage, without replaying recorded actions. If the host does not get there, the position
-    /// stays.
+    /// Runs until the node's host has completed the stage, without replaying recorded user inputs.
+    /// If the host never completes it, keeps the position and shows a notice.
     pub(in crate::store) fn run_to(&mut self, node: u64, stage: HostStage) -> bool {
         self.pause();
         self.run.touched = true;
@@ -186,9 +188,10 @@ impl Store {
         self.view.notices.show("notice.stage_far", args)
     }
 
-    /// A presenter remote: changes cards in a lesson, else steps.
+    /// Handles a presentation clicker button. It turns cards in a lesson, and otherwise follows the
+    /// path or steps.
     pub(super) fn remote(&mut self, forward: bool) -> bool {
-        // An open panel would hide the result.
+        // Close an open panel first, because it would hide the result.
         if self.view.dialog.take().is_some() {
             return true;
         }
@@ -203,7 +206,7 @@ impl Store {
         }
     }
 
-    /// Shows a notice after a step forward found nothing to stop at.
+    /// Shows a notice that explains why a step forward found nothing to stop at.
     pub(super) fn notify_nothing_found(&mut self) {
         if self.run.timeline.position() >= INPUT_LIMIT {
             let (key, args) = refusal_notice(&Refusal::RunIsFull { limit: INPUT_LIMIT });
@@ -223,6 +226,7 @@ impl Store {
         self.view.notices.show(key, Vec::new());
     }
 
+    /// Steps back to the previous `stop`.
     pub fn step_back(&mut self, stop: Stop) -> bool {
         self.pause();
         self.run.touched = true;
@@ -231,11 +235,12 @@ impl Store {
         true
     }
 
+    /// Pauses and jumps to `position`, clamped to the end of the run.
     pub(in crate::store) fn seek(&mut self, position: usize) -> bool {
         self.pause();
         self.run.touched = true;
         let timeline = &mut self.run.timeline;
-        // A long trace is played only in part when it is opened.
+        // Only the first part of a long trace is played when it is opened.
         let steps = timeline.lab().recording().map(Recording::steps);
         match steps {
             Some(steps) if position > timeline.len() => timeline.reach(position.min(steps)),
@@ -245,6 +250,7 @@ impl Store {
         true
     }
 
+    /// Jumps back to the position at which the run opened, or from there to position 0.
     pub(in crate::store) fn home(&mut self) -> bool {
         let opening = self.run.setup.start;
         let target = if self.run.timeline.position() > opening {

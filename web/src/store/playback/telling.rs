@@ -1,4 +1,4 @@
-//! Telling a scenario that has run to its end: from its beginning, from stop to stop.
+//! The tour, which replays a finished scenario from its beginning and stops at each notable step.
 #[cfg(test)]
 mod tests;
 
@@ -6,8 +6,8 @@ use super::MAX_STEP_MS;
 use crate::store::Store;
 
 impl Store {
-    /// Whether a scenario still stands where it opened, at its end, and nothing more happens by itself. Going on tells it from its
-    /// beginning.
+    /// Returns whether stepping forward should start the tour. That is the case if a scenario with
+    /// captions opened at its end, the user has not moved, and nothing more is scheduled.
     pub fn is_to_be_told(&self) -> bool {
         let run = &self.run;
         let is_at_end = run.timeline.position() == run.timeline.len();
@@ -15,13 +15,15 @@ impl Store {
         is_at_end && has_notes && run.timeline.lab().peek().is_none()
     }
 
+    /// Computes the tour's stops and seeks to the first one.
     pub(in crate::store) fn begin_telling(&mut self) -> bool {
         let first = self.run.setup.notes.first_command();
         self.run.stops = self.find_stops(first);
         self.seek(first)
     }
 
-    /// Every new sentence, without what every election and every entry repeats, unless the author says something about it.
+    /// Returns the positions at which the tour stops: one for each new headline. Routine headlines,
+    /// which every election or entry repeats, count only if they have a new caption.
     fn find_stops(&mut self, first: usize) -> Vec<usize> {
         let (mut stops, mut last, mut last_caption) = (vec![first], None, None);
         let (mut shown, mut small) = (None, None);
@@ -32,7 +34,8 @@ impl Store {
             let caption = self.run.setup.notes.caption_at(position);
             let caption = caption.map(|caption| caption.position);
             if caption != shown {
-                // The remark before had no news. Then it has its stop at its first sentence, or else at its end.
+                // If the previous caption had no notable headline, stop at its first event, or else
+                // at its end.
                 let stop = small.take().unwrap_or(position - 1);
                 stops.extend((shown != last_caption).then_some(stop));
                 shown = caption;
@@ -49,14 +52,14 @@ impl Store {
         stops
     }
 
-    /// `None` if this run is not being told, or no more.
+    /// Returns the position of the tour's next stop, or `None` if no tour is in progress.
     pub fn next_stop(&self) -> Option<usize> {
         let here = self.run.timeline.position();
         let is_next = |stop: &usize| (here + 1..=self.run.setup.notes_until).contains(stop);
         self.run.stops.iter().copied().find(is_next)
     }
 
-    /// Plays to the next stop.
+    /// Animates to the tour's next stop. Returns `None` if no tour is in progress.
     pub(super) fn tell_on(&mut self) -> Option<bool> {
         let next = self.next_stop()?;
         if self.playback.reduced_motion {
@@ -66,6 +69,8 @@ impl Store {
         Some(true)
     }
 
+    /// Jumps to the tour's previous stop. Returns `None` if there is none or the run has left the
+    /// scenario.
     pub(super) fn tell_back(&mut self) -> Option<bool> {
         let here = self.run.timeline.position();
         let stops = self.run.stops.iter().rev().copied();

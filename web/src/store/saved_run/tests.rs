@@ -1,8 +1,10 @@
+//! Tests saving a run and restoring it after a reload.
 use super::*;
 use crate::action::{Client, Time, View};
 use crate::store::lesson::{Files, Lesson};
 use cluster::input::{Input, NodeInput};
 
+/// Returns a store with a proposal and a crash, rewound a little from the end.
 fn played() -> Store {
     let mut store = Store::fresh();
     store.reduce(Run::Load("split-vote".to_owned()));
@@ -50,7 +52,7 @@ fn a_reload_restores_the_run_and_its_position() {
     );
 }
 
-/// A run of any length that can be played, and a script that made it.
+/// A run is saved as the script that produces it, so its length does not matter.
 #[test]
 fn a_long_run_is_saved_and_shared() {
     let mut before = Store::fresh();
@@ -100,7 +102,7 @@ fn only_changed_runs_are_saved_and_each_separately() {
     assert_eq!(runs_to_save(&mut store)[0].from.as_deref(), Some("7-1"));
 }
 
-/// The files of the first lesson.
+/// Returns the files of the first lesson.
 fn lesson() -> Files {
     crate::store::fixture::lesson_files("01-one-leader-one-log")
 }
@@ -157,7 +159,7 @@ fn a_reload_restores_a_lesson_that_was_dropped() {
     };
     assert_eq!(card(&after), ("mine".to_owned(), 1));
     assert_eq!(card(&after), card(&store));
-    // An address brings the files as they are now.
+    // A lesson that was opened from a URL is fetched again, in case it has changed.
     after.effects = vec![Effect::FetchSource("mine/".to_owned())];
     after.resume(&text(&store));
     assert_eq!(

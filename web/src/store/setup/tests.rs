@@ -1,4 +1,5 @@
-//! How a run is started: nodes, seed, strategy, and scripts that are good or bad.
+//! Tests starting a run with different nodes, seeds and strategies, and from valid and invalid
+//! scripts.
 use super::*;
 use crate::action::{Time, View};
 

@@ -1,4 +1,4 @@
-//! Where the telling of a scenario stops.
+//! Tests where the tour of a scenario stops.
 use crate::action::{Time, View};
 use crate::i18n::Locale;
 use crate::store::Store;
@@ -20,7 +20,7 @@ fn a_finished_scenario_is_told_from_its_beginning_once() {
     }
 }
 
-/// Tells a scenario to its end: its stops, and the remarks that were shown.
+/// Steps through a whole tour. Returns its stops and the captions that were shown.
 fn tell(store: &mut Store) -> (Vec<usize>, BTreeSet<String>) {
     store.view.prefs.stop = StopAt::News;
     store.reduce(Time::Step);
