@@ -19,7 +19,7 @@ use timeline::Kind;
 
 /// An input to [`Store::reduce`](crate::store::Store::reduce).
 #[derive(Clone, Debug, PartialEq)]
-pub enum Action {
+pub(crate) enum Action {
     Time(Time),
     Select(Select),
     Client(Client),
@@ -34,7 +34,7 @@ pub enum Action {
 
 /// Actions that move through the run or control playback.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Time {
+pub(crate) enum Time {
     /// Real time has passed since the last animation frame, in milliseconds.
     Elapsed(f64),
     TogglePlay,
@@ -68,7 +68,7 @@ pub enum Time {
 
 /// Actions that change the selection.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Select {
+pub(crate) enum Select {
     /// Selects the node with this ID, or clears the selection.
     Node(Option<u64>),
     /// The user clicked this node in a diagram.
@@ -90,7 +90,7 @@ pub enum Select {
 
 /// Actions that edit or send client requests.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Client {
+pub(crate) enum Client {
     /// Replaces the text of the proposal field.
     Draft(String),
     /// Proposes the drafted text, or the suggested value if the draft is empty.
@@ -111,7 +111,7 @@ pub enum Client {
 
 /// Actions that change the simulated cluster.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Command {
+pub(crate) enum Command {
     /// Applies a simulator input.
     Input(Box<Input>),
     /// Restores all cut links.
@@ -128,7 +128,7 @@ pub enum Command {
 
 /// Actions that choose which run or branch is shown.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Run {
+pub(crate) enum Run {
     /// Starts the built-in scenario with this ID.
     Load(String),
     /// Restarts the default scenario with this number of nodes.
@@ -176,7 +176,7 @@ pub enum Run {
 
 /// Actions for lessons, challenges and paths.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Study {
+pub(crate) enum Study {
     /// Fetches and starts the built-in lesson or challenge with this ID.
     Open(String),
     /// Opens the step of a path with this index. `None` continues where the learner stopped.
@@ -208,7 +208,7 @@ pub enum Study {
 
 /// Actions that change the appearance without affecting the run.
 #[derive(Clone, Debug, PartialEq)]
-pub enum View {
+pub(crate) enum View {
     Theme(Theme),
     Locale(Locale),
     Depth(Depth),
@@ -265,7 +265,7 @@ impl From<Input> for Action {
 
 /// The thing under the pointer. Every part of the app that shows it highlights it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Hover {
+pub(crate) enum Hover {
     Node(u64),
     Message(u64),
     Cell { node: u64, index: u64 },
@@ -273,7 +273,7 @@ pub enum Hover {
 
 /// Something to download, copy or open outside the app.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Export {
+pub(crate) enum Export {
     /// Downloads the diagrams as an SVG file.
     Svg,
     /// Downloads the diagrams as a PNG file.
@@ -296,7 +296,7 @@ pub enum Export {
 
 /// The format in which the current step is shared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Shared {
+pub(crate) enum Shared {
     Link,
     /// An `<iframe>`.
     Frame,
@@ -306,7 +306,7 @@ pub enum Shared {
 
 /// A keyboard shortcut that acts on the selected node or message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Verb {
+pub(crate) enum Verb {
     Crash,
     Restart,
     TimeOut,
@@ -318,7 +318,7 @@ pub enum Verb {
 /// A panel. It replaces the narration, the selected node's details or, in the case of the library,
 /// the main area.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Dialog {
+pub(crate) enum Dialog {
     /// Run options, appearance, and links to the less common panels.
     Menu,
     /// The list of keyboard shortcuts.

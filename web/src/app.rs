@@ -32,7 +32,7 @@ use yew::prelude::*;
 
 /// The properties of the root component.
 #[derive(Clone, PartialEq, Properties)]
-pub struct AppProps {
+pub(crate) struct AppProps {
     pub options: Options,
     /// The preferences from the last visit.
     pub prefs: Prefs,
@@ -45,10 +45,10 @@ pub struct AppProps {
 }
 
 /// Resolves the promise of a host API call.
-pub type Reply = Box<dyn FnOnce(Result<JsValue, ApiError>)>;
+pub(crate) type Reply = Box<dyn FnOnce(Result<JsValue, ApiError>)>;
 
 /// A message to the root component.
-pub enum Msg {
+pub(crate) enum Msg {
     Act(Action),
     /// The fetch with this request number has finished. `action` opens the result or reports the
     /// failure.
@@ -72,7 +72,7 @@ pub enum Msg {
 }
 
 /// The root component of one app instance.
-pub struct App {
+pub(crate) struct App {
     store: Store,
     redraws: Redraws,
     clock: Clock,

@@ -11,7 +11,7 @@ use crate::store::view::Fold;
 use crate::view_model::source;
 
 /// Returns the path of an asset that the action needs and that has not been fetched yet.
-pub fn missing_file(action: &Action, store: &Store) -> Option<String> {
+pub(crate) fn missing_file(action: &Action, store: &Store) -> Option<String> {
     match action {
         Action::View(View::Locale(locale)) => texts_file(*locale),
         Action::Options(options, _) => for_options(options, None).pop(),
@@ -29,19 +29,19 @@ pub fn missing_file(action: &Action, store: &Store) -> Option<String> {
 
 /// Returns the paths of the unfetched assets that the options need. `preferred` is the language to
 /// use if the options set none.
-pub fn for_options(options: &Options, preferred: Option<Locale>) -> Vec<String> {
+pub(crate) fn for_options(options: &Options, preferred: Option<Locale>) -> Vec<String> {
     let texts = options.locale.or(preferred).and_then(texts_file);
     let script = options.scenario.as_deref().and_then(script_file);
     texts.into_iter().chain(script).collect()
 }
 
 /// Returns the path of the scenario script that a saved run needs, unless it has been fetched.
-pub fn for_saved_run(text: &str) -> Option<String> {
+pub(crate) fn for_saved_run(text: &str) -> Option<String> {
     script_file(SavedText::parse(text)?.value("source")?)
 }
 
 /// Stores a fetched asset. Returns `false` if its path is unknown or its text is invalid.
-pub fn add(name: &str, text: &str) -> bool {
+pub(crate) fn add(name: &str, text: &str) -> bool {
     let named = |folder: &str, end: &str| name.strip_prefix(folder)?.strip_suffix(end);
     if let Some(tag) = named("locales/", ".json") {
         return Locale::from_tag(tag).is_some_and(|locale| locale.load(text));

@@ -3,21 +3,21 @@
 //!
 //! Storage may be blocked, for example in a cross-site iframe or a private window. Nothing is
 //! stored then, and nothing fails.
-pub mod dropped;
-pub mod files;
-pub mod keys;
-pub mod lesson_progress;
-pub mod lessons;
-pub mod picture;
-pub mod prefs;
-pub mod saved_runs;
-pub mod speaker;
+pub(crate) mod dropped;
+pub(crate) mod files;
+pub(crate) mod keys;
+pub(crate) mod lesson_progress;
+pub(crate) mod lessons;
+pub(crate) mod picture;
+pub(crate) mod prefs;
+pub(crate) mod saved_runs;
+pub(crate) mod speaker;
 
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlInputElement, Storage, Window};
 
 /// Returns whether the system asks for reduced motion.
-pub fn reduced_motion() -> bool {
+pub(crate) fn reduced_motion() -> bool {
     let query = window().and_then(|window| {
         window
             .match_media("(prefers-reduced-motion: reduce)")
@@ -28,7 +28,7 @@ pub fn reduced_motion() -> bool {
 }
 
 /// Focuses the proposal field and selects its text. Returns `false` if there is no such field.
-pub fn focus_value(root: Option<Element>) -> bool {
+pub(crate) fn focus_value(root: Option<Element>) -> bool {
     let field = root.and_then(|root| root.query_selector("[data-name=value]").ok().flatten());
     let Some(field) = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) else {
         return false;
@@ -38,19 +38,19 @@ pub fn focus_value(root: Option<Element>) -> bool {
 }
 
 /// Opens a URL in a new tab or window.
-pub fn open_window(address: &str) {
+pub(crate) fn open_window(address: &str) {
     if let Some(window) = window() {
         let _ = window.open_with_url_and_target_and_features(address, "_blank", "noopener");
     }
 }
 
 /// Returns the URL of the HTML page, without query and fragment.
-pub fn address() -> Option<String> {
+pub(crate) fn address() -> Option<String> {
     let href = window()?.location().href().ok()?;
     href.split(['?', '#']).next().map(str::to_owned)
 }
 
-pub fn document() -> Option<Document> {
+pub(crate) fn document() -> Option<Document> {
     window()?.document()
 }
 

@@ -10,7 +10,7 @@ thread_local! {
 }
 
 /// Identifies one app instance in the queue for animation frames.
-pub struct FrameTurn(u64);
+pub(crate) struct FrameTurn(u64);
 
 impl Default for FrameTurn {
     fn default() -> Self {
@@ -21,7 +21,7 @@ impl Default for FrameTurn {
 impl FrameTurn {
     /// Returns whether this instance may redraw in the frame with this timestamp. If not, it must
     /// ask again in the next frame to keep its place in the queue.
-    pub fn has_turn(&self, frame_ms: f64) -> bool {
+    pub(crate) fn has_turn(&self, frame_ms: f64) -> bool {
         TURNS.with_borrow_mut(|frame_turns| frame_turns.ask(self.0, frame_ms))
     }
 }

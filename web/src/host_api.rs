@@ -9,7 +9,7 @@ use timeline::Stop;
 
 /// A parsed API call.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Call {
+pub(crate) enum Call {
     Play,
     Pause,
     Step,
@@ -31,7 +31,7 @@ pub enum Call {
 
 /// The error of a failed call, as the host page receives it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct ApiError {
+pub(crate) struct ApiError {
     /// A stable code that programs can compare.
     pub code: &'static str,
     /// A description in English.
@@ -39,7 +39,7 @@ pub struct ApiError {
 }
 
 impl ApiError {
-    pub fn new(code: &'static str, message: impl ToString) -> Self {
+    pub(crate) fn new(code: &'static str, message: impl ToString) -> Self {
         Self {
             code,
             message: message.to_string(),
@@ -50,7 +50,7 @@ impl ApiError {
 /// The result of a successful call.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(untagged)]
-pub enum Output {
+pub(crate) enum Output {
     Done,
     Text(String),
     State(Box<State>),
@@ -63,7 +63,7 @@ pub enum Output {
 /// The result of the `state` call.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct State {
+pub(crate) struct State {
     /// The number of inputs applied.
     pub position: usize,
     /// The number of inputs recorded.
@@ -84,14 +84,14 @@ pub struct State {
 
 /// A named position in the script.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-pub struct Mark {
+pub(crate) struct Mark {
     pub name: String,
     pub position: usize,
 }
 
 /// The current card of a lesson.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-pub struct CardState {
+pub(crate) struct CardState {
     /// The one-based number of the card.
     pub number: usize,
     /// The number of cards in the lesson.
@@ -101,7 +101,7 @@ pub struct CardState {
 
 /// The Raft state of one node.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-pub struct NodeState {
+pub(crate) struct NodeState {
     pub id: u64,
     pub up: bool,
     /// The role as etcd names it, such as `StateLeader`.
@@ -125,7 +125,7 @@ const MAX_INPUT_BYTES: usize = 10_000;
 
 impl Call {
     /// Parses the name and argument of a call from JavaScript.
-    pub fn parse(name: &str, argument: Option<Argument>) -> Result<Self, ApiError> {
+    pub(crate) fn parse(name: &str, argument: Option<Argument>) -> Result<Self, ApiError> {
         let wrong = |expected: &str| {
             ApiError::new("argument-wrong", format!("{name}: expected {expected}"))
         };
@@ -172,7 +172,7 @@ impl Call {
 
 /// The argument of a call from JavaScript.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Argument {
+pub(crate) enum Argument {
     Number(f64),
     Text(String),
 }
@@ -183,7 +183,7 @@ fn is_position(number: f64) -> bool {
 }
 
 /// Executes a call from the host page.
-pub fn call(store: &mut Store, call: Call) -> Result<Output, ApiError> {
+pub(crate) fn call(store: &mut Store, call: Call) -> Result<Output, ApiError> {
     if matches!(call, Call::Step | Call::Back | Call::Seek(_)) {
         store.view.notices.go_on();
     }

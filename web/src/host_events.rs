@@ -12,7 +12,7 @@ use wasm_bindgen::JsValue;
 /// An event for the host page. The fields become the event's `detail`.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase", untagged)]
-pub enum HostEvent {
+pub(crate) enum HostEvent {
     /// Everything that the options ask for has been loaded.
     Ready {
         /// The version of Raftglass.
@@ -59,7 +59,7 @@ pub enum HostEvent {
 
 impl HostEvent {
     /// Returns the event name that the host page sees.
-    pub fn name(&self) -> &'static str {
+    pub(crate) fn name(&self) -> &'static str {
         match self {
             Self::Ready { .. } => "ready",
             Self::Step { .. } => "step",
@@ -85,7 +85,7 @@ struct Reported {
 }
 
 /// Reports events to the host page's callback.
-pub struct HostEvents {
+pub(crate) struct HostEvents {
     callback: Option<Function>,
     last: Reported,
     is_ready: bool,
@@ -93,7 +93,7 @@ pub struct HostEvents {
 
 impl HostEvents {
     /// Starts from the current state, except that existing errors are still reported.
-    pub fn new(callback: Option<Function>, store: &Store) -> Self {
+    pub(crate) fn new(callback: Option<Function>, store: &Store) -> Self {
         let mut last = Reported::of(store);
         last.notice = 0;
         Self {
@@ -104,12 +104,12 @@ impl HostEvents {
     }
 
     /// Starts over for a new run, so that `ready` is reported again once the run is loaded.
-    pub fn restart(&mut self, store: &Store) {
+    pub(crate) fn restart(&mut self, store: &Store) {
         *self = Self::new(self.callback.take(), store);
     }
 
     /// Reports the events since the previous report. Does nothing while a fetch is pending.
-    pub fn report(&mut self, store: &Store) {
+    pub(crate) fn report(&mut self, store: &Store) {
         let (Some(callback), None) = (&self.callback, &store.pending) else {
             return;
         };
@@ -130,7 +130,7 @@ impl HostEvents {
 }
 
 /// Converts a value to JavaScript, with maps as plain objects.
-pub fn to_js(value: &impl Serialize) -> JsValue {
+pub(crate) fn to_js(value: &impl Serialize) -> JsValue {
     let serializer = serde_wasm_bindgen::Serializer::json_compatible();
     value.serialize(&serializer).unwrap_or(JsValue::NULL)
 }

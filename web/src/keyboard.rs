@@ -6,7 +6,7 @@ use cluster::input::{Input, NetworkInput};
 
 /// The kind of element that has the focus when a key is pressed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Focus {
+pub(crate) enum Focus {
     /// An element that handles no keys itself.
     Free,
     /// A button or link, which handles Space and Enter itself.
@@ -18,7 +18,7 @@ pub enum Focus {
 }
 
 /// A keyboard shortcut: one action and the keys that trigger it.
-pub struct Binding {
+pub(crate) struct Binding {
     /// The keys as `KeyboardEvent.key` values, or as combinations such as `Ctrl+z`.
     keys: &'static [&'static str],
     /// The locale key of the description.
@@ -28,7 +28,7 @@ pub struct Binding {
 
 impl Binding {
     /// Returns the keys as the shortcuts panel shows them, omitting mere aliases.
-    pub fn shown(&self) -> impl Iterator<Item = String> {
+    pub(crate) fn shown(&self) -> impl Iterator<Item = String> {
         self.keys.iter().filter_map(|key| {
             Some(String::from(match *key {
                 "=" | "_" | "Backspace" | "Ctrl+Shift+z" => return None,
@@ -56,7 +56,7 @@ fn bind(text: &'static str, keys: &'static [&'static str], action: impl Into<Act
 const DIGITS: [&str; 9] = ["1", "2", "3", "4", "5", "6", "7", "8", "9"];
 
 /// Returns all bindings, grouped as in the shortcuts panel.
-pub fn groups() -> [(&'static str, Vec<Binding>); 4] {
+pub(crate) fn groups() -> [(&'static str, Vec<Binding>); 4] {
     let time = vec![
         bind("keys.step", &["ArrowRight"], Time::Step),
         bind("keys.remote", &["PageDown"], Time::Remote(true)),
@@ -122,13 +122,13 @@ pub fn groups() -> [(&'static str, Vec<Binding>); 4] {
 }
 
 /// Returns all bindings.
-pub fn bindings() -> impl Iterator<Item = Binding> {
+pub(crate) fn bindings() -> impl Iterator<Item = Binding> {
     groups().into_iter().flat_map(|(_, bindings)| bindings)
 }
 
 /// Returns the name under which a key press is looked up in the bindings. Returns `None` for a
 /// combination with Ctrl, Alt or Meta that the app leaves to the browser.
-pub fn with_control(key: &str, shift: bool) -> Option<String> {
+pub(crate) fn with_control(key: &str, shift: bool) -> Option<String> {
     let shift = if shift { "Shift+" } else { "" };
     let name = format!("Ctrl+{shift}{}", key.to_ascii_lowercase());
     let mut keys = bindings().flat_map(|binding| binding.keys);
@@ -136,7 +136,7 @@ pub fn with_control(key: &str, shift: bool) -> Option<String> {
 }
 
 /// Returns whether the focused element handles the key itself.
-pub fn is_taken(key: &str, focus: Focus) -> bool {
+pub(crate) fn is_taken(key: &str, focus: Focus) -> bool {
     match focus {
         Focus::Free => false,
         Focus::Button => key == " " || key == "Enter",
@@ -147,7 +147,7 @@ pub fn is_taken(key: &str, focus: Focus) -> bool {
 }
 
 /// Returns the action for a key, given its name from [`key_name`].
-pub fn action(key: &str, modified: bool, focus: Focus) -> Option<Action> {
+pub(crate) fn action(key: &str, modified: bool, focus: Focus) -> Option<Action> {
     if modified || is_taken(key, focus) {
         return None;
     }
@@ -169,7 +169,7 @@ pub fn action(key: &str, modified: bool, focus: Focus) -> Option<Action> {
 
 /// Returns whether a key's action applies in the current state. An embed leaves the other keys to
 /// its host page.
-pub fn has_use_for(store: &Store, action: &Action) -> bool {
+pub(crate) fn has_use_for(store: &Store, action: &Action) -> bool {
     let (view, selection) = (&store.view, &store.selection);
     if !view.frame.is_embedded {
         return true;

@@ -26,7 +26,7 @@ thread_local! {
 }
 
 /// Registers a mounted app and returns its ID. The first call installs the panic hook.
-pub fn watch(root: &Element, locale: Locale) -> u32 {
+pub(crate) fn watch(root: &Element, locale: Locale) -> u32 {
     static HOOK: Once = Once::new();
     HOOK.call_once(|| yew::set_custom_panic_hook(Box::new(show)));
     PAGES.with_borrow_mut(|pages| {
@@ -41,12 +41,12 @@ pub fn watch(root: &Element, locale: Locale) -> u32 {
 }
 
 /// Removes the app with this ID, after it was unmounted.
-pub fn forget(number: u32) {
+pub(crate) fn forget(number: u32) {
     PAGES.with_borrow_mut(|pages| pages.retain(|page| page.number != number));
 }
 
 /// Records an action for the report, except hovers and resizes. It is formatted only after a panic.
-pub fn note(action: &Action) {
+pub(crate) fn note(action: &Action) {
     if matches!(
         action,
         Action::Select(Select::Hover(_)) | Action::View(View::Resized(..))

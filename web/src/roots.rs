@@ -17,7 +17,7 @@ thread_local! {
 }
 
 /// A Yew root element that shows one app or nothing.
-pub struct Root {
+pub(crate) struct Root {
     element: Element,
     slot: AppHandle<Slot>,
     mailbox: Mailbox,
@@ -26,7 +26,7 @@ pub struct Root {
 impl Root {
     /// Mounts an app in `container`, replacing its children. Returns the browser's exception if the
     /// root element cannot be created.
-    pub fn show(place: &Element, props: AppProps) -> Result<Root, JsValue> {
+    pub(crate) fn show(place: &Element, props: AppProps) -> Result<Root, JsValue> {
         let mut root = match IDLE.with_borrow_mut(Vec::pop) {
             Some(root) => root,
             None => Root::new(place)?,
@@ -50,12 +50,12 @@ impl Root {
     }
 
     /// Sends a message to the mounted app.
-    pub fn send(&self, message: Msg) {
+    pub(crate) fn send(&self, message: Msg) {
         self.mailbox.send(message);
     }
 
     /// Unmounts the app and returns the root to the pool.
-    pub fn clear(self) {
+    pub(crate) fn clear(self) {
         self.element.remove();
         self.slot.send_message(None);
         IDLE.with_borrow_mut(|idle| idle.push(self));
@@ -94,7 +94,7 @@ impl Component for Slot {
 
 /// Delivers messages to an app, and queues them until its component exists.
 #[derive(Clone, Default)]
-pub struct Mailbox(Rc<RefCell<MailboxState>>);
+pub(crate) struct Mailbox(Rc<RefCell<MailboxState>>);
 
 #[derive(Default)]
 struct MailboxState {
@@ -112,7 +112,7 @@ impl Mailbox {
     }
 
     /// Connects the component and delivers the queued messages.
-    pub fn connect(&self, page: &Scope<App>) {
+    pub(crate) fn connect(&self, page: &Scope<App>) {
         let queued = self.0.take().queued;
         self.0.borrow_mut().page = Some(page.clone());
         page.send_message_batch(queued);

@@ -7,38 +7,38 @@
 //! state changed, and therefore whether the app must be redrawn.
 
 mod address;
-pub mod catalogue;
-pub mod causes;
-pub mod client;
+pub(crate) mod catalogue;
+pub(crate) mod causes;
+pub(crate) mod client;
 mod commands;
-pub mod compare;
-pub mod effect;
-pub mod event_filter;
+pub(crate) mod compare;
+pub(crate) mod effect;
+pub(crate) mod event_filter;
 #[cfg(test)]
-pub mod fixture;
-pub mod frame;
-pub mod history;
-pub mod layout;
-pub mod lesson;
-pub mod lesson_progress;
-pub mod notice;
-pub mod options;
-pub mod partition;
-pub mod path;
-pub mod playback;
-pub mod prefs;
-pub mod presentation;
-pub mod recent;
-pub mod run;
-pub mod saved_run;
-pub mod scripts;
-pub mod selection;
-pub mod settings;
-pub mod setup;
+pub(crate) mod fixture;
+pub(crate) mod frame;
+pub(crate) mod history;
+pub(crate) mod layout;
+pub(crate) mod lesson;
+pub(crate) mod lesson_progress;
+pub(crate) mod notice;
+pub(crate) mod options;
+pub(crate) mod partition;
+pub(crate) mod path;
+pub(crate) mod playback;
+pub(crate) mod prefs;
+pub(crate) mod presentation;
+pub(crate) mod recent;
+pub(crate) mod run;
+pub(crate) mod saved_run;
+pub(crate) mod scripts;
+pub(crate) mod selection;
+pub(crate) mod settings;
+pub(crate) mod setup;
 #[cfg(test)]
 mod tests;
-pub mod thumbnail;
-pub mod view;
+pub(crate) mod thumbnail;
+pub(crate) mod view;
 
 use crate::action::{Action, Run, Study, Time};
 use crate::i18n::Locale;
@@ -62,7 +62,7 @@ const START_STEPS: usize = 20_000;
 
 /// How to start a run or lesson that is still being fetched.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct PendingStart {
+pub(crate) struct PendingStart {
     /// The position or card that the options ask for.
     start: Option<Start>,
     autoplay: bool,
@@ -78,7 +78,7 @@ pub struct PendingStart {
 }
 
 /// The complete state of one app instance. Everything on screen is derived from it.
-pub struct Store {
+pub(crate) struct Store {
     /// The current run, including the simulator at the current position.
     pub run: RunState,
     pub playback: Playback,
@@ -104,7 +104,7 @@ pub struct Store {
 impl Store {
     /// Creates the store of a new app instance. Call [`Store::take_effects`] next, because the
     /// options may name a lesson or script to fetch.
-    pub fn new(options: Options, prefs: Prefs, reduced_motion: bool) -> Self {
+    pub(crate) fn new(options: Options, prefs: Prefs, reduced_motion: bool) -> Self {
         let run = RunState::open(&options);
         let mut store = Store {
             playback: Playback::at(run.timeline.lab().now_ms(), &options, reduced_motion),
@@ -145,7 +145,11 @@ impl Store {
     }
 
     /// Restores the lesson progress of earlier visits and, after a reload, the `saved` run.
-    pub fn resuming(mut self, lesson_progress: LessonProgress, saved: Option<String>) -> Self {
+    pub(crate) fn resuming(
+        mut self,
+        lesson_progress: LessonProgress,
+        saved: Option<String>,
+    ) -> Self {
         self.study.lesson_progress = lesson_progress;
         match (saved, self.study.plan.take()) {
             (Some(saved), _) => {
@@ -162,37 +166,37 @@ impl Store {
     }
 
     /// Applies an action and returns the effects that the browser must perform.
-    pub fn reduce(&mut self, action: impl Into<Action>) -> Vec<Effect> {
+    pub(crate) fn reduce(&mut self, action: impl Into<Action>) -> Vec<Effect> {
         self.apply(action.into());
         self.take_effects()
     }
 
     /// Removes and returns the queued effects.
-    pub fn take_effects(&mut self) -> Vec<Effect> {
+    pub(crate) fn take_effects(&mut self) -> Vec<Effect> {
         std::mem::take(&mut self.effects)
     }
 
     /// Returns the simulator at the current position.
-    pub fn lab(&self) -> &Lab {
+    pub(crate) fn lab(&self) -> &Lab {
         self.run.timeline.lab()
     }
 
     /// Returns the current position: the number of inputs applied so far.
-    pub fn position(&self) -> usize {
+    pub(crate) fn position(&self) -> usize {
         self.run.timeline.position()
     }
 
-    pub fn locale(&self) -> Locale {
+    pub(crate) fn locale(&self) -> Locale {
         self.view.prefs.locale
     }
 
     /// Returns the text for `key` in the current language.
-    pub fn text(&self, key: &str) -> String {
+    pub(crate) fn text(&self, key: &str) -> String {
         self.locale().text(key).into_owned()
     }
 
     /// Returns the text for `key` in the current language, with its placeholders filled in.
-    pub fn fill(&self, key: &str, args: &[(&str, String)]) -> String {
+    pub(crate) fn fill(&self, key: &str, args: &[(&str, String)]) -> String {
         self.locale().fill(key, args)
     }
 
@@ -202,7 +206,7 @@ impl Store {
     }
 
     /// Returns whether the user may send inputs to the simulator.
-    pub fn may_act(&self) -> bool {
+    pub(crate) fn may_act(&self) -> bool {
         self.lab().is_open() && !self.view.frame.readonly
     }
 
@@ -229,7 +233,7 @@ impl Store {
     }
 
     /// Queues an effect. Always returns `false`, because nothing visible changes.
-    pub fn effect(&mut self, effect: Effect) -> bool {
+    pub(crate) fn effect(&mut self, effect: Effect) -> bool {
         self.effects.push(effect);
         false
     }
@@ -264,7 +268,7 @@ impl Store {
     }
 
     /// Seeks to a position or lesson card. Shows a notice if it does not exist.
-    pub fn start_at(&mut self, start: &Start) {
+    pub(crate) fn start_at(&mut self, start: &Start) {
         let found = match (start, &self.study.lesson) {
             (Start::Mark(name), Some(lesson)) => lesson.card_named(name),
             (Start::Step(number), Some(lesson)) => {

@@ -4,7 +4,7 @@ use std::fmt;
 /// Formats a length with one decimal digit. That is precise enough for a diagram and needs far less
 /// code than full float formatting.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Tenths(pub f64);
+pub(crate) struct Tenths(pub f64);
 
 impl fmt::Display for Tenths {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -21,7 +21,7 @@ const DELAY_PLAYING_MS: u32 = 5_000;
 const SHARE: u32 = 20;
 
 /// Tracks what was saved last and schedules the next save.
-pub struct Autosave {
+pub(crate) struct Autosave {
     is_standalone: bool,
     /// The full URL at startup. It is captured early because the URL has already changed when the
     /// user navigates away.
@@ -39,7 +39,7 @@ pub struct Autosave {
 
 impl Autosave {
     /// Creates an autosave that treats the current state as already saved.
-    pub fn new(store: &Store) -> Self {
+    pub(crate) fn new(store: &Store) -> Self {
         Autosave {
             is_standalone: store.view.page_keys,
             address: effects::saved_runs::address().unwrap_or_default(),
@@ -54,7 +54,7 @@ impl Autosave {
     }
 
     /// Arranges for the run to be saved when the tab is closed or reloaded.
-    pub fn save_on_leave(&mut self, link: &Scope<App>) {
+    pub(crate) fn save_on_leave(&mut self, link: &Scope<App>) {
         let window = web_sys::window().filter(|_| self.is_standalone);
         let link = link.clone();
         self.pagehide = window.map(|window| {
@@ -64,7 +64,7 @@ impl Autosave {
 
     /// Saves changed preferences and progress at once, and schedules saving the run. A tab crash
     /// loses at most the changes made during that delay.
-    pub fn update(&mut self, store: &Store, link: &Scope<App>) {
+    pub(crate) fn update(&mut self, store: &Store, link: &Scope<App>) {
         if self.is_standalone && self.prefs != store.view.prefs {
             self.prefs = store.view.prefs;
             effects::prefs::save(self.prefs);
@@ -84,7 +84,7 @@ impl Autosave {
     }
 
     /// Saves the current run so that a reload can restore it. Returns whether it had changed.
-    pub fn save_current(&mut self, store: &Store) -> bool {
+    pub(crate) fn save_current(&mut self, store: &Store) -> bool {
         self.timeout = None;
         let has_changed = self.revision != store.revision;
         if has_changed {
@@ -98,7 +98,7 @@ impl Autosave {
     }
 
     /// Adds a run to the list of saved runs.
-    pub fn save_run(&self, run: &RunToSave) {
+    pub(crate) fn save_run(&self, run: &RunToSave) {
         if self.is_standalone {
             effects::saved_runs::save(&format!("{}-{}", self.page_name, run.number), run);
         }

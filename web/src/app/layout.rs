@@ -48,7 +48,7 @@ struct Parts<'a> {
 }
 
 /// Renders the whole app.
-pub fn page(
+pub(crate) fn page(
     store: &Store,
     dispatch: &Callback<Action>,
     root: &NodeRef,

@@ -5,7 +5,7 @@ use crate::host_api::{ApiError, Call};
 
 /// The state of the most recent fetch of a run.
 #[derive(Default)]
-pub struct Opening {
+pub(crate) struct Opening {
     /// The number of the latest request. Responses to older requests are ignored.
     newest: u32,
     is_fetching: bool,
@@ -14,27 +14,27 @@ pub struct Opening {
 
 impl Opening {
     /// Starts a new request and returns its number.
-    pub fn begin(&mut self) -> u32 {
+    pub(crate) fn begin(&mut self) -> u32 {
         self.newest += 1;
         self.is_fetching = true;
         self.newest
     }
 
     /// Ends a request. Returns whether it is the latest one, whose result should be used.
-    pub fn end(&mut self, number: u32) -> bool {
+    pub(crate) fn end(&mut self, number: u32) -> bool {
         let is_wanted = number == self.newest;
         self.is_fetching &= !is_wanted;
         is_wanted
     }
 
     /// Abandons the current request, because a run that needs no fetch has started.
-    pub fn cancel(&mut self) {
+    pub(crate) fn cancel(&mut self) {
         self.newest += 1;
         self.is_fetching = false;
     }
 
     /// Queues a host API call if a fetch is in progress. Otherwise returns it to be executed now.
-    pub fn delay(&mut self, call: Call, reply: Reply) -> Option<(Call, Reply)> {
+    pub(crate) fn delay(&mut self, call: Call, reply: Reply) -> Option<(Call, Reply)> {
         if !self.is_fetching {
             return Some((call, reply));
         }
@@ -43,7 +43,7 @@ impl Opening {
     }
 
     /// Removes and returns the deferred calls once no fetch is in progress.
-    pub fn due(&mut self) -> Vec<Msg> {
+    pub(crate) fn due(&mut self) -> Vec<Msg> {
         if self.is_fetching {
             return Vec::new();
         }

@@ -4,7 +4,7 @@
 const FRAMES_PER_ROUND: u32 = 10;
 
 /// Decides which animation frames redraw the app.
-pub struct Redraws {
+pub(crate) struct Redraws {
     /// The store revision that was drawn last.
     revision: u64,
     /// The number of animation frames since playback last caused a redraw.
@@ -12,7 +12,7 @@ pub struct Redraws {
 }
 
 impl Redraws {
-    pub fn new(revision: u64) -> Self {
+    pub(crate) fn new(revision: u64) -> Self {
         Redraws {
             revision,
             frames: FRAMES_PER_ROUND,
@@ -21,7 +21,7 @@ impl Redraws {
 
     /// Records that `revision` is being drawn immediately. The next redraw during playback then
     /// does not have to wait.
-    pub fn at_once(&mut self, revision: u64) {
+    pub(crate) fn at_once(&mut self, revision: u64) {
         if self.revision != revision {
             *self = Redraws::new(revision);
         }
@@ -29,7 +29,7 @@ impl Redraws {
 
     /// Counts an animation frame during playback and returns whether it should redraw. `has_turn`
     /// is only called if a redraw is due.
-    pub fn advance(&mut self, revision: u64, has_turn: impl FnOnce() -> bool) -> bool {
+    pub(crate) fn advance(&mut self, revision: u64, has_turn: impl FnOnce() -> bool) -> bool {
         self.frames = self.frames.saturating_add(1);
         let is_due = self.revision != revision && self.frames >= FRAMES_PER_ROUND && has_turn();
         if is_due {

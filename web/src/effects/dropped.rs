@@ -16,17 +16,17 @@ use web_sys::{
 const MAX_FILES: usize = 2_000;
 
 /// A dropped or chosen file.
-pub type PathAndFile = (String, File);
+pub(crate) type PathAndFile = (String, File);
 
 /// The contents of a drop or a file picker.
-pub enum Dropped {
+pub(crate) enum Dropped {
     Files(Vec<PathAndFile>),
     /// Directories, and any files that were dropped with them.
     Entries(Vec<FileSystemEntry>),
 }
 
 /// Extracts the contents of a drop event. It must be called while the event is being handled.
-pub fn of_event(data: &DataTransfer) -> Option<Dropped> {
+pub(crate) fn of_event(data: &DataTransfer) -> Option<Dropped> {
     let items = data.items();
     let entries: Vec<FileSystemEntry> = (0..items.length())
         .filter_map(|at| items.get(at)?.webkit_get_as_entry().ok().flatten())
@@ -39,7 +39,7 @@ pub fn of_event(data: &DataTransfer) -> Option<Dropped> {
 }
 
 /// Converts a file picker's list. The files have relative paths if a folder was chosen.
-pub fn of_list(list: &FileList) -> Vec<PathAndFile> {
+pub(crate) fn of_list(list: &FileList) -> Vec<PathAndFile> {
     let named = |file: File| {
         let path = Reflect::get(&file, &JsValue::from_str("webkitRelativePath"));
         let path = path
@@ -127,7 +127,7 @@ async fn read_text(file: &File) -> Result<String, Refused> {
 
 /// Reads files that were dropped or chosen together. They are opened as a lesson, as the merged
 /// traces of several machines, or else as one script.
-pub async fn read(dropped: Dropped) -> Result<(Loaded, Option<String>), Refused> {
+pub(crate) async fn read(dropped: Dropped) -> Result<(Loaded, Option<String>), Refused> {
     let files = files(dropped).await;
     // If the etcd logs page is available, it opens these files instead.
     let is_wal = |(path, _): &&PathAndFile| path.trim_end_matches(".gz").ends_with(".wal");

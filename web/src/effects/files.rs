@@ -9,7 +9,7 @@ use web_sys::{
 };
 
 /// Downloads `text` as a file with this name and MIME type.
-pub fn download_text(root: &Element, name: &str, kind: &str, text: &str) {
+pub(crate) fn download_text(root: &Element, name: &str, kind: &str, text: &str) {
     let parts = js_sys::Array::of1(&text.into());
     let options = BlobPropertyBag::new();
     options.set_type(kind);
@@ -23,7 +23,7 @@ pub fn download_text(root: &Element, name: &str, kind: &str, text: &str) {
 }
 
 /// Downloads the contents of a URL as a file with this name.
-pub fn download(root: &Element, name: &str, address: &str) -> Option<()> {
+pub(crate) fn download(root: &Element, name: &str, address: &str) -> Option<()> {
     let document = root.owner_document()?;
     let link: HtmlAnchorElement = document.create_element("a").ok()?.dyn_into().ok()?;
     link.set_href(address);
@@ -34,7 +34,7 @@ pub fn download(root: &Element, name: &str, address: &str) -> Option<()> {
 
 /// Copies text to the clipboard and returns whether the browser allowed it. `root` is the app's
 /// root element, which the fallback needs.
-pub async fn copy(root: Option<Element>, text: String) -> bool {
+pub(crate) async fn copy(root: Option<Element>, text: String) -> bool {
     let Some(window) = web_sys::window() else {
         return false;
     };

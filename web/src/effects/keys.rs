@@ -13,7 +13,7 @@ use yew::{NodeRef, TargetCast};
 
 /// Installs listeners that blur a control after a mouse click, so that a clicker or the space bar
 /// does not activate it again. A control that is activated by keyboard keeps the focus.
-pub fn release_focus(root: &NodeRef) -> Vec<EventListener> {
+pub(crate) fn release_focus(root: &NodeRef) -> Vec<EventListener> {
     let Some(root) = root.cast::<Element>() else {
         return Vec::new();
     };
@@ -64,7 +64,7 @@ fn takes_text(element: &Element) -> bool {
 ///
 /// An embed sees its keys before any listener of the host page, which then receives only the keys
 /// that the embed did not use.
-pub fn listen(
+pub(crate) fn listen(
     root: &NodeRef,
     whole_page: bool,
     act: impl Fn(Action) -> bool + 'static,

@@ -5,14 +5,14 @@ use crate::store::lesson_progress::LessonProgress;
 const KEY: &str = "raftglass.learned.1";
 
 /// Loads the progress from earlier visits.
-pub fn load() -> LessonProgress {
+pub(crate) fn load() -> LessonProgress {
     let text = storage().and_then(|storage| storage.get_item(KEY).ok().flatten());
     text.map_or_else(LessonProgress::default, |text| LessonProgress::parse(&text))
 }
 
 /// Merges the progress into the stored one, which another tab may have updated. Empty progress
 /// deletes the stored one.
-pub fn save(progress: &LessonProgress) {
+pub(crate) fn save(progress: &LessonProgress) {
     if let Some(storage) = storage() {
         let _ = match progress.is_empty() {
             true => storage.remove_item(KEY),

@@ -10,13 +10,13 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;
 
 /// A lesson or script that was fetched or dropped.
-pub enum Loaded {
+pub(crate) enum Loaded {
     Lesson(Files),
     Script(String),
 }
 
 /// Fetches a built-in lesson or challenge. Returns `None` if any of its files is missing.
-pub async fn fetch(
+pub(crate) async fn fetch(
     base: &str,
     id: &str,
     (folder, kind, languages): (&str, Kind, Vec<&str>),
@@ -38,7 +38,7 @@ pub async fn fetch(
 }
 
 /// Fetches a single script, or a lesson directory with its script and texts.
-pub async fn fetch_from(address: &str, base: &str) -> Option<Loaded> {
+pub(crate) async fn fetch_from(address: &str, base: &str) -> Option<Loaded> {
     let own = own_place(address, base);
     let ends = match own {
         Some(_) => &["txt"][..],
@@ -104,7 +104,7 @@ fn own_place(address: &str, base: &str) -> Option<String> {
 
 /// Fetches a text file. Retries once after a network error, because a network change aborts
 /// requests.
-pub async fn text(address: String) -> Option<String> {
+pub(crate) async fn text(address: String) -> Option<String> {
     let window = web_sys::window()?;
     let request = || JsFuture::from(window.fetch_with_str(&address));
     let response = match request().await {

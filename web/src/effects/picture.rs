@@ -39,7 +39,7 @@ const SCALE: f64 = 2.0;
 
 /// Combines the diagrams inside `root` into one image, with the caption `lines` above them. Returns
 /// `None` if there are no diagrams.
-pub fn svg(root: &Element, lines: &[String]) -> Option<Picture> {
+pub(crate) fn svg(root: &Element, lines: &[String]) -> Option<Picture> {
     let window = root.owner_document()?.default_view()?;
     let found = root.query_selector_all(".logs svg, .ring svg").ok()?;
     let pictures: Vec<Element> = (0..found.length())
@@ -129,7 +129,7 @@ pub fn svg(root: &Element, lines: &[String]) -> Option<Picture> {
 }
 
 /// SVG source text and its size in CSS pixels.
-pub struct Picture {
+pub(crate) struct Picture {
     pub text: String,
     width: f64,
     height: f64,
@@ -138,7 +138,7 @@ pub struct Picture {
 impl Picture {
     /// Renders the image as a PNG and passes its `data:` URL to `done`. Does not call `done` if the
     /// browser fails to render it.
-    pub fn draw_png(self, done: impl FnOnce(String) + 'static) -> Option<()> {
+    pub(crate) fn draw_png(self, done: impl FnOnce(String) + 'static) -> Option<()> {
         let canvas = super::document()?.create_element("canvas").ok()?;
         let canvas: HtmlCanvasElement = canvas.dyn_into().ok()?;
         canvas.set_width((self.width * SCALE) as u32);

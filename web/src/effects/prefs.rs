@@ -8,7 +8,7 @@ const KEY: &str = "raftglass.prefs.1";
 const BIG: &str = "big";
 
 /// Loads the preferences from the last visit. If no language is stored, uses the browser's.
-pub fn load() -> Prefs {
+pub(crate) fn load() -> Prefs {
     let stored = storage()
         .and_then(|storage| storage.get_item(KEY).ok().flatten())
         .unwrap_or_default();
@@ -27,7 +27,7 @@ pub fn load() -> Prefs {
 }
 
 /// Saves the preferences, if storage is available.
-pub fn save(prefs: Prefs) {
+pub(crate) fn save(prefs: Prefs) {
     let words = [
         prefs.theme.as_str(),
         prefs.locale.tag(),

@@ -22,7 +22,7 @@ const MAX_RUNS: usize = 12;
 ///
 /// Returns `None` for an embed, and when the user has just followed a link that selects a run, so
 /// that the link always opens what it names.
-pub fn load_current(options: &Options) -> Option<String> {
+pub(crate) fn load_current(options: &Options) -> Option<String> {
     let window = super::window().filter(|_| options.page_keys)?;
     let navigation = window.performance()?.navigation();
     let is_followed = navigation.type_() == PerformanceNavigation::TYPE_NAVIGATE;
@@ -35,7 +35,7 @@ pub fn load_current(options: &Options) -> Option<String> {
 }
 
 /// Stores the tab's current run until the tab is closed. `None` deletes it.
-pub fn save_current(address: &str, text: Option<&str>) {
+pub(crate) fn save_current(address: &str, text: Option<&str>) {
     if let Some(tab) = session_storage() {
         let _ = match text {
             Some(text) => tab.set_item(CURRENT, &format!("{address}\n{text}")),
@@ -45,12 +45,12 @@ pub fn save_current(address: &str, text: Option<&str>) {
 }
 
 /// Returns the current time as a name for this app instance.
-pub fn page_name() -> String {
+pub(crate) fn page_name() -> String {
     (Date::now() as u64).to_string()
 }
 
 /// Saves a run under `name` and deletes the saved run that it continues.
-pub fn save(name: &str, run: &RunToSave) {
+pub(crate) fn save(name: &str, run: &RunToSave) {
     let Some(storage) = storage() else {
         return;
     };
@@ -70,7 +70,7 @@ pub fn save(name: &str, run: &RunToSave) {
 }
 
 /// Loads all saved runs, newest first.
-pub fn load_all() -> Vec<SavedRun> {
+pub(crate) fn load_all() -> Vec<SavedRun> {
     let Some(storage) = storage() else {
         return Vec::new();
     };
@@ -86,7 +86,7 @@ pub fn load_all() -> Vec<SavedRun> {
     names(&storage).into_iter().filter_map(run).collect()
 }
 
-pub fn delete_all() {
+pub(crate) fn delete_all() {
     let Some(storage) = storage() else {
         return;
     };
@@ -106,11 +106,11 @@ fn names(storage: &Storage) -> Vec<String> {
 }
 
 /// Returns `sessionStorage`, or `None` if it is blocked.
-pub fn session_storage() -> Option<Storage> {
+pub(crate) fn session_storage() -> Option<Storage> {
     super::window()?.session_storage().ok().flatten()
 }
 
 /// Returns the full URL of the HTML page.
-pub fn address() -> Option<String> {
+pub(crate) fn address() -> Option<String> {
     super::window()?.location().href().ok()
 }

@@ -16,7 +16,7 @@ const UPDATE_INTERVAL_MS: f64 = 400.0;
 const KEY: &str = "raftglass.speaker.1";
 
 /// The app's end of the channel to the speaker window.
-pub struct Speaker {
+pub(crate) struct Speaker {
     channel: BroadcastChannel,
     name: String,
     /// Whether the window has reported that it is open.
@@ -28,7 +28,7 @@ pub struct Speaker {
 impl Speaker {
     /// Opens the window. `on_request` receives its requests, starting with `Opened`. Returns `None`
     /// if the browser blocks the window.
-    pub fn new(ask: Callback<String>) -> Option<Self> {
+    pub(crate) fn new(ask: Callback<String>) -> Option<Self> {
         let speaker = Self::on(format!("raftglass-{}", Date::now() as u64), ask)?;
         speaker.show()?;
         if let Some(tab) = session_storage() {
@@ -38,7 +38,7 @@ impl Speaker {
     }
 
     /// Reconnects to a window that was opened before the app was reloaded.
-    pub fn reconnect(ask: Callback<String>) -> Option<Self> {
+    pub(crate) fn reconnect(ask: Callback<String>) -> Option<Self> {
         let name = session_storage()?.get_item(KEY).ok()??;
         let speaker = Self::on(name, ask)?;
         speaker.send("back", &true.into());
@@ -65,7 +65,7 @@ impl Speaker {
     }
 
     /// Opens the window or brings it to the front. Returns `None` if the browser blocks it.
-    pub fn show(&self) -> Option<()> {
+    pub(crate) fn show(&self) -> Option<()> {
         let address = format!("speaker.html#{}", self.name);
         let features = "popup,width=960,height=720";
         let window = web_sys::window()?;
@@ -74,18 +74,18 @@ impl Speaker {
     }
 
     /// Notifies the window that the app is closing. After a reload, the app reconnects.
-    pub fn leave(&self) {
+    pub(crate) fn leave(&self) {
         self.send("gone", &true.into());
     }
 
     /// Returns whether the window is open and should be updated now. Updates are throttled during
     /// playback.
-    pub fn is_due(&self, playing: bool) -> bool {
+    pub(crate) fn is_due(&self, playing: bool) -> bool {
         self.is_open && (!playing || Date::now() - self.updated_at >= UPDATE_INTERVAL_MS)
     }
 
     /// Sends the window the content to show.
-    pub fn update(&mut self, shown: &impl serde::Serialize) {
+    pub(crate) fn update(&mut self, shown: &impl serde::Serialize) {
         self.updated_at = Date::now();
         if let Ok(value) = serde_wasm_bindgen::to_value(shown) {
             self.send("show", &value);

@@ -4,14 +4,14 @@ use course::link::{Link, LinkError};
 
 impl Store {
     /// Returns the URL fragment that records the solved challenge, if there is one.
-    pub fn result_link(&self) -> Option<&str> {
+    pub(crate) fn result_link(&self) -> Option<&str> {
         let lesson = self.study.lesson.as_ref()?;
         lesson.reached.as_ref()?.link.as_deref()
     }
 
     /// Returns the query and fragment of a URL that opens the current step. A card of a built-in
     /// lesson is referenced by name. Any other run is encoded in the fragment.
-    pub fn moment_address(&self) -> Result<String, LinkError> {
+    pub(crate) fn moment_address(&self) -> Result<String, LinkError> {
         let locale = self.locale().tag();
         if let Some(lesson) = &self.study.lesson
             && let Some((id, _)) = catalogue::files(&lesson.id)
@@ -23,7 +23,7 @@ impl Store {
     }
 
     /// Encodes the run and the current position as a URL fragment. Fails if the run is too long.
-    pub fn moment_link(&self) -> Result<String, LinkError> {
+    pub(crate) fn moment_link(&self) -> Result<String, LinkError> {
         let link = Link {
             position: Some(self.position()),
             script: self.run_text(),

@@ -4,22 +4,23 @@ use crate::i18n::Locale;
 use course::lesson::Kind;
 
 /// A built-in lesson or challenge.
-pub type CatalogueEntry = (
+pub(crate) type CatalogueEntry = (
     &'static str,
     u32,
     &'static [(&'static str, &'static str, &'static str)],
 );
 
-pub const LESSONS: &[CatalogueEntry] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
-pub const CHALLENGES: &[CatalogueEntry] = include!(concat!(env!("OUT_DIR"), "/challenges.rs"));
+pub(crate) const LESSONS: &[CatalogueEntry] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
+pub(crate) const CHALLENGES: &[CatalogueEntry] =
+    include!(concat!(env!("OUT_DIR"), "/challenges.rs"));
 
 /// Where to fetch a built-in lesson or challenge: its parent directory relative to the base URL,
 /// its kind, and its language tags.
-pub type Files = (&'static str, Kind, Vec<&'static str>);
+pub(crate) type Files = (&'static str, Kind, Vec<&'static str>);
 
 /// Looks up a lesson or challenge and returns its full ID and its location. `id` can also be just
 /// the two-digit number, such as `07`.
-pub fn files(id: &str) -> Option<(&'static str, Files)> {
+pub(crate) fn files(id: &str) -> Option<(&'static str, Files)> {
     let short = format!("{id}-");
     let of = |list: &'static [CatalogueEntry], folder, kind| {
         let named = list.iter().find(|(name, ..)| *name == id);
@@ -33,7 +34,7 @@ pub fn files(id: &str) -> Option<(&'static str, Files)> {
 
 /// Returns the title of a lesson or challenge. Falls back to its first language if it has no
 /// translation for `locale`.
-pub fn title(id: &str, locale: Locale) -> Option<&'static str> {
+pub(crate) fn title(id: &str, locale: Locale) -> Option<&'static str> {
     let mut all = LESSONS.iter().chain(CHALLENGES);
     let (_, _, texts) = all.find(|(name, ..)| *name == id)?;
     let own = texts.iter().find(|(tag, ..)| *tag == locale.tag());
@@ -42,19 +43,19 @@ pub fn title(id: &str, locale: Locale) -> Option<&'static str> {
 
 /// Returns the ID of the next numbered lesson. Returns `None` for the last lesson, an exam or a
 /// challenge.
-pub fn next(id: &str) -> Option<&'static str> {
+pub(crate) fn next(id: &str) -> Option<&'static str> {
     let at = LESSONS.iter().position(|(name, ..)| *name == id)?;
     let next = LESSONS.get(at + 1).map(|(next, ..)| *next);
     next.filter(|next| number(next).is_some())
 }
 
 /// Returns the number that a lesson ID starts with, if any.
-pub fn number(id: &str) -> Option<u32> {
+pub(crate) fn number(id: &str) -> Option<u32> {
     id.split('-').next()?.parse().ok()
 }
 
 /// Returns the estimated duration of a lesson or challenge in minutes.
-pub fn minutes(id: &str) -> Option<u32> {
+pub(crate) fn minutes(id: &str) -> Option<u32> {
     let mut all = LESSONS.iter().chain(CHALLENGES);
     all.find(|(name, ..)| *name == id)
         .map(|(_, minutes, _)| *minutes)

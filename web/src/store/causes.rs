@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 /// One change of a follower's Progress state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Change {
+pub(crate) struct Change {
     /// The position after the step that changed the state.
     pub position: usize,
     pub from: ProgressState,
@@ -16,12 +16,12 @@ pub struct Change {
 
 /// The state changes for each `(leader, follower)` pair, ordered by position.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Causes(BTreeMap<(u64, u64), Vec<Change>>);
+pub(crate) struct Causes(BTreeMap<(u64, u64), Vec<Change>>);
 
 impl Causes {
     /// Records the changes in the step that led to `position`. Discards changes from that position
     /// on, because a rewind or a new branch has made them invalid.
-    pub fn record(&mut self, position: usize, events: &[Event]) {
+    pub(crate) fn record(&mut self, position: usize, events: &[Event]) {
         for changes in self.0.values_mut() {
             changes.retain(|change| change.position < position);
         }
@@ -46,7 +46,7 @@ impl Causes {
     }
 
     /// Returns the most recent recorded change of the leader's Progress for the follower.
-    pub fn last(&self, leader: u64, follower: u64) -> Option<Change> {
+    pub(crate) fn last(&self, leader: u64, follower: u64) -> Option<Change> {
         self.0.get(&(leader, follower))?.last().copied()
     }
 }

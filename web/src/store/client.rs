@@ -13,7 +13,7 @@ const MAX_FIELD_CHARS: usize = 4_000;
 
 /// The type of a client request.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Operation {
+pub(crate) enum Operation {
     #[default]
     Put,
     Get,
@@ -23,10 +23,10 @@ pub enum Operation {
 }
 
 impl Operation {
-    pub const ALL: [Self; 4] = [Self::Put, Self::Get, Self::Cas, Self::Delete];
+    pub(crate) const ALL: [Self; 4] = [Self::Put, Self::Get, Self::Cas, Self::Delete];
 
     /// Returns the name used in HTML attributes and locale keys.
-    pub fn as_str(self) -> &'static str {
+    pub(crate) fn as_str(self) -> &'static str {
         match self {
             Self::Put => "put",
             Self::Get => "get",
@@ -38,7 +38,7 @@ impl Operation {
 
 /// A change to one field of the [`RequestDraft`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Edit {
+pub(crate) enum Edit {
     Operation(Operation),
     /// The consistency guarantee of a read.
     Mode(ReadMode),
@@ -52,7 +52,7 @@ pub enum Edit {
 
 /// The request that is being edited in the client panel.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct RequestDraft {
+pub(crate) struct RequestDraft {
     pub operation: Operation,
     pub mode: ReadMode,
     pub key: String,
@@ -77,7 +77,7 @@ impl Default for RequestDraft {
 
 impl RequestDraft {
     /// Builds the request, using only the fields that its operation needs.
-    pub fn request(&self) -> Request {
+    pub(crate) fn request(&self) -> Request {
         let key = self.key.trim().into();
         let value = self.value.as_str().into();
         match self.operation {
@@ -98,7 +98,7 @@ impl RequestDraft {
 
 /// What the user has typed but not yet sent.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct ClientState {
+pub(crate) struct ClientState {
     /// The text of the proposal field. If it is empty, the suggested value is proposed.
     pub draft: String,
     pub request: RequestDraft,
@@ -123,7 +123,7 @@ impl Store {
     }
 
     /// Returns the value to propose when the draft is empty: `x=1`, then `x=2`, and so on.
-    pub fn suggestion(&self) -> String {
+    pub(crate) fn suggestion(&self) -> String {
         let nodes = self.lab().nodes();
         let values = nodes.iter().flat_map(|node| node.kv.iter());
         let numbers =
@@ -134,7 +134,7 @@ impl Store {
 
     /// Returns the node that receives a request unless the user chooses one: the selected node if
     /// it is a leader, else the current leader, else the first running node.
-    pub fn default_via(&self) -> Option<u64> {
+    pub(crate) fn default_via(&self) -> Option<u64> {
         let nodes = self.lab().nodes();
         let mut running = nodes.iter().filter(|node| node.up);
         let mut leaders = running
@@ -145,7 +145,7 @@ impl Store {
     }
 
     /// Returns the drafted proposal, or the suggested one if the draft is empty.
-    pub fn proposal(&self) -> String {
+    pub(crate) fn proposal(&self) -> String {
         match self.client.draft.as_str() {
             "" => self.suggestion(),
             draft => draft.to_owned(),

@@ -87,7 +87,7 @@ impl Store {
     }
 
     /// Returns whether all links to and from the node are cut.
-    pub fn is_cut_off(&self, node: u64) -> bool {
+    pub(crate) fn is_cut_off(&self, node: u64) -> bool {
         self.node(node).is_some_and(|view| view.isolated)
     }
 
@@ -182,7 +182,7 @@ impl Store {
 
     /// Updates the undo stack, the notices and the display after inputs were applied. `before` and
     /// `branches` are the cursor and the number of branches before the inputs.
-    pub fn after_input(&mut self, before: Cursor, branches: usize) {
+    pub(crate) fn after_input(&mut self, before: Cursor, branches: usize) {
         (self.run.touched, self.run.changed) = (true, true);
         self.record_act(before);
         self.run.update_notes_until();
@@ -197,7 +197,7 @@ impl Store {
 }
 
 /// Returns the notice that explains why the simulator rejected an input.
-pub fn refusal_notice(refusal: &Refusal) -> NoticeText {
+pub(crate) fn refusal_notice(refusal: &Refusal) -> NoticeText {
     let node_arg = |node: &u64| vec![("node", node.to_string())];
     match refusal {
         Refusal::UnknownNode { node } => ("refusal.unknown_node", node_arg(node)),

@@ -12,7 +12,7 @@ const MAX_REPAIR_INPUTS: usize = 20_000;
 
 /// The cost of repairing the logs with one probe strategy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Repair {
+pub(crate) struct Repair {
     pub probe: ProbeStrategy,
     /// The number of rejections that leaders handled, excluding stale ones.
     pub rejections: u64,
@@ -24,7 +24,7 @@ pub struct Repair {
 
 /// The results of comparisons. They are discarded when the run or the branch changes.
 #[derive(Clone, Default)]
-pub struct Comparison {
+pub(crate) struct Comparison {
     /// One result per strategy. Empty until the user asks for the comparison.
     pub repairs: Vec<Repair>,
     /// The branch that is shown next to the current run.

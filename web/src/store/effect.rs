@@ -6,7 +6,7 @@ use crate::action::Export;
 
 /// A side effect that needs the browser.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Effect {
+pub(crate) enum Effect {
     /// Fetches and starts the built-in lesson or challenge with this ID.
     FetchLesson(&'static str, Files),
     /// Fetches the text of lesson `id` in the language `tag`. `file` is relative to the base URL.

@@ -4,7 +4,7 @@ use raft_core::MessageType;
 use timeline::{Direction, Kind, Stop};
 
 /// Every filter with the locale key of its name, in the order that the picker lists them.
-pub const EVENT_FILTERS: &[(Kind, &str)] = &[
+pub(crate) const EVENT_FILTERS: &[(Kind, &str)] = &[
     (Kind::Election, "sought.election"),
     (Kind::Commit, "sought.commit"),
     (Kind::Rejection, "sought.rejection"),

@@ -8,12 +8,12 @@ use course::lesson::Kind;
 
 impl Store {
     /// Creates a store with default options.
-    pub fn fresh() -> Self {
+    pub(crate) fn fresh() -> Self {
         Store::opened_with(&[])
     }
 
     /// Creates a store from option names and values.
-    pub fn opened_with(options: &[(&str, &str)]) -> Self {
+    pub(crate) fn opened_with(options: &[(&str, &str)]) -> Self {
         let entries = options
             .iter()
             .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
@@ -21,32 +21,32 @@ impl Store {
     }
 
     /// Creates a store that shows a built-in scenario.
-    pub fn showing(scenario: &str) -> Self {
+    pub(crate) fn showing(scenario: &str) -> Self {
         Store::opened_with(&[("scenario", scenario)])
     }
 
     /// Types a script into the script panel and opens it.
-    pub fn open_text(&mut self, script: &str) {
+    pub(crate) fn open_text(&mut self, script: &str) {
         self.reduce(Run::ScriptText(script.to_owned()));
         self.reduce(Run::OpenScript);
     }
 
     /// Applies the same action several times.
-    pub fn repeat(&mut self, times: usize, action: impl Into<Action> + Clone) {
+    pub(crate) fn repeat(&mut self, times: usize, action: impl Into<Action> + Clone) {
         for _ in 0..times {
             self.reduce(action.clone());
         }
     }
 
     /// Returns the locale keys of the visible notices, oldest first.
-    pub fn notice_keys(&self) -> Vec<&'static str> {
+    pub(crate) fn notice_keys(&self) -> Vec<&'static str> {
         let notices = self.view.notices.list().iter();
         notices.map(|notice| notice.key).collect()
     }
 }
 
 /// Reads the script and the English text of a built-in lesson from the repository.
-pub fn lesson_files(id: &str) -> Files {
+pub(crate) fn lesson_files(id: &str) -> Files {
     let folder = format!("{}/../lessons/{id}", env!("CARGO_MANIFEST_DIR"));
     let file = |name| std::fs::read_to_string(format!("{folder}/{name}")).expect("it is there");
     Files {

@@ -3,7 +3,7 @@
 /// A part of the app that the `panes` option can select. Error messages list the panes in this
 /// order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Pane {
+pub(crate) enum Pane {
     /// The nodes with their links, and the selected node.
     Network,
     Logs,
@@ -18,7 +18,7 @@ pub enum Pane {
 }
 
 impl Pane {
-    pub const ALL: [Self; 6] = [
+    pub(crate) const ALL: [Self; 6] = [
         Self::Network,
         Self::Logs,
         Self::Progress,
@@ -28,7 +28,7 @@ impl Pane {
     ];
 
     /// Returns the name used in element attributes and URLs.
-    pub fn as_str(self) -> &'static str {
+    pub(crate) fn as_str(self) -> &'static str {
         match self {
             Self::Network => "network",
             Self::Logs => "logs",
@@ -42,7 +42,7 @@ impl Pane {
 
 /// The set of controls that the `controls` option selects.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Controls {
+pub(crate) enum Controls {
     /// The top bar and all playback controls.
     #[default]
     Full,
@@ -52,10 +52,10 @@ pub enum Controls {
 }
 
 impl Controls {
-    pub const ALL: [Self; 3] = [Self::Full, Self::Mini, Self::None];
+    pub(crate) const ALL: [Self; 3] = [Self::Full, Self::Mini, Self::None];
 
     /// Returns the name used in element attributes and URLs.
-    pub fn as_str(self) -> &'static str {
+    pub(crate) fn as_str(self) -> &'static str {
         match self {
             Self::Full => "full",
             Self::Mini => "mini",
@@ -66,7 +66,7 @@ impl Controls {
 
 /// Where a run or lesson starts, from the `mark` or `step` option.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Start {
+pub(crate) enum Start {
     /// A named position or, in a lesson, the card with that name.
     Mark(String),
     /// A position or, in a lesson, a one-based card number.
@@ -75,7 +75,7 @@ pub enum Start {
 
 /// The options that restrict what the app shows and allows.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Frame {
+pub(crate) struct Frame {
     /// The panes to show. Empty means all of them.
     pub panes: Vec<Pane>,
     pub controls: Controls,
@@ -88,14 +88,14 @@ pub struct Frame {
 
 impl Frame {
     /// Returns whether the options include this pane. Lesson cards are shown regardless.
-    pub fn shows(&self, pane: Pane) -> bool {
+    pub(crate) fn shows(&self, pane: Pane) -> bool {
         self.panes.is_empty() || self.panes.contains(&pane)
     }
 }
 
 /// Parses pane names separated by spaces or commas. Returns the known panes, without duplicates,
 /// and the unknown words.
-pub fn panes(text: &str) -> (Vec<Pane>, Vec<&str>) {
+pub(crate) fn panes(text: &str) -> (Vec<Pane>, Vec<&str>) {
     let words = text.split([' ', ',', '\n', '\t']);
     let (mut known, mut unknown) = (Vec::new(), Vec::new());
     for word in words.filter(|word| !word.is_empty()) {

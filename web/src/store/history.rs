@@ -12,7 +12,7 @@ const MAX_RUNS: usize = 8;
 
 /// A position on a branch of the timeline.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Cursor {
+pub(crate) struct Cursor {
     line: Arc<str>,
     position: usize,
 }
@@ -28,7 +28,7 @@ struct Act {
 
 /// The undoable commands of one run, oldest first.
 #[derive(Clone, Debug, Default)]
-pub struct Acts {
+pub(crate) struct Acts {
     done: Vec<Act>,
     /// Undone commands. The last one is redone first.
     undone: Vec<Act>,
@@ -42,7 +42,7 @@ struct StashedRun {
 
 /// The runs that undo and redo can return to.
 #[derive(Default)]
-pub struct History {
+pub(crate) struct History {
     before: Vec<StashedRun>,
     after: Vec<StashedRun>,
     /// The number of runs started so far, used to give each run a number.
@@ -58,7 +58,7 @@ impl History {
 
 impl Store {
     /// Returns the current branch and position.
-    pub fn cursor(&self) -> Cursor {
+    pub(crate) fn cursor(&self) -> Cursor {
         Cursor {
             line: self.run.timeline.line().clone(),
             position: self.position(),
@@ -150,7 +150,7 @@ impl Store {
     }
 
     /// Returns the next recorded user input as a script command. Playback will replay that input.
-    pub fn next_input(&self) -> Option<String> {
+    pub(crate) fn next_input(&self) -> Option<String> {
         let from = self.position().max(self.run.setup.notes_until);
         let mut inputs = self.run.timeline.inputs().actions();
         let (_, input) = inputs.find(|(at, _)| *at >= from)?;

@@ -2,7 +2,7 @@
 
 /// A pane that reports its size to the store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Pane {
+pub(crate) enum Pane {
     Page,
     Logs,
     Ring,
@@ -11,20 +11,20 @@ pub enum Pane {
 
 /// Width and height in CSS pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Size {
+pub(crate) struct Size {
     pub width: f64,
     pub height: f64,
 }
 
 impl Size {
-    pub const fn new(width: f64, height: f64) -> Self {
+    pub(crate) const fn new(width: f64, height: f64) -> Self {
         Size { width, height }
     }
 }
 
 /// The last measured size of each [`MeasuredPane`].
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Sizes {
+pub(crate) struct Sizes {
     pub page: Size,
     pub logs: Size,
     pub ring: Size,
@@ -47,7 +47,7 @@ impl Default for Sizes {
 impl Sizes {
     /// Stores a size, rounded down to whole pixels, and returns whether it changed. Ignores empty
     /// sizes, so a hidden pane keeps its last size.
-    pub fn set(&mut self, pane: Pane, size: Size) -> bool {
+    pub(crate) fn set(&mut self, pane: Pane, size: Size) -> bool {
         let slot = match pane {
             Pane::Page => &mut self.page,
             Pane::Logs => &mut self.logs,

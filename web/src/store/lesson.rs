@@ -5,7 +5,7 @@ mod cards;
 mod study;
 #[cfg(test)]
 mod tests;
-pub use study::StudyState;
+pub(crate) use study::StudyState;
 
 use super::catalogue;
 use super::path::Plan;
@@ -21,7 +21,7 @@ use timeline::{Inputs, Timeline};
 
 /// The source files of a lesson or challenge.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Files {
+pub(crate) struct Files {
     /// The name of the lesson's directory.
     pub id: String,
     pub kind: Kind,
@@ -34,7 +34,7 @@ pub struct Files {
 
 /// An open lesson, exam or challenge.
 #[derive(Clone, Debug)]
-pub struct Lesson {
+pub(crate) struct Lesson {
     /// The name of the lesson's directory.
     pub id: String,
     pub kind: Kind,
@@ -82,7 +82,7 @@ pub struct Lesson {
 
 /// The learner's result on reaching the goal.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Reached {
+pub(crate) struct Reached {
     /// The number of inputs used, not counting the passing of time.
     pub inputs: usize,
     /// The URL fragment that records a solved challenge. It is `None` for a lesson, after the
@@ -91,17 +91,17 @@ pub struct Reached {
 }
 
 impl Lesson {
-    pub fn count(&self) -> usize {
+    pub(crate) fn count(&self) -> usize {
         self.places.len()
     }
 
     /// Returns the name and position of the current card.
-    pub fn place(&self) -> &Place {
+    pub(crate) fn place(&self) -> &Place {
         &self.places[self.at.min(self.places.len() - 1)]
     }
 
     /// Returns the index of the card with this name or former name.
-    pub fn card_named(&self, name: &str) -> Option<usize> {
+    pub(crate) fn card_named(&self, name: &str) -> Option<usize> {
         let named = |name| self.places.iter().position(|place| place.name == name);
         named(name).or_else(|| named(earlier::card(&self.id, name)?))
     }
@@ -130,7 +130,7 @@ impl Lesson {
     }
 
     /// Returns all answers so far, including revealed ones.
-    pub fn answers(&self) -> impl Iterator<Item = (&str, &str, bool)> {
+    pub(crate) fn answers(&self) -> impl Iterator<Item = (&str, &str, bool)> {
         self.given.iter().map(|(name, given)| {
             let ask = self.asks.iter().find(|ask| *ask.id == **name);
             let right = ask.is_some_and(|ask| ask.is_right(given));
@@ -140,31 +140,31 @@ impl Lesson {
 
     /// Returns whether the learner answered the card's question correctly without revealing the
     /// answer.
-    pub fn answered_right(&self, name: &str) -> bool {
+    pub(crate) fn answered_right(&self, name: &str) -> bool {
         let is_right = |(of, _, right): (&str, &str, bool)| of == name && right;
         !self.shown_answers.contains(name) && self.answers().any(is_right)
     }
 
     /// Returns the lesson's text in `locale`. Falls back to English, then to any language.
-    pub fn text(&self, locale: Locale) -> Option<&Rc<Text>> {
+    pub(crate) fn text(&self, locale: Locale) -> Option<&Rc<Text>> {
         let own = self.texts.get(locale.tag());
         own.or_else(|| self.texts.get(Locale::EN.tag()))
             .or_else(|| self.texts.values().next())
     }
 
     /// Returns the text of the current card.
-    pub fn card(&self, locale: Locale) -> Option<&Card> {
+    pub(crate) fn card(&self, locale: Locale) -> Option<&Card> {
         self.text(locale)?.card(&self.place().name)
     }
 
     /// Returns the question on the current card, if it has one.
-    pub fn ask(&self) -> Option<&Ask> {
+    pub(crate) fn ask(&self) -> Option<&Ask> {
         let name = &self.place().name;
         self.asks.iter().find(|ask| *ask.id == **name)
     }
 
     /// Returns the right answer to the current question, in the form that a learner would enter.
-    pub fn right_answer(&self) -> Option<String> {
+    pub(crate) fn right_answer(&self) -> Option<String> {
         Some(match self.ask()?.right.as_ref()? {
             Datum::Truth(truth) => if *truth { "yes" } else { "no" }.to_owned(),
             Datum::Text(text) => text.to_string(),
@@ -173,56 +173,56 @@ impl Lesson {
     }
 
     /// Returns whether the answer to the current question was revealed instead of given.
-    pub fn was_shown(&self) -> bool {
+    pub(crate) fn was_shown(&self) -> bool {
         self.shown_answers.contains(&self.place().name)
     }
 
     /// Returns the titles of the cards after the current one.
-    pub fn next_titles(&self, locale: Locale) -> impl Iterator<Item = String> {
+    pub(crate) fn next_titles(&self, locale: Locale) -> impl Iterator<Item = String> {
         let text = self.text(locale).cloned();
         let next = self.places[self.at + 1..].iter();
         next.filter_map(move |place| Some(text.as_ref()?.card(&place.name)?.title.clone()))
     }
 
     /// Returns the answer that is recorded for the current question.
-    pub fn given(&self) -> Option<&str> {
+    pub(crate) fn given(&self) -> Option<&str> {
         self.given.get(&self.place().name).map(String::as_str)
     }
 
     /// Counts the inputs between the current card's position and the current position, not counting
     /// the passing of time.
-    pub fn inputs_used(&self, timeline: &Timeline) -> usize {
+    pub(crate) fn inputs_used(&self, timeline: &Timeline) -> usize {
         count_actions(timeline, self.place().position, timeline.position())
     }
 
     /// Returns whether the current card is the task that the learner must solve.
-    pub fn is_goal(&self) -> bool {
+    pub(crate) fn is_goal(&self) -> bool {
         self.place().name == GOAL
     }
 
     /// Returns whether any card focuses on a follower's Progress.
-    pub fn is_about_beliefs(&self) -> bool {
+    pub(crate) fn is_about_beliefs(&self) -> bool {
         let mut looks = self.places.iter().filter_map(|place| place.look);
         looks.any(|look| look.follower.is_some())
     }
 
     /// Returns whether the current question is unanswered and expects a click on a node.
-    pub fn asks_for_node(&self) -> bool {
+    pub(crate) fn asks_for_node(&self) -> bool {
         self.is_open() && self.ask().is_some_and(|ask| ask.kind == AnswerKind::Node)
     }
 
     /// Returns whether the current card has an unanswered question.
-    pub fn is_open(&self) -> bool {
+    pub(crate) fn is_open(&self) -> bool {
         self.ask().is_some() && self.given().is_none()
     }
 
-    pub fn is_last(&self) -> bool {
+    pub(crate) fn is_last(&self) -> bool {
         self.at + 1 == self.places.len()
     }
 
     /// Records an answer and returns whether it is right. Returns `None` if the named card has no
     /// question.
-    pub fn take_answer(&mut self, name: &str, given: &str) -> Option<bool> {
+    pub(crate) fn take_answer(&mut self, name: &str, given: &str) -> Option<bool> {
         let ask = self.asks.iter().find(|ask| *ask.id == *name)?;
         let right = ask.is_right(given);
         self.given.insert(name.to_owned(), given.to_owned());
@@ -230,13 +230,13 @@ impl Lesson {
     }
 
     /// Returns the ID of the next numbered lesson. Returns `None` if this lesson is a path step.
-    pub fn after(&self) -> Option<&'static str> {
+    pub(crate) fn after(&self) -> Option<&'static str> {
         catalogue::next(&self.id).filter(|_| self.plan.is_none())
     }
 
     /// Describes what is still needed to reach the goal. Returns `None` unless the goal card is
     /// shown.
-    pub fn missing(&self, timeline: &Timeline, locale: Locale) -> Option<String> {
+    pub(crate) fn missing(&self, timeline: &Timeline, locale: Locale) -> Option<String> {
         let goal = self.goal.as_ref().filter(|_| self.is_goal())?;
         lesson::missing(goal, self.card(locale)?, timeline)
     }

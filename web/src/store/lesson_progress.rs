@@ -11,7 +11,7 @@ const HEAD: &str = "raftglass-learned 1";
 
 /// The progress in one lesson or challenge.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Record {
+pub(crate) struct Record {
     /// The one-based number of the furthest card that was shown.
     pub cards: (usize, usize),
     /// Whether the first answer was right, by card name.
@@ -22,7 +22,7 @@ pub struct Record {
 
 impl Record {
     /// Returns whether the goal was reached or the last card was shown.
-    pub fn is_finished(&self) -> bool {
+    pub(crate) fn is_finished(&self) -> bool {
         self.inputs.is_some() || self.saw_all()
     }
 
@@ -44,7 +44,7 @@ impl Record {
 
 /// The progress in all lessons and challenges, by ID.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct LessonProgress {
+pub(crate) struct LessonProgress {
     records: BTreeMap<String, Record>,
     /// Stored lines that this version does not fully understand. They are written back unchanged.
     others: BTreeSet<String>,
@@ -52,17 +52,17 @@ pub struct LessonProgress {
 
 impl LessonProgress {
     /// Returns the progress in a lesson, or `None` if it was never opened.
-    pub fn of(&self, id: &str) -> Option<&Record> {
+    pub(crate) fn of(&self, id: &str) -> Option<&Record> {
         self.records.get(id)
     }
 
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.records.is_empty() && self.others.is_empty()
     }
 
     /// Records that the one-based `card` was shown. A lesson that was read to the end stays
     /// finished if it later gains cards.
-    pub fn card_shown(&mut self, id: &str, card: usize, of: usize) {
+    pub(crate) fn card_shown(&mut self, id: &str, card: usize, of: usize) {
         let record = self.records.entry(id.to_owned()).or_default();
         let furthest = match record.saw_all() {
             true => of,
@@ -72,19 +72,19 @@ impl LessonProgress {
     }
 
     /// Records whether an answer was right. Only the first answer to a question counts.
-    pub fn answered(&mut self, id: &str, question: &str, right: bool) {
+    pub(crate) fn answered(&mut self, id: &str, question: &str, right: bool) {
         let record = self.records.entry(id.to_owned()).or_default();
         record.answers.entry(question.to_owned()).or_insert(right);
     }
 
     /// Records that the goal was reached. Only the attempt with the fewest inputs counts.
-    pub fn goal_reached(&mut self, id: &str, inputs: usize) {
+    pub(crate) fn goal_reached(&mut self, id: &str, inputs: usize) {
         let record = self.records.entry(id.to_owned()).or_default();
         record.inputs = Some(record.inputs.map_or(inputs, |before| before.min(inputs)));
     }
 
     /// Merges in the progress from another visit or tab.
-    pub fn add(&mut self, other: &LessonProgress) {
+    pub(crate) fn add(&mut self, other: &LessonProgress) {
         for (id, record) in &other.records {
             self.records.entry(id.clone()).or_default().add(record);
         }
@@ -92,7 +92,7 @@ impl LessonProgress {
     }
 
     /// Serializes the progress, one line per lesson.
-    pub fn write(&self) -> String {
+    pub(crate) fn write(&self) -> String {
         let records = self.records.iter().map(|(id, record)| line(id, record));
         let lines = std::iter::once(HEAD.to_owned()).chain(records);
         let lines = lines.chain(self.others.iter().cloned());
@@ -101,7 +101,7 @@ impl LessonProgress {
 
     /// Parses the stored text. A lesson that was finished under a former name also finishes the
     /// lessons that replaced it.
-    pub fn parse(text: &str) -> Self {
+    pub(crate) fn parse(text: &str) -> Self {
         let mut progress = Self::default();
         for stored in text.lines().filter(|line| !["", HEAD].contains(line)) {
             let read = record(stored);

@@ -7,18 +7,18 @@ use crate::action::Action;
 const MAX_SHOWN: usize = 2;
 
 /// The name and value of each placeholder in a text.
-pub type Args = Vec<(&'static str, String)>;
+pub(crate) type Args = Vec<(&'static str, String)>;
 
 /// The content of a notice.
-pub type NoticeText = (&'static str, Args);
+pub(crate) type NoticeText = (&'static str, Args);
 
 /// A button on a notice.
-pub type Offer = (&'static str, Action);
+pub(crate) type Offer = (&'static str, Action);
 
 /// A visible notice. It stores a locale key and arguments instead of text, so that it follows
 /// language changes.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Notice {
+pub(crate) struct Notice {
     /// Unique within one app instance, and increasing.
     pub id: u32,
     pub key: &'static str,
@@ -34,31 +34,31 @@ pub struct Notice {
 
 /// The visible notices, oldest first.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Notices {
+pub(crate) struct Notices {
     list: Vec<Notice>,
     last_id: u32,
 }
 
 impl Notices {
     /// Returns the visible notices, oldest first.
-    pub fn list(&self) -> &[Notice] {
+    pub(crate) fn list(&self) -> &[Notice] {
         &self.list
     }
 
     /// Shows a notice. Always returns `true`, so that a reducer can return the result.
-    pub fn show(&mut self, key: &'static str, args: Args) -> bool {
+    pub(crate) fn show(&mut self, key: &'static str, args: Args) -> bool {
         self.push(key, args, None)
     }
 
     /// Shows an informational notice with a button, and removes earlier offers.
-    pub fn offer(&mut self, key: &'static str, args: Args, offer: Offer) {
+    pub(crate) fn offer(&mut self, key: &'static str, args: Args, offer: Offer) {
         self.remove_offers();
         self.push(key, args, Some(offer));
     }
 
     /// Shows several texts as one notice that survives the opening of a run. This is used for
     /// problems with the options.
-    pub fn show_together(&mut self, texts: Vec<NoticeText>) {
+    pub(crate) fn show_together(&mut self, texts: Vec<NoticeText>) {
         let mut texts = texts.into_iter();
         if let Some((key, args)) = texts.next() {
             self.push(key, args, None);
@@ -71,25 +71,25 @@ impl Notices {
 
     /// Removes the notices because the user has moved on. Offers and option errors stay until the
     /// next call.
-    pub fn go_on(&mut self) {
+    pub(crate) fn go_on(&mut self) {
         self.list
             .retain_mut(|notice| std::mem::take(&mut notice.lasts));
     }
 
     /// Removes the notice with this ID and returns whether it existed.
-    pub fn dismiss(&mut self, id: u32) -> bool {
+    pub(crate) fn dismiss(&mut self, id: u32) -> bool {
         let before = self.list.len();
         self.list.retain(|notice| notice.id != id);
         self.list.len() != before
     }
 
     /// Removes the newest notice and returns whether there was one.
-    pub fn dismiss_last(&mut self) -> bool {
+    pub(crate) fn dismiss_last(&mut self) -> bool {
         self.list.pop().is_some()
     }
 
     /// Removes all notices with an offer, after one was accepted or when they no longer apply.
-    pub fn remove_offers(&mut self) {
+    pub(crate) fn remove_offers(&mut self) {
         self.list.retain(|notice| notice.offer.is_none());
     }
 

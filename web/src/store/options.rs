@@ -19,7 +19,7 @@ const NAMES: [&str; 19] = [
     "link", "mark", "step", "panes", "controls", "readonly", "autoplay", "path", "present",
 ];
 /// The options that select the run. Changing any of them starts a new run.
-pub const RUN_OPTIONS: [&str; 10] = [
+pub(crate) const RUN_OPTIONS: [&str; 10] = [
     "nodes", "seed", "scenario", "probe", "lesson", "src", "link", "mark", "step", "path",
 ];
 /// Maximum number of characters of an invalid value that a notice quotes.
@@ -27,7 +27,7 @@ const MAX_VALUE_CHARS: usize = 40;
 
 /// The options of one app instance, from URL parameters or element attributes.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Options {
+pub(crate) struct Options {
     pub nodes: u64,
     pub seed: u64,
     /// The ID of a built-in scenario.
@@ -98,7 +98,7 @@ impl Default for Options {
 impl Options {
     /// Parses option names and values. Invalid and misspelled options keep their defaults and are
     /// reported in [`Options::notices`].
-    pub fn parse(entries: impl IntoIterator<Item = (String, String)>) -> Self {
+    pub(crate) fn parse(entries: impl IntoIterator<Item = (String, String)>) -> Self {
         let mut options = Options::default();
         for (name, value) in entries {
             options.chooses_run |= RUN_OPTIONS.contains(&name.as_str());
@@ -205,7 +205,7 @@ impl Options {
     }
 
     /// Returns the stored preferences with these options applied on top.
-    pub fn override_prefs(&self, stored: Prefs) -> Prefs {
+    pub(crate) fn override_prefs(&self, stored: Prefs) -> Prefs {
         Prefs {
             theme: self.theme.unwrap_or(stored.theme),
             locale: self.locale.unwrap_or(stored.locale),

@@ -4,19 +4,19 @@ use cluster::input::{Input, NetworkInput};
 use std::collections::BTreeMap;
 
 /// The number of sides that a node can be assigned to.
-pub const SIDES: u8 = 3;
+pub(crate) const SIDES: u8 = 3;
 
 /// The side of each node. Nodes without an entry are on side 0.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Sides(BTreeMap<u64, u8>);
+pub(crate) struct Sides(BTreeMap<u64, u8>);
 
 impl Sides {
-    pub fn of(&self, node: u64) -> u8 {
+    pub(crate) fn of(&self, node: u64) -> u8 {
         self.0.get(&node).copied().unwrap_or(0)
     }
 
     /// Groups the nodes by side, omitting empty sides.
-    pub fn groups(&self, nodes: impl IntoIterator<Item = u64>) -> Vec<Vec<u64>> {
+    pub(crate) fn groups(&self, nodes: impl IntoIterator<Item = u64>) -> Vec<Vec<u64>> {
         let mut groups = vec![Vec::new(); usize::from(SIDES)];
         for node in nodes {
             groups[usize::from(self.of(node))].push(node);

@@ -20,7 +20,7 @@ const MAX_EVENTS_TO_REST: usize = 300;
 
 /// One step of a path.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Step {
+pub(crate) struct Step {
     /// The ID of a built-in lesson, or the URL of a custom lesson or script.
     pub what: String,
     /// The cards or card ranges to show, such as `start` or `start..committed`. Empty means all
@@ -30,7 +30,7 @@ pub struct Step {
 
 /// A position on a path: a step and a card within it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Plan {
+pub(crate) struct Plan {
     /// The name of a built-in path, or the list of steps.
     pub path: String,
     pub at: usize,
@@ -60,7 +60,7 @@ impl Step {
 }
 
 /// Returns the names of the built-in paths.
-pub fn names() -> impl Iterator<Item = &'static str> {
+pub(crate) fn names() -> impl Iterator<Item = &'static str> {
     PATHS.lines().filter_map(|line| line.split(' ').next())
 }
 
@@ -68,7 +68,7 @@ pub fn names() -> impl Iterator<Item = &'static str> {
 ///
 /// # Errors
 /// Returns the first part that is neither a lesson nor a URL.
-pub fn steps(path: &str) -> Result<Vec<Step>, String> {
+pub(crate) fn steps(path: &str) -> Result<Vec<Step>, String> {
     let mut named = PATHS.lines().filter_map(|line| line.split_once(' '));
     let line = named
         .find(|(name, _)| *name == path)
@@ -101,7 +101,7 @@ pub fn steps(path: &str) -> Result<Vec<Step>, String> {
 
 /// Returns the index of the step at which a learner continues: the first unfinished one, starting
 /// at the furthest step opened. Returns `None` if all of those are finished.
-pub fn next_step(progress: &LessonProgress, path: &str, steps: &[Step]) -> Option<usize> {
+pub(crate) fn next_step(progress: &LessonProgress, path: &str, steps: &[Step]) -> Option<usize> {
     let opened = progress.of(&record_name(path));
     let from = opened.map_or(0, |record| record.cards.0.saturating_sub(1));
     let is_done = |step: &Step| progress.of(&step.what).is_some_and(Record::is_finished);
@@ -109,7 +109,7 @@ pub fn next_step(progress: &LessonProgress, path: &str, steps: &[Step]) -> Optio
 }
 
 /// Returns the ID under which a path is recorded in the lesson progress.
-pub fn record_name(path: &str) -> String {
+pub(crate) fn record_name(path: &str) -> String {
     format!("path-{path}")
 }
 
@@ -166,7 +166,7 @@ impl Store {
     }
 
     /// Returns the position and the step that follow the current step of the path.
-    pub fn step_after(&self) -> Option<(Plan, Step)> {
+    pub(crate) fn step_after(&self) -> Option<(Plan, Step)> {
         let plan = match &self.study.lesson {
             Some(lesson) => lesson.plan.as_ref(),
             None => self.study.plan.as_ref(),

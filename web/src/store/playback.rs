@@ -11,7 +11,7 @@ use timeline::{Direction, Kind, Stop};
 
 /// The ratio of virtual time to real time, stored as a power-of-two exponent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Speed(i8);
+pub(crate) struct Speed(i8);
 
 impl Default for Speed {
     /// Returns 1/16, at which a message delay of 40 ms takes about two thirds of a second.
@@ -22,26 +22,26 @@ impl Default for Speed {
 
 impl Speed {
     /// The smallest exponent.
-    pub const SLOWEST: i8 = -6;
+    pub(crate) const SLOWEST: i8 = -6;
     /// The largest exponent.
-    pub const FASTEST: i8 = 3;
+    pub(crate) const FASTEST: i8 = 3;
 
     /// Returns the speed 2^`exponent`, clamped to the supported range.
-    pub fn new(exponent: i8) -> Self {
+    pub(crate) fn new(exponent: i8) -> Self {
         Speed(exponent.clamp(Self::SLOWEST, Self::FASTEST))
     }
 
-    pub fn exponent(self) -> i8 {
+    pub(crate) fn exponent(self) -> i8 {
         self.0
     }
 
     /// Returns the virtual milliseconds that pass per real millisecond.
-    pub fn factor(self) -> f64 {
+    pub(crate) fn factor(self) -> f64 {
         f64::from(self.0).exp2()
     }
 
     /// Formats the speed for display, such as `1/16×` or `2×`.
-    pub fn label(self) -> String {
+    pub(crate) fn label(self) -> String {
         match self.0 {
             e if e < 0 => format!("1/{}×", 1u32 << -e),
             e => format!("{}×", 1u32 << e),
@@ -93,7 +93,7 @@ const MAX_SPAN_FRAMES: usize = 150;
 
 /// The state of playback.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Playback {
+pub(crate) struct Playback {
     pub playing: bool,
     pub speed: Speed,
     /// The virtual time on display. During playback it lies between two steps.
@@ -114,12 +114,12 @@ pub struct Playback {
 
 impl Playback {
     /// Returns whether playback is waiting so that the user can read a new headline.
-    pub fn is_holding(&self) -> bool {
+    pub(crate) fn is_holding(&self) -> bool {
         self.target.is_none() && self.held.1 > 0.0
     }
 
     /// Creates a playback state that is paused at the given virtual time.
-    pub fn at(now_ms: u64, options: &Options, reduced_motion: bool) -> Self {
+    pub(crate) fn at(now_ms: u64, options: &Options, reduced_motion: bool) -> Self {
         Playback {
             display_ms: now_ms as f64,
             speed: options.speed.unwrap_or_default(),
@@ -157,24 +157,24 @@ impl Store {
     }
 
     /// Returns the virtual milliseconds per real millisecond, or `None` while paused.
-    pub fn pace(&self) -> Option<f64> {
+    pub(crate) fn pace(&self) -> Option<f64> {
         let target = self.playback.target.map(|target| target.factor);
         let pace = target.unwrap_or(self.playback.speed.factor());
         self.playback.playing.then_some(pace)
     }
 
     /// Returns whether the app needs animation frames.
-    pub fn moving(&self) -> bool {
+    pub(crate) fn moving(&self) -> bool {
         self.playback.playing
     }
 
     /// Returns the virtual time on display.
-    pub fn display_ms(&self) -> f64 {
+    pub(crate) fn display_ms(&self) -> f64 {
         self.playback.display_ms
     }
 
     /// Returns the virtual time at the current position.
-    pub fn now_ms(&self) -> f64 {
+    pub(crate) fn now_ms(&self) -> f64 {
         self.run.timeline.lab().now_ms() as f64
     }
 
@@ -241,13 +241,13 @@ impl Store {
     }
 
     /// Returns the narration of the current step.
-    pub fn told(&self) -> story::Told {
+    pub(crate) fn told(&self) -> story::Told {
         let timeline = &self.run.timeline;
         story::tell(timeline.lab(), timeline.events(), self.depth())
     }
 
     /// Returns the current step's headline if it is worth stopping for.
-    pub fn news(&self) -> Option<News> {
+    pub(crate) fn news(&self) -> Option<News> {
         self.told().news()
     }
 
@@ -357,7 +357,7 @@ impl Store {
         true
     }
 
-    pub fn pause(&mut self) {
+    pub(crate) fn pause(&mut self) {
         self.playback.playing = false;
         self.playback.target = None;
     }

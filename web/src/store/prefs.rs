@@ -1,10 +1,10 @@
 //! User preferences. They persist between visits and are not part of a run.
 use crate::i18n::Locale;
-pub use story::words::Depth;
+pub(crate) use story::words::Depth;
 use timeline::Stop;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Theme {
+pub(crate) enum Theme {
     /// Follows the system's light or dark setting.
     #[default]
     Auto,
@@ -15,10 +15,10 @@ pub enum Theme {
 }
 
 impl Theme {
-    pub const ALL: [Theme; 4] = [Theme::Auto, Theme::Light, Theme::Dark, Theme::Projector];
+    pub(crate) const ALL: [Theme; 4] = [Theme::Auto, Theme::Light, Theme::Dark, Theme::Projector];
 
     /// Returns the name used in options, browser storage and the `data-theme` attribute.
-    pub fn as_str(self) -> &'static str {
+    pub(crate) fn as_str(self) -> &'static str {
         match self {
             Theme::Auto => "auto",
             Theme::Light => "light",
@@ -30,7 +30,7 @@ impl Theme {
 
 /// The step size: where a step forward or back stops.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum StopAt {
+pub(crate) enum StopAt {
     /// At the next new headline.
     #[default]
     News,
@@ -47,7 +47,7 @@ pub enum StopAt {
 }
 
 impl StopAt {
-    pub const ALL: [StopAt; 6] = [
+    pub(crate) const ALL: [StopAt; 6] = [
         StopAt::News,
         StopAt::Event,
         StopAt::Message,
@@ -57,7 +57,7 @@ impl StopAt {
     ];
 
     /// Returns the name used in browser storage.
-    pub fn as_str(self) -> &'static str {
+    pub(crate) fn as_str(self) -> &'static str {
         match self {
             StopAt::News => "news",
             StopAt::Event => "event",
@@ -70,7 +70,7 @@ impl StopAt {
 
     /// Converts to the timeline's [`Stop`]. The timeline knows nothing of headlines or commands, so
     /// those become the next event.
-    pub fn stop(self) -> Stop {
+    pub(crate) fn stop(self) -> Stop {
         match self {
             StopAt::News | StopAt::Event | StopAt::Command => Stop::Event,
             StopAt::Message => Stop::Message,
@@ -82,7 +82,7 @@ impl StopAt {
 
 /// The user's preferences.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Prefs {
+pub(crate) struct Prefs {
     pub theme: Theme,
     pub locale: Locale,
     /// Whether the app uses the paper's vocabulary or shows etcd's details.
@@ -94,7 +94,7 @@ pub struct Prefs {
 impl Prefs {
     /// Returns preferences that step from event to event, which is how most tests count steps.
     #[cfg(test)]
-    pub fn by_event() -> Self {
+    pub(crate) fn by_event() -> Self {
         Prefs {
             stop: StopAt::Event,
             ..Self::default()
@@ -103,6 +103,10 @@ impl Prefs {
 }
 
 /// Returns the value in `all` whose name, according to `as_str`, is `name`.
-pub fn find_by_name<T: Copy>(all: &[T], as_str: fn(T) -> &'static str, name: &str) -> Option<T> {
+pub(crate) fn find_by_name<T: Copy>(
+    all: &[T],
+    as_str: fn(T) -> &'static str,
+    name: &str,
+) -> Option<T> {
     all.iter().copied().find(|value| as_str(*value) == name)
 }

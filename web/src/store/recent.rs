@@ -10,7 +10,7 @@ const MAX_STEPS: usize = 24;
 
 /// The most recent steps, oldest first. Each item is paired with the position after its step.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Recent {
+pub(crate) struct Recent {
     pub events: Vec<(usize, Vec<Event>)>,
     /// Only the important headlines, which stay available however many other steps follow.
     pub headlines: Vec<(usize, Told)>,
@@ -18,7 +18,7 @@ pub struct Recent {
 
 impl Recent {
     /// Records the step that led to the timeline's current position.
-    pub fn record(&mut self, timeline: &Timeline, depth: Depth) {
+    pub(crate) fn record(&mut self, timeline: &Timeline, depth: Depth) {
         let (position, events) = (timeline.position(), timeline.events());
         let told = (Stop::Interesting.at(&timeline.mark_at(position)))
             .then(|| story::tell(timeline.lab(), events, depth));

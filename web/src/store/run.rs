@@ -10,7 +10,7 @@ use script::library::DEFAULT_NODES;
 use timeline::Timeline;
 
 /// A run and everything derived from it.
-pub struct RunState {
+pub(crate) struct RunState {
     /// Identifies the run within this app instance.
     pub number: u32,
     pub timeline: Timeline,
@@ -37,7 +37,7 @@ pub struct RunState {
 }
 
 impl RunState {
-    pub fn new(setup: Setup, timeline: Timeline) -> Self {
+    pub(crate) fn new(setup: Setup, timeline: Timeline) -> Self {
         RunState {
             number: 0,
             timeline,
@@ -58,14 +58,14 @@ impl RunState {
 
     /// Recomputes how far the scenario's captions and commands apply, which is as far as the run's
     /// inputs match the scenario's.
-    pub fn update_notes_until(&mut self) {
+    pub(crate) fn update_notes_until(&mut self) {
         let inputs = &self.setup.notes.inputs;
         self.setup.notes_until = inputs.common_prefix(self.timeline.inputs());
     }
 
     /// Starts the scenario that the options name. Falls back to the default scenario if that one is
     /// unknown or fails.
-    pub fn open(options: &Options) -> Self {
+    pub(crate) fn open(options: &Options) -> Self {
         let id = options.scenario.as_deref().filter(|id| is_builtin(id));
         let source = Source::BuiltIn(id.unwrap_or(OPENING).to_owned());
         let mut setup = Setup::new(source, options.nodes, options.seed, options.probe);

@@ -28,7 +28,7 @@ const LINE_END: &str = "\u{1}";
 
 /// A serialized run that is about to be written to browser storage.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct RunToSave {
+pub(crate) struct RunToSave {
     /// The run's number within this app instance.
     pub number: u32,
     /// The name of the saved run that this one replaces.
@@ -38,7 +38,7 @@ pub struct RunToSave {
 
 /// A serialized run that was read from browser storage.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SavedRun {
+pub(crate) struct SavedRun {
     /// The name under which the run is stored.
     pub name: String,
     /// The run's age, if known.
@@ -49,14 +49,14 @@ pub struct SavedRun {
 impl Store {
     /// Serializes the run for restoring it after a reload. Returns `None` if the app would open in
     /// the same state anyway, or if the run is too long.
-    pub fn to_resume(&self) -> Option<String> {
+    pub(crate) fn to_resume(&self) -> Option<String> {
         let run = &self.run;
         let differs = run.touched || run.is_given || self.view.presentation.presenting;
         differs.then(|| self.to_text()).flatten()
     }
 
     /// Serializes the run. Returns `None` if the text would exceed [`MAX_BYTES`].
-    pub fn to_text(&self) -> Option<String> {
+    pub(crate) fn to_text(&self) -> Option<String> {
         let timeline = &self.run.timeline;
         let setup = &self.run.setup;
         let source = match &setup.source {
@@ -115,7 +115,7 @@ impl Store {
 
     /// Queues the run for saving if the user has applied an input. Lessons are excluded, because
     /// their progress is saved instead.
-    pub fn save_run(&mut self) {
+    pub(crate) fn save_run(&mut self) {
         let is_relevant = self.run.changed && self.study.lesson.is_none();
         if let Some(text) = self.to_text().filter(|_| is_relevant) {
             self.effect(Effect::SaveRun(RunToSave {
@@ -127,7 +127,7 @@ impl Store {
     }
 
     /// Restores the state from before a reload. Returns whether the text was valid.
-    pub fn resume(&mut self, text: &str) -> bool {
+    pub(crate) fn resume(&mut self, text: &str) -> bool {
         let Some(saved) = SavedText::parse(text) else {
             return false;
         };
@@ -268,14 +268,14 @@ impl Store {
 }
 
 /// The text of a saved run, split into its header lines and its script.
-pub struct SavedText<'a> {
+pub(crate) struct SavedText<'a> {
     head: &'a str,
     script: &'a str,
 }
 
 impl<'a> SavedText<'a> {
     /// Splits the text. Returns `None` if it is too long or not in this format.
-    pub fn parse(text: &'a str) -> Option<Self> {
+    pub(crate) fn parse(text: &'a str) -> Option<Self> {
         if text.len() > MAX_BYTES {
             return None;
         }
@@ -291,12 +291,12 @@ impl<'a> SavedText<'a> {
     }
 
     /// Returns the value of the first header line with this name.
-    pub fn value(&self, name: &'a str) -> Option<&'a str> {
+    pub(crate) fn value(&self, name: &'a str) -> Option<&'a str> {
         self.values(name).next()
     }
 
     /// Parses the value of the first header line with this name.
-    pub fn number<T: std::str::FromStr>(&self, name: &'a str) -> Option<T> {
+    pub(crate) fn number<T: std::str::FromStr>(&self, name: &'a str) -> Option<T> {
         self.value(name)?.trim().parse().ok()
     }
 

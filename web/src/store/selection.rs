@@ -7,7 +7,7 @@ use raft_core::StateType;
 
 /// What the user has selected or is pointing at.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Selection {
+pub(crate) struct Selection {
     pub node: Option<u64>,
     /// Whether the user selected the node, as opposed to the app selecting the leader.
     pub by_hand: bool,
@@ -57,7 +57,7 @@ impl Store {
 
     /// Returns the node that the diagrams highlight as selected. A node that the app selected is
     /// highlighted only while the toolbar shows its commands.
-    pub fn shown_selection(&self) -> Option<u64> {
+    pub(crate) fn shown_selection(&self) -> Option<u64> {
         let is_marked = self.selection.by_hand || (self.has_bar() && !self.is_first_visit());
         self.selection.node.filter(|_| is_marked)
     }
@@ -69,12 +69,12 @@ impl Store {
     }
 
     /// Returns the state of the node with this ID at the current position.
-    pub fn node(&self, id: u64) -> Option<NodeView> {
+    pub(crate) fn node(&self, id: u64) -> Option<NodeView> {
         self.lab().nodes().into_iter().find(|node| node.id == id)
     }
 
     /// Returns the ID of the running leader with the highest term.
-    pub fn leader(&self) -> Option<u64> {
+    pub(crate) fn leader(&self) -> Option<u64> {
         leader_of(&self.lab().nodes()).map(|node| node.id)
     }
 
@@ -100,7 +100,7 @@ impl Store {
 }
 
 /// Returns the running leader with the highest term.
-pub fn leader_of(nodes: &[NodeView]) -> Option<&NodeView> {
+pub(crate) fn leader_of(nodes: &[NodeView]) -> Option<&NodeView> {
     let leads = |node: &&NodeView| node.up && node.role == StateType::Leader;
     nodes.iter().filter(leads).max_by_key(|node| node.term)
 }

@@ -8,7 +8,7 @@ use raft_core::NO_LIMIT;
 type Range = (u64, u64);
 
 /// A titled group of controls in the settings panel.
-pub struct Group {
+pub(crate) struct Group {
     /// The locale key of the title.
     pub title: &'static str,
     /// The locale key of a note about the group.
@@ -17,14 +17,14 @@ pub struct Group {
 }
 
 /// The control for one setting.
-pub struct Knob {
+pub(crate) struct Knob {
     /// The stable name used in HTML attributes and locale keys.
     pub name: &'static str,
     pub kind: Kind,
 }
 
 /// The type of a control, with its current value.
-pub enum Kind {
+pub(crate) enum Kind {
     /// A checkbox. Applying `toggle` flips it.
     Switch(bool, Setting),
     /// The probe strategy picker.
@@ -33,7 +33,7 @@ pub enum Kind {
 }
 
 /// A text field for a number or a range `a..b`.
-pub struct Field {
+pub(crate) struct Field {
     /// The current value. Empty if the links have different values or if there is no limit.
     pub text: String,
     /// The locale key of the unit.
@@ -91,7 +91,7 @@ fn links(change: impl FnOnce(&mut LinkSettings)) -> Setting {
 
 impl Store {
     /// Returns the controls of the settings panel, or `None` if the run is not a simulated cluster.
-    pub fn settings(&self) -> Option<[Group; 4]> {
+    pub(crate) fn settings(&self) -> Option<[Group; 4]> {
         let lab = self.lab();
         let config = lab.config()?;
         let (timeout_ms, retries) = lab.retry_policy()?;

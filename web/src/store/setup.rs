@@ -19,20 +19,20 @@ use timeline::lab::Lab;
 use timeline::{Inputs, Timeline};
 
 /// The ID of the scenario that the app opens with.
-pub const OPENING: &str = FIRST_LIGHT;
+pub(crate) const OPENING: &str = FIRST_LIGHT;
 /// The cluster sizes that the user can choose.
-pub const NODES: std::ops::RangeInclusive<u64> = 1..=9;
+pub(crate) const NODES: std::ops::RangeInclusive<u64> = 1..=9;
 /// Maximum size of a script.
-pub const MAX_SCRIPT_BYTES: usize = 1 << 20;
+pub(crate) const MAX_SCRIPT_BYTES: usize = 1 << 20;
 /// Maximum size of a trace.
-pub const MAX_TRACE_BYTES: usize = 64 << 20;
+pub(crate) const MAX_TRACE_BYTES: usize = 64 << 20;
 /// Maximum number of steps played when a trace is opened, so that the timeline can show its
 /// duration.
 const TRACE_STEPS: usize = 20_000;
 
 /// Where the script of a run comes from.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Source {
+pub(crate) enum Source {
     /// The ID of a built-in scenario.
     BuiltIn(String),
     /// The text of a script or trace from a lesson, a link or the user.
@@ -41,7 +41,7 @@ pub enum Source {
 
 /// Everything needed to start a run again.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Setup {
+pub(crate) struct Setup {
     pub source: Source,
     /// The number of nodes. Only the default scenario uses it.
     pub nodes: u64,
@@ -60,7 +60,7 @@ pub struct Setup {
 
 /// The captions and commands of a scenario, by position. An etcd test script has none.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct ScenarioNotes {
+pub(crate) struct ScenarioNotes {
     /// The source text of the script.
     pub text: String,
     /// The comments that precede commands, in order.
@@ -75,7 +75,7 @@ pub struct ScenarioNotes {
 
 impl ScenarioNotes {
     /// Returns the line number and text of the last command that started before `position`.
-    pub fn command_at(&self, position: usize) -> Option<(usize, &str)> {
+    pub(crate) fn command_at(&self, position: usize) -> Option<(usize, &str)> {
         let after = self.commands.partition_point(|(_, at)| *at < position);
         let (line, _) = self.commands.get(after.checked_sub(1)?)?;
         let text = self.text.lines().nth(line.checked_sub(1)?)?;
@@ -84,7 +84,7 @@ impl ScenarioNotes {
 
     /// Returns the caption of the command that led to `position`. At position 0, returns the
     /// caption of the whole scenario.
-    pub fn caption_at(&self, position: usize) -> Option<&Caption> {
+    pub(crate) fn caption_at(&self, position: usize) -> Option<&Caption> {
         let first_line = self.commands.first().map_or(usize::MAX, |(line, _)| *line);
         let after = self
             .captions
@@ -95,18 +95,18 @@ impl ScenarioNotes {
     }
 
     /// Returns the starting position of the first command after `position`.
-    pub fn next_command(&self, position: usize) -> Option<usize> {
+    pub(crate) fn next_command(&self, position: usize) -> Option<usize> {
         let starts = self.commands.iter().map(|(_, at)| *at);
         starts.filter(|at| *at > position).min()
     }
 
     /// Returns the position of the first caption, or 0 if there is none.
-    pub fn first_command(&self) -> usize {
+    pub(crate) fn first_command(&self) -> usize {
         self.captions.first().map_or(0, |caption| caption.position)
     }
 
     /// Returns the starting position of the last command before `position`.
-    pub fn previous_command(&self, position: usize) -> Option<usize> {
+    pub(crate) fn previous_command(&self, position: usize) -> Option<usize> {
         let starts = self.commands.iter().map(|(_, at)| *at);
         starts.filter(|at| *at < position).max()
     }
@@ -114,7 +114,7 @@ impl ScenarioNotes {
 
 /// The contents of the script panel.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct ScriptDraft {
+pub(crate) struct ScriptDraft {
     pub text: String,
     /// The error from the last attempt to open the text.
     pub problem: Option<ScriptError>,
@@ -122,7 +122,7 @@ pub struct ScriptDraft {
 
 impl Setup {
     /// Creates a setup that has not been started and so has no notes yet.
-    pub fn new(source: Source, nodes: u64, seed: u64, probe: ProbeStrategy) -> Self {
+    pub(crate) fn new(source: Source, nodes: u64, seed: u64, probe: ProbeStrategy) -> Self {
         Setup {
             source,
             nodes,
@@ -182,7 +182,7 @@ fn size_limit(text: &str) -> usize {
     }
 }
 
-pub fn is_builtin(id: &str) -> bool {
+pub(crate) fn is_builtin(id: &str) -> bool {
     script::library::ALL.contains(&id)
 }
 
@@ -391,7 +391,7 @@ impl Store {
     }
 
     /// Returns the run as a script. For an etcd test script or a trace, returns the original text.
-    pub fn run_text(&self) -> String {
+    pub(crate) fn run_text(&self) -> String {
         match self.lab().is_open() {
             true => script::write(&self.run.timeline),
             false => self.run.setup.notes.text.clone(),

@@ -15,7 +15,7 @@ const MAX_ENTRIES: u64 = 14;
 const MAX_ROWS: usize = 4;
 
 /// Returns one row per node. If there are too many nodes, returns only rows with distinct logs.
-pub fn rows(lab: &Lab) -> Vec<String> {
+pub(crate) fn rows(lab: &Lab) -> Vec<String> {
     let mut rows: Vec<String> = lab.nodes().iter().map(|node| row(lab, node)).collect();
     if rows.len() > MAX_ROWS {
         let mut seen = BTreeSet::new();

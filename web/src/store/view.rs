@@ -24,7 +24,7 @@ const WIDE_ENOUGH: f64 = 560.0;
 const RING: f64 = 740.0;
 
 /// The part of the state that affects only the appearance.
-pub struct ViewState {
+pub(crate) struct ViewState {
     pub prefs: Prefs,
     pub presentation: Presentation,
     pub frame: Frame,
@@ -49,7 +49,7 @@ pub struct ViewState {
 
 /// A collapsible section below the narration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fold {
+pub(crate) enum Fold {
     /// The message fields and the source code that the current headline is based on.
     Source,
     /// The quorums for elections and commits.
@@ -68,7 +68,7 @@ pub enum Fold {
 
 impl ViewState {
     /// Creates the view state from the options, with `prefs` as the defaults.
-    pub fn new(options: &Options, prefs: Prefs) -> Self {
+    pub(crate) fn new(options: &Options, prefs: Prefs) -> Self {
         let mut notices = Notices::default();
         notices.show_together(options.notices.clone());
         ViewState {
@@ -91,7 +91,7 @@ impl ViewState {
     }
 
     /// Applies the options that affect only the appearance.
-    pub fn set_appearance(&mut self, options: &Options, stored: Prefs) {
+    pub(crate) fn set_appearance(&mut self, options: &Options, stored: Prefs) {
         self.prefs = options.override_prefs(stored);
         self.frame = options.frame.clone();
         self.base.clone_from(&options.base);
@@ -99,7 +99,7 @@ impl ViewState {
     }
 
     /// Returns whether the app uses the single-column layout.
-    pub fn is_narrow(&self) -> bool {
+    pub(crate) fn is_narrow(&self) -> bool {
         let least = if self.frame.is_embedded {
             NARROW_EMBEDDED
         } else {
@@ -109,24 +109,24 @@ impl ViewState {
     }
 
     /// Returns whether the window is too short for anything above or below the logs and the text.
-    pub fn is_short(&self) -> bool {
+    pub(crate) fn is_short(&self) -> bool {
         let page = self.sizes.page;
         !self.frame.is_embedded && page.height < SHORT && page.width >= WIDE_ENOUGH
     }
 
     /// Returns whether the window has room for only the most important parts.
-    pub fn is_small(&self) -> bool {
+    pub(crate) fn is_small(&self) -> bool {
         self.is_narrow() || self.is_short()
     }
 
     /// Opens a panel. This ends presentation mode, which has no room for panels.
-    pub fn show_panel(&mut self, dialog: Dialog) -> bool {
+    pub(crate) fn show_panel(&mut self, dialog: Dialog) -> bool {
         self.presentation.presenting = false;
         replace(&mut self.dialog, Some(dialog))
     }
 
     /// Returns whether a section is expanded.
-    pub fn is_open(&self, fold: Fold) -> bool {
+    pub(crate) fn is_open(&self, fold: Fold) -> bool {
         self.folds.contains(&fold)
     }
 }
@@ -134,13 +134,13 @@ impl ViewState {
 impl Store {
     /// Returns whether the full app shows the default scenario and the user has not moved in it
     /// yet.
-    pub fn is_first_visit(&self) -> bool {
+    pub(crate) fn is_first_visit(&self) -> bool {
         let opening = self.run.setup.source == Source::BuiltIn(OPENING.to_owned());
         opening && !self.run.touched && !self.view.frame.is_embedded && self.may_act()
     }
 
     /// Returns the level of detail: the one that the open lesson needs, or else the preferred one.
-    pub fn depth(&self) -> Depth {
+    pub(crate) fn depth(&self) -> Depth {
         match &self.study.lesson {
             Some(lesson) if lesson.is_about_beliefs() => Depth::Etcd,
             Some(_) => Depth::Paper,
@@ -152,7 +152,7 @@ impl Store {
 
     /// Returns whether the network diagram is visible. It is if the `panes` option selects it and
     /// there is room, or if the network panel is open.
-    pub fn shows_network(&self) -> bool {
+    pub(crate) fn shows_network(&self) -> bool {
         let view = &self.view;
         let has_room = view.sizes.page.width >= RING || !view.frame.shows(Pane::Logs);
         let is_wanted = view.frame.panes.contains(&Pane::Network) && !view.presentation.presenting;
@@ -161,7 +161,7 @@ impl Store {
 
     /// Returns whether a toolbar above the logs shows the selected node's commands. Otherwise they
     /// overlay the logs when the user selects a node.
-    pub fn has_bar(&self) -> bool {
+    pub(crate) fn has_bar(&self) -> bool {
         let lesson = self.study.lesson.as_ref();
         let is_exploring = lesson.is_none_or(|lesson| lesson.is_goal());
         is_exploring && !self.view.frame.is_embedded && !self.view.presentation.presenting

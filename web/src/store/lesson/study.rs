@@ -18,7 +18,7 @@ use std::rc::Rc;
 
 /// The open lesson and the learner's progress.
 #[derive(Default)]
-pub struct StudyState {
+pub(crate) struct StudyState {
     pub lesson: Option<Lesson>,
     /// The lesson that was closed last, so that the learner can return to it.
     left: Option<Lesson>,

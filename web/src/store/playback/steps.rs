@@ -150,7 +150,7 @@ impl Store {
     }
 
     /// Steps forward to the next `stop`. Shows a notice if there is none.
-    pub fn step_forward(&mut self, stop: Stop) -> bool {
+    pub(crate) fn step_forward(&mut self, stop: Stop) -> bool {
         self.pause();
         self.run.touched = true;
         let found = self.run.timeline.step_until(stop);
@@ -227,7 +227,7 @@ impl Store {
     }
 
     /// Steps back to the previous `stop`.
-    pub fn step_back(&mut self, stop: Stop) -> bool {
+    pub(crate) fn step_back(&mut self, stop: Stop) -> bool {
         self.pause();
         self.run.touched = true;
         self.run.timeline.back_until(stop);

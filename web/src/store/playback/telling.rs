@@ -8,7 +8,7 @@ use crate::store::Store;
 impl Store {
     /// Returns whether stepping forward should start the tour. That is the case if a scenario with
     /// captions opened at its end, the user has not moved, and nothing more is scheduled.
-    pub fn is_to_be_told(&self) -> bool {
+    pub(crate) fn is_to_be_told(&self) -> bool {
         let run = &self.run;
         let is_at_end = run.timeline.position() == run.timeline.len();
         let has_notes = !run.setup.notes.captions.is_empty() && !run.touched;
@@ -53,7 +53,7 @@ impl Store {
     }
 
     /// Returns the position of the tour's next stop, or `None` if no tour is in progress.
-    pub fn next_stop(&self) -> Option<usize> {
+    pub(crate) fn next_stop(&self) -> Option<usize> {
         let here = self.run.timeline.position();
         let is_next = |stop: &usize| (here + 1..=self.run.setup.notes_until).contains(stop);
         self.run.stops.iter().copied().find(is_next)
