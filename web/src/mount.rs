@@ -128,12 +128,13 @@ pub fn learn(name: &str, text: &str) -> bool {
 /// Returns the stored preferences for a standalone app, and the defaults for an embed, whose host
 /// page controls its appearance.
 fn prefs(options: &Options) -> Prefs {
-    match options.page_keys {
-        true => effects::prefs::load(),
-        false => Prefs {
+    if options.page_keys {
+        effects::prefs::load()
+    } else {
+        Prefs {
             depth: Depth::Paper,
             ..Prefs::default()
-        },
+        }
     }
 }
 

@@ -303,9 +303,10 @@ impl Store {
     /// Applies new options from the host page. Starts over if `is_new_run` is set, and otherwise
     /// changes only the appearance and the speed.
     fn set_options(&mut self, options: Options, is_new_run: bool) -> bool {
-        let stored = match self.view.page_keys {
-            true => self.view.prefs,
-            false => Prefs::default(),
+        let stored = if self.view.page_keys {
+            self.view.prefs
+        } else {
+            Prefs::default()
         };
         if !is_new_run {
             self.view.set_appearance(&options, stored);

@@ -74,9 +74,10 @@ impl Autosave {
             effects::lesson_progress::save(&self.lesson_progress);
         }
         if self.is_standalone && self.revision != store.revision && self.timeout.is_none() {
-            let delay = match store.playback.playing {
-                true => DELAY_PLAYING_MS,
-                false => DELAY_MS,
+            let delay = if store.playback.playing {
+                DELAY_PLAYING_MS
+            } else {
+                DELAY_MS
             };
             let (link, delay) = (link.clone(), delay.max(self.cost_ms * SHARE));
             self.timeout = Some(Timeout::new(delay, move || link.send_message(Msg::Save)));

@@ -51,9 +51,10 @@ impl App {
     fn copy(&self, ctx: &Context<Self>, text: String) {
         let root = self.root.cast();
         ctx.link().send_future(async move {
-            let key = match files::copy(root, text).await {
-                true => "notice.copied",
-                false => "notice.not_copied",
+            let key = if files::copy(root, text).await {
+                "notice.copied"
+            } else {
+                "notice.not_copied"
             };
             Msg::Act(View::Notify(key).into())
         });

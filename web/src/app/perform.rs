@@ -30,9 +30,10 @@ impl App {
         ctx.link().send_future(async move {
             let text = lessons::text(address).await;
             let is_loaded = text.is_some_and(|text| assets::add(&file, &text));
-            let action = match is_loaded {
-                true => action,
-                false => View::Notify("notice.not_fetched").into(),
+            let action = if is_loaded {
+                action
+            } else {
+                View::Notify("notice.not_fetched").into()
             };
             match run {
                 Some(run) => Msg::Open(run, action),

@@ -74,9 +74,10 @@ pub(crate) fn listen(
         return Vec::new();
     };
     let is_used = Rc::new(Cell::new(false));
-    let (target, phase) = match whole_page {
-        true => (EventTarget::from(document), EventListenerPhase::Bubble),
-        false => (window.into(), EventListenerPhase::Capture),
+    let (target, phase) = if whole_page {
+        (EventTarget::from(document), EventListenerPhase::Bubble)
+    } else {
+        (window.into(), EventListenerPhase::Capture)
     };
     let options = EventListenerOptions {
         passive: false,
@@ -172,9 +173,10 @@ fn key_pressed(
         let is_arrow = key == "ArrowUp" || key == "ArrowDown";
         (is_arrow && pane.scroll_height() > pane.client_height()).then_some(())
     };
-    match !modified && (keyboard::is_taken(&key, focus) || scrolls().is_some()) {
-        true => Pressed::Taken,
-        false => Pressed::Free,
+    if !modified && (keyboard::is_taken(&key, focus) || scrolls().is_some()) {
+        Pressed::Taken
+    } else {
+        Pressed::Free
     }
 }
 

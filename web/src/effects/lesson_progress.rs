@@ -14,13 +14,12 @@ pub(crate) fn load() -> LessonProgress {
 /// deletes the stored one.
 pub(crate) fn save(progress: &LessonProgress) {
     if let Some(storage) = storage() {
-        let _ = match progress.is_empty() {
-            true => storage.remove_item(KEY),
-            false => {
-                let mut all = load();
-                all.add(progress);
-                storage.set_item(KEY, &all.write())
-            }
+        let _ = if progress.is_empty() {
+            storage.remove_item(KEY)
+        } else {
+            let mut all = load();
+            all.add(progress);
+            storage.set_item(KEY, &all.write())
         };
     }
 }

@@ -64,9 +64,10 @@ impl LessonProgress {
     /// finished if it later gains cards.
     pub(crate) fn card_shown(&mut self, id: &str, card: usize, of: usize) {
         let record = self.records.entry(id.to_owned()).or_default();
-        let furthest = match record.saw_all() {
-            true => of,
-            false => record.cards.0.min(of - 1).max(card),
+        let furthest = if record.saw_all() {
+            of
+        } else {
+            record.cards.0.min(of - 1).max(card)
         };
         record.cards = (furthest, of);
     }
@@ -126,9 +127,10 @@ fn line(id: &str, record: &Record) -> String {
     let answers =
         answers.map(|(name, right)| format!("{name}={}", if *right { "right" } else { "wrong" }));
     let answers: Vec<String> = answers.collect();
-    let answers = match answers.is_empty() {
-        true => "-".to_owned(),
-        false => answers.join(","),
+    let answers = if answers.is_empty() {
+        "-".to_owned()
+    } else {
+        answers.join(",")
     };
     let inputs = record
         .inputs

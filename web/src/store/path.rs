@@ -93,9 +93,10 @@ pub(crate) fn steps(path: &str) -> Result<Vec<Step>, String> {
             _ => return Err(part.to_owned()),
         }
     }
-    match steps.is_empty() {
-        true => Err(path.to_owned()),
-        false => Ok(steps),
+    if steps.is_empty() {
+        Err(path.to_owned())
+    } else {
+        Ok(steps)
     }
 }
 

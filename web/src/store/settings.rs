@@ -201,9 +201,10 @@ impl Store {
         if let Some(value) = value {
             return self.push(Input::Set((field.put)(value)));
         }
-        let key = match is_range {
-            true => "settings.bad_range",
-            false => "settings.bad_number",
+        let key = if is_range {
+            "settings.bad_range"
+        } else {
+            "settings.bad_number"
         };
         let shown = text.chars().take(40).collect();
         self.notify(key, vec![("text", shown)])

@@ -176,9 +176,10 @@ impl Setup {
 
 /// Returns the maximum size in bytes for this text, depending on whether it is a trace or a script.
 fn size_limit(text: &str) -> usize {
-    match trace::is_trace(text) {
-        true => MAX_TRACE_BYTES,
-        false => MAX_SCRIPT_BYTES,
+    if trace::is_trace(text) {
+        MAX_TRACE_BYTES
+    } else {
+        MAX_SCRIPT_BYTES
     }
 }
 
@@ -392,9 +393,10 @@ impl Store {
 
     /// Returns the run as a script. For an etcd test script or a trace, returns the original text.
     pub(crate) fn run_text(&self) -> String {
-        match self.lab().is_open() {
-            true => script::write(&self.run.timeline),
-            false => self.run.setup.notes.text.clone(),
+        if self.lab().is_open() {
+            script::write(&self.run.timeline)
+        } else {
+            self.run.setup.notes.text.clone()
         }
     }
 

@@ -13,9 +13,10 @@ impl Store {
             return false;
         };
         let is_task = lesson.is_goal() && lesson.reached.is_none() && !lesson.solution_shown;
-        match lesson.is_open() || is_task {
-            true => self.show_solution(),
-            false => self.change_card(true),
+        if lesson.is_open() || is_task {
+            self.show_solution()
+        } else {
+            self.change_card(true)
         }
     }
 
