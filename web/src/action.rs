@@ -29,7 +29,10 @@ pub(crate) enum Action {
     View(View),
     Export(Export),
     /// The host page changed the options. If `is_new_run` is false, only the appearance changes.
-    Options(Box<Options>, bool),
+    SetOptions {
+        options: Box<Options>,
+        is_new_run: bool,
+    },
 }
 
 /// Actions that move through the run or control playback.
@@ -163,7 +166,7 @@ pub(crate) enum Run {
     /// script panel.
     ScriptLoaded(String, bool),
     /// A dropped or chosen file could not be opened.
-    FileUnreadable(&'static str, String),
+    FileUnreadable(FileError),
     /// Fetches and opens the lesson, challenge or script at this URL.
     OpenSource(String),
     /// Nothing could be fetched from this URL.
@@ -172,6 +175,28 @@ pub(crate) enum Run {
     CompareStrategies,
     /// Shows the branch with this index next to the current run. `None` ends the comparison.
     CompareBranch(Option<usize>),
+}
+
+/// The reason why dropped or chosen files could not be opened.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct FileError {
+    pub kind: FileErrorKind,
+    /// The name of the file. Empty for [`FileErrorKind::NoFile`].
+    pub name: String,
+}
+
+/// What is wrong with a dropped or chosen file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum FileErrorKind {
+    TooLarge,
+    /// The file is binary or could not be read.
+    NotText,
+    /// The file is text in an unsupported legacy encoding.
+    LegacyEncoding,
+    /// The file is part of an etcd data directory, which the logs page opens.
+    EtcdWal,
+    /// Only hidden or system files were dropped, or none at all.
+    NoFile,
 }
 
 /// Actions for lessons, challenges and paths.
@@ -186,7 +211,11 @@ pub(crate) enum Study {
     /// The files of the lesson with this ID could not be fetched.
     Missing(String),
     /// The Markdown `text` of lesson `id` has been fetched in the language `tag`.
-    Translated(String, &'static str, String),
+    Translated {
+        id: String,
+        tag: &'static str,
+        text: String,
+    },
     /// Shows the next or the previous card.
     Turn(bool),
     /// Answers the question on the current card.

@@ -4,19 +4,24 @@
 mod autosave;
 mod export;
 mod layout;
-mod opening;
+mod pending_fetch;
 mod perform;
-mod redraws;
+mod redraw_throttle;
 
 use crate::action::{Action, Time, View};
 use crate::assets;
 use crate::clock::Clock;
-use crate::effects::{self, dropped::Dropped, keys, speaker::Speaker};
+use crate::crash_report;
+use crate::effects::speaker::{SpeakerRequest, SpeakerWindow};
+use crate::effects::{
+    self,
+    dropped::Dropped,
+    keys::{self, KeyScope},
+};
 use crate::frame_turns::FrameTurn;
 use crate::host_api::{self, ApiError, Call};
 use crate::host_events::HostEvents;
 use crate::keyboard;
-use crate::report;
 use crate::roots::Mailbox;
 use crate::store::Store;
 use crate::store::effect::Effect;
@@ -25,8 +30,8 @@ use crate::store::prefs::Prefs;
 use autosave::Autosave;
 use gloo_events::EventListener;
 use js_sys::Function;
-use opening::Opening;
-use redraws::Redraws;
+use pending_fetch::PendingFetch;
+use redraw_throttle::RedrawThrottle;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
@@ -49,32 +54,37 @@ pub(crate) type Reply = Box<dyn FnOnce(Result<JsValue, ApiError>)>;
 
 /// A message to the root component.
 pub(crate) enum Msg {
-    Act(Action),
+    Dispatch(Action),
     /// The fetch with this request number has finished. `action` opens the result or reports the
     /// failure.
-    Open(u32, Action),
+    Fetched {
+        request: u32,
+        action: Action,
+    },
     /// An action from a key or from a button in the speaker window.
     Key(Action),
     /// An animation frame, with its timestamp in milliseconds.
-    Frame(f64),
+    AnimationFrame(f64),
     /// Files were dropped or chosen.
     Dropped(Dropped),
     /// The speaker window sent a request.
-    SpeakerRequest(String),
+    SpeakerRequest(SpeakerRequest),
     /// The autosave delay has expired.
     Save,
     /// The browser tab is being closed or reloaded.
-    Leave,
+    PageHide,
     /// The host page called the API.
     Call(Call, Reply),
     /// The app became hidden or visible. Playback is suspended while it is hidden.
-    SetHidden(bool),
+    VisibilityChanged {
+        is_hidden: bool,
+    },
 }
 
 /// The root component of one app instance.
 pub(crate) struct App {
     store: Store,
-    redraws: Redraws,
+    redraw_throttle: RedrawThrottle,
     clock: Clock,
     dispatch: Callback<Action>,
     frame_turn: FrameTurn,
@@ -82,9 +92,9 @@ pub(crate) struct App {
     /// Dropping these removes the keyboard and focus listeners.
     keys: Vec<EventListener>,
     autosave: Autosave,
-    speaker: Option<Speaker>,
+    speaker: Option<SpeakerWindow>,
     host_events: HostEvents,
-    opening: Opening,
+    pending_fetch: PendingFetch,
     is_hidden: bool,
 }
 
@@ -106,60 +116,62 @@ impl Component for App {
         }
         let saved = effects::saved_runs::load_current(&options);
         let mut store = Store::new(options, prefs, reduced_motion)
-            .resuming(effects::lesson_progress::load(), saved);
-        if store.view.page_keys {
+            .with_saved_state(effects::lesson_progress::load(), saved);
+        if store.view.is_standalone {
             store.saved_runs = effects::saved_runs::load_all();
         }
         let mut app = App {
-            redraws: Redraws::new(store.revision),
+            redraw_throttle: RedrawThrottle::new(store.revision),
             clock: Clock::default(),
-            dispatch: ctx.link().callback(Msg::Act),
+            dispatch: ctx.link().callback(Msg::Dispatch),
             frame_turn: FrameTurn::default(),
             root: NodeRef::default(),
             keys: Vec::new(),
             autosave: Autosave::new(&store),
-            speaker: Speaker::reconnect(ctx.link().callback(Msg::SpeakerRequest)),
+            speaker: SpeakerWindow::reconnect(ctx.link().callback(Msg::SpeakerRequest)),
             host_events: HostEvents::new(on_event, &store),
-            opening: Opening::default(),
+            pending_fetch: PendingFetch::default(),
             is_hidden: false,
             store,
         };
         let effects = app.store.take_effects();
         app.perform_all(ctx, effects);
-        app.keep_running(ctx);
+        app.update_clock(ctx);
         app
     }
 
     fn update(&mut self, ctx: &Context<Self>, message: Msg) -> bool {
         match message {
-            Msg::Act(action) => self.act(ctx, action),
-            Msg::Open(number, action) => self.opening.end(number) && self.act(ctx, action),
+            Msg::Dispatch(action) => self.apply(ctx, action),
+            Msg::Fetched { request, action } => {
+                self.pending_fetch.end(request) && self.apply(ctx, action)
+            }
             // While the screen is black, a key only brings the app back.
-            Msg::Key(_) if self.store.view.presentation.black => self.act(ctx, View::Black),
-            Msg::Key(action) => self.act(ctx, action),
-            Msg::Frame(at_ms) => self.frame(ctx, at_ms),
-            Msg::Dropped(dropped) => self.read(ctx, dropped),
-            Msg::SpeakerRequest(name) => self.speaker_request(ctx, &name),
+            Msg::Key(_) if self.store.view.presentation.black => self.apply(ctx, View::Black),
+            Msg::Key(action) => self.apply(ctx, action),
+            Msg::AnimationFrame(at_ms) => self.on_animation_frame(ctx, at_ms),
+            Msg::Dropped(dropped) => self.open_dropped(ctx, dropped),
+            Msg::SpeakerRequest(request) => self.on_speaker_request(ctx, request),
             Msg::Save => self.save(ctx),
-            Msg::Leave => {
+            Msg::PageHide => {
                 if let Some(window) = &self.speaker {
-                    window.leave();
+                    window.notify_closing();
                 }
                 self.save(ctx)
             }
-            Msg::Call(call, reply) => match self.opening.delay(call, reply) {
+            Msg::Call(call, reply) => match self.pending_fetch.defer(call, reply) {
                 Some((call, reply)) => {
                     let before = self.store.revision;
-                    let result = host_api::call(&mut self.store, call);
+                    let result = host_api::execute(&mut self.store, call);
                     reply(result.and_then(|output| self.output_to_js(output)));
                     let effects = self.store.take_effects();
-                    self.settle(ctx, before, effects)
+                    self.after_update(ctx, before, effects)
                 }
                 None => false,
             },
-            Msg::SetHidden(is_hidden) => {
+            Msg::VisibilityChanged { is_hidden } => {
                 self.is_hidden = is_hidden;
-                self.keep_running(ctx);
+                self.update_clock(ctx);
                 false
             }
         }
@@ -167,24 +179,30 @@ impl Component for App {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let dropped = ctx.link().callback(Msg::Dropped);
-        layout::page(&self.store, &self.dispatch, &self.root, dropped)
+        layout::render(&self.store, &self.dispatch, &self.root, dropped)
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
         if first {
             self.keys = keys::release_focus(&self.root);
             let link = ctx.link().clone();
-            let act = move |action: Action| {
-                let page = link.get_component();
-                let has_use = page.is_some_and(|page| keyboard::has_use_for(&page.store, &action));
-                if has_use {
+            let dispatch = move |action: Action| {
+                let app = link.get_component();
+                let is_applicable =
+                    app.is_some_and(|app| keyboard::is_applicable(&app.store, &action));
+                if is_applicable {
                     link.send_message(Msg::Key(action));
                 }
-                has_use
+                is_applicable
             };
-            let listeners = keys::listen(&self.root, self.store.view.page_keys, act);
+            let scope = if self.store.view.is_standalone {
+                KeyScope::Document
+            } else {
+                KeyScope::Embed
+            };
+            let listeners = keys::listen(&self.root, scope, dispatch);
             self.keys.extend(listeners);
-            self.autosave.save_on_leave(ctx.link());
+            self.autosave.save_on_page_hide(ctx.link());
             self.host_events.report(&self.store);
         }
         self.autosave.update(&self.store, ctx.link());
@@ -195,55 +213,59 @@ impl Component for App {
 impl App {
     /// Applies an action and performs its effects, first fetching any asset that it needs. Returns
     /// whether to redraw.
-    fn act(&mut self, ctx: &Context<Self>, action: impl Into<Action>) -> bool {
+    fn apply(&mut self, ctx: &Context<Self>, action: impl Into<Action>) -> bool {
         let action = action.into();
         if let Some(file) = assets::missing_file(&action, &self.store) {
-            self.fetch_then_act(ctx, file, action);
+            self.fetch_then_apply(ctx, file, action);
             return false;
         }
-        report::note(&action);
+        crash_report::record_action(&action);
         let is_new_run = is_new_run(&action);
         if is_new_run {
-            self.opening.cancel();
+            self.pending_fetch.cancel();
         }
         let before = self.store.revision;
         let effects = self.store.reduce(action);
         if is_new_run {
             self.host_events.restart(&self.store);
         }
-        self.settle(ctx, before, effects)
+        self.after_update(ctx, before, effects)
     }
 
     /// Performs the effects of a store update and reports it to the host page. Returns whether the
     /// store changed since revision `before`.
-    fn settle(&mut self, ctx: &Context<Self>, before: u64, effects: Vec<Effect>) -> bool {
+    fn after_update(&mut self, ctx: &Context<Self>, before: u64, effects: Vec<Effect>) -> bool {
         self.perform_all(ctx, effects);
-        self.keep_running(ctx);
+        self.update_clock(ctx);
         let changed = self.store.revision != before;
         if changed {
-            self.redraws.at_once(self.store.revision);
+            self.redraw_throttle.record_immediate(self.store.revision);
         }
         self.host_events.report(&self.store);
-        ctx.link().send_message_batch(self.opening.due());
+        ctx.link()
+            .send_message_batch(self.pending_fetch.take_deferred());
         changed
     }
 
     /// Advances playback and returns whether to redraw. Most frames need no redraw, because the
     /// browser animates what is already drawn.
-    fn frame(&mut self, ctx: &Context<Self>, at_ms: f64) -> bool {
+    fn on_animation_frame(&mut self, ctx: &Context<Self>, at_ms: f64) -> bool {
         let elapsed = self.clock.elapsed(at_ms);
         let snapshot = |store: &Store| (store.revision, store.display_ms());
         let before = snapshot(&self.store);
         self.store.reduce(Time::Elapsed(elapsed));
         let changed = snapshot(&self.store) != before;
-        self.keep_running(ctx);
+        self.update_clock(ctx);
         self.host_events.report(&self.store);
         if !self.store.moving() || self.store.playback.is_holding() {
-            self.redraws.at_once(self.store.revision);
+            self.redraw_throttle.record_immediate(self.store.revision);
             return changed;
         }
         let has_turn = || self.frame_turn.has_turn(at_ms);
-        changed && self.redraws.advance(self.store.revision, has_turn)
+        changed
+            && self
+                .redraw_throttle
+                .should_redraw(self.store.revision, has_turn)
     }
 
     /// Saves the run if it has changed. Always returns `false`, because no redraw is needed.
@@ -257,11 +279,11 @@ impl App {
     }
 
     /// Requests animation frames while the app is playing and visible, and stops them otherwise.
-    fn keep_running(&mut self, ctx: &Context<Self>) {
+    fn update_clock(&mut self, ctx: &Context<Self>) {
         if self.store.moving() && !self.is_hidden {
             let link = ctx.link().clone();
             self.clock
-                .run(move |at_ms| link.send_message(Msg::Frame(at_ms)));
+                .run(move |at_ms| link.send_message(Msg::AnimationFrame(at_ms)));
         } else {
             self.clock.stop();
         }
@@ -270,5 +292,11 @@ impl App {
 
 /// Returns whether the action is a change of options that starts a new run.
 fn is_new_run(action: &Action) -> bool {
-    matches!(action, Action::Options(_, true))
+    matches!(
+        action,
+        Action::SetOptions {
+            is_new_run: true,
+            ..
+        }
+    )
 }

@@ -14,7 +14,7 @@ use crate::view_model::source;
 pub(crate) fn missing_file(action: &Action, store: &Store) -> Option<String> {
     match action {
         Action::View(View::Locale(locale)) => texts_file(*locale),
-        Action::Options(options, _) => for_options(options, None).pop(),
+        Action::SetOptions { options, .. } => for_options(options, None).pop(),
         Action::View(View::Fold(Fold::Source)) => {
             (!source::is_loaded()).then(|| source::FILE.to_owned())
         }
@@ -42,15 +42,15 @@ pub(crate) fn for_saved_run(text: &str) -> Option<String> {
 
 /// Stores a fetched asset. Returns `false` if its path is unknown or its text is invalid.
 pub(crate) fn add(name: &str, text: &str) -> bool {
-    let named = |folder: &str, end: &str| name.strip_prefix(folder)?.strip_suffix(end);
-    if let Some(tag) = named("locales/", ".json") {
+    let stem = |prefix: &str, suffix: &str| name.strip_prefix(prefix)?.strip_suffix(suffix);
+    if let Some(tag) = stem("locales/", ".json") {
         return Locale::from_tag(tag).is_some_and(|locale| locale.load(text));
     }
     if name == source::FILE {
         return source::load(text);
     }
-    let id = named("scenarios/", ".raft").filter(|id| is_builtin(id));
-    id.map(|id| scripts::keep(id, text)).is_some()
+    let id = stem("scenarios/", ".raft").filter(|id| is_builtin(id));
+    id.map(|id| scripts::insert(id, text)).is_some()
 }
 
 /// Returns the path of the locale's texts, unless they are loaded.
@@ -60,5 +60,5 @@ fn texts_file(locale: Locale) -> Option<String> {
 
 /// Returns the path of the scenario's script, unless it is loaded.
 fn script_file(id: &str) -> Option<String> {
-    scripts::is_missing(id).then(|| format!("scenarios/{id}.raft"))
+    scripts::needs_fetch(id).then(|| format!("scenarios/{id}.raft"))
 }

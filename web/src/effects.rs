@@ -5,10 +5,10 @@
 //! stored then, and nothing fails.
 pub(crate) mod dropped;
 pub(crate) mod files;
+pub(crate) mod image;
 pub(crate) mod keys;
 pub(crate) mod lesson_progress;
 pub(crate) mod lessons;
-pub(crate) mod picture;
 pub(crate) mod prefs;
 pub(crate) mod saved_runs;
 pub(crate) mod speaker;
@@ -28,7 +28,7 @@ pub(crate) fn reduced_motion() -> bool {
 }
 
 /// Focuses the proposal field and selects its text. Returns `false` if there is no such field.
-pub(crate) fn focus_value(root: Option<Element>) -> bool {
+pub(crate) fn focus_proposal(root: Option<Element>) -> bool {
     let field = root.and_then(|root| root.query_selector("[data-name=value]").ok().flatten());
     let Some(field) = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) else {
         return false;

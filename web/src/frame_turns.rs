@@ -5,8 +5,8 @@
 use std::cell::{Cell, RefCell};
 
 thread_local! {
-    static TURNS: RefCell<Turns> = RefCell::default();
-    static PAGES: Cell<u64> = const { Cell::new(0) };
+    static QUEUE: RefCell<TurnQueue> = RefCell::default();
+    static NEXT_ID: Cell<u64> = const { Cell::new(0) };
 }
 
 /// Identifies one app instance in the queue for animation frames.
@@ -14,7 +14,7 @@ pub(crate) struct FrameTurn(u64);
 
 impl Default for FrameTurn {
     fn default() -> Self {
-        FrameTurn(PAGES.replace(PAGES.get() + 1))
+        FrameTurn(NEXT_ID.replace(NEXT_ID.get() + 1))
     }
 }
 
@@ -22,42 +22,51 @@ impl FrameTurn {
     /// Returns whether this instance may redraw in the frame with this timestamp. If not, it must
     /// ask again in the next frame to keep its place in the queue.
     pub(crate) fn has_turn(&self, frame_ms: f64) -> bool {
-        TURNS.with_borrow_mut(|frame_turns| frame_turns.ask(self.0, frame_ms))
+        QUEUE.with_borrow_mut(|queue| queue.request(self.0, frame_ms))
     }
 }
 
 /// The instances that are waiting to redraw.
 #[derive(Default)]
-struct Turns {
+struct TurnQueue {
     /// The timestamp of the current frame.
     frame_ms: f64,
     /// Whether an instance has already had its turn in the current frame.
-    is_given: bool,
+    is_turn_taken: bool,
     /// The waiting instances, longest wait first.
-    waiting: Vec<(u64, f64)>,
+    waiting: Vec<Waiter>,
 }
 
-impl Turns {
+struct Waiter {
+    id: u64,
+    /// The timestamp of the frame in which the instance last asked for a turn.
+    asked_ms: f64,
+}
+
+impl TurnQueue {
     /// Queues the instance if necessary and returns whether it is its turn.
-    fn ask(&mut self, page: u64, frame_ms: f64) -> bool {
+    fn request(&mut self, id: u64, frame_ms: f64) -> bool {
         if self.frame_ms != frame_ms {
             // Drop the instances that did not ask in the previous frame.
             let last = self.frame_ms;
-            self.waiting.retain(|(_, asked)| *asked == last);
+            self.waiting.retain(|waiter| waiter.asked_ms == last);
             self.frame_ms = frame_ms;
-            self.is_given = false;
+            self.is_turn_taken = false;
         }
-        let place = self.waiting.iter().position(|(other, _)| *other == page);
-        let place = place.unwrap_or_else(|| {
-            self.waiting.push((page, frame_ms));
+        let index = self.waiting.iter().position(|waiter| waiter.id == id);
+        let index = index.unwrap_or_else(|| {
+            self.waiting.push(Waiter {
+                id,
+                asked_ms: frame_ms,
+            });
             self.waiting.len() - 1
         });
-        let has_turn = place == 0 && !self.is_given;
+        let has_turn = index == 0 && !self.is_turn_taken;
         if has_turn {
-            self.waiting.remove(place);
-            self.is_given = true;
+            self.waiting.remove(index);
+            self.is_turn_taken = true;
         } else {
-            self.waiting[place].1 = frame_ms;
+            self.waiting[index].asked_ms = frame_ms;
         }
         has_turn
     }
@@ -68,10 +77,10 @@ mod tests {
     use super::*;
 
     /// Takes the instances that ask in each frame and returns those that get a turn in each frame.
-    fn frames(turns: &mut Turns, pages: &[&[u64]]) -> Vec<Vec<u64>> {
+    fn frames(turns: &mut TurnQueue, pages: &[&[u64]]) -> Vec<Vec<u64>> {
         let frames = (1..).zip(pages).map(|(frame, pages)| {
             let all = pages.iter().copied();
-            all.filter(|page| turns.ask(*page, f64::from(frame) * 16.0))
+            all.filter(|id| turns.request(*id, f64::from(frame) * 16.0))
                 .collect()
         });
         frames.collect()
@@ -80,16 +89,19 @@ mod tests {
     #[test]
     fn every_page_gets_a_turn() {
         let all: &[u64] = &[0, 1, 2, 3, 4];
-        let turns = frames(&mut Turns::default(), &[all; 7]);
+        let turns = frames(&mut TurnQueue::default(), &[all; 7]);
         assert_eq!(turns, [[0], [1], [2], [3], [4], [0], [1]]);
     }
 
     #[test]
     fn a_single_page_never_waits_and_removed_pages_are_skipped() {
         let seven: &[u64] = &[7];
-        let alone = frames(&mut Turns::default(), &[seven; 3]);
+        let alone = frames(&mut TurnQueue::default(), &[seven; 3]);
         assert_eq!(alone, [[7], [7], [7]]);
-        let turns = frames(&mut Turns::default(), &[&[0, 1, 2], &[3], &[4, 3], &[4]]);
+        let turns = frames(
+            &mut TurnQueue::default(),
+            &[&[0, 1, 2], &[3], &[4, 3], &[4]],
+        );
         assert_eq!(turns, [vec![0], vec![], vec![3], vec![4]]);
     }
 }

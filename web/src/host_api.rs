@@ -1,8 +1,8 @@
 //! Version 1 of the API that a host page can call on a mounted app. Every call returns a value or
 //! an error with a code, and none throws.
 use crate::action::Time;
-use crate::store::Store;
 use crate::store::frame::Start;
+use crate::store::{Store, notice};
 use crate::view_model::text;
 use serde::Serialize;
 use timeline::Stop;
@@ -57,7 +57,7 @@ pub(crate) enum Output {
     /// Asks the root component to render the diagrams as SVG with these caption lines, which needs
     /// the DOM.
     #[serde(skip)]
-    Picture(Vec<String>),
+    Svg(Vec<String>),
 }
 
 /// The result of the `state` call.
@@ -95,7 +95,8 @@ pub(crate) struct CardState {
     /// The one-based number of the card.
     pub number: usize,
     /// The number of cards in the lesson.
-    pub of: usize,
+    #[serde(rename = "of")]
+    pub count: usize,
     pub name: String,
 }
 
@@ -126,7 +127,7 @@ const MAX_INPUT_BYTES: usize = 10_000;
 impl Call {
     /// Parses the name and argument of a call from JavaScript.
     pub(crate) fn parse(name: &str, argument: Option<Argument>) -> Result<Self, ApiError> {
-        let wrong = |expected: &str| {
+        let invalid = |expected: &str| {
             ApiError::new("argument-wrong", format!("{name}: expected {expected}"))
         };
         Ok(match name {
@@ -141,12 +142,12 @@ impl Call {
                     Start::Step(number as usize)
                 }
                 Some(Argument::Text(name)) => Start::Mark(name),
-                _ => return Err(wrong("a position from 0, or the name of a mark")),
+                _ => return Err(invalid("a position from 0, or the name of a mark")),
             }),
             "input" => match argument {
                 Some(Argument::Text(text)) if text.len() <= MAX_INPUT_BYTES => Self::Input(text),
                 _ => {
-                    return Err(wrong(&format!(
+                    return Err(invalid(&format!(
                         "commands of the script language, at most {MAX_INPUT_BYTES} bytes"
                     )));
                 }
@@ -156,11 +157,11 @@ impl Call {
                 Some(Argument::Text(kind)) if kind == "text" => Self::ExportText,
                 Some(Argument::Text(kind)) if kind == "script" => Self::ExportScript,
                 Some(Argument::Text(kind)) if kind == "svg" => Self::ExportSvg,
-                _ => return Err(wrong("text, script or svg")),
+                _ => return Err(invalid("text, script or svg")),
             },
             _ => {
                 let calls = "play, pause, step, back, seek, input, state, link, export, load";
-                let name: String = name.chars().take(40).collect();
+                let name = notice::excerpt(name);
                 return Err(ApiError::new(
                     "call-unknown",
                     format!("{name}: known are {calls}"),
@@ -183,9 +184,9 @@ fn is_position(number: f64) -> bool {
 }
 
 /// Executes a call from the host page.
-pub(crate) fn call(store: &mut Store, call: Call) -> Result<Output, ApiError> {
+pub(crate) fn execute(store: &mut Store, call: Call) -> Result<Output, ApiError> {
     if matches!(call, Call::Step | Call::Back | Call::Seek(_)) {
-        store.view.notices.go_on();
+        store.view.notices.expire();
     }
     match call {
         Call::Play | Call::Pause => {
@@ -197,15 +198,15 @@ pub(crate) fn call(store: &mut Store, call: Call) -> Result<Output, ApiError> {
         Call::Back => store.revision += u64::from(store.step_back(Stop::Event)),
         Call::Seek(start) => seek(store, &start)?,
         Call::Input(text) => input(store, &text)?,
-        Call::State => return Ok(Output::State(Box::new(State::of(store)))),
+        Call::State => return Ok(Output::State(Box::new(State::from_store(store)))),
         Call::Link => {
-            let link = store.moment_link();
+            let link = store.share_fragment();
             let link = link.map_err(|error| ApiError::new("link-too-long", error));
             return link.map(Output::Text);
         }
         Call::ExportScript => return Ok(Output::Text(store.run_text())),
         Call::ExportText => return Ok(Output::Text(text::moment(store))),
-        Call::ExportSvg => return Ok(Output::Picture(text::caption(store))),
+        Call::ExportSvg => return Ok(Output::Svg(text::caption(store))),
     }
     Ok(Output::Done)
 }
@@ -222,8 +223,8 @@ fn seek(store: &mut Store, start: &Start) -> Result<(), ApiError> {
         }
     }
     store.pause();
-    store.run.touched = true;
-    store.start_at(start);
+    store.run.has_user_moved = true;
+    store.seek_to_start(start);
     store.revision += 1;
     Ok(())
 }
@@ -242,7 +243,7 @@ fn input(store: &mut Store, text: &str) -> Result<(), ApiError> {
 }
 
 impl State {
-    fn of(store: &Store) -> Self {
+    fn from_store(store: &Store) -> Self {
         let lab = store.lab();
         let lesson = store.study.lesson.as_ref();
         let names = store.run.timeline.names().iter();
@@ -260,7 +261,7 @@ impl State {
             lesson: lesson.map(|lesson| lesson.id.clone()),
             card: lesson.map(|lesson| CardState {
                 number: lesson.at + 1,
-                of: lesson.count(),
+                count: lesson.count(),
                 name: lesson.place().name.clone(),
             }),
             nodes: lab
@@ -293,7 +294,7 @@ mod tests {
     }
 
     fn call(store: &mut Store, name: &str, argument: Option<Argument>) -> Result<Output, ApiError> {
-        Call::parse(name, argument).and_then(|call| super::call(store, call))
+        Call::parse(name, argument).and_then(|call| super::execute(store, call))
     }
 
     fn state(store: &mut Store) -> State {
@@ -344,7 +345,7 @@ mod tests {
             call(&mut store, "seek", Some(Argument::Number(9.0))).expect("a position");
             assert_eq!(store.position(), 9);
             let there = store.lab().nodes();
-            let other = Store::opened_with(&[("link", &store.moment_link().expect("it fits"))]);
+            let other = Store::opened_with(&[("link", &store.share_fragment().expect("it fits"))]);
             assert_eq!(other.position(), 9);
             assert_eq!(other.lab().nodes(), there);
         }

@@ -73,7 +73,7 @@ impl HostEvent {
 
 /// The parts of the store that are compared to detect events.
 #[derive(Debug)]
-struct Reported {
+struct ReportedState {
     cursor: Cursor,
     /// The given answers by card name.
     answers: BTreeMap<String, String>,
@@ -87,14 +87,14 @@ struct Reported {
 /// Reports events to the host page's callback.
 pub(crate) struct HostEvents {
     callback: Option<Function>,
-    last: Reported,
+    last: ReportedState,
     is_ready: bool,
 }
 
 impl HostEvents {
     /// Starts from the current state, except that existing errors are still reported.
     pub(crate) fn new(callback: Option<Function>, store: &Store) -> Self {
-        let mut last = Reported::of(store);
+        let mut last = ReportedState::from_store(store);
         last.notice = 0;
         Self {
             callback,
@@ -118,7 +118,7 @@ impl HostEvents {
             let version = env!("CARGO_PKG_VERSION");
             events.push(HostEvent::Ready { version });
         }
-        let now = Reported::of(store);
+        let now = ReportedState::from_store(store);
         events.extend(events_between(&self.last, &now, store));
         self.last = now;
         for event in events {
@@ -135,8 +135,8 @@ pub(crate) fn to_js(value: &impl Serialize) -> JsValue {
     value.serialize(&serializer).unwrap_or(JsValue::NULL)
 }
 
-impl Reported {
-    fn of(store: &Store) -> Self {
+impl ReportedState {
+    fn from_store(store: &Store) -> Self {
         let lesson = store.study.lesson.as_ref();
         let answers = lesson.into_iter().flat_map(|lesson| lesson.answers());
         let newest_notice = store.view.notices.list().last();
@@ -154,7 +154,7 @@ impl Reported {
 }
 
 /// Returns the events that lead from `before` to `now`, which is the state of `store`.
-fn events_between(before: &Reported, now: &Reported, store: &Store) -> Vec<HostEvent> {
+fn events_between(before: &ReportedState, now: &ReportedState, store: &Store) -> Vec<HostEvent> {
     let mut events = Vec::new();
     if before.cursor != now.cursor {
         events.push(HostEvent::Step {
@@ -194,7 +194,7 @@ fn events_between(before: &Reported, now: &Reported, store: &Store) -> Vec<HostE
     let new = notices.filter(|notice| notice.id > before.notice);
     events.extend(new.filter_map(|notice| {
         Some(HostEvent::Error {
-            code: code(notice.key)?,
+            code: error_code(notice.key)?,
             message: store.fill(notice.key, &notice.args),
         })
     }));
@@ -202,7 +202,7 @@ fn events_between(before: &Reported, now: &Reported, store: &Store) -> Vec<HostE
 }
 
 /// Returns the API error code for a kind of notice, or `None` if it is not an error.
-fn code(key: &str) -> Option<&'static str> {
+fn error_code(key: &str) -> Option<&'static str> {
     Some(match key {
         "notice.lesson" => "lesson-wrong",
         "notice.no_lesson" => "lesson-missing",
@@ -224,9 +224,9 @@ mod tests {
     use crate::action::{Action, Run, Select, Time};
 
     fn reduce(store: &mut Store, action: impl Into<Action>) -> Vec<HostEvent> {
-        let before = Reported::of(store);
+        let before = ReportedState::from_store(store);
         store.reduce(action);
-        events_between(&before, &Reported::of(store), store)
+        events_between(&before, &ReportedState::from_store(store), store)
     }
 
     #[test]
@@ -245,7 +245,7 @@ mod tests {
     fn reports_bad_options_with_a_code() {
         let store = Store::opened_with(&[("nodes", "300")]);
         let before = HostEvents::new(None, &store).last;
-        let events = events_between(&before, &Reported::of(&store), &store);
+        let events = events_between(&before, &ReportedState::from_store(&store), &store);
         let [HostEvent::Error { code, message }] = &events[..] else {
             panic!("{events:?}");
         };

@@ -8,13 +8,22 @@ use cluster::input::{Input, NetworkInput};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Focus {
     /// An element that handles no keys itself.
-    Free,
+    Other,
     /// A button or link, which handles Space and Enter itself.
     Button,
     /// A single-line field or a list, which handles every key except Escape and the clicker's keys.
     Field,
     /// A multi-line field, which handles every key except Escape.
-    Text,
+    TextArea,
+}
+
+/// The modifier keys that are held during a key press.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Modifiers {
+    /// Ctrl, or Cmd on a Mac.
+    pub ctrl_or_meta: bool,
+    pub alt: bool,
+    pub shift: bool,
 }
 
 /// A keyboard shortcut: one action and the keys that trigger it.
@@ -128,27 +137,33 @@ pub(crate) fn bindings() -> impl Iterator<Item = Binding> {
 
 /// Returns the name under which a key press is looked up in the bindings. Returns `None` for a
 /// combination with Ctrl, Alt or Meta that the app leaves to the browser.
-pub(crate) fn with_control(key: &str, shift: bool) -> Option<String> {
-    let shift = if shift { "Shift+" } else { "" };
+pub(crate) fn key_name(key: &str, modifiers: Modifiers) -> Option<String> {
+    if modifiers.alt {
+        return None;
+    }
+    if !modifiers.ctrl_or_meta {
+        return Some(key.to_owned());
+    }
+    let shift = if modifiers.shift { "Shift+" } else { "" };
     let name = format!("Ctrl+{shift}{}", key.to_ascii_lowercase());
     let mut keys = bindings().flat_map(|binding| binding.keys);
     keys.any(|key| **key == name).then_some(name)
 }
 
 /// Returns whether the focused element handles the key itself.
-pub(crate) fn is_taken(key: &str, focus: Focus) -> bool {
+pub(crate) fn is_handled_by_focus(key: &str, focus: Focus) -> bool {
     match focus {
-        Focus::Free => false,
+        Focus::Other => false,
         Focus::Button => key == " " || key == "Enter",
-        Focus::Text => key != "Escape",
+        Focus::TextArea => key != "Escape",
         // The clicker's keys must work even if the focus was left in a field.
         Focus::Field => !["Escape", "PageDown", "PageUp"].contains(&key),
     }
 }
 
 /// Returns the action for a key, given its name from [`key_name`].
-pub(crate) fn action(key: &str, modified: bool, focus: Focus) -> Option<Action> {
-    if modified || is_taken(key, focus) {
+pub(crate) fn action(key: &str, focus: Focus) -> Option<Action> {
+    if is_handled_by_focus(key, focus) {
         return None;
     }
     let lower = if key.len() == 1 {
@@ -157,7 +172,7 @@ pub(crate) fn action(key: &str, modified: bool, focus: Focus) -> Option<Action> 
         key.to_owned()
     };
     // Escape leaves the field and closes its panel, but keeps the selection.
-    if matches!(focus, Focus::Field | Focus::Text) && key == "Escape" {
+    if matches!(focus, Focus::Field | Focus::TextArea) && key == "Escape" {
         return Some(Action::View(View::Close));
     }
     let binding = bindings().find(|binding| binding.keys.contains(&lower.as_str()))?;
@@ -169,7 +184,7 @@ pub(crate) fn action(key: &str, modified: bool, focus: Focus) -> Option<Action> 
 
 /// Returns whether a key's action applies in the current state. An embed leaves the other keys to
 /// its host page.
-pub(crate) fn has_use_for(store: &Store, action: &Action) -> bool {
+pub(crate) fn is_applicable(store: &Store, action: &Action) -> bool {
     let (view, selection) = (&store.view, &store.selection);
     if !view.frame.is_embedded {
         return true;
@@ -192,6 +207,12 @@ pub(crate) fn has_use_for(store: &Store, action: &Action) -> bool {
 mod tests {
     use super::*;
 
+    const CTRL: Modifiers = Modifiers {
+        ctrl_or_meta: true,
+        alt: false,
+        shift: false,
+    };
+
     #[test]
     fn each_key_does_one_thing() {
         let mut seen = std::collections::BTreeSet::new();
@@ -202,7 +223,7 @@ mod tests {
 
     #[test]
     fn letters_act_in_either_case_and_digits_select() {
-        let pressed = |key| action(key, false, Focus::Free);
+        let pressed = |key| action(key, Focus::Other);
         assert_eq!(pressed("P"), Some(Client::ProposeDraft.into()));
         assert_eq!(pressed("c"), Some(Command::OnSelected(Verb::Crash).into()));
         assert_eq!(pressed("4"), Some(Select::Number(4).into()));
@@ -212,10 +233,10 @@ mod tests {
     #[test]
     fn typing_in_a_field_does_not_act_on_the_cluster() {
         for key in ["c", " ", "ArrowLeft", "Delete", "Home", "1"] {
-            assert_eq!(action(key, false, Focus::Field), None, "{key}");
+            assert_eq!(action(key, Focus::Field), None, "{key}");
         }
         assert_eq!(
-            action("Escape", false, Focus::Field),
+            action("Escape", Focus::Field),
             Some(Action::View(View::Close))
         );
     }
@@ -224,16 +245,16 @@ mod tests {
     fn a_presenter_remote_works_from_within_a_field() {
         for (key, forward) in [("PageDown", true), ("PageUp", false)] {
             let remote = Action::Time(Time::Remote(forward));
-            assert_eq!(action(key, false, Focus::Field), Some(remote));
+            assert_eq!(action(key, Focus::Field), Some(remote));
         }
     }
 
     #[test]
     fn a_focused_button_keeps_space_and_enter() {
-        assert_eq!(action(" ", false, Focus::Button), None);
-        assert_eq!(action("Enter", false, Focus::Button), None);
+        assert_eq!(action(" ", Focus::Button), None);
+        assert_eq!(action("Enter", Focus::Button), None);
         assert_eq!(
-            action("ArrowRight", false, Focus::Button),
+            action("ArrowRight", Focus::Button),
             Some(Action::Time(Time::Step))
         );
     }
@@ -242,8 +263,8 @@ mod tests {
     fn a_part_of_another_page_leaves_it_the_keys_that_do_nothing() {
         let mut store = Store::opened_with(&[("home", "https://a.example/")]);
         let has_use = |store: &Store, key| {
-            let action = action(key, false, Focus::Free).expect("it is bound");
-            has_use_for(store, &action)
+            let action = action(key, Focus::Other).expect("it is bound");
+            is_applicable(store, &action)
         };
         assert!(has_use(&store, "ArrowRight") && has_use(&store, "c"));
         assert!(!has_use(&store, "s") && !has_use(&store, "?") && !has_use(&store, "Enter"));
@@ -254,24 +275,33 @@ mod tests {
 
     #[test]
     fn browser_shortcuts_are_left_alone() {
-        assert_eq!(action("r", true, Focus::Free), None);
-        assert_eq!(with_control("r", false), None);
+        let alt = Modifiers {
+            alt: true,
+            ..Modifiers::default()
+        };
+        assert_eq!(key_name("r", alt), None);
+        assert_eq!(key_name("r", CTRL), None);
     }
 
     #[test]
     fn undo_and_redo_have_their_usual_keys() {
-        let pressed = |key, shift| {
-            let name = with_control(key, shift).expect("the page knows it");
-            action(&name, false, Focus::Free)
+        let pressed = |key, modifiers| {
+            let name = key_name(key, modifiers).expect("the page knows it");
+            action(&name, Focus::Other)
         };
-        assert_eq!(pressed("z", false), Some(Run::Undo.into()));
-        assert_eq!(pressed("Z", true), Some(Run::Redo.into()));
-        assert_eq!(pressed("y", false), Some(Run::Redo.into()));
-        let name = with_control("z", false).expect("the page knows it");
+        assert_eq!(pressed("z", CTRL), Some(Run::Undo.into()));
         assert_eq!(
-            action(&name, false, Focus::Field),
-            None,
-            "a field has its own"
+            pressed(
+                "Z",
+                Modifiers {
+                    shift: true,
+                    ..CTRL
+                }
+            ),
+            Some(Run::Redo.into())
         );
+        assert_eq!(pressed("y", CTRL), Some(Run::Redo.into()));
+        let name = key_name("z", CTRL).expect("the page knows it");
+        assert_eq!(action(&name, Focus::Field), None, "a field has its own");
     }
 }

@@ -3,10 +3,10 @@
 use crate::action::Action;
 use crate::app::{AppProps, Msg, Reply};
 use crate::assets;
+use crate::crash_report;
 use crate::effects;
 use crate::host_api::{ApiError, Argument, Call};
 use crate::host_events;
-use crate::report;
 use crate::roots::{Mailbox, Root};
 use crate::store::options::{Options, RUN_OPTIONS};
 use crate::store::prefs::{Depth, Prefs};
@@ -20,7 +20,7 @@ pub struct Handle {
     /// `None` after the app has been unmounted.
     root: Option<Root>,
     /// The ID under which the app is registered for crash reports.
-    number: u32,
+    report_id: u32,
     /// The options as they were last passed, to detect which ones change.
     entries: Vec<(String, String)>,
 }
@@ -31,7 +31,7 @@ impl Handle {
     pub fn unmount(&mut self) {
         if let Some(root) = self.root.take() {
             root.clear();
-            report::forget(self.number);
+            crash_report::unregister(self.report_id);
         }
     }
 
@@ -42,7 +42,7 @@ impl Handle {
             let reply: Reply = Box::new(move |result| {
                 let _ = resolve.call1(&JsValue::NULL, &result_object(result));
             });
-            let call = argument_of(&argument).and_then(|argument| Call::parse(name, argument));
+            let call = parse_argument(&argument).and_then(|argument| Call::parse(name, argument));
             match (&self.root, call) {
                 (Some(root), Ok(call)) => root.send(Msg::Call(call, reply)),
                 (None, _) => reply(Err(ApiError::new("gone", "the page was taken away"))),
@@ -55,13 +55,16 @@ impl Handle {
     /// again. Otherwise only the appearance changes.
     pub fn update(&mut self, options: &JsValue) -> bool {
         let entries = entries(options);
-        let chooses_run = |(name, _): &&(String, String)| RUN_OPTIONS.contains(&name.as_str());
-        let before = self.entries.iter().filter(chooses_run);
-        let is_new_run = before.ne(entries.iter().filter(chooses_run));
+        let selects_run = |(name, _): &&(String, String)| RUN_OPTIONS.contains(&name.as_str());
+        let before = self.entries.iter().filter(selects_run);
+        let is_new_run = before.ne(entries.iter().filter(selects_run));
         self.entries.clone_from(&entries);
         if let Some(root) = &self.root {
             let options = Box::new(Options::parse(entries));
-            root.send(Msg::Act(Action::Options(options, is_new_run)));
+            root.send(Msg::Dispatch(Action::SetOptions {
+                options,
+                is_new_run,
+            }));
         }
         is_new_run && self.root.is_some()
     }
@@ -70,7 +73,7 @@ impl Handle {
     /// view.
     pub fn rest(&self, is_hidden: bool) {
         if let Some(root) = &self.root {
-            root.send(Msg::SetHidden(is_hidden));
+            root.send(Msg::VisibilityChanged { is_hidden });
         }
     }
 }
@@ -84,9 +87,9 @@ impl Handle {
 /// Returns the browser's exception if the app's element cannot be created.
 #[wasm_bindgen]
 pub fn mount(
-    place: &Element,
+    container: &Element,
     options: &JsValue,
-    tell: Option<Function>,
+    on_event: Option<Function>,
 ) -> Result<Handle, JsValue> {
     let entries = entries(options);
     let options = Options::parse(entries.clone());
@@ -96,13 +99,13 @@ pub fn mount(
         options,
         prefs,
         reduced_motion: effects::reduced_motion(),
-        on_event: tell,
+        on_event,
         mailbox: Mailbox::default(),
     };
-    let root = Root::show(place, props)?;
+    let root = Root::show(container, props)?;
     Ok(Handle {
         root: Some(root),
-        number: report::watch(place, locale),
+        report_id: crash_report::register(container, locale),
         entries,
     })
 }
@@ -128,7 +131,7 @@ pub fn learn(name: &str, text: &str) -> bool {
 /// Returns the stored preferences for a standalone app, and the defaults for an embed, whose host
 /// page controls its appearance.
 fn prefs(options: &Options) -> Prefs {
-    if options.page_keys {
+    if options.is_standalone {
         effects::prefs::load()
     } else {
         Prefs {
@@ -151,7 +154,7 @@ fn result_object(result: Result<JsValue, ApiError>) -> JsValue {
 }
 
 /// Converts the argument of a call. `undefined` and `null` mean no argument.
-fn argument_of(value: &JsValue) -> Result<Option<Argument>, ApiError> {
+fn parse_argument(value: &JsValue) -> Result<Option<Argument>, ApiError> {
     if value.is_undefined() || value.is_null() {
         return Ok(None);
     }
@@ -169,13 +172,13 @@ fn entries(options: &JsValue) -> Vec<(String, String)> {
     let entry = |pair: JsValue| {
         let pair = Array::from(&pair);
         let name = pair.get(0).as_string().unwrap_or_default();
-        (name, text(&pair.get(1)))
+        (name, option_text(&pair.get(1)))
     };
     Object::entries(object).into_iter().map(entry).collect()
 }
 
 /// Converts an option value to a string. Numbers and booleans are formatted as JavaScript would.
-fn text(value: &JsValue) -> String {
+fn option_text(value: &JsValue) -> String {
     let is_plain = value.as_f64().is_some() || value.as_bool().is_some() || value.is_bigint();
     match value.as_string() {
         Some(text) => text,

@@ -26,19 +26,19 @@ pub(crate) struct Root {
 impl Root {
     /// Mounts an app in `container`, replacing its children. Returns the browser's exception if the
     /// root element cannot be created.
-    pub(crate) fn show(place: &Element, props: AppProps) -> Result<Root, JsValue> {
+    pub(crate) fn show(container: &Element, props: AppProps) -> Result<Root, JsValue> {
         let mut root = match IDLE.with_borrow_mut(Vec::pop) {
             Some(root) => root,
-            None => Root::new(place)?,
+            None => Root::new(container)?,
         };
-        place.replace_children_with_node_1(&root.element);
+        container.replace_children_with_node_1(&root.element);
         root.mailbox = props.mailbox.clone();
         root.slot.send_message(Some(Box::new(props)));
         Ok(root)
     }
 
-    fn new(place: &Element) -> Result<Root, JsValue> {
-        let document = place.owner_document().ok_or("no document")?;
+    fn new(container: &Element) -> Result<Root, JsValue> {
+        let document = container.owner_document().ok_or("no document")?;
         let element = document.create_element("div")?;
         element.set_class_name("raftglass-root");
         let slot = yew::Renderer::<Slot>::with_root(element.clone()).render();
@@ -66,8 +66,8 @@ impl Root {
 /// state of the previous one.
 #[derive(Default)]
 struct Slot {
-    page: Option<AppProps>,
-    number: u32,
+    app: Option<AppProps>,
+    key: u32,
 }
 
 impl Component for Slot {
@@ -78,15 +78,15 @@ impl Component for Slot {
         Self::default()
     }
 
-    fn update(&mut self, _: &Context<Self>, page: Self::Message) -> bool {
-        self.page = page.map(|page| *page);
-        self.number += 1;
+    fn update(&mut self, _: &Context<Self>, app: Self::Message) -> bool {
+        self.app = app.map(|app| *app);
+        self.key += 1;
         true
     }
 
     fn view(&self, _: &Context<Self>) -> Html {
-        match self.page.clone() {
-            Some(page) => html! { <App key={self.number} ..page /> },
+        match self.app.clone() {
+            Some(app) => html! { <App key={self.key} ..app /> },
             None => Html::default(),
         }
     }
@@ -98,24 +98,24 @@ pub(crate) struct Mailbox(Rc<RefCell<MailboxState>>);
 
 #[derive(Default)]
 struct MailboxState {
-    page: Option<Scope<App>>,
+    app: Option<Scope<App>>,
     queued: Vec<Msg>,
 }
 
 impl Mailbox {
     fn send(&self, message: Msg) {
         let mut state = self.0.borrow_mut();
-        match &state.page {
-            Some(page) => page.send_message(message),
+        match &state.app {
+            Some(app) => app.send_message(message),
             None => state.queued.push(message),
         }
     }
 
     /// Connects the component and delivers the queued messages.
-    pub(crate) fn connect(&self, page: &Scope<App>) {
+    pub(crate) fn connect(&self, app: &Scope<App>) {
         let queued = self.0.take().queued;
-        self.0.borrow_mut().page = Some(page.clone());
-        page.send_message_batch(queued);
+        self.0.borrow_mut().app = Some(app.clone());
+        app.send_message_batch(queued);
     }
 }
 

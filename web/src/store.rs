@@ -6,7 +6,6 @@
 //! Unless its comment says otherwise, a reducer method that returns `bool` returns whether the
 //! state changed, and therefore whether the app must be redrawn.
 
-mod address;
 pub(crate) mod catalogue;
 pub(crate) mod causes;
 pub(crate) mod client;
@@ -38,6 +37,7 @@ pub(crate) mod setup;
 #[cfg(test)]
 mod tests;
 pub(crate) mod thumbnail;
+mod url;
 pub(crate) mod view;
 
 use crate::action::{Action, Run, Study, Time};
@@ -45,7 +45,7 @@ use crate::i18n::Locale;
 use client::ClientState;
 use effect::Effect;
 use frame::Start;
-use history::History;
+use history::RunHistory;
 use lesson::StudyState;
 use lesson_progress::LessonProgress;
 use options::Options;
@@ -58,7 +58,7 @@ use timeline::lab::Lab;
 use view::ViewState;
 
 /// Maximum number of steps that are simulated to reach the requested start position.
-const START_STEPS: usize = 20_000;
+const MAX_START_STEPS: usize = 20_000;
 
 /// How to start a run or lesson that is still being fetched.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -67,14 +67,14 @@ pub(crate) struct PendingStart {
     start: Option<Start>,
     autoplay: bool,
     /// The saved text from which to restore a lesson after a reload.
-    saved: Option<String>,
+    saved_text: Option<String>,
     /// The seed from the URL. Only challenges use it.
     seed: Option<u64>,
     /// Where to resume when the user returns to a path step: a card index for a lesson, or a
     /// position for a script. A value past the end selects the end.
-    within_step: Option<usize>,
+    offset_in_step: Option<usize>,
     /// Whether the fetched script is a step of a path.
-    is_script_of_path: bool,
+    is_path_script: bool,
 }
 
 /// The complete state of one app instance. Everything on screen is derived from it.
@@ -89,7 +89,7 @@ pub(crate) struct Store {
     pub study: StudyState,
     pub view: ViewState,
     /// The runs before and after the current one, for undo and redo.
-    history: History,
+    history: RunHistory,
     /// Set while a lesson or script is being fetched and its start has to wait.
     pub pending: Option<PendingStart>,
     /// Saved runs, newest first. They are reloaded whenever the library opens.
@@ -107,13 +107,13 @@ impl Store {
     pub(crate) fn new(options: Options, prefs: Prefs, reduced_motion: bool) -> Self {
         let run = RunState::open(&options);
         let mut store = Store {
-            playback: Playback::at(run.timeline.lab().now_ms(), &options, reduced_motion),
+            playback: Playback::paused_at(run.timeline.lab().now_ms(), &options, reduced_motion),
             run,
             selection: Selection::default(),
             client: ClientState::default(),
             study: StudyState::default(),
             view: ViewState::new(&options, prefs),
-            history: History::default(),
+            history: RunHistory::default(),
             pending: None,
             saved_runs: Vec::new(),
             revision: 0,
@@ -145,7 +145,7 @@ impl Store {
     }
 
     /// Restores the lesson progress of earlier visits and, after a reload, the `saved` run.
-    pub(crate) fn resuming(
+    pub(crate) fn with_saved_state(
         mut self,
         lesson_progress: LessonProgress,
         saved: Option<String>,
@@ -158,7 +158,7 @@ impl Store {
             // Reopen the path, because the step to continue at depends on the progress.
             (None, Some(plan)) => {
                 self.effects.clear();
-                self.follow(&plan.path, None);
+                self.open_path(&plan.path, None);
             }
             (None, None) => {}
         }
@@ -215,60 +215,63 @@ impl Store {
         let changed = match action {
             Action::Time(Time::Elapsed(ms)) => {
                 let position = self.position();
-                self.elapsed(ms);
+                self.advance_time(ms);
                 position != self.position()
             }
             Action::Time(time) => self.reduce_time(time),
             Action::Select(select) => self.reduce_selection(select),
             Action::Client(client) => self.reduce_client(client),
-            Action::Command(deed) => self.reduce_command(deed),
+            Action::Command(command) => self.reduce_command(command),
             Action::Run(run) => self.reduce_run(run),
             Action::Study(study) => self.reduce_study(study),
             Action::View(view) => self.reduce_view(view),
-            Action::Export(export) => self.effect(Effect::Export(export)),
-            Action::Options(options, is_new_run) => self.set_options(*options, is_new_run),
+            Action::Export(export) => self.queue_effect(Effect::Export(export)),
+            Action::SetOptions {
+                options,
+                is_new_run,
+            } => self.set_options(*options, is_new_run),
         };
         self.revision += u64::from(changed);
-        self.translate_lesson();
+        self.request_translation();
     }
 
     /// Queues an effect. Always returns `false`, because nothing visible changes.
-    pub(crate) fn effect(&mut self, effect: Effect) -> bool {
+    pub(crate) fn queue_effect(&mut self, effect: Effect) -> bool {
         self.effects.push(effect);
         false
     }
 
     /// Seeks to the requested start and begins playback if autoplay is on.
     fn apply_start(&mut self, pending: PendingStart) {
-        if let Some(saved) = pending.saved {
+        if let Some(saved) = pending.saved_text {
             return self.resume_lesson(&saved);
         }
         if let Some(start) = pending.start {
-            self.start_at(&start);
+            self.seek_to_start(&start);
         }
-        match (&self.study.lesson, pending.within_step) {
+        match (&self.study.lesson, pending.offset_in_step) {
             (Some(lesson), Some(card)) => {
                 self.show_card(card.min(lesson.count() - 1));
             }
-            (None, position) if pending.is_script_of_path => self.begin_script(position),
+            (None, position) if pending.is_path_script => self.begin_path_script(position),
             _ => {}
         }
         if pending.autoplay && !self.playback.reduced_motion && !self.playback.playing {
-            let touched = self.run.touched;
+            let has_user_moved = self.run.has_user_moved;
             self.toggle_play();
-            self.run.touched = touched;
+            self.run.has_user_moved = has_user_moved;
         }
     }
 
     /// Applies the pending start after a fetch has succeeded or failed.
-    fn fetch_ended(&mut self) {
+    fn finish_fetch(&mut self) {
         if let Some(pending) = self.pending.take() {
             self.apply_start(pending);
         }
     }
 
     /// Seeks to a position or lesson card. Shows a notice if it does not exist.
-    pub(crate) fn start_at(&mut self, start: &Start) {
+    pub(crate) fn seek_to_start(&mut self, start: &Start) {
         let found = match (start, &self.study.lesson) {
             (Start::Mark(name), Some(lesson)) => lesson.card_named(name),
             (Start::Step(number), Some(lesson)) => {
@@ -284,7 +287,7 @@ impl Store {
             (Some(position), false) => {
                 // The position may not be recorded yet. For example, an etcd test script opens at
                 // position 0.
-                while self.run.timeline.len() < position.min(START_STEPS)
+                while self.run.timeline.len() < position.min(MAX_START_STEPS)
                     && self.run.timeline.step()
                 {}
                 self.run.timeline.seek(position);
@@ -292,7 +295,7 @@ impl Store {
             }
             (None, _) => {
                 let value = match start {
-                    Start::Mark(name) => name.chars().take(40).collect(),
+                    Start::Mark(name) => notice::excerpt(name),
                     Start::Step(number) => number.to_string(),
                 };
                 self.notify("option.start", vec![("value", value)]);
@@ -303,7 +306,7 @@ impl Store {
     /// Applies new options from the host page. Starts over if `is_new_run` is set, and otherwise
     /// changes only the appearance and the speed.
     fn set_options(&mut self, options: Options, is_new_run: bool) -> bool {
-        let stored = if self.view.page_keys {
+        let stored = if self.view.is_standalone {
             self.view.prefs
         } else {
             Prefs::default()
@@ -321,7 +324,7 @@ impl Store {
         );
         self.study.lesson_progress = before.study.lesson_progress;
         self.view.sizes = before.view.sizes;
-        self.view.page_keys = before.view.page_keys;
+        self.view.is_standalone = before.view.is_standalone;
         self.revision = before.revision;
         true
     }

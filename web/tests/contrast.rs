@@ -31,7 +31,7 @@ const TEXT: [(&str, &str); 22] = [
 ];
 
 /// Pairs of graphic and background colours. They need a ratio of 3.
-const MARKS: [(&str, &str); 9] = [
+const GRAPHICS: [(&str, &str); 9] = [
     ("line-2", "card"),
     ("line-2", "bg"),
     ("line-2", "soft"),
@@ -54,12 +54,12 @@ fn themes() -> [(&'static str, Theme, f64); 3] {
         .expect("the projector theme is in the file");
     let (shared, projector) = TOKENS.split_at(split);
     let (light, dark) = (declarations(shared, 0), declarations(shared, 1));
-    let mut bright = light.clone();
-    bright.extend(declarations(projector, 0));
+    let mut projector_colours = light.clone();
+    projector_colours.extend(declarations(projector, 0));
     [
         ("light", light, 4.5),
         ("dark", dark, 4.5),
-        ("projector", bright, 7.0),
+        ("projector", projector_colours, 7.0),
     ]
 }
 
@@ -106,11 +106,11 @@ fn luminance(colour: [f64; 3]) -> f64 {
 
 /// Returns the contrast ratio between two colour tokens.
 fn contrast(theme: &Theme, a: &str, b: &str) -> f64 {
-    let of = |name: &str| match theme.get(name) {
+    let luminance_of = |name: &str| match theme.get(name) {
         Some(colour) => luminance(*colour),
         None => panic!("--{name} is not a colour"),
     };
-    let (a, b) = (of(a), of(b));
+    let (a, b) = (luminance_of(a), luminance_of(b));
     (a.max(b) + 0.05) / (a.min(b) + 0.05)
 }
 
@@ -125,8 +125,8 @@ fn check(needed: f64, name: &str, theme: &Theme, a: &str, b: &str) {
 #[test]
 fn text_is_legible_in_every_theme() {
     for (name, theme, needed) in themes() {
-        for (text, ground) in TEXT {
-            check(needed, name, &theme, text, ground);
+        for (text, background) in TEXT {
+            check(needed, name, &theme, text, background);
         }
     }
 }
@@ -134,8 +134,8 @@ fn text_is_legible_in_every_theme() {
 #[test]
 fn marks_are_visible_in_every_theme() {
     for (name, theme, _) in themes() {
-        for (mark, ground) in MARKS {
-            check(3.0, name, &theme, mark, ground);
+        for (graphic, background) in GRAPHICS {
+            check(3.0, name, &theme, graphic, background);
         }
     }
 }
@@ -144,13 +144,13 @@ fn marks_are_visible_in_every_theme() {
 fn every_term_colour_is_legible_and_visible() {
     for (name, theme, needed) in themes() {
         for term in 1..=8 {
-            let own = |part: &str| format!("term-{term}{part}");
-            check(needed, name, &theme, &own(""), &own("-fill"));
-            check(needed, name, &theme, &own(""), "card");
-            check(needed, name, &theme, "ink", &own("-fill"));
-            check(needed, name, &theme, "on-term", &own("-solid"));
-            check(3.0, name, &theme, &own("-line"), &own("-fill"));
-            check(3.0, name, &theme, &own("-line"), "card");
+            let token = |part: &str| format!("term-{term}{part}");
+            check(needed, name, &theme, &token(""), &token("-fill"));
+            check(needed, name, &theme, &token(""), "card");
+            check(needed, name, &theme, "ink", &token("-fill"));
+            check(needed, name, &theme, "on-term", &token("-solid"));
+            check(3.0, name, &theme, &token("-line"), &token("-fill"));
+            check(3.0, name, &theme, &token("-line"), "card");
         }
     }
 }

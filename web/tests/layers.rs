@@ -19,9 +19,9 @@ fn assert_free_of(below: &str, words: &[&str]) {
 
 #[test]
 fn components_use_neither_the_simulator_nor_raft_core() {
-    let laboratory = ["cluster", "course", "script", "timeline", "trace"];
-    let laboratory = laboratory.map(|name| format!("use {name}::"));
-    let mut words: Vec<&str> = laboratory.iter().map(String::as_str).collect();
+    let simulator = ["cluster", "course", "script", "timeline", "trace"];
+    let simulator = simulator.map(|name| format!("use {name}::"));
+    let mut words: Vec<&str> = simulator.iter().map(String::as_str).collect();
     words.push("raft_core");
     assert_free_of("components", &words);
 }

@@ -18,7 +18,7 @@ const DELAY_MS: u32 = 1_000;
 const DELAY_PLAYING_MS: u32 = 5_000;
 /// The delay is at least this multiple of the last save's duration, which limits the share of time
 /// spent saving.
-const SHARE: u32 = 20;
+const MIN_DELAY_FACTOR: u32 = 20;
 
 /// Tracks what was saved last and schedules the next save.
 pub(crate) struct Autosave {
@@ -27,7 +27,7 @@ pub(crate) struct Autosave {
     /// user navigates away.
     address: String,
     /// The startup time, which makes the names of this instance's saved runs unique.
-    page_name: String,
+    instance_name: String,
     prefs: Prefs,
     lesson_progress: LessonProgress,
     revision: u64,
@@ -41,9 +41,9 @@ impl Autosave {
     /// Creates an autosave that treats the current state as already saved.
     pub(crate) fn new(store: &Store) -> Self {
         Autosave {
-            is_standalone: store.view.page_keys,
+            is_standalone: store.view.is_standalone,
             address: effects::saved_runs::address().unwrap_or_default(),
-            page_name: effects::saved_runs::page_name(),
+            instance_name: effects::saved_runs::instance_name(),
             prefs: store.view.prefs,
             lesson_progress: store.study.lesson_progress.clone(),
             revision: store.revision,
@@ -54,11 +54,13 @@ impl Autosave {
     }
 
     /// Arranges for the run to be saved when the tab is closed or reloaded.
-    pub(crate) fn save_on_leave(&mut self, link: &Scope<App>) {
+    pub(crate) fn save_on_page_hide(&mut self, link: &Scope<App>) {
         let window = web_sys::window().filter(|_| self.is_standalone);
         let link = link.clone();
         self.pagehide = window.map(|window| {
-            EventListener::new(&window, "pagehide", move |_| link.send_message(Msg::Leave))
+            EventListener::new(&window, "pagehide", move |_| {
+                link.send_message(Msg::PageHide)
+            })
         });
     }
 
@@ -79,7 +81,7 @@ impl Autosave {
             } else {
                 DELAY_MS
             };
-            let (link, delay) = (link.clone(), delay.max(self.cost_ms * SHARE));
+            let (link, delay) = (link.clone(), delay.max(self.cost_ms * MIN_DELAY_FACTOR));
             self.timeout = Some(Timeout::new(delay, move || link.send_message(Msg::Save)));
         }
     }
@@ -91,7 +93,7 @@ impl Autosave {
         if has_changed {
             self.revision = store.revision;
             let begin_ms = Date::now();
-            let text = store.to_resume();
+            let text = store.text_for_reload();
             effects::saved_runs::save_current(&self.address, text.as_deref());
             self.cost_ms = (Date::now() - begin_ms) as u32;
         }
@@ -101,7 +103,7 @@ impl Autosave {
     /// Adds a run to the list of saved runs.
     pub(crate) fn save_run(&self, run: &RunToSave) {
         if self.is_standalone {
-            effects::saved_runs::save(&format!("{}-{}", self.page_name, run.number), run);
+            effects::saved_runs::save(&format!("{}-{}", self.instance_name, run.number), run);
         }
     }
 }

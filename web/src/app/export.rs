@@ -2,7 +2,7 @@
 
 use super::{App, Msg};
 use crate::action::{Export, View};
-use crate::effects::{self, files, picture};
+use crate::effects::{self, files, image};
 use crate::view_model::{share, text};
 use web_sys::Element;
 use yew::Context;
@@ -15,7 +15,7 @@ impl App {
     pub(super) fn export(&self, ctx: &Context<Self>, export: Export) -> Result<(), &'static str> {
         let store = &self.store;
         let root: Element = self.root.cast().ok_or("notice.no_picture")?;
-        let picture = || picture::svg(&root, &text::caption(store)).ok_or("notice.no_picture");
+        let picture = || image::svg(&root, &text::caption(store)).ok_or("notice.no_picture");
         let download = |name, text: &str| files::download_text(&root, name, "text/plain", text);
         let address = |end: &str| store.view.address.clone() + end;
         match export {
@@ -56,7 +56,7 @@ impl App {
             } else {
                 "notice.not_copied"
             };
-            Msg::Act(View::Notify(key).into())
+            Msg::Dispatch(View::Notify(key).into())
         });
     }
 }

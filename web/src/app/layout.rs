@@ -33,11 +33,13 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// Up to this width in CSS pixels, the app uses tighter spacing.
-const COMPACT: f64 = 1100.0;
+const COMPACT_WIDTH: f64 = 1100.0;
+/// With more nodes than this, the root element gets a class that makes more room for the logs.
+const MAX_FULL_SIZE_LANES: usize = 5;
 
 /// The inputs and view models that several parts of the layout share. Other view models are built
 /// where they are rendered.
-struct Parts<'a> {
+struct Layout<'a> {
     store: &'a Store,
     logs: Rc<LogsVm>,
     story: Rc<StoryVm>,
@@ -48,14 +50,14 @@ struct Parts<'a> {
 }
 
 /// Renders the whole app.
-pub(crate) fn page(
+pub(crate) fn render(
     store: &Store,
     dispatch: &Callback<Action>,
     root: &NodeRef,
     dropped: Callback<Dropped>,
 ) -> Html {
     let prefs = store.view.prefs;
-    let parts = Parts {
+    let layout = Layout {
         store,
         logs: Rc::new(view_model::logs::logs(store, store.view.sizes.logs)),
         story: Rc::new(view_model::story::story(store)),
@@ -64,13 +66,13 @@ pub(crate) fn page(
         dropped: &dropped,
         locale: prefs.locale,
     };
-    let (drop, over) = on_drop(&dropped);
+    let (drop, drag_over) = drop_handlers(&dropped);
     html! {
-        <div ref={root} class={parts.classes()} ondrop={drop} ondragover={over} data-theme={prefs.theme.as_str()} lang={prefs.locale.lang()}
+        <div ref={root} class={layout.classes()} ondrop={drop} ondragover={drag_over} data-theme={prefs.theme.as_str()} lang={prefs.locale.lang()}
             role="group" aria-label={store.text("app.label")} tabindex="-1">
             <Measured pane={Pane::Page} class="measured-page" dispatch={dispatch.clone()} />
-            { parts.content() }
-            <p class="hidden" role="status" aria-live="polite" data-name="live">{ parts.news() }</p>
+            { layout.content() }
+            <p class="hidden" role="status" aria-live="polite" data-name="live">{ layout.live_region_text() }</p>
             if store.view.presentation.black {
                 <button type="button" class="black-screen" data-name="black-screen" aria-label={store.text("present.white")}
                     onclick={press(dispatch, View::Black)}></button>
@@ -80,20 +82,20 @@ pub(crate) fn page(
 }
 
 /// Returns the `drop` and `dragover` handlers that accept dropped files and folders.
-fn on_drop(dropped: &Callback<Dropped>) -> (Callback<DragEvent>, Callback<DragEvent>) {
+fn drop_handlers(dropped: &Callback<Dropped>) -> (Callback<DragEvent>, Callback<DragEvent>) {
     let dropped = dropped.clone();
     let drop = Callback::from(move |event: DragEvent| {
         let data = event.data_transfer();
-        if let Some(content) = data.and_then(|data| effects::dropped::of_event(&data)) {
+        if let Some(content) = data.and_then(|data| effects::dropped::from_data_transfer(&data)) {
             event.prevent_default();
             dropped.emit(content);
         }
     });
-    let over = Callback::from(|event: DragEvent| event.prevent_default());
-    (drop, over)
+    let drag_over = Callback::from(|event: DragEvent| event.prevent_default());
+    (drop, drag_over)
 }
 
-impl Parts<'_> {
+impl Layout<'_> {
     /// Wraps a view model in component properties.
     fn props<T: PartialEq>(&self, vm: T) -> Props<T> {
         self.shared(&Rc::new(vm))
@@ -122,8 +124,8 @@ impl Parts<'_> {
             view.prefs.big.then_some("big"),
             view.is_narrow().then_some("narrow"),
             view.is_short().then_some("short"),
-            (view.sizes.page.width <= COMPACT).then_some("compact"),
-            (self.logs.lanes.len() > 5).then_some("many"),
+            (view.sizes.page.width <= COMPACT_WIDTH).then_some("compact"),
+            (self.logs.lanes.len() > MAX_FULL_SIZE_LANES).then_some("many"),
             view.frame.is_embedded.then_some("part"),
             self.store.study.lesson.is_some().then_some("in-lesson"),
             self.store.pending.is_some().then_some("waiting"),
@@ -132,7 +134,7 @@ impl Parts<'_> {
     }
 
     /// Returns the text of the app's only ARIA live region.
-    fn news(&self) -> String {
+    fn live_region_text(&self) -> String {
         let headline = plain(&self.story.headline);
         match &self.card {
             Some(card) => lesson::news(self.store, card, headline),
@@ -151,8 +153,8 @@ impl Parts<'_> {
                     if self.store.view.dialog == Some(Dialog::Library) {
                         { self.library() }
                     } else {
-                        <div class="bench">{ self.sheet() }{ self.column() }</div>
-                        { self.time() }
+                        <div class="bench">{ self.logs_section() }{ self.side_column() }</div>
+                        { self.footer() }
                     }
                 </>
             },
@@ -179,15 +181,15 @@ impl Parts<'_> {
     /// Renders an embed: the selected panes, the headline or lesson card, and one row of controls.
     fn embedded(&self) -> Html {
         let controls = self.store.view.frame.controls;
-        let whole = Button::new(
+        let open_full_app = Button::new(
             "open-whole",
             self.store.text("time.whole"),
             "↗",
             Export::Whole,
         );
-        let may_propose =
+        let can_propose =
             controls == Controls::Full && self.store.may_act() && self.shows(Shown::Client);
-        let value = may_propose.then(|| self.store.suggestion());
+        let value = can_propose.then(|| self.store.suggestion());
         let propose = value.map(|value| self.locale.fill("welcome.propose", args![value]));
         html! {
             <>
@@ -210,7 +212,7 @@ impl Parts<'_> {
                     <footer class="time">
                         if controls != Controls::None { { self.transport(false) } }
                         if self.shows(Shown::Time) { { self.strip() } }
-                        if controls != Controls::None { <span class="whole">{ whole.draw(self.dispatch) }</span> }
+                        if controls != Controls::None { <span class="whole">{ open_full_app.draw(self.dispatch) }</span> }
                     </footer>
                 }
             </>
@@ -237,7 +239,7 @@ impl Parts<'_> {
     }
 
     /// Renders the logs with the toolbar above them and the legend below.
-    fn sheet(&self) -> Html {
+    fn logs_section(&self) -> Html {
         let in_lesson = self.card.is_some() && !self.is_task();
         let depths = menu::depths(self.store);
         let small = self.store.view.is_small();
@@ -284,7 +286,7 @@ impl Parts<'_> {
     }
 
     /// Renders the side column: the open panel, else the lesson card, else the narration.
-    fn column(&self) -> Html {
+    fn side_column(&self) -> Html {
         let inner = match (self.panel(), &self.card) {
             (Some(panel), _) => {
                 html! { <div key="panel" class="scrolls" tabindex="0" role="group" aria-label={self.store.text("app.panel")}>{ panel }</div> }
@@ -314,7 +316,7 @@ impl Parts<'_> {
     }
 
     /// Renders the footer with the playback controls and the timeline.
-    fn time(&self) -> Html {
+    fn footer(&self) -> Html {
         html! {
             <footer class="time" aria-label={self.store.text("app.time")}>
                 { self.transport(self.card.is_none()) }
@@ -324,9 +326,9 @@ impl Parts<'_> {
     }
 
     /// Renders the playback controls, with the time display if `shows_clock` is set.
-    fn transport(&self, clock: bool) -> Html {
-        let forward = clock && self.story.forward && welcome(self.store).is_none();
-        let vm = view_model::transport::transport(self.store, clock, forward);
+    fn transport(&self, shows_clock: bool) -> Html {
+        let forward = shows_clock && self.story.forward && welcome(self.store).is_none();
+        let vm = view_model::transport::transport(self.store, shows_clock, forward);
         memo(self.props(vm), transport::transport)
     }
 
@@ -373,7 +375,7 @@ mod tests {
                     store.selection.node = nodes.first().map(|node| node.id);
                     store.selection.follower = nodes.last().map(|node| node.id);
                     let root = NodeRef::default();
-                    let _ = page(&store, &Callback::noop(), &root, Callback::noop());
+                    let _ = render(&store, &Callback::noop(), &root, Callback::noop());
                     view_model::text::moment(&store);
                 }
             }

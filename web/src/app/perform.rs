@@ -5,8 +5,8 @@ use crate::action::{Action, Client, Run, Study, View};
 use crate::assets;
 use crate::effects::dropped::{self, Dropped};
 use crate::effects::lessons::{self, Loaded};
-use crate::effects::speaker::Speaker;
-use crate::effects::{self, picture};
+use crate::effects::speaker::{SpeakerRequest, SpeakerWindow};
+use crate::effects::{self, image};
 use crate::host_api::{ApiError, Output};
 use crate::host_events;
 use crate::store::effect::Effect;
@@ -24,20 +24,20 @@ impl App {
 
     /// Fetches an asset that an action needs, then dispatches the action. Shows a notice if the
     /// fetch fails.
-    pub(super) fn fetch_then_act(&mut self, ctx: &Context<Self>, file: String, action: Action) {
+    pub(super) fn fetch_then_apply(&mut self, ctx: &Context<Self>, file: String, action: Action) {
         let address = format!("{}{file}", self.store.view.base);
-        let run = is_new_run(&action).then(|| self.opening.begin());
+        let request = is_new_run(&action).then(|| self.pending_fetch.begin());
         ctx.link().send_future(async move {
-            let text = lessons::text(address).await;
+            let text = lessons::fetch_text(address).await;
             let is_loaded = text.is_some_and(|text| assets::add(&file, &text));
             let action = if is_loaded {
                 action
             } else {
                 View::Notify("notice.not_fetched").into()
             };
-            match run {
-                Some(run) => Msg::Open(run, action),
-                None => Msg::Act(action),
+            match request {
+                Some(request) => Msg::Fetched { request, action },
+                None => Msg::Dispatch(action),
             }
         });
     }
@@ -47,29 +47,42 @@ impl App {
         let link = ctx.link();
         match effect {
             Effect::FetchLesson(id, files) => {
-                let (base, run) = (self.store.view.base.clone(), self.opening.begin());
+                let (base, request) = (self.store.view.base.clone(), self.pending_fetch.begin());
                 link.send_future(async move {
                     let loaded = lessons::fetch(&base, id, files).await;
                     let missing = Study::Missing(id.to_owned());
                     let study = loaded.map_or(missing, |files| Study::Start(Box::new(files)));
-                    Msg::Open(run, study.into())
+                    Msg::Fetched {
+                        request,
+                        action: study.into(),
+                    }
                 });
             }
-            Effect::FetchTranslation(id, file, tag) => {
+            Effect::FetchTranslation { id, file, tag } => {
                 let address = format!("{}{file}", self.store.view.base);
                 link.send_future(async move {
-                    let text = lessons::text(address).await.unwrap_or_default();
-                    Msg::Act(Study::Translated(id.to_owned(), tag, text).into())
+                    let text = lessons::fetch_text(address).await.unwrap_or_default();
+                    Msg::Dispatch(
+                        Study::Translated {
+                            id: id.to_owned(),
+                            tag,
+                            text,
+                        }
+                        .into(),
+                    )
                 });
             }
             Effect::FetchSource(address) => {
-                let run = self.opening.begin();
+                let request = self.pending_fetch.begin();
                 let base = self.store.view.base.clone();
                 link.send_future(async move {
                     let loaded = lessons::fetch_from(&address, &base).await;
-                    let missing = Run::SourceMissing(address).into();
-                    let action = loaded.map_or(missing, |loaded| open_action(loaded, true));
-                    Msg::Open(run, action)
+                    let action = match loaded {
+                        Some(Loaded::Lesson(files)) => Study::Start(Box::new(files)).into(),
+                        Some(Loaded::Script(text)) => Run::ScriptLoaded(text, true).into(),
+                        None => Run::SourceMissing(address).into(),
+                    };
+                    Msg::Fetched { request, action }
                 });
             }
             Effect::Speaker => self.open_speaker(ctx),
@@ -77,7 +90,7 @@ impl App {
             Effect::ListRuns => self.send(Run::SavedRuns(effects::saved_runs::load_all())),
             Effect::DeleteRuns => effects::saved_runs::delete_all(),
             Effect::FocusValue => {
-                if !effects::focus_value(self.root.cast::<Element>()) {
+                if !effects::focus_proposal(self.root.cast::<Element>()) {
                     self.send(Client::ProposeDraft);
                 }
             }
@@ -92,11 +105,11 @@ impl App {
     /// Converts the result of a host API call to a JavaScript value, rendering the SVG if one was
     /// requested.
     pub(super) fn output_to_js(&self, output: Output) -> Result<JsValue, ApiError> {
-        let Output::Picture(caption) = output else {
+        let Output::Svg(caption) = output else {
             return Ok(host_events::to_js(&output));
         };
         let root = self.root.cast::<Element>();
-        let picture = root.and_then(|root| picture::svg(&root, &caption));
+        let picture = root.and_then(|root| image::svg(&root, &caption));
         let error = || ApiError::new("no-picture", "the picture cannot be taken");
         picture.map(|picture| picture.text.into()).ok_or_else(error)
     }
@@ -108,19 +121,22 @@ impl App {
 
     /// Reads dropped or chosen files in the background and opens them. Always returns `false`,
     /// because nothing has changed yet.
-    pub(super) fn read(&mut self, ctx: &Context<Self>, dropped: Dropped) -> bool {
+    pub(super) fn open_dropped(&mut self, ctx: &Context<Self>, dropped: Dropped) -> bool {
         let link = ctx.link().clone();
         ctx.link().send_future(async move {
-            let (loaded, only) = match dropped::read(dropped).await {
-                Ok(read) => read,
-                Err((why, name)) => return Msg::Act(Run::FileUnreadable(why, name).into()),
+            let opened = match dropped::read(dropped).await {
+                Ok(opened) => opened,
+                Err(error) => return Msg::Dispatch(Run::FileUnreadable(error).into()),
             };
-            let open = Msg::Act(open_action(loaded, false));
-            let Some(only) = only else {
+            let open = Msg::Dispatch(match opened.content {
+                Loaded::Lesson(files) => Study::Start(Box::new(files)).into(),
+                Loaded::Script(text) => Run::ScriptLoaded(text, false).into(),
+            });
+            let Some(names) = opened.subset_names else {
                 return open;
             };
             link.send_message(open);
-            Msg::Act(View::OnlyOpened(only).into())
+            Msg::Dispatch(View::OnlyOpened(names).into())
         });
         false
     }
@@ -130,7 +146,7 @@ impl App {
         let is_open = match &self.speaker {
             Some(speaker) => speaker.show().is_some(),
             None => {
-                self.speaker = Speaker::new(ctx.link().callback(Msg::SpeakerRequest));
+                self.speaker = SpeakerWindow::new(ctx.link().callback(Msg::SpeakerRequest));
                 self.speaker.is_some()
             }
         };
@@ -141,13 +157,24 @@ impl App {
 
     /// Handles a request from the speaker window. Always returns `false`, because any action is
     /// dispatched separately.
-    pub(super) fn speaker_request(&mut self, ctx: &Context<Self>, name: &str) -> bool {
-        if let Some(action) = speaker::action(name) {
-            ctx.link().send_message(Msg::Key(action));
-        } else if let (Some(window), "hello" | "bye") = (&mut self.speaker, name) {
-            // Keep the channel open, because the window may only be reloading.
-            window.is_open = name == "hello";
-            self.update_speaker();
+    pub(super) fn on_speaker_request(
+        &mut self,
+        ctx: &Context<Self>,
+        request: SpeakerRequest,
+    ) -> bool {
+        match request {
+            SpeakerRequest::Action(name) => {
+                if let Some(action) = speaker::action(&name) {
+                    ctx.link().send_message(Msg::Key(action));
+                }
+            }
+            // Keep the channel after `Closed`, because the window may only be reloading.
+            SpeakerRequest::Opened | SpeakerRequest::Closed => {
+                if let Some(window) = &mut self.speaker {
+                    window.is_open = request == SpeakerRequest::Opened;
+                    self.update_speaker();
+                }
+            }
         }
         false
     }
@@ -156,20 +183,13 @@ impl App {
     pub(super) fn update_speaker(&mut self) {
         let playing = self.store.playback.playing;
         if let Some(window) = &mut self.speaker
-            && window.is_due(playing)
+            && window.needs_update(playing)
         {
-            let picture = self.root.cast().and_then(|root| picture::svg(&root, &[]));
+            let picture = self.root.cast().and_then(|root| image::svg(&root, &[]));
             window.update(&SpeakerVm {
                 picture: picture.map_or_else(String::new, |picture| picture.text),
                 ..speaker::speaker(&self.store)
             });
         }
-    }
-}
-
-fn open_action(loaded: Loaded, at_once: bool) -> Action {
-    match loaded {
-        Loaded::Lesson(files) => Study::Start(Box::new(files)).into(),
-        Loaded::Script(text) => Run::ScriptLoaded(text, at_once).into(),
     }
 }

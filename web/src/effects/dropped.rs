@@ -1,5 +1,6 @@
 //! Reads dropped or chosen files and decides which of them to open together.
 use super::lessons::Loaded;
+use crate::action::{FileError, FileErrorKind};
 use crate::store::lesson::Files;
 use crate::store::setup::MAX_TRACE_BYTES;
 use course::lesson::{Kind, language};
@@ -26,7 +27,7 @@ pub(crate) enum Dropped {
 }
 
 /// Extracts the contents of a drop event. It must be called while the event is being handled.
-pub(crate) fn of_event(data: &DataTransfer) -> Option<Dropped> {
+pub(crate) fn from_data_transfer(data: &DataTransfer) -> Option<Dropped> {
     let items = data.items();
     let entries: Vec<FileSystemEntry> = (0..items.length())
         .filter_map(|at| items.get(at)?.webkit_get_as_entry().ok().flatten())
@@ -53,7 +54,7 @@ pub(crate) fn of_list(list: &FileList) -> Vec<PathAndFile> {
 }
 
 /// Lists all dropped files, descending into directories. Skips anything unreadable.
-async fn files(dropped: Dropped) -> Vec<PathAndFile> {
+async fn list_files(dropped: Dropped) -> Vec<PathAndFile> {
     let entries = match dropped {
         Dropped::Files(files) => return files,
         Dropped::Entries(entries) => entries,
@@ -65,8 +66,8 @@ async fn files(dropped: Dropped) -> Vec<PathAndFile> {
             break;
         }
         if entry.is_directory() {
-            queue.extend(entries_of(entry.unchecked_into()).await);
-        } else if let Some(file) = file(entry.clone().unchecked_into()).await {
+            queue.extend(list_directory(entry.unchecked_into()).await);
+        } else if let Some(file) = resolve_file(entry.clone().unchecked_into()).await {
             files.push((entry.full_path().trim_start_matches('/').to_owned(), file));
         }
     }
@@ -74,7 +75,7 @@ async fn files(dropped: Dropped) -> Vec<PathAndFile> {
 }
 
 /// Resolves a file system entry to its file.
-async fn file(entry: FileSystemFileEntry) -> Option<File> {
+async fn resolve_file(entry: FileSystemFileEntry) -> Option<File> {
     let mut read = |resolve: js_sys::Function, reject: js_sys::Function| {
         entry.file_with_callback_and_callback(&resolve, &reject);
     };
@@ -86,7 +87,7 @@ async fn file(entry: FileSystemFileEntry) -> Option<File> {
 }
 
 /// Lists a directory. The browser returns the entries in batches and ends with an empty batch.
-async fn entries_of(folder: FileSystemDirectoryEntry) -> Vec<FileSystemEntry> {
+async fn list_directory(folder: FileSystemDirectoryEntry) -> Vec<FileSystemEntry> {
     let reader = folder.create_reader();
     let mut entries = Vec::new();
     loop {
@@ -110,29 +111,38 @@ async fn entries_of(folder: FileSystemDirectoryEntry) -> Vec<FileSystemEntry> {
 }
 
 /// What to open from a set of dropped files.
-type Refused = (&'static str, String);
+pub(crate) struct Opened {
+    pub content: Loaded,
+    /// The names of the opened files, if other files were left out.
+    pub subset_names: Option<String>,
+}
+
+fn file_error(kind: FileErrorKind, file: &File) -> FileError {
+    let name = file.name();
+    FileError { kind, name }
+}
 
 /// Reads a file and decodes it as text.
-async fn read_text(file: &File) -> Result<String, Refused> {
+async fn read_text(file: &File) -> Result<String, FileError> {
     if file.size() > MAX_TRACE_BYTES as f64 {
-        return Err(("notice.file_long", file.name()));
+        return Err(file_error(FileErrorKind::TooLarge, file));
     }
     let bytes = JsFuture::from(file.array_buffer()).await;
     match bytes.map(|bytes| script::decode(js_sys::Uint8Array::new(&bytes).to_vec())) {
         Ok(Ok(text)) => Ok(text),
-        Ok(Err(NoText::OldEncoding)) => Err(("notice.file_encoding", file.name())),
-        _ => Err(("notice.file", file.name())),
+        Ok(Err(NoText::OldEncoding)) => Err(file_error(FileErrorKind::LegacyEncoding, file)),
+        _ => Err(file_error(FileErrorKind::NotText, file)),
     }
 }
 
 /// Reads files that were dropped or chosen together. They are opened as a lesson, as the merged
 /// traces of several machines, or else as one script.
-pub(crate) async fn read(dropped: Dropped) -> Result<(Loaded, Option<String>), Refused> {
-    let files = files(dropped).await;
+pub(crate) async fn read(dropped: Dropped) -> Result<Opened, FileError> {
+    let files = list_files(dropped).await;
     // If the etcd logs page is available, it opens these files instead.
     let is_wal = |(path, _): &&PathAndFile| path.trim_end_matches(".gz").ends_with(".wal");
     if let Some((_, file)) = files.iter().find(is_wal) {
-        return Err(("notice.file_etcd", file.name()));
+        return Err(file_error(FileErrorKind::EtcdWal, file));
     }
     let name = |path: &str| path.rsplit('/').next().unwrap_or(path).to_owned();
     for kind in [Kind::Lesson, Kind::Challenge] {
@@ -156,10 +166,17 @@ pub(crate) async fn read(dropped: Dropped) -> Result<(Loaded, Option<String>), R
             script,
             texts,
         };
-        return Ok((Loaded::Lesson(lesson), scripts.next().map(|_| id)));
+        return Ok(Opened {
+            content: Loaded::Lesson(lesson),
+            subset_names: scripts.next().map(|_| id),
+        });
     }
     let mut opened: Option<(String, String)> = None;
-    let (mut is_all, mut refused) = (true, ("notice.file_none", String::new()));
+    let mut is_all = true;
+    let mut last_error = FileError {
+        kind: FileErrorKind::NoFile,
+        name: String::new(),
+    };
     for (path, file) in files {
         let name = name(&path);
         if name.starts_with('.') || SYSTEM_FILES.contains(&&*name) {
@@ -168,34 +185,39 @@ pub(crate) async fn read(dropped: Dropped) -> Result<(Loaded, Option<String>), R
         let read = read_text(&file).await;
         match (read, &mut opened) {
             (Ok(text), None) => opened = Some((name, text)),
-            (Ok(other), Some((names, text))) if belong_together(text, &other) => {
+            (Ok(other), Some((names, text))) if can_merge_traces(text, &other) => {
                 *names = format!("{names}, {name}");
-                *text = format!("{text}\n{TRACE_HEAD}\n{other}");
+                *text = format!("{text}\n{TRACE_HEADER}\n{other}");
             }
-            (Ok(text), Some(first)) if !is_run(&first.1) && is_run(&text) => {
+            (Ok(text), Some(first))
+                if !is_scenario_or_trace(&first.1) && is_scenario_or_trace(&text) =>
+            {
                 *first = (name, text);
                 is_all = false;
             }
-            (Err(why), _) => (is_all, refused) = (false, why),
+            (Err(error), _) => (is_all, last_error) = (false, error),
             _ => is_all = false,
         }
     }
-    let (names, text) = opened.ok_or(refused)?;
-    Ok((Loaded::Script(text), (!is_all).then_some(names)))
+    let (names, text) = opened.ok_or(last_error)?;
+    Ok(Opened {
+        content: Loaded::Script(text),
+        subset_names: (!is_all).then_some(names),
+    })
 }
 
 /// Files that Windows adds to directories. Other systems start such names with a dot.
 const SYSTEM_FILES: [&str; 2] = ["Thumbs.db", "desktop.ini"];
 
 /// Returns whether the text is clearly a scenario or a trace, and not just a note stored with one.
-fn is_run(text: &str) -> bool {
+fn is_scenario_or_trace(text: &str) -> bool {
     script::is_scenario(text) || trace::is_trace(text)
 }
 
 /// Returns whether both texts are traces and are small enough to merge.
-fn belong_together(text: &str, other: &str) -> bool {
+fn can_merge_traces(text: &str, other: &str) -> bool {
     text.len() + other.len() < MAX_TRACE_BYTES && trace::is_trace(text) && trace::is_trace(other)
 }
 
 /// The header line inserted between merged traces, because each of them may lack its own.
-const TRACE_HEAD: &str = r#"{"trace":"raftglass","version":1,"nodes":[]}"#;
+const TRACE_HEADER: &str = r#"{"trace":"raftglass","version":1,"nodes":[]}"#;

@@ -9,10 +9,10 @@ use web_sys::{
 };
 
 /// Downloads `text` as a file with this name and MIME type.
-pub(crate) fn download_text(root: &Element, name: &str, kind: &str, text: &str) {
+pub(crate) fn download_text(root: &Element, name: &str, mime_type: &str, text: &str) {
     let parts = js_sys::Array::of1(&text.into());
     let options = BlobPropertyBag::new();
-    options.set_type(kind);
+    options.set_type(mime_type);
     let Ok(blob) = Blob::new_with_str_sequence_and_options(&parts, &options) else {
         return;
     };

@@ -3,7 +3,7 @@
 
 use crate::action::Action;
 use crate::components::focus::focus_quietly;
-use crate::keyboard::{self, Focus};
+use crate::keyboard::{self, Focus, Modifiers};
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -29,9 +29,9 @@ pub(crate) fn release_focus(root: &NodeRef) -> Vec<EventListener> {
         EventListener::new(&root, kind, move |event| {
             let target = event.target_dyn_into::<Element>();
             let control = target.and_then(|target| target.closest(controls).ok().flatten());
-            let control = control.filter(|control| !takes_text(control));
+            let control = control.filter(|control| !is_text_input(control));
             if let Some(control) = control.filter(|_| by_mouse.get()) {
-                leave(&control);
+                blur_control(&control);
             }
         })
     };
@@ -48,16 +48,25 @@ pub(crate) fn release_focus(root: &NodeRef) -> Vec<EventListener> {
 
 /// Removes the focus from a control. In an embed the focus moves to the root element, because an
 /// embed only receives keys while it has the focus.
-fn leave(control: &Element) {
+fn blur_control(control: &Element) {
     match control.closest(".raftglass.part") {
-        Ok(Some(page)) => focus_quietly(&page),
+        Ok(Some(embed)) => focus_quietly(&embed),
         _ => drop(control.unchecked_ref::<HtmlElement>().blur()),
     }
 }
 
 /// Returns whether the element is an `<input>` that the user types into.
-fn takes_text(element: &Element) -> bool {
-    element.tag_name().eq_ignore_ascii_case("input") && !is_switch(element)
+fn is_text_input(element: &Element) -> bool {
+    element.tag_name().eq_ignore_ascii_case("input") && !is_button_input(element)
+}
+
+/// Which key presses the app receives.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum KeyScope {
+    /// All of them, because the app is the whole page.
+    Document,
+    /// Only those made while the focus is inside the embed.
+    Embed,
 }
 
 /// Installs the key listeners. `dispatch` applies an action and returns whether it was applicable.
@@ -66,44 +75,43 @@ fn takes_text(element: &Element) -> bool {
 /// that the embed did not use.
 pub(crate) fn listen(
     root: &NodeRef,
-    whole_page: bool,
-    act: impl Fn(Action) -> bool + 'static,
+    scope: KeyScope,
+    dispatch: impl Fn(Action) -> bool + 'static,
 ) -> Vec<EventListener> {
     let (root, document) = (root.cast::<Element>(), super::document());
     let (Some(root), Some(document), Some(window)) = (root, document, web_sys::window()) else {
         return Vec::new();
     };
     let is_used = Rc::new(Cell::new(false));
-    let (target, phase) = if whole_page {
-        (EventTarget::from(document), EventListenerPhase::Bubble)
-    } else {
-        (window.into(), EventListenerPhase::Capture)
+    let (target, phase) = match scope {
+        KeyScope::Document => (EventTarget::from(document), EventListenerPhase::Bubble),
+        KeyScope::Embed => (window.into(), EventListenerPhase::Capture),
     };
     let options = EventListenerOptions {
         passive: false,
         phase,
     };
-    let (place, used) = (root.clone(), is_used.clone());
-    let pressed = EventListener::new_with_options(&target, "keydown", options, move |event| {
+    let (app_root, used) = (root.clone(), is_used.clone());
+    let keydown = EventListener::new_with_options(&target, "keydown", options, move |event| {
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else {
             return;
         };
         // Use the composed path, because outside a shadow root the event's target is the shadow
         // host.
         let path = event.composed_path();
-        if !whole_page && !path.includes(&place, 0) {
+        if scope == KeyScope::Embed && !path.includes(&app_root, 0) {
             return;
         }
         let target = path.get(0).dyn_into::<Element>().ok();
-        let pressed = key_pressed(&place, event, target, &act);
-        used.set(pressed != Pressed::Free);
-        if pressed == Pressed::Acted && !whole_page {
+        let outcome = handle_key(&app_root, event, target, &dispatch);
+        used.set(outcome != KeyOutcome::Unhandled);
+        if outcome == KeyOutcome::Dispatched && scope == KeyScope::Embed {
             event.stop_immediate_propagation();
         }
     });
-    let mut listeners = vec![pressed];
-    if let Some(outside) = root.parent_element().filter(|_| !whole_page) {
-        let keep = |kind: &'static str| {
+    let mut listeners = vec![keydown];
+    if let Some(outside) = root.parent_element().filter(|_| scope == KeyScope::Embed) {
+        let stop_if_used = |kind: &'static str| {
             let used = is_used.clone();
             EventListener::new(&outside, kind, move |event| {
                 if used.get() || event.default_prevented() {
@@ -111,93 +119,100 @@ pub(crate) fn listen(
                 }
             })
         };
-        listeners.extend(["keydown", "keypress", "keyup"].map(keep));
+        listeners.extend(["keydown", "keypress", "keyup"].map(stop_if_used));
     }
     listeners
 }
 
 /// Who handled a key press.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Pressed {
+enum KeyOutcome {
     /// The app dispatched the key's action.
-    Acted,
+    Dispatched,
     /// The focused element handles the key itself.
-    Taken,
-    Free,
+    HandledByElement,
+    Unhandled,
 }
 
 /// Handles a key press on `target` within the app whose root element is `root`.
-fn key_pressed(
-    page: &Element,
+fn handle_key(
+    root: &Element,
     event: &KeyboardEvent,
     target: Option<Element>,
-    act: &impl Fn(Action) -> bool,
-) -> Pressed {
+    dispatch: &impl Fn(Action) -> bool,
+) -> KeyOutcome {
     if event.default_prevented() || event.is_composing() {
-        return Pressed::Taken;
+        return KeyOutcome::HandledByElement;
     }
-    let control = (event.ctrl_key() || event.meta_key()) && !event.alt_key();
-    let combination = keyboard::with_control(&event.key(), event.shift_key()).filter(|_| control);
-    let held = event.ctrl_key() || event.alt_key() || event.meta_key();
-    let modified = held && combination.is_none();
-    let key = combination.unwrap_or_else(|| event.key());
-    let focus = target.as_ref().map_or(Focus::Free, focus_of);
+    let modifiers = Modifiers {
+        ctrl_or_meta: event.ctrl_key() || event.meta_key(),
+        alt: event.alt_key(),
+        shift: event.shift_key(),
+    };
+    let name = keyboard::key_name(&event.key(), modifiers);
+    let is_browser_shortcut = name.is_none();
+    let key = name.unwrap_or_else(|| event.key());
+    let focus = target.as_ref().map_or(Focus::Other, focus_kind);
     // A digit goes into the answer field of an open question, except in presentation mode, where it
     // selects a node.
-    if key.len() == 1 && key.as_bytes()[0].is_ascii_digit() && !modified && focus != Focus::Field {
-        let field = page.query_selector(".raftglass:not(.presenting) [data-name=answer]");
+    if key.len() == 1
+        && key.as_bytes()[0].is_ascii_digit()
+        && !is_browser_shortcut
+        && focus != Focus::Field
+    {
+        let field = root.query_selector(".raftglass:not(.presenting) [data-name=answer]");
         if let Ok(Some(field)) = field {
             let _ = field.unchecked_into::<HtmlElement>().focus();
-            return Pressed::Taken;
+            return KeyOutcome::HandledByElement;
         }
     }
     // Enter commits the text by blurring the field. A form handles Enter itself.
     let submits = |field: &&Element| {
-        event.key() == "Enter" && takes_text(field) && matches!(field.closest("form"), Ok(None))
+        event.key() == "Enter" && is_text_input(field) && matches!(field.closest("form"), Ok(None))
     };
     if let Some(field) = target.as_ref().filter(submits) {
-        leave(field);
-        return Pressed::Taken;
+        blur_control(field);
+        return KeyOutcome::HandledByElement;
     }
-    let is_used = keyboard::action(&key, modified, focus).is_some_and(act);
+    let is_used = !is_browser_shortcut && keyboard::action(&key, focus).is_some_and(dispatch);
     if is_used {
         event.prevent_default();
         // Blur the text field so that shortcuts work again.
-        if let Some(field) = target.filter(|_| matches!(focus, Focus::Field | Focus::Text)) {
-            leave(&field);
+        if let Some(field) = target.filter(|_| matches!(focus, Focus::Field | Focus::TextArea)) {
+            blur_control(&field);
         }
-        return Pressed::Acted;
+        return KeyOutcome::Dispatched;
     }
     let scrolls = || {
         let pane = target?.closest(".scrolls, .logs-box").ok()??;
         let is_arrow = key == "ArrowUp" || key == "ArrowDown";
         (is_arrow && pane.scroll_height() > pane.client_height()).then_some(())
     };
-    if !modified && (keyboard::is_taken(&key, focus) || scrolls().is_some()) {
-        Pressed::Taken
+    if !is_browser_shortcut && (keyboard::is_handled_by_focus(&key, focus) || scrolls().is_some()) {
+        KeyOutcome::HandledByElement
     } else {
-        Pressed::Free
+        KeyOutcome::Unhandled
     }
 }
 
 /// Classifies an element by the keys that it handles itself.
-fn focus_of(element: &Element) -> Focus {
+fn focus_kind(element: &Element) -> Focus {
     match element.tag_name().to_ascii_lowercase().as_str() {
-        "input" if is_switch(element) => Focus::Button,
+        "input" if is_button_input(element) => Focus::Button,
         "input" | "select" => Focus::Field,
-        "textarea" => Focus::Text,
+        "textarea" => Focus::TextArea,
         "button" | "a" | "summary" => Focus::Button,
         _ if element.has_attribute("contenteditable") => Focus::Field,
         _ => match element.get_attribute("role").as_deref() {
             Some("button" | "option") => Focus::Button,
-            _ => Focus::Free,
+            _ => Focus::Other,
         },
     }
 }
 
 /// Returns whether the element is an `<input>` that is clicked instead of typed into.
-fn is_switch(element: &Element) -> bool {
+fn is_button_input(element: &Element) -> bool {
     let input = element.dyn_ref::<HtmlInputElement>();
-    let switches = ["checkbox", "radio", "button", "file"];
-    input.is_some_and(|input| switches.contains(&input.type_().as_str()))
+    let button_types = ["checkbox", "radio", "button", "file"];
+    input.is_some_and(|input| button_types.contains(&input.type_().as_str()))
 }

@@ -18,7 +18,7 @@ pub(crate) fn save(progress: &LessonProgress) {
             storage.remove_item(KEY)
         } else {
             let mut all = load();
-            all.add(progress);
+            all.merge(progress);
             storage.set_item(KEY, &all.write())
         };
     }

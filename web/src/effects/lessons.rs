@@ -19,13 +19,13 @@ pub(crate) enum Loaded {
 pub(crate) async fn fetch(
     base: &str,
     id: &str,
-    (folder, kind, languages): (&str, Kind, Vec<&str>),
+    (directory, kind, languages): (&str, Kind, Vec<&str>),
 ) -> Option<Files> {
-    let folder = format!("{base}{folder}/{id}");
-    let script = text(format!("{folder}/{}", kind.script())).await?;
+    let directory = format!("{base}{directory}/{id}");
+    let script = fetch_text(format!("{directory}/{}", kind.script())).await?;
     let mut texts = Vec::new();
     for tag in languages {
-        let text = self::text(format!("{folder}/{tag}.txt")).await?;
+        let text = self::fetch_text(format!("{directory}/{tag}.txt")).await?;
         texts.push((tag.to_owned(), text));
     }
     Some(Files {
@@ -39,35 +39,35 @@ pub(crate) async fn fetch(
 
 /// Fetches a single script, or a lesson directory with its script and texts.
 pub(crate) async fn fetch_from(address: &str, base: &str) -> Option<Loaded> {
-    let own = own_place(address, base);
-    let ends = match own {
+    let relocated = relocated_url(address, base);
+    let extensions = match relocated {
         Some(_) => &["txt"][..],
         // Site generators turn `.md` files into HTML pages, so authors can use `.txt` instead.
         None => &["md", "txt"],
     };
-    let address = own.unwrap_or_else(|| address.to_owned());
+    let address = relocated.unwrap_or_else(|| address.to_owned());
     if [".raft", ".txt", ".jsonl"]
         .iter()
-        .any(|end| address.ends_with(end))
+        .any(|extension| address.ends_with(extension))
     {
-        return text(address).await.map(Loaded::Script);
+        return fetch_text(address).await.map(Loaded::Script);
     }
-    let folder = address.trim_end_matches('/');
+    let directory = address.trim_end_matches('/');
     for kind in [Kind::Lesson, Kind::Challenge] {
-        let Some(script) = text(format!("{folder}/{}", kind.script())).await else {
+        let Some(script) = fetch_text(format!("{directory}/{}", kind.script())).await else {
             continue;
         };
         let mut texts = Vec::new();
         for locale in Locale::all() {
             let tag = locale.tag();
-            for end in ends {
-                if let Some(text) = text(format!("{folder}/{tag}.{end}")).await {
+            for extension in extensions {
+                if let Some(text) = fetch_text(format!("{directory}/{tag}.{extension}")).await {
                     texts.push((tag.to_owned(), text));
                     break;
                 }
             }
         }
-        let id = folder.rsplit('/').next().unwrap_or(folder).to_owned();
+        let id = directory.rsplit('/').next().unwrap_or(directory).to_owned();
         return Some(Loaded::Lesson(Files {
             is_built_in: false,
             id,
@@ -81,22 +81,22 @@ pub(crate) async fn fetch_from(address: &str, base: &str) -> Option<Loaded> {
 
 /// Returns the current URL of a built-in lesson or scenario if `url` points to where earlier
 /// releases served it, next to the HTML page.
-fn own_place(address: &str, base: &str) -> Option<String> {
+fn relocated_url(address: &str, base: &str) -> Option<String> {
     let (site, _) = base
         .trim_end_matches('/')
         .rsplit_once('/')
         .unwrap_or_default();
     let rest = address.strip_prefix(site).unwrap_or(address);
-    let (folder, rest) = rest.trim_start_matches('/').split_once('/')?;
+    let (directory, rest) = rest.trim_start_matches('/').split_once('/')?;
     let (name, file) = rest.split_once('/').unwrap_or((rest, ""));
-    match folder {
+    match directory {
         "lessons" | "challenges" => {
             let earlier = earlier::lesson(name).and_then(|lesson| lesson.lessons().next());
             let (id, _) = catalogue::files(earlier.unwrap_or(name))?;
-            Some(format!("{base}{folder}/{id}/{file}"))
+            Some(format!("{base}{directory}/{id}/{file}"))
         }
         "scenarios" => {
-            is_builtin(name.strip_suffix(".raft")?).then(|| format!("{base}{folder}/{name}"))
+            is_builtin(name.strip_suffix(".raft")?).then(|| format!("{base}{directory}/{name}"))
         }
         _ => None,
     }
@@ -104,7 +104,7 @@ fn own_place(address: &str, base: &str) -> Option<String> {
 
 /// Fetches a text file. Retries once after a network error, because a network change aborts
 /// requests.
-pub(crate) async fn text(address: String) -> Option<String> {
+pub(crate) async fn fetch_text(address: String) -> Option<String> {
     let window = web_sys::window()?;
     let request = || JsFuture::from(window.fetch_with_str(&address));
     let response = match request().await {
@@ -123,22 +123,22 @@ pub(crate) async fn text(address: String) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::own_place;
+    use super::relocated_url;
 
     #[test]
     fn lessons_are_found_where_earlier_releases_had_them() {
-        let place = |address| own_place(address, "https://a.example/raft/app-1/");
+        let relocate = |address| relocated_url(address, "https://a.example/raft/app-1/");
         let moved = |rest| Some(format!("https://a.example/raft/app-1/{rest}"));
         assert_eq!(
-            place("lessons/02-an-election/"),
+            relocate("lessons/02-an-election/"),
             moved("lessons/02-an-election/")
         );
         assert_eq!(
-            place("https://a.example/raft/lessons/09-snapshots-and-compaction/lesson.raft"),
+            relocate("https://a.example/raft/lessons/09-snapshots-and-compaction/lesson.raft"),
             moved("lessons/11-snapshots-and-compaction/lesson.raft")
         );
         assert_eq!(
-            place("scenarios/figure-8.raft"),
+            relocate("scenarios/figure-8.raft"),
             moved("scenarios/figure-8.raft")
         );
         for own in [
@@ -146,7 +146,7 @@ mod tests {
             "https://b.example/lessons/02-an-election/",
             "mine.raft",
         ] {
-            assert_eq!(place(own), None, "{own}");
+            assert_eq!(relocate(own), None, "{own}");
         }
     }
 }

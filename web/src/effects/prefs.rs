@@ -5,7 +5,7 @@ use crate::store::prefs::{self, Depth, Prefs, StopAt, Theme};
 
 const KEY: &str = "raftglass.prefs.1";
 /// The stored word that turns large text on.
-const BIG: &str = "big";
+const LARGE_TEXT: &str = "big";
 
 /// Loads the preferences from the last visit. If no language is stored, uses the browser's.
 pub(crate) fn load() -> Prefs {
@@ -22,7 +22,7 @@ pub(crate) fn load() -> Prefs {
         // A first visit starts in the Paper view.
         depth: prefs::find_by_name(&Depth::ALL, Depth::as_str, next()).unwrap_or(Depth::Paper),
         stop: prefs::find_by_name(&StopAt::ALL, StopAt::as_str, next()).unwrap_or_default(),
-        big: next() == BIG,
+        big: next() == LARGE_TEXT,
     }
 }
 
@@ -33,7 +33,7 @@ pub(crate) fn save(prefs: Prefs) {
         prefs.locale.tag(),
         prefs.depth.as_str(),
         prefs.stop.as_str(),
-        if prefs.big { BIG } else { "usual" },
+        if prefs.big { LARGE_TEXT } else { "usual" },
     ];
     if let Some(storage) = storage() {
         let _ = storage.set_item(KEY, &words.join(" "));

@@ -10,26 +10,27 @@ use std::cmp::Reverse;
 use web_sys::{PerformanceNavigation, Storage};
 
 /// The key prefix of saved runs. It is followed by the app's startup time and the run's number.
-const PREFIX: &str = "raftglass.work.";
+const KEY_PREFIX: &str = "raftglass.work.";
 /// The name of the single run that the first release saved. It contains no timestamp.
-const FIRST: &str = "1";
+const LEGACY_NAME: &str = "1";
 /// The `sessionStorage` key of the tab's current run.
-const CURRENT: &str = "raftglass.here.1";
+const CURRENT_KEY: &str = "raftglass.here.1";
 /// Maximum number of saved runs. The oldest are deleted first.
 const MAX_RUNS: usize = 12;
+const MS_PER_MINUTE: u64 = 60_000;
 
 /// Loads the run that this tab showed at the same URL before a reload.
 ///
 /// Returns `None` for an embed, and when the user has just followed a link that selects a run, so
 /// that the link always opens what it names.
 pub(crate) fn load_current(options: &Options) -> Option<String> {
-    let window = super::window().filter(|_| options.page_keys)?;
+    let window = super::window().filter(|_| options.is_standalone)?;
     let navigation = window.performance()?.navigation();
-    let is_followed = navigation.type_() == PerformanceNavigation::TYPE_NAVIGATE;
-    if options.chooses_run && is_followed {
+    let is_new_navigation = navigation.type_() == PerformanceNavigation::TYPE_NAVIGATE;
+    if options.selects_run && is_new_navigation {
         return None;
     }
-    let saved = session_storage()?.get_item(CURRENT).ok().flatten()?;
+    let saved = session_storage()?.get_item(CURRENT_KEY).ok().flatten()?;
     let (address, text) = saved.split_once('\n')?;
     (address == self::address()?).then(|| text.to_owned())
 }
@@ -38,14 +39,14 @@ pub(crate) fn load_current(options: &Options) -> Option<String> {
 pub(crate) fn save_current(address: &str, text: Option<&str>) {
     if let Some(tab) = session_storage() {
         let _ = match text {
-            Some(text) => tab.set_item(CURRENT, &format!("{address}\n{text}")),
-            None => tab.remove_item(CURRENT),
+            Some(text) => tab.set_item(CURRENT_KEY, &format!("{address}\n{text}")),
+            None => tab.remove_item(CURRENT_KEY),
         };
     }
 }
 
 /// Returns the current time as a name for this app instance.
-pub(crate) fn page_name() -> String {
+pub(crate) fn instance_name() -> String {
     (Date::now() as u64).to_string()
 }
 
@@ -54,18 +55,18 @@ pub(crate) fn save(name: &str, run: &RunToSave) {
     let Some(storage) = storage() else {
         return;
     };
-    if let Some(replaced) = run.from.as_ref().filter(|from| *from != name) {
-        let _ = storage.remove_item(&format!("{PREFIX}{replaced}"));
+    if let Some(replaced) = run.replaces.as_ref().filter(|from| *from != name) {
+        let _ = storage.remove_item(&format!("{KEY_PREFIX}{replaced}"));
     }
     let mut names = names(&storage);
     names.retain(|other| other != name);
-    let key = format!("{PREFIX}{name}");
+    let key = format!("{KEY_PREFIX}{name}");
     // Delete the oldest runs until this one fits.
     while names.len() >= MAX_RUNS || storage.set_item(&key, &run.text).is_err() {
         let Some(oldest) = names.pop() else {
             return;
         };
-        let _ = storage.remove_item(&format!("{PREFIX}{oldest}"));
+        let _ = storage.remove_item(&format!("{KEY_PREFIX}{oldest}"));
     }
 }
 
@@ -75,10 +76,11 @@ pub(crate) fn load_all() -> Vec<SavedRun> {
         return Vec::new();
     };
     let run = |name: String| {
-        let text = storage.get_item(&format!("{PREFIX}{name}")).ok()??;
+        let text = storage.get_item(&format!("{KEY_PREFIX}{name}")).ok()??;
         let opened: u64 = name.split('-').next()?.parse().ok()?;
         Some(SavedRun {
-            minutes: (name != FIRST).then(|| (Date::now() as u64).saturating_sub(opened) / 60_000),
+            minutes: (name != LEGACY_NAME)
+                .then(|| (Date::now() as u64).saturating_sub(opened) / MS_PER_MINUTE),
             name,
             text,
         })
@@ -91,7 +93,7 @@ pub(crate) fn delete_all() {
         return;
     };
     for name in names(&storage) {
-        let _ = storage.remove_item(&format!("{PREFIX}{name}"));
+        let _ = storage.remove_item(&format!("{KEY_PREFIX}{name}"));
     }
 }
 
@@ -99,7 +101,7 @@ pub(crate) fn delete_all() {
 fn names(storage: &Storage) -> Vec<String> {
     let count = storage.length().unwrap_or(0);
     let keys = (0..count).filter_map(|at| storage.key(at).ok().flatten());
-    let names = keys.filter_map(|key| key.strip_prefix(PREFIX).map(str::to_owned));
+    let names = keys.filter_map(|key| key.strip_prefix(KEY_PREFIX).map(str::to_owned));
     let mut names: Vec<String> = names.collect();
     cluster::arrange(&mut names, |name| Reverse((name.len(), name.clone())));
     names

@@ -15,21 +15,42 @@ const UPDATE_INTERVAL_MS: f64 = 400.0;
 /// The `sessionStorage` key of the channel name.
 const KEY: &str = "raftglass.speaker.1";
 
+/// A message from the speaker window.
+#[derive(PartialEq, Eq)]
+pub(crate) enum SpeakerRequest {
+    /// The window has loaded.
+    Opened,
+    /// The window is closing or reloading.
+    Closed,
+    /// The speaker clicked the button with this name.
+    Action(String),
+}
+
+impl SpeakerRequest {
+    fn parse(name: String) -> Self {
+        match name.as_str() {
+            "hello" => Self::Opened,
+            "bye" => Self::Closed,
+            _ => Self::Action(name),
+        }
+    }
+}
+
 /// The app's end of the channel to the speaker window.
-pub(crate) struct Speaker {
+pub(crate) struct SpeakerWindow {
     channel: BroadcastChannel,
     name: String,
     /// Whether the window has reported that it is open.
     pub is_open: bool,
-    updated_at: f64,
+    updated_at_ms: f64,
     _listener: EventListener,
 }
 
-impl Speaker {
+impl SpeakerWindow {
     /// Opens the window. `on_request` receives its requests, starting with `Opened`. Returns `None`
     /// if the browser blocks the window.
-    pub(crate) fn new(ask: Callback<String>) -> Option<Self> {
-        let speaker = Self::on(format!("raftglass-{}", Date::now() as u64), ask)?;
+    pub(crate) fn new(on_request: Callback<SpeakerRequest>) -> Option<Self> {
+        let speaker = Self::connect(format!("raftglass-{}", Date::now() as u64), on_request)?;
         speaker.show()?;
         if let Some(tab) = session_storage() {
             let _ = tab.set_item(KEY, &speaker.name);
@@ -38,28 +59,28 @@ impl Speaker {
     }
 
     /// Reconnects to a window that was opened before the app was reloaded.
-    pub(crate) fn reconnect(ask: Callback<String>) -> Option<Self> {
+    pub(crate) fn reconnect(on_request: Callback<SpeakerRequest>) -> Option<Self> {
         let name = session_storage()?.get_item(KEY).ok()??;
-        let speaker = Self::on(name, ask)?;
+        let speaker = Self::connect(name, on_request)?;
         speaker.send("back", &true.into());
         Some(speaker)
     }
 
     /// Joins the channel with this name.
-    fn on(name: String, ask: Callback<String>) -> Option<Self> {
+    fn connect(name: String, on_request: Callback<SpeakerRequest>) -> Option<Self> {
         let channel = BroadcastChannel::new(&name).ok()?;
         let listener = EventListener::new(&channel, "message", move |event| {
             let data = event.dyn_ref::<MessageEvent>().map(MessageEvent::data);
             let request = data.and_then(|data| Reflect::get(&data, &"ask".into()).ok());
             if let Some(name) = request.and_then(|name| name.as_string()) {
-                ask.emit(name);
+                on_request.emit(SpeakerRequest::parse(name));
             }
         });
         Some(Self {
             channel,
             name,
             is_open: false,
-            updated_at: 0.0,
+            updated_at_ms: 0.0,
             _listener: listener,
         })
     }
@@ -74,19 +95,19 @@ impl Speaker {
     }
 
     /// Notifies the window that the app is closing. After a reload, the app reconnects.
-    pub(crate) fn leave(&self) {
+    pub(crate) fn notify_closing(&self) {
         self.send("gone", &true.into());
     }
 
     /// Returns whether the window is open and should be updated now. Updates are throttled during
     /// playback.
-    pub(crate) fn is_due(&self, playing: bool) -> bool {
-        self.is_open && (!playing || Date::now() - self.updated_at >= UPDATE_INTERVAL_MS)
+    pub(crate) fn needs_update(&self, playing: bool) -> bool {
+        self.is_open && (!playing || Date::now() - self.updated_at_ms >= UPDATE_INTERVAL_MS)
     }
 
     /// Sends the window the content to show.
     pub(crate) fn update(&mut self, shown: &impl serde::Serialize) {
-        self.updated_at = Date::now();
+        self.updated_at_ms = Date::now();
         if let Ok(value) = serde_wasm_bindgen::to_value(shown) {
             self.send("show", &value);
         }
@@ -100,9 +121,9 @@ impl Speaker {
     }
 }
 
-impl Drop for Speaker {
+impl Drop for SpeakerWindow {
     fn drop(&mut self) {
-        self.leave();
+        self.notify_closing();
         self.channel.close();
     }
 }

@@ -21,15 +21,16 @@ pub(crate) type Files = (&'static str, Kind, Vec<&'static str>);
 /// Looks up a lesson or challenge and returns its full ID and its location. `id` can also be just
 /// the two-digit number, such as `07`.
 pub(crate) fn files(id: &str) -> Option<(&'static str, Files)> {
-    let short = format!("{id}-");
-    let of = |list: &'static [CatalogueEntry], folder, kind| {
-        let named = list.iter().find(|(name, ..)| *name == id);
-        let begins = |name: &str| name.starts_with(&short) && id.len() == 2;
-        let (name, _, texts) = named.or_else(|| list.iter().find(|(name, ..)| begins(name)))?;
+    let prefix = format!("{id}-");
+    let find_in = |list: &'static [CatalogueEntry], directory, kind| {
+        let exact = list.iter().find(|(name, ..)| *name == id);
+        let has_number = |name: &str| name.starts_with(&prefix) && id.len() == 2;
+        let (name, _, texts) = exact.or_else(|| list.iter().find(|(name, ..)| has_number(name)))?;
         let tags = texts.iter().map(|(tag, ..)| *tag).collect();
-        Some((*name, (folder, kind, tags)))
+        Some((*name, (directory, kind, tags)))
     };
-    of(LESSONS, "lessons", Kind::Lesson).or_else(|| of(CHALLENGES, "challenges", Kind::Challenge))
+    find_in(LESSONS, "lessons", Kind::Lesson)
+        .or_else(|| find_in(CHALLENGES, "challenges", Kind::Challenge))
 }
 
 /// Returns the title of a lesson or challenge. Falls back to its first language if it has no
@@ -37,8 +38,8 @@ pub(crate) fn files(id: &str) -> Option<(&'static str, Files)> {
 pub(crate) fn title(id: &str, locale: Locale) -> Option<&'static str> {
     let mut all = LESSONS.iter().chain(CHALLENGES);
     let (_, _, texts) = all.find(|(name, ..)| *name == id)?;
-    let own = texts.iter().find(|(tag, ..)| *tag == locale.tag());
-    own.or(texts.first()).map(|(_, title, _)| *title)
+    let translated = texts.iter().find(|(tag, ..)| *tag == locale.tag());
+    translated.or(texts.first()).map(|(_, title, _)| *title)
 }
 
 /// Returns the ID of the next numbered lesson. Returns `None` for the last lesson, an exam or a

@@ -38,7 +38,7 @@ impl Causes {
                     position,
                     from: before.state,
                     to: after.state,
-                    cause: cause(events, *leader, *follower, before.state, after.state),
+                    cause: explain_change(events, *leader, *follower, before.state, after.state),
                 };
                 self.0.entry((*leader, *follower)).or_default().push(change);
             }
@@ -52,7 +52,7 @@ impl Causes {
 }
 
 /// Returns the locale key that explains a state change, given the events of its step.
-fn cause(
+fn explain_change(
     events: &[Event],
     leader: u64,
     follower: u64,
@@ -86,14 +86,14 @@ fn cause(
         }
         _ => None,
     });
-    let answered = events.iter().any(|event| {
+    let is_acknowledged = events.iter().any(|event| {
         matches!(event, Event::Network(NetworkEvent::Delivered { message })
             if message.kind == MessageType::MsgAppResp && message.from == follower && message.to == leader && !message.reject)
     });
     reported.unwrap_or(match (from, to) {
         (_, ProgressState::Snapshot) => "cause.compacted",
-        (ProgressState::Snapshot, _) if answered => "cause.snapshot_applied",
-        _ if answered => "cause.acknowledged",
+        (ProgressState::Snapshot, _) if is_acknowledged => "cause.snapshot_applied",
+        _ if is_acknowledged => "cause.acknowledged",
         _ => "cause.other",
     })
 }

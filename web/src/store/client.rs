@@ -1,6 +1,6 @@
 //! Client requests and proposals: their drafts, the suggested value, and the node that receives
 //! them.
-use super::commands::refusal_notice;
+use super::commands::rejection_notice;
 use super::selection::leader_of;
 use super::{Store, replace};
 use crate::action::Client;
@@ -112,13 +112,13 @@ impl Store {
     pub(super) fn reduce_client(&mut self, client: Client) -> bool {
         match client {
             Client::Draft(text) => {
-                let short = text.chars().take(MAX_DRAFT_CHARS).collect();
-                replace(&mut self.client.draft, short)
+                let truncated = text.chars().take(MAX_DRAFT_CHARS).collect();
+                replace(&mut self.client.draft, truncated)
             }
             Client::ProposeDraft => self.propose(None, self.proposal()),
             Client::Propose { via, text } => self.propose(via, text),
             Client::Edit(edit) => self.edit_request(edit),
-            Client::Ask => self.ask(),
+            Client::Ask => self.send_request(),
         }
     }
 
@@ -128,7 +128,7 @@ impl Store {
         let values = nodes.iter().flat_map(|node| node.kv.iter());
         let numbers =
             values.filter_map(|(key, value)| (&**key == "x").then(|| value.parse().ok())?);
-        let last = numbers.max().unwrap_or(0).max(self.run.proposals);
+        let last = numbers.max().unwrap_or(0).max(self.run.proposal_count);
         format!("x={}", last + 1)
     }
 
@@ -159,7 +159,7 @@ impl Store {
         };
         let text = text.trim();
         if text.is_empty() {
-            let (key, args) = refusal_notice(&Refusal::EmptyProposal);
+            let (key, args) = rejection_notice(&Refusal::EmptyProposal);
             return self.notify(key, args);
         }
         let (key, value) = text.split_once('=').unwrap_or((text, ""));
@@ -167,32 +167,32 @@ impl Store {
             key: key.into(),
             value: value.into(),
         };
-        if self.push_all([Input::Node(node, NodeInput::Ask { request })]) {
-            self.run.proposals += 1;
+        if self.try_apply_inputs([Input::Node(node, NodeInput::Ask { request })]) {
+            self.run.proposal_count += 1;
             self.client.draft.clear();
         }
         true
     }
 
     pub(super) fn edit_request(&mut self, edit: Edit) -> bool {
-        let short = |text: String| text.chars().take(MAX_FIELD_CHARS).collect();
+        let truncate = |text: String| text.chars().take(MAX_FIELD_CHARS).collect();
         let request = &mut self.client.request;
         match edit {
             Edit::Operation(operation) => replace(&mut request.operation, operation),
             Edit::Mode(mode) => replace(&mut request.mode, mode),
-            Edit::Key(text) => replace(&mut request.key, short(text)),
-            Edit::Value(text) => replace(&mut request.value, short(text)),
-            Edit::Expected(text) => replace(&mut request.expected, short(text)),
+            Edit::Key(text) => replace(&mut request.key, truncate(text)),
+            Edit::Value(text) => replace(&mut request.value, truncate(text)),
+            Edit::Expected(text) => replace(&mut request.expected, truncate(text)),
             Edit::Via(node) => replace(&mut request.via, node),
         }
     }
 
     /// Sends the drafted request to the chosen node, or to the default one.
-    pub(super) fn ask(&mut self) -> bool {
+    pub(super) fn send_request(&mut self) -> bool {
         let Some(node) = self.client.request.via.or_else(|| self.default_via()) else {
             return self.notify("notice.nobody_up", Vec::new());
         };
         let request = self.client.request.request();
-        self.push(Input::Node(node, NodeInput::Ask { request }))
+        self.apply_input(Input::Node(node, NodeInput::Ask { request }))
     }
 }

@@ -2,7 +2,7 @@
 //! into notices.
 use super::Store;
 use super::history::Cursor;
-use super::notice::NoticeText;
+use super::notice::{self, NoticeText};
 use crate::action::{Command, Verb};
 use crate::i18n::args;
 use cluster::input::{Input, MessageId, MessageInput, NetworkInput, NodeInput, Refusal};
@@ -10,31 +10,31 @@ use raft_core::raftpb::conf_changes_from_str;
 use raft_core::{ConfChangeType, ConfChangeV2, StateType};
 
 impl Store {
-    pub(super) fn reduce_command(&mut self, deed: Command) -> bool {
-        match deed {
-            Command::Input(input) => self.push(*input),
-            Command::Heal => self.push(Input::Network(NetworkInput::Heal)),
-            Command::Divide => self.divide(),
-            Command::ChangeMembers(text) => self.change_members(&text),
-            Command::Set(name, text) => self.set_typed(name, &text),
-            Command::OnSelected(verb) => self.on_selected(verb),
+    pub(super) fn reduce_command(&mut self, command: Command) -> bool {
+        match command {
+            Command::Input(input) => self.apply_input(*input),
+            Command::Heal => self.apply_input(Input::Network(NetworkInput::Heal)),
+            Command::Divide => self.apply_partition(),
+            Command::ChangeMembers(text) => self.change_membership(&text),
+            Command::Set(name, text) => self.set_from_text(name, &text),
+            Command::OnSelected(verb) => self.apply_shortcut(verb),
         }
     }
 
     /// Parses membership changes such as `v4 r3` and proposes them together.
-    pub(super) fn change_members(&mut self, text: &str) -> bool {
+    pub(super) fn change_membership(&mut self, text: &str) -> bool {
         let Some(node) = self.default_via() else {
             return self.notify("notice.nobody_up", Vec::new());
         };
         let changes = conf_changes_from_str(text).unwrap_or_default();
         if changes.is_empty() {
-            let text = text.chars().take(40).collect();
+            let text = notice::excerpt(text);
             return self.notify("notice.changes", vec![("text", text)]);
         }
         for change in &changes {
             let (node, kind) = (change.node_id, change.change_type);
             if kind != ConfChangeType::ConfChangeRemoveNode && self.node(node).is_none() {
-                let (key, args) = refusal_notice(&Refusal::UnknownNode { node });
+                let (key, args) = rejection_notice(&Refusal::UnknownNode { node });
                 return self.notify(key, args);
             }
         }
@@ -42,12 +42,12 @@ impl Store {
             changes,
             ..ConfChangeV2::default()
         };
-        self.push(Input::Node(node, NodeInput::ProposeConfChange { change }))
+        self.apply_input(Input::Node(node, NodeInput::ProposeConfChange { change }))
     }
 
     /// Applies a shortcut to the selected node or message. Shows a notice if nothing suitable is
     /// selected.
-    fn on_selected(&mut self, verb: Verb) -> bool {
+    fn apply_shortcut(&mut self, verb: Verb) -> bool {
         let (node, message) = (self.selection.node, self.selection.message.map(MessageId));
         let input = match verb {
             Verb::Crash => node.map(|node| Input::Node(node, NodeInput::Crash)),
@@ -55,7 +55,7 @@ impl Store {
                 .node_to_restart()
                 .map(|node| Input::Node(node, NodeInput::Restart)),
             Verb::TimeOut => node.map(|node| Input::Node(node, NodeInput::Campaign)),
-            Verb::Isolate => match node.filter(|node| self.is_cut_off(*node)) {
+            Verb::Isolate => match node.filter(|node| self.is_isolated(*node)) {
                 Some(node) => return self.reconnect(node),
                 None => node.map(|node| Input::Network(NetworkInput::Isolate { node })),
             },
@@ -63,7 +63,7 @@ impl Store {
             Verb::Drop => message.map(|message| Input::Message(message, MessageInput::Drop)),
         };
         match (input, verb) {
-            (Some(input), _) => self.push(input),
+            (Some(input), _) => self.apply_input(input),
             (None, Verb::Deliver | Verb::Drop) => self.notify("notice.select_message", Vec::new()),
             (None, _) => self.notify("notice.select_node", Vec::new()),
         }
@@ -81,13 +81,13 @@ impl Store {
 
     /// Applies one input as an undoable command. Always returns `true`, because a rejected input
     /// shows a notice.
-    pub(super) fn push(&mut self, input: Input) -> bool {
-        self.push_all([input]);
+    pub(super) fn apply_input(&mut self, input: Input) -> bool {
+        self.try_apply_inputs([input]);
         true
     }
 
     /// Returns whether all links to and from the node are cut.
-    pub(crate) fn is_cut_off(&self, node: u64) -> bool {
+    pub(crate) fn is_isolated(&self, node: u64) -> bool {
         self.node(node).is_some_and(|view| view.isolated)
     }
 
@@ -100,24 +100,24 @@ impl Store {
                 Input::Network(NetworkInput::Isolate { node }) if at < position => Some(*node),
                 _ => None,
             })
-            .filter(|other| *other != node && self.is_cut_off(*other))
+            .filter(|other| *other != node && self.is_isolated(*other))
             .collect();
-        let is_own = |(from, to): &(u64, u64)| {
-            let apart = isolated.contains(from) || isolated.contains(to);
-            (*from == node || *to == node) && !apart
+        let should_restore = |(from, to): &(u64, u64)| {
+            let stays_cut = isolated.contains(from) || isolated.contains(to);
+            (*from == node || *to == node) && !stays_cut
         };
         let cuts = self.lab().cuts();
-        let mut restored: Vec<_> = cuts.into_iter().filter(is_own).collect();
+        let mut restored: Vec<_> = cuts.into_iter().filter(should_restore).collect();
         cluster::arrange(&mut restored, |(from, _)| *from == node);
         let uncut = |(from, to)| Input::Network(NetworkInput::Uncut { from, to });
-        self.push_all(restored.into_iter().map(uncut))
+        self.try_apply_inputs(restored.into_iter().map(uncut))
     }
 
     /// Applies inputs as one undoable command and returns whether all were accepted.
     ///
     /// At an earlier position than the end, this starts a new branch and shows a notice that the
     /// old branch is kept.
-    pub(super) fn push_all(&mut self, inputs: impl IntoIterator<Item = Input>) -> bool {
+    pub(super) fn try_apply_inputs(&mut self, inputs: impl IntoIterator<Item = Input>) -> bool {
         if self.view.frame.readonly {
             self.notify("refusal.readonly", Vec::new());
             return false;
@@ -130,11 +130,11 @@ impl Store {
         let branches = self.run.timeline.branches().len();
         let before = self.cursor();
         let result = inputs.into_iter().try_for_each(|input| {
-            self.has_effect(&input)?;
+            self.check_has_effect(&input)?;
             self.run
                 .timeline
                 .push(input)
-                .map_err(|refusal| refusal_notice(&refusal))
+                .map_err(|refusal| rejection_notice(&refusal))
         });
         match result {
             Ok(()) => {
@@ -149,7 +149,7 @@ impl Store {
     }
 
     /// Rejects an input that would change nothing, because there would be nothing to narrate.
-    fn has_effect(&self, input: &Input) -> Result<(), NoticeText> {
+    fn check_has_effect(&self, input: &Input) -> Result<(), NoticeText> {
         let lab = self.lab();
         let may_change_nothing = matches!(
             input,
@@ -166,13 +166,13 @@ impl Store {
         match (after == *lab, input) {
             (false, _) => Ok(()),
             (true, Input::Network(NetworkInput::Heal)) => Err(("notice.nothing_cut", Vec::new())),
-            (true, Input::Node(node, NodeInput::Campaign)) => Err(self.why_no_campaign(*node)),
+            (true, Input::Node(node, NodeInput::Campaign)) => Err(self.campaign_rejection(*node)),
             (true, _) => Err(("notice.no_effect", Vec::new())),
         }
     }
 
     /// Returns the notice that explains why the node cannot start an election.
-    fn why_no_campaign(&self, node: u64) -> NoticeText {
+    fn campaign_rejection(&self, node: u64) -> NoticeText {
         let key = match self.node(node).map(|view| view.role) {
             Some(StateType::Leader) => "notice.leads_already",
             _ => "notice.may_not_stand",
@@ -183,10 +183,10 @@ impl Store {
     /// Updates the undo stack, the notices and the display after inputs were applied. `before` and
     /// `branches` are the cursor and the number of branches before the inputs.
     pub(crate) fn after_input(&mut self, before: Cursor, branches: usize) {
-        (self.run.touched, self.run.changed) = (true, true);
-        self.record_act(before);
+        (self.run.has_user_moved, self.run.changed) = (true, true);
+        self.record_undo(before);
         self.run.update_notes_until();
-        self.view.notices.go_on();
+        self.view.notices.expire();
         // In presentation mode the notice would cover the logs.
         if self.run.timeline.branches().len() > branches && !self.view.presentation.presenting {
             self.notify("notice.forked", Vec::new());
@@ -197,7 +197,7 @@ impl Store {
 }
 
 /// Returns the notice that explains why the simulator rejected an input.
-pub(crate) fn refusal_notice(refusal: &Refusal) -> NoticeText {
+pub(crate) fn rejection_notice(refusal: &Refusal) -> NoticeText {
     let node_arg = |node: &u64| vec![("node", node.to_string())];
     match refusal {
         Refusal::UnknownNode { node } => ("refusal.unknown_node", node_arg(node)),

@@ -36,7 +36,7 @@ impl Store {
     pub(super) fn compare_strategies(&mut self) -> bool {
         self.run.comparison.repairs = ProbeStrategy::ALL
             .into_iter()
-            .filter_map(|probe| repair(&self.run.setup, probe))
+            .filter_map(|probe| measure_repair(&self.run.setup, probe))
             .collect();
         true
     }
@@ -63,7 +63,7 @@ impl Store {
 
 /// Runs `setup` with one probe strategy until the logs match. Returns `None` if it cannot be
 /// started.
-fn repair(setup: &Setup, probe: ProbeStrategy) -> Option<Repair> {
+fn measure_repair(setup: &Setup, probe: ProbeStrategy) -> Option<Repair> {
     let mut setup = Setup {
         probe,
         ..setup.clone()
@@ -77,7 +77,7 @@ fn repair(setup: &Setup, probe: ProbeStrategy) -> Option<Repair> {
         ms: None,
     };
     for _ in 0..MAX_REPAIR_INPUTS {
-        if agree(timeline.lab()) {
+        if logs_match(timeline.lab()) {
             repair.ms = Some(timeline.lab().now_ms() - start_ms);
             break;
         }
@@ -100,7 +100,7 @@ fn repair(setup: &Setup, probe: ProbeStrategy) -> Option<Repair> {
 }
 
 /// Returns whether the leader's Match for every running node equals its own last index.
-fn agree(lab: &Lab) -> bool {
+fn logs_match(lab: &Lab) -> bool {
     let nodes = lab.nodes();
     let Some(leader) = leader_of(&nodes) else {
         return false;

@@ -10,7 +10,11 @@ pub(crate) enum Effect {
     /// Fetches and starts the built-in lesson or challenge with this ID.
     FetchLesson(&'static str, Files),
     /// Fetches the text of lesson `id` in the language `tag`. `file` is relative to the base URL.
-    FetchTranslation(&'static str, String, &'static str),
+    FetchTranslation {
+        id: &'static str,
+        file: String,
+        tag: &'static str,
+    },
     /// Fetches and opens the lesson or script at this URL.
     FetchSource(String),
     /// Opens the speaker window, or brings it to the front.

@@ -37,7 +37,7 @@ impl Store {
             };
         };
         self.pause();
-        self.run.touched = true;
+        self.run.has_user_moved = true;
         if self.run.timeline.find(kind, direction) {
             self.show_position();
             return true;

@@ -13,25 +13,25 @@ const MAX_RUNS: usize = 8;
 /// A position on a branch of the timeline.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Cursor {
-    line: Arc<str>,
+    branch: Arc<str>,
     position: usize,
 }
 
 /// One undoable command: the cursor before and after it.
 #[derive(Clone, Debug, PartialEq)]
-struct Act {
+struct UndoEntry {
     before: Cursor,
     after: Cursor,
     /// The number of accepted proposals before the command.
-    proposals: u64,
+    proposal_count: u64,
 }
 
 /// The undoable commands of one run, oldest first.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Acts {
-    done: Vec<Act>,
+pub(crate) struct UndoStack {
+    done: Vec<UndoEntry>,
     /// Undone commands. The last one is redone first.
-    undone: Vec<Act>,
+    undone: Vec<UndoEntry>,
 }
 
 /// A run and its lesson, kept while another run is shown.
@@ -42,16 +42,16 @@ struct StashedRun {
 
 /// The runs that undo and redo can return to.
 #[derive(Default)]
-pub(crate) struct History {
+pub(crate) struct RunHistory {
     before: Vec<StashedRun>,
     after: Vec<StashedRun>,
     /// The number of runs started so far, used to give each run a number.
-    runs_begun: u32,
+    runs_started: u32,
 }
 
-impl History {
+impl RunHistory {
     /// Returns whether undoing the current run would return to a lesson.
-    pub(super) fn is_after_lesson(&self) -> bool {
+    pub(super) fn previous_run_is_lesson(&self) -> bool {
         self.before.last().is_some_and(|left| left.lesson.is_some())
     }
 }
@@ -60,29 +60,29 @@ impl Store {
     /// Returns the current branch and position.
     pub(crate) fn cursor(&self) -> Cursor {
         Cursor {
-            line: self.run.timeline.line().clone(),
+            branch: self.run.timeline.line().clone(),
             position: self.position(),
         }
     }
 
     /// Records an undoable command that began at `before`, and clears the redo history.
-    pub(super) fn record_act(&mut self, before: Cursor) {
-        let act = Act {
+    pub(super) fn record_undo(&mut self, before: Cursor) {
+        let entry = UndoEntry {
             before,
             after: self.cursor(),
-            proposals: self.run.proposals,
+            proposal_count: self.run.proposal_count,
         };
-        self.run.acts.done.push(act);
-        self.run.acts.undone.clear();
+        self.run.undo_stack.done.push(entry);
+        self.run.undo_stack.undone.clear();
         self.history.after.clear();
     }
 
     /// Replaces the current run. The old run is kept for undo if the user has moved in it.
     pub(super) fn switch_run(&mut self, mut run: RunState) {
-        self.history.runs_begun += 1;
-        run.number = self.history.runs_begun;
-        let stashed = self.exchange(StashedRun { run, lesson: None });
-        if stashed.run.touched {
+        self.history.runs_started += 1;
+        run.number = self.history.runs_started;
+        let stashed = self.swap_run(StashedRun { run, lesson: None });
+        if stashed.run.has_user_moved {
             self.history.before.push(stashed);
         }
         self.history.after.clear();
@@ -94,15 +94,15 @@ impl Store {
     /// Undoes the last command. If this run has none, returns to the previous run.
     pub(super) fn undo(&mut self) -> bool {
         self.pause();
-        let done = self.run.acts.done.pop();
-        if let Some(act) = done.or_else(|| self.last_recorded_act()) {
-            self.revert(&act);
-            self.run.acts.undone.push(act);
+        let done = self.run.undo_stack.done.pop();
+        if let Some(entry) = done.or_else(|| self.last_recorded_command()) {
+            self.revert(&entry);
+            self.run.undo_stack.undone.push(entry);
             return true;
         }
         match self.history.before.pop() {
             Some(stashed) => {
-                let current = self.exchange(stashed);
+                let current = self.swap_run(stashed);
                 self.history.after.push(current);
                 true
             }
@@ -112,7 +112,7 @@ impl Store {
 
     /// Undoes all commands in this run and returns whether there were any.
     pub(super) fn undo_all(&mut self) -> bool {
-        let count = self.run.acts.done.len();
+        let count = self.run.undo_stack.done.len();
         for _ in 0..count {
             self.undo();
         }
@@ -122,14 +122,14 @@ impl Store {
     /// Redoes the last undone command. If there is none, returns to the next run.
     pub(super) fn redo(&mut self) -> bool {
         self.pause();
-        if let Some(act) = self.run.acts.undone.pop() {
-            self.reapply(&act);
-            self.run.acts.done.push(act);
+        if let Some(entry) = self.run.undo_stack.undone.pop() {
+            self.reapply(&entry);
+            self.run.undo_stack.done.push(entry);
             return true;
         }
         match self.history.after.pop() {
             Some(stashed) => {
-                let current = self.exchange(stashed);
+                let current = self.swap_run(stashed);
                 self.history.before.push(current);
                 true
             }
@@ -144,8 +144,8 @@ impl Store {
         if !self.run.timeline.part() {
             return self.notify("notice.no_future", Vec::new());
         }
-        self.record_act(before);
-        self.timeline_changed();
+        self.record_undo(before);
+        self.on_timeline_changed();
         true
     }
 
@@ -159,62 +159,69 @@ impl Store {
 
     /// Reconstructs the last undoable command from the timeline. This is needed after a reload,
     /// when the undo stack is empty.
-    fn last_recorded_act(&self) -> Option<Act> {
+    fn last_recorded_command(&self) -> Option<UndoEntry> {
         let cursor = self.cursor();
         let after_notes = self.run.setup.notes_until..cursor.position;
         let mut inputs = self.run.timeline.inputs().actions().rev();
         let (at, _) = inputs.find(|(at, _)| after_notes.contains(at))?;
         let cursor_at = |position| Cursor {
-            line: cursor.line.clone(),
+            branch: cursor.branch.clone(),
             position,
         };
-        Some(Act {
+        Some(UndoEntry {
             before: cursor_at(at),
             after: cursor_at(at + 1),
-            proposals: self.run.proposals.saturating_sub(1),
+            proposal_count: self.run.proposal_count.saturating_sub(1),
         })
     }
 
     /// Returns to the state before a command.
-    fn revert(&mut self, act: &Act) {
-        self.go(&act.before);
+    fn revert(&mut self, entry: &UndoEntry) {
+        self.move_to(&entry.before);
         // A command at the end of a branch extended that branch, so cut it off. A command at an
         // earlier position started a new branch, so switching back is enough.
-        if act.before.line == act.after.line || *self.run.timeline.line() != act.before.line {
+        if entry.before.branch == entry.after.branch
+            || *self.run.timeline.line() != entry.before.branch
+        {
             self.run.timeline.part();
         }
-        self.run.proposals = act.proposals;
-        self.timeline_changed();
+        self.run.proposal_count = entry.proposal_count;
+        self.on_timeline_changed();
     }
 
     /// Returns to the state after a command that was undone.
-    fn reapply(&mut self, act: &Act) {
-        self.go(&act.after);
+    fn reapply(&mut self, entry: &UndoEntry) {
+        self.move_to(&entry.after);
         // Commands that came after this one must stay undone.
-        let next = self.run.acts.undone.last().map(|next| next.before.clone());
+        let next = self
+            .run
+            .undo_stack
+            .undone
+            .last()
+            .map(|next| next.before.clone());
         let cursor = self.cursor();
-        if let Some(next) = next.filter(|next| next.line == cursor.line) {
+        if let Some(next) = next.filter(|next| next.branch == cursor.branch) {
             self.run.timeline.seek(next.position.max(cursor.position));
             self.run.timeline.part();
             self.run.timeline.seek(cursor.position);
         }
-        self.timeline_changed();
+        self.on_timeline_changed();
     }
 
     /// Switches to the cursor's branch, if it still exists, and seeks to its position.
-    fn go(&mut self, cursor: &Cursor) {
-        self.view.notices.go_on();
+    fn move_to(&mut self, cursor: &Cursor) {
+        self.view.notices.expire();
         let timeline = &mut self.run.timeline;
         let mut branches = timeline.branches().iter();
-        let branch = branches.position(|branch| branch.name == cursor.line);
-        if let Some(branch) = branch.filter(|_| *timeline.line() != cursor.line) {
+        let branch = branches.position(|branch| branch.name == cursor.branch);
+        if let Some(branch) = branch.filter(|_| *timeline.line() != cursor.branch) {
             timeline.switch(branch);
         }
         timeline.seek(cursor.position);
     }
 
     /// Resets everything derived from the timeline after a switch to another branch or position.
-    pub(super) fn timeline_changed(&mut self) {
+    pub(super) fn on_timeline_changed(&mut self) {
         self.run.update_notes_until();
         self.run.recent = Default::default();
         self.run.causes = Default::default();
@@ -223,11 +230,11 @@ impl Store {
     }
 
     /// Makes `stashed` the current run and returns the run that it replaces.
-    fn exchange(&mut self, stashed: StashedRun) -> StashedRun {
+    fn swap_run(&mut self, stashed: StashedRun) -> StashedRun {
         self.save_run();
         self.pause();
         self.view.notices.remove_offers();
-        self.view.notices.go_on();
+        self.view.notices.expire();
         let before = StashedRun {
             run: std::mem::replace(&mut self.run, stashed.run),
             lesson: std::mem::replace(&mut self.study.lesson, stashed.lesson),

@@ -43,20 +43,20 @@ pub(crate) struct Lesson {
     /// The parsed texts by language tag.
     texts: BTreeMap<String, Rc<Text>>,
     /// The source files if the lesson is not built in. They are saved to survive a reload.
-    pub own_files: Option<Rc<Files>>,
+    pub custom_files: Option<Rc<Files>>,
     /// The language tag of the last translation that was requested. It is cleared once the current
     /// language is available.
-    translation: Option<&'static str>,
+    requested_tag: Option<&'static str>,
     /// The name and position of each card, in order. Never empty.
     pub places: Vec<Place>,
     /// The path step that opened this lesson, if any.
     pub plan: Option<Plan>,
     /// Whether the path step selects only some of the lesson's cards.
     pub is_part: bool,
-    asks: Vec<Ask>,
+    questions: Vec<Ask>,
     goal: Option<Goal>,
     /// The branch that the cards are anchored to.
-    line: Arc<str>,
+    branch: Arc<str>,
     /// The inputs on that branch.
     inputs: Inputs,
     /// The complete script, including the worked solution.
@@ -66,9 +66,9 @@ pub(crate) struct Lesson {
     /// The index of the card to show once playback reaches its position.
     pub next_card: Option<usize>,
     /// The learner's answers by card name.
-    given: BTreeMap<String, String>,
+    given_answers: BTreeMap<String, String>,
     /// The names of the cards whose answer was revealed instead of given by the learner.
-    pub shown_answers: BTreeSet<String>,
+    pub revealed_answers: BTreeSet<String>,
     /// The number of hints that have been revealed.
     pub hints: usize,
     /// Set once the goal has been reached.
@@ -111,7 +111,7 @@ impl Lesson {
     ///
     /// # Errors
     /// Returns the first name that does not match a card.
-    fn keep(&mut self, ranges: &[String]) -> Result<(), String> {
+    fn retain_cards(&mut self, ranges: &[String]) -> Result<(), String> {
         let mut kept = BTreeSet::new();
         for range in ranges {
             let (first, last) = range.split_once("..").unwrap_or((range, range));
@@ -131,8 +131,8 @@ impl Lesson {
 
     /// Returns all answers so far, including revealed ones.
     pub(crate) fn answers(&self) -> impl Iterator<Item = (&str, &str, bool)> {
-        self.given.iter().map(|(name, given)| {
-            let ask = self.asks.iter().find(|ask| *ask.id == **name);
+        self.given_answers.iter().map(|(name, given)| {
+            let ask = self.questions.iter().find(|ask| *ask.id == **name);
             let right = ask.is_some_and(|ask| ask.is_right(given));
             (name.as_str(), given.as_str(), right)
         })
@@ -142,7 +142,7 @@ impl Lesson {
     /// answer.
     pub(crate) fn answered_right(&self, name: &str) -> bool {
         let is_right = |(of, _, right): (&str, &str, bool)| of == name && right;
-        !self.shown_answers.contains(name) && self.answers().any(is_right)
+        !self.revealed_answers.contains(name) && self.answers().any(is_right)
     }
 
     /// Returns the lesson's text in `locale`. Falls back to English, then to any language.
@@ -160,7 +160,7 @@ impl Lesson {
     /// Returns the question on the current card, if it has one.
     pub(crate) fn ask(&self) -> Option<&Ask> {
         let name = &self.place().name;
-        self.asks.iter().find(|ask| *ask.id == **name)
+        self.questions.iter().find(|ask| *ask.id == **name)
     }
 
     /// Returns the right answer to the current question, in the form that a learner would enter.
@@ -174,7 +174,7 @@ impl Lesson {
 
     /// Returns whether the answer to the current question was revealed instead of given.
     pub(crate) fn was_shown(&self) -> bool {
-        self.shown_answers.contains(&self.place().name)
+        self.revealed_answers.contains(&self.place().name)
     }
 
     /// Returns the titles of the cards after the current one.
@@ -186,7 +186,9 @@ impl Lesson {
 
     /// Returns the answer that is recorded for the current question.
     pub(crate) fn given(&self) -> Option<&str> {
-        self.given.get(&self.place().name).map(String::as_str)
+        self.given_answers
+            .get(&self.place().name)
+            .map(String::as_str)
     }
 
     /// Counts the inputs between the current card's position and the current position, not counting
@@ -201,7 +203,7 @@ impl Lesson {
     }
 
     /// Returns whether any card focuses on a follower's Progress.
-    pub(crate) fn is_about_beliefs(&self) -> bool {
+    pub(crate) fn shows_progress(&self) -> bool {
         let mut looks = self.places.iter().filter_map(|place| place.look);
         looks.any(|look| look.follower.is_some())
     }
@@ -222,10 +224,10 @@ impl Lesson {
 
     /// Records an answer and returns whether it is right. Returns `None` if the named card has no
     /// question.
-    pub(crate) fn take_answer(&mut self, name: &str, given: &str) -> Option<bool> {
-        let ask = self.asks.iter().find(|ask| *ask.id == *name)?;
+    pub(crate) fn record_answer(&mut self, name: &str, given: &str) -> Option<bool> {
+        let ask = self.questions.iter().find(|ask| *ask.id == *name)?;
         let right = ask.is_right(given);
-        self.given.insert(name.to_owned(), given.to_owned());
+        self.given_answers.insert(name.to_owned(), given.to_owned());
         Some(right)
     }
 

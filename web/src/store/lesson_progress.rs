@@ -7,7 +7,7 @@ use course::earlier;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The first line of the stored text, which names the format and its version.
-const HEAD: &str = "raftglass-learned 1";
+const HEADER: &str = "raftglass-learned 1";
 
 /// The progress in one lesson or challenge.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -23,16 +23,16 @@ pub(crate) struct Record {
 impl Record {
     /// Returns whether the goal was reached or the last card was shown.
     pub(crate) fn is_finished(&self) -> bool {
-        self.inputs.is_some() || self.saw_all()
+        self.inputs.is_some() || self.saw_all_cards()
     }
 
-    fn saw_all(&self) -> bool {
+    fn saw_all_cards(&self) -> bool {
         self.cards.0 > 0 && self.cards.0 == self.cards.1
     }
 
     /// Merges in the progress from another visit. Existing first answers take precedence.
-    fn add(&mut self, other: &Record) {
-        if !self.saw_all() && (other.saw_all() || other.cards.0 > self.cards.0) {
+    fn merge(&mut self, other: &Record) {
+        if !self.saw_all_cards() && (other.saw_all_cards() || other.cards.0 > self.cards.0) {
             self.cards = other.cards;
         }
         for (name, right) in &other.answers {
@@ -47,7 +47,7 @@ impl Record {
 pub(crate) struct LessonProgress {
     records: BTreeMap<String, Record>,
     /// Stored lines that this version does not fully understand. They are written back unchanged.
-    others: BTreeSet<String>,
+    unknown_lines: BTreeSet<String>,
 }
 
 impl LessonProgress {
@@ -57,14 +57,14 @@ impl LessonProgress {
     }
 
     pub(crate) fn is_empty(&self) -> bool {
-        self.records.is_empty() && self.others.is_empty()
+        self.records.is_empty() && self.unknown_lines.is_empty()
     }
 
     /// Records that the one-based `card` was shown. A lesson that was read to the end stays
     /// finished if it later gains cards.
-    pub(crate) fn card_shown(&mut self, id: &str, card: usize, of: usize) {
+    pub(crate) fn record_card(&mut self, id: &str, card: usize, of: usize) {
         let record = self.records.entry(id.to_owned()).or_default();
-        let furthest = if record.saw_all() {
+        let furthest = if record.saw_all_cards() {
             of
         } else {
             record.cards.0.min(of - 1).max(card)
@@ -73,30 +73,34 @@ impl LessonProgress {
     }
 
     /// Records whether an answer was right. Only the first answer to a question counts.
-    pub(crate) fn answered(&mut self, id: &str, question: &str, right: bool) {
+    pub(crate) fn record_answer(&mut self, id: &str, question: &str, right: bool) {
         let record = self.records.entry(id.to_owned()).or_default();
         record.answers.entry(question.to_owned()).or_insert(right);
     }
 
     /// Records that the goal was reached. Only the attempt with the fewest inputs counts.
-    pub(crate) fn goal_reached(&mut self, id: &str, inputs: usize) {
+    pub(crate) fn record_goal(&mut self, id: &str, inputs: usize) {
         let record = self.records.entry(id.to_owned()).or_default();
         record.inputs = Some(record.inputs.map_or(inputs, |before| before.min(inputs)));
     }
 
     /// Merges in the progress from another visit or tab.
-    pub(crate) fn add(&mut self, other: &LessonProgress) {
+    pub(crate) fn merge(&mut self, other: &LessonProgress) {
         for (id, record) in &other.records {
-            self.records.entry(id.clone()).or_default().add(record);
+            self.records.entry(id.clone()).or_default().merge(record);
         }
-        self.others.extend(other.others.iter().cloned());
+        self.unknown_lines
+            .extend(other.unknown_lines.iter().cloned());
     }
 
     /// Serializes the progress, one line per lesson.
     pub(crate) fn write(&self) -> String {
-        let records = self.records.iter().map(|(id, record)| line(id, record));
-        let lines = std::iter::once(HEAD.to_owned()).chain(records);
-        let lines = lines.chain(self.others.iter().cloned());
+        let records = self
+            .records
+            .iter()
+            .map(|(id, record)| format_record(id, record));
+        let lines = std::iter::once(HEADER.to_owned()).chain(records);
+        let lines = lines.chain(self.unknown_lines.iter().cloned());
         lines.map(|line| line + "\n").collect()
     }
 
@@ -104,17 +108,17 @@ impl LessonProgress {
     /// lessons that replaced it.
     pub(crate) fn parse(text: &str) -> Self {
         let mut progress = Self::default();
-        for stored in text.lines().filter(|line| !["", HEAD].contains(line)) {
-            let read = record(stored);
-            if let Some((id, record)) = &read {
+        for stored in text.lines().filter(|line| !["", HEADER].contains(line)) {
+            let parsed = parse_record(stored);
+            if let Some((id, record)) = &parsed {
                 let earlier = earlier::lesson(id).filter(|_| record.is_finished());
-                let today = earlier.into_iter().flat_map(|earlier| earlier.lessons());
-                for id in today.map(str::to_owned).chain([(*id).to_owned()]) {
-                    progress.records.entry(id).or_default().add(record);
+                let successors = earlier.into_iter().flat_map(|earlier| earlier.lessons());
+                for id in successors.map(str::to_owned).chain([(*id).to_owned()]) {
+                    progress.records.entry(id).or_default().merge(record);
                 }
             }
-            if read.is_none_or(|(id, record)| line(id, &record) != stored) {
-                progress.others.insert(stored.to_owned());
+            if parsed.is_none_or(|(id, record)| format_record(id, &record) != stored) {
+                progress.unknown_lines.insert(stored.to_owned());
             }
         }
         progress
@@ -122,7 +126,7 @@ impl LessonProgress {
 }
 
 /// Formats one line of the stored text, such as `01-a 3/10 who=wrong,why=right -`.
-fn line(id: &str, record: &Record) -> String {
+fn format_record(id: &str, record: &Record) -> String {
     let answers = record.answers.iter();
     let answers =
         answers.map(|(name, right)| format!("{name}={}", if *right { "right" } else { "wrong" }));
@@ -140,7 +144,7 @@ fn line(id: &str, record: &Record) -> String {
 }
 
 /// Parses one line of the stored text into a lesson ID and its record.
-fn record(line: &str) -> Option<(&str, Record)> {
+fn parse_record(line: &str) -> Option<(&str, Record)> {
     let mut words = line.split(' ');
     let (id, cards) = (words.next()?, words.next()?);
     let (answers, inputs) = (words.next()?, words.next()?);
@@ -163,14 +167,14 @@ mod tests {
 
     fn example() -> LessonProgress {
         let mut progress = LessonProgress::default();
-        progress.card_shown("01-a", 3, 10);
-        progress.card_shown("01-a", 2, 10);
-        progress.answered("01-a", "who", false);
-        progress.answered("01-a", "who", true);
-        progress.answered("01-a", "why", true);
-        progress.goal_reached("02-b", 7);
-        progress.goal_reached("02-b", 5);
-        progress.goal_reached("02-b", 9);
+        progress.record_card("01-a", 3, 10);
+        progress.record_card("01-a", 2, 10);
+        progress.record_answer("01-a", "who", false);
+        progress.record_answer("01-a", "who", true);
+        progress.record_answer("01-a", "why", true);
+        progress.record_goal("02-b", 7);
+        progress.record_goal("02-b", 5);
+        progress.record_goal("02-b", 9);
         progress
     }
 
@@ -188,12 +192,12 @@ mod tests {
         let progress = example();
         assert_eq!(LessonProgress::parse(&progress.write()), progress);
         let foreign = "01-a 3/ten - -\n02-b 1/2 - 4 7s\n{}\nnonsense\n";
-        let mut read = LessonProgress::parse(&format!("{HEAD}\n{foreign}"));
-        assert_eq!(read.of("01-a"), None);
-        assert_eq!(read.of("02-b").expect("it is understood").inputs, Some(4));
-        read.card_shown("03-c", 1, 9);
-        read.goal_reached("02-b", 3);
-        let written = read.write();
+        let mut parsed = LessonProgress::parse(&format!("{HEADER}\n{foreign}"));
+        assert_eq!(parsed.of("01-a"), None);
+        assert_eq!(parsed.of("02-b").expect("it is understood").inputs, Some(4));
+        parsed.record_card("03-c", 1, 9);
+        parsed.record_goal("02-b", 3);
+        let written = parsed.write();
         assert!(foreign.lines().all(|line| written.contains(line)));
         let again = LessonProgress::parse(&written);
         assert_eq!(again.of("02-b").expect("it is read").inputs, Some(3));
@@ -207,8 +211,8 @@ mod tests {
         for (cards, is_finished) in [((10, 10), true), ((9, 10), false)] {
             for of in [8, 12] {
                 let mut progress = LessonProgress::default();
-                progress.card_shown("01-a", cards.0, cards.1);
-                progress.card_shown("01-a", 1, of);
+                progress.record_card("01-a", cards.0, cards.1);
+                progress.record_card("01-a", 1, of);
                 let record = progress.of("01-a").expect("it was read");
                 assert_eq!(record.is_finished(), is_finished, "{cards:?}, then {of}");
             }
@@ -218,10 +222,10 @@ mod tests {
     #[test]
     fn pages_that_are_open_together_keep_what_each_saw() {
         let (mut first, mut second) = (example(), example());
-        first.card_shown("01-a", 10, 10);
-        second.card_shown("01-a", 4, 10);
-        second.answered("03-c", "why", true);
-        first.add(&second);
+        first.record_card("01-a", 10, 10);
+        second.record_card("01-a", 4, 10);
+        second.record_answer("03-c", "why", true);
+        first.merge(&second);
         let record = first.of("01-a").expect("it was read");
         assert!(record.is_finished() && !record.answers["who"]);
         assert!(first.of("03-c").is_some());

@@ -6,6 +6,14 @@ use crate::action::Action;
 /// Maximum number of visible notices. The oldest one without an offer is removed first.
 const MAX_SHOWN: usize = 2;
 
+/// Maximum number of characters of user input that a notice quotes.
+const MAX_EXCERPT_CHARS: usize = 40;
+
+/// Returns the start of `text`, short enough to be quoted in a notice.
+pub(crate) fn excerpt(text: &str) -> String {
+    text.chars().take(MAX_EXCERPT_CHARS).collect()
+}
+
 /// The name and value of each placeholder in a text.
 pub(crate) type Args = Vec<(&'static str, String)>;
 
@@ -27,7 +35,7 @@ pub(crate) struct Notice {
     pub more: Vec<NoticeText>,
     pub offer: Option<Offer>,
     /// Whether the notice survives the next [`Notices::expire`]. Offers and option errors do.
-    lasts: bool,
+    survives_expiry: bool,
     /// How many times in a row the same notice was shown.
     pub times: u32,
 }
@@ -51,29 +59,29 @@ impl Notices {
     }
 
     /// Shows an informational notice with a button, and removes earlier offers.
-    pub(crate) fn offer(&mut self, key: &'static str, args: Args, offer: Offer) {
+    pub(crate) fn show_offer(&mut self, key: &'static str, args: Args, offer: Offer) {
         self.remove_offers();
         self.push(key, args, Some(offer));
     }
 
     /// Shows several texts as one notice that survives the opening of a run. This is used for
     /// problems with the options.
-    pub(crate) fn show_together(&mut self, texts: Vec<NoticeText>) {
+    pub(crate) fn show_combined(&mut self, texts: Vec<NoticeText>) {
         let mut texts = texts.into_iter();
         if let Some((key, args)) = texts.next() {
             self.push(key, args, None);
             if let Some(notice) = self.list.last_mut() {
                 notice.more = texts.collect();
-                notice.lasts = true;
+                notice.survives_expiry = true;
             }
         }
     }
 
     /// Removes the notices because the user has moved on. Offers and option errors stay until the
     /// next call.
-    pub(crate) fn go_on(&mut self) {
+    pub(crate) fn expire(&mut self) {
         self.list
-            .retain_mut(|notice| std::mem::take(&mut notice.lasts));
+            .retain_mut(|notice| std::mem::take(&mut notice.survives_expiry));
     }
 
     /// Removes the notice with this ID and returns whether it existed.
@@ -106,7 +114,7 @@ impl Notices {
             key,
             args,
             more: Vec::new(),
-            lasts: offer.is_some(),
+            survives_expiry: offer.is_some(),
             offer,
             times,
         });

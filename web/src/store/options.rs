@@ -3,7 +3,7 @@
 mod tests;
 
 use super::frame::{self, Controls, Frame, Pane, Start};
-use super::notice::NoticeText;
+use super::notice::{self, NoticeText};
 use super::path;
 use super::playback::Speed;
 use super::prefs::{self, Depth, Prefs, Theme};
@@ -22,8 +22,6 @@ const NAMES: [&str; 19] = [
 pub(crate) const RUN_OPTIONS: [&str; 10] = [
     "nodes", "seed", "scenario", "probe", "lesson", "src", "link", "mark", "step", "path",
 ];
-/// Maximum number of characters of an invalid value that a notice quotes.
-const MAX_VALUE_CHARS: usize = 40;
 
 /// The options of one app instance, from URL parameters or element attributes.
 #[derive(Clone, Debug, PartialEq)]
@@ -42,7 +40,7 @@ pub(crate) struct Options {
     pub speed: Option<Speed>,
     /// Whether the app is the whole page. If so, it handles keys wherever the focus is, and it
     /// saves runs and preferences.
-    pub page_keys: bool,
+    pub is_standalone: bool,
     /// The ID or number of a built-in lesson or challenge.
     pub lesson: Option<String>,
     /// The name of a built-in path, or a list of steps.
@@ -62,7 +60,7 @@ pub(crate) struct Options {
     pub base: String,
     /// Whether any of [`RUN_OPTIONS`] is set. If so, following a link does not restore the tab's
     /// previous run.
-    pub chooses_run: bool,
+    pub selects_run: bool,
     /// One notice for each invalid option.
     pub notices: Vec<NoticeText>,
 }
@@ -78,7 +76,7 @@ impl Default for Options {
             locale: None,
             depth: None,
             speed: None,
-            page_keys: false,
+            is_standalone: false,
             lesson: None,
             path: None,
             src: None,
@@ -89,7 +87,7 @@ impl Default for Options {
             presenting: false,
             address: String::new(),
             base: String::new(),
-            chooses_run: false,
+            selects_run: false,
             notices: Vec::new(),
         }
     }
@@ -101,8 +99,8 @@ impl Options {
     pub(crate) fn parse(entries: impl IntoIterator<Item = (String, String)>) -> Self {
         let mut options = Options::default();
         for (name, value) in entries {
-            options.chooses_run |= RUN_OPTIONS.contains(&name.as_str());
-            if let Err(notice) = options.take(&name, value.trim()) {
+            options.selects_run |= RUN_OPTIONS.contains(&name.as_str());
+            if let Err(notice) = options.set(&name, value.trim()) {
                 options.notices.push(notice);
             }
         }
@@ -110,84 +108,70 @@ impl Options {
     }
 
     /// Sets one option, or returns the notice that explains why its name or value is invalid.
-    fn take(&mut self, name: &str, value: &str) -> Result<(), NoticeText> {
-        let wrong = |key, used: &str| (key, notice_args(name, value, used));
-        let choice = |used: &str, known: &str| choice(name, value, used, known);
+    fn set(&mut self, name: &str, value: &str) -> Result<(), NoticeText> {
+        let invalid = |key, used: &str| (key, notice_args(name, value, used));
+        let invalid_choice = |used: &str, known: &str| invalid_choice(name, value, used, known);
         match name {
             "nodes" => {
                 let nodes = value.parse().ok().filter(|nodes| NODES.contains(nodes));
                 let used = DEFAULT_NODES.to_string();
-                self.nodes = nodes.ok_or_else(|| wrong("option.nodes", &used))?;
+                self.nodes = nodes.ok_or_else(|| invalid("option.nodes", &used))?;
             }
             "seed" => {
                 let used = DEFAULT_SEED.to_string();
-                self.seed = value.parse().map_err(|_| wrong("option.seed", &used))?;
+                self.seed = value.parse().map_err(|_| invalid("option.seed", &used))?;
             }
             "scenario" if setup::is_builtin(value) => self.scenario = Some(value.to_owned()),
-            "scenario" => return Err(wrong("option.scenario", setup::OPENING)),
+            "scenario" => return Err(invalid("option.scenario", setup::OPENING)),
             "probe" => {
                 let used = self.probe.to_string();
                 let known = "decrement, last-index, term-hint";
-                self.probe = value.parse().map_err(|_| choice(&used, known))?;
+                self.probe = value.parse().map_err(|_| invalid_choice(&used, known))?;
             }
             "theme" => {
                 let theme = prefs::find_by_name(&Theme::ALL, Theme::as_str, value);
                 let known = "auto, light, dark, projector";
-                self.theme = Some(theme.ok_or_else(|| choice(Theme::Auto.as_str(), known))?);
+                self.theme =
+                    Some(theme.ok_or_else(|| invalid_choice(Theme::Auto.as_str(), known))?);
             }
             "locale" => {
                 let locale = Locale::from_tag(value);
-                let wrong = || choice(Locale::EN.tag(), &locale_tags());
-                self.locale = Some(locale.ok_or_else(wrong)?);
+                let invalid = || invalid_choice(Locale::EN.tag(), &locale_tags());
+                self.locale = Some(locale.ok_or_else(invalid)?);
             }
             "depth" => {
                 let depth = prefs::find_by_name(&Depth::ALL, Depth::as_str, value);
-                let wrong = || choice(Depth::default().as_str(), "paper, etcd");
-                self.depth = Some(depth.ok_or_else(wrong)?);
+                let invalid = || invalid_choice(Depth::default().as_str(), "paper, etcd");
+                self.depth = Some(depth.ok_or_else(invalid)?);
             }
             "speed" => {
-                let exponent = number(value).and_then(exponent);
-                let wrong = || wrong("option.speed", &Speed::default().label());
-                self.speed = Some(Speed::new(exponent.ok_or_else(wrong)?));
+                let exponent = parse_number(value).and_then(speed_exponent);
+                let invalid = || invalid("option.speed", &Speed::default().label());
+                self.speed = Some(Speed::new(exponent.ok_or_else(invalid)?));
             }
             "lesson" => self.lesson = Some(value.to_owned()),
             "path" => {
                 let found = path::steps(value);
                 let known = path::names().collect::<Vec<_>>().join(", ");
-                found.map_err(|part| self::choice(name, &part, "none", &known))?;
+                found.map_err(|part| self::invalid_choice(name, &part, "none", &known))?;
                 self.path = Some(value.to_owned());
             }
-            "present" => self.presenting = switch(name, value)?,
+            "present" => self.presenting = parse_bool(name, value)?,
             "src" => self.src = Some(value.to_owned()),
             "link" => {
                 let link = Link::parse(value);
-                let wrong = |error| ("notice.link", vec![("why", ToString::to_string(&error))]);
-                self.link = Some(link.map_err(wrong)?);
+                let invalid = |error| ("notice.link", vec![("why", ToString::to_string(&error))]);
+                self.link = Some(link.map_err(invalid)?);
             }
             "mark" => self.start = (!value.is_empty()).then(|| Start::Mark(value.to_owned())),
             "step" => {
-                let step = value.parse().map_err(|_| wrong("option.step", "0"))?;
+                let step = value.parse().map_err(|_| invalid("option.step", "0"))?;
                 self.start = Some(Start::Step(step));
             }
-            "panes" => {
-                let (panes, unknown) = frame::panes(value);
-                self.frame.is_embedded |= !panes.is_empty();
-                self.frame.panes = panes;
-                if let Some(word) = unknown.first() {
-                    let all = Pane::ALL.map(Pane::as_str).join(", ");
-                    return Err(self::choice(name, word, "the others", &all));
-                }
-            }
-            "controls" => {
-                let controls = prefs::find_by_name(&Controls::ALL, Controls::as_str, value);
-                let known = Controls::ALL.map(Controls::as_str).join(", ");
-                let controls =
-                    controls.ok_or_else(|| choice(Controls::default().as_str(), &known))?;
-                self.frame.is_embedded |= controls != Controls::Full;
-                self.frame.controls = controls;
-            }
-            "readonly" => self.frame.readonly = switch(name, value)?,
-            "autoplay" => self.autoplay = switch(name, value)?,
+            "panes" => self.set_panes(value)?,
+            "controls" => self.set_controls(value)?,
+            "readonly" => self.frame.readonly = parse_bool(name, value)?,
+            "autoplay" => self.autoplay = parse_bool(name, value)?,
             // These options are internal. The loader scripts set them.
             "home" => {
                 self.frame.is_embedded |= !value.is_empty();
@@ -195,12 +179,35 @@ impl Options {
             }
             "base" => self.base = value.to_owned(),
             "keys" => match value {
-                "page" => self.page_keys = true,
-                "inside" => self.page_keys = false,
-                _ => return Err(choice("inside", "inside, page")),
+                "page" => self.is_standalone = true,
+                "inside" => self.is_standalone = false,
+                _ => return Err(invalid_choice("inside", "inside, page")),
             },
-            _ => return misspelt(name).map_or(Ok(()), Err),
+            _ => return misspelling_notice(name).map_or(Ok(()), Err),
         }
+        Ok(())
+    }
+
+    /// Sets the `panes` option. Keeps the known panes even if it reports an unknown one.
+    fn set_panes(&mut self, value: &str) -> Result<(), NoticeText> {
+        let (panes, unknown) = frame::panes(value);
+        self.frame.is_embedded |= !panes.is_empty();
+        self.frame.panes = panes;
+        if let Some(word) = unknown.first() {
+            let all = Pane::ALL.map(Pane::as_str).join(", ");
+            return Err(invalid_choice("panes", word, "the others", &all));
+        }
+        Ok(())
+    }
+
+    fn set_controls(&mut self, value: &str) -> Result<(), NoticeText> {
+        let Some(controls) = prefs::find_by_name(&Controls::ALL, Controls::as_str, value) else {
+            let used = Controls::default().as_str();
+            let known = Controls::ALL.map(Controls::as_str).join(", ");
+            return Err(invalid_choice("controls", value, used, &known));
+        };
+        self.frame.is_embedded |= controls != Controls::Full;
+        self.frame.controls = controls;
         Ok(())
     }
 
@@ -216,20 +223,20 @@ impl Options {
 }
 
 /// Parses a boolean. As in HTML, an empty value or the attribute's own name means true.
-fn switch(name: &str, value: &str) -> Result<bool, NoticeText> {
+fn parse_bool(name: &str, value: &str) -> Result<bool, NoticeText> {
     match value {
         "" | "true" | "on" | "1" | "yes" => Ok(true),
         "false" | "off" | "0" | "no" => Ok(false),
         word if word == name => Ok(true),
-        _ => Err(choice(name, value, "off", "on, off")),
+        _ => Err(invalid_choice(name, value, "off", "on, off")),
     }
 }
 
 /// Returns a notice if `name` resembles a known option. Other unknown names are ignored, because
 /// LMSs and search engines add their own URL parameters.
-fn misspelt(name: &str) -> Option<NoticeText> {
-    let is_near = |known: &&str| known.len().abs_diff(name.len()) <= 1;
-    let meant = script::similar(name, NAMES.into_iter().filter(is_near))?;
+fn misspelling_notice(name: &str) -> Option<NoticeText> {
+    let has_similar_length = |known: &&str| known.len().abs_diff(name.len()) <= 1;
+    let meant = script::similar(name, NAMES.into_iter().filter(has_similar_length))?;
     Some((
         "option.unknown",
         vec![("name", name.to_owned()), ("meant", meant)],
@@ -238,7 +245,7 @@ fn misspelt(name: &str) -> Option<NoticeText> {
 
 /// Parses a decimal such as `0.5` or `.5`. It avoids `str::parse`, which would add 20 kB of tables
 /// to the WebAssembly module.
-fn number(value: &str) -> Option<f64> {
+fn parse_number(value: &str) -> Option<f64> {
     match value.strip_prefix('.') {
         Some(decimals) => serde_json::from_str(&format!("0.{decimals}")).ok(),
         None => serde_json::from_str(value).ok(),
@@ -247,7 +254,7 @@ fn number(value: &str) -> Option<f64> {
 
 /// Returns the exponent of the power of two nearest to `speed`, or `None` if that power is outside
 /// 1/64 to 8.
-fn exponent(speed: f64) -> Option<i8> {
+fn speed_exponent(speed: f64) -> Option<i8> {
     let exponent = speed.log2().round();
     let bounds = f64::from(Speed::SLOWEST)..=f64::from(Speed::FASTEST);
     (speed > 0.0 && bounds.contains(&exponent)).then_some(exponent as i8)
@@ -269,15 +276,15 @@ fn locale_tags() -> String {
 }
 
 /// Returns the notice for a value that is not one of the `known` choices.
-fn choice(name: &str, value: &str, used: &str, known: &str) -> NoticeText {
+fn invalid_choice(name: &str, value: &str, used: &str, known: &str) -> NoticeText {
     let mut args = notice_args(name, value, used);
     args.push(("known", known.to_owned()));
     ("option.choice", args)
 }
 
-/// Truncates a value to [`MAX_VALUE_CHARS`] and adds an ellipsis if it was longer.
+/// Truncates a value for quoting, and adds an ellipsis if it was longer.
 fn shorten(text: &str) -> String {
-    let short: String = text.chars().take(MAX_VALUE_CHARS).collect();
+    let short = notice::excerpt(text);
     if short.len() < text.len() {
         format!("{short}…")
     } else {

@@ -28,7 +28,7 @@ impl Sides {
 
 impl Store {
     /// Moves a minority of the nodes to side 1, unless sides have already been assigned.
-    pub(super) fn pick_sides(&mut self) {
+    pub(super) fn preselect_sides(&mut self) {
         let nodes = self.lab().nodes();
         let sides = &mut self.selection.sides.0;
         if sides.is_empty() {
@@ -38,14 +38,14 @@ impl Store {
     }
 
     /// Moves a node to the next side, wrapping around.
-    pub(super) fn next_side(&mut self, node: u64) -> bool {
+    pub(super) fn cycle_side(&mut self, node: u64) -> bool {
         let side = (self.selection.sides.of(node) + 1) % SIDES;
         self.selection.sides.0.insert(node, side);
         true
     }
 
     /// Partitions the network by side. Shows a notice if all nodes are on the same side.
-    pub(super) fn divide(&mut self) -> bool {
+    pub(super) fn apply_partition(&mut self) -> bool {
         let nodes = self.lab().nodes();
         let groups = self
             .selection
@@ -54,7 +54,7 @@ impl Store {
         if groups.len() < 2 {
             return self.notify("notice.one_side", Vec::new());
         }
-        self.push(Input::Network(NetworkInput::Partition { groups }))
+        self.apply_input(Input::Network(NetworkInput::Partition { groups }))
     }
 }
 

@@ -16,7 +16,7 @@ const PATHS: &str = include_str!("../../../lessons/paths.txt");
 
 /// A script step continues past its last command if the cluster becomes quiet within this many
 /// events, as it does after the repair in Figure 7.
-const MAX_EVENTS_TO_REST: usize = 300;
+const MAX_EVENTS_UNTIL_QUIET: usize = 300;
 
 /// One step of a path.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,13 +47,13 @@ impl Plan {
 
 impl Step {
     /// Returns the name that the first range starts with. It is empty for an open range.
-    fn first(&self) -> Option<&str> {
+    fn first_card(&self) -> Option<&str> {
         let range = self.cards.first()?;
         Some(range.split_once("..").map_or(range, |(first, _)| first))
     }
 
     /// Returns the name that the last range ends with. It is empty for an open range.
-    fn last(&self) -> Option<&str> {
+    fn last_card(&self) -> Option<&str> {
         let range = self.cards.last()?;
         Some(range.split_once("..").map_or(range, |(_, last)| last))
     }
@@ -80,9 +80,9 @@ pub(crate) fn steps(path: &str) -> Result<Vec<Step>, String> {
             .rsplit_once(':')
             .filter(|(_, cards)| !cards.contains('/'));
         let (what, cards) = split.unwrap_or((part, ""));
-        let own = catalogue::files(what).map(|(id, _)| id);
+        let built_in_id = catalogue::files(what).map(|(id, _)| id);
         let address = (what.contains('/') || what.ends_with(".raft")).then_some(what);
-        match (own.or(address), steps.last_mut()) {
+        match (built_in_id.or(address), steps.last_mut()) {
             (Some(what), _) => steps.push(Step {
                 what: what.to_owned(),
                 cards: Vec::from_iter((!cards.is_empty()).then(|| cards.to_owned())),
@@ -116,7 +116,7 @@ pub(crate) fn record_name(path: &str) -> String {
 
 impl Store {
     /// Opens the step of a path with this index. `None` continues where the learner stopped.
-    pub(super) fn follow(&mut self, path: &str, at: Option<usize>) -> bool {
+    pub(super) fn open_path(&mut self, path: &str, at: Option<usize>) -> bool {
         let Ok(steps) = steps(path) else {
             return false;
         };
@@ -128,10 +128,10 @@ impl Store {
         };
         let here = next.filter(|at| *at < steps.len()).unwrap_or(0);
         if is_built_in {
-            progress.card_shown(&record_name(path), here + 1, steps.len());
+            progress.record_card(&record_name(path), here + 1, steps.len());
             let cards = progress.of(&steps[here].what).map(|record| record.cards.0);
-            let goes_on = at.is_none() && steps[here].cards.is_empty();
-            if let Some(pending) = self.pending.as_mut().filter(|_| goes_on) {
+            let is_resuming = at.is_none() && steps[here].cards.is_empty();
+            if let Some(pending) = self.pending.as_mut().filter(|_| is_resuming) {
                 pending.start = cards.map(Start::Step);
             }
         }
@@ -148,9 +148,9 @@ impl Store {
         if let Some((id, _)) = catalogue::files(&step.what) {
             return self.reduce_study(Study::Open(id.to_owned()));
         }
-        let first = step.first().filter(|first| !first.is_empty());
+        let first = step.first_card().filter(|first| !first.is_empty());
         let pending = self.pending.get_or_insert_default();
-        pending.is_script_of_path = step.what.ends_with(".raft");
+        pending.is_path_script = step.what.ends_with(".raft");
         pending.start = pending
             .start
             .take()
@@ -159,7 +159,7 @@ impl Store {
     }
 
     /// Returns the current path position and step if that step refers to this lesson.
-    pub(super) fn plan_for(&self, lesson: &str) -> Option<(Plan, Step)> {
+    pub(super) fn path_step_for(&self, lesson: &str) -> Option<(Plan, Step)> {
         let plan = self.study.plan.clone().filter(|plan| plan.path != lesson)?;
         let step = plan.step()?;
         let folder = step.what.trim_end_matches('/').rsplit('/').next();
@@ -186,16 +186,16 @@ impl Store {
     }
 
     /// Reopens a step. `offset` is a card index for a lesson, or a position for a script.
-    pub(super) fn return_to_step(&mut self, path: &str, at: usize, within: usize) {
+    pub(super) fn return_to_step(&mut self, path: &str, at: usize, offset: usize) {
         self.pending = Some(PendingStart {
-            within_step: Some(within),
+            offset_in_step: Some(offset),
             ..PendingStart::default()
         });
-        self.follow(path, Some(at));
+        self.open_path(path, Some(at));
     }
 
     /// Opens the previous step at its end. Returns whether there is one to open.
-    pub(super) fn step_before(&mut self) -> bool {
+    pub(super) fn open_previous_step(&mut self) -> bool {
         let plan = self.study.plan.clone();
         let Some(plan) = plan.filter(|plan| plan.at > 0 && self.pending.is_none()) else {
             return false;
@@ -206,56 +206,56 @@ impl Store {
 
     /// Prepares the script of the current step after it was fetched, and seeks to `position` if
     /// given. A script that opens at its end starts a tour from its beginning.
-    pub(super) fn begin_script(&mut self, position: Option<usize>) {
+    pub(super) fn begin_path_script(&mut self, position: Option<usize>) {
         let Some(step) = self.study.plan.as_ref().and_then(Plan::step) else {
             return;
         };
         let timeline = &self.run.timeline;
-        let last = step.last().and_then(|last| timeline.named(last));
+        let last = step.last_card().and_then(|last| timeline.named(last));
         let end = last.unwrap_or_else(|| {
             let mut ahead = timeline.clone();
             ahead.seek(timeline.len());
-            let rest = (0..MAX_EVENTS_TO_REST).find_map(|_| {
+            let quiet_at = (0..MAX_EVENTS_UNTIL_QUIET).find_map(|_| {
                 let here = ahead.position();
-                let told = story::tell(ahead.lab(), ahead.events(), self.depth());
-                (told.headline.starts_with("told.quiet") || !ahead.step_until(Stop::Event))
+                let description = story::tell(ahead.lab(), ahead.events(), self.depth());
+                (description.headline.starts_with("told.quiet") || !ahead.step_until(Stop::Event))
                     .then_some(here)
             });
-            rest.unwrap_or(timeline.len())
+            quiet_at.unwrap_or(timeline.len())
         });
-        if step.first().is_none_or(str::is_empty) && self.position() >= end {
-            self.begin_telling();
+        if step.first_card().is_none_or(str::is_empty) && self.position() >= end {
+            self.start_tour();
         }
-        self.run.part_of_path = Some((self.position(), end));
+        self.run.path_span = Some((self.position(), end));
         if let Some(position) = position {
-            self.start_at(&Start::Step(position.min(end)));
+            self.seek_to_start(&Start::Step(position.min(end)));
         }
     }
 
     /// Handles the clicker's back button at the start of a script by opening the previous step.
     /// Returns whether it did.
-    pub(super) fn back_in_plan(&mut self) -> bool {
-        let part = self.run.part_of_path;
-        part.is_some_and(|(first, _)| self.position() <= first) && self.step_before()
+    pub(super) fn rewind_path(&mut self) -> bool {
+        let part = self.run.path_span;
+        part.is_some_and(|(first, _)| self.position() <= first) && self.open_previous_step()
     }
 
     /// Handles the clicker's forward button outside a lesson, and returns whether the path used it.
     ///
     /// In a script step, it undoes the user's commands, or opens the next step at the script's end.
     /// In any other run, it returns to the step that the user left.
-    pub(super) fn continue_plan(&mut self) -> bool {
+    pub(super) fn advance_path(&mut self) -> bool {
         let plan = self.study.plan.clone();
         let Some((step, plan)) = plan.as_ref().and_then(Plan::step).zip(plan) else {
             return false;
         };
-        if let Some((_, end)) = self.run.part_of_path {
+        if let Some((_, end)) = self.run.path_span {
             if self.pending.is_some() || self.undo_all() {
                 return true;
             }
             let next = self.step_after().filter(|_| self.position() >= end);
             return next.is_some_and(|(next, _)| {
                 self.pending = Some(PendingStart::default());
-                self.follow(&next.path, Some(next.at));
+                self.open_path(&next.path, Some(next.at));
                 true
             });
         }

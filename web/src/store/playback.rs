@@ -1,6 +1,6 @@
 //! Playback and its speed. Real time enters only through the `Elapsed` action.
 mod steps;
-mod telling;
+mod tour;
 
 use super::options::Options;
 use super::{Store, replace};
@@ -54,6 +54,7 @@ impl Speed {
 const MAX_FRAME_MS: f64 = 100.0;
 /// Maximum number of inputs applied per animation frame. The rest wait for the next frame.
 const INPUTS_PER_FRAME: usize = 200;
+
 /// Returns whether the events include output from an etcd test script.
 fn has_output(events: &[Event]) -> bool {
     let output = |event: &Event| matches!(event, Event::Lab(LabEvent::ScriptOutput { .. }));
@@ -68,7 +69,7 @@ const FAST_FORWARD_MS: f64 = 700.0;
 
 /// The position at which an animated step or card change ends, and its pace.
 #[derive(Clone, Copy, Debug, PartialEq)]
-struct Target {
+struct PlayTarget {
     position: usize,
     /// Virtual milliseconds per real millisecond.
     factor: f64,
@@ -77,19 +78,19 @@ struct Target {
 }
 
 /// Maximum real time for the animation from one card to the next.
-pub(super) const MAX_SPAN_MS: f64 = 2_500.0;
+pub(super) const MAX_CARD_ANIMATION_MS: f64 = 2_500.0;
 /// Maximum real time for the animation from one headline to the next.
-const MAX_STEP_MS: f64 = 900.0;
+const MAX_STEP_ANIMATION_MS: f64 = 900.0;
 /// Maximum number of events in one step if no new headline appears.
-const MAX_EVENTS_TO_NEWS: usize = 100;
+const MAX_EVENTS_PER_STEP: usize = 100;
 /// How long playback holds a new headline, in virtual time at the selected speed.
-const READING_MS: f64 = 75.0;
+const HOLD_VIRTUAL_MS: f64 = 75.0;
 /// Maximum real time for which playback holds a new headline.
-const MAX_READING_MS: f64 = 2_000.0;
+const MAX_HOLD_MS: f64 = 2_000.0;
 /// The highest speed exponent at which playback holds new headlines.
-const READING_SPEED: i8 = -2;
+const MAX_HOLD_SPEED: i8 = -2;
 /// Maximum number of animation frames for playing up to a position in a run without a clock.
-const MAX_SPAN_FRAMES: usize = 150;
+const MAX_ANIMATION_FRAMES: usize = 150;
 
 /// The state of playback.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -105,21 +106,23 @@ pub(crate) struct Playback {
     /// The kind of event that a search stops at. `None` means any notable event.
     pub event_filter: Option<Kind>,
     /// Set while a step or card change is being animated.
-    target: Option<Target>,
+    target: Option<PlayTarget>,
     /// Virtual time since the last step of an etcd test script.
     script_ms: f64,
     /// The last headline that playback held.
-    held: (Option<News>, f64),
+    held_headline: Option<News>,
+    /// The real time for which playback still holds that headline.
+    hold_remaining_ms: f64,
 }
 
 impl Playback {
     /// Returns whether playback is waiting so that the user can read a new headline.
     pub(crate) fn is_holding(&self) -> bool {
-        self.target.is_none() && self.held.1 > 0.0
+        self.target.is_none() && self.hold_remaining_ms > 0.0
     }
 
     /// Creates a playback state that is paused at the given virtual time.
-    pub(crate) fn at(now_ms: u64, options: &Options, reduced_motion: bool) -> Self {
+    pub(crate) fn paused_at(now_ms: u64, options: &Options, reduced_motion: bool) -> Self {
         Playback {
             display_ms: now_ms as f64,
             speed: options.speed.unwrap_or_default(),
@@ -132,18 +135,18 @@ impl Playback {
 impl Store {
     pub(super) fn reduce_time(&mut self, time: Time) -> bool {
         let exponent = self.playback.speed.exponent();
-        self.view.notices.go_on();
+        self.view.notices.expire();
         self.playback.sought = match time {
             Time::Seek(position) => Some(position),
             _ => None,
         };
         match time {
-            Time::Elapsed(ms) => self.elapsed(ms),
+            Time::Elapsed(ms) => self.advance_time(ms),
             Time::TogglePlay => self.toggle_play(),
             Time::Step => self.step_by_preference(),
             Time::Back => self.back_by_preference(),
             Time::Seek(position) => self.seek(position),
-            Time::Home => self.home(),
+            Time::Home => self.seek_home(),
             Time::End => self.seek(usize::MAX),
             Time::NextMatch => self.seek_match(Direction::Next),
             Time::PrevMatch => self.seek_match(Direction::Previous),
@@ -151,8 +154,8 @@ impl Store {
             Time::Faster => self.set_speed(Speed::new(exponent + 1)),
             Time::Slower => self.set_speed(Speed::new(exponent - 1)),
             Time::SetSpeed(speed) => self.set_speed(speed),
-            Time::RunTo(node, stage) => self.run_to(node, stage),
-            Time::Remote(forward) => self.remote(forward),
+            Time::RunTo(node, stage) => self.run_to_stage(node, stage),
+            Time::Remote(forward) => self.handle_clicker(forward),
         }
     }
 
@@ -179,7 +182,7 @@ impl Store {
     }
 
     /// Advances playback by `ms` of real time.
-    pub(super) fn elapsed(&mut self, ms: f64) -> bool {
+    pub(super) fn advance_time(&mut self, ms: f64) -> bool {
         let ms = if ms.is_finite() {
             ms.clamp(0.0, MAX_FRAME_MS)
         } else {
@@ -187,13 +190,13 @@ impl Store {
         };
         if self.playback.playing {
             match self.playback.target {
-                Some(target) => self.play_span(target, ms),
+                Some(target) => self.play_toward(target, ms),
                 None if self.playback.is_holding() => {
-                    self.playback.held.1 -= ms;
+                    self.playback.hold_remaining_ms -= ms;
                     false
                 }
                 None => {
-                    self.play_on(ms * self.playback.speed.factor().max(self.fast_forward_factor()))
+                    self.play_for(ms * self.playback.speed.factor().max(self.fast_forward_factor()))
                 }
             }
         } else {
@@ -210,13 +213,13 @@ impl Store {
     }
 
     /// Applies the steps that are due within `virtual_ms`. Stops early at a new headline.
-    fn play_on(&mut self, virtual_ms: f64) -> bool {
+    fn play_for(&mut self, virtual_ms: f64) -> bool {
         if self.run.timeline.lab().is_script() {
             return self.play_script(virtual_ms);
         }
         let target_ms = self.playback.display_ms + virtual_ms;
         for _ in 0..INPUTS_PER_FRAME {
-            match self.next_at_ms() {
+            match self.next_step_ms() {
                 None => {
                     self.pause_at_end();
                     return true;
@@ -229,7 +232,7 @@ impl Store {
                         return true;
                     }
                     self.record_step();
-                    if self.hold_news() {
+                    if self.hold_new_headline() {
                         self.playback.display_ms = self.now_ms();
                         return true;
                     }
@@ -253,15 +256,16 @@ impl Store {
 
     /// Holds playback briefly if the headline is new, so that the user can read it. Returns whether
     /// it did.
-    fn hold_news(&mut self) -> bool {
-        if self.playback.speed.exponent() > READING_SPEED {
+    fn hold_new_headline(&mut self) -> bool {
+        if self.playback.speed.exponent() > MAX_HOLD_SPEED {
             return false;
         }
         let news = self.news();
-        let is_new = news.is_some() && news != self.playback.held.0;
+        let is_new = news.is_some() && news != self.playback.held_headline;
         if is_new {
-            let reading = READING_MS / self.playback.speed.factor();
-            self.playback.held = (news, reading.min(MAX_READING_MS));
+            let hold_ms = HOLD_VIRTUAL_MS / self.playback.speed.factor();
+            self.playback.held_headline = news;
+            self.playback.hold_remaining_ms = hold_ms.min(MAX_HOLD_MS);
         }
         is_new
     }
@@ -271,34 +275,34 @@ impl Store {
     pub(super) fn play_until(&mut self, position: usize, limit_ms: f64) {
         let start = self.run.timeline.position();
         let span = self.run.timeline.mark_at(position).at_ms as f64 - self.now_ms();
-        self.playback.target = Some(Target {
+        self.playback.target = Some(PlayTarget {
             position,
             factor: self.playback.speed.factor().max(span / limit_ms),
-            steps: position.saturating_sub(start) / MAX_SPAN_FRAMES + 1,
+            steps: position.saturating_sub(start) / MAX_ANIMATION_FRAMES + 1,
         });
         self.playback.playing = true;
         self.playback.display_ms = self.now_ms();
     }
 
     /// Advances an animated step or card change by `ms` of real time.
-    fn play_span(&mut self, target: Target, ms: f64) -> bool {
+    fn play_toward(&mut self, target: PlayTarget, ms: f64) -> bool {
         let target_ms = self.playback.display_ms + ms * target.factor;
-        let mut same_moment = 0;
+        let mut instant_steps = 0;
         while self.run.timeline.position() < target.position {
             let before = self.run.timeline.lab().now_ms();
-            match self.next_at_ms() {
-                Some(at) if at <= target_ms && same_moment < target.steps => {
+            match self.next_step_ms() {
+                Some(at) if at <= target_ms && instant_steps < target.steps => {
                     self.run.timeline.step()
                 }
                 _ => break,
             };
-            same_moment += usize::from(self.run.timeline.lab().now_ms() == before);
+            instant_steps += usize::from(self.run.timeline.lab().now_ms() == before);
             self.record_step();
         }
         self.playback.display_ms = target_ms.max(self.now_ms());
         if self.run.timeline.position() >= target.position {
             self.pause_at_end();
-            self.show_next_card();
+            self.show_pending_card();
         }
         true
     }
@@ -320,7 +324,7 @@ impl Store {
     }
 
     /// Returns the virtual time of the next recorded or scheduled step.
-    fn next_at_ms(&self) -> Option<f64> {
+    fn next_step_ms(&self) -> Option<f64> {
         let position = self.run.timeline.position();
         let at = if position < self.run.timeline.len() {
             Some(self.run.timeline.mark_at(position + 1).at_ms)
@@ -346,14 +350,14 @@ impl Store {
     /// Plays or pauses. At the end of a scenario that has just opened, this starts the tour.
     pub(super) fn toggle_play(&mut self) -> bool {
         if self.is_to_be_told() {
-            self.begin_telling();
+            self.start_tour();
         }
         self.start_clock();
         self.playback.playing = !self.playback.playing;
         self.playback.target = None;
         self.playback.display_ms = self.now_ms();
         self.playback.script_ms = 0.0;
-        self.run.touched = true;
+        self.run.has_user_moved = true;
         true
     }
 

@@ -70,7 +70,7 @@ impl StopAt {
 
     /// Converts to the timeline's [`Stop`]. The timeline knows nothing of headlines or commands, so
     /// those become the next event.
-    pub(crate) fn stop(self) -> Stop {
+    pub(crate) fn to_stop(self) -> Stop {
         match self {
             StopAt::News | StopAt::Event | StopAt::Command => Stop::Event,
             StopAt::Message => Stop::Message,

@@ -20,16 +20,20 @@ impl Recent {
     /// Records the step that led to the timeline's current position.
     pub(crate) fn record(&mut self, timeline: &Timeline, depth: Depth) {
         let (position, events) = (timeline.position(), timeline.events());
-        let told = (Stop::Interesting.at(&timeline.mark_at(position)))
+        let description = (Stop::Interesting.at(&timeline.mark_at(position)))
             .then(|| story::tell(timeline.lab(), events, depth));
-        put(&mut self.events, position, Some(events.to_vec()));
-        put(&mut self.headlines, position, told.filter(Told::matters));
+        record_at(&mut self.events, position, Some(events.to_vec()));
+        record_at(
+            &mut self.headlines,
+            position,
+            description.filter(Told::matters),
+        );
     }
 }
 
 /// Appends `step` if there is one. First discards the items from `position` on, because a rewind or
 /// a new branch has made them invalid.
-fn put<T>(steps: &mut Vec<(usize, T)>, position: usize, step: Option<T>) {
+fn record_at<T>(steps: &mut Vec<(usize, T)>, position: usize, step: Option<T>) {
     steps.retain(|(earlier, _)| *earlier < position);
     steps.extend(step.map(|step| (position, step)));
     if steps.len() > MAX_STEPS {

@@ -2,7 +2,7 @@
 
 use super::causes::Causes;
 use super::compare::Comparison;
-use super::history::Acts;
+use super::history::UndoStack;
 use super::options::Options;
 use super::recent::Recent;
 use super::setup::{OPENING, Setup, Source, is_builtin};
@@ -15,25 +15,25 @@ pub(crate) struct RunState {
     pub number: u32,
     pub timeline: Timeline,
     pub setup: Setup,
-    pub acts: Acts,
+    pub undo_stack: UndoStack,
     pub recent: Recent,
     /// Why each follower's Progress changed state.
     pub causes: Causes,
     pub comparison: Comparison,
     /// Where the run starts and ends if it is a script step of a path.
-    pub part_of_path: Option<(usize, usize)>,
+    pub path_span: Option<(usize, usize)>,
     /// The positions at which the tour stops, in order. Empty until the tour starts.
     pub stops: Vec<usize>,
     /// The number of accepted proposals, used to number the next suggested value.
-    pub proposals: u64,
+    pub proposal_count: u64,
     /// Whether the user has stepped, played or applied a command in this run.
-    pub touched: bool,
+    pub has_user_moved: bool,
     /// Whether the user supplied the script, so that the URL alone cannot restore it.
-    pub is_given: bool,
+    pub is_user_script: bool,
     /// Whether the user has applied an input. Only such runs are added to the saved runs.
     pub changed: bool,
     /// The name of the saved run that this run continues and will replace.
-    pub from: Option<String>,
+    pub replaces: Option<String>,
 }
 
 impl RunState {
@@ -42,17 +42,17 @@ impl RunState {
             number: 0,
             timeline,
             setup,
-            acts: Acts::default(),
+            undo_stack: UndoStack::default(),
             recent: Recent::default(),
             causes: Causes::default(),
             comparison: Comparison::default(),
             stops: Vec::new(),
-            part_of_path: None,
-            proposals: 0,
-            touched: false,
-            is_given: false,
+            path_span: None,
+            proposal_count: 0,
+            has_user_moved: false,
+            is_user_script: false,
             changed: false,
-            from: None,
+            replaces: None,
         }
     }
 

@@ -19,7 +19,7 @@ use std::fmt::Write;
 use timeline::{INPUT_LIMIT, Timeline};
 
 /// The first line of the text, which names the format and its version.
-const HEAD: &str = "raftglass-work 1";
+const HEADER: &str = "raftglass-work 1";
 /// Maximum size of the text. Browsers store about five million characters per origin.
 const MAX_BYTES: usize = 4 << 20;
 
@@ -32,7 +32,7 @@ pub(crate) struct RunToSave {
     /// The run's number within this app instance.
     pub number: u32,
     /// The name of the saved run that this one replaces.
-    pub from: Option<String>,
+    pub replaces: Option<String>,
     pub text: String,
 }
 
@@ -49,21 +49,21 @@ pub(crate) struct SavedRun {
 impl Store {
     /// Serializes the run for restoring it after a reload. Returns `None` if the app would open in
     /// the same state anyway, or if the run is too long.
-    pub(crate) fn to_resume(&self) -> Option<String> {
+    pub(crate) fn text_for_reload(&self) -> Option<String> {
         let run = &self.run;
-        let differs = run.touched || run.is_given || self.view.presentation.presenting;
-        differs.then(|| self.to_text()).flatten()
+        let differs = run.has_user_moved || run.is_user_script || self.view.presentation.presenting;
+        differs.then(|| self.serialize_run()).flatten()
     }
 
     /// Serializes the run. Returns `None` if the text would exceed [`MAX_BYTES`].
-    pub(crate) fn to_text(&self) -> Option<String> {
+    pub(crate) fn serialize_run(&self) -> Option<String> {
         let timeline = &self.run.timeline;
         let setup = &self.run.setup;
         let source = match &setup.source {
             Source::BuiltIn(id) => id.as_str(),
             Source::Own(_) => "",
         };
-        let mut text = format!("{HEAD}\n");
+        let mut text = format!("{HEADER}\n");
         let _ = writeln!(
             text,
             "source {source}\nnodes {}\nseed {}\nprobe {}\nstart {}\nposition {}\ntouched {}\nchanged {}\npresenting {}\npicture {}",
@@ -72,14 +72,14 @@ impl Store {
             setup.probe,
             setup.start,
             timeline.position(),
-            self.run.touched,
+            self.run.has_user_moved,
             self.run.changed,
             self.view.presentation.presenting,
             thumbnail::rows(timeline.lab()).join(" ")
         );
         let plan = match &self.study.lesson {
             Some(lesson) => lesson.plan.as_ref(),
-            None => self.run.part_of_path.and(self.study.plan.as_ref()),
+            None => self.run.path_span.and(self.study.plan.as_ref()),
         };
         if let Some(plan) = plan {
             let _ = writeln!(text, "path {} {}", plan.at, plan.path);
@@ -92,7 +92,7 @@ impl Store {
                 lesson.place().name,
                 lesson.hints
             );
-            if let Some(files) = &lesson.own_files {
+            if let Some(files) = &lesson.custom_files {
                 let texts = files.texts.iter().map(|(tag, text)| (&**tag, text));
                 for (name, file) in texts.chain([(files.kind.script(), &files.script)]) {
                     let _ = writeln!(text, "file {name} {}", file.replace('\n', LINE_END));
@@ -101,7 +101,7 @@ impl Store {
             for (name, given, _) in lesson.answers() {
                 let _ = writeln!(text, "answer {name} {given}");
             }
-            for name in &lesson.shown_answers {
+            for name in &lesson.revealed_answers {
                 let _ = writeln!(text, "shown {name}");
             }
             if let Some(reached) = &lesson.reached {
@@ -116,11 +116,11 @@ impl Store {
     /// Queues the run for saving if the user has applied an input. Lessons are excluded, because
     /// their progress is saved instead.
     pub(crate) fn save_run(&mut self) {
-        let is_relevant = self.run.changed && self.study.lesson.is_none();
-        if let Some(text) = self.to_text().filter(|_| is_relevant) {
-            self.effect(Effect::SaveRun(RunToSave {
+        let should_save = self.run.changed && self.study.lesson.is_none();
+        if let Some(text) = self.serialize_run().filter(|_| should_save) {
+            self.queue_effect(Effect::SaveRun(RunToSave {
                 number: self.run.number,
-                from: self.run.from.clone(),
+                replaces: self.run.replaces.clone(),
                 text,
             }));
         }
@@ -152,12 +152,12 @@ impl Store {
         if let Some(lesson) = saved.value("lesson") {
             let pending = pending.unwrap_or_default();
             self.pending = Some(super::PendingStart {
-                saved: Some(text.to_owned()),
+                saved_text: Some(text.to_owned()),
                 ..pending
             });
             match (source, saved.files(lesson)) {
                 (Some(source), Some(_)) => {
-                    self.effect(source);
+                    self.queue_effect(source);
                 }
                 (None, Some(files)) => self.apply(Study::Start(Box::new(files)).into()),
                 (_, None) => self.apply(Study::Open(lesson.to_owned()).into()),
@@ -174,12 +174,14 @@ impl Store {
             return false;
         }
         if changed {
-            let anew = match &self.run.setup.source {
+            let restart = match &self.run.setup.source {
                 Source::BuiltIn(id) => Run::Load(id.clone()),
                 Source::Own(_) => Run::Fresh,
             };
-            let anew = ("notice.anew", anew.into());
-            self.view.notices.offer("notice.restored", Vec::new(), anew);
+            let restart = ("notice.anew", restart.into());
+            self.view
+                .notices
+                .show_offer("notice.restored", Vec::new(), restart);
         }
         true
     }
@@ -193,7 +195,7 @@ impl Store {
         if !opened {
             return self.notify("notice.not_kept", Vec::new());
         }
-        self.run.from = Some(name.to_owned());
+        self.run.replaces = Some(name.to_owned());
         self.view.dialog = None;
         true
     }
@@ -209,10 +211,10 @@ impl Store {
         setup.start = start;
         let mut run = RunState::new(setup, timeline);
         run.update_notes_until();
-        run.touched = saved.value("touched") != Some("false");
-        run.is_given = true;
+        run.has_user_moved = saved.value("touched") != Some("false");
+        run.is_user_script = true;
         run.changed = saved.value("changed") != Some("false");
-        self.run.touched = true;
+        self.run.has_user_moved = true;
         self.switch_run(run);
         true
     }
@@ -229,10 +231,10 @@ impl Store {
         let answers: Vec<_> = answers.filter(|(name, _)| exists(name)).collect();
         let card = saved.value("card").and_then(|name| lesson.card_named(name));
         for (name, given) in answers {
-            lesson.take_answer(name, given);
+            lesson.record_answer(name, given);
         }
         lesson
-            .shown_answers
+            .revealed_answers
             .extend(saved.values("shown").map(str::to_owned));
         lesson.hints = saved.number("hints").unwrap_or(0);
         if let Some((inputs, link)) = saved.value("reached").and_then(|line| line.split_once(' ')) {
@@ -249,11 +251,11 @@ impl Store {
 
     /// Seeks to the position of `other`. If `has_user_input` is set, first replays the inputs of
     /// `other` from where the two runs diverge.
-    fn replay(&mut self, other: &Timeline, is_changed: bool) {
+    fn replay(&mut self, other: &Timeline, has_user_input: bool) {
         let timeline = &mut self.run.timeline;
         let inputs = other.inputs();
         let shared = inputs.common_prefix(timeline.inputs());
-        if shared < inputs.len() && is_changed {
+        if shared < inputs.len() && has_user_input {
             timeline.seek(shared);
             for input in (shared..inputs.len()).filter_map(|at| inputs.get(at)) {
                 if timeline.push(input).is_err() {
@@ -263,13 +265,13 @@ impl Store {
             self.run.changed = true;
         }
         self.run.timeline.seek(other.position());
-        self.timeline_changed();
+        self.on_timeline_changed();
     }
 }
 
 /// The text of a saved run, split into its header lines and its script.
 pub(crate) struct SavedText<'a> {
-    head: &'a str,
+    header: &'a str,
     script: &'a str,
 }
 
@@ -279,14 +281,14 @@ impl<'a> SavedText<'a> {
         if text.len() > MAX_BYTES {
             return None;
         }
-        let (head, script) = text.split_once("\n\n")?;
-        let head = head.strip_prefix(HEAD)?.strip_prefix('\n')?;
-        Some(SavedText { head, script })
+        let (header, script) = text.split_once("\n\n")?;
+        let header = header.strip_prefix(HEADER)?.strip_prefix('\n')?;
+        Some(SavedText { header, script })
     }
 
     /// Returns the values of all header lines with this name.
     fn values(&self, name: &'a str) -> impl Iterator<Item = &'a str> {
-        let lines = self.head.lines().filter_map(|line| line.split_once(' '));
+        let lines = self.header.lines().filter_map(|line| line.split_once(' '));
         lines.filter_map(move |(key, value)| (key == name).then_some(value))
     }
 

@@ -9,17 +9,17 @@ thread_local! {
 }
 
 /// Caches the fetched script of a scenario.
-pub(crate) fn keep(id: &str, text: &str) {
+pub(crate) fn insert(id: &str, text: &str) {
     FETCHED.with_borrow_mut(|all| all.insert(id.to_owned(), text.to_owned()));
 }
 
 /// Returns whether the scenario is built in and its script has not been fetched yet.
-pub(crate) fn is_missing(id: &str) -> bool {
+pub(crate) fn needs_fetch(id: &str) -> bool {
     is_builtin(id) && id != OPENING && !FETCHED.with_borrow(|all| all.contains_key(id))
 }
 
 /// Returns the script of a scenario, or an empty string if it has not been fetched.
-pub(crate) fn script(id: &str) -> String {
+pub(crate) fn get(id: &str) -> String {
     if id == OPENING {
         return library::FIRST_LIGHT_SCRIPT.to_owned();
     }

@@ -10,7 +10,7 @@ use raft_core::StateType;
 pub(crate) struct Selection {
     pub node: Option<u64>,
     /// Whether the user selected the node, as opposed to the app selecting the leader.
-    pub by_hand: bool,
+    pub is_user_selected: bool,
     /// The ID of the selected message, which may no longer be in flight.
     pub message: Option<u64>,
     pub hovered: Option<Hover>,
@@ -27,39 +27,40 @@ impl Store {
             Select::Node(node) => {
                 let existing = node.filter(|id| self.node(*id).is_some());
                 if existing.is_some() {
-                    self.view.notices.go_on();
+                    self.view.notices.expire();
                 }
                 // The first click on the leader highlights it, even though the app had already
                 // selected it.
-                let is_marked = replace(&mut self.selection.by_hand, true);
-                replace(&mut self.selection.node, existing) || is_marked
+                let is_highlighted = replace(&mut self.selection.is_user_selected, true);
+                replace(&mut self.selection.node, existing) || is_highlighted
             }
             // If the node's commands overlay the logs, a second click hides them.
             Select::Press(node) => {
                 let is_open = !self.has_bar() && self.shown_selection() == Some(node);
-                let puts_away = is_open && !self.asks_for_node();
-                self.reduce_selection(Select::Node((!puts_away).then_some(node)))
+                let should_hide = is_open && !self.asks_for_node();
+                self.reduce_selection(Select::Node((!should_hide).then_some(node)))
             }
             // In presentation mode a digit always selects a node, because the clicker reveals the
             // answers.
             Select::Number(number) => {
                 let is_answer = !self.view.presentation.presenting;
-                let answered = is_answer.then(|| self.answer_number(number)).flatten();
+                let answered = is_answer.then(|| self.answer_by_digit(number)).flatten();
                 answered.unwrap_or_else(|| self.reduce_selection(Select::Node(Some(number))))
             }
             Select::Message(id) => replace(&mut self.selection.message, id),
             Select::NextMessage => self.select_next_message(),
             Select::Hover(hover) => replace(&mut self.selection.hovered, hover),
             Select::Follower(follower) => replace(&mut self.selection.follower, follower),
-            Select::Side(node) => self.next_side(node),
+            Select::Side(node) => self.cycle_side(node),
         }
     }
 
     /// Returns the node that the diagrams highlight as selected. A node that the app selected is
     /// highlighted only while the toolbar shows its commands.
     pub(crate) fn shown_selection(&self) -> Option<u64> {
-        let is_marked = self.selection.by_hand || (self.has_bar() && !self.is_first_visit());
-        self.selection.node.filter(|_| is_marked)
+        let is_highlighted =
+            self.selection.is_user_selected || (self.has_bar() && !self.is_first_visit());
+        self.selection.node.filter(|_| is_highlighted)
     }
 
     /// Returns whether the lesson is waiting for a click on a node as an answer.
@@ -81,7 +82,7 @@ impl Store {
     /// Selects the leader and clears the selected message and the hover.
     pub(super) fn select_leader(&mut self) {
         self.selection.node = self.leader();
-        self.selection.by_hand = false;
+        self.selection.is_user_selected = false;
         self.selection.message = None;
         self.selection.hovered = None;
     }

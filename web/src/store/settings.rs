@@ -1,5 +1,6 @@
 //! The settings of the running cluster: their current values and the inputs that change them.
-use super::Store;
+use super::{Store, notice};
+use cluster::ClusterConfig;
 use cluster::input::{Input, LinkSettings, Setting};
 use cluster::view::LinkView;
 use raft_core::NO_LIMIT;
@@ -38,13 +39,47 @@ pub(crate) struct Field {
     pub text: String,
     /// The locale key of the unit.
     pub unit: &'static str,
+    format: FieldFormat,
     /// Builds the setting that applies a new value.
-    put: Box<dyn Fn(Range) -> Setting>,
+    to_setting: Box<dyn Fn(Range) -> Setting>,
+}
+
+/// What a text field accepts.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum FieldFormat {
+    Number,
+    /// A number or a range `a..b`.
+    Range,
+    /// A number, or nothing to remove the limit.
+    Limit,
 }
 
 /// Creates a checkbox.
-fn switch(name: &'static str, on: bool, put: fn(bool) -> Setting) -> Knob {
-    let kind = Kind::Switch(on, put(!on));
+fn switch(name: &'static str, on: bool, to_setting: fn(bool) -> Setting) -> Knob {
+    let kind = Kind::Switch(on, to_setting(!on));
+    Knob { name, kind }
+}
+
+/// Creates a text field.
+fn field(
+    name: &'static str,
+    unit: &'static str,
+    format: FieldFormat,
+    value: Option<Range>,
+    to_setting: impl Fn(Range) -> Setting + 'static,
+) -> Knob {
+    let text = match value {
+        None => String::new(),
+        Some((from, to)) if from == to => from.to_string(),
+        Some((from, to)) => format!("{from}..{to}"),
+    };
+    let to_setting = Box::new(to_setting);
+    let kind = Kind::Field(Field {
+        text,
+        unit,
+        format,
+        to_setting,
+    });
     Knob { name, kind }
 }
 
@@ -53,16 +88,9 @@ fn range(
     name: &'static str,
     unit: &'static str,
     value: Option<Range>,
-    put: impl Fn(Range) -> Setting + 'static,
+    to_setting: impl Fn(Range) -> Setting + 'static,
 ) -> Knob {
-    let text = match value {
-        None => String::new(),
-        Some((from, to)) if from == to => from.to_string(),
-        Some((from, to)) => format!("{from}..{to}"),
-    };
-    let put = Box::new(put);
-    let kind = Kind::Field(Field { text, unit, put });
-    Knob { name, kind }
+    field(name, unit, FieldFormat::Range, value, to_setting)
 }
 
 /// Creates a text field that accepts a single number.
@@ -70,23 +98,125 @@ fn number(
     name: &'static str,
     unit: &'static str,
     value: impl Into<Option<u64>>,
-    put: impl Fn(u64) -> Setting + 'static,
+    to_setting: impl Fn(u64) -> Setting + 'static,
 ) -> Knob {
     let value = value.into().map(|value| (value, value));
-    range(name, unit, value, move |(value, _)| put(value))
+    field(name, unit, FieldFormat::Number, value, move |(value, _)| {
+        to_setting(value)
+    })
+}
+
+/// Creates a text field for a limit, which is empty if the value is [`NO_LIMIT`].
+fn limit(
+    name: &'static str,
+    unit: &'static str,
+    value: u64,
+    to_setting: fn(u64) -> Setting,
+) -> Knob {
+    let value = (value != NO_LIMIT).then_some((value, value));
+    field(name, unit, FieldFormat::Limit, value, move |(value, _)| {
+        to_setting(value)
+    })
 }
 
 /// Converts `value`, or returns `max` if it does not fit. The simulator then rejects it with a
 /// message that states the allowed range.
-fn fit<T: TryFrom<u64>>(value: u64, most: T) -> T {
-    T::try_from(value).unwrap_or(most)
+fn saturate<T: TryFrom<u64>>(value: u64, max: T) -> T {
+    T::try_from(value).unwrap_or(max)
 }
 
 /// Returns a setting that applies `change` to every link.
-fn links(change: impl FnOnce(&mut LinkSettings)) -> Setting {
+fn set_all_links(change: impl FnOnce(&mut LinkSettings)) -> Setting {
     let (link, mut settings) = (None, LinkSettings::default());
     change(&mut settings);
     Setting::Link { link, settings }
+}
+
+fn raft_controls(config: &ClusterConfig) -> Vec<Knob> {
+    vec![
+        switch("pre_vote", config.pre_vote, Setting::PreVote),
+        switch("check_quorum", config.check_quorum, Setting::CheckQuorum),
+        switch("lease_reads", config.lease_reads, Setting::LeaseReads),
+        switch("async_writes", config.async_writes, Setting::AsyncWrites),
+        Knob {
+            name: "probe",
+            kind: Kind::Probe,
+        },
+        number(
+            "max_inflight_msgs",
+            "unit.messages",
+            config.max_inflight_msgs as u64,
+            |count| Setting::MaxInflightMsgs(saturate(count, usize::MAX)),
+        ),
+        limit(
+            "max_size_per_msg",
+            "unit.bytes",
+            config.max_size_per_msg,
+            Setting::MaxSizePerMsg,
+        ),
+    ]
+}
+
+fn host_controls(config: &ClusterConfig) -> Vec<Knob> {
+    let (every, keep) = (config.snapshot_every, config.snapshot_keep);
+    // These settings apply to all nodes.
+    let node = None;
+    vec![
+        number("tick", "unit.ms", config.tick_ms, move |ms| Setting::Tick {
+            node,
+            ms,
+        }),
+        range("fsync", "unit.ms", Some(config.fsync_ms), move |ms| {
+            Setting::Fsync { node, ms }
+        }),
+        number("snapshot_every", "unit.entries", every, move |every| {
+            Setting::Snapshots { every, keep }
+        }),
+        number("snapshot_keep", "unit.entries", keep, move |keep| {
+            Setting::Snapshots { every, keep }
+        }),
+        number(
+            "supervisor",
+            "unit.ms",
+            config.supervisor_ms,
+            Setting::Supervisor,
+        ),
+    ]
+}
+
+fn network_controls(link: LinkSettings) -> Vec<Knob> {
+    let (loss, duplication) = (link.loss.map(u64::from), link.duplication.map(u64::from));
+    vec![
+        range("delay", "unit.ms", link.delay_ms, |ms| {
+            set_all_links(|all| all.delay_ms = Some(ms))
+        }),
+        number("loss", "unit.thousandths", loss, |permille| {
+            set_all_links(|all| all.loss = Some(saturate(permille, u16::MAX)))
+        }),
+        number("duplication", "unit.thousandths", duplication, |permille| {
+            set_all_links(|all| all.duplication = Some(saturate(permille, u16::MAX)))
+        }),
+        switch("reorder", link.reorder.unwrap_or(false), |on| {
+            set_all_links(|all| all.reorder = Some(on))
+        }),
+    ]
+}
+
+fn client_controls(timeout_ms: u64, retries: u32) -> Vec<Knob> {
+    vec![
+        number("timeout", "unit.ms", timeout_ms, move |timeout_ms| {
+            Setting::Client {
+                timeout_ms,
+                retries,
+            }
+        }),
+        number("retries", "unit.times", u64::from(retries), move |count| {
+            Setting::Client {
+                timeout_ms,
+                retries: saturate(count, u32::MAX),
+            }
+        }),
+    ]
 }
 
 impl Store {
@@ -95,80 +225,12 @@ impl Store {
         let lab = self.lab();
         let config = lab.config()?;
         let (timeout_ms, retries) = lab.retry_policy()?;
-        let (every, keep) = (config.snapshot_every, config.snapshot_keep);
-        let common = common(&lab.links());
-        let link = common.unwrap_or_default();
-        let node = None;
-        let limit = Some(config.max_size_per_msg).filter(|limit| *limit != NO_LIMIT);
-        let raft = vec![
-            switch("pre_vote", config.pre_vote, Setting::PreVote),
-            switch("check_quorum", config.check_quorum, Setting::CheckQuorum),
-            switch("lease_reads", config.lease_reads, Setting::LeaseReads),
-            switch("async_writes", config.async_writes, Setting::AsyncWrites),
-            Knob {
-                name: "probe",
-                kind: Kind::Probe,
-            },
-            number(
-                "max_inflight_msgs",
-                "unit.messages",
-                config.max_inflight_msgs as u64,
-                |count| Setting::MaxInflightMsgs(fit(count, usize::MAX)),
-            ),
-            number(UNLIMITED, "unit.bytes", limit, Setting::MaxSizePerMsg),
-        ];
-        let host = vec![
-            number("tick", "unit.ms", config.tick_ms, move |ms| Setting::Tick {
-                node,
-                ms,
-            }),
-            range("fsync", "unit.ms", Some(config.fsync_ms), move |ms| {
-                Setting::Fsync { node, ms }
-            }),
-            number("snapshot_every", "unit.entries", every, move |every| {
-                Setting::Snapshots { every, keep }
-            }),
-            number("snapshot_keep", "unit.entries", keep, move |keep| {
-                Setting::Snapshots { every, keep }
-            }),
-            number(
-                "supervisor",
-                "unit.ms",
-                config.supervisor_ms,
-                Setting::Supervisor,
-            ),
-        ];
-        let (loss, duplication) = (link.loss.map(u64::from), link.duplication.map(u64::from));
-        let network = vec![
-            range("delay", "unit.ms", link.delay_ms, |ms| {
-                links(|all| all.delay_ms = Some(ms))
-            }),
-            number("loss", "unit.thousandths", loss, |share| {
-                links(|all| all.loss = Some(fit(share, u16::MAX)))
-            }),
-            number("duplication", "unit.thousandths", duplication, |share| {
-                links(|all| all.duplication = Some(fit(share, u16::MAX)))
-            }),
-            switch("reorder", link.reorder.unwrap_or(false), |on| {
-                links(|all| all.reorder = Some(on))
-            }),
-        ];
-        let client = vec![
-            number("timeout", "unit.ms", timeout_ms, move |timeout_ms| {
-                Setting::Client {
-                    timeout_ms,
-                    retries,
-                }
-            }),
-            number("retries", "unit.times", u64::from(retries), move |count| {
-                Setting::Client {
-                    timeout_ms,
-                    retries: fit(count, u32::MAX),
-                }
-            }),
-        ];
+        let shared = shared_link_settings(&lab.links());
+        let (raft, host) = (raft_controls(config), host_controls(config));
+        let network = network_controls(shared.unwrap_or_default());
+        let client = client_controls(timeout_ms, retries);
         let group = |title, note, knobs| Group { title, note, knobs };
-        let differ = common.is_none().then_some("settings.links_differ");
+        let differ = shared.is_none().then_some("settings.links_differ");
         Some([
             group("settings.raft", None, raft),
             group("settings.host", None, host),
@@ -178,7 +240,7 @@ impl Store {
     }
 
     /// Parses the typed value of a setting and applies it. Shows a notice if it is invalid.
-    pub(super) fn set_typed(&mut self, name: &str, text: &str) -> bool {
+    pub(super) fn set_from_text(&mut self, name: &str, text: &str) -> bool {
         let text = text.trim();
         let Some(groups) = self.settings() else {
             return self.notify("refusal.script_runs", Vec::new());
@@ -191,38 +253,41 @@ impl Store {
         if text == field.text {
             return false;
         }
-        let is_range = ["fsync", "delay"].contains(&name);
+        let is_range = field.format == FieldFormat::Range;
         let value = match text.split_once("..") {
-            None if text.is_empty() && name == UNLIMITED => Some((NO_LIMIT, NO_LIMIT)),
+            None if text.is_empty() && field.format == FieldFormat::Limit => {
+                Some((NO_LIMIT, NO_LIMIT))
+            }
             None => text.parse().ok().map(|value| (value, value)),
             Some((from, to)) if is_range => from.trim().parse().ok().zip(to.trim().parse().ok()),
             Some(_) => None,
         };
         if let Some(value) = value {
-            return self.push(Input::Set((field.put)(value)));
+            return self.apply_input(Input::Set((field.to_setting)(value)));
         }
         let key = if is_range {
             "settings.bad_range"
         } else {
             "settings.bad_number"
         };
-        let shown = text.chars().take(40).collect();
+        let shown = notice::excerpt(text);
         self.notify(key, vec![("text", shown)])
     }
 }
 
-const UNLIMITED: &str = "max_size_per_msg";
-
 /// Returns the settings that all links share, or `None` if they differ or there are no links.
-fn common(links: &[LinkView]) -> Option<LinkSettings> {
-    let of = |link: &LinkView| LinkSettings {
+fn shared_link_settings(links: &[LinkView]) -> Option<LinkSettings> {
+    let settings_of = |link: &LinkView| LinkSettings {
         delay_ms: Some(link.delay_ms),
         loss: Some(link.loss),
         duplication: Some(link.duplication),
         reorder: Some(link.reorder),
     };
-    let first = links.first().map(of)?;
-    links.iter().all(|link| of(link) == first).then_some(first)
+    let first = links.first().map(settings_of)?;
+    links
+        .iter()
+        .all(|link| settings_of(link) == first)
+        .then_some(first)
 }
 
 #[cfg(test)]

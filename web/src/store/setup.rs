@@ -3,11 +3,11 @@
 #[cfg(test)]
 mod tests;
 
-use super::Store;
 use super::effect::Effect;
 use super::run::RunState;
 use super::scripts;
-use crate::action::{Dialog, Run};
+use super::{Store, notice};
+use crate::action::{Dialog, FileError, FileErrorKind, Run};
 use crate::tenths::Tenths;
 use course::challenge;
 use course::link::Link;
@@ -28,7 +28,11 @@ pub(crate) const MAX_SCRIPT_BYTES: usize = 1 << 20;
 pub(crate) const MAX_TRACE_BYTES: usize = 64 << 20;
 /// Maximum number of steps played when a trace is opened, so that the timeline can show its
 /// duration.
-const TRACE_STEPS: usize = 20_000;
+const INITIAL_TRACE_STEPS: usize = 20_000;
+/// Maximum number of characters of a link's engine version that a notice quotes.
+const MAX_ENGINE_CHARS: usize = 20;
+/// Maximum number of characters of a link's challenge ID that a notice quotes.
+const MAX_CHALLENGE_ID_CHARS: usize = 60;
 
 /// Where the script of a run comes from.
 #[derive(Clone, Debug, PartialEq)]
@@ -70,7 +74,7 @@ pub(crate) struct ScenarioNotes {
     /// The inputs that the scenario produced. Empty for a trace, which has no notes.
     pub inputs: Inputs,
     /// The first command that failed and was skipped.
-    pub departure: Option<ScriptError>,
+    pub divergence: Option<ScriptError>,
 }
 
 impl ScenarioNotes {
@@ -90,8 +94,8 @@ impl ScenarioNotes {
             .captions
             .partition_point(|caption| caption.position < position);
         let latest = self.captions.get(after.saturating_sub(1))?;
-        let is_of_scenario = latest.line < first_line;
-        (is_of_scenario == (position == 0)).then_some(latest)
+        let is_scenario_caption = latest.line < first_line;
+        (is_scenario_caption == (position == 0)).then_some(latest)
     }
 
     /// Returns the starting position of the first command after `position`.
@@ -101,7 +105,7 @@ impl ScenarioNotes {
     }
 
     /// Returns the position of the first caption, or 0 if there is none.
-    pub(crate) fn first_command(&self) -> usize {
+    pub(crate) fn first_caption_position(&self) -> usize {
         self.captions.first().map_or(0, |caption| caption.position)
     }
 
@@ -139,7 +143,7 @@ impl Setup {
     /// `self`.
     pub(super) fn start(&mut self) -> Result<Timeline, ScriptError> {
         let (source, nodes) = match &self.source {
-            Source::BuiltIn(id) => (scripts::script(id), (id == OPENING).then_some(self.nodes)),
+            Source::BuiltIn(id) => (scripts::get(id), (id == OPENING).then_some(self.nodes)),
             Source::Own(text) => (text.clone(), None),
         };
         let options = OpenOptions {
@@ -150,7 +154,7 @@ impl Setup {
         let mut run =
             script::play(&source, &options).map_err(|mut errors| errors.swap_remove(0))?;
         if run.timeline.lab().recording().is_some() {
-            while run.timeline.len() < TRACE_STEPS && run.timeline.step() {}
+            while run.timeline.len() < INITIAL_TRACE_STEPS && run.timeline.step() {}
             run.timeline.seek(0);
         }
         self.start = run.timeline.position();
@@ -164,7 +168,7 @@ impl Setup {
             captions: run.captions,
             commands: run.commands,
             inputs,
-            departure: run.departures.into_iter().next(),
+            divergence: run.departures.into_iter().next(),
         });
         if let (true, Lab::Cluster(cluster)) = (self.uses_script_seed, run.timeline.lab()) {
             self.seed = cluster.config().seed;
@@ -201,7 +205,7 @@ impl Store {
                 setup.nodes = nodes.clamp(*NODES.start(), *NODES.end());
             }),
             Run::SetSeed(seed) => self.restart(&|setup| setup.seed = seed),
-            Run::SeedText(text) => self.seed_text(text.trim()),
+            Run::SeedText(text) => self.set_seed_from_text(text.trim()),
             Run::SetProbe(probe) => self.restart(&|setup| setup.probe = probe),
             Run::Fresh => self.restart(&|setup| {
                 *setup = Setup::new(opening(), DEFAULT_NODES, DEFAULT_SEED, Default::default());
@@ -214,22 +218,16 @@ impl Store {
             Run::SwitchBranch(branch) => self.switch_branch(branch),
             Run::OpenScript => {
                 let changed = self.open_script();
-                self.run.is_given = true;
+                self.run.is_user_script = true;
                 changed
             }
-            Run::ScriptText(text) => self.write_script(text),
-            Run::TakeScript => self.write_script(self.run_text()),
-            Run::ScriptLoaded(text, at_once) => self.script_loaded(text, at_once),
-            Run::FileUnreadable(why, name) => {
-                // Close the library, which would hide the notice.
-                self.view.dialog = None;
-                self.fetch_ended();
-                let limit = (MAX_TRACE_BYTES >> 20).to_string();
-                self.notify(why, vec![("name", name), ("limit", limit)])
-            }
-            Run::OpenSource(address) => self.effect(Effect::FetchSource(address)),
+            Run::ScriptText(text) => self.set_script_draft(text),
+            Run::TakeScript => self.set_script_draft(self.run_text()),
+            Run::ScriptLoaded(text, open_now) => self.script_loaded(text, open_now),
+            Run::FileUnreadable(error) => self.report_file_error(error),
+            Run::OpenSource(address) => self.queue_effect(Effect::FetchSource(address)),
             Run::SourceMissing(address) => {
-                self.fetch_ended();
+                self.finish_fetch();
                 let args = vec![("address", address)];
                 self.notify("notice.no_source", args)
             }
@@ -238,7 +236,23 @@ impl Store {
         }
     }
 
-    fn write_script(&mut self, text: String) -> bool {
+    /// Shows the notice that explains why a dropped or chosen file could not be opened.
+    fn report_file_error(&mut self, error: FileError) -> bool {
+        // Close the library, which would hide the notice.
+        self.view.dialog = None;
+        self.finish_fetch();
+        let key = match error.kind {
+            FileErrorKind::TooLarge => "notice.file_long",
+            FileErrorKind::NotText => "notice.file",
+            FileErrorKind::LegacyEncoding => "notice.file_encoding",
+            FileErrorKind::EtcdWal => "notice.file_etcd",
+            FileErrorKind::NoFile => "notice.file_none",
+        };
+        let limit = (MAX_TRACE_BYTES >> 20).to_string();
+        self.notify(key, vec![("name", error.name), ("limit", limit)])
+    }
+
+    fn set_script_draft(&mut self, text: String) -> bool {
         self.view.script = ScriptDraft {
             text,
             problem: None,
@@ -248,31 +262,31 @@ impl Store {
 
     /// Handles a loaded script or trace. Shows it in the script panel unless it is opened at once
     /// without an error.
-    fn script_loaded(&mut self, text: String, at_once: bool) -> bool {
-        if self.is_too_big(&text) {
-            self.fetch_ended();
+    fn script_loaded(&mut self, text: String, open_now: bool) -> bool {
+        if self.reject_if_too_big(&text) {
+            self.finish_fetch();
             return true;
         }
         // A dropped trace always opens at once, because traces are not edited.
-        let is_dropped = !at_once && trace::is_trace(&text);
-        let at_once = at_once || is_dropped;
-        self.write_script(text);
-        if at_once {
+        let is_dropped = !open_now && trace::is_trace(&text);
+        let open_now = open_now || is_dropped;
+        self.set_script_draft(text);
+        if open_now {
             self.open_script();
-            self.run.is_given = is_dropped;
+            self.run.is_user_script = is_dropped;
         }
-        if is_dropped && self.to_text().is_none() {
+        if is_dropped && self.serialize_run().is_none() {
             self.notify("notice.too_long_to_keep", Vec::new());
         }
-        if !at_once || self.view.script.problem.is_some() {
+        if !open_now || self.view.script.problem.is_some() {
             self.view.show_panel(Dialog::Script);
         }
-        self.fetch_ended();
+        self.finish_fetch();
         true
     }
 
     /// Shows a notice and returns `true` if the text exceeds its size limit.
-    fn is_too_big(&mut self, text: &str) -> bool {
+    fn reject_if_too_big(&mut self, text: &str) -> bool {
         let megabytes = |bytes: usize| {
             let tenths = bytes as f64 / f64::from(1 << 20) * 10.0;
             Tenths(tenths.ceil() / 10.0).to_string()
@@ -290,16 +304,16 @@ impl Store {
             uses_script_seed: true,
             ..self.run.setup.clone()
         };
-        let mut departure = None;
+        let mut divergence = None;
         let started = opened.start().or_else(|_| {
             let run = link.open().map_err(|mut errors| errors.swap_remove(0))?;
-            departure = run.departures.into_iter().next();
+            divergence = run.departures.into_iter().next();
             opened.source = Source::Own(script::write(&run.timeline));
             opened.start()
         });
         match started {
             Ok(timeline) => {
-                departure = departure.or_else(|| opened.notes.departure.clone());
+                divergence = divergence.or_else(|| opened.notes.divergence.clone());
                 let end = timeline.len();
                 self.replace_run(opened, timeline);
                 self.run.timeline.reach(link.position.unwrap_or(end));
@@ -311,26 +325,26 @@ impl Store {
                 return;
             }
         }
-        if let Some(error) = departure {
+        if let Some(error) = divergence {
             let args = vec![("why", error.to_string())];
             self.notify("notice.link_departs", args);
         }
         if !link.is_current_engine() {
-            let engine = link.engine.chars().take(20).collect();
+            let engine = link.engine.chars().take(MAX_ENGINE_CHARS).collect();
             self.notify("notice.link_engine", vec![("engine", engine)]);
         }
         if let Some(id) = challenge::named(link) {
-            let id = id.chars().take(60).collect();
+            let id = id.chars().take(MAX_CHALLENGE_ID_CHARS).collect();
             self.notify("notice.link_result", vec![("id", id)]);
         }
     }
 
     /// Restarts with the typed seed, or shows a notice if it is not a number.
-    fn seed_text(&mut self, text: &str) -> bool {
+    fn set_seed_from_text(&mut self, text: &str) -> bool {
         match text.parse() {
             Ok(seed) => self.reduce_run(Run::SetSeed(seed)),
             Err(_) => {
-                let shown = text.chars().take(40).collect();
+                let shown = notice::excerpt(text);
                 self.notify(
                     "option.seed",
                     vec![("value", shown), ("used", self.run.setup.seed.to_string())],
@@ -353,12 +367,14 @@ impl Store {
     /// Switches to a new run, and offers to undo that if the user had moved in the old one.
     pub(super) fn replace_run(&mut self, setup: Setup, timeline: Timeline) -> bool {
         // Do not offer to return to the run of a lesson or a path step.
-        let is_own = self.study.lesson.is_none() && self.run.part_of_path.is_none();
-        let was_touched = self.run.touched && is_own;
+        let is_free_run = self.study.lesson.is_none() && self.run.path_span.is_none();
+        let had_user_moved = self.run.has_user_moved && is_free_run;
         self.switch_run(RunState::new(setup, timeline));
-        if was_touched {
+        if had_user_moved {
             let undo = ("notice.undo", Run::Undo.into());
-            self.view.notices.offer("notice.new_run", Vec::new(), undo);
+            self.view
+                .notices
+                .show_offer("notice.new_run", Vec::new(), undo);
         }
         true
     }
@@ -366,14 +382,14 @@ impl Store {
     /// Opens the text in the script panel as a new run, or records its error.
     fn open_script(&mut self) -> bool {
         let text = self.view.script.text.clone();
-        if self.is_too_big(&text) {
+        if self.reject_if_too_big(&text) {
             return true;
         }
         // Keep a seed that the script names, because its message and stage numbers only fit that
         // run.
         let names_seed = |line: &str| line.starts_with("cluster ") && line.contains(" seed=");
         // A path step also keeps its own seed, so that it does not depend on the previous step.
-        let is_step = self.pending.as_ref().is_some_and(|it| it.is_script_of_path);
+        let is_step = self.pending.as_ref().is_some_and(|it| it.is_path_script);
         let mut setup = Setup {
             uses_script_seed: is_step || text.lines().any(names_seed),
             source: Source::Own(text),
@@ -408,8 +424,8 @@ impl Store {
         self.pause();
         let before = self.cursor();
         self.run.timeline.switch(branch);
-        self.record_act(before);
-        self.timeline_changed();
+        self.record_undo(before);
+        self.on_timeline_changed();
         true
     }
 }

@@ -29,7 +29,7 @@ fn opens_paused_with_the_leader_selected_and_recorded_steps() {
     assert_eq!(store.lab().nodes().len(), 3);
     assert!(store.leader().is_some());
     assert_eq!(store.selection.node, store.leader());
-    assert!(!store.moving() && !store.run.touched);
+    assert!(!store.moving() && !store.run.has_user_moved);
     assert!(store.position() > 0);
     assert_eq!(store.run.setup.start, store.position());
 }
@@ -363,7 +363,7 @@ fn no_key_opens_a_panel_that_an_audience_cannot_see() {
     store.reduce(View::Open(Dialog::Present));
     store.reduce(View::Present);
     for key in ["v", "s", "n", "q", "w", "u", "o", "l", "e", "?"] {
-        let action = crate::keyboard::action(key, false, crate::keyboard::Focus::Free);
+        let action = crate::keyboard::action(key, crate::keyboard::Focus::Other);
         let effects = store.reduce(action.expect("it is bound"));
         let expected: &[Effect] = if key == "v" { &[Effect::Speaker] } else { &[] };
         assert_eq!(effects, expected, "{key}");

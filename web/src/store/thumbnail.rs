@@ -38,12 +38,12 @@ fn row(lab: &Lab, node: &NodeView) -> String {
         .log
         .first
         .max((node.log.last + 1).saturating_sub(MAX_ENTRIES));
-    let letter = |term: u64, is_stored: bool| {
-        let base = if is_stored { b'0' } else { b'a' - 1 };
+    let encode_entry = |term: u64, is_persisted: bool| {
+        let base = if is_persisted { b'0' } else { b'a' - 1 };
         char::from(base + (term % 10) as u8)
     };
     let cells = lab.cells(node.id, first..=node.log.last).into_iter();
-    let cells = cells.map(|cell| letter(cell.term, cell.durability == Durability::Stored));
+    let cells = cells.map(|cell| encode_entry(cell.term, cell.durability == Durability::Stored));
     std::iter::once(role)
         .chain(snapshot.then_some('['))
         .chain(cells)

@@ -12,16 +12,16 @@ use crate::action::{Dialog, View};
 use crate::store::effect::Effect;
 
 /// Below this width in CSS pixels, the app uses a single column.
-const NARROW: f64 = 700.0;
+const NARROW_WIDTH: f64 = 700.0;
 /// Below this width in CSS pixels, an embed uses a single column.
-const NARROW_EMBEDDED: f64 = 560.0;
+const NARROW_EMBED_WIDTH: f64 = 560.0;
 /// Below this height in CSS pixels, the app uses the short layout, for example on a phone in
 /// landscape or a laptop with large text.
-const SHORT: f64 = 560.0;
+const SHORT_HEIGHT: f64 = 560.0;
 /// The minimum width for the short layout, which puts the logs and the text side by side.
-const WIDE_ENOUGH: f64 = 560.0;
+const MIN_SHORT_LAYOUT_WIDTH: f64 = 560.0;
 /// The minimum width at which an embed shows the network next to the logs.
-const RING: f64 = 740.0;
+const MIN_NETWORK_WIDTH: f64 = 740.0;
 
 /// The part of the state that affects only the appearance.
 pub(crate) struct ViewState {
@@ -44,7 +44,7 @@ pub(crate) struct ViewState {
     pub base: String,
     /// Whether the app is the whole page. If so, it handles keys wherever the focus is, and it
     /// saves runs and preferences.
-    pub page_keys: bool,
+    pub is_standalone: bool,
 }
 
 /// A collapsible section below the narration.
@@ -70,7 +70,7 @@ impl ViewState {
     /// Creates the view state from the options, with `prefs` as the defaults.
     pub(crate) fn new(options: &Options, prefs: Prefs) -> Self {
         let mut notices = Notices::default();
-        notices.show_together(options.notices.clone());
+        notices.show_combined(options.notices.clone());
         ViewState {
             prefs: options.override_prefs(prefs),
             presentation: Presentation {
@@ -86,7 +86,7 @@ impl ViewState {
             sizes: Sizes::default(),
             address: options.address.clone(),
             base: options.base.clone(),
-            page_keys: options.page_keys,
+            is_standalone: options.is_standalone,
         }
     }
 
@@ -95,23 +95,25 @@ impl ViewState {
         self.prefs = options.override_prefs(stored);
         self.frame = options.frame.clone();
         self.base.clone_from(&options.base);
-        self.notices.show_together(options.notices.clone());
+        self.notices.show_combined(options.notices.clone());
     }
 
     /// Returns whether the app uses the single-column layout.
     pub(crate) fn is_narrow(&self) -> bool {
-        let least = if self.frame.is_embedded {
-            NARROW_EMBEDDED
+        let min_width = if self.frame.is_embedded {
+            NARROW_EMBED_WIDTH
         } else {
-            NARROW
+            NARROW_WIDTH
         };
-        self.sizes.page.width < least && !self.is_short()
+        self.sizes.page.width < min_width && !self.is_short()
     }
 
     /// Returns whether the window is too short for anything above or below the logs and the text.
     pub(crate) fn is_short(&self) -> bool {
         let page = self.sizes.page;
-        !self.frame.is_embedded && page.height < SHORT && page.width >= WIDE_ENOUGH
+        !self.frame.is_embedded
+            && page.height < SHORT_HEIGHT
+            && page.width >= MIN_SHORT_LAYOUT_WIDTH
     }
 
     /// Returns whether the window has room for only the most important parts.
@@ -136,13 +138,13 @@ impl Store {
     /// yet.
     pub(crate) fn is_first_visit(&self) -> bool {
         let opening = self.run.setup.source == Source::BuiltIn(OPENING.to_owned());
-        opening && !self.run.touched && !self.view.frame.is_embedded && self.may_act()
+        opening && !self.run.has_user_moved && !self.view.frame.is_embedded && self.may_act()
     }
 
     /// Returns the level of detail: the one that the open lesson needs, or else the preferred one.
     pub(crate) fn depth(&self) -> Depth {
         match &self.study.lesson {
-            Some(lesson) if lesson.is_about_beliefs() => Depth::Etcd,
+            Some(lesson) if lesson.shows_progress() => Depth::Etcd,
             Some(_) => Depth::Paper,
             // The Paper view has nothing to show in the Progress pane.
             None if self.view.frame.panes.contains(&Pane::Progress) => Depth::Etcd,
@@ -154,7 +156,7 @@ impl Store {
     /// there is room, or if the network panel is open.
     pub(crate) fn shows_network(&self) -> bool {
         let view = &self.view;
-        let has_room = view.sizes.page.width >= RING || !view.frame.shows(Pane::Logs);
+        let has_room = view.sizes.page.width >= MIN_NETWORK_WIDTH || !view.frame.shows(Pane::Logs);
         let is_wanted = view.frame.panes.contains(&Pane::Network) && !view.presentation.presenting;
         (is_wanted && has_room) || view.dialog == Some(Dialog::Network)
     }
@@ -184,11 +186,11 @@ impl Store {
                 let same = state.dialog == Some(dialog);
                 let changed = replace(&mut state.dialog, (!same).then_some(dialog));
                 if dialog == Dialog::Network {
-                    self.pick_sides();
+                    self.preselect_sides();
                 }
                 if dialog == Dialog::Library {
                     self.save_run();
-                    self.effect(Effect::ListRuns);
+                    self.queue_effect(Effect::ListRuns);
                 }
                 changed
             }
@@ -201,10 +203,10 @@ impl Store {
                 true
             }
             View::Dismiss(id) => state.notices.dismiss(id),
-            View::Leave => self.leave(),
+            View::Leave => self.escape(),
             View::Present => {
                 state.dialog = None;
-                self.selection.by_hand = false;
+                self.selection.is_user_selected = false;
                 toggle(&mut state.presentation.presenting)
             }
             View::Black => toggle(&mut state.presentation.black),
@@ -212,9 +214,9 @@ impl Store {
             View::TimeBig => toggle(&mut state.presentation.time_big),
             View::ZoomTime(by) => state.presentation.zoom(by),
             View::CrashMode(on) => replace(&mut state.crash_mode, on),
-            View::FocusValue => self.effect(Effect::FocusValue),
+            View::FocusValue => self.queue_effect(Effect::FocusValue),
             View::Speaker => {
-                self.effect(Effect::Speaker);
+                self.queue_effect(Effect::Speaker);
                 replace(&mut self.view.dialog, None)
             }
             View::Resized(pane, size) => state.sizes.set(pane, size),
@@ -225,7 +227,7 @@ impl Store {
 
     /// Closes or deselects the first of these that applies: the black screen, the panel, the tall
     /// timeline, presentation mode, the message, the newest notice, the node.
-    fn leave(&mut self) -> bool {
+    fn escape(&mut self) -> bool {
         let presentation = &mut self.view.presentation;
         std::mem::take(&mut presentation.black)
             || self.view.dialog.take().is_some()

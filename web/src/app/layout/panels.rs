@@ -1,6 +1,6 @@
 //! Maps each panel and each collapsible section to its view model and component.
 
-use super::Parts;
+use super::Layout;
 use crate::action::Dialog;
 use crate::components::memo::memo;
 use crate::components::{
@@ -12,7 +12,7 @@ use crate::store::view::Fold;
 use crate::view_model::{self as vm, moment::Moment};
 use yew::prelude::*;
 
-impl Parts<'_> {
+impl Layout<'_> {
     /// Returns the callback for files chosen in a file picker.
     fn files(&self) -> Callback<Vec<PathAndFile>> {
         self.dropped.reform(Dropped::Files)

@@ -7,7 +7,7 @@ use timeline::lab::Lab;
 
 /// Applies five commands with steps in between. Returns the simulator state before and after each
 /// command.
-fn act(store: &mut Store) -> Vec<(Lab, Lab)> {
+fn apply_commands(store: &mut Store) -> Vec<(Lab, Lab)> {
     let actions: [Action; 5] = [
         Client::ProposeDraft.into(),
         Input::Node(1, NodeInput::Crash).into(),
@@ -29,7 +29,7 @@ fn act(store: &mut Store) -> Vec<(Lab, Lab)> {
 #[test]
 fn every_action_can_be_undone_and_redone() {
     let mut store = Store::fresh();
-    let labs = act(&mut store);
+    let labs = apply_commands(&mut store);
     store.repeat(9, Time::Step);
     for round in 0..2 {
         for (at, (before, _)) in labs.iter().enumerate().rev() {
@@ -133,9 +133,9 @@ fn the_isolate_key_reconnects_an_isolated_node_as_one_action() {
         store.reduce(Command::OnSelected(Verb::Isolate));
     }
     store.reduce(Command::OnSelected(Verb::Isolate));
-    assert!(!store.is_cut_off(2) && store.is_cut_off(1));
+    assert!(!store.is_isolated(2) && store.is_isolated(1));
     store.reduce(Run::Undo);
-    assert!(store.is_cut_off(2));
+    assert!(store.is_isolated(2));
 }
 
 #[test]

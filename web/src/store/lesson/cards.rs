@@ -1,9 +1,13 @@
 //! Moves between the cards of a lesson, and from the last card to the next lesson.
 use crate::action::{Dialog, Study};
 use crate::store::path::Plan;
-use crate::store::playback::MAX_SPAN_MS;
+use crate::store::playback::MAX_CARD_ANIMATION_MS;
 use crate::store::{PendingStart, Store};
 use course::lesson::LEAVES_OUT;
+
+/// How much longer the animation between two cards may take in presentation mode, where the
+/// audience sees the steps for the first time.
+const PRESENTATION_SLOWDOWN: f64 = 2.0;
 
 impl Store {
     /// Handles the clicker's forward button in a lesson. Reveals the answer or plays the solution
@@ -16,13 +20,13 @@ impl Store {
         if lesson.is_open() || is_task {
             self.show_solution()
         } else {
-            self.change_card(true)
+            self.turn_card(true)
         }
     }
 
     /// Shows the next or previous card. Going forward first animates the steps between the cards,
     /// and a second call skips the animation.
-    pub(in crate::store) fn change_card(&mut self, forward: bool) -> bool {
+    pub(in crate::store) fn turn_card(&mut self, forward: bool) -> bool {
         // If the worked solution or a step is playing, jump to its end instead.
         if let Some(end) = self.step_target().filter(|_| forward) {
             return self.seek(end);
@@ -35,19 +39,19 @@ impl Store {
             (true, None, _) if lesson.is_open() => {
                 self.view.notices.show("notice.answer_first", Vec::new())
             }
-            (true, None, _) if lesson.is_last() => self.next_lesson(),
+            (true, None, _) if lesson.is_last() => self.open_next_lesson(),
             (true, None, _) => self.play_to_card(lesson.at + 1),
             (false, Some(_), _) => self.show_card(lesson.at),
             (false, None, Some(before)) => self.show_card(before),
-            (false, None, None) if lesson.plan.is_some() => self.step_before(),
+            (false, None, None) if lesson.plan.is_some() => self.open_previous_step(),
             // From the first card, go back to the previous lesson if this one followed it.
-            (false, None, None) => self.history.is_after_lesson() && self.undo(),
+            (false, None, None) => self.history.previous_run_is_lesson() && self.undo(),
         }
     }
 
     /// Opens the next path step or the next lesson. After the last one, opens the library unless
     /// the app is in presentation mode.
-    fn next_lesson(&mut self) -> bool {
+    fn open_next_lesson(&mut self) -> bool {
         // The next lesson is already being fetched.
         if self.pending.is_some() {
             return false;
@@ -74,10 +78,10 @@ impl Store {
     pub(in crate::store) fn return_to_card(&mut self) -> bool {
         let timeline = &self.run.timeline;
         let lesson = self.study.lesson.as_ref().filter(|lesson| {
-            let is_free = lesson.is_goal() || lesson.place().name == LEAVES_OUT;
+            let may_deviate = lesson.is_goal() || lesson.place().name == LEAVES_OUT;
             let is_moved =
                 lesson.next_card.is_none() && timeline.position() != lesson.place().position;
-            !is_free && (*timeline.line() != lesson.line || is_moved)
+            !may_deviate && (*timeline.line() != lesson.branch || is_moved)
         });
         let at = lesson.map(|lesson| lesson.at);
         at.is_some_and(|at| self.show_card(at))
@@ -90,25 +94,25 @@ impl Store {
         };
         let place = &lesson.places[at];
         let timeline = &self.run.timeline;
-        let is_ahead = *timeline.line() == lesson.line && timeline.position() < place.position;
+        let is_ahead = *timeline.line() == lesson.branch && timeline.position() < place.position;
         if self.playback.reduced_motion || !is_ahead || place.name == LEAVES_OUT {
             return self.show_card(at);
         }
         let position = place.position;
         lesson.next_card = Some(at);
         self.pause();
-        // Play more slowly for an audience, which sees the steps for the first time.
-        let pace = if self.view.presentation.presenting {
-            2.0
+
+        let slowdown = if self.view.presentation.presenting {
+            PRESENTATION_SLOWDOWN
         } else {
             1.0
         };
-        self.play_until(position, pace * MAX_SPAN_MS);
+        self.play_until(position, slowdown * MAX_CARD_ANIMATION_MS);
         true
     }
 
     /// Shows the card that was waiting for playback to reach its position, if any.
-    pub(in crate::store) fn show_next_card(&mut self) {
+    pub(in crate::store) fn show_pending_card(&mut self) {
         let next_card = self
             .study
             .lesson
@@ -130,42 +134,42 @@ impl Store {
         if !lesson.is_part {
             self.study
                 .lesson_progress
-                .card_shown(&lesson.id, at + 1, lesson.places.len());
+                .record_card(&lesson.id, at + 1, lesson.places.len());
         }
-        let alone = || Plan {
+        let single_step_path = || Plan {
             path: lesson.id.clone(),
             at: 0,
             card: None,
         };
         self.study.plan = Some(Plan {
             card: Some(lesson.place().name.clone()),
-            ..lesson.plan.clone().unwrap_or_else(alone)
+            ..lesson.plan.clone().unwrap_or_else(single_step_path)
         });
-        let (name, line) = (lesson.place().name.clone(), lesson.line.clone());
+        let (name, branch) = (lesson.place().name.clone(), lesson.branch.clone());
         let position = lesson.place().position;
-        let look = lesson.place().look;
+        let cue = lesson.place().look;
         // Hide the node's commands, which only appear right after the user clicks a node.
-        self.selection.by_hand = false;
+        self.selection.is_user_selected = false;
         // The closing card is about the whole lesson, so it leaves the run as it is. A link to that
         // card still seeks to the end.
         if name == LEAVES_OUT && self.run.timeline.position() >= position {
             return true;
         }
-        if *self.run.timeline.line() != line {
+        if *self.run.timeline.line() != branch {
             let branches = self.run.timeline.branches();
-            let branch = branches.iter().position(|branch| branch.name == line);
-            if let Some(branch) = branch {
-                self.run.timeline.switch(branch);
+            let index = branches.iter().position(|other| other.name == branch);
+            if let Some(index) = index {
+                self.run.timeline.switch(index);
             }
         }
         self.pause();
-        if let Some(look) = look {
-            self.selection.node = Some(look.node);
-            self.selection.follower = look.follower;
+        if let Some(cue) = cue {
+            self.selection.node = Some(cue.node);
+            self.selection.follower = cue.follower;
         }
         self.run.timeline.seek(position);
         self.show_position();
-        if at == 0 && look.is_none() {
+        if at == 0 && cue.is_none() {
             self.select_leader();
         }
         if let Some(lesson) = &mut self.study.lesson {

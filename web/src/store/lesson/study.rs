@@ -6,9 +6,9 @@ use crate::store::effect::Effect;
 use crate::store::frame::Start;
 use crate::store::lesson_progress::LessonProgress;
 use crate::store::path::Plan;
-use crate::store::playback::MAX_SPAN_MS;
+use crate::store::playback::MAX_CARD_ANIMATION_MS;
 use crate::store::setup::{Setup, Source};
-use crate::store::{Store, catalogue};
+use crate::store::{Store, catalogue, notice};
 use course::challenge::{self, count_actions};
 use course::earlier;
 use course::lesson::{self, Kind, LEAVES_OUT};
@@ -21,7 +21,7 @@ use std::rc::Rc;
 pub(crate) struct StudyState {
     pub lesson: Option<Lesson>,
     /// The lesson that was closed last, so that the learner can return to it.
-    left: Option<Lesson>,
+    left_lesson: Option<Lesson>,
     pub lesson_progress: LessonProgress,
     /// The current step and card on a path. A lesson opened on its own counts as a path with one
     /// step.
@@ -33,44 +33,18 @@ pub(crate) struct StudyState {
 impl Store {
     pub(in crate::store) fn reduce_study(&mut self, study: Study) -> bool {
         if matches!(study, Study::Turn(_) | Study::ShowSolution) {
-            self.view.notices.go_on();
+            self.view.notices.expire();
         }
         match study {
             Study::Open(id) => self.open_lesson(&id),
-            Study::Follow(path, at) => self.follow(&path, at),
-            Study::Start(mut files) => {
-                let seed = self.pending.as_ref().and_then(|pending| pending.seed);
-                if let Some(seed) = seed.filter(|_| files.kind == Kind::Challenge) {
-                    let own = lesson::with_seed(&files.script, seed);
-                    match lesson::run(&own) {
-                        Ok(_) => files.script = own,
-                        Err(_) => {
-                            let args = vec![("seed", seed.to_string())];
-                            self.view.notices.show("notice.no_seed", args);
-                        }
-                    }
-                }
-                let progress = self
-                    .study
-                    .lesson_progress
-                    .of(&files.id)
-                    .map(|record| record.cards);
-                let resumes = self.pending.is_none();
-                self.start_lesson(&files);
-                self.fetch_ended();
-                if let Some((card, of)) =
-                    progress.filter(|(card, of)| resumes && *card > 1 && card < of)
-                {
-                    self.resume_at(card, of);
-                }
-                true
-            }
+            Study::Follow(path, step) => self.open_path(&path, step),
+            Study::Start(files) => self.on_lesson_loaded(*files),
             Study::First => self.show_card(0),
             Study::Missing(id) => {
-                self.fetch_ended();
+                self.finish_fetch();
                 self.view.notices.show("notice.no_lesson", vec![("id", id)])
             }
-            Study::Translated(id, tag, text) => {
+            Study::Translated { id, tag, text } => {
                 let lesson = self.study.lesson.as_mut();
                 let Some(lesson) = lesson.filter(|lesson| lesson.id == id) else {
                     return false;
@@ -79,13 +53,13 @@ impl Store {
                 text.map(|text| lesson.texts.insert(tag.to_owned(), Rc::new(text)))
                     .is_ok()
             }
-            Study::Turn(forward) => self.change_card(forward),
+            Study::Turn(forward) => self.turn_card(forward),
             Study::Answer(given) => self.answer(given),
             Study::Hint => self.next_hint(),
             Study::ShowSolution => self.show_solution(),
             Study::Leave => self.leave_lesson(),
             Study::Return => {
-                self.study.lesson = self.study.left.take();
+                self.study.lesson = self.study.left_lesson.take();
                 self.view.notices.remove_offers();
                 let at = self.study.lesson.as_ref().map(|lesson| lesson.at);
                 at.is_some_and(|at| self.show_card(at))
@@ -94,18 +68,41 @@ impl Store {
         }
     }
 
+    /// Starts a lesson whose files have been loaded. Applies the seed from the URL to a challenge,
+    /// and resumes a lesson that was left unfinished unless a start was requested.
+    fn on_lesson_loaded(&mut self, mut files: Files) -> bool {
+        let seed = self.pending.as_ref().and_then(|pending| pending.seed);
+        if let Some(seed) = seed.filter(|_| files.kind == Kind::Challenge) {
+            let seeded = lesson::with_seed(&files.script, seed);
+            if lesson::run(&seeded).is_ok() {
+                files.script = seeded;
+            } else {
+                self.notify("notice.no_seed", vec![("seed", seed.to_string())]);
+            }
+        }
+        let record = self.study.lesson_progress.of(&files.id);
+        let record = record.filter(|_| self.pending.is_none());
+        let progress = record.map(|record| record.cards);
+        self.start_lesson(&files);
+        self.finish_fetch();
+        if let Some((card, count)) = progress.filter(|(card, count)| *card > 1 && card < count) {
+            self.resume_at_card(card, count);
+        }
+        true
+    }
+
     /// Requests the files of a built-in lesson or challenge, given its ID, its number or a former
     /// name.
     fn open_lesson(&mut self, id: &str) -> bool {
-        let today = self.todays_lesson(id).unwrap_or(id);
-        let Some((id, (folder, kind, mut languages))) = catalogue::files(today) else {
+        let current_id = self.resolve_legacy_lesson(id).unwrap_or(id);
+        let Some((id, (folder, kind, mut languages))) = catalogue::files(current_id) else {
             return self.reduce_study(Study::Missing(id.to_owned()));
         };
-        let own = self.view.prefs.locale.tag();
-        if languages.contains(&own) {
-            languages = vec![own];
+        let tag = self.view.prefs.locale.tag();
+        if languages.contains(&tag) {
+            languages = vec![tag];
         }
-        self.effect(Effect::FetchLesson(id, (folder, kind, languages)))
+        self.queue_effect(Effect::FetchLesson(id, (folder, kind, languages)))
     }
 
     /// Maps a former lesson name or number to the current lesson, and rewrites the pending start to
@@ -113,7 +110,7 @@ impl Store {
     ///
     /// Returns `None` if `id` is not a former name or number. A number combined with a card that
     /// the former lesson did not have refers to the current numbering, so that also returns `None`.
-    fn todays_lesson(&mut self, id: &str) -> Option<&'static str> {
+    fn resolve_legacy_lesson(&mut self, id: &str) -> Option<&'static str> {
         let earlier = earlier::lesson(id)?;
         let pending = self.pending.as_mut();
         let start = pending.and_then(|pending| pending.start.as_mut());
@@ -138,30 +135,30 @@ impl Store {
                 ("other", other.to_owned()),
             ];
             let notice = ("notice.earlier_lesson", args);
-            self.view.notices.show_together(vec![notice]);
+            self.view.notices.show_combined(vec![notice]);
         }
         Some(lesson)
     }
 
     /// Requests the lesson's text in the current language, unless it is already loaded or
     /// requested.
-    pub(in crate::store) fn translate_lesson(&mut self) {
-        let own = self.view.prefs.locale.tag();
+    pub(in crate::store) fn request_translation(&mut self) {
+        let tag = self.view.prefs.locale.tag();
         let lesson = self.study.lesson.as_mut();
-        let Some(lesson) = lesson.filter(|lesson| lesson.own_files.is_none()) else {
+        let Some(lesson) = lesson.filter(|lesson| lesson.custom_files.is_none()) else {
             return;
         };
-        if lesson.texts.contains_key(own) {
-            lesson.translation = None;
+        if lesson.texts.contains_key(tag) {
+            lesson.requested_tag = None;
             return;
         }
-        let is_asked = lesson.translation.replace(own) == Some(own);
+        let is_requested = lesson.requested_tag.replace(tag) == Some(tag);
         let Some((id, (folder, _, languages))) = catalogue::files(&lesson.id) else {
             return;
         };
-        if !is_asked && languages.contains(&own) {
-            let file = format!("{folder}/{id}/{own}.txt");
-            self.effect(Effect::FetchTranslation(id, file, own));
+        if !is_requested && languages.contains(&tag) {
+            let file = format!("{folder}/{id}/{tag}.txt");
+            self.queue_effect(Effect::FetchTranslation { id, file, tag });
         }
     }
 
@@ -172,44 +169,44 @@ impl Store {
             self.study.confirm_delete = false;
             self.study.lesson_progress = LessonProgress::default();
             self.saved_runs.clear();
-            self.effect(Effect::DeleteRuns);
+            self.queue_effect(Effect::DeleteRuns);
         }
         true
     }
 
     /// Resumes at the one-based `card` from an earlier visit, unless the number of cards has
     /// changed since.
-    fn resume_at(&mut self, card: usize, of: usize) {
+    fn resume_at_card(&mut self, card: usize, earlier_count: usize) {
         let count = self.study.lesson.as_ref().map(Lesson::count);
-        if count == Some(of) {
+        if count == Some(earlier_count) {
             self.show_card(card - 1);
             let first = ("notice.from_start", Study::First.into());
             let args = vec![("card", card.to_string())];
-            self.view.notices.offer("notice.goes_on", args, first);
+            self.view.notices.show_offer("notice.goes_on", args, first);
         }
     }
 
     /// Closes the lesson but keeps its run, and offers to return in a notice.
     fn leave_lesson(&mut self) -> bool {
-        self.study.left = self.study.lesson.take();
+        self.study.left_lesson = self.study.lesson.take();
         let back = ("notice.return", Study::Return.into());
         self.view
             .notices
-            .offer("notice.left_lesson", Vec::new(), back);
-        self.study.left.is_some()
+            .show_offer("notice.left_lesson", Vec::new(), back);
+        self.study.left_lesson.is_some()
     }
 
     /// Answers the open question with a digit key: a one-based choice or a node ID. Returns `None`
     /// if no such question is open.
-    pub(in crate::store) fn answer_number(&mut self, place: u64) -> Option<bool> {
+    pub(in crate::store) fn answer_by_digit(&mut self, digit: u64) -> Option<bool> {
         let lesson = self.study.lesson.as_ref()?;
         let ask = lesson.ask().filter(|_| lesson.given().is_none())?;
         let given = match &ask.kind {
             AnswerKind::Choice(options) => {
-                let at = usize::try_from(place).ok()?.checked_sub(1)?;
+                let at = usize::try_from(digit).ok()?.checked_sub(1)?;
                 options.get(at)?.to_string()
             }
-            AnswerKind::Node => place.to_string(),
+            AnswerKind::Node => digit.to_string(),
             // Numeric answers are typed into the answer field instead.
             AnswerKind::Number | AnswerKind::Index => return None,
         };
@@ -217,97 +214,81 @@ impl Store {
     }
 
     /// Starts a lesson. If its files are invalid, shows a notice and keeps the current run.
-    pub(in crate::store) fn start_lesson(&mut self, files: &Files) -> bool {
-        let args = |why: String| vec![("id", files.id.clone()), ("why", why)];
+    fn start_lesson(&mut self, files: &Files) {
         // Close the library, which would hide an error notice.
         self.view.dialog = None;
+        if let Err(why) = self.try_start_lesson(files) {
+            self.notify(
+                "notice.lesson",
+                vec![("id", files.id.clone()), ("why", why)],
+            );
+        }
+    }
+
+    /// Parses the files, replaces the run and shows the first card. Returns the first problem
+    /// with the files as an error, before anything has changed.
+    fn try_start_lesson(&mut self, files: &Files) -> Result<(), String> {
         let mut texts = BTreeMap::new();
         for (tag, source) in &files.texts {
-            match lesson::read(&format!("{tag}.md"), source) {
-                Ok(text) => {
-                    texts.insert(tag.clone(), Rc::new(text));
-                }
-                Err(problems) => {
-                    return self
-                        .view
-                        .notices
-                        .show("notice.lesson", args(problems[0].to_string()));
-                }
-            }
+            let text = lesson::read(&format!("{tag}.md"), source);
+            let text = text.map_err(|problems| problems[0].to_string())?;
+            texts.insert(tag.clone(), Rc::new(text));
         }
-        let solution = match lesson::run(&files.script) {
-            Ok(run) => run,
-            Err(errors) => {
-                return self
-                    .view
-                    .notices
-                    .show("notice.lesson", args(errors[0].to_string()));
-            }
-        };
+        let solution = lesson::run(&files.script).map_err(|errors| errors[0].to_string())?;
         let mut places = lesson::places(&solution);
         places.retain(|place| {
             place.name != LEAVES_OUT || texts.values().any(|text| text.card(LEAVES_OUT).is_some())
         });
         if places.is_empty() || texts.is_empty() {
-            return self
-                .view
-                .notices
-                .show("notice.lesson", args("it has no cards".to_owned()));
+            return Err("it has no cards".to_owned());
         }
         let mut setup = Setup {
             source: Source::Own(lesson::without_solution(&files.script, &solution)),
             ..self.run.setup.clone()
         };
         setup.uses_script_seed = true;
-        let timeline = match setup.start() {
-            Ok(timeline) => timeline,
-            Err(error) => {
-                return self
-                    .view
-                    .notices
-                    .show("notice.lesson", args(error.to_string()));
-            }
-        };
-        let (line, inputs) = (timeline.line().clone(), timeline.inputs().clone());
+        let timeline = setup.start().map_err(|error| error.to_string())?;
+        let (branch, inputs) = (timeline.line().clone(), timeline.inputs().clone());
         let goal = solution.goals.into_iter().next();
         let end = solution.timeline.len();
         let par = goal.as_ref().map_or(0, |goal| {
             count_actions(&solution.timeline, goal.position, end)
         });
         self.replace_run(setup, timeline);
-        self.run.touched = true;
-        let (plan, step) = self.plan_for(&files.id).unzip();
+        self.run.has_user_moved = true;
+        let (plan, step) = self.path_step_for(&files.id).unzip();
         let mut lesson = Lesson {
             id: files.id.clone(),
             kind: files.kind,
             par,
             texts,
-            own_files: (!files.is_built_in).then(|| Rc::new(files.clone())),
-            translation: None,
+            custom_files: (!files.is_built_in).then(|| Rc::new(files.clone())),
+            requested_tag: None,
             places,
             plan,
             is_part: false,
-            asks: solution.asks,
+            questions: solution.asks,
             goal,
-            line,
+            branch,
             inputs,
             solved_script: files.script.clone(),
             at: 0,
             next_card: None,
-            given: BTreeMap::new(),
-            shown_answers: BTreeSet::new(),
+            given_answers: BTreeMap::new(),
+            revealed_answers: BTreeSet::new(),
             hints: 0,
             reached: None,
             solution_shown: false,
             forbidden: None,
         };
-        if let Some(Err(name)) = step.map(|step| lesson.keep(&step.cards)) {
+        if let Some(Err(name)) = step.map(|step| lesson.retain_cards(&step.cards)) {
             self.view
                 .notices
                 .show("option.start", vec![("value", name)]);
         }
         self.study.lesson = Some(lesson);
-        self.show_card(0)
+        self.show_card(0);
+        Ok(())
     }
 
     /// Records an answer to the current question. Shows a notice if a numeric answer is not a
@@ -319,17 +300,17 @@ impl Store {
         };
         let is_number = |ask: &Ask| matches!(ask.kind, AnswerKind::Number | AnswerKind::Index);
         if lesson.ask().is_some_and(is_number) && given.parse::<u64>().is_err() {
-            let text = given.chars().take(40).collect();
+            let text = notice::excerpt(given);
             let notices = &mut self.view.notices;
             return notices.show("settings.bad_number", vec![("text", text)]);
         }
         let name = lesson.place().name.clone();
-        let right = lesson.take_answer(&name, given);
+        let right = lesson.record_answer(&name, given);
         if let Some(right) = right {
-            self.view.notices.go_on();
+            self.view.notices.expire();
             self.study
                 .lesson_progress
-                .answered(&lesson.id, &name, right);
+                .record_answer(&lesson.id, &name, right);
         }
         right.is_some()
     }
@@ -344,38 +325,38 @@ impl Store {
 
     /// Reopens the current question if its answer was revealed, so that the clicker can step back
     /// to it. Returns whether it did.
-    pub(in crate::store) fn take_answer_back(&mut self) -> bool {
+    pub(in crate::store) fn hide_revealed_answer(&mut self) -> bool {
         let Some(lesson) = &mut self.study.lesson else {
             return false;
         };
         let name = lesson.place().name.clone();
-        let was_shown = lesson.shown_answers.remove(&name);
-        if was_shown {
-            lesson.given.remove(&name);
+        let was_revealed = lesson.revealed_answers.remove(&name);
+        if was_revealed {
+            lesson.given_answers.remove(&name);
             let at = lesson.at;
             self.show_card(at);
         }
-        was_shown
+        was_revealed
     }
 
     /// Reveals the answer to the open question and records it as wrong in the progress. Returns
     /// `None` if no question is open.
-    fn show_answer(&mut self) -> Option<bool> {
+    fn reveal_answer(&mut self) -> Option<bool> {
         let lesson = self.study.lesson.as_mut()?;
         let right = lesson.right_answer().filter(|_| lesson.is_open())?;
         let name = lesson.place().name.clone();
         self.study
             .lesson_progress
-            .answered(&lesson.id, &name, false);
-        lesson.given.insert(name.clone(), right);
-        lesson.shown_answers.insert(name);
+            .record_answer(&lesson.id, &name, false);
+        lesson.given_answers.insert(name.clone(), right);
+        lesson.revealed_answers.insert(name);
         Some(true)
     }
 
     /// Reveals the answer if a question is open. Otherwise plays the worked solution from the
     /// current card.
     pub(in crate::store) fn show_solution(&mut self) -> bool {
-        if let Some(shown) = self.show_answer() {
+        if let Some(shown) = self.reveal_answer() {
             return shown;
         }
         let Some(lesson) = &self.study.lesson else {
@@ -395,14 +376,14 @@ impl Store {
         }
         self.replace_run(setup, timeline);
         self.study.lesson = lesson_state;
-        self.run.touched = true;
+        self.run.has_user_moved = true;
         self.run.timeline.seek(position);
         self.show_position();
         if self.playback.reduced_motion {
             self.run.timeline.seek(end);
             self.show_position();
         } else {
-            self.play_until(end, MAX_SPAN_MS);
+            self.play_until(end, MAX_CARD_ANIMATION_MS);
         }
         true
     }
@@ -447,7 +428,7 @@ impl Store {
             })
             .flatten();
         if !lesson.solution_shown {
-            self.study.lesson_progress.goal_reached(&lesson.id, count);
+            self.study.lesson_progress.record_goal(&lesson.id, count);
         }
         // Close the panel that the learner used, because it would hide the card.
         self.view.dialog = None;

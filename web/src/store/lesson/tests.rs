@@ -320,18 +320,26 @@ fn texts_of_another_language_are_fetched_once_when_the_language_changes() {
     let (mut store, mut files) = (Store::fresh(), files());
     let (tag, chinese) = files.texts.pop().expect("it has two languages");
     assert_eq!(tag, "zh");
-    let asks = |effects: Vec<Effect>| {
-        let is_asked = |effect: &Effect| matches!(effect, Effect::FetchTranslation(_, file, "zh") if file.ends_with("/zh.txt"));
+    let requests = |effects: Vec<Effect>| {
+        let is_asked = |effect: &Effect| matches!(effect, Effect::FetchTranslation { file, tag: "zh", .. } if file.ends_with("/zh.txt"));
         effects.iter().filter(|effect| is_asked(effect)).count()
     };
-    assert_eq!(asks(store.reduce(Study::Start(Box::new(files.clone())))), 0);
-    assert_eq!(asks(store.reduce(View::Locale(Locale::ZH))), 1);
-    assert_eq!(asks(store.reduce(Study::Turn(true))), 0);
+    assert_eq!(
+        requests(store.reduce(Study::Start(Box::new(files.clone())))),
+        0
+    );
+    assert_eq!(requests(store.reduce(View::Locale(Locale::ZH))), 1);
+    assert_eq!(requests(store.reduce(Study::Turn(true))), 0);
     // The fetch failed, so the next language change requests the text again.
-    store.reduce(Study::Translated(files.id.clone(), "zh", String::new()));
+    let translated = |text| Study::Translated {
+        id: files.id.clone(),
+        tag: "zh",
+        text,
+    };
+    store.reduce(translated(String::new()));
     store.reduce(View::Locale(Locale::EN));
-    assert_eq!(asks(store.reduce(View::Locale(Locale::ZH))), 1);
-    store.reduce(Study::Translated(files.id.clone(), "zh", chinese));
+    assert_eq!(requests(store.reduce(View::Locale(Locale::ZH))), 1);
+    store.reduce(translated(chinese));
     let lesson = store.study.lesson.as_ref().expect("it is open");
     let title = |locale| lesson.text(locale).map(|text| text.title.clone());
     assert_ne!(title(Locale::ZH), title(Locale::EN));

@@ -53,14 +53,15 @@ fn press(store: &mut Store, forward: bool) -> String {
 }
 
 fn reloaded(store: &Store, options: &[(&str, &str)]) -> Store {
-    let mut again = Store::opened_with(options).resuming(Default::default(), store.to_resume());
+    let mut again =
+        Store::opened_with(options).with_saved_state(Default::default(), store.text_for_reload());
     let effects = again.take_effects();
     fetch(&mut again, effects);
     again
 }
 
 /// Presses the clicker's forward button repeatedly and returns the distinct cards shown.
-fn remote(store: &mut Store, times: usize) -> Vec<String> {
+fn advance(store: &mut Store, times: usize) -> Vec<String> {
     let mut cards = Vec::new();
     for _ in 0..times {
         cards.push(press(store, true));
@@ -119,7 +120,7 @@ fn one_key_turns_the_cards_of_a_path_from_lesson_to_lesson() {
     ]);
     assert!(store.view.presentation.presenting);
     assert_eq!(card(&store), "01/start");
-    let cards = remote(&mut store, 8);
+    let cards = advance(&mut store, 8);
     assert_eq!(cards, ["01/one-log", "02/start", "02/first"]);
     assert!(store.view.presentation.presenting, "the end shows no panel");
     let record = store.study.lesson_progress.of("02-an-election");
@@ -139,14 +140,14 @@ fn one_key_leads_back_to_the_plan() {
         cluster::input::NodeInput::Crash,
     ));
     store.reduce(Time::Step);
-    assert_eq!(remote(&mut store, 1), ["01/one-log"]);
+    assert_eq!(advance(&mut store, 1), ["01/one-log"]);
     assert!(store.run.timeline.lab().nodes().iter().all(|node| node.up));
     store.reduce(View::Present);
     store.reduce(Study::Leave);
     store.reduce(Run::Load("partition".to_owned()));
     assert!(store.study.lesson.is_none());
-    assert_eq!(remote(&mut store, 1), ["01/one-log"]);
-    assert_eq!(remote(&mut store, 1), ["01/whose-log"]);
+    assert_eq!(advance(&mut store, 1), ["01/one-log"]);
+    assert_eq!(advance(&mut store, 1), ["01/whose-log"]);
 }
 
 #[test]
@@ -156,9 +157,9 @@ fn a_learner_goes_on_where_the_path_was_left() {
     let effects = store.reduce(Study::Follow("hour".to_owned(), Some(2)));
     fetch(&mut store, effects);
     assert_eq!(card(&store), "02/start");
-    let saved = store.to_text().expect("it is short");
+    let saved = store.serialize_run().expect("it is short");
     let progress = LessonProgress::parse(&store.study.lesson_progress.write());
-    let mut again = Store::opened_with(&[("path", "hour")]).resuming(progress, None);
+    let mut again = Store::opened_with(&[("path", "hour")]).with_saved_state(progress, None);
     let effects = again.take_effects();
     fetch(&mut again, effects);
     assert_eq!(card(&again), "02/start");
@@ -175,18 +176,18 @@ fn a_script_of_a_path_is_told_whole_despite_questions_and_reloads() {
     for id in ["lease-read", "figure-7", "two-leaders"] {
         let path = format!("01:start,one-log,scenarios/{id}.raft,02:start");
         let options = [("path", &*path), ("present", "")];
-        let plan = remote(&mut opened(&options), 600);
+        let plan = advance(&mut opened(&options), 600);
         assert!(plan.len() > 20, "{id}: {plan:?}");
         assert_eq!(plan[plan.len() - 1], "02/start");
 
         let mut store = opened(&options);
-        remote(&mut store, 2);
+        advance(&mut store, 2);
         assert_eq!(press(&mut store, false), "01/one-log");
-        remote(&mut store, 5);
+        advance(&mut store, 5);
         let mut store = reloaded(&store, &options);
         store.reduce(cluster::input::Input::AddNode);
         store.repeat(9, Time::Step);
-        assert_eq!(remote(&mut store, 600), plan[5..], "{id}");
+        assert_eq!(advance(&mut store, 600), plan[5..], "{id}");
         let mut store = reloaded(&store, &options);
         assert_eq!(press(&mut store, false), plan[plan.len() - 2]);
     }

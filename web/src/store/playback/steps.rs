@@ -1,7 +1,7 @@
 //! Stepping forward and back by each step size, seeking, and the presentation clicker.
-use super::{MAX_EVENTS_TO_NEWS, MAX_STEP_MS, has_output};
+use super::{MAX_EVENTS_PER_STEP, MAX_STEP_ANIMATION_MS, has_output};
 use crate::store::Store;
-use crate::store::commands::refusal_notice;
+use crate::store::commands::rejection_notice;
 use crate::store::prefs::StopAt;
 use cluster::event::{Event, NodeEvent};
 use cluster::input::{Input, Refusal};
@@ -11,19 +11,19 @@ use trace::recording::Recording;
 
 impl Store {
     /// Animates forward to the next new headline. If an animation is in progress, jumps to its end.
-    pub(super) fn step_to_news(&mut self) -> bool {
+    pub(super) fn step_to_headline(&mut self) -> bool {
         if let Some(target) = self.playback.target {
             return self.seek(target.position);
         }
-        if let Some(changed) = self.tell_on() {
+        if let Some(changed) = self.play_to_next_tour_stop() {
             return changed;
         }
         self.pause();
-        self.run.touched = true;
+        self.run.has_user_moved = true;
         let start = self.run.timeline.position();
         let before = self.news();
         let is_new = |store: &Self| store.news().is_some_and(|news| Some(news) != before);
-        for _ in 0..MAX_EVENTS_TO_NEWS {
+        for _ in 0..MAX_EVENTS_PER_STEP {
             if !self.run.timeline.step_until(Stop::Event) || is_new(self) {
                 break;
             }
@@ -36,27 +36,28 @@ impl Store {
             self.show_position();
         } else {
             self.run.timeline.seek(start);
-            self.play_until(end, MAX_STEP_MS);
+            self.play_until(end, MAX_STEP_ANIMATION_MS);
         }
         true
     }
 
     /// Steps back to the position at which the previous headline first appeared.
-    pub(super) fn back_to_news(&mut self) -> bool {
-        if let Some(changed) = self.tell_back() {
+    pub(super) fn back_to_headline(&mut self) -> bool {
+        if let Some(changed) = self.seek_previous_tour_stop() {
             return changed;
         }
         self.pause();
-        self.run.touched = true;
+        self.run.has_user_moved = true;
         // Step back over a user's input on its own.
-        let is_own = (self.run.timeline.last_input()).is_some_and(|input| input != Input::Next);
-        if is_own {
+        let is_user_input =
+            (self.run.timeline.last_input()).is_some_and(|input| input != Input::Next);
+        if is_user_input {
             return self.step_back(Stop::Input);
         }
-        let present = self.news();
+        let current = self.news();
         let (mut found, mut target) = (None, 0);
         while self.run.timeline.back_until(Stop::Event) {
-            let news = self.news().filter(|news| Some(news) != present.as_ref());
+            let news = self.news().filter(|news| Some(news) != current.as_ref());
             match (&found, news) {
                 (None, Some(news)) => found = Some(news),
                 (Some(found), Some(news)) if *found != news => break,
@@ -77,18 +78,18 @@ impl Store {
         let is_at_end = timeline.position() == timeline.len();
         let is_off = timeline.lab().config().is_some_and(|config| !config.clock);
         if self.run.changed && is_at_end && is_off {
-            self.push(Input::SetClock { on: true });
+            self.apply_input(Input::SetClock { on: true });
         }
     }
 
     /// Steps forward by the preferred step size.
     pub(in crate::store) fn step_by_preference(&mut self) -> bool {
         if self.is_to_be_told() {
-            return self.begin_telling();
+            return self.start_tour();
         }
         self.start_clock();
         if self.view.prefs.stop == StopAt::News && !self.run.timeline.lab().is_script() {
-            return self.step_to_news();
+            return self.step_to_headline();
         }
         if matches!(self.view.prefs.stop, StopAt::Command | StopAt::News) {
             let here = self.run.timeline.position();
@@ -103,13 +104,13 @@ impl Store {
                 return self.seek(command.min(self.run.setup.notes_until));
             }
         }
-        self.step_forward(self.view.prefs.stop.stop())
+        self.step_forward(self.view.prefs.stop.to_stop())
     }
 
     /// Steps back by the preferred step size.
     pub(in crate::store) fn back_by_preference(&mut self) -> bool {
         if self.view.prefs.stop == StopAt::News && !self.run.timeline.lab().is_script() {
-            return self.back_to_news();
+            return self.back_to_headline();
         }
         if matches!(self.view.prefs.stop, StopAt::Command | StopAt::News) {
             let here = self.run.timeline.position();
@@ -121,13 +122,13 @@ impl Store {
                 return self.seek(before.unwrap_or(0));
             }
         }
-        self.step_back(self.view.prefs.stop.stop())
+        self.step_back(self.view.prefs.stop.to_stop())
     }
 
     /// Advances an etcd test script until a command prints output.
     pub(super) fn play_to_output(&mut self) -> bool {
         self.pause();
-        self.run.touched = true;
+        self.run.has_user_moved = true;
         let mut found = false;
         while !found && self.run.timeline.step() {
             found = has_output(self.run.timeline.events());
@@ -143,7 +144,7 @@ impl Store {
     /// Rewinds an etcd test script to the previous command's output.
     pub(super) fn back_to_output(&mut self) -> bool {
         self.pause();
-        self.run.touched = true;
+        self.run.has_user_moved = true;
         while self.run.timeline.back() && !has_output(self.run.timeline.events()) {}
         self.show_position();
         true
@@ -152,7 +153,7 @@ impl Store {
     /// Steps forward to the next `stop`. Shows a notice if there is none.
     pub(crate) fn step_forward(&mut self, stop: Stop) -> bool {
         self.pause();
-        self.run.touched = true;
+        self.run.has_user_moved = true;
         let found = self.run.timeline.step_until(stop);
         if !found {
             self.notify_nothing_found();
@@ -163,9 +164,9 @@ impl Store {
 
     /// Runs until the node's host has completed the stage, without replaying recorded user inputs.
     /// If the host never completes it, keeps the position and shows a notice.
-    pub(in crate::store) fn run_to(&mut self, node: u64, stage: HostStage) -> bool {
+    pub(in crate::store) fn run_to_stage(&mut self, node: u64, stage: HostStage) -> bool {
         self.pause();
-        self.run.touched = true;
+        self.run.has_user_moved = true;
         let forked = self.next_input().is_some() && self.fork();
         let done = |event: &Event| matches!(event, Event::Node(NodeEvent::StageDone { node: at, stage: completed, .. }) if *at == node && *completed == stage);
         let is_done = |events: &[Event]| events.iter().any(done);
@@ -190,7 +191,7 @@ impl Store {
 
     /// Handles a presentation clicker button. It turns cards in a lesson, and otherwise follows the
     /// path or steps.
-    pub(super) fn remote(&mut self, forward: bool) -> bool {
+    pub(super) fn handle_clicker(&mut self, forward: bool) -> bool {
         // Close an open panel first, because it would hide the result.
         if self.view.dialog.take().is_some() {
             return true;
@@ -200,16 +201,16 @@ impl Store {
         }
         match (&self.study.lesson, forward) {
             (Some(_), true) => self.advance_lesson(),
-            (Some(_), false) => self.take_answer_back() || self.change_card(false),
-            (None, true) => self.continue_plan() || self.step_by_preference(),
-            (None, false) => self.back_in_plan() || self.back_by_preference(),
+            (Some(_), false) => self.hide_revealed_answer() || self.turn_card(false),
+            (None, true) => self.advance_path() || self.step_by_preference(),
+            (None, false) => self.rewind_path() || self.back_by_preference(),
         }
     }
 
     /// Shows a notice that explains why a step forward found nothing to stop at.
     pub(super) fn notify_nothing_found(&mut self) {
         if self.run.timeline.position() >= INPUT_LIMIT {
-            let (key, args) = refusal_notice(&Refusal::RunIsFull { limit: INPUT_LIMIT });
+            let (key, args) = rejection_notice(&Refusal::RunIsFull { limit: INPUT_LIMIT });
             self.view.notices.show(key, args);
             return;
         }
@@ -229,7 +230,7 @@ impl Store {
     /// Steps back to the previous `stop`.
     pub(crate) fn step_back(&mut self, stop: Stop) -> bool {
         self.pause();
-        self.run.touched = true;
+        self.run.has_user_moved = true;
         self.run.timeline.back_until(stop);
         self.show_position();
         true
@@ -238,7 +239,7 @@ impl Store {
     /// Pauses and jumps to `position`, clamped to the end of the run.
     pub(in crate::store) fn seek(&mut self, position: usize) -> bool {
         self.pause();
-        self.run.touched = true;
+        self.run.has_user_moved = true;
         let timeline = &mut self.run.timeline;
         // Only the first part of a long trace is played when it is opened.
         let steps = timeline.lab().recording().map(Recording::steps);
@@ -251,7 +252,7 @@ impl Store {
     }
 
     /// Jumps back to the position at which the run opened, or from there to position 0.
-    pub(in crate::store) fn home(&mut self) -> bool {
+    pub(in crate::store) fn seek_home(&mut self) -> bool {
         let opening = self.run.setup.start;
         let target = if self.run.timeline.position() > opening {
             opening

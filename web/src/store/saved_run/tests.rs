@@ -17,7 +17,7 @@ fn played() -> Store {
 }
 
 fn text(store: &Store) -> String {
-    store.to_text().expect("it is short enough")
+    store.serialize_run().expect("it is short enough")
 }
 
 fn reloaded(store: &Store) -> Store {
@@ -62,7 +62,7 @@ fn a_long_run_is_saved_and_shared() {
     assert!(before.run.timeline.len() > 25_000);
     let after = reloaded(&before);
     assert!(after.lab() == before.lab());
-    assert!(before.moment_link().is_ok_and(|link| link.len() < 300));
+    assert!(before.share_fragment().is_ok_and(|link| link.len() < 300));
 }
 
 #[test]
@@ -73,7 +73,7 @@ fn a_trace_that_a_reload_loses_is_announced() {
         let trace = format!("{event}\n# {}", "-".repeat(length));
         store.reduce(Run::ScriptLoaded(trace, false));
         assert_eq!(store.notice_keys(), notices);
-        assert_eq!(store.to_resume().is_some(), notices.is_empty());
+        assert_eq!(store.text_for_reload().is_some(), notices.is_empty());
     }
 }
 
@@ -99,7 +99,7 @@ fn only_changed_runs_are_saved_and_each_separately() {
     assert!(store.run.setup.source == Source::BuiltIn("partition".to_owned()));
     store.reduce(Input::Node(2, NodeInput::Crash));
     store.save_run();
-    assert_eq!(runs_to_save(&mut store)[0].from.as_deref(), Some("7-1"));
+    assert_eq!(runs_to_save(&mut store)[0].replaces.as_deref(), Some("7-1"));
 }
 
 /// Returns the files of the first lesson.
@@ -202,10 +202,10 @@ fn a_restored_scenario_can_be_started_anew() {
 #[test]
 fn a_reload_goes_on_presenting_what_was_opened() {
     let mut before = Store::fresh();
-    assert_eq!(before.to_resume(), None);
+    assert_eq!(before.text_for_reload(), None);
     before.reduce(Run::Load("two-leaders".to_owned()));
     before.reduce(View::Present);
-    let saved = before.to_resume().expect("the page differs");
+    let saved = before.text_for_reload().expect("the page differs");
     let mut after = Store::fresh();
     assert!(after.resume(&saved));
     assert!(after.view.presentation.presenting);
@@ -213,7 +213,7 @@ fn a_reload_goes_on_presenting_what_was_opened() {
     assert!(after.is_to_be_told() && after.view.notices.list().is_empty());
     before.reduce(Study::Start(Box::new(lesson())));
     let mut after = Store::fresh();
-    after.resume(&before.to_resume().expect("the page differs"));
+    after.resume(&before.text_for_reload().expect("the page differs"));
     after.reduce(Study::Start(Box::new(lesson())));
     assert!(after.view.presentation.presenting);
 }

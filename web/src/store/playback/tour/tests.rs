@@ -21,15 +21,15 @@ fn a_finished_scenario_is_told_from_its_beginning_once() {
 }
 
 /// Steps through a whole tour. Returns its stops and the captions that were shown.
-fn tell(store: &mut Store) -> (Vec<usize>, BTreeSet<String>) {
+fn run_tour(store: &mut Store) -> (Vec<usize>, BTreeSet<String>) {
     store.view.prefs.stop = StopAt::News;
     store.reduce(Time::Step);
-    let (mut stops, mut remarks) = (Vec::new(), BTreeSet::new());
+    let (mut stops, mut captions) = (Vec::new(), BTreeSet::new());
     loop {
         stops.push(store.run.timeline.position());
-        remarks.extend(view_model::script::caption(store));
+        captions.extend(view_model::script::caption(store));
         if store.next_stop().is_none() {
-            return (stops, remarks);
+            return (stops, captions);
         }
         store.reduce(Time::Step);
     }
@@ -42,8 +42,8 @@ fn a_told_scenario_shows_every_remark_and_has_the_same_stops_both_ways() {
         if !store.is_to_be_told() {
             continue;
         }
-        let (stops, remarks) = tell(&mut store);
-        assert_eq!(remarks.len(), store.run.setup.notes.captions.len(), "{id}");
+        let (stops, captions) = run_tour(&mut store);
+        assert_eq!(captions.len(), store.run.setup.notes.captions.len(), "{id}");
         let limit = if *id == "two-leaders" { 25 } else { 45 };
         assert!((7..limit).contains(&stops.len()), "{id}: {stops:?}");
         for position in stops.iter().rev().skip(1) {

@@ -33,16 +33,18 @@ const LABELS: &str = ".logs .lane__role, .logs .lane__meta, .logs .chip";
 /// The padding around the image, in CSS pixels.
 const MARGIN: f64 = 16.0;
 /// The height of a caption line, in CSS pixels.
-const LINE: f64 = 22.0;
+const LINE_HEIGHT: f64 = 22.0;
+/// The position of a caption's baseline, as a fraction of the line height.
+const BASELINE: f64 = 0.6;
 /// PNG pixels per CSS pixel.
-const SCALE: f64 = 2.0;
+const PNG_SCALE: f64 = 2.0;
 
 /// Combines the diagrams inside `root` into one image, with the caption `lines` above them. Returns
 /// `None` if there are no diagrams.
-pub(crate) fn svg(root: &Element, lines: &[String]) -> Option<Picture> {
+pub(crate) fn svg(root: &Element, lines: &[String]) -> Option<SvgImage> {
     let window = root.owner_document()?.default_view()?;
     let found = root.query_selector_all(".logs svg, .ring svg").ok()?;
-    let pictures: Vec<Element> = (0..found.length())
+    let diagrams: Vec<Element> = (0..found.length())
         .filter_map(|at| found.get(at)?.dyn_into().ok())
         // Keep the SVG that defines the hatch patterns for unpersisted entries, although it has no
         // size.
@@ -51,24 +53,26 @@ pub(crate) fn svg(root: &Element, lines: &[String]) -> Option<Picture> {
                 || svg.query_selector("pattern").is_ok_and(|it| it.is_some())
         })
         .collect();
-    let boxes: Vec<_> = pictures
+    let boxes: Vec<_> = diagrams
         .iter()
         .map(Element::get_bounding_client_rect)
         .collect();
-    let min_of = |of: fn(&web_sys::DomRect) -> f64| boxes.iter().map(of).fold(f64::MAX, f64::min);
-    let max_of = |of: fn(&web_sys::DomRect) -> f64| boxes.iter().map(of).fold(f64::MIN, f64::max);
+    let min_of =
+        |edge: fn(&web_sys::DomRect) -> f64| boxes.iter().map(edge).fold(f64::MAX, f64::min);
+    let max_of =
+        |edge: fn(&web_sys::DomRect) -> f64| boxes.iter().map(edge).fold(f64::MIN, f64::max);
     let (left, top) = (min_of(|rect| rect.left()), min_of(|rect| rect.top()));
     if boxes.is_empty() {
         return None;
     }
-    let head = MARGIN + LINE * lines.len() as f64;
+    let caption_height = MARGIN + LINE_HEIGHT * lines.len() as f64;
     let width = max_of(|rect| rect.right()) - left + 2.0 * MARGIN;
-    let height = max_of(|rect| rect.bottom()) - top + head + MARGIN;
+    let height = max_of(|rect| rect.bottom()) - top + caption_height + MARGIN;
     let (right, bottom) = (width.round() as i32, height.round() as i32);
     let mut text = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{right}\" height=\"{bottom}\" viewBox=\"0 0 {right} {bottom}\">\n"
     );
-    let style = |element: &Element, property: &str| style_of(&window, element, property);
+    let style = |element: &Element, property: &str| computed_style(&window, element, property);
     let background = style(root, "background-color");
     let ink = style(root, "color");
     text.push_str(&format!(
@@ -79,16 +83,16 @@ pub(crate) fn svg(root: &Element, lines: &[String]) -> Option<Picture> {
         text.push_str(&format!(
             "<text x=\"{}\" y=\"{}\" fill=\"{ink}\" font-family=\"sans-serif\" font-size=\"14\" font-weight=\"{weight}\">{}</text>\n",
             Tenths(MARGIN),
-            Tenths(MARGIN + LINE * (at as f64 + 0.6)),
-            escaped(line),
+            Tenths(MARGIN + LINE_HEIGHT * (at as f64 + BASELINE)),
+            escape_xml(line),
         ));
     }
-    for (picture, rect) in pictures.iter().zip(&boxes) {
-        let copy: Element = picture.clone_node_with_deep(true).ok()?.dyn_into().ok()?;
-        write_styles(&window, picture, &copy);
+    for (diagram, rect) in diagrams.iter().zip(&boxes) {
+        let copy: Element = diagram.clone_node_with_deep(true).ok()?.dyn_into().ok()?;
+        inline_styles(&window, diagram, &copy);
         let set = |name: &str, value: f64| copy.set_attribute(name, &Tenths(value).to_string());
         set("x", rect.left() - left + MARGIN).ok()?;
-        set("y", rect.top() - top + head).ok()?;
+        set("y", rect.top() - top + caption_height).ok()?;
         set("width", rect.width()).ok()?;
         set("height", rect.height()).ok()?;
         copy.set_attribute("xmlns", "http://www.w3.org/2000/svg")
@@ -98,6 +102,30 @@ pub(crate) fn svg(root: &Element, lines: &[String]) -> Option<Picture> {
         text.push_str(&visible(html.into()));
         text.push('\n');
     }
+    text.push_str(&label_elements(
+        &window,
+        root,
+        |x| x - left + MARGIN,
+        |y| y - top + caption_height,
+    )?);
+    text.push_str("</svg>\n");
+    Some(SvgImage {
+        text,
+        width,
+        height,
+    })
+}
+
+/// Converts the visible HTML labels inside `root` to SVG `<text>` elements. The two functions map
+/// viewport coordinates to image coordinates.
+fn label_elements(
+    window: &Window,
+    root: &Element,
+    to_image_x: impl Fn(f64) -> f64,
+    to_image_y: impl Fn(f64) -> f64,
+) -> Option<String> {
+    let style = |element: &Element, property: &str| computed_style(window, element, property);
+    let mut text = String::new();
     let labels = root.query_selector_all(LABELS).ok()?;
     let labels = (0..labels.length()).filter_map(|at| labels.get(at)?.dyn_into::<Element>().ok());
     for label in labels {
@@ -111,42 +139,41 @@ pub(crate) fn svg(root: &Element, lines: &[String]) -> Option<Picture> {
         if rect.width() > 0.0 && !content.trim().is_empty() {
             text.push_str(&format!(
                 "<text x=\"{}\" y=\"{}\" dominant-baseline=\"central\" fill=\"{}\" font-family=\"sans-serif\" font-size=\"{}\" font-weight=\"{}\">{}</text>\n",
-                Tenths(rect.left() - left + MARGIN),
-                Tenths(rect.top() - top + head + rect.height() / 2.0),
+                Tenths(to_image_x(rect.left())),
+                Tenths(to_image_y(rect.top()) + rect.height() / 2.0),
                 style(&label, "color"),
                 Tenths(size * zoom),
                 style(&label, "font-weight"),
-                escaped(content.trim()),
+                escape_xml(content.trim()),
             ));
         }
     }
-    text.push_str("</svg>\n");
-    Some(Picture {
-        text,
-        width,
-        height,
-    })
+    Some(text)
 }
 
 /// SVG source text and its size in CSS pixels.
-pub(crate) struct Picture {
+pub(crate) struct SvgImage {
     pub text: String,
     width: f64,
     height: f64,
 }
 
-impl Picture {
+impl SvgImage {
     /// Renders the image as a PNG and passes its `data:` URL to `done`. Does not call `done` if the
     /// browser fails to render it.
     pub(crate) fn draw_png(self, done: impl FnOnce(String) + 'static) -> Option<()> {
         let canvas = super::document()?.create_element("canvas").ok()?;
         let canvas: HtmlCanvasElement = canvas.dyn_into().ok()?;
-        canvas.set_width((self.width * SCALE) as u32);
-        canvas.set_height((self.height * SCALE) as u32);
+        canvas.set_width((self.width * PNG_SCALE) as u32);
+        canvas.set_height((self.height * PNG_SCALE) as u32);
         let context: CanvasRenderingContext2d =
             canvas.get_context("2d").ok().flatten()?.dyn_into().ok()?;
         let image = HtmlImageElement::new().ok()?;
-        let (drawn, width, height) = (image.clone(), self.width * SCALE, self.height * SCALE);
+        let (drawn, width, height) = (
+            image.clone(),
+            self.width * PNG_SCALE,
+            self.height * PNG_SCALE,
+        );
         let onload = Closure::once_into_js(move || {
             let result = context
                 .draw_image_with_html_image_element_and_dw_and_dh(&drawn, 0.0, 0.0, width, height);
@@ -162,33 +189,33 @@ impl Picture {
 }
 
 /// Recursively copies the computed styles of `shown` to attributes on `copy`.
-fn write_styles(window: &Window, shown: &Element, copy: &Element) {
+fn inline_styles(window: &Window, shown: &Element, copy: &Element) {
     for property in PROPERTIES {
-        let value = style_of(window, shown, property);
+        let value = computed_style(window, shown, property);
         if !value.is_empty() && value != "normal" {
             let _ = copy.set_attribute(property, &value);
         }
     }
-    if style_of(window, shown, "display") == "none" {
+    if computed_style(window, shown, "display") == "none" {
         let _ = copy.set_attribute("display", "none");
     }
     let _ = copy.remove_attribute("class");
     let (shown, copies) = (shown.children(), copy.children());
     for at in 0..shown.length() {
         if let (Some(shown), Some(copy)) = (shown.item(at), copies.item(at)) {
-            write_styles(window, &shown, &copy);
+            inline_styles(window, &shown, &copy);
         }
     }
 }
 
 /// Returns the computed value of a CSS property, quoted for use in an XML attribute.
-fn style_of(window: &Window, element: &Element, property: &str) -> String {
+fn computed_style(window: &Window, element: &Element, property: &str) -> String {
     let style = window.get_computed_style(element).ok().flatten();
     let value = style.and_then(|style| style.get_property_value(property).ok());
     value.unwrap_or_default().replace('"', "'")
 }
 
-fn escaped(text: &str) -> String {
+fn escape_xml(text: &str) -> String {
     text.replace('&', "&amp;")
         .replace('<', "&lt;")
         .replace('>', "&gt;")

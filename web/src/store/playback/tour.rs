@@ -2,7 +2,7 @@
 #[cfg(test)]
 mod tests;
 
-use super::MAX_STEP_MS;
+use super::MAX_STEP_ANIMATION_MS;
 use crate::store::Store;
 
 impl Store {
@@ -11,22 +11,22 @@ impl Store {
     pub(crate) fn is_to_be_told(&self) -> bool {
         let run = &self.run;
         let is_at_end = run.timeline.position() == run.timeline.len();
-        let has_notes = !run.setup.notes.captions.is_empty() && !run.touched;
+        let has_notes = !run.setup.notes.captions.is_empty() && !run.has_user_moved;
         is_at_end && has_notes && run.timeline.lab().peek().is_none()
     }
 
     /// Computes the tour's stops and seeks to the first one.
-    pub(in crate::store) fn begin_telling(&mut self) -> bool {
-        let first = self.run.setup.notes.first_command();
-        self.run.stops = self.find_stops(first);
+    pub(in crate::store) fn start_tour(&mut self) -> bool {
+        let first = self.run.setup.notes.first_caption_position();
+        self.run.stops = self.find_tour_stops(first);
         self.seek(first)
     }
 
     /// Returns the positions at which the tour stops: one for each new headline. Routine headlines,
     /// which every election or entry repeats, count only if they have a new caption.
-    fn find_stops(&mut self, first: usize) -> Vec<usize> {
+    fn find_tour_stops(&mut self, first: usize) -> Vec<usize> {
         let (mut stops, mut last, mut last_caption) = (vec![first], None, None);
-        let (mut shown, mut small) = (None, None);
+        let (mut shown, mut first_event) = (None, None);
         self.run.timeline.seek(first);
         while self.run.timeline.position() < self.run.setup.notes_until {
             self.run.timeline.step();
@@ -36,11 +36,11 @@ impl Store {
             if caption != shown {
                 // If the previous caption had no notable headline, stop at its first event, or else
                 // at its end.
-                let stop = small.take().unwrap_or(position - 1);
+                let stop = first_event.take().unwrap_or(position - 1);
                 stops.extend((shown != last_caption).then_some(stop));
                 shown = caption;
             }
-            small = small.or_else(|| self.told().is_event.then_some(position));
+            first_event = first_event.or_else(|| self.told().is_event.then_some(position));
             let news = self.news().filter(|news| last.as_ref() != Some(news));
             if let Some(news) = news.filter(|news| !news.is_routine() || caption != last_caption) {
                 stops.push(position);
@@ -60,18 +60,18 @@ impl Store {
     }
 
     /// Animates to the tour's next stop. Returns `None` if no tour is in progress.
-    pub(super) fn tell_on(&mut self) -> Option<bool> {
+    pub(super) fn play_to_next_tour_stop(&mut self) -> Option<bool> {
         let next = self.next_stop()?;
         if self.playback.reduced_motion {
             return Some(self.seek(next));
         }
-        self.play_until(next, MAX_STEP_MS);
+        self.play_until(next, MAX_STEP_ANIMATION_MS);
         Some(true)
     }
 
     /// Jumps to the tour's previous stop. Returns `None` if there is none or the run has left the
     /// scenario.
-    pub(super) fn tell_back(&mut self) -> Option<bool> {
+    pub(super) fn seek_previous_tour_stop(&mut self) -> Option<bool> {
         let here = self.run.timeline.position();
         let stops = self.run.stops.iter().rev().copied();
         let before = stops.into_iter().find(|stop| *stop < here)?;

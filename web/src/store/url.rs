@@ -19,11 +19,11 @@ impl Store {
             let card = &lesson.place().name;
             return Ok(format!("?locale={locale}&lesson={id}&mark={card}"));
         }
-        Ok(format!("?locale={locale}{}", self.moment_link()?))
+        Ok(format!("?locale={locale}{}", self.share_fragment()?))
     }
 
     /// Encodes the run and the current position as a URL fragment. Fails if the run is too long.
-    pub(crate) fn moment_link(&self) -> Result<String, LinkError> {
+    pub(crate) fn share_fragment(&self) -> Result<String, LinkError> {
         let link = Link {
             position: Some(self.position()),
             script: self.run_text(),
