@@ -4,26 +4,26 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 fn main() {
-    let here = PathBuf::from(env::var("CARGO_MANIFEST_DIR").expect("cargo sets it"));
-    let out = PathBuf::from(env::var("OUT_DIR").expect("cargo sets it"));
+    let here = PathBuf::from(env::var("CARGO_MANIFEST_DIR").expect("Cargo sets this variable"));
+    let out = PathBuf::from(env::var("OUT_DIR").expect("Cargo sets this variable"));
     for (kind, script) in [("lessons", "lesson.raft"), ("challenges", "challenge.raft")] {
         let folder = here.join("..").join(kind);
         println!("cargo:rerun-if-changed={}", folder.display());
         fs::write(out.join(format!("{kind}.rs")), lessons(&folder, script))
-            .expect("the output folder can be written");
+            .expect("OUT_DIR is writable");
     }
 }
 
 /// Returns Rust code for a slice with one `CatalogueEntry` per subdirectory that contains a file
 /// named `script`. It does not validate the lessons, because `raftglass check` does.
 fn lessons(folder: &Path, script: &str) -> String {
-    let entries = fs::read_dir(folder).expect("the folder of lessons can be read");
+    let entries = fs::read_dir(folder).expect("the lessons directory is readable");
     let mut folders: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
     folders.sort();
     let mut code = String::from("&[\n");
     for folder in folders.iter().filter(|path| path.join(script).is_file()) {
         let id = folder.file_name().unwrap_or_default().to_string_lossy();
-        let entries = fs::read_dir(folder).expect("a lesson can be read");
+        let entries = fs::read_dir(folder).expect("the lesson directory is readable");
         let mut files: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
         files.sort();
         let (mut minutes, mut texts) = (0, String::new());
@@ -31,7 +31,7 @@ fn lessons(folder: &Path, script: &str) -> String {
             .iter()
             .filter(|file| file.extension().is_some_and(|kind| kind == "md"))
         {
-            let text = fs::read_to_string(file).expect("a text can be read");
+            let text = fs::read_to_string(file).expect("the lesson text is readable");
             let after = |head: &str| {
                 text.lines()
                     .find_map(|line| line.strip_prefix(head))

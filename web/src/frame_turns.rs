@@ -87,14 +87,14 @@ mod tests {
     }
 
     #[test]
-    fn every_page_gets_a_turn() {
+    fn every_instance_gets_a_turn() {
         let all: &[u64] = &[0, 1, 2, 3, 4];
         let turns = frames(&mut TurnQueue::default(), &[all; 7]);
         assert_eq!(turns, [[0], [1], [2], [3], [4], [0], [1]]);
     }
 
     #[test]
-    fn a_single_page_never_waits_and_removed_pages_are_skipped() {
+    fn a_single_instance_never_waits_and_removed_instances_are_skipped() {
         let seven: &[u64] = &[7];
         let alone = frames(&mut TurnQueue::default(), &[seven; 3]);
         assert_eq!(alone, [[7], [7], [7]]);

@@ -316,11 +316,12 @@ mod tests {
         assert_eq!(leaders.count(), 1);
         call(&mut store, "step", None).expect("there is a step");
         assert!(state(&mut store).position > opened.position);
-        call(&mut store, "seek", Some(Argument::Number(3.0))).expect("a position");
+        call(&mut store, "seek", Some(Argument::Number(3.0))).expect("the position is valid");
         assert_eq!(state(&mut store).position, 3);
         let length = state(&mut store).length;
-        call(&mut store, "seek", Some(Argument::Number(length as f64))).expect("a position");
-        call(&mut store, "input", text("crash 1\nrun 1s")).expect("it can be done");
+        call(&mut store, "seek", Some(Argument::Number(length as f64)))
+            .expect("the position is valid");
+        call(&mut store, "input", text("crash 1\nrun 1s")).expect("the commands are valid");
         assert!(!state(&mut store).nodes[0].up);
         assert!(
             matches!(call(&mut store, "link", None), Ok(Output::Text(link)) if link.starts_with("#r1."))
@@ -331,21 +332,24 @@ mod tests {
     }
 
     #[test]
-    fn links_restore_the_moment_of_scenarios_etcd_scripts_and_traces() {
+    fn links_restore_the_position_in_scenarios_etcd_scripts_and_traces() {
         let trace = include_str!("../../docs/your-raft.md")
             .split("```")
             .find_map(|block| block.strip_prefix("jsonl double-vote.jsonl\n"));
         for script in [
             include_str!("../../sim/scenarios/figure-8.raft"),
             include_str!("../../sim/tests/testdata/async.txt"),
-            trace.expect("the page has it"),
+            trace.expect("the guide contains the example trace"),
         ] {
             let mut store = Store::fresh();
             store.open_text(script);
-            call(&mut store, "seek", Some(Argument::Number(9.0))).expect("a position");
+            call(&mut store, "seek", Some(Argument::Number(9.0))).expect("the position is valid");
             assert_eq!(store.position(), 9);
             let there = store.lab().nodes();
-            let other = Store::opened_with(&[("link", &store.share_fragment().expect("it fits"))]);
+            let other = Store::opened_with(&[(
+                "link",
+                &store.share_fragment().expect("the run fits in a link"),
+            )]);
             assert_eq!(other.position(), 9);
             assert_eq!(other.lab().nodes(), there);
         }

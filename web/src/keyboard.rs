@@ -242,7 +242,7 @@ mod tests {
     }
 
     #[test]
-    fn a_presenter_remote_works_from_within_a_field() {
+    fn the_clicker_works_from_within_a_field() {
         for (key, forward) in [("PageDown", true), ("PageUp", false)] {
             let remote = Action::Time(Time::Remote(forward));
             assert_eq!(action(key, Focus::Field), Some(remote));
@@ -260,10 +260,10 @@ mod tests {
     }
 
     #[test]
-    fn a_part_of_another_page_leaves_it_the_keys_that_do_nothing() {
+    fn an_embed_leaves_inapplicable_keys_to_the_host_page() {
         let mut store = Store::opened_with(&[("home", "https://a.example/")]);
         let has_use = |store: &Store, key| {
-            let action = action(key, Focus::Other).expect("it is bound");
+            let action = action(key, Focus::Other).expect("the key is bound");
             is_applicable(store, &action)
         };
         assert!(has_use(&store, "ArrowRight") && has_use(&store, "c"));
@@ -286,7 +286,7 @@ mod tests {
     #[test]
     fn undo_and_redo_have_their_usual_keys() {
         let pressed = |key, modifiers| {
-            let name = key_name(key, modifiers).expect("the page knows it");
+            let name = key_name(key, modifiers).expect("the combination is bound");
             action(&name, Focus::Other)
         };
         assert_eq!(pressed("z", CTRL), Some(Run::Undo.into()));
@@ -301,7 +301,11 @@ mod tests {
             Some(Run::Redo.into())
         );
         assert_eq!(pressed("y", CTRL), Some(Run::Redo.into()));
-        let name = key_name("z", CTRL).expect("the page knows it");
-        assert_eq!(action(&name, Focus::Field), None, "a field has its own");
+        let name = key_name("z", CTRL).expect("the combination is bound");
+        assert_eq!(
+            action(&name, Focus::Field),
+            None,
+            "a field has its own undo"
+        );
     }
 }

@@ -132,7 +132,7 @@ fn text_is_legible_in_every_theme() {
 }
 
 #[test]
-fn marks_are_visible_in_every_theme() {
+fn graphics_are_visible_in_every_theme() {
     for (name, theme, _) in themes() {
         for (graphic, background) in GRAPHICS {
             check(3.0, name, &theme, graphic, background);

@@ -34,8 +34,8 @@ struct Rule<'a> {
 /// Returns the path and the text, without comments, of every style sheet.
 fn sheets() -> Vec<(String, String)> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../static");
-    let files = fs::read_dir(folder).expect("the folder of the style sheets");
-    let paths = files.map(|file| file.expect("a file").path());
+    let files = fs::read_dir(folder).expect("static/ is readable");
+    let paths = files.map(|file| file.expect("the directory entry is readable").path());
     let sheets: Vec<_> = paths
         .filter(|path| path.extension().is_some_and(|kind| kind == "css"))
         .map(|path| {
@@ -99,7 +99,7 @@ fn is_ours(selector: &str) -> bool {
 
 /// Some site generators load every style sheet in a directory into all of their pages.
 #[test]
-fn no_rule_acts_outside_of_our_pages() {
+fn no_rule_affects_a_host_page() {
     for (sheet, css) in sheets() {
         for rule in rules(&css) {
             if let Some(name) = rule.head.strip_prefix("@keyframes ") {
@@ -116,7 +116,7 @@ fn no_rule_acts_outside_of_our_pages() {
 }
 
 #[test]
-fn no_rule_needs_a_browser_younger_than_2022() {
+fn no_rule_needs_a_browser_newer_than_2022() {
     for (sheet, css) in sheets() {
         for line in css.lines() {
             let new = TOO_NEW.iter().find(|new| line.contains(**new));
@@ -124,13 +124,13 @@ fn no_rule_needs_a_browser_younger_than_2022() {
             let units = NEEDS_A_FALLBACK.iter().find(|unit| line.contains(**unit));
             assert!(
                 units.is_none() || line.contains("vh; "),
-                "{sheet}: {line}: an older unit comes first"
+                "{sheet}: {line}: a fallback unit must come first"
             );
         }
         for rule in rules(&css) {
             assert!(
                 !rule.body.contains('{') || rule.head.starts_with("@keyframes"),
-                "{sheet}: {}: nested",
+                "{sheet}: {}: nested rules are too new",
                 rule.head
             );
         }

@@ -45,7 +45,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_step_is_drawn_once_in_its_turn_and_the_next_one_waits() {
+    fn playback_redraws_wait_for_their_turn_and_are_throttled() {
         let mut redraw_throttle = RedrawThrottle::new(0);
         assert!(!redraw_throttle.should_redraw(0, || true));
         assert!(!redraw_throttle.should_redraw(1, || false));

@@ -126,7 +126,7 @@ mod tests {
     use super::relocated_url;
 
     #[test]
-    fn lessons_are_found_where_earlier_releases_had_them() {
+    fn urls_from_earlier_releases_are_relocated() {
         let relocate = |address| relocated_url(address, "https://a.example/raft/app-1/");
         let moved = |rest| Some(format!("https://a.example/raft/app-1/{rest}"));
         assert_eq!(

@@ -120,7 +120,7 @@ mod tests {
     use cluster::input::{Input, NodeInput};
 
     #[test]
-    fn figure_7_needs_fewer_probes_the_more_a_rejection_says() {
+    fn better_reject_hints_repair_figure_7_with_fewer_rejections() {
         let mut store = Store::showing("figure-7");
         store.reduce(Run::CompareStrategies);
         let repairs = store.run.comparison.repairs;
@@ -143,7 +143,7 @@ mod tests {
         for _ in 0..90 {
             store.reduce(Time::Step);
             let compared = store.run.comparison.branch.as_ref();
-            let (_, branch) = compared.expect("it stands beside");
+            let (_, branch) = compared.expect("a branch is being compared");
             assert_eq!(branch.position(), store.position());
         }
     }

@@ -59,7 +59,7 @@ mod tests {
     use timeline::Kinds;
 
     #[test]
-    fn bigger_steps_stop_only_at_matching_events() {
+    fn a_search_stops_only_at_matching_events() {
         let mut store = Store::showing("figure-8");
         store.reduce(Time::Seek(0));
         store.reduce(Time::SetEventFilter(Some(Kind::Crash)));
@@ -76,7 +76,7 @@ mod tests {
     }
 
     #[test]
-    fn a_search_without_a_match_stays_and_shows_a_notice() {
+    fn a_search_without_a_match_keeps_the_position_and_shows_a_notice() {
         let mut store = Store::showing("first-light");
         let here = store.position();
         store.reduce(Time::SetEventFilter(Some(Kind::Violation)));

@@ -113,7 +113,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn panes_are_named_in_any_order_and_once_each() {
+    fn parsing_panes_drops_duplicates_and_reports_unknown_names() {
         let (known, unknown) = panes("logs,  time logs pictures");
         assert_eq!(known, [Pane::Logs, Pane::Time]);
         assert_eq!(unknown, ["pictures"]);

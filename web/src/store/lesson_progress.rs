@@ -181,26 +181,35 @@ mod tests {
     #[test]
     fn the_furthest_card_the_first_answer_and_the_fewest_inputs_count() {
         let progress = example();
-        let first = progress.of("01-a").expect("it was read");
+        let first = progress.of("01-a").expect("the lesson has a record");
         assert_eq!(first.cards, (3, 10));
         assert!(!first.answers["who"]);
-        assert_eq!(progress.of("02-b").expect("it was reached").inputs, Some(5));
+        assert_eq!(
+            progress.of("02-b").expect("the lesson has a record").inputs,
+            Some(5)
+        );
     }
 
     #[test]
-    fn a_written_text_is_parsed_back_and_nothing_of_others_is_lost() {
+    fn progress_round_trips_and_keeps_unknown_lines() {
         let progress = example();
         assert_eq!(LessonProgress::parse(&progress.write()), progress);
         let foreign = "01-a 3/ten - -\n02-b 1/2 - 4 7s\n{}\nnonsense\n";
         let mut parsed = LessonProgress::parse(&format!("{HEADER}\n{foreign}"));
         assert_eq!(parsed.of("01-a"), None);
-        assert_eq!(parsed.of("02-b").expect("it is understood").inputs, Some(4));
+        assert_eq!(
+            parsed.of("02-b").expect("the lesson has a record").inputs,
+            Some(4)
+        );
         parsed.record_card("03-c", 1, 9);
         parsed.record_goal("02-b", 3);
         let written = parsed.write();
         assert!(foreign.lines().all(|line| written.contains(line)));
         let again = LessonProgress::parse(&written);
-        assert_eq!(again.of("02-b").expect("it is read").inputs, Some(3));
+        assert_eq!(
+            again.of("02-b").expect("the lesson has a record").inputs,
+            Some(3)
+        );
         for cut in 0..progress.write().len() {
             drop(LessonProgress::parse(&progress.write()[..cut]));
         }
@@ -213,20 +222,20 @@ mod tests {
                 let mut progress = LessonProgress::default();
                 progress.record_card("01-a", cards.0, cards.1);
                 progress.record_card("01-a", 1, of);
-                let record = progress.of("01-a").expect("it was read");
+                let record = progress.of("01-a").expect("the lesson has a record");
                 assert_eq!(record.is_finished(), is_finished, "{cards:?}, then {of}");
             }
         }
     }
 
     #[test]
-    fn pages_that_are_open_together_keep_what_each_saw() {
+    fn merging_keeps_the_progress_of_both_tabs() {
         let (mut first, mut second) = (example(), example());
         first.record_card("01-a", 10, 10);
         second.record_card("01-a", 4, 10);
         second.record_answer("03-c", "why", true);
         first.merge(&second);
-        let record = first.of("01-a").expect("it was read");
+        let record = first.of("01-a").expect("the lesson has a record");
         assert!(record.is_finished() && !record.answers["who"]);
         assert!(first.of("03-c").is_some());
     }

@@ -75,7 +75,11 @@ mod tests {
         assert_eq!(store.lab().cuts(), [(1, 3), (2, 3), (3, 1), (3, 2)]);
         assert!(store.view.notices.list().is_empty());
         store.repeat(2, Select::Side(3));
-        assert_eq!(store.selection.sides.of(3), 0, "three steps lead around");
+        assert_eq!(
+            store.selection.sides.of(3),
+            0,
+            "the side wraps around after three clicks"
+        );
         store.reduce(Input::Network(NetworkInput::Heal));
         assert!(store.lab().cuts().is_empty());
     }

@@ -73,7 +73,7 @@ impl RunState {
             setup.source = Source::BuiltIn(OPENING.to_owned());
             setup.nodes = DEFAULT_NODES;
             script::fresh(DEFAULT_NODES, setup.seed, setup.probe)
-                .expect("the opening scenario runs with 3 nodes and any seed")
+                .expect("the default scenario runs with 3 nodes and any seed")
         });
         Self::new(setup, timeline)
     }

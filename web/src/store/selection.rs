@@ -119,13 +119,13 @@ mod tests {
     }
 
     #[test]
-    fn the_first_press_on_the_leader_brings_up_its_actions() {
+    fn the_first_click_on_the_leader_shows_its_commands() {
         for is_presenting in [false, true] {
             let mut store = Store::fresh();
             if is_presenting {
                 store.reduce(View::Present);
             }
-            let leader = store.leader().expect("the opening run has one");
+            let leader = store.leader().expect("the default scenario has a leader");
             assert_eq!(store.shown_selection(), None);
             assert_eq!(press(&mut store, leader), (Some(leader), true));
             // In presentation mode the commands overlay the logs, so a second click hides them.

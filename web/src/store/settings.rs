@@ -336,14 +336,14 @@ mod tests {
     }
 
     #[test]
-    fn rejects_text_that_is_no_number_and_changes_nothing() {
+    fn non_numeric_text_is_rejected_and_changes_nothing() {
         let mut store = Store::fresh();
         let position = store.position();
         for name in texts(&store).into_keys() {
             for typed in ["x", "1..2..3", "-1", "99999999999999999999", "9..x"] {
                 store.reduce(Command::Set(name, typed.to_owned()));
                 assert_eq!(store.position(), position, "{name} {typed}");
-                let notice = store.view.notices.list().last().expect("a notice");
+                let notice = store.view.notices.list().last().expect("a notice is shown");
                 let bad = ["settings.bad_number", "settings.bad_range"];
                 assert!(bad.contains(&notice.key), "{}", notice.key);
             }
@@ -351,7 +351,7 @@ mod tests {
     }
 
     #[test]
-    fn values_out_of_range_are_refused() {
+    fn values_out_of_range_are_rejected() {
         let mut store = Store::fresh();
         let position = store.position();
         for (name, typed) in [

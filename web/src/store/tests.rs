@@ -56,9 +56,9 @@ fn stepping_back_from_anywhere_reaches_the_start() {
 }
 
 #[test]
-fn refusals_show_a_notice_and_keep_the_draft() {
+fn rejected_inputs_show_a_notice_and_keep_the_draft() {
     let mut store = Store::fresh();
-    let leader = store.leader().expect("the page opens with a leader");
+    let leader = store.leader().expect("the default scenario has a leader");
     let position = store.position();
     store.reduce(Input::Node(leader, NodeInput::Restart));
     store.reduce(Client::Propose {
@@ -70,7 +70,7 @@ fn refusals_show_a_notice_and_keep_the_draft() {
     assert_eq!(
         store.notice_keys(),
         ["refusal.empty_proposal", "refusal.proposal_too_long"],
-        "the latest two are on show"
+        "the latest two notices are shown"
     );
     let notice = &store.view.notices.list()[1];
     assert_eq!(
@@ -86,7 +86,7 @@ fn refusals_show_a_notice_and_keep_the_draft() {
 }
 
 #[test]
-fn a_client_of_a_crashed_node_gets_no_answer() {
+fn a_request_to_a_crashed_node_gets_no_response() {
     let mut store = Store::fresh();
     store.reduce(Input::Node(2, NodeInput::Crash));
     store.reduce(Client::Propose {
@@ -108,11 +108,15 @@ fn a_repeated_notice_is_counted() {
 }
 
 #[test]
-fn a_refusal_disappears_when_the_next_request_succeeds() {
+fn a_rejection_notice_disappears_when_the_next_input_succeeds() {
     let mut store = Store::fresh();
     store.reduce(Input::Node(1, NodeInput::Restart));
     store.reduce(Input::Node(2, NodeInput::Restart));
-    assert_eq!(store.notice_keys(), ["refusal.node_up"], "merged by kind");
+    assert_eq!(
+        store.notice_keys(),
+        ["refusal.node_up"],
+        "notices with the same key are merged"
+    );
     store.reduce(Input::Node(1, NodeInput::Crash));
     assert!(store.view.notices.list().is_empty());
 }
@@ -125,7 +129,7 @@ fn bad_options_share_one_notice() {
 }
 
 #[test]
-fn acting_in_the_past_keeps_the_old_future() {
+fn a_command_at_an_earlier_position_keeps_the_old_branch() {
     let mut store = Store::fresh();
     store.reduce(Client::ProposeDraft);
     store.reduce(Time::Step);
@@ -167,7 +171,7 @@ fn virtual_time_runs_at_the_chosen_speed() {
 }
 
 #[test]
-fn a_paused_page_ignores_elapsed_time() {
+fn a_paused_store_ignores_elapsed_time() {
     let mut store = Store::fresh();
     let revision = store.revision;
     store.reduce(Time::Elapsed(16.0));
@@ -197,7 +201,7 @@ fn selecting_walks_through_the_messages_in_flight() {
     assert!(first < store.selection.message);
     let is_selected = |id: MessageId| Some(id.0) == store.selection.message;
     let selected = flying.iter().position(|message| is_selected(message.id));
-    flying.remove(selected.expect("it is in flight"));
+    flying.remove(selected.expect("the selected message is in flight"));
     store.reduce(Command::OnSelected(Verb::Drop));
     assert_eq!(store.lab().messages(), flying);
 }
@@ -264,7 +268,7 @@ fn no_action_on_any_node_or_message_panics() {
 }
 
 #[test]
-fn a_step_goes_to_the_next_sentence_and_back_the_same_way() {
+fn stepping_by_headline_has_the_same_stops_both_ways() {
     let mut store = Store::new(Options::default(), Prefs::default(), true);
     store.reduce(Client::ProposeDraft);
     let headline = |store: &Store| crate::view_model::story::headline(store);
@@ -285,18 +289,18 @@ fn a_step_goes_to_the_next_sentence_and_back_the_same_way() {
 }
 
 #[test]
-fn a_command_while_a_step_is_played_follows_the_step() {
+fn a_command_during_an_animated_step_applies_after_the_step() {
     let mut store = Store::new(Options::default(), Prefs::default(), false);
     store.reduce(Client::ProposeDraft);
     store.reduce(Time::Step);
     assert!(store.playback.playing);
     store.reduce(Input::Node(1, NodeInput::Crash));
     assert_eq!(store.run.timeline.branches().len(), 0, "nothing was forked");
-    assert!(!store.node(1).expect("it exists").up);
+    assert!(!store.node(1).expect("the node exists").up);
 }
 
 #[test]
-fn only_machines_that_exist_can_become_members() {
+fn only_existing_nodes_can_become_members() {
     let mut store = Store::fresh();
     let position = store.position();
     store.reduce(Command::ChangeMembers("r2 v5".to_owned()));
@@ -305,7 +309,7 @@ fn only_machines_that_exist_can_become_members() {
 }
 
 #[test]
-fn every_candidacy_of_an_isolated_node_is_found() {
+fn a_search_stops_at_every_election_of_an_isolated_node() {
     let mut store = Store::fresh();
     store.reduce(Input::Network(NetworkInput::Isolate { node: 1 }));
     let mut terms = vec![1];
@@ -331,7 +335,7 @@ fn a_search_back_returns_to_the_proposal() {
 #[test]
 fn the_node_chosen_for_requests_gets_no_proposals() {
     let mut store = Store::fresh();
-    let leader = store.leader().expect("the page opens with a leader");
+    let leader = store.leader().expect("the default scenario has a leader");
     store.reduce(Client::Edit(Edit::Via(Some(leader % 3 + 1))));
     store.reduce(Client::ProposeDraft);
     let asked = store.lab().open_requests();
@@ -339,7 +343,7 @@ fn the_node_chosen_for_requests_gets_no_proposals() {
 }
 
 #[test]
-fn time_goes_on_after_an_act_in_a_scenario_without_a_clock() {
+fn continuing_after_a_command_starts_a_stopped_clock() {
     for action in [Time::Step, Time::TogglePlay, Time::NextMatch] {
         let mut store = Store::showing("two-leaders");
         store.reduce(Client::ProposeDraft);
@@ -358,13 +362,13 @@ fn time_goes_on_after_an_act_in_a_scenario_without_a_clock() {
 }
 
 #[test]
-fn no_key_opens_a_panel_that_an_audience_cannot_see() {
+fn no_key_opens_a_panel_in_presentation_mode() {
     let mut store = Store::fresh();
     store.reduce(View::Open(Dialog::Present));
     store.reduce(View::Present);
     for key in ["v", "s", "n", "q", "w", "u", "o", "l", "e", "?"] {
         let action = crate::keyboard::action(key, crate::keyboard::Focus::Other);
-        let effects = store.reduce(action.expect("it is bound"));
+        let effects = store.reduce(action.expect("the key is bound"));
         let expected: &[Effect] = if key == "v" { &[Effect::Speaker] } else { &[] };
         assert_eq!(effects, expected, "{key}");
         assert_eq!(store.view.dialog, None, "{key}");
@@ -374,7 +378,7 @@ fn no_key_opens_a_panel_that_an_audience_cannot_see() {
 }
 
 #[test]
-fn a_notice_goes_with_the_next_step_and_an_offer_one_press_later() {
+fn a_notice_expires_at_the_next_step_and_an_offer_one_step_later() {
     let mut store = Store::fresh();
     store.reduce(Time::Seek(store.run.setup.start - 1));
     store.reduce(Client::ProposeDraft);
@@ -391,12 +395,12 @@ fn a_notice_goes_with_the_next_step_and_an_offer_one_press_later() {
     store.reduce(Run::Load("partition".to_owned()));
     assert!(
         store.notice_keys().is_empty(),
-        "nothing was done in between"
+        "there is no undo offer for an untouched run"
     );
 }
 
 #[test]
-fn what_is_wrong_with_the_options_outlasts_the_opening_of_a_run() {
+fn option_errors_survive_opening_a_run() {
     let mut store = Store::opened_with(&[("nodes", "300")]);
     let keys = store.notice_keys();
     assert_eq!(keys.len(), 1);
@@ -405,7 +409,7 @@ fn what_is_wrong_with_the_options_outlasts_the_opening_of_a_run() {
 }
 
 #[test]
-fn the_panel_goes_when_it_opens_the_speakers_window() {
+fn opening_the_speaker_window_closes_the_panel() {
     let mut store = Store::fresh();
     store.reduce(View::Open(Dialog::Present));
     let drawn = store.revision;

@@ -27,25 +27,31 @@ fn apply_commands(store: &mut Store) -> Vec<(Lab, Lab)> {
 }
 
 #[test]
-fn every_action_can_be_undone_and_redone() {
+fn every_command_can_be_undone_and_redone() {
     let mut store = Store::fresh();
     let labs = apply_commands(&mut store);
     store.repeat(9, Time::Step);
     for round in 0..2 {
         for (at, (before, _)) in labs.iter().enumerate().rev() {
             store.reduce(Run::Undo);
-            assert!(store.lab() == before, "{round}: deed {at} is taken back");
+            assert!(
+                store.lab() == before,
+                "round {round}: command {at} is undone"
+            );
             assert_eq!(store.position(), store.run.timeline.len());
         }
         for (at, (_, after)) in labs.iter().enumerate() {
             store.reduce(Run::Redo);
-            assert!(store.lab() == after, "{round}: deed {at} is done again");
+            assert!(
+                store.lab() == after,
+                "round {round}: command {at} is redone"
+            );
         }
     }
 }
 
 #[test]
-fn undone_actions_are_not_replayed() {
+fn undone_commands_are_not_replayed() {
     let mut store = Store::fresh();
     store.reduce(Input::Node(1, NodeInput::Crash));
     store.repeat(5, Time::Step);
@@ -57,7 +63,7 @@ fn undone_actions_are_not_replayed() {
 }
 
 #[test]
-fn undoing_an_action_in_the_past_restores_the_replaced_future() {
+fn undoing_a_command_that_started_a_branch_restores_the_old_branch() {
     let mut store = Store::fresh();
     let here = store.position();
     store.reduce(Client::ProposeDraft);
@@ -70,7 +76,7 @@ fn undoing_an_action_in_the_past_restores_the_replaced_future() {
 }
 
 #[test]
-fn a_fork_drops_the_recorded_actions() {
+fn a_fork_drops_the_recorded_inputs() {
     let mut store = Store::fresh();
     let here = store.position();
     store.reduce(Input::Node(1, NodeInput::Crash));
@@ -86,20 +92,20 @@ fn a_fork_drops_the_recorded_actions() {
     assert_eq!(
         store.next_input().as_deref(),
         Some("crash 1"),
-        "also that can be taken back"
+        "the fork can be undone too"
     );
 }
 
 #[test]
 fn running_to_a_stage_in_the_past_does_not_repeat_the_crash() {
     let mut store = Store::fresh();
-    let leader = store.leader().expect("the page opens with a leader");
+    let leader = store.leader().expect("the default scenario has a leader");
     store.reduce(Client::ProposeDraft);
     store.repeat(2, Time::Step);
     store.reduce(Input::Node(leader, NodeInput::Crash));
     store.reduce(Time::Back);
     store.reduce(Time::RunTo(leader, cluster::view::HostStage::WalSync));
-    let node = store.node(leader).expect("it is there");
+    let node = store.node(leader).expect("the node exists");
     assert!(node.up && node.host.wal_synced == node.log.last);
     assert!(!store.notice_keys().contains(&"notice.stage_far"));
 }
@@ -120,13 +126,13 @@ fn a_run_that_was_replaced_twice_can_be_restored() {
     store.reduce(Run::Undo);
     assert!(store.lab() == &before, "{effects:?}");
     store.reduce(Run::Undo);
-    assert!(store.lab() != &before, "then the proposal itself");
+    assert!(store.lab() != &before, "the next undo reverts the proposal");
     store.repeat(3, Run::Redo);
     assert_eq!(store.run.setup.source, source("check-quorum"));
 }
 
 #[test]
-fn the_isolate_key_reconnects_an_isolated_node_as_one_action() {
+fn the_isolate_key_reconnects_an_isolated_node_as_one_command() {
     let mut store = Store::fresh();
     for node in [1, 2] {
         store.reduce(Select::Node(Some(node)));
@@ -139,9 +145,9 @@ fn the_isolate_key_reconnects_an_isolated_node_as_one_action() {
 }
 
 #[test]
-fn an_input_without_effect_is_refused_with_a_reason() {
+fn an_input_without_effect_is_rejected_with_a_reason() {
     let mut store = Store::fresh();
-    let leader = store.leader().expect("the page opens with a leader");
+    let leader = store.leader().expect("the default scenario has a leader");
     let len = store.run.timeline.len();
     for (input, key) in [
         (Input::Network(NetworkInput::Heal), "notice.nothing_cut"),
@@ -159,7 +165,7 @@ fn an_input_without_effect_is_refused_with_a_reason() {
 #[test]
 fn playback_is_fast_without_a_leader_until_a_node_campaigns() {
     let mut store = Store::fresh();
-    let leader = store.leader().expect("the page opens with a leader");
+    let leader = store.leader().expect("the default scenario has a leader");
     store.reduce(Input::Node(leader, NodeInput::Crash));
     store.reduce(Time::TogglePlay);
     let candidate = |store: &Store| {
@@ -177,12 +183,12 @@ fn playback_is_fast_without_a_leader_until_a_node_campaigns() {
     let passed = store.display_ms() - before;
     assert!(
         passed <= 1.0,
-        "the election goes at the chosen speed, or waits to be read"
+        "the election plays at the selected speed, or is held for reading"
     );
 }
 
 #[test]
-fn running_to_a_stage_that_never_comes_leaves_no_future() {
+fn running_to_an_unreachable_stage_records_no_steps() {
     let mut store = Store::fresh();
     let len = store.run.timeline.len();
     let stage = cluster::view::HostStage::SnapInstall;

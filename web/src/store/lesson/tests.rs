@@ -73,12 +73,12 @@ fn a_question_needs_an_answer_and_cards_can_go_back() {
         ("whose-log", here)
     );
     store.reduce(Study::Answer("n2".to_owned()));
-    let lesson = store.study.lesson.as_ref().expect("it is under way");
+    let lesson = store.study.lesson.as_ref().expect("a lesson is open");
     assert!(
         lesson
             .ask()
-            .expect("a question")
-            .is_right(lesson.given().expect("an answer"))
+            .expect("the card has a question")
+            .is_right(lesson.given().expect("the answer is recorded"))
     );
     store.reduce(Study::Turn(true));
     assert_eq!(card(&store), "first-copy");
@@ -102,7 +102,7 @@ fn the_goal_is_reached_by_input_and_not_by_waiting() {
             .study
             .lesson
             .as_ref()
-            .expect("it is under way")
+            .expect("a lesson is open")
             .reached
             .is_none()
     );
@@ -119,7 +119,7 @@ fn the_goal_is_reached_by_input_and_not_by_waiting() {
             .study
             .lesson
             .as_ref()
-            .expect("it is under way")
+            .expect("a lesson is open")
             .reached
             .is_some()
     );
@@ -127,7 +127,7 @@ fn the_goal_is_reached_by_input_and_not_by_waiting() {
     assert_eq!(
         card(&store),
         "applied",
-        "the cards are found again after a fork"
+        "turning back returns to the cards' branch"
     );
     assert_eq!(
         store
@@ -205,22 +205,23 @@ fn a_solved_challenge_gives_a_valid_result_link() {
     for _ in 0..400 {
         store.reduce(Time::Step);
     }
-    let lesson = store.study.lesson.as_ref().expect("it is under way");
-    let reached = lesson.reached.clone().expect("two nodes lead");
+    let lesson = store.study.lesson.as_ref().expect("a lesson is open");
+    let reached = lesson.reached.clone().expect("two nodes are leaders");
     assert_eq!((reached.inputs, lesson.par), (1, 1));
-    let link = course::link::Link::parse(&reached.link.expect("a link")).expect("it is read back");
+    let link = course::link::Link::parse(&reached.link.expect("the result has a link"))
+        .expect("the link is valid");
     let copy = course::challenge::Challenge::read("01-two-leaders", &challenge().script);
     let verdict = copy
-        .expect("it can be played")
+        .expect("the challenge is valid")
         .judge(&link)
-        .expect("it counts");
+        .expect("the result is accepted");
     assert_eq!(verdict.inputs, 1);
     assert_eq!(
         store
             .study
             .lesson_progress
             .of("01-two-leaders")
-            .expect("it is kept")
+            .expect("the challenge has a record")
             .inputs,
         Some(1)
     );
@@ -250,7 +251,7 @@ fn a_solved_challenge_gives_a_valid_result_link() {
             .notices
             .list()
             .last()
-            .expect("it says what it is")
+            .expect("a notice is shown")
             .key,
         "notice.link_result"
     );
@@ -268,7 +269,7 @@ fn forbidden_inputs_are_reported_and_do_not_reach_the_goal() {
     for _ in 0..400 {
         store.reduce(Time::Step);
     }
-    let lesson = store.study.lesson.as_ref().expect("it is under way");
+    let lesson = store.study.lesson.as_ref().expect("a lesson is open");
     assert_eq!(lesson.reached, None);
     assert_eq!(lesson.forbidden.as_deref(), Some("set prevote=true"));
 }
@@ -281,16 +282,16 @@ fn the_worked_solution_gives_no_result_link() {
         .study
         .lesson
         .as_ref()
-        .expect("it is under way")
+        .expect("a lesson is open")
         .reached
         .clone();
-    assert_eq!(reached.expect("the solution reaches it").link, None);
+    assert_eq!(reached.expect("the solution reaches the goal").link, None);
     assert_eq!(
         store
             .study
             .lesson_progress
             .of("01-two-leaders")
-            .expect("it was read")
+            .expect("the lesson has a record")
             .inputs,
         None
     );
@@ -303,13 +304,13 @@ fn only_the_first_answer_counts() {
         .study
         .lesson_progress
         .of("01-one-leader-one-log")
-        .expect("it was read");
+        .expect("the lesson has a record");
     assert_eq!(record.answers.get("whose-log"), Some(&false));
     assert_eq!(record.cards.1, 10);
     store.reduce(Study::DeleteProgress);
     assert!(
         !store.study.lesson_progress.is_empty(),
-        "the first press only asks"
+        "the first request only asks for confirmation"
     );
     store.reduce(Study::DeleteProgress);
     assert!(store.study.lesson_progress.is_empty());
@@ -318,7 +319,7 @@ fn only_the_first_answer_counts() {
 #[test]
 fn texts_of_another_language_are_fetched_once_when_the_language_changes() {
     let (mut store, mut files) = (Store::fresh(), files());
-    let (tag, chinese) = files.texts.pop().expect("it has two languages");
+    let (tag, chinese) = files.texts.pop().expect("the lesson has two languages");
     assert_eq!(tag, "zh");
     let requests = |effects: Vec<Effect>| {
         let is_asked = |effect: &Effect| matches!(effect, Effect::FetchTranslation { file, tag: "zh", .. } if file.ends_with("/zh.txt"));
@@ -340,13 +341,13 @@ fn texts_of_another_language_are_fetched_once_when_the_language_changes() {
     store.reduce(View::Locale(Locale::EN));
     assert_eq!(requests(store.reduce(View::Locale(Locale::ZH))), 1);
     store.reduce(translated(chinese));
-    let lesson = store.study.lesson.as_ref().expect("it is open");
+    let lesson = store.study.lesson.as_ref().expect("a lesson is open");
     let title = |locale| lesson.text(locale).map(|text| text.title.clone());
     assert_ne!(title(Locale::ZH), title(Locale::EN));
 }
 
 #[test]
-fn a_lesson_of_ones_own_gets_no_texts_of_the_built_in_one_with_its_name() {
+fn a_custom_lesson_does_not_fetch_translations_of_its_built_in_namesake() {
     let mut store = Store::fresh();
     let mut own = files();
     own.texts.pop();
@@ -356,7 +357,7 @@ fn a_lesson_of_ones_own_gets_no_texts_of_the_built_in_one_with_its_name() {
 }
 
 #[test]
-fn an_answer_that_is_no_number_keeps_the_question_open() {
+fn a_non_numeric_answer_keeps_a_numeric_question_open() {
     let text = |text: &str| text.to_owned();
     let mut store = Store::fresh();
     store.reduce(Study::Start(Box::new(Files {
@@ -373,14 +374,14 @@ fn an_answer_that_is_no_number_keeps_the_question_open() {
     next_until(&mut store, "next-term");
     for (answer, given, notices) in [("two", None, 1), ("2", Some("2"), 0)] {
         store.reduce(Study::Answer(answer.to_owned()));
-        let lesson = store.study.lesson.as_ref().expect("it is under way");
+        let lesson = store.study.lesson.as_ref().expect("a lesson is open");
         assert_eq!(lesson.given(), given);
         assert_eq!(store.view.notices.list().len(), notices, "{answer}");
     }
 }
 
 #[test]
-fn a_lesson_opened_again_goes_on_at_its_card() {
+fn a_reopened_lesson_resumes_at_its_last_card() {
     let mut store = store();
     next_until(&mut store, "whose-log");
     store.reduce(Study::Leave);
@@ -406,36 +407,37 @@ fn the_goal_is_reached_under_any_leader() {
     });
     store.reduce(View::Open(crate::action::Dialog::Network));
     store.repeat(200, Time::Step);
-    let lesson = store.study.lesson.as_ref().expect("it is under way");
+    let lesson = store.study.lesson.as_ref().expect("a lesson is open");
     assert!(lesson.reached.is_some() && store.view.dialog.is_none());
 }
 
 #[test]
-fn a_press_on_a_node_answers_and_the_strip_gives_no_answer_away() {
+fn selecting_a_node_answers_and_the_timeline_hides_later_steps() {
     let mut store = store();
     next_until(&mut store, "whose-log");
     let strip = view_model::strip::strip(&store, 900.0, 76.0);
     assert!(strip.future.is_some() && strip.end < store.run.timeline.len());
     store.reduce(Select::Node(Some(2)));
-    let lesson = store.study.lesson.as_ref().expect("it is under way");
+    let lesson = store.study.lesson.as_ref().expect("a lesson is open");
     assert_eq!(lesson.given(), Some("2"));
 }
 
 #[test]
-fn the_first_hint_and_the_solution_are_called_so() {
+fn the_goal_card_labels_the_first_hint_and_the_solution() {
     let mut store = at_the_goal(files());
     let goal = |store: &Store| {
         let card = view_model::lesson::card(store);
-        card.and_then(|card| card.goal).expect("it is the task")
+        card.and_then(|card| card.goal)
+            .expect("the goal card is shown")
     };
     assert_eq!(goal(&store).more.as_deref(), Some("A hint"));
     store.reduce(Study::ShowSolution);
-    let done = goal(&store).done.expect("the solution reaches it");
+    let done = goal(&store).done.expect("the solution reaches the goal");
     assert_eq!(done.0, "This is one way to do it.");
 }
 
 #[test]
-fn a_card_waits_for_the_picture() {
+fn the_next_card_appears_when_the_animation_ends() {
     let mut store = Store::new(Options::default(), Prefs::by_event(), false);
     store.reduce(Study::Start(Box::new(files())));
     store.reduce(Study::Turn(true));
@@ -447,7 +449,7 @@ fn a_card_waits_for_the_picture() {
 }
 
 #[test]
-fn the_speaker_reads_the_answer_in_the_words_of_the_choice() {
+fn speaker_notes_show_the_text_of_the_right_choice() {
     let mut store = store();
     next_until(&mut store, "enough");
     let notes = view_model::speaker::speaker(&store).notes;
@@ -455,7 +457,7 @@ fn the_speaker_reads_the_answer_in_the_words_of_the_choice() {
 }
 
 #[test]
-fn a_press_during_the_solution_ends_it_and_stays_on_the_card() {
+fn the_clicker_skips_to_the_end_of_the_solution_and_keeps_the_card() {
     let mut store = at_the_goal(files());
     store.playback.reduced_motion = false;
     let state = |store: &Store| {
@@ -470,7 +472,7 @@ fn a_press_during_the_solution_ends_it_and_stays_on_the_card() {
     assert!(store.playback.playing);
     assert_eq!(state(&store), None);
     store.reduce(Time::Remote(true));
-    let lesson = store.study.lesson.as_ref().expect("it is under way");
+    let lesson = store.study.lesson.as_ref().expect("a lesson is open");
     assert!(lesson.reached.is_some() && !store.playback.playing);
     assert_eq!(card(&store), "goal");
     store.reduce(Time::Remote(true));
@@ -478,7 +480,7 @@ fn a_press_during_the_solution_ends_it_and_stays_on_the_card() {
 }
 
 #[test]
-fn a_class_asks_and_the_remote_leads_back() {
+fn the_clicker_returns_to_the_card_after_the_presenter_steps_away() {
     let mut store = store();
     next_until(&mut store, "enough");
     store.reduce(View::Present);
@@ -487,7 +489,7 @@ fn a_class_asks_and_the_remote_leads_back() {
     store.reduce(Time::Step);
     assert_eq!(store.selection.node, Some(3));
     let place = |store: &Store| {
-        let lesson = store.study.lesson.as_ref().expect("it is under way");
+        let lesson = store.study.lesson.as_ref().expect("a lesson is open");
         (lesson.given().is_some(), store.run.timeline.position())
     };
     let moved = place(&store);
@@ -495,5 +497,5 @@ fn a_class_asks_and_the_remote_leads_back() {
     assert_eq!(card(&store), "enough");
     assert!(!moved.0 && place(&store).1 < moved.1);
     store.reduce(Time::Remote(true));
-    assert!(place(&store).0, "it gives the answer");
+    assert!(place(&store).0, "the clicker reveals the answer");
 }

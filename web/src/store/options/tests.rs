@@ -39,7 +39,7 @@ fn bad_options_keep_their_defaults_and_show_a_notice() {
 }
 
 #[test]
-fn parameters_of_course_systems_are_ignored() {
+fn lms_and_tracking_parameters_are_ignored() {
     for name in [
         "utm_source",
         "fbclid",
@@ -60,7 +60,7 @@ fn parameters_of_course_systems_are_ignored() {
 }
 
 #[test]
-fn a_number_that_means_another_lesson_today_is_explained() {
+fn a_legacy_lesson_number_shows_a_notice() {
     let mut store = Store::opened_with(&[("lesson", "11")]);
     store.reduce(Run::Fresh);
     let notice = &store.view.notices.list()[0];
@@ -79,7 +79,7 @@ fn a_number_that_means_another_lesson_today_is_explained() {
 }
 
 #[test]
-fn the_page_itself_shows_the_parts_that_are_asked_for() {
+fn selecting_panes_or_controls_switches_to_the_embed_layout() {
     for (name, value, is_part) in [
         ("panes", "logs", true),
         ("controls", "mini", true),
@@ -91,7 +91,7 @@ fn the_page_itself_shows_the_parts_that_are_asked_for() {
 }
 
 #[test]
-fn the_pane_of_beliefs_has_them_at_every_depth() {
+fn the_progress_pane_is_filled_at_every_depth() {
     for depth in ["paper", "etcd"] {
         let store = Store::opened_with(&[("panes", "progress"), ("depth", depth)]);
         assert_eq!(view_model::progress::progress(&store).len(), 1, "{depth}");
@@ -129,7 +129,7 @@ fn good_options_are_applied() {
 /// etcd panics when it is asked to remove the last voter. The first release did not simulate that,
 /// so its links can diverge.
 #[test]
-fn a_link_whose_run_goes_another_way_opens_and_says_so() {
+fn a_link_whose_run_diverges_opens_with_a_notice() {
     let start =
         "cluster nodes=1 clock=off\ncampaign 1\nstabilize\npropose-conf-change 1 r1\nstabilize\n";
     for (rest, runs) in [
@@ -141,7 +141,8 @@ fn a_link_whose_run_goes_another_way_opens_and_says_so() {
             script: format!("{start}{rest}"),
             ..Link::default()
         };
-        let store = Store::opened_with(&[("link", &link.encode().expect("it fits"))]);
+        let store =
+            Store::opened_with(&[("link", &link.encode().expect("the run fits in a link"))]);
         let nodes = store.lab().nodes();
         assert_eq!((nodes.len(), nodes[0].log.last), (1, 2), "{rest}");
         let keys = store.notice_keys();

@@ -71,7 +71,7 @@ fn advance(store: &mut Store, times: usize) -> Vec<String> {
 }
 
 #[test]
-fn every_card_of_the_shipped_paths_and_of_the_lectures_exists() {
+fn built_in_and_documented_paths_name_only_existing_cards() {
     let guide = file("docs/teaching.md");
     let lectures = guide.split("path=").skip(1);
     let lectures = lectures.filter_map(|rest| rest.split(['`', '\n']).next());
@@ -79,7 +79,7 @@ fn every_card_of_the_shipped_paths_and_of_the_lectures_exists() {
         .map(str::to_owned)
         .chain(lectures.map(str::to_owned))
     {
-        for step in steps(&path).expect("it can be read") {
+        for step in steps(&path).expect("the path is valid") {
             let text = file(&format!("lessons/{}/en.md", step.what));
             let names = step.cards.iter().flat_map(|range| range.split(".."));
             for name in names.filter(|name| !name.is_empty()) {
@@ -90,10 +90,10 @@ fn every_card_of_the_shipped_paths_and_of_the_lectures_exists() {
 }
 
 #[test]
-fn a_line_names_lessons_cards_and_addresses() {
+fn a_path_lists_lessons_cards_and_urls() {
     let line =
         "01:whose-log..committed,26:survive,stopped,https://a.example/mine/:start,own/run.raft";
-    let read = steps(line).expect("it can be read");
+    let read = steps(line).expect("the path is valid");
     let read: Vec<_> = read
         .iter()
         .map(|step| (step.what.as_str(), step.cards.join(" ")))
@@ -113,7 +113,7 @@ fn a_line_names_lessons_cards_and_addresses() {
 }
 
 #[test]
-fn one_key_turns_the_cards_of_a_path_from_lesson_to_lesson() {
+fn the_clicker_turns_cards_across_the_lessons_of_a_path() {
     let mut store = opened(&[
         ("path", "01:start,one-log,02:start..first"),
         ("present", ""),
@@ -122,17 +122,20 @@ fn one_key_turns_the_cards_of_a_path_from_lesson_to_lesson() {
     assert_eq!(card(&store), "01/start");
     let cards = advance(&mut store, 8);
     assert_eq!(cards, ["01/one-log", "02/start", "02/first"]);
-    assert!(store.view.presentation.presenting, "the end shows no panel");
+    assert!(
+        store.view.presentation.presenting,
+        "the end of the path opens no panel"
+    );
     let record = store.study.lesson_progress.of("02-an-election");
     assert_eq!(
         record.map(|record| record.cards.0),
         Some(0),
-        "some cards are not the lesson"
+        "an excerpt does not count as reading the lesson"
     );
 }
 
 #[test]
-fn one_key_leads_back_to_the_plan() {
+fn the_clicker_returns_to_the_path_after_a_detour() {
     let mut store = opened(&[("path", "01:one-log..first-copy"), ("present", "")]);
     store.reduce(Time::Step);
     store.reduce(cluster::input::Input::Node(
@@ -151,13 +154,15 @@ fn one_key_leads_back_to_the_plan() {
 }
 
 #[test]
-fn a_learner_goes_on_where_the_path_was_left() {
+fn a_learner_resumes_a_path_at_the_last_step() {
     let mut store = opened(&[("path", "hour")]);
     assert_eq!(card(&store), "01/start");
     let effects = store.reduce(Study::Follow("hour".to_owned(), Some(2)));
     fetch(&mut store, effects);
     assert_eq!(card(&store), "02/start");
-    let saved = store.serialize_run().expect("it is short");
+    let saved = store
+        .serialize_run()
+        .expect("the run is short enough to save");
     let progress = LessonProgress::parse(&store.study.lesson_progress.write());
     let mut again = Store::opened_with(&[("path", "hour")]).with_saved_state(progress, None);
     let effects = again.take_effects();
@@ -167,12 +172,12 @@ fn a_learner_goes_on_where_the_path_was_left() {
     reloaded.resume(&saved);
     let effects = reloaded.take_effects();
     fetch(&mut reloaded, effects);
-    let next = reloaded.step_after().expect("the path goes on").1;
+    let next = reloaded.step_after().expect("the path has a next step").1;
     assert_eq!(next.what, "04-the-life-of-an-entry");
 }
 
 #[test]
-fn a_script_of_a_path_is_told_whole_despite_questions_and_reloads() {
+fn a_script_step_keeps_its_tour_across_detours_and_reloads() {
     for id in ["lease-read", "figure-7", "two-leaders"] {
         let path = format!("01:start,one-log,scenarios/{id}.raft,02:start");
         let options = [("path", &*path), ("present", "")];
@@ -194,7 +199,7 @@ fn a_script_of_a_path_is_told_whole_despite_questions_and_reloads() {
 }
 
 #[test]
-fn a_reload_presents_again_and_a_shown_answer_stays_one() {
+fn a_reload_restores_presentation_mode_and_revealed_answers() {
     let options = [("path", "01:whose-log"), ("present", "")];
     let mut store = opened(&options);
     press(&mut store, true);
@@ -205,7 +210,7 @@ fn a_reload_presents_again_and_a_shown_answer_stays_one() {
 }
 
 #[test]
-fn a_step_that_is_missing_is_named_and_the_next_press_goes_on() {
+fn a_missing_step_is_reported_and_then_skipped() {
     let mut store = opened(&[("path", "01:start,nothing.raft,02:start")]);
     store.reduce(Time::Remote(true));
     store.reduce(Run::SourceMissing("nothing.raft".to_owned()));

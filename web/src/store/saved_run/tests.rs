@@ -17,7 +17,9 @@ fn played() -> Store {
 }
 
 fn text(store: &Store) -> String {
-    store.serialize_run().expect("it is short enough")
+    store
+        .serialize_run()
+        .expect("the run is short enough to save")
 }
 
 fn reloaded(store: &Store) -> Store {
@@ -48,7 +50,7 @@ fn a_reload_restores_the_run_and_its_position() {
     after.reduce(Run::Undo);
     assert!(
         after.node(2).is_some_and(|node| node.up),
-        "the crash can still be taken back"
+        "the crash can still be undone"
     );
 }
 
@@ -66,7 +68,7 @@ fn a_long_run_is_saved_and_shared() {
 }
 
 #[test]
-fn a_trace_that_a_reload_loses_is_announced() {
+fn a_trace_that_is_too_long_to_save_shows_a_notice() {
     let event = r#"{"node":1,"term":1,"what":"term"}"#;
     for (length, notices) in [(10, &[][..]), (5 << 20, &["notice.too_long_to_keep"])] {
         let mut store = Store::fresh();
@@ -85,7 +87,7 @@ fn only_changed_runs_are_saved_and_each_separately() {
     store.reduce(Input::Node(1, NodeInput::Crash));
     store.apply(Run::Load("election".to_owned()).into());
     let first = runs_to_save(&mut store);
-    assert_eq!(first.len(), 1, "the one with the crash");
+    assert_eq!(first.len(), 1, "only the run with the crash is saved");
     store.reduce(Input::Node(1, NodeInput::Crash));
     store.apply(Run::Fresh.into());
     let second = runs_to_save(&mut store);
@@ -125,7 +127,7 @@ fn a_reload_restores_the_card_the_answers_and_the_inputs_of_a_lesson() {
     ));
     after.reduce(Study::Start(Box::new(lesson())));
     let answers = |store: &Store| {
-        let lesson = store.study.lesson.as_ref().expect("it is under way");
+        let lesson = store.study.lesson.as_ref().expect("a lesson is open");
         let answers = lesson
             .answers()
             .map(|(name, given, _)| format!("{name} {given}"));
@@ -137,7 +139,7 @@ fn a_reload_restores_the_card_the_answers_and_the_inputs_of_a_lesson() {
     after.reduce(Study::Turn(true));
     assert!(
         after.node(1).is_some_and(|node| node.up),
-        "cards lead back to the story"
+        "turning cards returns to the lesson's run"
     );
 }
 
@@ -154,7 +156,7 @@ fn a_reload_restores_a_lesson_that_was_dropped() {
     let mut after = reloaded(&store);
     assert_eq!(after.take_effects(), []);
     let card = |store: &Store| {
-        let lesson = store.study.lesson.as_ref().expect("it is under way");
+        let lesson = store.study.lesson.as_ref().expect("a lesson is open");
         (lesson.id.clone(), lesson.at)
     };
     assert_eq!(card(&after), ("mine".to_owned(), 1));
@@ -191,21 +193,21 @@ fn foreign_and_truncated_texts_change_nothing() {
 }
 
 #[test]
-fn a_restored_scenario_can_be_started_anew() {
+fn a_restored_scenario_can_be_restarted() {
     let mut after = reloaded(&played());
     let notices = after.view.notices.list();
     let offer = notices.last().and_then(|notice| notice.offer.clone());
-    after.reduce(offer.expect("it is offered").1);
+    after.reduce(offer.expect("a restart is offered").1);
     assert!(after.lab() == Store::showing("split-vote").lab());
 }
 
 #[test]
-fn a_reload_goes_on_presenting_what_was_opened() {
+fn a_reload_restores_presentation_mode_and_the_open_run() {
     let mut before = Store::fresh();
     assert_eq!(before.text_for_reload(), None);
     before.reduce(Run::Load("two-leaders".to_owned()));
     before.reduce(View::Present);
-    let saved = before.text_for_reload().expect("the page differs");
+    let saved = before.text_for_reload().expect("there is state to restore");
     let mut after = Store::fresh();
     assert!(after.resume(&saved));
     assert!(after.view.presentation.presenting);
@@ -213,7 +215,7 @@ fn a_reload_goes_on_presenting_what_was_opened() {
     assert!(after.is_to_be_told() && after.view.notices.list().is_empty());
     before.reduce(Study::Start(Box::new(lesson())));
     let mut after = Store::fresh();
-    after.resume(&before.text_for_reload().expect("the page differs"));
+    after.resume(&before.text_for_reload().expect("there is state to restore"));
     after.reduce(Study::Start(Box::new(lesson())));
     assert!(after.view.presentation.presenting);
 }

@@ -25,7 +25,7 @@ fn the_seed_determines_the_run() {
 }
 
 #[test]
-fn a_seed_that_is_no_number_is_refused() {
+fn a_non_numeric_seed_is_rejected() {
     let mut store = Store::fresh();
     store.reduce(Run::SeedText("five".to_owned()));
     assert_eq!(store.notice_keys(), ["option.seed"]);
@@ -36,7 +36,7 @@ fn the_strategy_can_be_switched_before_the_run() {
     let mut store = Store::showing("figure-7");
     let mut choices = crate::view_model::menu::menu(&store).probes.into_iter();
     let decrement = choices.find(|choice| choice.label == "Decrement (paper)");
-    store.reduce(decrement.expect("it is on the menu").action);
+    store.reduce(decrement.expect("the strategy is on the menu").action);
     assert_eq!(store.lab().probe(), ProbeStrategy::Decrement);
     assert_eq!(
         store.run.setup.source,
@@ -90,10 +90,11 @@ fn no_script_text_panics() {
 }
 
 #[test]
-fn runs_without_a_rule_break_whatever_seed_and_strategy_the_page_has() {
+fn scenarios_with_a_disabled_rule_violate_safety_with_any_seed_and_strategy() {
     for rule in cluster::rule::Rule::ALL {
         let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../sim/scenarios/modified");
-        let script = std::fs::read_to_string(format!("{folder}/{rule}.raft")).expect("it is kept");
+        let script = std::fs::read_to_string(format!("{folder}/{rule}.raft"))
+            .expect("each rule has a scenario");
         let mut store = Store::fresh();
         store.reduce(Run::SetSeed(77));
         store.reduce(Run::SetProbe(ProbeStrategy::Decrement));
@@ -104,7 +105,7 @@ fn runs_without_a_rule_break_whatever_seed_and_strategy_the_page_has() {
 }
 
 #[test]
-fn a_script_that_is_too_big_is_refused_in_words() {
+fn an_oversized_script_is_rejected_with_a_notice() {
     let mut store = Store::fresh();
     store.reduce(Run::ScriptLoaded("#".repeat(3_000_000), false));
     assert_eq!(store.notice_keys(), ["notice.too_big"]);

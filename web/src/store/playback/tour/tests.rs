@@ -7,7 +7,7 @@ use crate::view_model;
 use std::collections::BTreeSet;
 
 #[test]
-fn a_finished_scenario_is_told_from_its_beginning_once() {
+fn a_finished_scenario_starts_its_tour_only_once() {
     for action in [Time::Step, Time::Remote(true), Time::TogglePlay] {
         let mut store = Store::opened_with(&[("scenario", "two-leaders")]);
         let end = store.run.timeline.len();
@@ -36,7 +36,7 @@ fn run_tour(store: &mut Store) -> (Vec<usize>, BTreeSet<String>) {
 }
 
 #[test]
-fn a_told_scenario_shows_every_remark_and_has_the_same_stops_both_ways() {
+fn a_tour_shows_every_caption_and_has_the_same_stops_both_ways() {
     for id in script::library::ALL {
         let mut store = Store::opened_with(&[("scenario", id)]);
         if !store.is_to_be_told() {
@@ -77,7 +77,7 @@ fn a_run_stops_at_the_same_steps_in_every_language() {
 }
 
 #[test]
-fn figure_7_is_told_in_sentences_at_every_level_of_detail() {
+fn figure_7_steps_by_headline_after_the_depth_changes() {
     let mut store = Store::opened_with(&[("scenario", "figure-7"), ("depth", "paper")]);
     store.view.prefs.stop = StopAt::default();
     store.reduce(View::Depth(Depth::Etcd));
