@@ -4,14 +4,14 @@
 //! exhaustively, so a forgotten case does not compile.
 
 use crate::i18n::Locale;
-use crate::store::client::Edit;
-use crate::store::layout::{Pane, Size};
+use crate::store::client::RequestEdit;
 use crate::store::lesson::Files;
 use crate::store::options::Options;
 use crate::store::playback::Speed;
 use crate::store::prefs::{Depth, StopAt, Theme};
 use crate::store::saved_run::SavedRun;
-use crate::store::view::Fold;
+use crate::store::sizes::{MeasuredPane, Size};
+use crate::store::view::Section;
 use cluster::input::Input;
 use cluster::view::HostStage;
 use raft_core::ProbeStrategy;
@@ -63,10 +63,10 @@ pub(crate) enum Time {
     Slower,
     SetSpeed(Speed),
     /// Runs until the node's host has completed the stage.
-    RunTo(u64, HostStage),
+    RunToStage(u64, HostStage),
     /// A button on a presentation clicker was pressed. It turns the card in a lesson, and otherwise
     /// steps.
-    Remote(bool),
+    Clicker(bool),
 }
 
 /// Actions that change the selection.
@@ -75,10 +75,10 @@ pub(crate) enum Select {
     /// Selects the node with this ID, or clears the selection.
     Node(Option<u64>),
     /// The user clicked this node in a diagram.
-    Press(u64),
+    ClickNode(u64),
     /// The user pressed a digit key. It answers the open question if there is one, and otherwise
     /// selects a node.
-    Number(u64),
+    Digit(u64),
     /// Selects the message with this ID, or clears the selection.
     Message(Option<u64>),
     /// Selects the next message in flight, in the order of sending, and wraps around.
@@ -88,7 +88,7 @@ pub(crate) enum Select {
     /// Selects the follower whose Progress is shown in detail.
     Follower(Option<u64>),
     /// Moves this node to the next side in the partition editor.
-    Side(u64),
+    CycleSide(u64),
 }
 
 /// Actions that edit or send client requests.
@@ -107,9 +107,9 @@ pub(crate) enum Client {
         text: String,
     },
     /// Edits one field of the request in the client panel.
-    Edit(Edit),
+    Edit(RequestEdit),
     /// Sends the request in the client panel.
-    Ask,
+    SendRequest,
 }
 
 /// Actions that change the simulated cluster.
@@ -120,20 +120,20 @@ pub(crate) enum Command {
     /// Restores all cut links.
     Heal,
     /// Partitions the network as set up in the partition editor.
-    Divide,
+    Partition,
     /// Proposes the typed membership changes together, for example `v4 r3`.
-    ChangeMembers(String),
+    ChangeMembership(String),
     /// Changes the setting `name` to the typed number or range.
     Set(&'static str, String),
     /// Applies a keyboard shortcut to the selected node or message.
-    OnSelected(Verb),
+    OnSelected(Shortcut),
 }
 
 /// Actions that choose which run or branch is shown.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Run {
     /// Starts the built-in scenario with this ID.
-    Load(String),
+    LoadScenario(String),
     /// Restarts the default scenario with this number of nodes.
     SetNodes(u64),
     /// Restarts the scenario with this seed.
@@ -143,7 +143,7 @@ pub(crate) enum Run {
     /// Restarts the scenario with this probe strategy.
     SetProbe(ProbeStrategy),
     /// Restarts the default scenario with default settings. This can be undone.
-    Fresh,
+    Reset,
     /// Undoes the last command. If there is none, returns to the previous run.
     Undo,
     Redo,
@@ -151,7 +151,7 @@ pub(crate) enum Run {
     /// are not replayed.
     Fork,
     /// The saved runs have been read from browser storage.
-    SavedRuns(Vec<SavedRun>),
+    SavedRunsLoaded(Vec<SavedRun>),
     /// Opens the saved run with this name.
     Reopen(String),
     /// Switches to the branch with this index.
@@ -161,7 +161,7 @@ pub(crate) enum Run {
     /// Replaces the text in the script panel.
     ScriptText(String),
     /// Writes the current run into the script panel as a script.
-    TakeScript,
+    CopyRunToScript,
     /// A script was dropped, chosen or fetched. Unless `open_now` is set, it is only shown in the
     /// script panel.
     ScriptLoaded(String, bool),
@@ -205,7 +205,7 @@ pub(crate) enum Study {
     /// Fetches and starts the built-in lesson or challenge with this ID.
     Open(String),
     /// Opens the step of a path with this index. `None` continues where the learner stopped.
-    Follow(String, Option<usize>),
+    OpenPath(String, Option<usize>),
     /// Starts a lesson or challenge whose files have been loaded.
     Start(Box<Files>),
     /// The files of the lesson with this ID could not be fetched.
@@ -217,7 +217,7 @@ pub(crate) enum Study {
         text: String,
     },
     /// Shows the next or the previous card.
-    Turn(bool),
+    TurnCard(bool),
     /// Answers the question on the current card.
     Answer(String),
     /// Shows one more hint.
@@ -229,7 +229,7 @@ pub(crate) enum Study {
     /// Returns to the lesson that was closed last.
     Return,
     /// Shows the first card.
-    First,
+    FirstCard,
     /// Deletes the lesson progress and the saved runs. The first time, it only asks for
     /// confirmation.
     DeleteProgress,
@@ -242,32 +242,32 @@ pub(crate) enum View {
     Locale(Locale),
     Depth(Depth),
     /// Sets how far a step goes.
-    Stop(StopAt),
+    StepSize(StopAt),
     /// Opens a panel, or closes it if it is already open.
-    Open(Dialog),
+    Open(Panel),
     /// Closes the open panel.
     Close,
     /// Expands or collapses a section below the narration.
-    Fold(Fold),
+    ToggleSection(Section),
     /// Dismisses the notice with this ID.
     Dismiss(u32),
     /// Closes or deselects one thing, as the Escape key does.
-    Leave,
+    Escape,
     /// Toggles presentation mode, which shows only the logs, the headline and the timeline.
-    Present,
-    Black,
-    Big,
-    TimeBig,
-    ZoomTime(i8),
+    TogglePresentation,
+    ToggleBlackScreen,
+    ToggleLargeText,
+    ToggleTallTimeline,
+    ZoomTimeline(i8),
     /// Sets whether a click on a stage crashes the node after that stage. If off, the click only
     /// runs until the stage is complete.
-    CrashMode(bool),
+    SetCrashMode(bool),
     /// Focuses the proposal field.
-    FocusValue,
+    FocusProposal,
     /// Opens the speaker window, or brings it to the front.
-    Speaker,
+    OpenSpeakerWindow,
     /// A measured pane has a new size.
-    Resized(Pane, Size),
+    Resized(MeasuredPane, Size),
     /// Shows the notice with this locale key, to report the result of an effect.
     Notify(&'static str),
     /// Several files were dropped or chosen, but only the named one was opened.
@@ -312,33 +312,33 @@ pub(crate) enum Export {
     /// Downloads the text in the script panel.
     Script,
     /// Copies the result link of a solved challenge.
-    Result,
+    ResultLink,
     /// Downloads the lesson progress.
     LessonProgress,
     /// Opens the current step in the full app, in a new window.
-    Whole,
+    OpenFullApp,
     /// Downloads the run as a script.
     Run,
     /// Copies a link or an HTML snippet that shows the current step.
-    Share(Shared),
+    Share(ShareFormat),
 }
 
 /// The format in which the current step is shared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Shared {
+pub(crate) enum ShareFormat {
     Link,
     /// An `<iframe>`.
-    Frame,
+    Iframe,
     /// A `<raft-glass>` element.
-    Tag,
+    Element,
 }
 
 /// A keyboard shortcut that acts on the selected node or message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Verb {
+pub(crate) enum Shortcut {
     Crash,
     Restart,
-    TimeOut,
+    Campaign,
     Isolate,
     Deliver,
     Drop,
@@ -347,13 +347,13 @@ pub(crate) enum Verb {
 /// A panel. It replaces the narration, the selected node's details or, in the case of the library,
 /// the main area.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Dialog {
+pub(crate) enum Panel {
     /// Run options, appearance, and links to the less common panels.
     Menu,
     /// The list of keyboard shortcuts.
     Keys,
     /// The legend of the diagrams.
-    Marks,
+    Legend,
     /// Opens a script, a trace, a link or the logs of an etcd cluster.
     Script,
     /// The settings of the simulated cluster.
@@ -369,7 +369,7 @@ pub(crate) enum Dialog {
     /// The less common commands for the selected node.
     Node,
     /// Speed, step size and event filter.
-    Pace,
+    Playback,
     /// The list of lessons, scenarios and saved runs.
     Library,
     Share,

@@ -111,8 +111,8 @@ impl Component for App {
             mailbox,
         } = ctx.props().clone();
         mailbox.connect(ctx.link());
-        if options.address.is_empty() {
-            options.address = effects::address().unwrap_or_default();
+        if options.app_url.is_empty() {
+            options.app_url = effects::url().unwrap_or_default();
         }
         let saved = effects::saved_runs::load_current(&options);
         let mut store = Store::new(options, prefs, reduced_motion)
@@ -147,7 +147,9 @@ impl Component for App {
                 self.pending_fetch.end(request) && self.apply(ctx, action)
             }
             // While the screen is black, a key only brings the app back.
-            Msg::Key(_) if self.store.view.presentation.black => self.apply(ctx, View::Black),
+            Msg::Key(_) if self.store.view.presentation.black_screen => {
+                self.apply(ctx, View::ToggleBlackScreen)
+            }
             Msg::Key(action) => self.apply(ctx, action),
             Msg::AnimationFrame(at_ms) => self.on_animation_frame(ctx, at_ms),
             Msg::Dropped(dropped) => self.open_dropped(ctx, dropped),
@@ -257,7 +259,7 @@ impl App {
         let changed = snapshot(&self.store) != before;
         self.update_clock(ctx);
         self.host_events.report(&self.store);
-        if !self.store.moving() || self.store.playback.is_holding() {
+        if !self.store.is_playing() || self.store.playback.is_holding() {
             self.redraw_throttle.record_immediate(self.store.revision);
             return changed;
         }
@@ -280,7 +282,7 @@ impl App {
 
     /// Requests animation frames while the app is playing and visible, and stops them otherwise.
     fn update_clock(&mut self, ctx: &Context<Self>) {
-        if self.store.moving() && !self.is_hidden {
+        if self.store.is_playing() && !self.is_hidden {
             let link = ctx.link().clone();
             self.clock
                 .run(move |at_ms| link.send_message(Msg::AnimationFrame(at_ms)));

@@ -6,8 +6,8 @@ use crate::store::Store;
 use crate::store::options::Options;
 use crate::store::saved_run::SavedText;
 use crate::store::scripts;
-use crate::store::setup::is_builtin;
-use crate::store::view::Fold;
+use crate::store::setup::is_built_in_scenario;
+use crate::store::view::Section;
 use crate::view_model::source;
 
 /// Returns the path of an asset that the action needs and that has not been fetched yet.
@@ -15,10 +15,10 @@ pub(crate) fn missing_file(action: &Action, store: &Store) -> Option<String> {
     match action {
         Action::View(View::Locale(locale)) => texts_file(*locale),
         Action::SetOptions { options, .. } => for_options(options, None).pop(),
-        Action::View(View::Fold(Fold::Source)) => {
+        Action::View(View::ToggleSection(Section::Source)) => {
             (!source::is_loaded()).then(|| source::FILE.to_owned())
         }
-        Action::Run(Run::Load(id)) => script_file(id),
+        Action::Run(Run::LoadScenario(id)) => script_file(id),
         Action::Run(Run::Reopen(name)) => {
             let run = store.saved_runs.iter().find(|run| run.name == *name)?;
             for_saved_run(&run.text)
@@ -49,7 +49,7 @@ pub(crate) fn add(name: &str, text: &str) -> bool {
     if name == source::FILE {
         return source::load(text);
     }
-    let id = stem("scenarios/", ".raft").filter(|id| is_builtin(id));
+    let id = stem("scenarios/", ".raft").filter(|id| is_built_in_scenario(id));
     id.map(|id| scripts::insert(id, text)).is_some()
 }
 

@@ -38,14 +38,14 @@ pub(crate) fn focus_proposal(root: Option<Element>) -> bool {
 }
 
 /// Opens a URL in a new tab or window.
-pub(crate) fn open_window(address: &str) {
+pub(crate) fn open_window(url: &str) {
     if let Some(window) = window() {
-        let _ = window.open_with_url_and_target_and_features(address, "_blank", "noopener");
+        let _ = window.open_with_url_and_target_and_features(url, "_blank", "noopener");
     }
 }
 
 /// Returns the URL of the HTML page, without query and fragment.
-pub(crate) fn address() -> Option<String> {
+pub(crate) fn url() -> Option<String> {
     let href = window()?.location().href().ok()?;
     href.split(['?', '#']).next().map(str::to_owned)
 }

@@ -1,7 +1,7 @@
 //! Version 1 of the API that a host page can call on a mounted app. Every call returns a value or
 //! an error with a code, and none throws.
 use crate::action::Time;
-use crate::store::frame::Start;
+use crate::store::embedding::Start;
 use crate::store::{Store, notice};
 use crate::view_model::text;
 use serde::Serialize;
@@ -231,7 +231,7 @@ fn seek(store: &mut Store, start: &Start) -> Result<(), ApiError> {
 
 /// Runs script commands at the current position as one undoable command.
 fn input(store: &mut Store, text: &str) -> Result<(), ApiError> {
-    if !store.may_act() {
+    if !store.accepts_input() {
         return Err(ApiError::new("closed", "nothing can be done here"));
     }
     store.pause();
@@ -260,8 +260,8 @@ impl State {
                 .collect(),
             lesson: lesson.map(|lesson| lesson.id.clone()),
             card: lesson.map(|lesson| CardState {
-                number: lesson.at + 1,
-                count: lesson.count(),
+                number: lesson.card_index + 1,
+                count: lesson.card_count(),
                 name: lesson.place().name.clone(),
             }),
             nodes: lab
@@ -342,11 +342,11 @@ mod tests {
             trace.expect("the guide contains the example trace"),
         ] {
             let mut store = Store::fresh();
-            store.open_text(script);
+            store.open_script_text(script);
             call(&mut store, "seek", Some(Argument::Number(9.0))).expect("the position is valid");
             assert_eq!(store.position(), 9);
             let there = store.lab().nodes();
-            let other = Store::opened_with(&[(
+            let other = Store::with_options(&[(
                 "link",
                 &store.share_fragment().expect("the run fits in a link"),
             )]);
@@ -372,7 +372,7 @@ mod tests {
             let result = call(&mut store, name, argument);
             assert_eq!(result.map_err(|error| error.code), Err(code), "{name}");
         }
-        store.view.frame.readonly = true;
+        store.view.embed.readonly = true;
         let result = call(&mut store, "input", text("crash 1"));
         assert_eq!(result.map_err(|error| error.code), Err("closed"));
     }

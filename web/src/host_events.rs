@@ -146,7 +146,7 @@ impl ReportedState {
                 answers.map(|(card, given, _)| (card.to_owned(), given.to_owned())),
             ),
             lesson: lesson.map(|lesson| lesson.id.clone()),
-            reached: lesson.is_some_and(|lesson| lesson.reached.is_some()),
+            reached: lesson.is_some_and(|lesson| lesson.goal_result.is_some()),
             violations: store.lab().violations().len(),
             notice: newest_notice.map_or(0, |notice| notice.id),
         }
@@ -176,7 +176,7 @@ fn events_between(before: &ReportedState, now: &ReportedState, store: &Store) ->
             right,
         }));
         let was_reached = before.reached && same_lesson;
-        if let Some(reached) = lesson.reached.as_ref().filter(|_| !was_reached) {
+        if let Some(reached) = lesson.goal_result.as_ref().filter(|_| !was_reached) {
             events.push(HostEvent::Goal {
                 lesson: lesson.id.clone(),
                 inputs: reached.inputs,
@@ -243,7 +243,7 @@ mod tests {
 
     #[test]
     fn reports_bad_options_with_a_code() {
-        let store = Store::opened_with(&[("nodes", "300")]);
+        let store = Store::with_options(&[("nodes", "300")]);
         let before = HostEvents::new(None, &store).last;
         let events = events_between(&before, &ReportedState::from_store(&store), &store);
         let [HostEvent::Error { code, message }] = &events[..] else {

@@ -1,5 +1,5 @@
 //! The keyboard shortcuts: the action of each key and its label in the shortcuts panel.
-use crate::action::{Action, Client, Command, Dialog, Run, Select, Study, Time, Verb, View};
+use crate::action::{Action, Client, Command, Panel, Run, Select, Shortcut, Study, Time, View};
 use crate::store::Store;
 use crate::store::presentation::Presentation;
 use cluster::input::{Input, NetworkInput};
@@ -31,13 +31,13 @@ pub(crate) struct Binding {
     /// The keys as `KeyboardEvent.key` values, or as combinations such as `Ctrl+z`.
     keys: &'static [&'static str],
     /// The locale key of the description.
-    pub text: &'static str,
+    pub label_key: &'static str,
     action: Action,
 }
 
 impl Binding {
     /// Returns the keys as the shortcuts panel shows them, omitting mere aliases.
-    pub(crate) fn shown(&self) -> impl Iterator<Item = String> {
+    pub(crate) fn key_labels(&self) -> impl Iterator<Item = String> {
         self.keys.iter().filter_map(|key| {
             Some(String::from(match *key {
                 "=" | "_" | "Backspace" | "Ctrl+Shift+z" => return None,
@@ -57,9 +57,17 @@ impl Binding {
     }
 }
 
-fn bind(text: &'static str, keys: &'static [&'static str], action: impl Into<Action>) -> Binding {
+fn bind(
+    label_key: &'static str,
+    keys: &'static [&'static str],
+    action: impl Into<Action>,
+) -> Binding {
     let action = action.into();
-    Binding { keys, text, action }
+    Binding {
+        keys,
+        label_key,
+        action,
+    }
 }
 
 const DIGITS: [&str; 9] = ["1", "2", "3", "4", "5", "6", "7", "8", "9"];
@@ -68,8 +76,8 @@ const DIGITS: [&str; 9] = ["1", "2", "3", "4", "5", "6", "7", "8", "9"];
 pub(crate) fn groups() -> [(&'static str, Vec<Binding>); 4] {
     let time = vec![
         bind("keys.step", &["ArrowRight"], Time::Step),
-        bind("keys.remote", &["PageDown"], Time::Remote(true)),
-        bind("keys.remote_back", &["PageUp"], Time::Remote(false)),
+        bind("keys.remote", &["PageDown"], Time::Clicker(true)),
+        bind("keys.remote_back", &["PageUp"], Time::Clicker(false)),
         bind("keys.back", &["ArrowLeft"], Time::Back),
         bind("keys.play", &[" "], Time::TogglePlay),
         bind("keys.undo", &["Ctrl+z"], Run::Undo),
@@ -81,46 +89,62 @@ pub(crate) fn groups() -> [(&'static str, Vec<Binding>); 4] {
         bind("keys.end", &["End"], Time::End),
         bind("keys.faster", &["+", "="], Time::Faster),
         bind("keys.slower", &["-", "_"], Time::Slower),
-        bind("keys.time_big", &["z"], View::TimeBig),
-        bind("keys.zoom_in", &[">"], View::ZoomTime(1)),
-        bind("keys.zoom_out", &["<"], View::ZoomTime(-1)),
+        bind("keys.time_big", &["z"], View::ToggleTallTimeline),
+        bind("keys.zoom_in", &[">"], View::ZoomTimeline(1)),
+        bind("keys.zoom_out", &["<"], View::ZoomTimeline(-1)),
     ];
     let nodes = vec![
-        bind("keys.select", &DIGITS, Select::Number(0)),
+        bind("keys.select", &DIGITS, Select::Digit(0)),
         bind("keys.propose", &["p"], Client::ProposeDraft),
-        bind("keys.value", &["i"], View::FocusValue),
-        bind("keys.crash", &["c"], Command::OnSelected(Verb::Crash)),
-        bind("keys.restart", &["r"], Command::OnSelected(Verb::Restart)),
-        bind("keys.time_out", &["t"], Command::OnSelected(Verb::TimeOut)),
-        bind("keys.isolate", &["x"], Command::OnSelected(Verb::Isolate)),
+        bind("keys.value", &["i"], View::FocusProposal),
+        bind("keys.crash", &["c"], Command::OnSelected(Shortcut::Crash)),
+        bind(
+            "keys.restart",
+            &["r"],
+            Command::OnSelected(Shortcut::Restart),
+        ),
+        bind(
+            "keys.time_out",
+            &["t"],
+            Command::OnSelected(Shortcut::Campaign),
+        ),
+        bind(
+            "keys.isolate",
+            &["x"],
+            Command::OnSelected(Shortcut::Isolate),
+        ),
         bind("keys.heal", &["h"], Input::Network(NetworkInput::Heal)),
     ];
     let messages = vec![
         bind("keys.message", &["m"], Select::NextMessage),
-        bind("keys.deliver", &["d"], Command::OnSelected(Verb::Deliver)),
+        bind(
+            "keys.deliver",
+            &["d"],
+            Command::OnSelected(Shortcut::Deliver),
+        ),
         bind(
             "keys.drop",
             &["Delete", "Backspace"],
-            Command::OnSelected(Verb::Drop),
+            Command::OnSelected(Shortcut::Drop),
         ),
     ];
     let page = vec![
-        bind("keys.legend", &["l"], View::Open(Dialog::Marks)),
-        bind("keys.logs_only", &["f"], View::Present),
-        bind("keys.black", &["b", "."], View::Black),
-        bind("keys.big", &["g"], View::Big),
-        bind("keys.present", &["v"], View::Open(Dialog::Present)),
-        bind("keys.share", &["u"], View::Open(Dialog::Share)),
-        bind("keys.compare", &["w"], View::Open(Dialog::Compare)),
-        bind("keys.settings", &["s"], View::Open(Dialog::Settings)),
-        bind("keys.network", &["n"], View::Open(Dialog::Network)),
-        bind("keys.requests", &["q"], View::Open(Dialog::Requests)),
-        bind("keys.lessons", &["e"], View::Open(Dialog::Library)),
-        bind("keys.card_next", &["j", "Enter"], Study::Turn(true)),
-        bind("keys.card_back", &["k"], Study::Turn(false)),
-        bind("keys.script", &["o"], View::Open(Dialog::Script)),
-        bind("keys.keys", &["?"], View::Open(Dialog::Keys)),
-        bind("keys.leave", &["Escape"], View::Leave),
+        bind("keys.legend", &["l"], View::Open(Panel::Legend)),
+        bind("keys.logs_only", &["f"], View::TogglePresentation),
+        bind("keys.black", &["b", "."], View::ToggleBlackScreen),
+        bind("keys.big", &["g"], View::ToggleLargeText),
+        bind("keys.present", &["v"], View::Open(Panel::Present)),
+        bind("keys.share", &["u"], View::Open(Panel::Share)),
+        bind("keys.compare", &["w"], View::Open(Panel::Compare)),
+        bind("keys.settings", &["s"], View::Open(Panel::Settings)),
+        bind("keys.network", &["n"], View::Open(Panel::Network)),
+        bind("keys.requests", &["q"], View::Open(Panel::Requests)),
+        bind("keys.lessons", &["e"], View::Open(Panel::Library)),
+        bind("keys.card_next", &["j", "Enter"], Study::TurnCard(true)),
+        bind("keys.card_back", &["k"], Study::TurnCard(false)),
+        bind("keys.script", &["o"], View::Open(Panel::Script)),
+        bind("keys.keys", &["?"], View::Open(Panel::Keys)),
+        bind("keys.leave", &["Escape"], View::Escape),
     ];
     [
         ("keys.time", time),
@@ -177,7 +201,7 @@ pub(crate) fn action(key: &str, focus: Focus) -> Option<Action> {
     }
     let binding = bindings().find(|binding| binding.keys.contains(&lower.as_str()))?;
     Some(match binding.action {
-        Action::Select(Select::Number(_)) => Select::Number(key.parse().ok()?).into(),
+        Action::Select(Select::Digit(_)) => Select::Digit(key.parse().ok()?).into(),
         action => action,
     })
 }
@@ -186,19 +210,19 @@ pub(crate) fn action(key: &str, focus: Focus) -> Option<Action> {
 /// its host page.
 pub(crate) fn is_applicable(store: &Store, action: &Action) -> bool {
     let (view, selection) = (&store.view, &store.selection);
-    if !view.frame.is_embedded {
+    if !view.embed.is_embedded {
         return true;
     }
     match action {
         Action::View(View::Open(_)) => false,
-        Action::View(View::Leave) => {
+        Action::View(View::Escape) => {
             view.presentation != Presentation::default()
                 || selection.node.is_some()
                 || selection.message.is_some()
                 || !view.notices.list().is_empty()
         }
         Action::Study(_) => store.study.lesson.is_some(),
-        Action::Client(_) | Action::Command(_) => store.may_act(),
+        Action::Client(_) | Action::Command(_) => store.accepts_input(),
         _ => true,
     }
 }
@@ -225,8 +249,11 @@ mod tests {
     fn letters_act_in_either_case_and_digits_select() {
         let pressed = |key| action(key, Focus::Other);
         assert_eq!(pressed("P"), Some(Client::ProposeDraft.into()));
-        assert_eq!(pressed("c"), Some(Command::OnSelected(Verb::Crash).into()));
-        assert_eq!(pressed("4"), Some(Select::Number(4).into()));
+        assert_eq!(
+            pressed("c"),
+            Some(Command::OnSelected(Shortcut::Crash).into())
+        );
+        assert_eq!(pressed("4"), Some(Select::Digit(4).into()));
         assert_eq!(pressed("y"), None);
     }
 
@@ -244,7 +271,7 @@ mod tests {
     #[test]
     fn the_clicker_works_from_within_a_field() {
         for (key, forward) in [("PageDown", true), ("PageUp", false)] {
-            let remote = Action::Time(Time::Remote(forward));
+            let remote = Action::Time(Time::Clicker(forward));
             assert_eq!(action(key, Focus::Field), Some(remote));
         }
     }
@@ -261,7 +288,7 @@ mod tests {
 
     #[test]
     fn an_embed_leaves_inapplicable_keys_to_the_host_page() {
-        let mut store = Store::opened_with(&[("home", "https://a.example/")]);
+        let mut store = Store::with_options(&[("home", "https://a.example/")]);
         let has_use = |store: &Store, key| {
             let action = action(key, Focus::Other).expect("the key is bound");
             is_applicable(store, &action)
@@ -269,7 +296,7 @@ mod tests {
         assert!(has_use(&store, "ArrowRight") && has_use(&store, "c"));
         assert!(!has_use(&store, "s") && !has_use(&store, "?") && !has_use(&store, "Enter"));
         assert!(has_use(&store, "Escape"), "a node is selected");
-        store.reduce(View::Leave);
+        store.reduce(View::Escape);
         assert!(!has_use(&store, "Escape"));
     }
 

@@ -7,17 +7,15 @@
 //! state changed, and therefore whether the app must be redrawn.
 
 pub(crate) mod catalogue;
-pub(crate) mod causes;
 pub(crate) mod client;
 mod commands;
 pub(crate) mod compare;
 pub(crate) mod effect;
+pub(crate) mod embedding;
 pub(crate) mod event_filter;
 #[cfg(test)]
 pub(crate) mod fixture;
-pub(crate) mod frame;
 pub(crate) mod history;
-pub(crate) mod layout;
 pub(crate) mod lesson;
 pub(crate) mod lesson_progress;
 pub(crate) mod notice;
@@ -27,6 +25,7 @@ pub(crate) mod path;
 pub(crate) mod playback;
 pub(crate) mod prefs;
 pub(crate) mod presentation;
+pub(crate) mod progress_changes;
 pub(crate) mod recent;
 pub(crate) mod run;
 pub(crate) mod saved_run;
@@ -34,6 +33,7 @@ pub(crate) mod scripts;
 pub(crate) mod selection;
 pub(crate) mod settings;
 pub(crate) mod setup;
+pub(crate) mod sizes;
 #[cfg(test)]
 mod tests;
 pub(crate) mod thumbnail;
@@ -44,7 +44,7 @@ use crate::action::{Action, Run, Study, Time};
 use crate::i18n::Locale;
 use client::ClientState;
 use effect::Effect;
-use frame::Start;
+use embedding::Start;
 use history::RunHistory;
 use lesson::StudyState;
 use lesson_progress::LessonProgress;
@@ -124,9 +124,9 @@ impl Store {
         if let Some(link) = &options.link {
             store.open_link(link);
         }
-        let path = options.path.map(|path| Study::Follow(path, None));
+        let path = options.path.map(|path| Study::OpenPath(path, None));
         let lesson = path.or(options.lesson.map(Study::Open)).map(Action::Study);
-        let source = options.src.map(|address| Run::OpenSource(address).into());
+        let source = options.src.map(|url| Run::OpenSource(url).into());
         let pending = PendingStart {
             start: options.start,
             autoplay: options.autoplay,
@@ -151,14 +151,14 @@ impl Store {
         saved: Option<String>,
     ) -> Self {
         self.study.lesson_progress = lesson_progress;
-        match (saved, self.study.plan.take()) {
+        match (saved, self.study.path_position.take()) {
             (Some(saved), _) => {
                 self.resume(&saved);
             }
             // Reopen the path, because the step to continue at depends on the progress.
-            (None, Some(plan)) => {
+            (None, Some(path_position)) => {
                 self.effects.clear();
-                self.open_path(&plan.path, None);
+                self.open_path(&path_position.path, None);
             }
             (None, None) => {}
         }
@@ -206,8 +206,8 @@ impl Store {
     }
 
     /// Returns whether the user may send inputs to the simulator.
-    pub(crate) fn may_act(&self) -> bool {
-        self.lab().is_open() && !self.view.frame.readonly
+    pub(crate) fn accepts_input(&self) -> bool {
+        self.lab().is_open() && !self.view.embed.readonly
     }
 
     /// Applies an action and leaves its effects in the queue.
@@ -251,7 +251,7 @@ impl Store {
         }
         match (&self.study.lesson, pending.offset_in_step) {
             (Some(lesson), Some(card)) => {
-                self.show_card(card.min(lesson.count() - 1));
+                self.show_card(card.min(lesson.card_count() - 1));
             }
             (None, position) if pending.is_path_script => self.begin_path_script(position),
             _ => {}
@@ -275,7 +275,7 @@ impl Store {
         let found = match (start, &self.study.lesson) {
             (Start::Mark(name), Some(lesson)) => lesson.card_named(name),
             (Start::Step(number), Some(lesson)) => {
-                number.checked_sub(1).filter(|at| *at < lesson.count())
+                number.checked_sub(1).filter(|at| *at < lesson.card_count())
             }
             (Start::Mark(name), None) => self.run.timeline.named(name),
             (Start::Step(position), None) => Some(*position),
@@ -335,7 +335,7 @@ impl Store {
         let (position, events) = (timeline.position(), timeline.events());
         let depth = self.depth();
         self.run.recent.record(timeline, depth);
-        self.run.causes.record(position, events);
+        self.run.progress_changes.record(position, events);
         self.sync_comparison();
         self.check_goal();
     }

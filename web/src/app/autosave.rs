@@ -25,7 +25,7 @@ pub(crate) struct Autosave {
     is_standalone: bool,
     /// The full URL at startup. It is captured early because the URL has already changed when the
     /// user navigates away.
-    address: String,
+    url: String,
     /// The startup time, which makes the names of this instance's saved runs unique.
     instance_name: String,
     prefs: Prefs,
@@ -42,7 +42,7 @@ impl Autosave {
     pub(crate) fn new(store: &Store) -> Self {
         Autosave {
             is_standalone: store.view.is_standalone,
-            address: effects::saved_runs::address().unwrap_or_default(),
+            url: effects::saved_runs::full_url().unwrap_or_default(),
             instance_name: effects::saved_runs::instance_name(),
             prefs: store.view.prefs,
             lesson_progress: store.study.lesson_progress.clone(),
@@ -94,7 +94,7 @@ impl Autosave {
             self.revision = store.revision;
             let begin_ms = Date::now();
             let text = store.text_for_reload();
-            effects::saved_runs::save_current(&self.address, text.as_deref());
+            effects::saved_runs::save_current(&self.url, text.as_deref());
             self.cost_ms = (Date::now() - begin_ms) as u32;
         }
         has_changed

@@ -17,14 +17,14 @@ impl App {
         let root: Element = self.root.cast().ok_or("notice.no_picture")?;
         let picture = || image::svg(&root, &text::caption(store)).ok_or("notice.no_picture");
         let download = |name, text: &str| files::download_text(&root, name, "text/plain", text);
-        let address = |end: &str| store.view.address.clone() + end;
+        let url = |end: &str| store.view.app_url.clone() + end;
         match export {
             Export::Svg => {
                 files::download_text(&root, "raftglass.svg", "image/svg+xml", &picture()?.text);
             }
             Export::Png => {
-                picture()?.draw_png(move |address| {
-                    files::download(&root, "raftglass.png", &address);
+                picture()?.draw_png(move |url| {
+                    files::download(&root, "raftglass.png", &url);
                 });
             }
             Export::Text => self.copy(ctx, text::moment(store)),
@@ -34,9 +34,9 @@ impl App {
                 let text = store.study.lesson_progress.write();
                 download("raftglass-learned.txt", &text);
             }
-            Export::Result => self.copy(ctx, address(store.result_link().ok_or(TOO_LONG)?)),
-            Export::Whole => {
-                effects::open_window(&address(&store.moment_address().or(Err(TOO_LONG))?))
+            Export::ResultLink => self.copy(ctx, url(store.result_link().ok_or(TOO_LONG)?)),
+            Export::OpenFullApp => {
+                effects::open_window(&url(&store.share_query().or(Err(TOO_LONG))?))
             }
             Export::Share(shared) => {
                 let mut texts = share::texts(store).into_iter().flatten();

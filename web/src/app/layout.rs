@@ -5,7 +5,7 @@
 
 mod panels;
 
-use crate::action::{Action, Dialog, Export, View};
+use crate::action::{Action, Export, Panel, View};
 use crate::components::button::{Button, press};
 use crate::components::lesson::LessonCard;
 use crate::components::measured::Measured;
@@ -18,10 +18,10 @@ use crate::components::{
 use crate::effects::{self, dropped::Dropped};
 use crate::i18n::{Locale, args};
 use crate::store::Store;
-use crate::store::frame::{Controls, Pane as Shown};
-use crate::store::layout::Pane;
+use crate::store::embedding::{Controls, Pane};
 use crate::store::prefs::Depth;
-use crate::store::view::Fold;
+use crate::store::sizes::MeasuredPane;
+use crate::store::view::Section;
 use crate::view_model::lesson::{self, CardVm};
 use crate::view_model::logs::LogsVm;
 use crate::view_model::menu;
@@ -70,12 +70,12 @@ pub(crate) fn render(
     html! {
         <div ref={root} class={layout.classes()} ondrop={drop} ondragover={drag_over} data-theme={prefs.theme.as_str()} lang={prefs.locale.lang()}
             role="group" aria-label={store.text("app.label")} tabindex="-1">
-            <Measured pane={Pane::Page} class="measured-page" dispatch={dispatch.clone()} />
+            <Measured pane={MeasuredPane::Page} class="measured-page" dispatch={dispatch.clone()} />
             { layout.content() }
             <p class="hidden" role="status" aria-live="polite" data-name="live">{ layout.live_region_text() }</p>
-            if store.view.presentation.black {
+            if store.view.presentation.black_screen {
                 <button type="button" class="black-screen" data-name="black-screen" aria-label={store.text("present.white")}
-                    onclick={press(dispatch, View::Black)}></button>
+                    onclick={press(dispatch, View::ToggleBlackScreen)}></button>
             }
         </div>
     }
@@ -110,8 +110,8 @@ impl Layout<'_> {
         }
     }
 
-    fn shows(&self, pane: Shown) -> bool {
-        self.store.view.frame.shows(pane)
+    fn shows(&self, pane: Pane) -> bool {
+        self.store.view.embed.shows(pane)
     }
 
     /// Returns the CSS classes of the root element.
@@ -120,16 +120,16 @@ impl Layout<'_> {
         classes!(
             "raftglass",
             view.presentation.presenting.then_some("presenting"),
-            view.presentation.time_big.then_some("time-big"),
-            view.prefs.big.then_some("big"),
+            view.presentation.tall_timeline.then_some("time-big"),
+            view.prefs.large_text.then_some("big"),
             view.is_narrow().then_some("narrow"),
             view.is_short().then_some("short"),
             (view.sizes.page.width <= COMPACT_WIDTH).then_some("compact"),
             (self.logs.lanes.len() > MAX_FULL_SIZE_LANES).then_some("many"),
-            view.frame.is_embedded.then_some("part"),
+            view.embed.is_embedded.then_some("part"),
             self.store.study.lesson.is_some().then_some("in-lesson"),
             self.store.pending.is_some().then_some("waiting"),
-            (!self.shows(Shown::Logs)).then_some("no-logs"),
+            (!self.shows(Pane::Logs)).then_some("no-logs"),
         )
     }
 
@@ -146,11 +146,11 @@ impl Layout<'_> {
     fn content(&self) -> Html {
         match () {
             () if self.store.view.presentation.presenting => self.presentation(),
-            () if self.store.view.frame.is_embedded => self.embedded(),
+            () if self.store.view.embed.is_embedded => self.embedded(),
             () => html! {
                 <>
                     { memo(self.props(view_model::header::header(self.store)), header::header) }
-                    if self.store.view.dialog == Some(Dialog::Library) {
+                    if self.store.view.panel == Some(Panel::Library) {
                         { self.library() }
                     } else {
                         <div class="bench">{ self.logs_section() }{ self.side_column() }</div>
@@ -180,16 +180,16 @@ impl Layout<'_> {
 
     /// Renders an embed: the selected panes, the headline or lesson card, and one row of controls.
     fn embedded(&self) -> Html {
-        let controls = self.store.view.frame.controls;
+        let controls = self.store.view.embed.controls;
         let open_full_app = Button::new(
             "open-whole",
             self.store.text("time.whole"),
             "↗",
-            Export::Whole,
+            Export::OpenFullApp,
         );
         let can_propose =
-            controls == Controls::Full && self.store.may_act() && self.shows(Shown::Client);
-        let value = can_propose.then(|| self.store.suggestion());
+            controls == Controls::Full && self.store.accepts_input() && self.shows(Pane::Client);
+        let value = can_propose.then(|| self.store.suggested_proposal());
         let propose = value.map(|value| self.locale.fill("welcome.propose", args![value]));
         html! {
             <>
@@ -197,21 +197,21 @@ impl Layout<'_> {
                 { header::modified(view_model::settings::modified(self.store).as_deref(), self.locale) }
                 <div class="bench">
                     if let Some(ring) = self.ring() { <section class="net" aria-label={self.store.text("app.network")}>{ ring }</section> }
-                    if self.shows(Shown::Logs) { { self.logs() } }
+                    if self.shows(Pane::Logs) { { self.logs() } }
                     if let Some(card) = &self.card {
                         <LessonCard ..self.shared(card) />
                     }
-                    if self.shows(Shown::Progress) && !self.store.view.frame.panes.is_empty() {
-                        <div class="beliefs scrolls" tabindex="0">{ for self.fold(Fold::Majority) }{ for self.fold(Fold::Beliefs) }</div>
+                    if self.shows(Pane::Progress) && !self.store.view.embed.panes.is_empty() {
+                        <div class="beliefs scrolls" tabindex="0">{ for self.fold(Section::Quorum) }{ for self.fold(Section::Progress) }</div>
                     }
                 </div>
-                if self.card.is_none() && (self.shows(Shown::Explain) || propose.is_some()) {
+                if self.card.is_none() && (self.shows(Pane::Explain) || propose.is_some()) {
                     { story::caption(&self.story, None, propose, self.dispatch) }
                 }
-                if controls != Controls::None || self.shows(Shown::Time) {
+                if controls != Controls::None || self.shows(Pane::Time) {
                     <footer class="time">
                         if controls != Controls::None { { self.transport(false) } }
-                        if self.shows(Shown::Time) { { self.strip() } }
+                        if self.shows(Pane::Time) { { self.strip() } }
                         if controls != Controls::None { <span class="whole">{ open_full_app.draw(self.dispatch) }</span> }
                     </footer>
                 }
@@ -229,7 +229,7 @@ impl Layout<'_> {
         let (is_shown, size) = (self.store.shows_network(), self.store.view.sizes.ring);
         let vm = is_shown.then(|| view_model::ring::ring(self.store, size))?;
         Some(html! {
-            <Measured pane={Pane::Ring} class="ring-box" dispatch={self.dispatch.clone()}>{ memo(self.props(vm), ring::ring) }</Measured>
+            <Measured pane={MeasuredPane::Ring} class="ring-box" dispatch={self.dispatch.clone()}>{ memo(self.props(vm), ring::ring) }</Measured>
         })
     }
 
@@ -259,7 +259,7 @@ impl Layout<'_> {
                     { memo(self.logs.marks.clone(), legend::line) }
                     if !in_lesson {
                         { segment("depth", self.store.text("depth.label"), &depths, self.dispatch) }
-                        <button type="button" class="all-marks" data-name="all-marks" onclick={press(self.dispatch, View::Open(Dialog::Marks))}>
+                        <button type="button" class="all-marks" data-name="all-marks" onclick={press(self.dispatch, View::Open(Panel::Legend))}>
                             <u>{ self.store.text("marks.all") }</u><kbd aria-hidden="true">{ "L" }</kbd>
                         </button>
                     }
@@ -271,14 +271,14 @@ impl Layout<'_> {
     /// Returns whether the current lesson card is the task.
     fn is_task(&self) -> bool {
         let lesson = self.store.study.lesson.as_ref();
-        lesson.is_some_and(|lesson| lesson.is_goal())
+        lesson.is_some_and(|lesson| lesson.is_on_goal_card())
     }
 
     fn logs(&self) -> Html {
         html! {
-            <Measured pane={Pane::Logs} class="logs-box" scrolls={self.logs.scrolls} dispatch={self.dispatch.clone()}>
+            <Measured pane={MeasuredPane::Logs} class="logs-box" scrolls={self.logs.scrolls} dispatch={self.dispatch.clone()}>
                 { memo(self.shared(&self.logs), logs::pane) }
-                if !self.store.has_bar() && self.store.may_act() && view_model::node::node(self.store).title.is_some() {
+                if !self.store.has_node_toolbar() && self.store.accepts_input() && view_model::node::node(self.store).title.is_some() {
                     <div class="over-logs">{ self.node() }</div>
                 }
             </Measured>
@@ -334,10 +334,10 @@ impl Layout<'_> {
 
     /// Renders the timeline.
     fn strip(&self) -> Html {
-        let size = self.store.view.sizes.strip;
+        let size = self.store.view.sizes.timeline;
         let vm = view_model::strip::strip(self.store, size.width, size.height);
         html! {
-            <Measured pane={Pane::Strip} class="strip-box" dispatch={self.dispatch.clone()}>
+            <Measured pane={MeasuredPane::Timeline} class="strip-box" dispatch={self.dispatch.clone()}>
                 { memo(self.props(vm), strip::pane) }
                 if let Some(vm) = tracks::tracks(self.store, size.width) {
                     { memo(self.props(vm), strip::tracks) }

@@ -25,10 +25,10 @@ impl App {
     /// Fetches an asset that an action needs, then dispatches the action. Shows a notice if the
     /// fetch fails.
     pub(super) fn fetch_then_apply(&mut self, ctx: &Context<Self>, file: String, action: Action) {
-        let address = format!("{}{file}", self.store.view.base);
+        let url = format!("{}{file}", self.store.view.base_url);
         let request = is_new_run(&action).then(|| self.pending_fetch.begin());
         ctx.link().send_future(async move {
-            let text = lessons::fetch_text(address).await;
+            let text = lessons::fetch_text(url).await;
             let is_loaded = text.is_some_and(|text| assets::add(&file, &text));
             let action = if is_loaded {
                 action
@@ -47,7 +47,8 @@ impl App {
         let link = ctx.link();
         match effect {
             Effect::FetchLesson(id, files) => {
-                let (base, request) = (self.store.view.base.clone(), self.pending_fetch.begin());
+                let (base, request) =
+                    (self.store.view.base_url.clone(), self.pending_fetch.begin());
                 link.send_future(async move {
                     let loaded = lessons::fetch(&base, id, files).await;
                     let missing = Study::Missing(id.to_owned());
@@ -59,9 +60,9 @@ impl App {
                 });
             }
             Effect::FetchTranslation { id, file, tag } => {
-                let address = format!("{}{file}", self.store.view.base);
+                let url = format!("{}{file}", self.store.view.base_url);
                 link.send_future(async move {
-                    let text = lessons::fetch_text(address).await.unwrap_or_default();
+                    let text = lessons::fetch_text(url).await.unwrap_or_default();
                     Msg::Dispatch(
                         Study::Translated {
                             id: id.to_owned(),
@@ -72,24 +73,24 @@ impl App {
                     )
                 });
             }
-            Effect::FetchSource(address) => {
+            Effect::FetchSource(url) => {
                 let request = self.pending_fetch.begin();
-                let base = self.store.view.base.clone();
+                let base = self.store.view.base_url.clone();
                 link.send_future(async move {
-                    let loaded = lessons::fetch_from(&address, &base).await;
+                    let loaded = lessons::fetch_from(&url, &base).await;
                     let action = match loaded {
                         Some(Loaded::Lesson(files)) => Study::Start(Box::new(files)).into(),
                         Some(Loaded::Script(text)) => Run::ScriptLoaded(text, true).into(),
-                        None => Run::SourceMissing(address).into(),
+                        None => Run::SourceMissing(url).into(),
                     };
                     Msg::Fetched { request, action }
                 });
             }
-            Effect::Speaker => self.open_speaker(ctx),
+            Effect::OpenSpeakerWindow => self.open_speaker(ctx),
             Effect::SaveRun(run) => self.autosave.save_run(&run),
-            Effect::ListRuns => self.send(Run::SavedRuns(effects::saved_runs::load_all())),
+            Effect::ListRuns => self.send(Run::SavedRunsLoaded(effects::saved_runs::load_all())),
             Effect::DeleteRuns => effects::saved_runs::delete_all(),
-            Effect::FocusValue => {
+            Effect::FocusProposal => {
                 if !effects::focus_proposal(self.root.cast::<Element>()) {
                     self.send(Client::ProposeDraft);
                 }

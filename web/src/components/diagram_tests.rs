@@ -1,7 +1,7 @@
 //! Tests of the markup of the diagrams.
 use super::panel_tests::markup;
 use crate::i18n::Locale;
-use crate::store::layout::Size;
+use crate::store::sizes::Size;
 use crate::view_model::fixture::{
     cluster_with_proposal, diagram_context, elected_cluster, figure_7,
 };

@@ -46,7 +46,7 @@ pub(crate) fn on_files_picked(files: &Callback<Vec<PathAndFile>>) -> Callback<Ev
     let files = files.clone();
     Callback::from(move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
-        let picked = input.files().map(|list| dropped::of_list(&list));
+        let picked = input.files().map(|list| dropped::from_file_list(&list));
         input.set_value("");
         if let Some(picked) = picked.filter(|picked| !picked.is_empty()) {
             files.emit(picked);

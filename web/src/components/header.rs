@@ -2,7 +2,7 @@
 
 use super::button::press;
 use super::props::Props;
-use crate::action::{Dialog, Run, Study, View};
+use crate::action::{Panel, Run, Study, View};
 use crate::i18n::Locale;
 use crate::view_model::header::HeaderVm;
 use yew::prelude::*;
@@ -10,7 +10,7 @@ use yew::prelude::*;
 /// Renders the header.
 pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
     let Props { vm, dispatch, .. } = props;
-    let panel_button = |name: &'static str, key: &str, dialog: Dialog| {
+    let panel_button = |name: &'static str, key: &str, dialog: Panel| {
         let is_open = vm.open_dialog == Some(dialog);
         let class = classes!("top", is_open.then_some("is-on"));
         let onclick = press(dispatch, View::Open(dialog));
@@ -18,7 +18,7 @@ pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
     };
     html! {
         <header class="header">
-            <button type="button" class="logo" data-name="home-page" title={props.text("header.fresh")} onclick={press(dispatch, Run::Fresh)}>
+            <button type="button" class="logo" data-name="home-page" title={props.text("header.fresh")} onclick={press(dispatch, Run::Reset)}>
                 { logo() }<span>{ props.text("app.name") }</span>
             </button>
             <h1 class="name" data-name="name">{ vm.title.clone() }
@@ -30,16 +30,16 @@ pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
             <nav aria-label={props.text("header.label")}>
                 if vm.in_lesson {
                     <button type="button" class="top" data-name="leave-lesson" onclick={press(dispatch, Study::Leave)}>{ props.text("lesson.leave") }</button>
-                    <button type="button" class="top" data-name="present" onclick={press(dispatch, View::Present)}>{ props.text("header.present") }</button>
+                    <button type="button" class="top" data-name="present" onclick={press(dispatch, View::TogglePresentation)}>{ props.text("header.present") }</button>
                 } else {
-                    { panel_button("learn", "header.learn", Dialog::Library) }
-                    { panel_button("open", "header.open", Dialog::Script) }
-                    { panel_button("share", "header.share", Dialog::Share) }
-                    <button type="button" class="top" data-name="present" onclick={press(dispatch, View::Present)}>{ props.text("header.present") }</button>
+                    { panel_button("learn", "header.learn", Panel::Library) }
+                    { panel_button("open", "header.open", Panel::Script) }
+                    { panel_button("share", "header.share", Panel::Share) }
+                    <button type="button" class="top" data-name="present" onclick={press(dispatch, View::TogglePresentation)}>{ props.text("header.present") }</button>
                 }
-                <button type="button" class={classes!("top", "dots", (vm.open_dialog == Some(Dialog::Menu)).then_some("is-on"))} data-name="menu"
-                    aria-label={props.text("menu.title")} aria-pressed={(vm.open_dialog == Some(Dialog::Menu)).to_string()}
-                    onclick={press(dispatch, View::Open(Dialog::Menu))}>{ "⋯" }</button>
+                <button type="button" class={classes!("top", "dots", (vm.open_dialog == Some(Panel::Menu)).then_some("is-on"))} data-name="menu"
+                    aria-label={props.text("menu.title")} aria-pressed={(vm.open_dialog == Some(Panel::Menu)).to_string()}
+                    onclick={press(dispatch, View::Open(Panel::Menu))}>{ "⋯" }</button>
             </nav>
         </header>
     }

@@ -28,8 +28,8 @@ pub(crate) fn panel(props: &Props) -> Html {
 fn row(binding: &Binding, locale: Locale) -> Html {
     html! {
         <div class="key-row">
-            <dt>{ for binding.shown().map(|key| html! { <kbd>{ key }</kbd> }) }</dt>
-            <dd>{ locale.text(binding.text).into_owned() }</dd>
+            <dt>{ for binding.key_labels().map(|key| html! { <kbd>{ key }</kbd> }) }</dt>
+            <dd>{ locale.text(binding.label_key).into_owned() }</dd>
         </div>
     }
 }

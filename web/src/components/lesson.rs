@@ -72,13 +72,13 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
             </div>
             <div class="card-actions">
                 if vm.can_go_back {
-                    { Button::new("card-back", props.text("lesson.back"), "", Study::Turn(false)).draw(dispatch) }
+                    { Button::new("card-back", props.text("lesson.back"), "", Study::TurnCard(false)).draw(dispatch) }
                 }
                 if vm.can_show_solution {
                     <button type="button" class="button" data-name="solution" onclick={on_single_click(dispatch, Study::ShowSolution)}>{ props.text("lesson.show") }</button>
                 }
                 if let Some(next) = &vm.next {
-                    { Button::new("card-next", next.clone(), "Enter", Study::Turn(true)).primary(true).draw(dispatch) }
+                    { Button::new("card-next", next.clone(), "Enter", Study::TurnCard(true)).primary(true).draw(dispatch) }
                 }
             </div>
         </section>
@@ -191,7 +191,7 @@ fn goal(vm: &GoalVm, props: &CardProps) -> Html {
                         <p>{ props.text("lesson.hand_in") }</p>
                         <div class="deeds">
                             <a class="button" data-name="result-link" href={link.clone()} target="_blank">{ props.text("lesson.open_result") }</a>
-                            { button("copy-result", "lesson.copy_result", Export::Result.into()).primary(true).draw(&props.dispatch) }
+                            { button("copy-result", "lesson.copy_result", Export::ResultLink.into()).primary(true).draw(&props.dispatch) }
                         </div>
                     }
                 </div>

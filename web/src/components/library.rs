@@ -3,7 +3,7 @@ use super::button::{Button, press};
 use super::focus::with_focus;
 use super::handlers::on_files_picked;
 use super::props::Props;
-use crate::action::{Action, Dialog, Export, Run, Study, View};
+use crate::action::{Action, Export, Panel, Run, Study, View};
 use crate::effects::dropped::PathAndFile;
 use crate::view_model::library::thumbnail::RowVm;
 use crate::view_model::library::{ItemVm, LibraryVm, PathVm, RunVm};
@@ -25,7 +25,7 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<PathAndFile
                     <span class="only-narrow">{ Button::new("close", props.text("app.close"), "Esc", View::Close).draw(dispatch) }</span>
                     <h2 class="big-title">{ vm.headline.clone() }</h2>
                     <p>{ vm.watch.clone() }</p>
-                    { Button::new("start-lesson", vm.start_label.clone(), "", Study::Follow(vm.start_path.to_owned(), None)).primary(true).draw(dispatch) }
+                    { Button::new("start-lesson", vm.start_label.clone(), "", Study::OpenPath(vm.start_path.to_owned(), None)).primary(true).draw(dispatch) }
                 </section>
                 <div class="paths">{ for vm.paths.iter().map(|item| path(item, dispatch)) }</div>
                 <h3>{ props.text("library.more") }</h3>
@@ -42,7 +42,7 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<PathAndFile
                 <div class="topics">{ for vm.topics.iter().map(|topic| html! {
                     <details class="topic" key={topic.title.clone()}>
                         <summary><b>{ topic.title.clone() }</b><span>{ topic.scenarios.len() }</span></summary>
-                        <ul class="item-list">{ for topic.scenarios.iter().map(|item| item_button(item, Run::Load(item.id.clone()).into(), dispatch)) }</ul>
+                        <ul class="item-list">{ for topic.scenarios.iter().map(|item| item_button(item, Run::LoadScenario(item.id.clone()).into(), dispatch)) }</ul>
                     </details>
                 }) }</div>
                 <h3>{ props.text("library.own") }</h3>
@@ -51,7 +51,7 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<PathAndFile
                     <label class="button file">{ props.text("library.folder") }
                         <input type="file" class="hidden" data-name="lesson-folder" webkitdirectory=true multiple=true onchange={on_files_picked(files)} />
                     </label>
-                    { button("library-script", "library.open_script", View::Open(Dialog::Script).into()) }
+                    { button("library-script", "library.open_script", View::Open(Panel::Script).into()) }
                 </div>
                 if vm.has_saved_data {
                     <p class="note">{ props.text("library.learned") }</p>
@@ -68,7 +68,7 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<PathAndFile
 
 fn path(vm: &PathVm, dispatch: &Callback<Action>) -> Html {
     let step = |(at, item): (usize, &ItemVm)| {
-        let open = Study::Follow(vm.name.to_owned(), Some(at));
+        let open = Study::OpenPath(vm.name.to_owned(), Some(at));
         item_button(item, open.into(), dispatch)
     };
     html! {

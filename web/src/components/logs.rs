@@ -90,7 +90,7 @@ fn on_selection_key(event: KeyboardEvent) -> Option<Action> {
     let _ = next.focus();
     let node = next.get_attribute("data-node")?.parse().ok()?;
     Some(Action::Select(if *next == focused {
-        Select::Press(node)
+        Select::ClickNode(node)
     } else {
         Select::Node(Some(node))
     }))

@@ -1,7 +1,7 @@
 //! A container that reports its size, so that diagrams can add or remove columns instead of scaling
 //! their text.
 use crate::action::{Action, View};
-use crate::store::layout::{Pane, Size};
+use crate::store::sizes::{MeasuredPane, Size};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 use web_sys::{Element, ResizeObserver, ResizeObserverEntry};
@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub pane: Pane,
+    pub pane: MeasuredPane,
     pub class: &'static str,
     /// Whether the content scrolls, in which case the container has to be focusable.
     #[prop_or_default]
@@ -43,7 +43,7 @@ struct SizeObserver {
 }
 
 impl SizeObserver {
-    fn new(element: &Element, pane: Pane, dispatch: Callback<Action>) -> Option<Self> {
+    fn new(element: &Element, pane: MeasuredPane, dispatch: Callback<Action>) -> Option<Self> {
         let callback = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
             if let Ok(entry) = entries.get(0).dyn_into::<ResizeObserverEntry>() {
                 let rect = entry.content_rect();

@@ -6,7 +6,7 @@ use super::handlers::take_input_value;
 use super::picker::{Picker, picker};
 use super::props::Props;
 use super::segment::segment;
-use crate::action::{Action, Dialog, Run, View};
+use crate::action::{Action, Panel, Run, View};
 use crate::i18n::Locale;
 use crate::view_model::menu::MenuVm;
 use yew::prelude::*;
@@ -18,7 +18,7 @@ struct PanelLink {
     /// The locale key of the label.
     label: &'static str,
     shortcut: &'static str,
-    dialog: Dialog,
+    dialog: Panel,
 }
 
 impl PanelLink {
@@ -26,7 +26,7 @@ impl PanelLink {
         name: &'static str,
         label: &'static str,
         shortcut: &'static str,
-        dialog: Dialog,
+        dialog: Panel,
     ) -> Self {
         Self {
             name,
@@ -39,21 +39,21 @@ impl PanelLink {
 
 /// The links that a wider page shows elsewhere.
 const NARROW_PAGE_LINKS: [PanelLink; 3] = [
-    PanelLink::new("library-open", "header.learn", "E", Dialog::Library),
-    PanelLink::new("sharing", "header.share", "U", Dialog::Share),
-    PanelLink::new("pacing", "time.pace", "", Dialog::Pace),
+    PanelLink::new("library-open", "header.learn", "E", Panel::Library),
+    PanelLink::new("sharing", "header.share", "U", Panel::Share),
+    PanelLink::new("pacing", "time.pace", "", Panel::Playback),
 ];
 
 /// The links to the less common panels.
 const PANEL_LINKS: [PanelLink; 8] = [
-    PanelLink::new("settings", "menu.settings", "S", Dialog::Settings),
-    PanelLink::new("compare", "menu.compare", "W", Dialog::Compare),
-    PanelLink::new("requests", "menu.requests", "Q", Dialog::Requests),
-    PanelLink::new("links", "menu.network", "N", Dialog::Network),
-    PanelLink::new("script", "menu.script", "O", Dialog::Script),
-    PanelLink::new("presenting", "menu.present", "V", Dialog::Present),
-    PanelLink::new("marks-all", "menu.marks", "L", Dialog::Marks),
-    PanelLink::new("keys", "menu.keys", "?", Dialog::Keys),
+    PanelLink::new("settings", "menu.settings", "S", Panel::Settings),
+    PanelLink::new("compare", "menu.compare", "W", Panel::Compare),
+    PanelLink::new("requests", "menu.requests", "Q", Panel::Requests),
+    PanelLink::new("links", "menu.network", "N", Panel::Network),
+    PanelLink::new("script", "menu.script", "O", Panel::Script),
+    PanelLink::new("presenting", "menu.present", "V", Panel::Present),
+    PanelLink::new("marks-all", "menu.marks", "L", Panel::Legend),
+    PanelLink::new("keys", "menu.keys", "?", Panel::Keys),
 ];
 
 /// Renders the menu panel.
@@ -77,7 +77,7 @@ pub(crate) fn menu(props: &Props<MenuVm>) -> Html {
             { picker(nodes) }
             { seed(vm.seed, props.locale, dispatch) }
             { picker(Picker::new("probe", props.text("menu.probe"), &vm.probes, dispatch)) }
-            <div class="deeds">{ Button::new("fresh", props.text("menu.fresh"), "", Run::Fresh).draw(dispatch) }</div>
+            <div class="deeds">{ Button::new("fresh", props.text("menu.fresh"), "", Run::Reset).draw(dispatch) }</div>
             <h3>{ props.text("menu.look") }</h3>
             if !vm.depths.is_empty() { { segment("depth", props.text("depth.label"), &vm.depths, dispatch) } }
             { picker(Picker::new("theme", props.text("menu.theme"), &vm.themes, dispatch)) }

@@ -55,7 +55,7 @@ fn faults(props: &Props) -> Html {
 
 /// Renders the editor that assigns each node to a side of a partition.
 fn partition(props: &Props) -> Html {
-    let divide = press(&props.dispatch, Command::Divide);
+    let divide = press(&props.dispatch, Command::Partition);
     html! {
         <>
             <h3>{ props.text("network.partition") }</h3>

@@ -3,7 +3,7 @@
 use super::button::{Button, press, shortcut_hint};
 use super::handlers::input_value;
 use super::props::Props;
-use crate::action::{Action, Command, Dialog, View};
+use crate::action::{Action, Command, Panel, View};
 use crate::view_model::labels::Field;
 use crate::view_model::node::{ActionVm, NodePanelVm, NodeVm};
 use yew::prelude::*;
@@ -17,7 +17,7 @@ pub(crate) fn node(props: &Props<NodeVm>) -> Html {
                 <p class="selection-title" data-name="node-title"><b>{ name.clone() }</b>{ " " }{ state.clone() }</p>
                 { for vm.actions.iter().map(|vm| action_button(vm, dispatch)) }
                 if vm.has_more {
-                    { Button::new("more", props.text("node.more"), "›", View::Open(Dialog::Node)).draw(dispatch) }
+                    { Button::new("more", props.text("node.more"), "›", View::Open(Panel::Node)).draw(dispatch) }
                 }
             } else {
                 <p class="selection-title" data-name="first-help">{ vm.help.clone() }</p>
@@ -40,13 +40,13 @@ pub(crate) fn action_button(vm: &ActionVm, dispatch: &Callback<Action>) -> Html 
 /// Renders the node panel, which has the less common actions.
 pub(crate) fn more(props: &Props<NodePanelVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
-    let changes = dispatch.reform(|event| Command::ChangeMembers(input_value(&event)).into());
+    let changes = dispatch.reform(|event| Command::ChangeMembership(input_value(&event)).into());
     html! {
         <section class="panel" data-name="node-dialog" aria-label={vm.name.clone()}>
             { props.panel_header(vm.name.clone()) }
             <div class="deeds">
                 { for vm.machine.iter().map(|action| action_button(action, dispatch)) }
-                { Button::new("network", props.text("network.open"), "›", View::Open(Dialog::Network)).draw(dispatch) }
+                { Button::new("network", props.text("network.open"), "›", View::Open(Panel::Network)).draw(dispatch) }
             </div>
             <h3>{ props.text("node.members") }</h3>
             <p class="note">{ vm.membership.clone() }</p>

@@ -66,7 +66,7 @@ async fn a_crashed_node_offers_a_restart_and_no_crash() {
 
 #[tokio::test]
 async fn a_probed_follower_is_paused_with_a_cause() {
-    let store = Store::showing("figure-7");
+    let store = Store::with_scenario("figure-7");
     let html = markup(progress::progress(&store), super::progress::panel).await;
     let paused = "aria-label=\"paused: a probe is under way\"";
     for part in ["What n1 believes", "class=\"chip probe\"", paused] {
@@ -77,7 +77,7 @@ async fn a_probed_follower_is_paused_with_a_cause() {
 #[tokio::test]
 async fn the_invalid_line_of_a_script_is_highlighted() {
     let mut store = Store::fresh();
-    store.open_text("cluster nodes=3\n\nfly\n");
+    store.open_script_text("cluster nodes=3\n\nfly\n");
     let dialog = super::script::dialog(&props(script::dialog(&store)), &Callback::noop());
     let html = memo::markup(dialog).await;
     let line = "<li class=\"has-error\"><span class=\"line-number\">3</span><code>fly</code></li>";
@@ -124,9 +124,9 @@ async fn an_answered_card_has_question_answer_and_explanation() {
         lesson.is_some_and(|lesson| lesson.place().name == "next-term")
     };
     while !is_asked(&store) {
-        store.reduce(Time::Remote(true));
+        store.reduce(Time::Clicker(true));
     }
-    store.reduce(Time::Remote(true));
+    store.reduce(Time::Clicker(true));
     let card = props(lesson::card(&store).expect("a lesson is open"));
     let html = memo::markup(html! { <super::lesson::LessonCard ..card /> }).await;
     let parts = ["In which term", "Answer: 2", "begins the next term"];

@@ -1,6 +1,6 @@
 //! The presentation panel: display modes, the speaker window and exports.
 use super::button::{press, shortcut_hint};
-use crate::action::{Action, Dialog, Export, Run, View};
+use crate::action::{Action, Export, Panel, Run, View};
 use yew::prelude::*;
 
 /// Whether presentation mode is on, whether the type is large, and whether the timeline is tall.
@@ -23,22 +23,22 @@ pub(crate) fn panel(props: &Props) -> Html {
             <p class="note">{ props.text("present.help") }</p>
             <h3>{ props.text("present.show") }</h3>
             <div class="deeds">
-                { button("logs-only", "present.logs_only", "F", Some(is_presenting), Action::View(View::Present)) }
-                { button("time-big", "present.time_big", "Z", Some(is_timeline_tall), Action::View(View::TimeBig)) }
-                { button("big", "present.big", "G", Some(has_large_type), Action::View(View::Big)) }
-                { button("black", "present.black", "B", None, Action::View(View::Black)) }
-                { button("speaker", "present.speaker", "", None, Action::View(View::Speaker)) }
+                { button("logs-only", "present.logs_only", "F", Some(is_presenting), Action::View(View::TogglePresentation)) }
+                { button("time-big", "present.time_big", "Z", Some(is_timeline_tall), Action::View(View::ToggleTallTimeline)) }
+                { button("big", "present.big", "G", Some(has_large_type), Action::View(View::ToggleLargeText)) }
+                { button("black", "present.black", "B", None, Action::View(View::ToggleBlackScreen)) }
+                { button("speaker", "present.speaker", "", None, Action::View(View::OpenSpeakerWindow)) }
             </div>
             <h3>{ props.text("present.take") }</h3>
             <div class="deeds">
                 { button("export-svg", "present.svg", "", None, Action::Export(Export::Svg)) }
                 { button("export-png", "present.png", "", None, Action::Export(Export::Png)) }
                 { button("export-text", "present.text", "", None, Action::Export(Export::Text)) }
-                { button("share", "present.share", "U", None, Action::View(View::Open(Dialog::Share))) }
+                { button("share", "present.share", "U", None, Action::View(View::Open(Panel::Share))) }
             </div>
             <h3>{ props.text("present.work") }</h3>
             <p class="note">{ props.text("present.work_help") }</p>
-            <div class="deeds">{ button("fresh", "present.fresh", "", None, Action::Run(Run::Fresh)) }</div>
+            <div class="deeds">{ button("fresh", "present.fresh", "", None, Action::Run(Run::Reset)) }</div>
         </>
     };
     props.panel("present", "present-dialog", "present.title", body)

@@ -3,7 +3,7 @@ use super::focus::focus_page;
 use super::handlers::input_value;
 use super::picker::{Picker, picker};
 use crate::action::{Action, Client};
-use crate::store::client::Edit;
+use crate::store::client::RequestEdit;
 use crate::view_model::requests::{RequestVm, RequestsVm, Status};
 use yew::prelude::*;
 
@@ -43,7 +43,7 @@ pub(crate) fn list(props: &Props) -> Html {
 
 fn form(props: &Props) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
-    let field = |name: &'static str, label: &str, value: &str, edit: fn(String) -> Edit| {
+    let field = |name: &'static str, label: &str, value: &str, edit: fn(String) -> RequestEdit| {
         let oninput = dispatch
             .reform(move |event: InputEvent| Client::Edit(edit(input_value(&event))).into());
         html! {
@@ -60,17 +60,17 @@ fn form(props: &Props) -> Html {
         if let Ok(Some(_)) = form.query_selector("input:focus") {
             focus_page(&form);
         }
-        Action::Client(Client::Ask)
+        Action::Client(Client::SendRequest)
     });
     html! {
         <form class="request-form" aria-label={props.text("requests.title")} {onsubmit}>
             { picker(Picker::new("operation", props.text("requests.operation"), &vm.operations, dispatch)) }
-            { field("request-key", "requests.key", &vm.key, Edit::Key) }
+            { field("request-key", "requests.key", &vm.key, RequestEdit::Key) }
             if let Some(value) = &vm.expected {
-                { field("request-expected", "requests.expected", value, Edit::Expected) }
+                { field("request-expected", "requests.expected", value, RequestEdit::Expected) }
             }
             if let Some(value) = &vm.value {
-                { field("request-value", "requests.value", value, Edit::Value) }
+                { field("request-value", "requests.value", value, RequestEdit::Value) }
             }
             if !vm.modes.is_empty() {
                 { picker(Picker::new("read-mode", props.text("requests.read"), &vm.modes, dispatch)) }

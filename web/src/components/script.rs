@@ -33,7 +33,7 @@ pub(crate) fn dialog(props: &Props<ScriptDialogVm>, files: &Callback<Vec<PathAnd
             }
             <div class="deeds">
                 { Button::new("open-script", props.text("script.open"), "", Run::OpenScript).primary(true).draw(&props.dispatch) }
-                { Button::new("take-script", props.text("script.take"), "", Run::TakeScript).draw(&props.dispatch) }
+                { Button::new("take-script", props.text("script.take"), "", Run::CopyRunToScript).draw(&props.dispatch) }
                 { Button::new("save-script", props.text("script.save"), "", Export::Script).draw(&props.dispatch) }
                 <label class="button file">{ props.text("script.file") }<input type="file" class="hidden" accept=".txt,.raft,.jsonl,.log,.gz,text/plain" {onchange} /></label>
                 <a class="button" data-name="open-logs" href="logs.html">{ props.text("welcome.logs") }</a>

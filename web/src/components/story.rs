@@ -5,7 +5,7 @@ use super::button::{Button, press};
 use super::node::fields;
 use super::props::Props;
 use super::rich_text::rich_text;
-use crate::action::{Action, Client, Command, Dialog, Run, Study, View};
+use crate::action::{Action, Client, Command, Panel, Run, Study, View};
 use crate::i18n::Locale;
 use crate::view_model::folds::SectionVm;
 use crate::view_model::prose::Piece;
@@ -62,7 +62,7 @@ pub(crate) fn welcome(props: &Props<WelcomeVm>) -> Html {
             <h2 class="big-title">{ vm.title.clone() }</h2>
             <p>{ props.text("welcome.text") }</p>
             { start_button("begin-propose", vm.propose.clone(), props.text("welcome.propose_more"), "P", Client::ProposeDraft.into()) }
-            { start_button("begin-learn", vm.lesson.label.clone(), vm.lesson.details.clone(), "", Study::Follow(vm.lesson.path.to_owned(), None).into()) }
+            { start_button("begin-learn", vm.lesson.label.clone(), vm.lesson.details.clone(), "", Study::OpenPath(vm.lesson.path.to_owned(), None).into()) }
             if let Some(run) = &vm.run {
                 { start_button("begin-run", props.text("welcome.run"), run.title.clone(), "", Run::Reopen(run.name.clone()).into()) }
             }
@@ -78,7 +78,7 @@ pub(crate) fn faults(faults: &str, locale: Locale, dispatch: &Callback<Action>) 
     let text = |key: &str| locale.text(key).into_owned();
     html! {
         <div class="collapsible faults-line">
-            <button type="button" class="collapsible__header" data-name="cuts" onclick={press(dispatch, View::Open(Dialog::Network))}>
+            <button type="button" class="collapsible__header" data-name="cuts" onclick={press(dispatch, View::Open(Panel::Network))}>
                 <i aria-hidden="true">{ "›" }</i><b>{ text("app.network") }</b><span>{ faults }</span>
             </button>
             { Button::new("heal", text("deed.heal"), "H", Command::Heal).draw(dispatch) }
@@ -92,7 +92,7 @@ pub(crate) fn fold(vm: &SectionVm, content: Option<Html>, dispatch: &Callback<Ac
     let name = format!("fold-{:?}", vm.fold).to_ascii_lowercase();
     html! {
         <div class="collapsible" key={vm.title.clone()}>
-            <button type="button" class="collapsible__header" data-name={name} aria-expanded={vm.open.to_string()} onclick={press(dispatch, View::Fold(vm.fold))}>
+            <button type="button" class="collapsible__header" data-name={name} aria-expanded={vm.open.to_string()} onclick={press(dispatch, View::ToggleSection(vm.fold))}>
                 <i aria-hidden="true">{ "›" }</i><b>{ vm.title.clone() }</b><span class={tone}>{ vm.summary.clone() }</span>
             </button>
             if let Some(content) = content {

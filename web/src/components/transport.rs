@@ -3,7 +3,7 @@
 use super::button::{Button, press};
 use super::picker::{Picker, picker};
 use super::props::Props;
-use crate::action::{Dialog, Time, View};
+use crate::action::{Panel, Time, View};
 use crate::view_model::transport::{PaceVm, TransportVm};
 use yew::prelude::*;
 
@@ -36,7 +36,7 @@ pub(crate) fn transport(props: &Props<TransportVm>) -> Html {
             { control("play", play, Some("play"), icon, Time::TogglePlay, true) }
             { control("step", "time.step", vm.forward.then_some("go"), line("m5 2 7 6-7 6"), Time::Step, true) }
             if vm.clock {
-                <button type="button" class="when" data-name="pace" title={props.text("time.pace")} onclick={press(dispatch, View::Open(Dialog::Pace))}>
+                <button type="button" class="when" data-name="pace" title={props.text("time.pace")} onclick={press(dispatch, View::Open(Panel::Playback))}>
                     <b data-name="now">{ vm.time.clone() }</b>
                     <span data-name="position">{ vm.position.clone() }<i aria-hidden="true">{ " ▾" }</i></span>
                 </button>

@@ -35,12 +35,12 @@ pub(crate) fn from_data_transfer(data: &DataTransfer) -> Option<Dropped> {
     if entries.iter().any(FileSystemEntry::is_directory) {
         return Some(Dropped::Entries(entries));
     }
-    let files = of_list(&data.files()?);
+    let files = from_file_list(&data.files()?);
     (!files.is_empty()).then_some(Dropped::Files(files))
 }
 
 /// Converts a file picker's list. The files have relative paths if a folder was chosen.
-pub(crate) fn of_list(list: &FileList) -> Vec<PathAndFile> {
+pub(crate) fn from_file_list(list: &FileList) -> Vec<PathAndFile> {
     let named = |file: File| {
         let path = Reflect::get(&file, &JsValue::from_str("webkitRelativePath"));
         let path = path

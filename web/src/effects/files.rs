@@ -16,17 +16,17 @@ pub(crate) fn download_text(root: &Element, name: &str, mime_type: &str, text: &
     let Ok(blob) = Blob::new_with_str_sequence_and_options(&parts, &options) else {
         return;
     };
-    if let Ok(address) = Url::create_object_url_with_blob(&blob) {
-        download(root, name, &address);
-        let _ = Url::revoke_object_url(&address);
+    if let Ok(url) = Url::create_object_url_with_blob(&blob) {
+        download(root, name, &url);
+        let _ = Url::revoke_object_url(&url);
     }
 }
 
 /// Downloads the contents of a URL as a file with this name.
-pub(crate) fn download(root: &Element, name: &str, address: &str) -> Option<()> {
+pub(crate) fn download(root: &Element, name: &str, url: &str) -> Option<()> {
     let document = root.owner_document()?;
     let link: HtmlAnchorElement = document.create_element("a").ok()?.dyn_into().ok()?;
-    link.set_href(address);
+    link.set_href(url);
     link.set_download(name);
     link.click();
     Some(())

@@ -177,8 +177,8 @@ impl SvgImage {
         let onload = Closure::once_into_js(move || {
             let result = context
                 .draw_image_with_html_image_element_and_dw_and_dh(&drawn, 0.0, 0.0, width, height);
-            if let Some(address) = result.ok().and_then(|()| canvas.to_data_url().ok()) {
-                done(address);
+            if let Some(url) = result.ok().and_then(|()| canvas.to_data_url().ok()) {
+                done(url);
             }
         });
         image.set_onload(Some(onload.unchecked_ref()));

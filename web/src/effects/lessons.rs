@@ -2,7 +2,7 @@
 use crate::i18n::Locale;
 use crate::store::catalogue;
 use crate::store::lesson::Files;
-use crate::store::setup::is_builtin;
+use crate::store::setup::is_built_in_scenario;
 use course::earlier;
 use course::lesson::Kind;
 use wasm_bindgen::JsCast;
@@ -38,21 +38,21 @@ pub(crate) async fn fetch(
 }
 
 /// Fetches a single script, or a lesson directory with its script and texts.
-pub(crate) async fn fetch_from(address: &str, base: &str) -> Option<Loaded> {
-    let relocated = relocated_url(address, base);
+pub(crate) async fn fetch_from(url: &str, base: &str) -> Option<Loaded> {
+    let relocated = relocated_url(url, base);
     let extensions = match relocated {
         Some(_) => &["txt"][..],
         // Site generators turn `.md` files into HTML pages, so authors can use `.txt` instead.
         None => &["md", "txt"],
     };
-    let address = relocated.unwrap_or_else(|| address.to_owned());
+    let url = relocated.unwrap_or_else(|| url.to_owned());
     if [".raft", ".txt", ".jsonl"]
         .iter()
-        .any(|extension| address.ends_with(extension))
+        .any(|extension| url.ends_with(extension))
     {
-        return fetch_text(address).await.map(Loaded::Script);
+        return fetch_text(url).await.map(Loaded::Script);
     }
-    let directory = address.trim_end_matches('/');
+    let directory = url.trim_end_matches('/');
     for kind in [Kind::Lesson, Kind::Challenge] {
         let Some(script) = fetch_text(format!("{directory}/{}", kind.script())).await else {
             continue;
@@ -81,12 +81,12 @@ pub(crate) async fn fetch_from(address: &str, base: &str) -> Option<Loaded> {
 
 /// Returns the current URL of a built-in lesson or scenario if `url` points to where earlier
 /// releases served it, next to the HTML page.
-fn relocated_url(address: &str, base: &str) -> Option<String> {
+fn relocated_url(url: &str, base: &str) -> Option<String> {
     let (site, _) = base
         .trim_end_matches('/')
         .rsplit_once('/')
         .unwrap_or_default();
-    let rest = address.strip_prefix(site).unwrap_or(address);
+    let rest = url.strip_prefix(site).unwrap_or(url);
     let (directory, rest) = rest.trim_start_matches('/').split_once('/')?;
     let (name, file) = rest.split_once('/').unwrap_or((rest, ""));
     match directory {
@@ -95,18 +95,17 @@ fn relocated_url(address: &str, base: &str) -> Option<String> {
             let (id, _) = catalogue::files(earlier.unwrap_or(name))?;
             Some(format!("{base}{directory}/{id}/{file}"))
         }
-        "scenarios" => {
-            is_builtin(name.strip_suffix(".raft")?).then(|| format!("{base}{directory}/{name}"))
-        }
+        "scenarios" => is_built_in_scenario(name.strip_suffix(".raft")?)
+            .then(|| format!("{base}{directory}/{name}")),
         _ => None,
     }
 }
 
 /// Fetches a text file. Retries once after a network error, because a network change aborts
 /// requests.
-pub(crate) async fn fetch_text(address: String) -> Option<String> {
+pub(crate) async fn fetch_text(url: String) -> Option<String> {
     let window = web_sys::window()?;
-    let request = || JsFuture::from(window.fetch_with_str(&address));
+    let request = || JsFuture::from(window.fetch_with_str(&url));
     let response = match request().await {
         Ok(response) => response,
         Err(_) => request().await.ok()?,
@@ -127,7 +126,7 @@ mod tests {
 
     #[test]
     fn urls_from_earlier_releases_are_relocated() {
-        let relocate = |address| relocated_url(address, "https://a.example/raft/app-1/");
+        let relocate = |url| relocated_url(url, "https://a.example/raft/app-1/");
         let moved = |rest| Some(format!("https://a.example/raft/app-1/{rest}"));
         assert_eq!(
             relocate("lessons/02-an-election/"),

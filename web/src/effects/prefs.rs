@@ -22,7 +22,7 @@ pub(crate) fn load() -> Prefs {
         // A first visit starts in the Paper view.
         depth: prefs::find_by_name(&Depth::ALL, Depth::as_str, next()).unwrap_or(Depth::Paper),
         stop: prefs::find_by_name(&StopAt::ALL, StopAt::as_str, next()).unwrap_or_default(),
-        big: next() == LARGE_TEXT,
+        large_text: next() == LARGE_TEXT,
     }
 }
 
@@ -33,7 +33,11 @@ pub(crate) fn save(prefs: Prefs) {
         prefs.locale.tag(),
         prefs.depth.as_str(),
         prefs.stop.as_str(),
-        if prefs.big { LARGE_TEXT } else { "usual" },
+        if prefs.large_text {
+            LARGE_TEXT
+        } else {
+            "usual"
+        },
     ];
     if let Some(storage) = storage() {
         let _ = storage.set_item(KEY, &words.join(" "));

@@ -31,15 +31,15 @@ pub(crate) fn load_current(options: &Options) -> Option<String> {
         return None;
     }
     let saved = session_storage()?.get_item(CURRENT_KEY).ok().flatten()?;
-    let (address, text) = saved.split_once('\n')?;
-    (address == self::address()?).then(|| text.to_owned())
+    let (url, text) = saved.split_once('\n')?;
+    (url == self::full_url()?).then(|| text.to_owned())
 }
 
 /// Stores the tab's current run until the tab is closed. `None` deletes it.
-pub(crate) fn save_current(address: &str, text: Option<&str>) {
+pub(crate) fn save_current(url: &str, text: Option<&str>) {
     if let Some(tab) = session_storage() {
         let _ = match text {
-            Some(text) => tab.set_item(CURRENT_KEY, &format!("{address}\n{text}")),
+            Some(text) => tab.set_item(CURRENT_KEY, &format!("{url}\n{text}")),
             None => tab.remove_item(CURRENT_KEY),
         };
     }
@@ -79,7 +79,7 @@ pub(crate) fn load_all() -> Vec<SavedRun> {
         let text = storage.get_item(&format!("{KEY_PREFIX}{name}")).ok()??;
         let opened: u64 = name.split('-').next()?.parse().ok()?;
         Some(SavedRun {
-            minutes: (name != LEGACY_NAME)
+            age_minutes: (name != LEGACY_NAME)
                 .then(|| (Date::now() as u64).saturating_sub(opened) / MS_PER_MINUTE),
             name,
             text,
@@ -113,6 +113,6 @@ pub(crate) fn session_storage() -> Option<Storage> {
 }
 
 /// Returns the full URL of the HTML page.
-pub(crate) fn address() -> Option<String> {
+pub(crate) fn full_url() -> Option<String> {
     super::window()?.location().href().ok()
 }

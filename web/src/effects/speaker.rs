@@ -87,10 +87,10 @@ impl SpeakerWindow {
 
     /// Opens the window or brings it to the front. Returns `None` if the browser blocks it.
     pub(crate) fn show(&self) -> Option<()> {
-        let address = format!("speaker.html#{}", self.name);
+        let url = format!("speaker.html#{}", self.name);
         let features = "popup,width=960,height=720";
         let window = web_sys::window()?;
-        let opened = window.open_with_url_and_target_and_features(&address, &self.name, features);
+        let opened = window.open_with_url_and_target_and_features(&url, &self.name, features);
         opened.ok().flatten().map(drop)
     }
 

@@ -1,7 +1,7 @@
 //! Client requests and proposals: their drafts, the suggested value, and the node that receives
 //! them.
 use super::commands::rejection_notice;
-use super::selection::leader_of;
+use super::selection::current_leader;
 use super::{Store, replace};
 use crate::action::Client;
 use cluster::input::{Input, NodeInput, ReadMode, Refusal, Request};
@@ -38,7 +38,7 @@ impl Operation {
 
 /// A change to one field of the [`RequestDraft`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Edit {
+pub(crate) enum RequestEdit {
     Operation(Operation),
     /// The consistency guarantee of a read.
     Mode(ReadMode),
@@ -118,12 +118,12 @@ impl Store {
             Client::ProposeDraft => self.propose(None, self.proposal()),
             Client::Propose { via, text } => self.propose(via, text),
             Client::Edit(edit) => self.edit_request(edit),
-            Client::Ask => self.send_request(),
+            Client::SendRequest => self.send_request(),
         }
     }
 
     /// Returns the value to propose when the draft is empty: `x=1`, then `x=2`, and so on.
-    pub(crate) fn suggestion(&self) -> String {
+    pub(crate) fn suggested_proposal(&self) -> String {
         let nodes = self.lab().nodes();
         let values = nodes.iter().flat_map(|node| node.kv.iter());
         let numbers =
@@ -141,13 +141,13 @@ impl Store {
             .clone()
             .filter(|node| node.role == StateType::Leader);
         let selected = leaders.find(|node| Some(node.id) == self.selection.node);
-        Some(selected.or(leader_of(&nodes)).or(running.next())?.id)
+        Some(selected.or(current_leader(&nodes)).or(running.next())?.id)
     }
 
     /// Returns the drafted proposal, or the suggested one if the draft is empty.
     pub(crate) fn proposal(&self) -> String {
         match self.client.draft.as_str() {
-            "" => self.suggestion(),
+            "" => self.suggested_proposal(),
             draft => draft.to_owned(),
         }
     }
@@ -174,16 +174,16 @@ impl Store {
         true
     }
 
-    pub(super) fn edit_request(&mut self, edit: Edit) -> bool {
+    pub(super) fn edit_request(&mut self, edit: RequestEdit) -> bool {
         let truncate = |text: String| text.chars().take(MAX_FIELD_CHARS).collect();
         let request = &mut self.client.request;
         match edit {
-            Edit::Operation(operation) => replace(&mut request.operation, operation),
-            Edit::Mode(mode) => replace(&mut request.mode, mode),
-            Edit::Key(text) => replace(&mut request.key, truncate(text)),
-            Edit::Value(text) => replace(&mut request.value, truncate(text)),
-            Edit::Expected(text) => replace(&mut request.expected, truncate(text)),
-            Edit::Via(node) => replace(&mut request.via, node),
+            RequestEdit::Operation(operation) => replace(&mut request.operation, operation),
+            RequestEdit::Mode(mode) => replace(&mut request.mode, mode),
+            RequestEdit::Key(text) => replace(&mut request.key, truncate(text)),
+            RequestEdit::Value(text) => replace(&mut request.value, truncate(text)),
+            RequestEdit::Expected(text) => replace(&mut request.expected, truncate(text)),
+            RequestEdit::Via(node) => replace(&mut request.via, node),
         }
     }
 

@@ -3,7 +3,7 @@
 use super::Store;
 use super::history::Cursor;
 use super::notice::{self, NoticeText};
-use crate::action::{Command, Verb};
+use crate::action::{Command, Shortcut};
 use crate::i18n::args;
 use cluster::input::{Input, MessageId, MessageInput, NetworkInput, NodeInput, Refusal};
 use raft_core::raftpb::conf_changes_from_str;
@@ -14,8 +14,8 @@ impl Store {
         match command {
             Command::Input(input) => self.apply_input(*input),
             Command::Heal => self.apply_input(Input::Network(NetworkInput::Heal)),
-            Command::Divide => self.apply_partition(),
-            Command::ChangeMembers(text) => self.change_membership(&text),
+            Command::Partition => self.apply_partition(),
+            Command::ChangeMembership(text) => self.change_membership(&text),
             Command::Set(name, text) => self.set_from_text(name, &text),
             Command::OnSelected(verb) => self.apply_shortcut(verb),
         }
@@ -47,24 +47,28 @@ impl Store {
 
     /// Applies a shortcut to the selected node or message. Shows a notice if nothing suitable is
     /// selected.
-    fn apply_shortcut(&mut self, verb: Verb) -> bool {
+    fn apply_shortcut(&mut self, verb: Shortcut) -> bool {
         let (node, message) = (self.selection.node, self.selection.message.map(MessageId));
         let input = match verb {
-            Verb::Crash => node.map(|node| Input::Node(node, NodeInput::Crash)),
-            Verb::Restart => self
+            Shortcut::Crash => node.map(|node| Input::Node(node, NodeInput::Crash)),
+            Shortcut::Restart => self
                 .node_to_restart()
                 .map(|node| Input::Node(node, NodeInput::Restart)),
-            Verb::TimeOut => node.map(|node| Input::Node(node, NodeInput::Campaign)),
-            Verb::Isolate => match node.filter(|node| self.is_isolated(*node)) {
+            Shortcut::Campaign => node.map(|node| Input::Node(node, NodeInput::Campaign)),
+            Shortcut::Isolate => match node.filter(|node| self.is_isolated(*node)) {
                 Some(node) => return self.reconnect(node),
                 None => node.map(|node| Input::Network(NetworkInput::Isolate { node })),
             },
-            Verb::Deliver => message.map(|message| Input::Message(message, MessageInput::Deliver)),
-            Verb::Drop => message.map(|message| Input::Message(message, MessageInput::Drop)),
+            Shortcut::Deliver => {
+                message.map(|message| Input::Message(message, MessageInput::Deliver))
+            }
+            Shortcut::Drop => message.map(|message| Input::Message(message, MessageInput::Drop)),
         };
         match (input, verb) {
             (Some(input), _) => self.apply_input(input),
-            (None, Verb::Deliver | Verb::Drop) => self.notify("notice.select_message", Vec::new()),
+            (None, Shortcut::Deliver | Shortcut::Drop) => {
+                self.notify("notice.select_message", Vec::new())
+            }
             (None, _) => self.notify("notice.select_node", Vec::new()),
         }
     }
@@ -118,7 +122,7 @@ impl Store {
     /// At an earlier position than the end, this starts a new branch and shows a notice that the
     /// old branch is kept.
     pub(super) fn try_apply_inputs(&mut self, inputs: impl IntoIterator<Item = Input>) -> bool {
-        if self.view.frame.readonly {
+        if self.view.embed.readonly {
             self.notify("refusal.readonly", Vec::new());
             return false;
         }
@@ -183,9 +187,9 @@ impl Store {
     /// Updates the undo stack, the notices and the display after inputs were applied. `before` and
     /// `branches` are the cursor and the number of branches before the inputs.
     pub(crate) fn after_input(&mut self, before: Cursor, branches: usize) {
-        (self.run.has_user_moved, self.run.changed) = (true, true);
+        (self.run.has_user_moved, self.run.has_user_input) = (true, true);
         self.record_undo(before);
-        self.run.update_notes_until();
+        self.run.update_notes_validity();
         self.view.notices.expire();
         // In presentation mode the notice would cover the logs.
         if self.run.timeline.branches().len() > branches && !self.view.presentation.presenting {

@@ -1,6 +1,6 @@
 //! Compares the three probe strategies on the same logs, and the current run with another branch.
 use super::Store;
-use super::selection::leader_of;
+use super::selection::current_leader;
 use super::setup::Setup;
 use cluster::event::{Event, LogEvent, NetworkEvent};
 use raft_core::ProbeStrategy;
@@ -12,7 +12,7 @@ const MAX_REPAIR_INPUTS: usize = 20_000;
 
 /// The cost of repairing the logs with one probe strategy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Repair {
+pub(crate) struct RepairStats {
     pub probe: ProbeStrategy,
     /// The number of rejections that leaders handled, excluding stale ones.
     pub rejections: u64,
@@ -26,7 +26,7 @@ pub(crate) struct Repair {
 #[derive(Clone, Default)]
 pub(crate) struct Comparison {
     /// One result per strategy. Empty until the user asks for the comparison.
-    pub repairs: Vec<Repair>,
+    pub repairs: Vec<RepairStats>,
     /// The branch that is shown next to the current run.
     pub branch: Option<(usize, Box<Timeline>)>,
 }
@@ -63,14 +63,14 @@ impl Store {
 
 /// Runs `setup` with one probe strategy until the logs match. Returns `None` if it cannot be
 /// started.
-fn measure_repair(setup: &Setup, probe: ProbeStrategy) -> Option<Repair> {
+fn measure_repair(setup: &Setup, probe: ProbeStrategy) -> Option<RepairStats> {
     let mut setup = Setup {
         probe,
         ..setup.clone()
     };
     let mut timeline = setup.start().ok()?;
     let start_ms = timeline.lab().now_ms();
-    let mut repair = Repair {
+    let mut repair = RepairStats {
         probe,
         rejections: 0,
         appends: 0,
@@ -102,7 +102,7 @@ fn measure_repair(setup: &Setup, probe: ProbeStrategy) -> Option<Repair> {
 /// Returns whether the leader's Match for every running node equals its own last index.
 fn logs_match(lab: &Lab) -> bool {
     let nodes = lab.nodes();
-    let Some(leader) = leader_of(&nodes) else {
+    let Some(leader) = current_leader(&nodes) else {
         return false;
     };
     let is_up = |id: u64| nodes.iter().any(|node| node.id == id && node.up);
@@ -121,7 +121,7 @@ mod tests {
 
     #[test]
     fn better_reject_hints_repair_figure_7_with_fewer_rejections() {
-        let mut store = Store::showing("figure-7");
+        let mut store = Store::with_scenario("figure-7");
         store.reduce(Run::CompareStrategies);
         let repairs = store.run.comparison.repairs;
         assert_eq!(repairs.len(), 3);
@@ -132,7 +132,7 @@ mod tests {
 
     #[test]
     fn a_compared_branch_follows_the_position() {
-        let mut store = Store::showing("first-light");
+        let mut store = Store::with_scenario("first-light");
         let fork = store.position();
         store.reduce(Client::ProposeDraft);
         store.repeat(30, Time::Step);

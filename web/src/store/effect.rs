@@ -18,7 +18,7 @@ pub(crate) enum Effect {
     /// Fetches and opens the lesson or script at this URL.
     FetchSource(String),
     /// Opens the speaker window, or brings it to the front.
-    Speaker,
+    OpenSpeakerWindow,
     /// Adds a run to the saved runs in browser storage.
     SaveRun(RunToSave),
     /// Reads the saved runs from browser storage.
@@ -26,7 +26,7 @@ pub(crate) enum Effect {
     /// Deletes all saved runs from browser storage.
     DeleteRuns,
     /// Focuses the proposal field.
-    FocusValue,
+    FocusProposal,
     /// Downloads, copies or opens an export.
     Export(Export),
 }

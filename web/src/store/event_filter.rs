@@ -60,7 +60,7 @@ mod tests {
 
     #[test]
     fn a_search_stops_only_at_matching_events() {
-        let mut store = Store::showing("figure-8");
+        let mut store = Store::with_scenario("figure-8");
         store.reduce(Time::Seek(0));
         store.reduce(Time::SetEventFilter(Some(Kind::Crash)));
         let mut found = Vec::new();
@@ -77,7 +77,7 @@ mod tests {
 
     #[test]
     fn a_search_without_a_match_keeps_the_position_and_shows_a_notice() {
-        let mut store = Store::showing("first-light");
+        let mut store = Store::with_scenario("first-light");
         let here = store.position();
         store.reduce(Time::SetEventFilter(Some(Kind::Violation)));
         store.reduce(Time::PrevMatch);

@@ -9,24 +9,24 @@ use course::lesson::Kind;
 impl Store {
     /// Creates a store with default options.
     pub(crate) fn fresh() -> Self {
-        Store::opened_with(&[])
+        Store::with_options(&[])
     }
 
     /// Creates a store from option names and values.
-    pub(crate) fn opened_with(options: &[(&str, &str)]) -> Self {
+    pub(crate) fn with_options(options: &[(&str, &str)]) -> Self {
         let entries = options
             .iter()
             .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
-        Store::new(Options::parse(entries), Prefs::by_event(), true)
+        Store::new(Options::parse(entries), Prefs::stepping_by_event(), true)
     }
 
     /// Creates a store that shows a built-in scenario.
-    pub(crate) fn showing(scenario: &str) -> Self {
-        Store::opened_with(&[("scenario", scenario)])
+    pub(crate) fn with_scenario(scenario: &str) -> Self {
+        Store::with_options(&[("scenario", scenario)])
     }
 
     /// Types a script into the script panel and opens it.
-    pub(crate) fn open_text(&mut self, script: &str) {
+    pub(crate) fn open_script_text(&mut self, script: &str) {
         self.reduce(Run::ScriptText(script.to_owned()));
         self.reduce(Run::OpenScript);
     }

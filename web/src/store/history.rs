@@ -150,8 +150,8 @@ impl Store {
     }
 
     /// Returns the next recorded user input as a script command. Playback will replay that input.
-    pub(crate) fn next_input(&self) -> Option<String> {
-        let from = self.position().max(self.run.setup.notes_until);
+    pub(crate) fn next_recorded_input(&self) -> Option<String> {
+        let from = self.position().max(self.run.setup.notes_valid_until);
         let mut inputs = self.run.timeline.inputs().actions();
         let (_, input) = inputs.find(|(at, _)| *at >= from)?;
         Some(script::command_text(input))
@@ -161,7 +161,7 @@ impl Store {
     /// when the undo stack is empty.
     fn last_recorded_command(&self) -> Option<UndoEntry> {
         let cursor = self.cursor();
-        let after_notes = self.run.setup.notes_until..cursor.position;
+        let after_notes = self.run.setup.notes_valid_until..cursor.position;
         let mut inputs = self.run.timeline.inputs().actions().rev();
         let (at, _) = inputs.find(|(at, _)| after_notes.contains(at))?;
         let cursor_at = |position| Cursor {
@@ -222,9 +222,9 @@ impl Store {
 
     /// Resets everything derived from the timeline after a switch to another branch or position.
     pub(super) fn on_timeline_changed(&mut self) {
-        self.run.update_notes_until();
+        self.run.update_notes_validity();
         self.run.recent = Default::default();
-        self.run.causes = Default::default();
+        self.run.progress_changes = Default::default();
         self.run.comparison = Default::default();
         self.show_position();
     }

@@ -8,7 +8,7 @@ mod tests;
 pub(crate) use study::StudyState;
 
 use super::catalogue;
-use super::path::Plan;
+use super::path::PathPosition;
 use crate::i18n::Locale;
 use course::challenge::count_actions;
 use course::earlier;
@@ -39,7 +39,7 @@ pub(crate) struct Lesson {
     pub id: String,
     pub kind: Kind,
     /// The number of inputs in the worked solution, not counting the passing of time.
-    pub par: usize,
+    pub solution_inputs: usize,
     /// The parsed texts by language tag.
     texts: BTreeMap<String, Rc<Text>>,
     /// The source files if the lesson is not built in. They are saved to survive a reload.
@@ -50,9 +50,9 @@ pub(crate) struct Lesson {
     /// The name and position of each card, in order. Never empty.
     pub places: Vec<Place>,
     /// The path step that opened this lesson, if any.
-    pub plan: Option<Plan>,
+    pub path_position: Option<PathPosition>,
     /// Whether the path step selects only some of the lesson's cards.
-    pub is_part: bool,
+    pub is_excerpt: bool,
     questions: Vec<Ask>,
     goal: Option<Goal>,
     /// The branch that the cards are anchored to.
@@ -62,27 +62,27 @@ pub(crate) struct Lesson {
     /// The complete script, including the worked solution.
     solved_script: String,
     /// The index of the current card.
-    pub at: usize,
+    pub card_index: usize,
     /// The index of the card to show once playback reaches its position.
-    pub next_card: Option<usize>,
+    pub pending_card: Option<usize>,
     /// The learner's answers by card name.
     given_answers: BTreeMap<String, String>,
     /// The names of the cards whose answer was revealed instead of given by the learner.
     pub revealed_answers: BTreeSet<String>,
     /// The number of hints that have been revealed.
-    pub hints: usize,
+    pub hints_shown: usize,
     /// Set once the goal has been reached.
-    pub reached: Option<Reached>,
+    pub goal_result: Option<GoalResult>,
     /// Whether the solution was played before the goal was reached. If so, the result does not
     /// count.
     pub solution_shown: bool,
     /// The first input that the challenge does not allow, as a script command.
-    pub forbidden: Option<String>,
+    pub forbidden_input: Option<String>,
 }
 
 /// The learner's result on reaching the goal.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Reached {
+pub(crate) struct GoalResult {
     /// The number of inputs used, not counting the passing of time.
     pub inputs: usize,
     /// The URL fragment that records a solved challenge. It is `None` for a lesson, after the
@@ -91,13 +91,13 @@ pub(crate) struct Reached {
 }
 
 impl Lesson {
-    pub(crate) fn count(&self) -> usize {
+    pub(crate) fn card_count(&self) -> usize {
         self.places.len()
     }
 
     /// Returns the name and position of the current card.
     pub(crate) fn place(&self) -> &Place {
-        &self.places[self.at.min(self.places.len() - 1)]
+        &self.places[self.card_index.min(self.places.len() - 1)]
     }
 
     /// Returns the index of the card with this name or former name.
@@ -121,8 +121,8 @@ impl Lesson {
             };
             kept.extend(find(first, 0)?..=find(last, self.places.len() - 1)?);
         }
-        self.is_part = !kept.is_empty();
-        if self.is_part {
+        self.is_excerpt = !kept.is_empty();
+        if self.is_excerpt {
             let places = kept.into_iter().map(|at| self.places[at].clone());
             self.places = places.collect();
         }
@@ -132,8 +132,11 @@ impl Lesson {
     /// Returns all answers so far, including revealed ones.
     pub(crate) fn answers(&self) -> impl Iterator<Item = (&str, &str, bool)> {
         self.given_answers.iter().map(|(name, given)| {
-            let ask = self.questions.iter().find(|ask| *ask.id == **name);
-            let right = ask.is_some_and(|ask| ask.is_right(given));
+            let question = self
+                .questions
+                .iter()
+                .find(|question| *question.id == **name);
+            let right = question.is_some_and(|question| question.is_right(given));
             (name.as_str(), given.as_str(), right)
         })
     }
@@ -158,14 +161,16 @@ impl Lesson {
     }
 
     /// Returns the question on the current card, if it has one.
-    pub(crate) fn ask(&self) -> Option<&Ask> {
+    pub(crate) fn question(&self) -> Option<&Ask> {
         let name = &self.place().name;
-        self.questions.iter().find(|ask| *ask.id == **name)
+        self.questions
+            .iter()
+            .find(|question| *question.id == **name)
     }
 
     /// Returns the right answer to the current question, in the form that a learner would enter.
     pub(crate) fn right_answer(&self) -> Option<String> {
-        Some(match self.ask()?.right.as_ref()? {
+        Some(match self.question()?.right.as_ref()? {
             Datum::Truth(truth) => if *truth { "yes" } else { "no" }.to_owned(),
             Datum::Text(text) => text.to_string(),
             other => other.to_string(),
@@ -173,19 +178,19 @@ impl Lesson {
     }
 
     /// Returns whether the answer to the current question was revealed instead of given.
-    pub(crate) fn was_shown(&self) -> bool {
+    pub(crate) fn is_answer_revealed(&self) -> bool {
         self.revealed_answers.contains(&self.place().name)
     }
 
     /// Returns the titles of the cards after the current one.
-    pub(crate) fn next_titles(&self, locale: Locale) -> impl Iterator<Item = String> {
+    pub(crate) fn upcoming_titles(&self, locale: Locale) -> impl Iterator<Item = String> {
         let text = self.text(locale).cloned();
-        let next = self.places[self.at + 1..].iter();
+        let next = self.places[self.card_index + 1..].iter();
         next.filter_map(move |place| Some(text.as_ref()?.card(&place.name)?.title.clone()))
     }
 
     /// Returns the answer that is recorded for the current question.
-    pub(crate) fn given(&self) -> Option<&str> {
+    pub(crate) fn given_answer(&self) -> Option<&str> {
         self.given_answers
             .get(&self.place().name)
             .map(String::as_str)
@@ -198,7 +203,7 @@ impl Lesson {
     }
 
     /// Returns whether the current card is the task that the learner must solve.
-    pub(crate) fn is_goal(&self) -> bool {
+    pub(crate) fn is_on_goal_card(&self) -> bool {
         self.place().name == GOAL
     }
 
@@ -210,36 +215,46 @@ impl Lesson {
 
     /// Returns whether the current question is unanswered and expects a click on a node.
     pub(crate) fn asks_for_node(&self) -> bool {
-        self.is_open() && self.ask().is_some_and(|ask| ask.kind == AnswerKind::Node)
+        self.has_open_question()
+            && self
+                .question()
+                .is_some_and(|question| question.kind == AnswerKind::Node)
     }
 
     /// Returns whether the current card has an unanswered question.
-    pub(crate) fn is_open(&self) -> bool {
-        self.ask().is_some() && self.given().is_none()
+    pub(crate) fn has_open_question(&self) -> bool {
+        self.question().is_some() && self.given_answer().is_none()
     }
 
-    pub(crate) fn is_last(&self) -> bool {
-        self.at + 1 == self.places.len()
+    pub(crate) fn is_on_last_card(&self) -> bool {
+        self.card_index + 1 == self.places.len()
     }
 
     /// Records an answer and returns whether it is right. Returns `None` if the named card has no
     /// question.
     pub(crate) fn record_answer(&mut self, name: &str, given: &str) -> Option<bool> {
-        let ask = self.questions.iter().find(|ask| *ask.id == *name)?;
-        let right = ask.is_right(given);
+        let question = self
+            .questions
+            .iter()
+            .find(|question| *question.id == *name)?;
+        let right = question.is_right(given);
         self.given_answers.insert(name.to_owned(), given.to_owned());
         Some(right)
     }
 
     /// Returns the ID of the next numbered lesson. Returns `None` if this lesson is a path step.
-    pub(crate) fn after(&self) -> Option<&'static str> {
-        catalogue::next(&self.id).filter(|_| self.plan.is_none())
+    pub(crate) fn next_lesson_id(&self) -> Option<&'static str> {
+        catalogue::next(&self.id).filter(|_| self.path_position.is_none())
     }
 
     /// Describes what is still needed to reach the goal. Returns `None` unless the goal card is
     /// shown.
-    pub(crate) fn missing(&self, timeline: &Timeline, locale: Locale) -> Option<String> {
-        let goal = self.goal.as_ref().filter(|_| self.is_goal())?;
+    pub(crate) fn describe_unmet_goal(
+        &self,
+        timeline: &Timeline,
+        locale: Locale,
+    ) -> Option<String> {
+        let goal = self.goal.as_ref().filter(|_| self.is_on_goal_card())?;
         lesson::missing(goal, self.card(locale)?, timeline)
     }
 }

@@ -32,12 +32,12 @@ pub(crate) struct Notice {
     pub key: &'static str,
     pub args: Args,
     /// Additional texts that are shown in the same notice.
-    pub more: Vec<NoticeText>,
+    pub extra_texts: Vec<NoticeText>,
     pub offer: Option<Offer>,
     /// Whether the notice survives the next [`Notices::expire`]. Offers and option errors do.
     survives_expiry: bool,
     /// How many times in a row the same notice was shown.
-    pub times: u32,
+    pub count: u32,
 }
 
 /// The visible notices, oldest first.
@@ -71,7 +71,7 @@ impl Notices {
         if let Some((key, args)) = texts.next() {
             self.push(key, args, None);
             if let Some(notice) = self.list.last_mut() {
-                notice.more = texts.collect();
+                notice.extra_texts = texts.collect();
                 notice.survives_expiry = true;
             }
         }
@@ -104,8 +104,8 @@ impl Notices {
     /// Adds a notice, replacing any visible notice with the same key.
     fn push(&mut self, key: &'static str, args: Args, offer: Option<Offer>) -> bool {
         let same = self.list.iter().position(|notice| notice.key == key);
-        let times = match same.map(|at| self.list.remove(at)) {
-            Some(notice) if notice.args == args => notice.times + 1,
+        let count = match same.map(|at| self.list.remove(at)) {
+            Some(notice) if notice.args == args => notice.count + 1,
             _ => 1,
         };
         self.last_id += 1;
@@ -113,10 +113,10 @@ impl Notices {
             id: self.last_id,
             key,
             args,
-            more: Vec::new(),
+            extra_texts: Vec::new(),
             survives_expiry: offer.is_some(),
             offer,
-            times,
+            count,
         });
         if self.list.len() > MAX_SHOWN {
             let oldest = self.list.iter().position(|notice| notice.offer.is_none());

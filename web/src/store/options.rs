@@ -2,12 +2,12 @@
 #[cfg(test)]
 mod tests;
 
-use super::frame::{self, Controls, Frame, Pane, Start};
+use super::embedding::{self, Controls, EmbedOptions, Pane, Start};
 use super::notice::{self, NoticeText};
 use super::path;
 use super::playback::Speed;
 use super::prefs::{self, Depth, Prefs, Theme};
-use super::setup::{self, NODES};
+use super::setup::{self, NODE_COUNTS};
 use crate::i18n::Locale;
 use course::link::Link;
 use raft_core::ProbeStrategy;
@@ -50,14 +50,14 @@ pub(crate) struct Options {
     /// A shared run.
     pub link: Option<Link>,
     pub start: Option<Start>,
-    pub frame: Frame,
+    pub embed: EmbedOptions,
     pub autoplay: bool,
     /// Whether the app opens in presentation mode.
     pub presenting: bool,
     /// The URL of the full app, without query and fragment.
-    pub address: String,
+    pub app_url: String,
     /// The URL of the app's assets, ending in `/`. Empty if they are next to the HTML page.
-    pub base: String,
+    pub base_url: String,
     /// Whether any of [`RUN_OPTIONS`] is set. If so, following a link does not restore the tab's
     /// previous run.
     pub selects_run: bool,
@@ -82,11 +82,11 @@ impl Default for Options {
             src: None,
             link: None,
             start: None,
-            frame: Frame::default(),
+            embed: EmbedOptions::default(),
             autoplay: false,
             presenting: false,
-            address: String::new(),
-            base: String::new(),
+            app_url: String::new(),
+            base_url: String::new(),
             selects_run: false,
             notices: Vec::new(),
         }
@@ -113,7 +113,10 @@ impl Options {
         let invalid_choice = |used: &str, known: &str| invalid_choice(name, value, used, known);
         match name {
             "nodes" => {
-                let nodes = value.parse().ok().filter(|nodes| NODES.contains(nodes));
+                let nodes = value
+                    .parse()
+                    .ok()
+                    .filter(|nodes| NODE_COUNTS.contains(nodes));
                 let used = DEFAULT_NODES.to_string();
                 self.nodes = nodes.ok_or_else(|| invalid("option.nodes", &used))?;
             }
@@ -121,8 +124,10 @@ impl Options {
                 let used = DEFAULT_SEED.to_string();
                 self.seed = value.parse().map_err(|_| invalid("option.seed", &used))?;
             }
-            "scenario" if setup::is_builtin(value) => self.scenario = Some(value.to_owned()),
-            "scenario" => return Err(invalid("option.scenario", setup::OPENING)),
+            "scenario" if setup::is_built_in_scenario(value) => {
+                self.scenario = Some(value.to_owned())
+            }
+            "scenario" => return Err(invalid("option.scenario", setup::DEFAULT_SCENARIO)),
             "probe" => {
                 let used = self.probe.to_string();
                 let known = "decrement, last-index, term-hint";
@@ -170,14 +175,14 @@ impl Options {
             }
             "panes" => self.set_panes(value)?,
             "controls" => self.set_controls(value)?,
-            "readonly" => self.frame.readonly = parse_bool(name, value)?,
+            "readonly" => self.embed.readonly = parse_bool(name, value)?,
             "autoplay" => self.autoplay = parse_bool(name, value)?,
             // These options are internal. The loader scripts set them.
             "home" => {
-                self.frame.is_embedded |= !value.is_empty();
-                self.address = value.to_owned();
+                self.embed.is_embedded |= !value.is_empty();
+                self.app_url = value.to_owned();
             }
-            "base" => self.base = value.to_owned(),
+            "base" => self.base_url = value.to_owned(),
             "keys" => match value {
                 "page" => self.is_standalone = true,
                 "inside" => self.is_standalone = false,
@@ -190,9 +195,9 @@ impl Options {
 
     /// Sets the `panes` option. Keeps the known panes even if it reports an unknown one.
     fn set_panes(&mut self, value: &str) -> Result<(), NoticeText> {
-        let (panes, unknown) = frame::panes(value);
-        self.frame.is_embedded |= !panes.is_empty();
-        self.frame.panes = panes;
+        let (panes, unknown) = embedding::parse_panes(value);
+        self.embed.is_embedded |= !panes.is_empty();
+        self.embed.panes = panes;
         if let Some(word) = unknown.first() {
             let all = Pane::ALL.map(Pane::as_str).join(", ");
             return Err(invalid_choice("panes", word, "the others", &all));
@@ -206,8 +211,8 @@ impl Options {
             let known = Controls::ALL.map(Controls::as_str).join(", ");
             return Err(invalid_choice("controls", value, used, &known));
         };
-        self.frame.is_embedded |= controls != Controls::Full;
-        self.frame.controls = controls;
+        self.embed.is_embedded |= controls != Controls::Full;
+        self.embed.controls = controls;
         Ok(())
     }
 

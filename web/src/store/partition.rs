@@ -11,7 +11,7 @@ pub(crate) const SIDES: u8 = 3;
 pub(crate) struct Sides(BTreeMap<u64, u8>);
 
 impl Sides {
-    pub(crate) fn of(&self, node: u64) -> u8 {
+    pub(crate) fn side_of(&self, node: u64) -> u8 {
         self.0.get(&node).copied().unwrap_or(0)
     }
 
@@ -19,7 +19,7 @@ impl Sides {
     pub(crate) fn groups(&self, nodes: impl IntoIterator<Item = u64>) -> Vec<Vec<u64>> {
         let mut groups = vec![Vec::new(); usize::from(SIDES)];
         for node in nodes {
-            groups[usize::from(self.of(node))].push(node);
+            groups[usize::from(self.side_of(node))].push(node);
         }
         groups.retain(|group| !group.is_empty());
         groups
@@ -39,7 +39,7 @@ impl Store {
 
     /// Moves a node to the next side, wrapping around.
     pub(super) fn cycle_side(&mut self, node: u64) -> bool {
-        let side = (self.selection.sides.of(node) + 1) % SIDES;
+        let side = (self.selection.sides.side_of(node) + 1) % SIDES;
         self.selection.sides.0.insert(node, side);
         true
     }
@@ -67,16 +67,16 @@ mod tests {
     #[test]
     fn links_between_sides_are_cut() {
         let mut store = Store::fresh();
-        store.reduce(Command::Divide);
+        store.reduce(Command::Partition);
         assert!(store.lab().cuts().is_empty());
         assert_eq!(store.view.notices.list().len(), 1);
-        store.reduce(Select::Side(3));
-        store.reduce(Command::Divide);
+        store.reduce(Select::CycleSide(3));
+        store.reduce(Command::Partition);
         assert_eq!(store.lab().cuts(), [(1, 3), (2, 3), (3, 1), (3, 2)]);
         assert!(store.view.notices.list().is_empty());
-        store.repeat(2, Select::Side(3));
+        store.repeat(2, Select::CycleSide(3));
         assert_eq!(
-            store.selection.sides.of(3),
+            store.selection.sides.side_of(3),
             0,
             "the side wraps around after three clicks"
         );

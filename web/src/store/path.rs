@@ -5,7 +5,7 @@
 #[cfg(test)]
 mod tests;
 
-use super::frame::Start;
+use super::embedding::Start;
 use super::lesson_progress::{LessonProgress, Record};
 use super::{PendingStart, Store, catalogue};
 use crate::action::{Run, Study};
@@ -20,9 +20,9 @@ const MAX_EVENTS_UNTIL_QUIET: usize = 300;
 
 /// One step of a path.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Step {
+pub(crate) struct PathStep {
     /// The ID of a built-in lesson, or the URL of a custom lesson or script.
-    pub what: String,
+    pub target: String,
     /// The cards or card ranges to show, such as `start` or `start..committed`. Empty means all
     /// cards.
     pub cards: Vec<String>,
@@ -30,22 +30,22 @@ pub(crate) struct Step {
 
 /// A position on a path: a step and a card within it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Plan {
+pub(crate) struct PathPosition {
     /// The name of a built-in path, or the list of steps.
     pub path: String,
-    pub at: usize,
+    pub step_index: usize,
     /// The name of the card that was shown last. `None` if the step has not shown a card.
     pub card: Option<String>,
 }
 
-impl Plan {
+impl PathPosition {
     /// Returns the step at this position, or `None` if the path has no such step.
-    fn step(&self) -> Option<Step> {
-        steps(&self.path).ok()?.into_iter().nth(self.at)
+    fn step(&self) -> Option<PathStep> {
+        steps(&self.path).ok()?.into_iter().nth(self.step_index)
     }
 }
 
-impl Step {
+impl PathStep {
     /// Returns the name that the first range starts with. It is empty for an open range.
     fn first_card(&self) -> Option<&str> {
         let range = self.cards.first()?;
@@ -68,23 +68,23 @@ pub(crate) fn names() -> impl Iterator<Item = &'static str> {
 ///
 /// # Errors
 /// Returns the first part that is neither a lesson nor a URL.
-pub(crate) fn steps(path: &str) -> Result<Vec<Step>, String> {
+pub(crate) fn steps(path: &str) -> Result<Vec<PathStep>, String> {
     let mut named = PATHS.lines().filter_map(|line| line.split_once(' '));
     let line = named
         .find(|(name, _)| *name == path)
         .map_or(path, |(_, line)| line);
-    let mut steps: Vec<Step> = Vec::new();
+    let mut steps: Vec<PathStep> = Vec::new();
     for part in line.split([',', ' ']).filter(|part| !part.is_empty()) {
         // Do not split at the colon of `https://`, which is followed by a slash.
         let split = part
             .rsplit_once(':')
             .filter(|(_, cards)| !cards.contains('/'));
-        let (what, cards) = split.unwrap_or((part, ""));
-        let built_in_id = catalogue::files(what).map(|(id, _)| id);
-        let address = (what.contains('/') || what.ends_with(".raft")).then_some(what);
-        match (built_in_id.or(address), steps.last_mut()) {
-            (Some(what), _) => steps.push(Step {
-                what: what.to_owned(),
+        let (target, cards) = split.unwrap_or((part, ""));
+        let built_in_id = catalogue::files(target).map(|(id, _)| id);
+        let url = (target.contains('/') || target.ends_with(".raft")).then_some(target);
+        match (built_in_id.or(url), steps.last_mut()) {
+            (Some(target), _) => steps.push(PathStep {
+                target: target.to_owned(),
                 cards: Vec::from_iter((!cards.is_empty()).then(|| cards.to_owned())),
             }),
             (None, Some(step)) if !step.cards.is_empty() && split.is_none() => {
@@ -102,10 +102,14 @@ pub(crate) fn steps(path: &str) -> Result<Vec<Step>, String> {
 
 /// Returns the index of the step at which a learner continues: the first unfinished one, starting
 /// at the furthest step opened. Returns `None` if all of those are finished.
-pub(crate) fn next_step(progress: &LessonProgress, path: &str, steps: &[Step]) -> Option<usize> {
+pub(crate) fn next_step(
+    progress: &LessonProgress,
+    path: &str,
+    steps: &[PathStep],
+) -> Option<usize> {
     let opened = progress.of(&record_name(path));
     let from = opened.map_or(0, |record| record.cards.0.saturating_sub(1));
-    let is_done = |step: &Step| progress.of(&step.what).is_some_and(Record::is_finished);
+    let is_done = |step: &PathStep| progress.of(&step.target).is_some_and(Record::is_finished);
     (from..steps.len()).find(|at| !is_done(&steps[*at]))
 }
 
@@ -129,57 +133,66 @@ impl Store {
         let here = next.filter(|at| *at < steps.len()).unwrap_or(0);
         if is_built_in {
             progress.record_card(&record_name(path), here + 1, steps.len());
-            let cards = progress.of(&steps[here].what).map(|record| record.cards.0);
+            let cards = progress
+                .of(&steps[here].target)
+                .map(|record| record.cards.0);
             let is_resuming = at.is_none() && steps[here].cards.is_empty();
             if let Some(pending) = self.pending.as_mut().filter(|_| is_resuming) {
                 pending.start = cards.map(Start::Step);
             }
         }
-        self.study.plan = Some(Plan {
+        self.study.path_position = Some(PathPosition {
             path: path.to_owned(),
-            at: here,
+            step_index: here,
             card: None,
         });
         self.open_step(&steps[here])
     }
 
     /// Requests the lesson or script of a step.
-    fn open_step(&mut self, step: &Step) -> bool {
-        if let Some((id, _)) = catalogue::files(&step.what) {
+    fn open_step(&mut self, step: &PathStep) -> bool {
+        if let Some((id, _)) = catalogue::files(&step.target) {
             return self.reduce_study(Study::Open(id.to_owned()));
         }
         let first = step.first_card().filter(|first| !first.is_empty());
         let pending = self.pending.get_or_insert_default();
-        pending.is_path_script = step.what.ends_with(".raft");
+        pending.is_path_script = step.target.ends_with(".raft");
         pending.start = pending
             .start
             .take()
             .or(first.map(|first| Start::Mark(first.to_owned())));
-        self.reduce_run(Run::OpenSource(step.what.clone()))
+        self.reduce_run(Run::OpenSource(step.target.clone()))
     }
 
     /// Returns the current path position and step if that step refers to this lesson.
-    pub(super) fn path_step_for(&self, lesson: &str) -> Option<(Plan, Step)> {
-        let plan = self.study.plan.clone().filter(|plan| plan.path != lesson)?;
-        let step = plan.step()?;
-        let folder = step.what.trim_end_matches('/').rsplit('/').next();
-        (folder == Some(lesson)).then_some((plan, step))
+    pub(super) fn path_step_for(&self, lesson: &str) -> Option<(PathPosition, PathStep)> {
+        let current = self
+            .study
+            .path_position
+            .clone()
+            .filter(|current| current.path != lesson)?;
+        let step = current.step()?;
+        let folder = step.target.trim_end_matches('/').rsplit('/').next();
+        (folder == Some(lesson)).then_some((current, step))
     }
 
     /// Returns the position and the step that follow the current step of the path.
-    pub(crate) fn step_after(&self) -> Option<(Plan, Step)> {
-        let plan = match &self.study.lesson {
-            Some(lesson) => lesson.plan.as_ref(),
-            None => self.study.plan.as_ref(),
+    pub(crate) fn next_path_step(&self) -> Option<(PathPosition, PathStep)> {
+        let current = match &self.study.lesson {
+            Some(lesson) => lesson.path_position.as_ref(),
+            None => self.study.path_position.as_ref(),
         }?;
         // Skip a step that failed to open. Such a step has not shown a card.
-        let failed = self.study.plan.as_ref().filter(|tried| {
-            tried.path == plan.path && tried.card.is_none() && self.pending.is_none()
+        let failed = self.study.path_position.as_ref().filter(|tried| {
+            tried.path == current.path && tried.card.is_none() && self.pending.is_none()
         });
-        let next = Plan {
-            at: plan.at.max(failed.map_or(0, |tried| tried.at)) + 1,
+        let next = PathPosition {
+            step_index: current
+                .step_index
+                .max(failed.map_or(0, |tried| tried.step_index))
+                + 1,
             card: None,
-            ..plan.clone()
+            ..current.clone()
         };
         let step = next.step()?;
         Some((next, step))
@@ -196,18 +209,25 @@ impl Store {
 
     /// Opens the previous step at its end. Returns whether there is one to open.
     pub(super) fn open_previous_step(&mut self) -> bool {
-        let plan = self.study.plan.clone();
-        let Some(plan) = plan.filter(|plan| plan.at > 0 && self.pending.is_none()) else {
+        let current = self.study.path_position.clone();
+        let Some(current) =
+            current.filter(|current| current.step_index > 0 && self.pending.is_none())
+        else {
             return false;
         };
-        self.return_to_step(&plan.path, plan.at - 1, usize::MAX);
+        self.return_to_step(&current.path, current.step_index - 1, usize::MAX);
         true
     }
 
     /// Prepares the script of the current step after it was fetched, and seeks to `position` if
     /// given. A script that opens at its end starts a tour from its beginning.
     pub(super) fn begin_path_script(&mut self, position: Option<usize>) {
-        let Some(step) = self.study.plan.as_ref().and_then(Plan::step) else {
+        let Some(step) = self
+            .study
+            .path_position
+            .as_ref()
+            .and_then(PathPosition::step)
+        else {
             return;
         };
         let timeline = &self.run.timeline;
@@ -244,23 +264,24 @@ impl Store {
     /// In a script step, it undoes the user's commands, or opens the next step at the script's end.
     /// In any other run, it returns to the step that the user left.
     pub(super) fn advance_path(&mut self) -> bool {
-        let plan = self.study.plan.clone();
-        let Some((step, plan)) = plan.as_ref().and_then(Plan::step).zip(plan) else {
+        let current = self.study.path_position.clone();
+        let Some((step, current)) = current.as_ref().and_then(PathPosition::step).zip(current)
+        else {
             return false;
         };
         if let Some((_, end)) = self.run.path_span {
             if self.pending.is_some() || self.undo_all() {
                 return true;
             }
-            let next = self.step_after().filter(|_| self.position() >= end);
+            let next = self.next_path_step().filter(|_| self.position() >= end);
             return next.is_some_and(|(next, _)| {
                 self.pending = Some(PendingStart::default());
-                self.open_path(&next.path, Some(next.at));
+                self.open_path(&next.path, Some(next.step_index));
                 true
             });
         }
         self.pending = Some(PendingStart {
-            start: plan.card.map(Start::Mark),
+            start: current.card.map(Start::Mark),
             ..PendingStart::default()
         });
         self.open_step(&step);

@@ -102,7 +102,7 @@ pub(crate) struct Playback {
     /// Whether the user prefers reduced motion. If so, steps jump instead of being animated.
     pub reduced_motion: bool,
     /// The target of the last action if that was a seek. Messages are not animated on a seek.
-    pub sought: Option<usize>,
+    pub seek_target: Option<usize>,
     /// The kind of event that a search stops at. `None` means any notable event.
     pub event_filter: Option<Kind>,
     /// Set while a step or card change is being animated.
@@ -136,7 +136,7 @@ impl Store {
     pub(super) fn reduce_time(&mut self, time: Time) -> bool {
         let exponent = self.playback.speed.exponent();
         self.view.notices.expire();
-        self.playback.sought = match time {
+        self.playback.seek_target = match time {
             Time::Seek(position) => Some(position),
             _ => None,
         };
@@ -154,20 +154,20 @@ impl Store {
             Time::Faster => self.set_speed(Speed::new(exponent + 1)),
             Time::Slower => self.set_speed(Speed::new(exponent - 1)),
             Time::SetSpeed(speed) => self.set_speed(speed),
-            Time::RunTo(node, stage) => self.run_to_stage(node, stage),
-            Time::Remote(forward) => self.handle_clicker(forward),
+            Time::RunToStage(node, stage) => self.run_to_stage(node, stage),
+            Time::Clicker(forward) => self.handle_clicker(forward),
         }
     }
 
     /// Returns the virtual milliseconds per real millisecond, or `None` while paused.
-    pub(crate) fn pace(&self) -> Option<f64> {
+    pub(crate) fn playback_rate(&self) -> Option<f64> {
         let target = self.playback.target.map(|target| target.factor);
         let pace = target.unwrap_or(self.playback.speed.factor());
         self.playback.playing.then_some(pace)
     }
 
     /// Returns whether the app needs animation frames.
-    pub(crate) fn moving(&self) -> bool {
+    pub(crate) fn is_playing(&self) -> bool {
         self.playback.playing
     }
 
@@ -244,14 +244,14 @@ impl Store {
     }
 
     /// Returns the narration of the current step.
-    pub(crate) fn told(&self) -> story::Told {
+    pub(crate) fn describe_step(&self) -> story::Told {
         let timeline = &self.run.timeline;
         story::tell(timeline.lab(), timeline.events(), self.depth())
     }
 
     /// Returns the current step's headline if it is worth stopping for.
-    pub(crate) fn news(&self) -> Option<News> {
-        self.told().news()
+    pub(crate) fn notable_headline(&self) -> Option<News> {
+        self.describe_step().news()
     }
 
     /// Holds playback briefly if the headline is new, so that the user can read it. Returns whether
@@ -260,11 +260,11 @@ impl Store {
         if self.playback.speed.exponent() > MAX_HOLD_SPEED {
             return false;
         }
-        let news = self.news();
-        let is_new = news.is_some() && news != self.playback.held_headline;
+        let headline = self.notable_headline();
+        let is_new = headline.is_some() && headline != self.playback.held_headline;
         if is_new {
             let hold_ms = HOLD_VIRTUAL_MS / self.playback.speed.factor();
-            self.playback.held_headline = news;
+            self.playback.held_headline = headline;
             self.playback.hold_remaining_ms = hold_ms.min(MAX_HOLD_MS);
         }
         is_new
@@ -349,7 +349,7 @@ impl Store {
 
     /// Plays or pauses. At the end of a scenario that has just opened, this starts the tour.
     pub(super) fn toggle_play(&mut self) -> bool {
-        if self.is_to_be_told() {
+        if self.can_start_tour() {
             self.start_tour();
         }
         self.start_clock();
@@ -371,7 +371,7 @@ impl Store {
     pub(super) fn step_target(&self) -> Option<usize> {
         let target = self.playback.target?;
         let lesson = self.study.lesson.as_ref();
-        let turns_card = lesson.is_some_and(|lesson| lesson.next_card.is_some());
+        let turns_card = lesson.is_some_and(|lesson| lesson.pending_card.is_some());
         (!turns_card).then_some(target.position)
     }
 

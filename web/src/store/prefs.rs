@@ -33,7 +33,7 @@ impl Theme {
 pub(crate) enum StopAt {
     /// At the next new headline.
     #[default]
-    News,
+    Headline,
     /// At the next relevant event. Heartbeats and ticks that change nothing are skipped.
     Event,
     /// When a message is delivered or lost.
@@ -48,7 +48,7 @@ pub(crate) enum StopAt {
 
 impl StopAt {
     pub(crate) const ALL: [StopAt; 6] = [
-        StopAt::News,
+        StopAt::Headline,
         StopAt::Event,
         StopAt::Message,
         StopAt::Stage,
@@ -59,7 +59,7 @@ impl StopAt {
     /// Returns the name used in browser storage.
     pub(crate) fn as_str(self) -> &'static str {
         match self {
-            StopAt::News => "news",
+            StopAt::Headline => "news",
             StopAt::Event => "event",
             StopAt::Message => "message",
             StopAt::Stage => "stage",
@@ -72,7 +72,7 @@ impl StopAt {
     /// those become the next event.
     pub(crate) fn to_stop(self) -> Stop {
         match self {
-            StopAt::News | StopAt::Event | StopAt::Command => Stop::Event,
+            StopAt::Headline | StopAt::Event | StopAt::Command => Stop::Event,
             StopAt::Message => Stop::Message,
             StopAt::Stage => Stop::Stage,
             StopAt::Input => Stop::Input,
@@ -88,13 +88,13 @@ pub(crate) struct Prefs {
     /// Whether the app uses the paper's vocabulary or shows etcd's details.
     pub depth: Depth,
     pub stop: StopAt,
-    pub big: bool,
+    pub large_text: bool,
 }
 
 impl Prefs {
     /// Returns preferences that step from event to event, which is how most tests count steps.
     #[cfg(test)]
-    pub(crate) fn by_event() -> Self {
+    pub(crate) fn stepping_by_event() -> Self {
         Prefs {
             stop: StopAt::Event,
             ..Self::default()

@@ -9,17 +9,17 @@ pub(crate) struct Presentation {
     /// Whether presentation mode is on, which shows only the logs, the headline and the timeline.
     pub presenting: bool,
     /// Whether the screen is blacked out to direct attention to the speaker.
-    pub black: bool,
+    pub black_screen: bool,
     /// Whether the timeline is enlarged so that its details are readable.
-    pub time_big: bool,
+    pub tall_timeline: bool,
     /// The zoom level of the timeline, as a power-of-two exponent.
-    pub time_zoom: i8,
+    pub timeline_zoom: i8,
 }
 
 impl Presentation {
     /// Zooms the timeline by one level and returns whether the level changed.
     pub(super) fn zoom(&mut self, by: i8) -> bool {
-        let zoom = self.time_zoom.saturating_add(by).clamp(0, MAX_ZOOM);
-        super::replace(&mut self.time_zoom, zoom)
+        let zoom = self.timeline_zoom.saturating_add(by).clamp(0, MAX_ZOOM);
+        super::replace(&mut self.timeline_zoom, zoom)
     }
 }

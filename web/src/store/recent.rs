@@ -10,13 +10,13 @@ const MAX_STEPS: usize = 24;
 
 /// The most recent steps, oldest first. Each item is paired with the position after its step.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Recent {
+pub(crate) struct RecentSteps {
     pub events: Vec<(usize, Vec<Event>)>,
     /// Only the important headlines, which stay available however many other steps follow.
     pub headlines: Vec<(usize, Told)>,
 }
 
-impl Recent {
+impl RecentSteps {
     /// Records the step that led to the timeline's current position.
     pub(crate) fn record(&mut self, timeline: &Timeline, depth: Depth) {
         let (position, events) = (timeline.position(), timeline.events());

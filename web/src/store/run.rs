@@ -1,11 +1,11 @@
 //! The current run: its timeline, how it was started, and what the user has done in it.
 
-use super::causes::Causes;
 use super::compare::Comparison;
 use super::history::UndoStack;
 use super::options::Options;
-use super::recent::Recent;
-use super::setup::{OPENING, Setup, Source, is_builtin};
+use super::progress_changes::ProgressChanges;
+use super::recent::RecentSteps;
+use super::setup::{DEFAULT_SCENARIO, Setup, Source, is_built_in_scenario};
 use script::library::DEFAULT_NODES;
 use timeline::Timeline;
 
@@ -16,14 +16,14 @@ pub(crate) struct RunState {
     pub timeline: Timeline,
     pub setup: Setup,
     pub undo_stack: UndoStack,
-    pub recent: Recent,
+    pub recent: RecentSteps,
     /// Why each follower's Progress changed state.
-    pub causes: Causes,
+    pub progress_changes: ProgressChanges,
     pub comparison: Comparison,
     /// Where the run starts and ends if it is a script step of a path.
     pub path_span: Option<(usize, usize)>,
     /// The positions at which the tour stops, in order. Empty until the tour starts.
-    pub stops: Vec<usize>,
+    pub tour_stops: Vec<usize>,
     /// The number of accepted proposals, used to number the next suggested value.
     pub proposal_count: u64,
     /// Whether the user has stepped, played or applied a command in this run.
@@ -31,7 +31,7 @@ pub(crate) struct RunState {
     /// Whether the user supplied the script, so that the URL alone cannot restore it.
     pub is_user_script: bool,
     /// Whether the user has applied an input. Only such runs are added to the saved runs.
-    pub changed: bool,
+    pub has_user_input: bool,
     /// The name of the saved run that this run continues and will replace.
     pub replaces: Option<String>,
 }
@@ -43,34 +43,37 @@ impl RunState {
             timeline,
             setup,
             undo_stack: UndoStack::default(),
-            recent: Recent::default(),
-            causes: Causes::default(),
+            recent: RecentSteps::default(),
+            progress_changes: ProgressChanges::default(),
             comparison: Comparison::default(),
-            stops: Vec::new(),
+            tour_stops: Vec::new(),
             path_span: None,
             proposal_count: 0,
             has_user_moved: false,
             is_user_script: false,
-            changed: false,
+            has_user_input: false,
             replaces: None,
         }
     }
 
     /// Recomputes how far the scenario's captions and commands apply, which is as far as the run's
     /// inputs match the scenario's.
-    pub(crate) fn update_notes_until(&mut self) {
+    pub(crate) fn update_notes_validity(&mut self) {
         let inputs = &self.setup.notes.inputs;
-        self.setup.notes_until = inputs.common_prefix(self.timeline.inputs());
+        self.setup.notes_valid_until = inputs.common_prefix(self.timeline.inputs());
     }
 
     /// Starts the scenario that the options name. Falls back to the default scenario if that one is
     /// unknown or fails.
     pub(crate) fn open(options: &Options) -> Self {
-        let id = options.scenario.as_deref().filter(|id| is_builtin(id));
-        let source = Source::BuiltIn(id.unwrap_or(OPENING).to_owned());
+        let id = options
+            .scenario
+            .as_deref()
+            .filter(|id| is_built_in_scenario(id));
+        let source = Source::BuiltIn(id.unwrap_or(DEFAULT_SCENARIO).to_owned());
         let mut setup = Setup::new(source, options.nodes, options.seed, options.probe);
         let timeline = setup.start().unwrap_or_else(|_| {
-            setup.source = Source::BuiltIn(OPENING.to_owned());
+            setup.source = Source::BuiltIn(DEFAULT_SCENARIO.to_owned());
             setup.nodes = DEFAULT_NODES;
             script::fresh(DEFAULT_NODES, setup.seed, setup.probe)
                 .expect("the default scenario runs with 3 nodes and any seed")

@@ -7,10 +7,10 @@ mod tests;
 
 use super::Store;
 use super::effect::Effect;
-use super::lesson::{Files, Reached};
-use super::path::Plan;
+use super::lesson::{Files, GoalResult};
+use super::path::PathPosition;
 use super::run::RunState;
-use super::setup::{NODES, Setup, Source, is_builtin};
+use super::setup::{NODE_COUNTS, Setup, Source, is_built_in_scenario};
 use super::thumbnail;
 use crate::action::{Run, Study};
 use course::lesson::Kind;
@@ -42,7 +42,7 @@ pub(crate) struct SavedRun {
     /// The name under which the run is stored.
     pub name: String,
     /// The run's age, if known.
-    pub minutes: Option<u64>,
+    pub age_minutes: Option<u64>,
     pub text: String,
 }
 
@@ -61,7 +61,7 @@ impl Store {
         let setup = &self.run.setup;
         let source = match &setup.source {
             Source::BuiltIn(id) => id.as_str(),
-            Source::Own(_) => "",
+            Source::Custom(_) => "",
         };
         let mut text = format!("{HEADER}\n");
         let _ = writeln!(
@@ -70,19 +70,23 @@ impl Store {
             setup.nodes,
             setup.seed,
             setup.probe,
-            setup.start,
+            setup.start_position,
             timeline.position(),
             self.run.has_user_moved,
-            self.run.changed,
+            self.run.has_user_input,
             self.view.presentation.presenting,
             thumbnail::rows(timeline.lab()).join(" ")
         );
-        let plan = match &self.study.lesson {
-            Some(lesson) => lesson.plan.as_ref(),
-            None => self.run.path_span.and(self.study.plan.as_ref()),
+        let position_on_path = match &self.study.lesson {
+            Some(lesson) => lesson.path_position.as_ref(),
+            None => self.run.path_span.and(self.study.path_position.as_ref()),
         };
-        if let Some(plan) = plan {
-            let _ = writeln!(text, "path {} {}", plan.at, plan.path);
+        if let Some(position_on_path) = position_on_path {
+            let _ = writeln!(
+                text,
+                "path {} {}",
+                position_on_path.step_index, position_on_path.path
+            );
         }
         if let Some(lesson) = &self.study.lesson {
             let _ = writeln!(
@@ -90,7 +94,7 @@ impl Store {
                 "lesson {}\ncard {}\nhints {}",
                 lesson.id,
                 lesson.place().name,
-                lesson.hints
+                lesson.hints_shown
             );
             if let Some(files) = &lesson.custom_files {
                 let texts = files.texts.iter().map(|(tag, text)| (&**tag, text));
@@ -104,7 +108,7 @@ impl Store {
             for name in &lesson.revealed_answers {
                 let _ = writeln!(text, "shown {name}");
             }
-            if let Some(reached) = &lesson.reached {
+            if let Some(reached) = &lesson.goal_result {
                 let link = reached.link.as_deref().unwrap_or_default();
                 let _ = writeln!(text, "reached {} {link}", reached.inputs);
             }
@@ -116,7 +120,7 @@ impl Store {
     /// Queues the run for saving if the user has applied an input. Lessons are excluded, because
     /// their progress is saved instead.
     pub(crate) fn save_run(&mut self) {
-        let should_save = self.run.changed && self.study.lesson.is_none();
+        let should_save = self.run.has_user_input && self.study.lesson.is_none();
         if let Some(text) = self.serialize_run().filter(|_| should_save) {
             self.queue_effect(Effect::SaveRun(RunToSave {
                 number: self.run.number,
@@ -135,17 +139,17 @@ impl Store {
         // results. Keep the fetch of a custom lesson, whose author may have changed it.
         let mut fetches = std::mem::take(&mut self.effects).into_iter();
         let is_source = |effect: &Effect| {
-            matches!(effect, Effect::FetchSource(address)
-                if saved.value("lesson").is_some_and(|id| address.trim_end_matches('/').ends_with(id)))
+            matches!(effect, Effect::FetchSource(url)
+                if saved.value("lesson").is_some_and(|id| url.trim_end_matches('/').ends_with(id)))
         };
         let source = fetches.find(is_source);
         let pending = std::mem::take(&mut self.pending);
         self.view.presentation.presenting |= saved.value("presenting") == Some("true");
         let path = saved.value("path").and_then(|value| value.split_once(' '));
-        self.study.plan = path.and_then(|(at, path)| {
-            Some(Plan {
+        self.study.path_position = path.and_then(|(at, path)| {
+            Some(PathPosition {
                 path: path.to_owned(),
-                at: at.parse().ok()?,
+                step_index: at.parse().ok()?,
                 card: None,
             })
         });
@@ -166,8 +170,12 @@ impl Store {
         }
         let changed = saved.value("changed") == Some("true");
         // Fetch the path's script again, because the saved script lacks its captions.
-        if let Some(plan) = self.study.plan.clone().filter(|_| !changed) {
-            self.return_to_step(&plan.path, plan.at, saved.number("position").unwrap_or(0));
+        if let Some(position_on_path) = self.study.path_position.clone().filter(|_| !changed) {
+            self.return_to_step(
+                &position_on_path.path,
+                position_on_path.step_index,
+                saved.number("position").unwrap_or(0),
+            );
             return true;
         }
         if !self.restore(&saved) {
@@ -175,8 +183,8 @@ impl Store {
         }
         if changed {
             let restart = match &self.run.setup.source {
-                Source::BuiltIn(id) => Run::Load(id.clone()),
-                Source::Own(_) => Run::Fresh,
+                Source::BuiltIn(id) => Run::LoadScenario(id.clone()),
+                Source::Custom(_) => Run::Reset,
             };
             let restart = ("notice.anew", restart.into());
             self.view
@@ -196,7 +204,7 @@ impl Store {
             return self.notify("notice.not_kept", Vec::new());
         }
         self.run.replaces = Some(name.to_owned());
-        self.view.dialog = None;
+        self.view.panel = None;
         true
     }
 
@@ -206,14 +214,14 @@ impl Store {
             return false;
         };
         // Play the original scenario to recover its captions and commands.
-        let start = setup.start;
+        let start = setup.start_position;
         let _ = setup.start();
-        setup.start = start;
+        setup.start_position = start;
         let mut run = RunState::new(setup, timeline);
-        run.update_notes_until();
+        run.update_notes_validity();
         run.has_user_moved = saved.value("touched") != Some("false");
         run.is_user_script = true;
-        run.changed = saved.value("changed") != Some("false");
+        run.has_user_input = saved.value("changed") != Some("false");
         self.run.has_user_moved = true;
         self.switch_run(run);
         true
@@ -236,9 +244,9 @@ impl Store {
         lesson
             .revealed_answers
             .extend(saved.values("shown").map(str::to_owned));
-        lesson.hints = saved.number("hints").unwrap_or(0);
+        lesson.hints_shown = saved.number("hints").unwrap_or(0);
         if let Some((inputs, link)) = saved.value("reached").and_then(|line| line.split_once(' ')) {
-            lesson.reached = inputs.parse().ok().map(|inputs| Reached {
+            lesson.goal_result = inputs.parse().ok().map(|inputs| GoalResult {
                 inputs,
                 link: (!link.is_empty()).then(|| link.to_owned()),
             });
@@ -262,7 +270,7 @@ impl Store {
                     break;
                 }
             }
-            self.run.changed = true;
+            self.run.has_user_input = true;
         }
         self.run.timeline.seek(other.position());
         self.on_timeline_changed();
@@ -321,14 +329,14 @@ impl<'a> SavedText<'a> {
     /// Returns how the run was started, or `None` if a header line is missing or invalid.
     fn setup(&self) -> Option<Setup> {
         let source = match self.value("source")?.trim() {
-            "" => Source::Own(self.script.to_owned()),
-            id if is_builtin(id) => Source::BuiltIn(id.to_owned()),
+            "" => Source::Custom(self.script.to_owned()),
+            id if is_built_in_scenario(id) => Source::BuiltIn(id.to_owned()),
             _ => return None,
         };
         let nodes = self.number("nodes")?;
         let mut setup = Setup::new(source, nodes, self.number("seed")?, self.number("probe")?);
-        setup.start = self.number("start")?;
-        NODES.contains(&nodes).then_some(setup)
+        setup.start_position = self.number("start")?;
+        NODE_COUNTS.contains(&nodes).then_some(setup)
     }
 
     /// Plays the saved script and seeks to the saved position.

@@ -1,5 +1,5 @@
 //! A cache of built-in scenario scripts, which are fetched on demand.
-use super::setup::{OPENING, is_builtin};
+use super::setup::{DEFAULT_SCENARIO, is_built_in_scenario};
 use script::library;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -15,12 +15,14 @@ pub(crate) fn insert(id: &str, text: &str) {
 
 /// Returns whether the scenario is built in and its script has not been fetched yet.
 pub(crate) fn needs_fetch(id: &str) -> bool {
-    is_builtin(id) && id != OPENING && !FETCHED.with_borrow(|all| all.contains_key(id))
+    is_built_in_scenario(id)
+        && id != DEFAULT_SCENARIO
+        && !FETCHED.with_borrow(|all| all.contains_key(id))
 }
 
 /// Returns the script of a scenario, or an empty string if it has not been fetched.
 pub(crate) fn get(id: &str) -> String {
-    if id == OPENING {
+    if id == DEFAULT_SCENARIO {
         return library::FIRST_LIGHT_SCRIPT.to_owned();
     }
     #[cfg(test)]

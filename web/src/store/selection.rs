@@ -35,14 +35,14 @@ impl Store {
                 replace(&mut self.selection.node, existing) || is_highlighted
             }
             // If the node's commands overlay the logs, a second click hides them.
-            Select::Press(node) => {
-                let is_open = !self.has_bar() && self.shown_selection() == Some(node);
+            Select::ClickNode(node) => {
+                let is_open = !self.has_node_toolbar() && self.highlighted_node() == Some(node);
                 let should_hide = is_open && !self.asks_for_node();
                 self.reduce_selection(Select::Node((!should_hide).then_some(node)))
             }
             // In presentation mode a digit always selects a node, because the clicker reveals the
             // answers.
-            Select::Number(number) => {
+            Select::Digit(number) => {
                 let is_answer = !self.view.presentation.presenting;
                 let answered = is_answer.then(|| self.answer_by_digit(number)).flatten();
                 answered.unwrap_or_else(|| self.reduce_selection(Select::Node(Some(number))))
@@ -51,15 +51,15 @@ impl Store {
             Select::NextMessage => self.select_next_message(),
             Select::Hover(hover) => replace(&mut self.selection.hovered, hover),
             Select::Follower(follower) => replace(&mut self.selection.follower, follower),
-            Select::Side(node) => self.cycle_side(node),
+            Select::CycleSide(node) => self.cycle_side(node),
         }
     }
 
     /// Returns the node that the diagrams highlight as selected. A node that the app selected is
     /// highlighted only while the toolbar shows its commands.
-    pub(crate) fn shown_selection(&self) -> Option<u64> {
+    pub(crate) fn highlighted_node(&self) -> Option<u64> {
         let is_highlighted =
-            self.selection.is_user_selected || (self.has_bar() && !self.is_first_visit());
+            self.selection.is_user_selected || (self.has_node_toolbar() && !self.is_first_visit());
         self.selection.node.filter(|_| is_highlighted)
     }
 
@@ -76,7 +76,7 @@ impl Store {
 
     /// Returns the ID of the running leader with the highest term.
     pub(crate) fn leader(&self) -> Option<u64> {
-        leader_of(&self.lab().nodes()).map(|node| node.id)
+        current_leader(&self.lab().nodes()).map(|node| node.id)
     }
 
     /// Selects the leader and clears the selected message and the hover.
@@ -101,7 +101,7 @@ impl Store {
 }
 
 /// Returns the running leader with the highest term.
-pub(crate) fn leader_of(nodes: &[NodeView]) -> Option<&NodeView> {
+pub(crate) fn current_leader(nodes: &[NodeView]) -> Option<&NodeView> {
     let leads = |node: &&NodeView| node.up && node.role == StateType::Leader;
     nodes.iter().filter(leads).max_by_key(|node| node.term)
 }
@@ -114,8 +114,8 @@ mod tests {
     /// Clicks a node. Returns the highlighted node and whether the click caused a redraw.
     fn press(store: &mut Store, node: u64) -> (Option<u64>, bool) {
         let before = store.revision;
-        store.reduce(Select::Press(node));
-        (store.shown_selection(), store.revision != before)
+        store.reduce(Select::ClickNode(node));
+        (store.highlighted_node(), store.revision != before)
     }
 
     #[test]
@@ -123,10 +123,10 @@ mod tests {
         for is_presenting in [false, true] {
             let mut store = Store::fresh();
             if is_presenting {
-                store.reduce(View::Present);
+                store.reduce(View::TogglePresentation);
             }
             let leader = store.leader().expect("the default scenario has a leader");
-            assert_eq!(store.shown_selection(), None);
+            assert_eq!(store.highlighted_node(), None);
             assert_eq!(press(&mut store, leader), (Some(leader), true));
             // In presentation mode the commands overlay the logs, so a second click hides them.
             let kept = (!is_presenting).then_some(leader);

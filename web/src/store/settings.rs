@@ -9,23 +9,23 @@ use raft_core::NO_LIMIT;
 type Range = (u64, u64);
 
 /// A titled group of controls in the settings panel.
-pub(crate) struct Group {
+pub(crate) struct SettingGroup {
     /// The locale key of the title.
     pub title: &'static str,
     /// The locale key of a note about the group.
     pub note: Option<&'static str>,
-    pub knobs: Vec<Knob>,
+    pub controls: Vec<SettingControl>,
 }
 
 /// The control for one setting.
-pub(crate) struct Knob {
+pub(crate) struct SettingControl {
     /// The stable name used in HTML attributes and locale keys.
     pub name: &'static str,
-    pub kind: Kind,
+    pub kind: ControlKind,
 }
 
 /// The type of a control, with its current value.
-pub(crate) enum Kind {
+pub(crate) enum ControlKind {
     /// A checkbox. Applying `toggle` flips it.
     Switch(bool, Setting),
     /// The probe strategy picker.
@@ -55,9 +55,9 @@ enum FieldFormat {
 }
 
 /// Creates a checkbox.
-fn switch(name: &'static str, on: bool, to_setting: fn(bool) -> Setting) -> Knob {
-    let kind = Kind::Switch(on, to_setting(!on));
-    Knob { name, kind }
+fn switch(name: &'static str, on: bool, to_setting: fn(bool) -> Setting) -> SettingControl {
+    let kind = ControlKind::Switch(on, to_setting(!on));
+    SettingControl { name, kind }
 }
 
 /// Creates a text field.
@@ -67,20 +67,20 @@ fn field(
     format: FieldFormat,
     value: Option<Range>,
     to_setting: impl Fn(Range) -> Setting + 'static,
-) -> Knob {
+) -> SettingControl {
     let text = match value {
         None => String::new(),
         Some((from, to)) if from == to => from.to_string(),
         Some((from, to)) => format!("{from}..{to}"),
     };
     let to_setting = Box::new(to_setting);
-    let kind = Kind::Field(Field {
+    let kind = ControlKind::Field(Field {
         text,
         unit,
         format,
         to_setting,
     });
-    Knob { name, kind }
+    SettingControl { name, kind }
 }
 
 /// Creates a text field that accepts a range or a single number.
@@ -89,7 +89,7 @@ fn range(
     unit: &'static str,
     value: Option<Range>,
     to_setting: impl Fn(Range) -> Setting + 'static,
-) -> Knob {
+) -> SettingControl {
     field(name, unit, FieldFormat::Range, value, to_setting)
 }
 
@@ -99,7 +99,7 @@ fn number(
     unit: &'static str,
     value: impl Into<Option<u64>>,
     to_setting: impl Fn(u64) -> Setting + 'static,
-) -> Knob {
+) -> SettingControl {
     let value = value.into().map(|value| (value, value));
     field(name, unit, FieldFormat::Number, value, move |(value, _)| {
         to_setting(value)
@@ -112,7 +112,7 @@ fn limit(
     unit: &'static str,
     value: u64,
     to_setting: fn(u64) -> Setting,
-) -> Knob {
+) -> SettingControl {
     let value = (value != NO_LIMIT).then_some((value, value));
     field(name, unit, FieldFormat::Limit, value, move |(value, _)| {
         to_setting(value)
@@ -132,15 +132,15 @@ fn set_all_links(change: impl FnOnce(&mut LinkSettings)) -> Setting {
     Setting::Link { link, settings }
 }
 
-fn raft_controls(config: &ClusterConfig) -> Vec<Knob> {
+fn raft_controls(config: &ClusterConfig) -> Vec<SettingControl> {
     vec![
         switch("pre_vote", config.pre_vote, Setting::PreVote),
         switch("check_quorum", config.check_quorum, Setting::CheckQuorum),
         switch("lease_reads", config.lease_reads, Setting::LeaseReads),
         switch("async_writes", config.async_writes, Setting::AsyncWrites),
-        Knob {
+        SettingControl {
             name: "probe",
-            kind: Kind::Probe,
+            kind: ControlKind::Probe,
         },
         number(
             "max_inflight_msgs",
@@ -157,7 +157,7 @@ fn raft_controls(config: &ClusterConfig) -> Vec<Knob> {
     ]
 }
 
-fn host_controls(config: &ClusterConfig) -> Vec<Knob> {
+fn host_controls(config: &ClusterConfig) -> Vec<SettingControl> {
     let (every, keep) = (config.snapshot_every, config.snapshot_keep);
     // These settings apply to all nodes.
     let node = None;
@@ -184,7 +184,7 @@ fn host_controls(config: &ClusterConfig) -> Vec<Knob> {
     ]
 }
 
-fn network_controls(link: LinkSettings) -> Vec<Knob> {
+fn network_controls(link: LinkSettings) -> Vec<SettingControl> {
     let (loss, duplication) = (link.loss.map(u64::from), link.duplication.map(u64::from));
     vec![
         range("delay", "unit.ms", link.delay_ms, |ms| {
@@ -202,7 +202,7 @@ fn network_controls(link: LinkSettings) -> Vec<Knob> {
     ]
 }
 
-fn client_controls(timeout_ms: u64, retries: u32) -> Vec<Knob> {
+fn client_controls(timeout_ms: u64, retries: u32) -> Vec<SettingControl> {
     vec![
         number("timeout", "unit.ms", timeout_ms, move |timeout_ms| {
             Setting::Client {
@@ -221,7 +221,7 @@ fn client_controls(timeout_ms: u64, retries: u32) -> Vec<Knob> {
 
 impl Store {
     /// Returns the controls of the settings panel, or `None` if the run is not a simulated cluster.
-    pub(crate) fn settings(&self) -> Option<[Group; 4]> {
+    pub(crate) fn settings(&self) -> Option<[SettingGroup; 4]> {
         let lab = self.lab();
         let config = lab.config()?;
         let (timeout_ms, retries) = lab.retry_policy()?;
@@ -229,7 +229,11 @@ impl Store {
         let (raft, host) = (raft_controls(config), host_controls(config));
         let network = network_controls(shared.unwrap_or_default());
         let client = client_controls(timeout_ms, retries);
-        let group = |title, note, knobs| Group { title, note, knobs };
+        let group = |title, note, controls| SettingGroup {
+            title,
+            note,
+            controls,
+        };
         let differ = shared.is_none().then_some("settings.links_differ");
         Some([
             group("settings.raft", None, raft),
@@ -245,9 +249,9 @@ impl Store {
         let Some(groups) = self.settings() else {
             return self.notify("refusal.script_runs", Vec::new());
         };
-        let mut knobs = groups.into_iter().flat_map(|group| group.knobs);
-        let knob = knobs.find(|knob| knob.name == name);
-        let Some(Kind::Field(field)) = knob.map(|knob| knob.kind) else {
+        let mut controls = groups.into_iter().flat_map(|group| group.controls);
+        let control = controls.find(|control| control.name == name);
+        let Some(ControlKind::Field(field)) = control.map(|control| control.kind) else {
             return false;
         };
         if text == field.text {
@@ -299,10 +303,10 @@ mod tests {
     /// Returns the text of each text field, by setting name.
     fn texts(store: &Store) -> BTreeMap<&'static str, String> {
         let groups = store.settings().expect("a cluster has settings");
-        let knobs = groups.into_iter().flat_map(|group| group.knobs);
-        knobs
-            .filter_map(|knob| match knob.kind {
-                Kind::Field(field) => Some((knob.name, field.text)),
+        let controls = groups.into_iter().flat_map(|group| group.controls);
+        controls
+            .filter_map(|control| match control.kind {
+                ControlKind::Field(field) => Some((control.name, field.text)),
                 _ => None,
             })
             .collect()

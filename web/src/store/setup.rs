@@ -7,7 +7,7 @@ use super::effect::Effect;
 use super::run::RunState;
 use super::scripts;
 use super::{Store, notice};
-use crate::action::{Dialog, FileError, FileErrorKind, Run};
+use crate::action::{FileError, FileErrorKind, Panel, Run};
 use crate::tenths::Tenths;
 use course::challenge;
 use course::link::Link;
@@ -19,9 +19,9 @@ use timeline::lab::Lab;
 use timeline::{Inputs, Timeline};
 
 /// The ID of the scenario that the app opens with.
-pub(crate) const OPENING: &str = FIRST_LIGHT;
+pub(crate) const DEFAULT_SCENARIO: &str = FIRST_LIGHT;
 /// The cluster sizes that the user can choose.
-pub(crate) const NODES: std::ops::RangeInclusive<u64> = 1..=9;
+pub(crate) const NODE_COUNTS: std::ops::RangeInclusive<u64> = 1..=9;
 /// Maximum size of a script.
 pub(crate) const MAX_SCRIPT_BYTES: usize = 1 << 20;
 /// Maximum size of a trace.
@@ -40,7 +40,7 @@ pub(crate) enum Source {
     /// The ID of a built-in scenario.
     BuiltIn(String),
     /// The text of a script or trace from a lesson, a link or the user.
-    Own(String),
+    Custom(String),
 }
 
 /// Everything needed to start a run again.
@@ -54,12 +54,12 @@ pub(crate) struct Setup {
     /// Whether the script's own seed and probe strategy apply, as they do in a lesson.
     pub uses_script_seed: bool,
     /// The position at which the run opened. The steps before it set the scene.
-    pub start: usize,
+    pub start_position: usize,
     /// The captions and commands of the scenario.
     pub notes: Rc<ScenarioNotes>,
     /// The last position to which `notes` apply: the end of the scenario, or the point at which
     /// this run branched off from it.
-    pub notes_until: usize,
+    pub notes_valid_until: usize,
 }
 
 /// The captions and commands of a scenario, by position. An etcd test script has none.
@@ -121,7 +121,7 @@ impl ScenarioNotes {
 pub(crate) struct ScriptDraft {
     pub text: String,
     /// The error from the last attempt to open the text.
-    pub problem: Option<ScriptError>,
+    pub error: Option<ScriptError>,
 }
 
 impl Setup {
@@ -133,9 +133,9 @@ impl Setup {
             seed,
             probe,
             uses_script_seed: false,
-            start: 0,
+            start_position: 0,
             notes: Rc::default(),
-            notes_until: 0,
+            notes_valid_until: 0,
         }
     }
 
@@ -143,8 +143,11 @@ impl Setup {
     /// `self`.
     pub(super) fn start(&mut self) -> Result<Timeline, ScriptError> {
         let (source, nodes) = match &self.source {
-            Source::BuiltIn(id) => (scripts::get(id), (id == OPENING).then_some(self.nodes)),
-            Source::Own(text) => (text.clone(), None),
+            Source::BuiltIn(id) => (
+                scripts::get(id),
+                (id == DEFAULT_SCENARIO).then_some(self.nodes),
+            ),
+            Source::Custom(text) => (text.clone(), None),
         };
         let options = OpenOptions {
             probe: (!self.uses_script_seed).then_some(self.probe),
@@ -157,12 +160,12 @@ impl Setup {
             while run.timeline.len() < INITIAL_TRACE_STEPS && run.timeline.step() {}
             run.timeline.seek(0);
         }
-        self.start = run.timeline.position();
+        self.start_position = run.timeline.position();
         let inputs = match run.timeline.lab().recording() {
             Some(_) => Inputs::default(),
             None => run.timeline.inputs().clone(),
         };
-        self.notes_until = inputs.len();
+        self.notes_valid_until = inputs.len();
         self.notes = Rc::new(ScenarioNotes {
             text: source,
             captions: run.captions,
@@ -187,33 +190,33 @@ fn size_limit(text: &str) -> usize {
     }
 }
 
-pub(crate) fn is_builtin(id: &str) -> bool {
+pub(crate) fn is_built_in_scenario(id: &str) -> bool {
     script::library::ALL.contains(&id)
 }
 
 impl Store {
     pub(super) fn reduce_run(&mut self, run: Run) -> bool {
-        let opening = || Source::BuiltIn(OPENING.to_owned());
+        let opening = || Source::BuiltIn(DEFAULT_SCENARIO.to_owned());
         match run {
-            Run::Load(id) if is_builtin(&id) => {
-                self.view.dialog = None;
+            Run::LoadScenario(id) if is_built_in_scenario(&id) => {
+                self.view.panel = None;
                 self.restart(&|setup| setup.source = Source::BuiltIn(id.clone()))
             }
-            Run::Load(id) => self.notify("notice.unknown_scenario", vec![("id", id)]),
+            Run::LoadScenario(id) => self.notify("notice.unknown_scenario", vec![("id", id)]),
             Run::SetNodes(nodes) => self.restart(&|setup| {
                 setup.source = opening();
-                setup.nodes = nodes.clamp(*NODES.start(), *NODES.end());
+                setup.nodes = nodes.clamp(*NODE_COUNTS.start(), *NODE_COUNTS.end());
             }),
             Run::SetSeed(seed) => self.restart(&|setup| setup.seed = seed),
             Run::SeedText(text) => self.set_seed_from_text(text.trim()),
             Run::SetProbe(probe) => self.restart(&|setup| setup.probe = probe),
-            Run::Fresh => self.restart(&|setup| {
+            Run::Reset => self.restart(&|setup| {
                 *setup = Setup::new(opening(), DEFAULT_NODES, DEFAULT_SEED, Default::default());
             }),
             Run::Undo => self.undo(),
             Run::Redo => self.redo(),
             Run::Fork => self.fork(),
-            Run::SavedRuns(runs) => super::replace(&mut self.saved_runs, runs),
+            Run::SavedRunsLoaded(runs) => super::replace(&mut self.saved_runs, runs),
             Run::Reopen(name) => self.reopen(&name),
             Run::SwitchBranch(branch) => self.switch_branch(branch),
             Run::OpenScript => {
@@ -222,13 +225,13 @@ impl Store {
                 changed
             }
             Run::ScriptText(text) => self.set_script_draft(text),
-            Run::TakeScript => self.set_script_draft(self.run_text()),
+            Run::CopyRunToScript => self.set_script_draft(self.run_text()),
             Run::ScriptLoaded(text, open_now) => self.script_loaded(text, open_now),
             Run::FileUnreadable(error) => self.report_file_error(error),
-            Run::OpenSource(address) => self.queue_effect(Effect::FetchSource(address)),
-            Run::SourceMissing(address) => {
+            Run::OpenSource(url) => self.queue_effect(Effect::FetchSource(url)),
+            Run::SourceMissing(url) => {
                 self.finish_fetch();
-                let args = vec![("address", address)];
+                let args = vec![("address", url)];
                 self.notify("notice.no_source", args)
             }
             Run::CompareStrategies => self.compare_strategies(),
@@ -239,7 +242,7 @@ impl Store {
     /// Shows the notice that explains why a dropped or chosen file could not be opened.
     fn report_file_error(&mut self, error: FileError) -> bool {
         // Close the library, which would hide the notice.
-        self.view.dialog = None;
+        self.view.panel = None;
         self.finish_fetch();
         let key = match error.kind {
             FileErrorKind::TooLarge => "notice.file_long",
@@ -253,10 +256,7 @@ impl Store {
     }
 
     fn set_script_draft(&mut self, text: String) -> bool {
-        self.view.script = ScriptDraft {
-            text,
-            problem: None,
-        };
+        self.view.script = ScriptDraft { text, error: None };
         true
     }
 
@@ -278,8 +278,8 @@ impl Store {
         if is_dropped && self.serialize_run().is_none() {
             self.notify("notice.too_long_to_keep", Vec::new());
         }
-        if !open_now || self.view.script.problem.is_some() {
-            self.view.show_panel(Dialog::Script);
+        if !open_now || self.view.script.error.is_some() {
+            self.view.show_panel(Panel::Script);
         }
         self.finish_fetch();
         true
@@ -300,7 +300,7 @@ impl Store {
     /// from another engine version, or is a challenge result.
     pub(super) fn open_link(&mut self, link: &Link) {
         let mut opened = Setup {
-            source: Source::Own(link.script.clone()),
+            source: Source::Custom(link.script.clone()),
             uses_script_seed: true,
             ..self.run.setup.clone()
         };
@@ -308,7 +308,7 @@ impl Store {
         let started = opened.start().or_else(|_| {
             let run = link.open().map_err(|mut errors| errors.swap_remove(0))?;
             divergence = run.departures.into_iter().next();
-            opened.source = Source::Own(script::write(&run.timeline));
+            opened.source = Source::Custom(script::write(&run.timeline));
             opened.start()
         });
         match started {
@@ -392,16 +392,16 @@ impl Store {
         let is_step = self.pending.as_ref().is_some_and(|it| it.is_path_script);
         let mut setup = Setup {
             uses_script_seed: is_step || text.lines().any(names_seed),
-            source: Source::Own(text),
+            source: Source::Custom(text),
             ..self.run.setup.clone()
         };
         match setup.start() {
             Ok(timeline) => {
-                self.view.dialog = None;
+                self.view.panel = None;
                 self.replace_run(setup, timeline)
             }
             Err(error) => {
-                self.view.script.problem = Some(error);
+                self.view.script.error = Some(error);
                 true
             }
         }

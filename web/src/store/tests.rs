@@ -1,8 +1,8 @@
 //! Tests how actions change the store.
 use super::*;
-use crate::action::{Client, Command, Dialog, Run, Select, Verb, View};
+use crate::action::{Client, Command, Panel, Run, Select, Shortcut, View};
 use crate::i18n::Locale;
-use crate::store::client::Edit;
+use crate::store::client::RequestEdit;
 use crate::store::playback::Speed;
 use cluster::input::{Input, MessageId, MessageInput, NetworkInput, NodeInput};
 
@@ -29,18 +29,18 @@ fn opens_paused_with_the_leader_selected_and_recorded_steps() {
     assert_eq!(store.lab().nodes().len(), 3);
     assert!(store.leader().is_some());
     assert_eq!(store.selection.node, store.leader());
-    assert!(!store.moving() && !store.run.has_user_moved);
+    assert!(!store.is_playing() && !store.run.has_user_moved);
     assert!(store.position() > 0);
-    assert_eq!(store.run.setup.start, store.position());
+    assert_eq!(store.run.setup.start_position, store.position());
 }
 
 #[test]
 fn stepping_applies_a_proposal_on_every_node() {
     let mut store = Store::fresh();
-    assert_eq!(store.suggestion(), "x=1");
+    assert_eq!(store.suggested_proposal(), "x=1");
     store.reduce(Client::ProposeDraft);
     assert!(store.view.notices.list().is_empty());
-    assert_eq!(store.suggestion(), "x=2");
+    assert_eq!(store.suggested_proposal(), "x=2");
     run_until(&mut store, Time::Step, |store| {
         applied_everywhere(store, "x", "1")
     });
@@ -104,7 +104,7 @@ fn a_repeated_notice_is_counted() {
     let mut store = Store::fresh();
     store.repeat(2, Input::Node(1, NodeInput::Restart));
     let list = store.view.notices.list();
-    assert_eq!((list.len(), list[0].times), (1, 2));
+    assert_eq!((list.len(), list[0].count), (1, 2));
 }
 
 #[test]
@@ -123,9 +123,9 @@ fn a_rejection_notice_disappears_when_the_next_input_succeeds() {
 
 #[test]
 fn bad_options_share_one_notice() {
-    let store = Store::opened_with(&[("nodes", "?"), ("seed", "?"), ("scenaro", "?")]);
+    let store = Store::with_options(&[("nodes", "?"), ("seed", "?"), ("scenaro", "?")]);
     let list = store.view.notices.list();
-    assert_eq!((list.len(), list[0].more.len()), (1, 2));
+    assert_eq!((list.len(), list[0].extra_texts.len()), (1, 2));
 }
 
 #[test]
@@ -134,7 +134,7 @@ fn a_command_at_an_earlier_position_keeps_the_old_branch() {
     store.reduce(Client::ProposeDraft);
     store.reduce(Time::Step);
     let end = store.run.timeline.len();
-    store.reduce(Time::Seek(store.run.setup.start));
+    store.reduce(Time::Seek(store.run.setup.start_position));
     store.reduce(Input::Node(1, NodeInput::Crash));
     assert_eq!(store.run.timeline.branches().len(), 1);
     assert!(store.notice_keys().contains(&"notice.forked"));
@@ -145,7 +145,7 @@ fn a_command_at_an_earlier_position_keeps_the_old_branch() {
 #[test]
 fn home_goes_to_the_opening_and_then_to_position_0() {
     let mut store = Store::fresh();
-    let opening = store.run.setup.start;
+    let opening = store.run.setup.start_position;
     store.reduce(Client::ProposeDraft);
     store.reduce(Time::Home);
     assert_eq!(store.position(), opening);
@@ -161,12 +161,12 @@ fn virtual_time_runs_at_the_chosen_speed() {
     store.reduce(Time::SetSpeed(Speed::new(0)));
     let before = store.display_ms();
     store.reduce(Time::TogglePlay);
-    assert!(store.moving());
+    assert!(store.is_playing());
     store.repeat(20, Time::Elapsed(50.0));
     assert_eq!(store.display_ms() - before, 1000.0);
     assert!(store.now_ms() <= store.display_ms());
     store.reduce(Time::TogglePlay);
-    assert!(!store.moving());
+    assert!(!store.is_playing());
     assert_eq!(store.display_ms(), store.now_ms());
 }
 
@@ -202,24 +202,24 @@ fn selecting_walks_through_the_messages_in_flight() {
     let is_selected = |id: MessageId| Some(id.0) == store.selection.message;
     let selected = flying.iter().position(|message| is_selected(message.id));
     flying.remove(selected.expect("the selected message is in flight"));
-    store.reduce(Command::OnSelected(Verb::Drop));
+    store.reduce(Command::OnSelected(Shortcut::Drop));
     assert_eq!(store.lab().messages(), flying);
 }
 
 #[test]
 fn escape_closes_one_thing_at_a_time() {
     let mut store = Store::fresh();
-    store.reduce(View::Open(Dialog::Keys));
+    store.reduce(View::Open(Panel::Keys));
     store.reduce(Select::Message(Some(1)));
-    store.reduce(View::Leave);
-    assert_eq!(store.view.dialog, None);
+    store.reduce(View::Escape);
+    assert_eq!(store.view.panel, None);
     assert_eq!(store.selection.message, Some(1));
-    store.reduce(View::Leave);
+    store.reduce(View::Escape);
     assert_eq!(store.selection.message, None);
     assert!(store.selection.node.is_some());
-    store.reduce(View::Leave);
+    store.reduce(View::Escape);
     assert_eq!(store.selection.node, None);
-    for verb in [Verb::Crash, Verb::Drop] {
+    for verb in [Shortcut::Crash, Shortcut::Drop] {
         store.reduce(Command::OnSelected(verb));
     }
     assert_eq!(
@@ -235,7 +235,7 @@ fn a_search_that_finds_nothing_shows_a_notice() {
         !store.view.notices.list().is_empty()
     });
     assert_eq!(store.notice_keys(), ["notice.nothing_found"]);
-    store.open_text("cluster nodes=1 seed=3 clock=off\n");
+    store.open_script_text("cluster nodes=1 seed=3 clock=off\n");
     store.reduce(Time::Step);
     assert!(store.notice_keys().contains(&"refusal.nothing_scheduled"));
 }
@@ -253,7 +253,7 @@ fn no_action_on_any_node_or_message_panics() {
             Action::from(Input::Message(MessageId(id), MessageInput::Drop)),
             Action::from(Input::Network(NetworkInput::Cut { from: id, to: 1 })),
             Action::from(Input::Network(NetworkInput::Uncut { from: 1, to: id })),
-            Action::Client(Client::Edit(Edit::Via(Some(id)))),
+            Action::Client(Client::Edit(RequestEdit::Via(Some(id)))),
             Action::Client(Client::ProposeDraft),
             Action::Select(Select::Node(Some(id))),
             Action::Select(Select::Message(Some(id))),
@@ -303,7 +303,7 @@ fn a_command_during_an_animated_step_applies_after_the_step() {
 fn only_existing_nodes_can_become_members() {
     let mut store = Store::fresh();
     let position = store.position();
-    store.reduce(Command::ChangeMembers("r2 v5".to_owned()));
+    store.reduce(Command::ChangeMembership("r2 v5".to_owned()));
     assert_eq!(store.notice_keys(), ["refusal.unknown_node"]);
     assert_eq!(store.position(), position);
 }
@@ -336,7 +336,7 @@ fn a_search_back_returns_to_the_proposal() {
 fn the_node_chosen_for_requests_gets_no_proposals() {
     let mut store = Store::fresh();
     let leader = store.leader().expect("the default scenario has a leader");
-    store.reduce(Client::Edit(Edit::Via(Some(leader % 3 + 1))));
+    store.reduce(Client::Edit(RequestEdit::Via(Some(leader % 3 + 1))));
     store.reduce(Client::ProposeDraft);
     let asked = store.lab().open_requests();
     assert_eq!(asked[0].node, leader);
@@ -345,7 +345,7 @@ fn the_node_chosen_for_requests_gets_no_proposals() {
 #[test]
 fn continuing_after_a_command_starts_a_stopped_clock() {
     for action in [Time::Step, Time::TogglePlay, Time::NextMatch] {
-        let mut store = Store::showing("two-leaders");
+        let mut store = Store::with_scenario("two-leaders");
         store.reduce(Client::ProposeDraft);
         let asked = store.position();
         store.reduce(action.clone());
@@ -364,35 +364,39 @@ fn continuing_after_a_command_starts_a_stopped_clock() {
 #[test]
 fn no_key_opens_a_panel_in_presentation_mode() {
     let mut store = Store::fresh();
-    store.reduce(View::Open(Dialog::Present));
-    store.reduce(View::Present);
+    store.reduce(View::Open(Panel::Present));
+    store.reduce(View::TogglePresentation);
     for key in ["v", "s", "n", "q", "w", "u", "o", "l", "e", "?"] {
         let action = crate::keyboard::action(key, crate::keyboard::Focus::Other);
         let effects = store.reduce(action.expect("the key is bound"));
-        let expected: &[Effect] = if key == "v" { &[Effect::Speaker] } else { &[] };
+        let expected: &[Effect] = if key == "v" {
+            &[Effect::OpenSpeakerWindow]
+        } else {
+            &[]
+        };
         assert_eq!(effects, expected, "{key}");
-        assert_eq!(store.view.dialog, None, "{key}");
+        assert_eq!(store.view.panel, None, "{key}");
     }
-    store.reduce(View::Leave);
+    store.reduce(View::Escape);
     assert!(!store.view.presentation.presenting);
 }
 
 #[test]
 fn a_notice_expires_at_the_next_step_and_an_offer_one_step_later() {
     let mut store = Store::fresh();
-    store.reduce(Time::Seek(store.run.setup.start - 1));
+    store.reduce(Time::Seek(store.run.setup.start_position - 1));
     store.reduce(Client::ProposeDraft);
     assert_eq!(store.notice_keys(), ["notice.forked"]);
-    store.reduce(Time::Remote(true));
+    store.reduce(Time::Clicker(true));
     assert!(store.notice_keys().is_empty());
     store.reduce(View::Notify("notice.copied"));
-    store.reduce(Run::Load("partition".to_owned()));
+    store.reduce(Run::LoadScenario("partition".to_owned()));
     for keys in [&["notice.new_run"][..], &["notice.new_run"], &[]] {
         assert_eq!(store.notice_keys(), keys);
-        store.reduce(Time::Remote(true));
+        store.reduce(Time::Clicker(true));
     }
-    store.reduce(Run::Load("election".to_owned()));
-    store.reduce(Run::Load("partition".to_owned()));
+    store.reduce(Run::LoadScenario("election".to_owned()));
+    store.reduce(Run::LoadScenario("partition".to_owned()));
     assert!(
         store.notice_keys().is_empty(),
         "there is no undo offer for an untouched run"
@@ -401,19 +405,22 @@ fn a_notice_expires_at_the_next_step_and_an_offer_one_step_later() {
 
 #[test]
 fn option_errors_survive_opening_a_run() {
-    let mut store = Store::opened_with(&[("nodes", "300")]);
+    let mut store = Store::with_options(&[("nodes", "300")]);
     let keys = store.notice_keys();
     assert_eq!(keys.len(), 1);
-    store.reduce(Run::Load("partition".to_owned()));
+    store.reduce(Run::LoadScenario("partition".to_owned()));
     assert_eq!(store.notice_keys(), keys);
 }
 
 #[test]
 fn opening_the_speaker_window_closes_the_panel() {
     let mut store = Store::fresh();
-    store.reduce(View::Open(Dialog::Present));
+    store.reduce(View::Open(Panel::Present));
     let drawn = store.revision;
-    assert_eq!(store.reduce(View::Speaker), [Effect::Speaker]);
-    assert_eq!(store.view.dialog, None);
+    assert_eq!(
+        store.reduce(View::OpenSpeakerWindow),
+        [Effect::OpenSpeakerWindow]
+    );
+    assert_eq!(store.view.panel, None);
     assert_ne!(store.revision, drawn);
 }

@@ -6,12 +6,12 @@ impl Store {
     /// Returns the URL fragment that records the solved challenge, if there is one.
     pub(crate) fn result_link(&self) -> Option<&str> {
         let lesson = self.study.lesson.as_ref()?;
-        lesson.reached.as_ref()?.link.as_deref()
+        lesson.goal_result.as_ref()?.link.as_deref()
     }
 
     /// Returns the query and fragment of a URL that opens the current step. A card of a built-in
     /// lesson is referenced by name. Any other run is encoded in the fragment.
-    pub(crate) fn moment_address(&self) -> Result<String, LinkError> {
+    pub(crate) fn share_query(&self) -> Result<String, LinkError> {
         let locale = self.locale().tag();
         if let Some(lesson) = &self.study.lesson
             && let Some((id, _)) = catalogue::files(&lesson.id)

@@ -1,14 +1,14 @@
 //! The appearance of the app and its open panels. None of this is part of a run.
 
-use super::frame::{Frame, Pane};
-use super::layout::Sizes;
+use super::embedding::{EmbedOptions, Pane};
 use super::notice::Notices;
 use super::options::Options;
 use super::prefs::{Depth, Prefs};
 use super::presentation::Presentation;
-use super::setup::{OPENING, ScriptDraft, Source};
+use super::setup::{DEFAULT_SCENARIO, ScriptDraft, Source};
+use super::sizes::Sizes;
 use super::{Store, replace, toggle};
-use crate::action::{Dialog, View};
+use crate::action::{Panel, View};
 use crate::store::effect::Effect;
 
 /// Below this width in CSS pixels, the app uses a single column.
@@ -27,11 +27,11 @@ const MIN_NETWORK_WIDTH: f64 = 740.0;
 pub(crate) struct ViewState {
     pub prefs: Prefs,
     pub presentation: Presentation,
-    pub frame: Frame,
+    pub embed: EmbedOptions,
     /// The open panel, if any.
-    pub dialog: Option<Dialog>,
+    pub panel: Option<Panel>,
     /// The expanded sections below the narration.
-    pub folds: Vec<Fold>,
+    pub open_sections: Vec<Section>,
     pub script: ScriptDraft,
     /// Whether a click on a stage crashes the node after that stage. If false, the click only runs
     /// until the stage is complete.
@@ -39,9 +39,9 @@ pub(crate) struct ViewState {
     pub notices: Notices,
     pub sizes: Sizes,
     /// The URL of the full app, without query and fragment.
-    pub address: String,
+    pub app_url: String,
     /// The URL of the app's assets, ending in `/`. Empty if they are next to the HTML page.
-    pub base: String,
+    pub base_url: String,
     /// Whether the app is the whole page. If so, it handles keys wherever the focus is, and it
     /// saves runs and preferences.
     pub is_standalone: bool,
@@ -49,21 +49,21 @@ pub(crate) struct ViewState {
 
 /// A collapsible section below the narration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Fold {
+pub(crate) enum Section {
     /// The message fields and the source code that the current headline is based on.
     Source,
     /// The quorums for elections and commits.
-    Majority,
+    Quorum,
     /// The leader's Progress for each follower.
-    Beliefs,
+    Progress,
     /// The host, disk and state machine of the selected node.
-    Inside,
+    Host,
     /// The messages in flight.
     Messages,
     /// The client requests.
     Clients,
     /// The safety checks.
-    Rules,
+    Checks,
 }
 
 impl ViewState {
@@ -77,15 +77,15 @@ impl ViewState {
                 presenting: options.presenting,
                 ..Presentation::default()
             },
-            frame: options.frame.clone(),
-            dialog: None,
-            folds: Vec::new(),
+            embed: options.embed.clone(),
+            panel: None,
+            open_sections: Vec::new(),
             script: ScriptDraft::default(),
             crash_mode: false,
             notices,
             sizes: Sizes::default(),
-            address: options.address.clone(),
-            base: options.base.clone(),
+            app_url: options.app_url.clone(),
+            base_url: options.base_url.clone(),
             is_standalone: options.is_standalone,
         }
     }
@@ -93,14 +93,14 @@ impl ViewState {
     /// Applies the options that affect only the appearance.
     pub(crate) fn set_appearance(&mut self, options: &Options, stored: Prefs) {
         self.prefs = options.override_prefs(stored);
-        self.frame = options.frame.clone();
-        self.base.clone_from(&options.base);
+        self.embed = options.embed.clone();
+        self.base_url.clone_from(&options.base_url);
         self.notices.show_combined(options.notices.clone());
     }
 
     /// Returns whether the app uses the single-column layout.
     pub(crate) fn is_narrow(&self) -> bool {
-        let min_width = if self.frame.is_embedded {
+        let min_width = if self.embed.is_embedded {
             NARROW_EMBED_WIDTH
         } else {
             NARROW_WIDTH
@@ -111,7 +111,7 @@ impl ViewState {
     /// Returns whether the window is too short for anything above or below the logs and the text.
     pub(crate) fn is_short(&self) -> bool {
         let page = self.sizes.page;
-        !self.frame.is_embedded
+        !self.embed.is_embedded
             && page.height < SHORT_HEIGHT
             && page.width >= MIN_SHORT_LAYOUT_WIDTH
     }
@@ -122,14 +122,14 @@ impl ViewState {
     }
 
     /// Opens a panel. This ends presentation mode, which has no room for panels.
-    pub(crate) fn show_panel(&mut self, dialog: Dialog) -> bool {
+    pub(crate) fn show_panel(&mut self, panel: Panel) -> bool {
         self.presentation.presenting = false;
-        replace(&mut self.dialog, Some(dialog))
+        replace(&mut self.panel, Some(panel))
     }
 
     /// Returns whether a section is expanded.
-    pub(crate) fn is_open(&self, fold: Fold) -> bool {
-        self.folds.contains(&fold)
+    pub(crate) fn is_expanded(&self, section: Section) -> bool {
+        self.open_sections.contains(&section)
     }
 }
 
@@ -137,8 +137,8 @@ impl Store {
     /// Returns whether the full app shows the default scenario and the user has not moved in it
     /// yet.
     pub(crate) fn is_first_visit(&self) -> bool {
-        let opening = self.run.setup.source == Source::BuiltIn(OPENING.to_owned());
-        opening && !self.run.has_user_moved && !self.view.frame.is_embedded && self.may_act()
+        let opening = self.run.setup.source == Source::BuiltIn(DEFAULT_SCENARIO.to_owned());
+        opening && !self.run.has_user_moved && !self.view.embed.is_embedded && self.accepts_input()
     }
 
     /// Returns the level of detail: the one that the open lesson needs, or else the preferred one.
@@ -147,7 +147,7 @@ impl Store {
             Some(lesson) if lesson.shows_progress() => Depth::Etcd,
             Some(_) => Depth::Paper,
             // The Paper view has nothing to show in the Progress pane.
-            None if self.view.frame.panes.contains(&Pane::Progress) => Depth::Etcd,
+            None if self.view.embed.panes.contains(&Pane::Progress) => Depth::Etcd,
             None => self.view.prefs.depth,
         }
     }
@@ -156,17 +156,17 @@ impl Store {
     /// there is room, or if the network panel is open.
     pub(crate) fn shows_network(&self) -> bool {
         let view = &self.view;
-        let has_room = view.sizes.page.width >= MIN_NETWORK_WIDTH || !view.frame.shows(Pane::Logs);
-        let is_wanted = view.frame.panes.contains(&Pane::Network) && !view.presentation.presenting;
-        (is_wanted && has_room) || view.dialog == Some(Dialog::Network)
+        let has_room = view.sizes.page.width >= MIN_NETWORK_WIDTH || !view.embed.shows(Pane::Logs);
+        let is_wanted = view.embed.panes.contains(&Pane::Network) && !view.presentation.presenting;
+        (is_wanted && has_room) || view.panel == Some(Panel::Network)
     }
 
     /// Returns whether a toolbar above the logs shows the selected node's commands. Otherwise they
     /// overlay the logs when the user selects a node.
-    pub(crate) fn has_bar(&self) -> bool {
+    pub(crate) fn has_node_toolbar(&self) -> bool {
         let lesson = self.study.lesson.as_ref();
-        let is_exploring = lesson.is_none_or(|lesson| lesson.is_goal());
-        is_exploring && !self.view.frame.is_embedded && !self.view.presentation.presenting
+        let is_exploring = lesson.is_none_or(|lesson| lesson.is_on_goal_card());
+        is_exploring && !self.view.embed.is_embedded && !self.view.presentation.presenting
     }
 
     pub(super) fn reduce_view(&mut self, view: View) -> bool {
@@ -175,49 +175,49 @@ impl Store {
             View::Theme(theme) => replace(&mut state.prefs.theme, theme),
             View::Locale(locale) => replace(&mut state.prefs.locale, locale),
             View::Depth(depth) => replace(&mut state.prefs.depth, depth),
-            View::Stop(stop) => replace(&mut state.prefs.stop, stop),
+            View::StepSize(stop) => replace(&mut state.prefs.stop, stop),
             // Panels are hidden in presentation mode. The only part of the presentation panel that
             // is needed then is the speaker window.
-            View::Open(Dialog::Present) if state.presentation.presenting => {
-                self.reduce_view(View::Speaker)
+            View::Open(Panel::Present) if state.presentation.presenting => {
+                self.reduce_view(View::OpenSpeakerWindow)
             }
             View::Open(_) if state.presentation.presenting => false,
-            View::Open(dialog) => {
-                let same = state.dialog == Some(dialog);
-                let changed = replace(&mut state.dialog, (!same).then_some(dialog));
-                if dialog == Dialog::Network {
+            View::Open(panel) => {
+                let same = state.panel == Some(panel);
+                let changed = replace(&mut state.panel, (!same).then_some(panel));
+                if panel == Panel::Network {
                     self.preselect_sides();
                 }
-                if dialog == Dialog::Library {
+                if panel == Panel::Library {
                     self.save_run();
                     self.queue_effect(Effect::ListRuns);
                 }
                 changed
             }
-            View::Close => replace(&mut state.dialog, None),
-            View::Fold(fold) => {
-                match state.folds.iter().position(|open| *open == fold) {
-                    Some(at) => drop(state.folds.remove(at)),
-                    None => state.folds.push(fold),
+            View::Close => replace(&mut state.panel, None),
+            View::ToggleSection(section) => {
+                match state.open_sections.iter().position(|open| *open == section) {
+                    Some(at) => drop(state.open_sections.remove(at)),
+                    None => state.open_sections.push(section),
                 }
                 true
             }
             View::Dismiss(id) => state.notices.dismiss(id),
-            View::Leave => self.escape(),
-            View::Present => {
-                state.dialog = None;
+            View::Escape => self.escape(),
+            View::TogglePresentation => {
+                state.panel = None;
                 self.selection.is_user_selected = false;
                 toggle(&mut state.presentation.presenting)
             }
-            View::Black => toggle(&mut state.presentation.black),
-            View::Big => toggle(&mut state.prefs.big),
-            View::TimeBig => toggle(&mut state.presentation.time_big),
-            View::ZoomTime(by) => state.presentation.zoom(by),
-            View::CrashMode(on) => replace(&mut state.crash_mode, on),
-            View::FocusValue => self.queue_effect(Effect::FocusValue),
-            View::Speaker => {
-                self.queue_effect(Effect::Speaker);
-                replace(&mut self.view.dialog, None)
+            View::ToggleBlackScreen => toggle(&mut state.presentation.black_screen),
+            View::ToggleLargeText => toggle(&mut state.prefs.large_text),
+            View::ToggleTallTimeline => toggle(&mut state.presentation.tall_timeline),
+            View::ZoomTimeline(by) => state.presentation.zoom(by),
+            View::SetCrashMode(on) => replace(&mut state.crash_mode, on),
+            View::FocusProposal => self.queue_effect(Effect::FocusProposal),
+            View::OpenSpeakerWindow => {
+                self.queue_effect(Effect::OpenSpeakerWindow);
+                replace(&mut self.view.panel, None)
             }
             View::Resized(pane, size) => state.sizes.set(pane, size),
             View::Notify(key) => self.notify(key, Vec::new()),
@@ -229,9 +229,9 @@ impl Store {
     /// timeline, presentation mode, the message, the newest notice, the node.
     fn escape(&mut self) -> bool {
         let presentation = &mut self.view.presentation;
-        std::mem::take(&mut presentation.black)
-            || self.view.dialog.take().is_some()
-            || std::mem::take(&mut presentation.time_big)
+        std::mem::take(&mut presentation.black_screen)
+            || self.view.panel.take().is_some()
+            || std::mem::take(&mut presentation.tall_timeline)
             || std::mem::take(&mut presentation.presenting)
             || self.selection.message.take().is_some()
             || self.view.notices.dismiss_last()

@@ -4,7 +4,7 @@ use super::style::Tone;
 use crate::action::{Action, Client};
 use crate::i18n::args;
 use crate::store::Store;
-use crate::store::client::Edit;
+use crate::store::client::RequestEdit;
 use cluster::input::Request;
 use cluster::view::{RequestOutcome, RequestView};
 
@@ -77,10 +77,10 @@ pub(crate) fn client(store: &Store) -> ClientVm {
     };
     ClientVm {
         draft: store.client.draft.clone(),
-        suggestion: store.suggestion(),
+        suggestion: store.suggested_proposal(),
         button,
         last_write_outcome: last_write_outcome(store),
-        accepts_input: store.may_act(),
+        accepts_input: store.accepts_input(),
     }
 }
 
@@ -97,7 +97,7 @@ pub(crate) fn target_node_choices(store: &Store) -> Vec<Choice> {
     let automatic = Choice {
         label: store.fill(key, args![node = default]),
         selected: store.client.request.via.is_none(),
-        action: Action::Client(Client::Edit(Edit::Via(None))),
+        action: Action::Client(Client::Edit(RequestEdit::Via(None))),
     };
     let nodes = store.lab().nodes();
     let by_id = nodes.iter().map(|node| Choice {
@@ -107,7 +107,7 @@ pub(crate) fn target_node_choices(store: &Store) -> Vec<Choice> {
             labels::role(store.locale(), node)
         ),
         selected: store.client.request.via == Some(node.id),
-        action: Action::Client(Client::Edit(Edit::Via(Some(node.id)))),
+        action: Action::Client(Client::Edit(RequestEdit::Via(Some(node.id)))),
     });
     std::iter::once(automatic).chain(by_id).collect()
 }

@@ -2,7 +2,7 @@
 use super::moment::{EntrySource, Moment};
 use crate::i18n::Locale;
 use crate::store::prefs::Depth;
-use crate::store::selection::leader_of;
+use crate::store::selection::current_leader;
 use cluster::event::Event;
 use cluster::input::{Input, NodeInput};
 use cluster::view::{CellView, Durability};
@@ -49,7 +49,9 @@ pub(crate) fn figure_7() -> Timeline {
 
 /// Returns the id of the current leader.
 pub(crate) fn leader(run: &Timeline) -> NodeId {
-    leader_of(&run.lab().nodes()).expect("there is a leader").id
+    current_leader(&run.lab().nodes())
+        .expect("there is a leader")
+        .id
 }
 
 pub(crate) fn push_input(run: &mut Timeline, input: Input) {

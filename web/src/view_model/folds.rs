@@ -8,7 +8,7 @@ use super::style::Tone;
 use crate::i18n::args;
 use crate::store::Store;
 use crate::store::prefs::Depth;
-use crate::store::view::Fold;
+use crate::store::view::Section;
 use ::story::latest;
 use cluster::view::{Durability, HostStage, NodeView, RequestOutcome, RequestView};
 use raft_core::StateType;
@@ -17,7 +17,7 @@ use timeline::lab::Lab;
 /// The summary line of a collapsible section.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct SectionVm {
-    pub fold: Fold,
+    pub fold: Section,
     /// The heading, such as `Majority`.
     pub title: String,
     /// The summary, such as `entry 2 is on 1 of 3 disks`.
@@ -35,11 +35,11 @@ pub(crate) fn folds(store: &Store) -> Vec<SectionVm> {
         title,
         summary,
         tone: Tone::Neutral,
-        open: store.view.is_open(fold),
+        open: store.view.is_expanded(fold),
     };
     let mut sections = Vec::new();
     if let Some(source) = source_summary(store) {
-        sections.push(section(Fold::Source, store.text("fold.source"), source));
+        sections.push(section(Section::Source, store.text("fold.source"), source));
     }
     let leaders_and_candidates = latest(&nodes, |role| role != StateType::Follower);
     for node in &leaders_and_candidates {
@@ -48,7 +48,7 @@ pub(crate) fn folds(store: &Store) -> Vec<SectionVm> {
             _ => store.fill("fold.majority_of", args![node = labels::node(node.id)]),
         };
         sections.push(section(
-            Fold::Majority,
+            Section::Quorum,
             title,
             quorum_summary(store, lab, node),
         ));
@@ -57,7 +57,7 @@ pub(crate) fn folds(store: &Store) -> Vec<SectionVm> {
         let leaders = latest(&nodes, |role| role == StateType::Leader);
         for leader in leaders.iter().filter(|leader| leader.progress.len() > 1) {
             let title = store.fill("fold.beliefs", args![node = labels::node(leader.id)]);
-            sections.push(section(Fold::Beliefs, title, progress_summary(leader)));
+            sections.push(section(Section::Progress, title, progress_summary(leader)));
         }
         let selected = nodes
             .iter()
@@ -65,17 +65,19 @@ pub(crate) fn folds(store: &Store) -> Vec<SectionVm> {
         if let Some(node) = selected.or(leaders_and_candidates.first().copied()) {
             let title = store.fill("fold.inside", args![node = labels::node(node.id)]);
             sections.push(section(
-                Fold::Inside,
+                Section::Host,
                 title,
                 store.text(next_stage_key(node)),
             ));
         }
     }
     let in_flight = lab.messages().len();
-    if in_flight > 0 && (store.selection.message.is_some() || store.view.is_open(Fold::Messages)) {
+    if in_flight > 0
+        && (store.selection.message.is_some() || store.view.is_expanded(Section::Messages))
+    {
         let summary = store.fill("fold.flying", args![count = in_flight]);
         sections.push(section(
-            Fold::Messages,
+            Section::Messages,
             store.text("fold.messages"),
             summary,
         ));
@@ -83,7 +85,11 @@ pub(crate) fn folds(store: &Store) -> Vec<SectionVm> {
     let open = lab.open_requests();
     if !open.is_empty() || lab.finished_request_count() > 0 {
         let summary = clients_summary(store, &open);
-        sections.push(section(Fold::Clients, store.text("fold.clients"), summary));
+        sections.push(section(
+            Section::Clients,
+            store.text("fold.clients"),
+            summary,
+        ));
     }
     let is_doubtful = lab.recording().is_some_and(|trace| trace.is_doubtful());
     let (key, count, tone) = match (lab.violations().len(), lab.checked().len()) {
@@ -93,7 +99,7 @@ pub(crate) fn folds(store: &Store) -> Vec<SectionVm> {
         (violations, _) => ("fold.broken", violations, Tone::Bad),
     };
     let summary = store.fill(key, args![count]);
-    let rules = section(Fold::Rules, store.text("fold.rules"), summary);
+    let rules = section(Section::Checks, store.text("fold.rules"), summary);
     sections.push(SectionVm { tone, ..rules });
     sections
 }

@@ -1,9 +1,9 @@
 //! The page header, which names the open lesson or scenario.
 
-use crate::action::Dialog;
+use crate::action::Panel;
 use crate::i18n::{Locale, args};
 use crate::store::Store;
-use crate::store::setup::{OPENING, Source};
+use crate::store::setup::{DEFAULT_SCENARIO, Source};
 use crate::store::{catalogue, path};
 
 /// The content of the header.
@@ -16,19 +16,19 @@ pub(crate) struct HeaderVm {
     pub modified: Option<String>,
     /// Whether a lesson is open, in which case the header has fewer links.
     pub in_lesson: bool,
-    pub open_dialog: Option<Dialog>,
+    pub open_dialog: Option<Panel>,
 }
 
 /// Builds the header.
 pub(crate) fn header(store: &Store) -> HeaderVm {
     let lesson = store.study.lesson.as_ref();
     let number = lesson.and_then(|lesson| catalogue::number(&lesson.id));
-    let plan = lesson.and_then(|lesson| lesson.plan.as_ref());
-    let plan = plan.map(|plan| path_progress(store.locale(), plan));
+    let position = lesson.and_then(|lesson| lesson.path_position.as_ref());
+    let position = position.map(|position| path_progress(store.locale(), position));
     HeaderVm {
         title: title(store),
         subtitle: match (number, lesson.map(|lesson| lesson.kind)) {
-            (Some(_), _) if plan.is_some() => plan.unwrap_or_default(),
+            (Some(_), _) if position.is_some() => position.unwrap_or_default(),
             (Some(number), Some(course::lesson::Kind::Lesson)) => {
                 store.fill("header.lesson", args![number])
             }
@@ -37,16 +37,20 @@ pub(crate) fn header(store: &Store) -> HeaderVm {
         },
         modified: super::settings::modified(store),
         in_lesson: lesson.is_some(),
-        open_dialog: store.view.dialog,
+        open_dialog: store.view.panel,
     }
 }
 
 /// Returns the name of a learning path and the current step, such as `Raft in an hour 2/8`.
-fn path_progress(locale: Locale, plan: &path::Plan) -> String {
-    let named = path::names().find(|name| *name == plan.path);
+fn path_progress(locale: Locale, position: &path::PathPosition) -> String {
+    let named = path::names().find(|name| *name == position.path);
     let name = named.map(|name| locale.text(&format!("path.{name}")));
-    let count = path::steps(&plan.path).map_or(0, |steps| steps.len());
-    format!("{} {}/{count}", name.unwrap_or_default(), plan.at + 1)
+    let count = path::steps(&position.path).map_or(0, |steps| steps.len());
+    format!(
+        "{} {}/{count}",
+        name.unwrap_or_default(),
+        position.step_index + 1
+    )
 }
 
 /// Returns the title of the open lesson or scenario, or the size of the default cluster.
@@ -57,7 +61,7 @@ pub(crate) fn title(store: &Store) -> String {
         return text.title.clone();
     }
     match &store.run.setup.source {
-        Source::Own(_) if store.lab().recording().is_some() => store.text("scenario.trace"),
+        Source::Custom(_) if store.lab().recording().is_some() => store.text("scenario.trace"),
         source => run_name(locale, source, store.lab().nodes().len()),
     }
 }
@@ -65,12 +69,12 @@ pub(crate) fn title(store: &Store) -> String {
 /// Returns the name of a run. The default scenario is named after its number of nodes.
 pub(crate) fn run_name(locale: Locale, source: &Source, nodes: usize) -> String {
     match source {
-        Source::BuiltIn(id) if id == OPENING => {
+        Source::BuiltIn(id) if id == DEFAULT_SCENARIO => {
             let names = locale.text("header.clusters");
             let name = names.split('|').nth(nodes.saturating_sub(1));
             name.unwrap_or_default().to_owned()
         }
         Source::BuiltIn(id) => locale.text(&format!("scenario.{id}")).into_owned(),
-        Source::Own(_) => locale.text("scenario.own").into_owned(),
+        Source::Custom(_) => locale.text("scenario.own").into_owned(),
     }
 }

@@ -58,10 +58,10 @@ impl LessonHighlights {
             .place()
             .look
             .and_then(|look| Some((look.node, look.index?)));
-        let Some(ask) = lesson.ask() else {
+        let Some(ask) = lesson.question() else {
             return highlights;
         };
-        let Some(given) = lesson.given() else {
+        let Some(given) = lesson.given_answer() else {
             highlights.asks_index = ask.kind == AnswerKind::Index;
             return highlights;
         };

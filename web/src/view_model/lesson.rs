@@ -2,7 +2,7 @@
 use super::labels;
 use crate::i18n::{Locale, args};
 use crate::store::lesson::Lesson;
-use crate::store::setup::is_builtin;
+use crate::store::setup::is_built_in_scenario;
 use crate::store::{Store, catalogue};
 use course::lesson::Kind;
 pub(crate) use course::lesson::{Block, Inline};
@@ -106,27 +106,29 @@ pub(crate) fn card(store: &Store) -> Option<CardVm> {
     let locale = store.view.prefs.locale;
     let text = lesson.text(locale)?;
     let card = lesson.card(locale)?;
-    let (at, count) = (lesson.at + 1, lesson.count());
+    let (at, count) = (lesson.card_index + 1, lesson.card_count());
     let is_last = at == count;
-    let is_open = lesson.is_open();
+    let is_open = lesson.has_open_question();
     // A presentation does not end with a button to the library.
     let is_last_slide = store.view.presentation.presenting
-        && lesson.is_last()
-        && store.step_after().is_none()
-        && lesson.after().is_none();
+        && lesson.is_on_last_card()
+        && store.next_path_step().is_none()
+        && lesson.next_lesson_id().is_none();
     Some(CardVm {
         lesson: text.title.clone(),
         number: at,
         card_count: count,
         progress_text: progress_text(store, lesson, (at, count)),
         title: card_title(store, lesson, card),
-        can_show_solution: is_open || lesson.is_goal() && lesson.reached.is_none(),
+        can_show_solution: is_open || lesson.is_on_goal_card() && lesson.goal_result.is_none(),
         body: card.body.clone(),
-        question: lesson.ask().map(|ask| question(store, lesson, ask, card)),
+        question: lesson
+            .question()
+            .map(|ask| question(store, lesson, ask, card)),
         lane: focused_lane(store, lesson),
-        goal: lesson.is_goal().then(|| GoalVm {
+        goal: lesson.is_on_goal_card().then(|| GoalVm {
             state: goal_status(store, lesson),
-            done: lesson.reached.as_ref().map(|_| {
+            done: lesson.goal_result.as_ref().map(|_| {
                 let key = if lesson.solution_shown {
                     "lesson.shown"
                 } else {
@@ -136,16 +138,21 @@ pub(crate) fn card(store: &Store) -> Option<CardVm> {
             }),
             count: input_count_text(store, lesson),
             forbidden: lesson
-                .forbidden
+                .forbidden_input
                 .as_ref()
                 .map(|command| locale.fill("lesson.forbidden", args![command])),
             link: lesson
-                .reached
+                .goal_result
                 .as_ref()
                 .and_then(|reached| reached.link.clone()),
-            hints: card.hints.iter().take(lesson.hints).cloned().collect(),
-            more: (lesson.hints < card.hints.len()).then(|| {
-                let key = if lesson.hints == 0 {
+            hints: card
+                .hints
+                .iter()
+                .take(lesson.hints_shown)
+                .cloned()
+                .collect(),
+            more: (lesson.hints_shown < card.hints.len()).then(|| {
+                let key = if lesson.hints_shown == 0 {
                     "lesson.hint"
                 } else {
                     "lesson.more_hints"
@@ -153,12 +160,12 @@ pub(crate) fn card(store: &Store) -> Option<CardVm> {
                 locale.text(key).into_owned()
             }),
         }),
-        can_go_back: lesson.at > 0,
+        can_go_back: lesson.card_index > 0,
         next: (!is_open && !is_last_slide).then(|| next_label(store, lesson)),
-        is_turning: lesson.next_card.is_some(),
+        is_turning: lesson.pending_card.is_some(),
         left_out: card.left_out.clone(),
         exam: is_last.then(|| exam_result(locale, lesson, text)).flatten(),
-        sources: (is_last && !lesson.is_part).then(|| {
+        sources: (is_last && !lesson.is_excerpt).then(|| {
             locale.fill(
                 "lesson.sources",
                 args![
@@ -259,18 +266,18 @@ fn next_label(store: &Store, lesson: &Lesson) -> String {
             .next()
             .unwrap_or(what);
         match file.trim_end_matches(".raft") {
-            id if is_builtin(id) => store.text(&format!("scenario.{id}")),
+            id if is_built_in_scenario(id) => store.text(&format!("scenario.{id}")),
             name => catalogue::title(name, locale).unwrap_or(name).to_owned(),
         }
     };
-    let after = match store.step_after() {
-        _ if !lesson.is_last() => None,
-        Some((_, step)) => Some(title(&step.what)),
-        None => lesson.after().map(title),
+    let after = match store.next_path_step() {
+        _ if !lesson.is_on_last_card() => None,
+        Some((_, step)) => Some(title(&step.target)),
+        None => lesson.next_lesson_id().map(title),
     };
     match after {
         Some(title) => locale.fill("lesson.next_lesson", args![title]),
-        None if lesson.is_last() => locale.text("lesson.to_library").into_owned(),
+        None if lesson.is_on_last_card() => locale.text("lesson.to_library").into_owned(),
         None => locale.text("lesson.next").into_owned(),
     }
 }
@@ -282,7 +289,7 @@ fn goal_status(store: &Store, lesson: &Lesson) -> Option<String> {
     let timeline = &store.run.timeline;
     let is_paused = !store.playback.playing;
     // No status is shown once the goal is reached or while the solution is playing.
-    if lesson.reached.is_some() || lesson.solution_shown && !is_paused {
+    if lesson.goal_result.is_some() || lesson.solution_shown && !is_paused {
         return None;
     }
     // A presentation has no play button, so name the key instead.
@@ -294,7 +301,7 @@ fn goal_status(store: &Store, lesson: &Lesson) -> Option<String> {
     if lesson.inputs_used(timeline) == 0 {
         return is_paused.then(|| locale.fill("lesson.your_turn", args![play]));
     }
-    let missing = lesson.missing(timeline, locale)?;
+    let missing = lesson.describe_unmet_goal(timeline, locale)?;
     Some(if is_paused {
         locale.fill("lesson.missing_paused", args![missing, play])
     } else {
@@ -315,13 +322,13 @@ fn progress_text(store: &Store, lesson: &Lesson, (at, count): (usize, usize)) ->
 /// Returns the title of the card or, once its question is answered, whether the answer is correct.
 fn card_title(store: &Store, lesson: &Lesson, card: &Card) -> String {
     let locale = store.view.prefs.locale;
-    let Some((ask, given)) = lesson.ask().zip(lesson.given()) else {
+    let Some((ask, given)) = lesson.question().zip(lesson.given_answer()) else {
         return card.title.clone();
     };
     let given_node = given.parse().ok().filter(|_| ask.kind == AnswerKind::Node);
     let given_shown = given_node.map_or_else(|| given.to_owned(), labels::node);
     match (ask.is_right(given), &ask.kind, &ask.right) {
-        (true, ..) if lesson.was_shown() => card.title.clone(),
+        (true, ..) if lesson.is_answer_revealed() => card.title.clone(),
         (true, ..) => locale.text("lesson.right").into_owned(),
         (_, AnswerKind::Choice(_), _) | (.., None) => locale.text("lesson.not_so").into_owned(),
         (.., Some(right)) => locale.fill(
@@ -334,8 +341,8 @@ fn card_title(store: &Store, lesson: &Lesson, card: &Card) -> String {
 /// Returns how many inputs the learner has used in a challenge; `None` in a lesson.
 fn input_count_text(store: &Store, lesson: &Lesson) -> Option<String> {
     let locale = store.view.prefs.locale;
-    let par = lesson.par;
-    match (&lesson.reached, lesson.kind) {
+    let par = lesson.solution_inputs;
+    match (&lesson.goal_result, lesson.kind) {
         (_, Kind::Lesson) => None,
         (Some(reached), _) => Some(locale.fill("lesson.took", args![inputs = reached.inputs, par])),
         (None, _) => Some(locale.fill(
@@ -357,7 +364,7 @@ fn focused_lane(store: &Store, lesson: &Lesson) -> Option<u32> {
 
 fn question(store: &Store, lesson: &Lesson, ask: &Ask, card: &Card) -> QuestionVm {
     let locale = store.view.prefs.locale;
-    let given = lesson.given().unwrap_or_default();
+    let given = lesson.given_answer().unwrap_or_default();
     let option = |label: String, answer: String| OptionVm {
         label,
         selected: given == answer,
@@ -385,7 +392,7 @@ fn question(store: &Store, lesson: &Lesson, ask: &Ask, card: &Card) -> QuestionV
         }
         AnswerKind::Number | AnswerKind::Index => Vec::new(),
     };
-    let explanation = lesson.given().map(|given| {
+    let explanation = lesson.given_answer().map(|given| {
         let text = card.answer(given).map(|answer| answer.text.clone());
         text.unwrap_or_default()
     });
@@ -408,7 +415,7 @@ fn question(store: &Store, lesson: &Lesson, ask: &Ask, card: &Card) -> QuestionV
 pub(super) fn right_answer(lesson: &Lesson, card: &Card) -> Option<String> {
     let own = card.answer(&lesson.right_answer()?);
     let label = own.and_then(|answer| answer.label.clone());
-    label.or_else(|| lesson.ask()?.right.as_ref().map(datum_text))
+    label.or_else(|| lesson.question()?.right.as_ref().map(datum_text))
 }
 
 fn datum_text(right: &Datum) -> String {

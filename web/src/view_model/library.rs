@@ -5,7 +5,7 @@ use crate::i18n::{Locale, args};
 use crate::store::catalogue::{CHALLENGES, CatalogueEntry, LESSONS};
 use crate::store::lesson_progress::Record;
 use crate::store::saved_run::{SavedRun, SavedText};
-use crate::store::setup::{Source, is_builtin};
+use crate::store::setup::{Source, is_built_in_scenario};
 use crate::store::{Store, path};
 use crate::view_model::header;
 
@@ -161,11 +161,11 @@ pub(crate) fn next_lesson(store: &Store) -> (&'static str, Option<&'static Catal
     let unfinished = path::names().filter_map(|name| {
         let steps = path::steps(name).ok()?;
         let step = &steps[path::next_step(progress, name, &steps)?];
-        Some((name, LESSONS.iter().find(|entry| entry.0 == step.what)))
+        Some((name, LESSONS.iter().find(|entry| entry.0 == step.target)))
     });
     let unfinished: Vec<_> = unfinished.collect();
-    let plan = store.study.plan.as_ref();
-    let is_current = |name| plan.is_some_and(|plan| plan.path == name);
+    let position = store.study.path_position.as_ref();
+    let is_current = |name| position.is_some_and(|position| position.path == name);
     let is_started = |name| progress.of(&path::record_name(name)).is_some();
     let found = unfinished.iter().find(|(name, _)| is_current(*name));
     let found = found.or_else(|| unfinished.iter().find(|(name, _)| is_started(name)));
@@ -178,11 +178,11 @@ pub(crate) fn saved_run(store: &Store, run: &SavedRun) -> RunVm {
     let saved = SavedText::parse(&run.text);
     let value = |name| saved.as_ref().and_then(|saved| saved.value(name));
     let source = match value("source") {
-        Some(id) if is_builtin(id) => Source::BuiltIn(id.to_owned()),
-        _ => Source::Own(String::new()),
+        Some(id) if is_built_in_scenario(id) => Source::BuiltIn(id.to_owned()),
+        _ => Source::Custom(String::new()),
     };
     let nodes = value("nodes").and_then(|nodes| nodes.parse().ok());
-    let age = run.minutes.map(|minutes| match minutes {
+    let age = run.age_minutes.map(|minutes| match minutes {
         ..MINUTES_PER_HOUR => ("library.minutes_ago", minutes),
         MINUTES_PER_HOUR..DAYS_FROM_MINUTES => ("library.hours_ago", minutes / MINUTES_PER_HOUR),
         _ => ("library.days_ago", minutes / MINUTES_PER_DAY),
@@ -213,7 +213,7 @@ pub(crate) fn library(store: &Store) -> LibraryVm {
         _ if count == LESSONS.len() => store.text("library.all_done"),
         _ => store.fill("library.some_done", args![count, title]),
     };
-    let delete_key = if store.study.confirm_delete {
+    let delete_key = if store.study.is_confirming_delete {
         "library.forget_sure"
     } else {
         "library.forget"
@@ -259,7 +259,7 @@ fn path(store: &Store, name: &'static str, thumbnail: &str) -> PathVm {
     let record = store.study.lesson_progress.of(&path::record_name(name));
     let opened = record.map_or(0, |record| record.cards.0);
     let steps = steps.iter().enumerate().filter_map(|(at, step)| {
-        let item = lesson_item(store, LESSONS.iter().find(|entry| entry.0 == step.what)?);
+        let item = lesson_item(store, LESSONS.iter().find(|entry| entry.0 == step.target)?);
         let done = item.done || !step.cards.is_empty() && at + 1 < opened;
         let note = if done { String::new() } else { item.note };
         Some(ItemVm { done, note, ..item })

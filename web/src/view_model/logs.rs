@@ -28,7 +28,7 @@ use super::legend;
 use super::moment::Moment;
 use super::ring::partition_sides;
 use crate::store::Store;
-use crate::store::layout::Size as PaneSize;
+use crate::store::sizes::Size as PaneSize;
 use cluster::view::NodeView;
 use columns::{Columns, MIN_COLUMNS};
 use geometry::{LaneCount, ZoomRange};
@@ -49,9 +49,9 @@ impl AnimationTiming {
     /// Returns the timing for the current step. Nothing is animated after a seek or if the user
     /// prefers reduced motion.
     pub(crate) fn from_store(store: &Store) -> Self {
-        let duration_ms = match store.pace() {
+        let duration_ms = match store.playback_rate() {
             _ if store.playback.reduced_motion => 0.0,
-            None if store.playback.sought == Some(store.position()) => 0.0,
+            None if store.playback.seek_target == Some(store.position()) => 0.0,
             None => MAX_ANIMATION_MS,
             Some(pace) => MAX_ANIMATION_MS.min(MAX_ANIMATION_VIRTUAL_MS / pace),
         };

@@ -5,7 +5,7 @@ use crate::action::{Action, Run, View};
 use crate::i18n::{Locale, args};
 use crate::store::Store;
 use crate::store::prefs::{Depth, Theme};
-use crate::store::setup::{NODES, OPENING, Source};
+use crate::store::setup::{DEFAULT_SCENARIO, NODE_COUNTS, Source};
 use raft_core::ProbeStrategy;
 use timeline::Branch;
 
@@ -29,7 +29,7 @@ pub(crate) fn menu(store: &Store) -> MenuVm {
     let locale = prefs.locale;
     MenuVm {
         nodes: node_count_choices(store),
-        nodes_fixed: (store.run.setup.source != Source::BuiltIn(OPENING.to_owned()))
+        nodes_fixed: (store.run.setup.source != Source::BuiltIn(DEFAULT_SCENARIO.to_owned()))
             .then(|| locale.text("menu.nodes_fixed").into_owned()),
         seed: store.run.setup.seed,
         probes: probe_choices(store, |probe| Run::SetProbe(probe).into()),
@@ -82,7 +82,7 @@ fn node_count_choices(store: &Store) -> Vec<Choice> {
             action: Action::Run(Run::SetNodes(nodes)),
         }
     };
-    NODES.map(count).collect()
+    NODE_COUNTS.map(count).collect()
 }
 
 /// Returns a choice for each probe strategy. `choose` creates the action that selects one.

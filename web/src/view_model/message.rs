@@ -77,7 +77,7 @@ fn inspector(store: &Store, message: &MessageView) -> InspectorVm {
         sent: time(message.sent_ms),
         due: time(message.due_ms),
         text: message.text.to_string(),
-        actions: if store.may_act() {
+        actions: if store.accepts_input() {
             actions(store, message).secondary
         } else {
             Vec::new()

@@ -80,13 +80,13 @@ pub(crate) fn network(store: &Store) -> NetworkVm {
     let side = |id: &u64| {
         let (node, side) = (
             labels::node(*id),
-            side_letter(store.selection.sides.of(*id)),
+            side_letter(store.selection.sides.side_of(*id)),
         );
         SideVm {
             title: store.fill("network.side", args![node, side]),
             node,
             side,
-            action: Action::Select(Select::Side(*id)),
+            action: Action::Select(Select::CycleSide(*id)),
         }
     };
     let groups = store.selection.sides.groups(ids.iter().copied());
@@ -96,7 +96,7 @@ pub(crate) fn network(store: &Store) -> NetworkVm {
         .collect();
     let settings = super::settings::settings(store).into_iter();
     NetworkVm {
-        accepts_input: store.may_act(),
+        accepts_input: store.accepts_input(),
         sides: ids.iter().map(side).collect(),
         partition_text: names.join(" | "),
         rows: link_rows(locale, &ids, &lab.links()),

@@ -83,14 +83,14 @@ pub(crate) fn node(store: &Store) -> NodeVm {
     let message = messages
         .iter()
         .find(|message| store.selection.message == Some(message.id.0));
-    if let Some(message) = message.filter(|_| store.may_act()) {
+    if let Some(message) = message.filter(|_| store.accepts_input()) {
         return NodeVm {
             title: Some((message::label(store.depth(), message), String::new())),
             actions: message::actions(store, message).primary,
             ..no_selection
         };
     }
-    match store.shown_selection().and_then(|id| store.node(id)) {
+    match store.highlighted_node().and_then(|id| store.node(id)) {
         None => no_selection,
         Some(view) => NodeVm {
             title: Some((
@@ -98,7 +98,7 @@ pub(crate) fn node(store: &Store) -> NodeVm {
                 inactivity_reason(store.locale(), &view),
             )),
             actions: actions::primary(store, &view),
-            has_more: store.may_act() && store.has_bar(),
+            has_more: store.accepts_input() && store.has_node_toolbar(),
             ..no_selection
         },
     }
@@ -136,7 +136,7 @@ pub(crate) fn inside(store: &Store) -> Option<HostVm> {
             Vec::new()
         },
         crash_mode: store.view.crash_mode,
-        accepts_input: store.may_act(),
+        accepts_input: store.accepts_input(),
         outbox: view.host.outbox.iter().map(message_label).collect(),
         inbox: view.host.inbox.iter().map(message_label).collect(),
         disk: disk::disk(store, &view),

@@ -16,12 +16,12 @@ pub(crate) fn notices(store: &Store) -> Vec<NoticeVm> {
     let notices = store.view.notices.list().iter();
     let vms = notices.map(|notice| {
         let mut text = store.fill(notice.key, &notice.args);
-        for (key, args) in &notice.more {
+        for (key, args) in &notice.extra_texts {
             text.push_str(" · ");
             text.push_str(&store.fill(key, args));
         }
-        if notice.times > 1 {
-            text.push_str(&format!(" (×{})", notice.times));
+        if notice.count > 1 {
+            text.push_str(&format!(" (×{})", notice.count));
         }
         let offer = notice.offer.clone();
         NoticeVm {

@@ -134,7 +134,7 @@ fn follower_row(store: &Store, leader: u64, row: &ProgressView) -> RowVm {
 }
 
 fn detail(store: &Store, leader: u64, row: &ProgressView) -> DetailVm {
-    let change = store.run.causes.last(leader, row.follower);
+    let change = store.run.progress_changes.last(leader, row.follower);
     let change = change.filter(|change| change.to == row.state);
     let index = |state| STATES.iter().position(|candidate| *candidate == state);
     let last_transition = change.and_then(|change| index(change.from).zip(index(change.to)));
@@ -159,7 +159,7 @@ fn detail(store: &Store, leader: u64, row: &ProgressView) -> DetailVm {
         states: STATES.map(labels::progress_state),
         current: labels::progress_state(row.state),
         last_transition,
-        cause: store.text(change.map_or("progress.cause_unseen", |change| change.cause)),
+        cause: store.text(change.map_or("progress.cause_unseen", |change| change.cause_key)),
         slots: window.slots[..used.min(MAX_SLOTS) as usize].to_vec(),
         free: drawn.saturating_sub(used),
         more: window.limit.max(used).saturating_sub(drawn),
@@ -187,7 +187,7 @@ mod tests {
     #[test]
     fn a_responding_follower_enters_replicate_with_a_cause() {
         let mut store = Store::fresh();
-        store.reduce(Run::Load("figure-7".to_owned()));
+        store.reduce(Run::LoadScenario("figure-7".to_owned()));
         store.selection.follower = Some(2);
         let mut seen = Vec::new();
         for _ in 0..600 {

@@ -260,12 +260,12 @@ fn vote_meter(locale: Locale, candidate: &NodeView) -> MeterVm {
 mod tests {
     use super::*;
     use crate::action::{Client, Time};
-    use crate::store::view::Fold;
+    use crate::store::view::Section;
     use crate::view_model::folds::folds;
 
     /// Plays a scenario from its start until a meter satisfies `predicate`.
     fn play_until(scenario: &str, predicate: impl Fn(&MeterVm) -> bool) -> QuorumVm {
-        let mut store = Store::showing(scenario);
+        let mut store = Store::with_scenario(scenario);
         store.reduce(Time::Seek(0));
         for _ in 0..20_000 {
             let shown = quorum(&store);
@@ -288,7 +288,7 @@ mod tests {
         assert!(meter.majorities[0].have < 2);
         let summary = |store: &Store| {
             let mut folds = folds(store).into_iter();
-            let majority = folds.find(|section| section.fold == Fold::Majority);
+            let majority = folds.find(|section| section.fold == Section::Quorum);
             majority.expect("there is a leader").summary
         };
         assert_eq!(summary(&store), "entry 2 is on 0 of 3 disks");

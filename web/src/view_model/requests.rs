@@ -5,7 +5,7 @@ use super::labels::{self, Choice};
 use crate::action::{Action, Client};
 use crate::i18n::args;
 use crate::store::Store;
-use crate::store::client::{Edit, Operation};
+use crate::store::client::{Operation, RequestEdit};
 use cluster::event::UnknownReason;
 use cluster::input::ReadMode;
 use cluster::observe::visible;
@@ -82,7 +82,7 @@ pub(crate) fn requests(store: &Store) -> RequestsVm {
         _ => Default::default(),
     };
     RequestsVm {
-        accepts_input: store.may_act(),
+        accepts_input: store.accepts_input(),
         operations: operation_choices(store),
         via: client::target_node_choices(store),
         modes,
@@ -102,7 +102,7 @@ fn operation_choices(store: &Store) -> Vec<Choice> {
     let choice = |operation: Operation| Choice {
         label: store.text(&format!("requests.{}", operation.as_str())),
         selected: operation == store.client.request.operation,
-        action: Client::Edit(Edit::Operation(operation)).into(),
+        action: Client::Edit(RequestEdit::Operation(operation)).into(),
     };
     Operation::ALL.map(choice).to_vec()
 }
@@ -112,7 +112,7 @@ fn read_mode_choices(store: &Store) -> Vec<Choice> {
         .map(|mode| Choice {
             label: store.text(&format!("requests.read_{}", mode_key_suffix(mode))),
             selected: mode == store.client.request.mode,
-            action: Action::Client(Client::Edit(Edit::Mode(mode))),
+            action: Action::Client(Client::Edit(RequestEdit::Mode(mode))),
         })
         .to_vec()
 }
@@ -194,7 +194,7 @@ mod tests {
     #[test]
     fn a_request_is_pending_and_then_answered() {
         let mut store = Store::fresh();
-        store.reduce(Client::Ask);
+        store.reduce(Client::SendRequest);
         let shown = requests(&store);
         assert_eq!(shown.list[0].status, Status::Pending);
         for _ in 0..400 {
@@ -211,14 +211,14 @@ mod tests {
         let leader = store.leader().expect("the page opens with a leader");
         let other = (1..=3).find(|id| *id != leader).expect("three nodes");
         store.reduce(Input::Network(NetworkInput::Isolate { node: other }));
-        store.reduce(Client::Ask);
+        store.reduce(Client::SendRequest);
         for _ in 0..400 {
             store.run.timeline.step();
         }
-        store.reduce(Client::Edit(Edit::Operation(Operation::Get)));
-        store.reduce(Client::Edit(Edit::Mode(ReadMode::Local)));
-        store.reduce(Client::Edit(Edit::Via(Some(other))));
-        store.reduce(Client::Ask);
+        store.reduce(Client::Edit(RequestEdit::Operation(Operation::Get)));
+        store.reduce(Client::Edit(RequestEdit::Mode(ReadMode::Local)));
+        store.reduce(Client::Edit(RequestEdit::Via(Some(other))));
+        store.reduce(Client::SendRequest);
         let read = &requests(&store).list[0];
         assert_eq!(read.status, Status::Stale);
         assert!(read.outcome.starts_with("Stale answer"), "{read:?}");
@@ -227,8 +227,8 @@ mod tests {
     #[test]
     fn an_invalid_key_is_rejected_and_the_draft_is_kept() {
         let mut store = Store::fresh();
-        store.reduce(Client::Edit(Edit::Key("a=b".to_owned())));
-        store.reduce(Client::Ask);
+        store.reduce(Client::Edit(RequestEdit::Key("a=b".to_owned())));
+        store.reduce(Client::SendRequest);
         assert!(requests(&store).list.is_empty());
         assert_eq!(requests(&store).key, "a=b");
         assert_eq!(store.notice_keys(), ["refusal.bad_key"]);
@@ -239,7 +239,7 @@ mod tests {
         use Operation::{Cas, Get, Put};
         let mut store = Store::fresh();
         for operation in Operation::ALL {
-            store.reduce(Client::Edit(Edit::Operation(operation)));
+            store.reduce(Client::Edit(RequestEdit::Operation(operation)));
             let shown = requests(&store);
             assert_eq!(shown.value.is_some(), matches!(operation, Put | Cas));
             assert_eq!(shown.expected.is_some(), operation == Cas);

@@ -14,8 +14,8 @@ use super::style::{Hue, RoleStyle, hue};
 use crate::action::Action;
 use crate::i18n::args;
 use crate::store::Store;
-use crate::store::frame::Pane;
-use crate::store::layout::Size;
+use crate::store::embedding::Pane;
+use crate::store::sizes::Size;
 use crate::tenths::Tenths;
 use crate::view_model::labels;
 use cluster::view::NodeView;
@@ -137,7 +137,7 @@ pub(crate) struct NodeVm {
 pub(crate) fn ring(store: &Store, size: Size) -> RingVm {
     let context = Moment::of(store);
     let mut vm = from_context(&context, size);
-    if !store.view.frame.shows(Pane::Logs) {
+    if !store.view.embed.shows(Pane::Logs) {
         vm.messages = Rc::new(message_dots(&context, size));
         vm.timing = AnimationTiming::from_store(store);
     }

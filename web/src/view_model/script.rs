@@ -2,7 +2,7 @@
 //! script.
 use crate::i18n::args;
 use crate::store::Store;
-use crate::store::setup::{OPENING, ScriptDraft, Source};
+use crate::store::setup::{DEFAULT_SCENARIO, ScriptDraft, Source};
 use ::script::{Caption, ScriptError};
 use cluster::event::{Event, LabEvent};
 
@@ -86,7 +86,7 @@ pub(crate) fn output(store: &Store) -> Option<OutputVm> {
 pub(crate) fn caption(store: &Store) -> Option<String> {
     let caption = output(store)?.caption;
     let notes = &store.run.setup.notes;
-    if store.is_to_be_told() {
+    if store.can_start_tour() {
         return notes
             .caption_at(0)
             .map(|caption| caption_text(store, caption));
@@ -94,7 +94,7 @@ pub(crate) fn caption(store: &Store) -> Option<String> {
     let position = store.position();
     let begin = notes.caption_at(position);
     let begin = begin.map_or(position, |caption| caption.position);
-    let mut stops = store.run.stops.iter();
+    let mut stops = store.run.tour_stops.iter();
     let is_new = !stops.any(|stop| begin < *stop && *stop < position);
     (is_new && !caption.is_empty()).then_some(caption)
 }
@@ -103,7 +103,9 @@ pub(crate) fn caption(store: &Store) -> Option<String> {
 /// end of the scenario and for the default scenario, which has no captions.
 fn scenario_output(store: &Store) -> Option<OutputVm> {
     let (setup, position) = (&store.run.setup, store.position());
-    if position > setup.notes_until || setup.source == Source::BuiltIn(OPENING.to_owned()) {
+    if position > setup.notes_valid_until
+        || setup.source == Source::BuiltIn(DEFAULT_SCENARIO.to_owned())
+    {
         return None;
     }
     let (line, command) = setup.notes.command_at(position).unwrap_or((0, ""));
@@ -127,23 +129,23 @@ fn caption_text(store: &Store, caption: &Caption) -> String {
 
 /// Builds the script panel.
 pub(crate) fn dialog(store: &Store) -> ScriptDialogVm {
-    let ScriptDraft { text, problem } = &store.view.script;
-    let problem = problem.as_ref();
+    let ScriptDraft { text, error } = &store.view.script;
+    let error = error.as_ref();
     ScriptDialogVm {
         text: text.clone(),
-        lines: problem.map_or_else(Vec::new, |problem| lines_around(text, problem.line())),
-        problem: problem.map(|problem| describe_error(store, problem)),
+        lines: error.map_or_else(Vec::new, |error| lines_around(text, error.line())),
+        problem: error.map(|error| describe_error(store, error)),
     }
 }
 
-fn describe_error(store: &Store, problem: &ScriptError) -> String {
-    let (line, column) = (problem.line(), problem.column().unwrap_or(0));
+fn describe_error(store: &Store, error: &ScriptError) -> String {
+    let (line, column) = (error.line(), error.column().unwrap_or(0));
     let key = match (line, column) {
         (0, _) => "script.problem",
         (_, 0) => "script.problem_line",
         _ => "script.problem_column",
     };
-    let args = args![line, column, message = problem.reason()];
+    let args = args![line, column, message = error.reason()];
     store.fill(key, args)
 }
 

@@ -4,7 +4,7 @@ use super::menu::probe_choices;
 use crate::action::{Action, Run};
 use crate::i18n::args;
 use crate::store::Store;
-use crate::store::settings::{Kind, Knob};
+use crate::store::settings::{ControlKind, SettingControl};
 use cluster::input::{Input, Setting};
 use cluster::rule::Rule;
 
@@ -56,9 +56,9 @@ pub(crate) fn settings(store: &Store) -> Vec<GroupVm> {
     let mut groups: Vec<GroupVm> = (store.settings().into_iter().flatten())
         .map(|settings_group| {
             let rows = settings_group
-                .knobs
+                .controls
                 .into_iter()
-                .map(|knob| row(store, knob));
+                .map(|setting| row(store, setting));
             group(settings_group.title, settings_group.note, rows.collect())
         })
         .collect();
@@ -78,17 +78,17 @@ pub(crate) fn modified(store: &Store) -> Option<String> {
     (!disabled.is_empty()).then(|| store.fill("settings.modified", args![rules]))
 }
 
-fn row(store: &Store, knob: Knob) -> RowVm {
-    let name = knob.name;
-    let control = match knob.kind {
-        Kind::Switch(on, setting) => Control::Switch {
+fn row(store: &Store, setting: SettingControl) -> RowVm {
+    let name = setting.name;
+    let control = match setting.kind {
+        ControlKind::Switch(on, setting) => Control::Switch {
             on,
             action: Action::from(Input::Set(setting)),
         },
-        Kind::Probe => Control::Choice(probe_choices(store, |to| {
+        ControlKind::Probe => Control::Choice(probe_choices(store, |to| {
             Input::Set(Setting::Probe(to)).into()
         })),
-        Kind::Field(field) => Control::Text {
+        ControlKind::Field(field) => Control::Text {
             value: field.text,
             unit: store.text(field.unit),
             placeholder: match name {
@@ -109,7 +109,7 @@ fn row(store: &Store, knob: Knob) -> RowVm {
 
 fn rule_row(store: &Store, rule: Rule, on: bool) -> RowVm {
     let (name, locale) = (rule.name(), store.locale());
-    let script = format!("{}scenarios/modified/{name}.raft", store.view.base);
+    let script = format!("{}scenarios/modified/{name}.raft", store.view.base_url);
     RowVm {
         name,
         label: name.to_owned(),

@@ -1,6 +1,6 @@
 //! The share panel, which offers the current position as a link, an iframe, a `<raft-glass>`
 //! element and a QR code.
-use crate::action::{Export, Shared};
+use crate::action::{Export, ShareFormat};
 use crate::i18n::args;
 use crate::store::Store;
 use qrcodegen::{QrCode, QrCodeEcc};
@@ -44,9 +44,9 @@ pub(crate) struct QrCodeVm {
 
 /// Returns the texts that can be copied: the URL, the iframe markup and the element markup. Returns
 /// `None` if the run does not fit in a link.
-pub(crate) fn texts(store: &Store) -> Option<[(Shared, String); 3]> {
-    let relative_url = store.moment_address().ok()?;
-    let (base, _) = store.view.address.rsplit_once('/').unwrap_or_default();
+pub(crate) fn texts(store: &Store) -> Option<[(ShareFormat, String); 3]> {
+    let relative_url = store.share_query().ok()?;
+    let (base, _) = store.view.app_url.rsplit_once('/').unwrap_or_default();
     let title = match &store.study.lesson {
         Some(lesson) => lesson
             .text(store.locale())
@@ -71,17 +71,17 @@ pub(crate) fn texts(store: &Store) -> Option<[(Shared, String); 3]> {
     // The inner link is the fallback for feed readers and other places that run no scripts.
     let element = format!(
         "<script type=\"module\" src=\"{base}/raft-glass.js\"></script>\n<raft-glass{attributes}><a href=\"{}{}\">Raftglass: {}</a></raft-glass>",
-        store.view.address,
+        store.view.app_url,
         escape_html(&relative_url),
         escape_html(&title)
     );
     Some([
         (
-            Shared::Link,
-            format!("{}{relative_url}", store.view.address),
+            ShareFormat::Link,
+            format!("{}{relative_url}", store.view.app_url),
         ),
-        (Shared::Frame, iframe),
-        (Shared::Tag, element),
+        (ShareFormat::Iframe, iframe),
+        (ShareFormat::Element, element),
     ])
 }
 
@@ -109,10 +109,10 @@ pub(crate) fn share(store: &Store) -> ShareVm {
         None if has_disks(store.lab()) => "share.holds_logs",
         None => "share.holds_run",
     };
-    let label = |shared: Shared| match shared {
-        Shared::Link => ("link", "share.link"),
-        Shared::Frame => ("frame", "share.frame"),
-        Shared::Tag => ("tag", "share.tag"),
+    let label = |shared: ShareFormat| match shared {
+        ShareFormat::Link => ("link", "share.link"),
+        ShareFormat::Iframe => ("frame", "share.frame"),
+        ShareFormat::Element => ("tag", "share.tag"),
     };
     ShareVm {
         note: store.fill(key, args![count = url.chars().count()]),
@@ -156,7 +156,7 @@ mod tests {
 
     fn store() -> Store {
         let mut store = Store::fresh();
-        store.view.address = "https://example.org/raft/".to_owned();
+        store.view.app_url = "https://example.org/raft/".to_owned();
         store
     }
 

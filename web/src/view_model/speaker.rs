@@ -104,11 +104,11 @@ fn lesson_notes(store: &Store) -> Option<String> {
 fn upcoming(store: &Store) -> Vec<(String, String)> {
     let locale = store.locale();
     if let Some(lesson) = &store.study.lesson {
-        let titles = lesson.next_titles(locale).take(MAX_EVENTS);
+        let titles = lesson.upcoming_titles(locale).take(MAX_EVENTS);
         return titles.map(|title| (String::new(), title)).collect();
     }
     let mut ahead = store.run.timeline.clone();
-    let (mut events, mut last) = (Vec::new(), store.news());
+    let (mut events, mut last) = (Vec::new(), store.notable_headline());
     for _ in 0..MAX_STEPS {
         if events.len() == MAX_EVENTS || !ahead.step_until(Stop::Event) {
             break;
@@ -131,9 +131,9 @@ pub(crate) fn action(name: &str) -> Option<crate::action::Action> {
         "play" => Action::Time(Time::TogglePlay),
         "step" => Action::Time(Time::Step),
         "next" => Action::Time(Time::NextMatch),
-        "remote" => Action::Time(Time::Remote(true)),
-        "remote-back" => Action::Time(Time::Remote(false)),
-        "black" => Action::View(View::Black),
+        "remote" => Action::Time(Time::Clicker(true)),
+        "remote-back" => Action::Time(Time::Clicker(false)),
+        "black" => Action::View(View::ToggleBlackScreen),
         _ => return None,
     })
 }
@@ -151,17 +151,17 @@ mod tests {
         let shown = speaker(&store);
         assert_eq!(shown.next.len(), MAX_EVENTS);
         assert!(store.lab() == &before, "looking ahead changes nothing");
-        store.view.prefs.stop = crate::store::prefs::StopAt::News;
+        store.view.prefs.stop = crate::store::prefs::StopAt::Headline;
         for (_, sentence) in shown.next {
             store.reduce(Time::Step);
-            assert_eq!(store.told().text(store.locale()), sentence);
+            assert_eq!(store.describe_step().text(store.locale()), sentence);
         }
     }
 
     #[test]
     fn the_captions_of_a_scenario_are_the_notes() {
         let mut store = Store::fresh();
-        store.reduce(Run::Load("split-vote".to_owned()));
+        store.reduce(Run::LoadScenario("split-vote".to_owned()));
         let notes = speaker(&store).notes;
         assert!(notes.len() > 20, "{notes}");
     }

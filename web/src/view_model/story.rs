@@ -70,7 +70,7 @@ pub(crate) fn welcome(store: &Store) -> Option<WelcomeVm> {
     };
     store.is_first_visit().then(|| WelcomeVm {
         title: locale.text(title).into_owned(),
-        propose: locale.fill("welcome.propose", args![value = store.suggestion()]),
+        propose: locale.fill("welcome.propose", args![value = store.suggested_proposal()]),
         lesson: next_lesson(store),
         run: store
             .saved_runs
@@ -136,15 +136,15 @@ pub(crate) struct RecentStepVm {
 
 /// Builds the narration for the current position.
 pub(crate) fn story(store: &Store) -> StoryVm {
-    let (mut description, locale) = (store.told(), store.view.prefs.locale);
+    let (mut description, locale) = (store.describe_step(), store.view.prefs.locale);
     let is_at_end = store.run.timeline.position() == store.run.timeline.len();
-    if store.is_to_be_told() {
+    if store.can_start_tour() {
         (description.forward, description.next) = (true, Some("told.from_start_next"));
-    } else if store.next_stop().is_some() {
+    } else if store.next_tour_stop().is_some() {
         (description.forward, description.next) = (true, Some("told.on_next"));
     } else if description.forward
         && is_at_end
-        && !store.run.changed
+        && !store.run.has_user_input
         && store.run.timeline.lab().peek().is_none()
     {
         (description.forward, description.next) = (false, None);
@@ -166,12 +166,12 @@ pub(crate) fn story(store: &Store) -> StoryVm {
         next: next.map(text).unwrap_or_default(),
         forward: description.forward,
         next_input_note: store
-            .next_input()
+            .next_recorded_input()
             .map(|input| locale.fill("story.repeats", args![deed = input])),
         is_violation: description.bad,
         facts: facts(store),
         // Earlier steps are hidden while a section is open, because it needs the space.
-        past: match store.view.folds[..] {
+        past: match store.view.open_sections[..] {
             [] => recent_steps(store),
             _ => Vec::new(),
         },
@@ -180,7 +180,7 @@ pub(crate) fn story(store: &Store) -> StoryVm {
 
 /// Returns the headline as plain text, for the speaker window and for exports.
 pub(crate) fn headline(store: &Store) -> String {
-    store.told().text(store.view.prefs.locale)
+    store.describe_step().text(store.view.prefs.locale)
 }
 
 fn facts(store: &Store) -> FactsVm {

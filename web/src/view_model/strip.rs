@@ -117,9 +117,9 @@ pub(crate) struct LaneVm {
 pub(crate) fn strip(store: &Store, width: f64, height: f64) -> TimelineVm {
     let presentation = &store.view.presentation;
     let options = TimelineOptions {
-        zoom: presentation.time_zoom,
+        zoom: presentation.timeline_zoom,
         event_filter: store.playback.event_filter,
-        tall: presentation.time_big,
+        tall: presentation.tall_timeline,
         visible_to: store.study.lesson.as_ref().map(|lesson| {
             let position = store.position();
             position.max(lesson.place().position)

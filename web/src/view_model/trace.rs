@@ -96,7 +96,7 @@ pub(crate) fn trace(store: &Store) -> Option<TraceVm> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::action::{Action, Client, Dialog, Run, View};
+    use crate::action::{Action, Client, Panel, Run, View};
     use crate::view_model::style::Tone;
     use cluster::input::{Input, MessageId, MessageInput, NodeInput};
 
@@ -111,15 +111,15 @@ mod tests {
 
     fn store_with_trace(text: &str) -> Store {
         let mut store = Store::fresh();
-        store.reduce(View::Open(Dialog::Script));
-        store.open_text(text);
+        store.reduce(View::Open(Panel::Script));
+        store.open_script_text(text);
         store
     }
 
     #[test]
     fn a_trace_opens_at_its_beginning_and_lists_all_findings() {
         let mut store = store_with_trace(example());
-        assert_eq!(store.view.dialog, None);
+        assert_eq!(store.view.panel, None);
         assert_eq!(store.position(), 0);
         let end = store.run.timeline.len();
         let vm = trace(&store).expect("a trace is played");
@@ -179,9 +179,9 @@ mod tests {
         let before = store.lab().clone();
         let invalid = example().replace("StateLeader", "King");
         store.reduce(Run::ScriptLoaded(invalid, false));
-        assert_eq!(store.view.dialog, Some(Dialog::Script));
+        assert_eq!(store.view.panel, Some(Panel::Script));
         assert!(store.lab() == &before);
-        let problem = store.view.script.problem.expect("it cannot be played");
+        let problem = store.view.script.error.expect("it cannot be played");
         assert_eq!(problem.line(), 14);
         assert!(problem.reason().contains("found \"King\""), "{problem}");
     }

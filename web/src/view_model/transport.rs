@@ -72,7 +72,7 @@ pub(crate) fn pace(store: &Store) -> PaceVm {
             .map(|stop| Choice {
                 label: store.text(stop_key(stop)),
                 selected: stop == store.view.prefs.stop,
-                action: Action::View(View::Stop(stop)),
+                action: Action::View(View::StepSize(stop)),
             })
             .to_vec(),
         event_filter: event_filter(store),
@@ -95,7 +95,7 @@ fn event_filter(store: &Store) -> Vec<Choice> {
 
 fn stop_key(stop: StopAt) -> &'static str {
     match stop {
-        StopAt::News => "stop.news",
+        StopAt::Headline => "stop.news",
         StopAt::Event => "stop.event",
         StopAt::Message => "stop.message",
         StopAt::Stage => "stop.stage",
@@ -111,7 +111,7 @@ mod tests {
     #[test]
     fn the_counter_moves_with_every_step() {
         let mut store = Store::fresh();
-        store.reduce(View::Stop(StopAt::Input));
+        store.reduce(View::StepSize(StopAt::Input));
         for _ in 0..14 {
             let before = transport(&store, true, false).position;
             store.reduce(Time::Step);

@@ -1,14 +1,14 @@
 //! Maps each panel and each collapsible section to its view model and component.
 
 use super::Layout;
-use crate::action::Dialog;
+use crate::action::Panel;
 use crate::components::memo::memo;
 use crate::components::{
     checks, compare, inside, keys, legend, library, menu, messages, network, node, present,
     progress, quorum, requests, script, settings, share, story, trace, transport,
 };
 use crate::effects::dropped::{Dropped, PathAndFile};
-use crate::store::view::Fold;
+use crate::store::view::Section;
 use crate::view_model::{self as vm, moment::Moment};
 use yew::prelude::*;
 
@@ -25,27 +25,27 @@ impl Layout<'_> {
     /// Renders the open panel. Returns `None` if none is open or the library is.
     pub(super) fn panel(&self) -> Option<Html> {
         let (store, view) = (self.store, &self.store.view);
-        Some(match view.dialog? {
-            Dialog::Library => return None,
-            Dialog::Menu => menu::menu(&self.props(vm::menu::menu(store))),
-            Dialog::Node => node::more(&self.props(vm::node::more(store)?)),
-            Dialog::Pace => transport::pace(&self.props(vm::transport::pace(store))),
-            Dialog::Marks => legend::panel(&self.props(vm::legend::all(&Moment::of(store)))),
-            Dialog::Keys => memo(self.props(()), keys::panel),
-            Dialog::Script => script::dialog(&self.props(vm::script::dialog(store)), &self.files()),
-            Dialog::Settings => memo(self.props(vm::settings::settings(store)), settings::panel),
-            Dialog::Requests => memo(self.props(vm::requests::requests(store)), requests::panel),
-            Dialog::Present => {
+        Some(match view.panel? {
+            Panel::Library => return None,
+            Panel::Menu => menu::menu(&self.props(vm::menu::menu(store))),
+            Panel::Node => node::more(&self.props(vm::node::more(store)?)),
+            Panel::Playback => transport::pace(&self.props(vm::transport::pace(store))),
+            Panel::Legend => legend::panel(&self.props(vm::legend::all(&Moment::of(store)))),
+            Panel::Keys => memo(self.props(()), keys::panel),
+            Panel::Script => script::dialog(&self.props(vm::script::dialog(store)), &self.files()),
+            Panel::Settings => memo(self.props(vm::settings::settings(store)), settings::panel),
+            Panel::Requests => memo(self.props(vm::requests::requests(store)), requests::panel),
+            Panel::Present => {
                 let shown = view.presentation;
-                let on = (shown.presenting, view.prefs.big, shown.time_big);
+                let on = (shown.presenting, view.prefs.large_text, shown.tall_timeline);
                 memo(self.props(on), present::panel)
             }
-            Dialog::Compare => memo(self.props(vm::compare::compare(store)), compare::panel),
-            Dialog::Network => {
+            Panel::Compare => memo(self.props(vm::compare::compare(store)), compare::panel),
+            Panel::Network => {
                 let panel = memo(self.props(vm::network::network(store)), network::panel);
                 html! { <>{ for self.ring() }{ panel }</> }
             }
-            Dialog::Share => memo(self.props(vm::share::share(store)), share::panel),
+            Panel::Share => memo(self.props(vm::share::share(store)), share::panel),
         })
     }
 
@@ -62,16 +62,16 @@ impl Layout<'_> {
     }
 
     /// Renders the content of one section.
-    pub(super) fn fold(&self, fold: Fold) -> Option<Html> {
+    pub(super) fn fold(&self, fold: Section) -> Option<Html> {
         let store = self.store;
         Some(match fold {
-            Fold::Source => story::facts(&self.story.facts),
-            Fold::Majority => memo(self.props(vm::quorum::quorum(store)), quorum::panel),
-            Fold::Beliefs => memo(self.props(vm::progress::progress(store)), progress::panel),
-            Fold::Inside => inside::inside(&self.props(vm::node::inside(store)?)),
-            Fold::Messages => memo(self.props(vm::message::messages(store)), messages::panel),
-            Fold::Clients => requests::list(&self.props(vm::requests::requests(store))),
-            Fold::Rules => memo(self.props(vm::checks::checks(store)), checks::checks),
+            Section::Source => story::facts(&self.story.facts),
+            Section::Quorum => memo(self.props(vm::quorum::quorum(store)), quorum::panel),
+            Section::Progress => memo(self.props(vm::progress::progress(store)), progress::panel),
+            Section::Host => inside::inside(&self.props(vm::node::inside(store)?)),
+            Section::Messages => memo(self.props(vm::message::messages(store)), messages::panel),
+            Section::Clients => requests::list(&self.props(vm::requests::requests(store))),
+            Section::Checks => memo(self.props(vm::checks::checks(store)), checks::checks),
         })
     }
 

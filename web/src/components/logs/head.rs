@@ -25,7 +25,7 @@ pub(super) struct HeadProps {
 /// Renders the head as an option in the list of lanes.
 pub(super) fn head(props: &HeadProps) -> Html {
     let (id, head, geometry, dispatch) = (props.id, &props.head, &props.geometry, &props.dispatch);
-    let onclick = press(dispatch, Select::Press(id));
+    let onclick = press(dispatch, Select::ClickNode(id));
     let onpointerenter = on_hover(dispatch, Some(Hover::Node(id)));
     let onpointerleave = on_hover(dispatch, None);
     // The election timer surrounds the disc if there is room.

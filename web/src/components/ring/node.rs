@@ -17,7 +17,7 @@ const BACKGROUND_GAP: f64 = 11.0;
 pub(super) fn node(props: &Props<NodeVm>) -> Html {
     let (node, dispatch) = (&*props.vm, &props.dispatch);
     let (id, selected) = (node.id, node.selected);
-    let onclick = press(dispatch, Select::Press(id));
+    let onclick = press(dispatch, Select::ClickNode(id));
     let onpointerenter = on_hover(dispatch, Some(Hover::Node(id)));
     let onpointerleave = on_hover(dispatch, None);
     let classes = classes!(

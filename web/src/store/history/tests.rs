@@ -1,5 +1,5 @@
 //! Tests that every command can be undone and redone, in any order.
-use crate::action::{Action, Client, Command, Run, Select, Time, Verb};
+use crate::action::{Action, Client, Command, Run, Select, Shortcut, Time};
 use crate::store::Store;
 use cluster::input::{Input, NetworkInput, NodeInput};
 use raft_core::StateType;
@@ -80,17 +80,17 @@ fn a_fork_drops_the_recorded_inputs() {
     let mut store = Store::fresh();
     let here = store.position();
     store.reduce(Input::Node(1, NodeInput::Crash));
-    assert_eq!(store.next_input(), None);
+    assert_eq!(store.next_recorded_input(), None);
     store.reduce(Time::Back);
     assert_eq!(store.position(), here);
-    assert_eq!(store.next_input().as_deref(), Some("crash 1"));
+    assert_eq!(store.next_recorded_input().as_deref(), Some("crash 1"));
     store.reduce(Run::Fork);
-    assert_eq!(store.next_input(), None);
+    assert_eq!(store.next_recorded_input(), None);
     store.repeat(20, Time::Step);
     assert!(store.node(1).is_some_and(|node| node.up));
     store.reduce(Run::Undo);
     assert_eq!(
-        store.next_input().as_deref(),
+        store.next_recorded_input().as_deref(),
         Some("crash 1"),
         "the fork can be undone too"
     );
@@ -104,7 +104,7 @@ fn running_to_a_stage_in_the_past_does_not_repeat_the_crash() {
     store.repeat(2, Time::Step);
     store.reduce(Input::Node(leader, NodeInput::Crash));
     store.reduce(Time::Back);
-    store.reduce(Time::RunTo(leader, cluster::view::HostStage::WalSync));
+    store.reduce(Time::RunToStage(leader, cluster::view::HostStage::WalSync));
     let node = store.node(leader).expect("the node exists");
     assert!(node.up && node.host.wal_synced == node.log.last);
     assert!(!store.notice_keys().contains(&"notice.stage_far"));
@@ -115,9 +115,9 @@ fn a_run_that_was_replaced_twice_can_be_restored() {
     let mut store = Store::fresh();
     store.reduce(Client::ProposeDraft);
     let before = store.lab().clone();
-    store.reduce(Run::Load("partition".to_owned()));
+    store.reduce(Run::LoadScenario("partition".to_owned()));
     store.reduce(Time::Step);
-    store.reduce(Run::Load("check-quorum".to_owned()));
+    store.reduce(Run::LoadScenario("check-quorum".to_owned()));
     let effects = store.take_effects();
     store.reduce(Run::Undo);
     assert_eq!(store.lab().nodes().len(), 5);
@@ -136,9 +136,9 @@ fn the_isolate_key_reconnects_an_isolated_node_as_one_command() {
     let mut store = Store::fresh();
     for node in [1, 2] {
         store.reduce(Select::Node(Some(node)));
-        store.reduce(Command::OnSelected(Verb::Isolate));
+        store.reduce(Command::OnSelected(Shortcut::Isolate));
     }
-    store.reduce(Command::OnSelected(Verb::Isolate));
+    store.reduce(Command::OnSelected(Shortcut::Isolate));
     assert!(!store.is_isolated(2) && store.is_isolated(1));
     store.reduce(Run::Undo);
     assert!(store.is_isolated(2));
@@ -192,6 +192,6 @@ fn running_to_an_unreachable_stage_records_no_steps() {
     let mut store = Store::fresh();
     let len = store.run.timeline.len();
     let stage = cluster::view::HostStage::SnapInstall;
-    store.reduce(Time::RunTo(1, stage));
+    store.reduce(Time::RunToStage(1, stage));
     assert_eq!(store.run.timeline.len(), len);
 }

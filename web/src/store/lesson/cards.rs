@@ -1,6 +1,6 @@
 //! Moves between the cards of a lesson, and from the last card to the next lesson.
-use crate::action::{Dialog, Study};
-use crate::store::path::Plan;
+use crate::action::{Panel, Study};
+use crate::store::path::PathPosition;
 use crate::store::playback::MAX_CARD_ANIMATION_MS;
 use crate::store::{PendingStart, Store};
 use course::lesson::LEAVES_OUT;
@@ -16,8 +16,9 @@ impl Store {
         let Some(lesson) = &self.study.lesson else {
             return false;
         };
-        let is_task = lesson.is_goal() && lesson.reached.is_none() && !lesson.solution_shown;
-        if lesson.is_open() || is_task {
+        let is_task =
+            lesson.is_on_goal_card() && lesson.goal_result.is_none() && !lesson.solution_shown;
+        if lesson.has_open_question() || is_task {
             self.show_solution()
         } else {
             self.turn_card(true)
@@ -34,16 +35,20 @@ impl Store {
         let Some(lesson) = &self.study.lesson else {
             return false;
         };
-        match (forward, lesson.next_card, lesson.at.checked_sub(1)) {
-            (true, Some(next_card), _) => self.show_card(next_card),
-            (true, None, _) if lesson.is_open() => {
+        match (
+            forward,
+            lesson.pending_card,
+            lesson.card_index.checked_sub(1),
+        ) {
+            (true, Some(pending_card), _) => self.show_card(pending_card),
+            (true, None, _) if lesson.has_open_question() => {
                 self.view.notices.show("notice.answer_first", Vec::new())
             }
-            (true, None, _) if lesson.is_last() => self.open_next_lesson(),
-            (true, None, _) => self.play_to_card(lesson.at + 1),
-            (false, Some(_), _) => self.show_card(lesson.at),
+            (true, None, _) if lesson.is_on_last_card() => self.open_next_lesson(),
+            (true, None, _) => self.play_to_card(lesson.card_index + 1),
+            (false, Some(_), _) => self.show_card(lesson.card_index),
             (false, None, Some(before)) => self.show_card(before),
-            (false, None, None) if lesson.plan.is_some() => self.open_previous_step(),
+            (false, None, None) if lesson.path_position.is_some() => self.open_previous_step(),
             // From the first card, go back to the previous lesson if this one followed it.
             (false, None, None) => self.history.previous_run_is_lesson() && self.undo(),
         }
@@ -56,9 +61,9 @@ impl Store {
         if self.pending.is_some() {
             return false;
         }
-        let next = match (self.step_after(), &self.study.lesson) {
-            (Some((plan, _)), _) => Some(Study::Follow(plan.path, Some(plan.at))),
-            (None, Some(lesson)) => lesson.after().map(|id| Study::Open(id.to_owned())),
+        let next = match (self.next_path_step(), &self.study.lesson) {
+            (Some((next, _)), _) => Some(Study::OpenPath(next.path, Some(next.step_index))),
+            (None, Some(lesson)) => lesson.next_lesson_id().map(|id| Study::Open(id.to_owned())),
             (None, None) => None,
         };
         match next {
@@ -69,7 +74,7 @@ impl Store {
                 self.reduce_study(next)
             }
             None if self.view.presentation.presenting => false,
-            None => self.view.show_panel(Dialog::Library),
+            None => self.view.show_panel(Panel::Library),
         }
     }
 
@@ -78,12 +83,12 @@ impl Store {
     pub(in crate::store) fn return_to_card(&mut self) -> bool {
         let timeline = &self.run.timeline;
         let lesson = self.study.lesson.as_ref().filter(|lesson| {
-            let may_deviate = lesson.is_goal() || lesson.place().name == LEAVES_OUT;
+            let may_deviate = lesson.is_on_goal_card() || lesson.place().name == LEAVES_OUT;
             let is_moved =
-                lesson.next_card.is_none() && timeline.position() != lesson.place().position;
+                lesson.pending_card.is_none() && timeline.position() != lesson.place().position;
             !may_deviate && (*timeline.line() != lesson.branch || is_moved)
         });
-        let at = lesson.map(|lesson| lesson.at);
+        let at = lesson.map(|lesson| lesson.card_index);
         at.is_some_and(|at| self.show_card(at))
     }
 
@@ -99,7 +104,7 @@ impl Store {
             return self.show_card(at);
         }
         let position = place.position;
-        lesson.next_card = Some(at);
+        lesson.pending_card = Some(at);
         self.pause();
 
         let slowdown = if self.view.presentation.presenting {
@@ -113,13 +118,13 @@ impl Store {
 
     /// Shows the card that was waiting for playback to reach its position, if any.
     pub(in crate::store) fn show_pending_card(&mut self) {
-        let next_card = self
+        let pending_card = self
             .study
             .lesson
             .as_ref()
-            .and_then(|lesson| lesson.next_card);
-        if let Some(next_card) = next_card {
-            self.show_card(next_card);
+            .and_then(|lesson| lesson.pending_card);
+        if let Some(pending_card) = pending_card {
+            self.show_card(pending_card);
         }
     }
 
@@ -129,21 +134,24 @@ impl Store {
         let Some(lesson) = &mut self.study.lesson else {
             return false;
         };
-        lesson.at = at;
-        lesson.next_card = None;
-        if !lesson.is_part {
+        lesson.card_index = at;
+        lesson.pending_card = None;
+        if !lesson.is_excerpt {
             self.study
                 .lesson_progress
                 .record_card(&lesson.id, at + 1, lesson.places.len());
         }
-        let single_step_path = || Plan {
+        let single_step_path = || PathPosition {
             path: lesson.id.clone(),
-            at: 0,
+            step_index: 0,
             card: None,
         };
-        self.study.plan = Some(Plan {
+        self.study.path_position = Some(PathPosition {
             card: Some(lesson.place().name.clone()),
-            ..lesson.plan.clone().unwrap_or_else(single_step_path)
+            ..lesson
+                .path_position
+                .clone()
+                .unwrap_or_else(single_step_path)
         });
         let (name, branch) = (lesson.place().name.clone(), lesson.branch.clone());
         let position = lesson.place().position;

@@ -1,11 +1,11 @@
 //! Handles the learner's actions in a lesson or exam: starting, leaving, answering and asking for
 //! hints.
-use super::{Files, Lesson, Reached};
+use super::{Files, GoalResult, Lesson};
 use crate::action::Study;
 use crate::store::effect::Effect;
-use crate::store::frame::Start;
+use crate::store::embedding::Start;
 use crate::store::lesson_progress::LessonProgress;
-use crate::store::path::Plan;
+use crate::store::path::PathPosition;
 use crate::store::playback::MAX_CARD_ANIMATION_MS;
 use crate::store::setup::{Setup, Source};
 use crate::store::{Store, catalogue, notice};
@@ -25,21 +25,21 @@ pub(crate) struct StudyState {
     pub lesson_progress: LessonProgress,
     /// The current step and card on a path. A lesson opened on its own counts as a path with one
     /// step.
-    pub plan: Option<Plan>,
+    pub path_position: Option<PathPosition>,
     /// Whether deleting the progress has been requested once and awaits confirmation.
-    pub confirm_delete: bool,
+    pub is_confirming_delete: bool,
 }
 
 impl Store {
     pub(in crate::store) fn reduce_study(&mut self, study: Study) -> bool {
-        if matches!(study, Study::Turn(_) | Study::ShowSolution) {
+        if matches!(study, Study::TurnCard(_) | Study::ShowSolution) {
             self.view.notices.expire();
         }
         match study {
             Study::Open(id) => self.open_lesson(&id),
-            Study::Follow(path, step) => self.open_path(&path, step),
+            Study::OpenPath(path, step) => self.open_path(&path, step),
             Study::Start(files) => self.on_lesson_loaded(*files),
-            Study::First => self.show_card(0),
+            Study::FirstCard => self.show_card(0),
             Study::Missing(id) => {
                 self.finish_fetch();
                 self.view.notices.show("notice.no_lesson", vec![("id", id)])
@@ -53,7 +53,7 @@ impl Store {
                 text.map(|text| lesson.texts.insert(tag.to_owned(), Rc::new(text)))
                     .is_ok()
             }
-            Study::Turn(forward) => self.turn_card(forward),
+            Study::TurnCard(forward) => self.turn_card(forward),
             Study::Answer(given) => self.answer(given),
             Study::Hint => self.next_hint(),
             Study::ShowSolution => self.show_solution(),
@@ -61,7 +61,7 @@ impl Store {
             Study::Return => {
                 self.study.lesson = self.study.left_lesson.take();
                 self.view.notices.remove_offers();
-                let at = self.study.lesson.as_ref().map(|lesson| lesson.at);
+                let at = self.study.lesson.as_ref().map(|lesson| lesson.card_index);
                 at.is_some_and(|at| self.show_card(at))
             }
             Study::DeleteProgress => self.delete_progress(),
@@ -165,8 +165,8 @@ impl Store {
     /// Asks for confirmation on the first call. Deletes the progress and the saved runs on the
     /// second.
     fn delete_progress(&mut self) -> bool {
-        if std::mem::replace(&mut self.study.confirm_delete, true) {
-            self.study.confirm_delete = false;
+        if std::mem::replace(&mut self.study.is_confirming_delete, true) {
+            self.study.is_confirming_delete = false;
             self.study.lesson_progress = LessonProgress::default();
             self.saved_runs.clear();
             self.queue_effect(Effect::DeleteRuns);
@@ -177,10 +177,10 @@ impl Store {
     /// Resumes at the one-based `card` from an earlier visit, unless the number of cards has
     /// changed since.
     fn resume_at_card(&mut self, card: usize, earlier_count: usize) {
-        let count = self.study.lesson.as_ref().map(Lesson::count);
+        let count = self.study.lesson.as_ref().map(Lesson::card_count);
         if count == Some(earlier_count) {
             self.show_card(card - 1);
-            let first = ("notice.from_start", Study::First.into());
+            let first = ("notice.from_start", Study::FirstCard.into());
             let args = vec![("card", card.to_string())];
             self.view.notices.show_offer("notice.goes_on", args, first);
         }
@@ -200,8 +200,10 @@ impl Store {
     /// if no such question is open.
     pub(in crate::store) fn answer_by_digit(&mut self, digit: u64) -> Option<bool> {
         let lesson = self.study.lesson.as_ref()?;
-        let ask = lesson.ask().filter(|_| lesson.given().is_none())?;
-        let given = match &ask.kind {
+        let question = lesson
+            .question()
+            .filter(|_| lesson.given_answer().is_none())?;
+        let given = match &question.kind {
             AnswerKind::Choice(options) => {
                 let at = usize::try_from(digit).ok()?.checked_sub(1)?;
                 options.get(at)?.to_string()
@@ -216,7 +218,7 @@ impl Store {
     /// Starts a lesson. If its files are invalid, shows a notice and keeps the current run.
     fn start_lesson(&mut self, files: &Files) {
         // Close the library, which would hide an error notice.
-        self.view.dialog = None;
+        self.view.panel = None;
         if let Err(why) = self.try_start_lesson(files) {
             self.notify(
                 "notice.lesson",
@@ -243,7 +245,7 @@ impl Store {
             return Err("it has no cards".to_owned());
         }
         let mut setup = Setup {
-            source: Source::Own(lesson::without_solution(&files.script, &solution)),
+            source: Source::Custom(lesson::without_solution(&files.script, &solution)),
             ..self.run.setup.clone()
         };
         setup.uses_script_seed = true;
@@ -251,35 +253,35 @@ impl Store {
         let (branch, inputs) = (timeline.line().clone(), timeline.inputs().clone());
         let goal = solution.goals.into_iter().next();
         let end = solution.timeline.len();
-        let par = goal.as_ref().map_or(0, |goal| {
+        let solution_inputs = goal.as_ref().map_or(0, |goal| {
             count_actions(&solution.timeline, goal.position, end)
         });
         self.replace_run(setup, timeline);
         self.run.has_user_moved = true;
-        let (plan, step) = self.path_step_for(&files.id).unzip();
+        let (path_position, step) = self.path_step_for(&files.id).unzip();
         let mut lesson = Lesson {
             id: files.id.clone(),
             kind: files.kind,
-            par,
+            solution_inputs,
             texts,
             custom_files: (!files.is_built_in).then(|| Rc::new(files.clone())),
             requested_tag: None,
             places,
-            plan,
-            is_part: false,
+            path_position,
+            is_excerpt: false,
             questions: solution.asks,
             goal,
             branch,
             inputs,
             solved_script: files.script.clone(),
-            at: 0,
-            next_card: None,
+            card_index: 0,
+            pending_card: None,
             given_answers: BTreeMap::new(),
             revealed_answers: BTreeSet::new(),
-            hints: 0,
-            reached: None,
+            hints_shown: 0,
+            goal_result: None,
             solution_shown: false,
-            forbidden: None,
+            forbidden_input: None,
         };
         if let Some(Err(name)) = step.map(|step| lesson.retain_cards(&step.cards)) {
             self.view
@@ -298,8 +300,9 @@ impl Store {
         let Some(lesson) = self.study.lesson.as_mut().filter(|_| !given.is_empty()) else {
             return false;
         };
-        let is_number = |ask: &Ask| matches!(ask.kind, AnswerKind::Number | AnswerKind::Index);
-        if lesson.ask().is_some_and(is_number) && given.parse::<u64>().is_err() {
+        let is_number =
+            |question: &Ask| matches!(question.kind, AnswerKind::Number | AnswerKind::Index);
+        if lesson.question().is_some_and(is_number) && given.parse::<u64>().is_err() {
             let text = notice::excerpt(given);
             let notices = &mut self.view.notices;
             return notices.show("settings.bad_number", vec![("text", text)]);
@@ -319,7 +322,7 @@ impl Store {
         let Some(lesson) = &mut self.study.lesson else {
             return false;
         };
-        lesson.hints += 1;
+        lesson.hints_shown += 1;
         true
     }
 
@@ -333,7 +336,7 @@ impl Store {
         let was_revealed = lesson.revealed_answers.remove(&name);
         if was_revealed {
             lesson.given_answers.remove(&name);
-            let at = lesson.at;
+            let at = lesson.card_index;
             self.show_card(at);
         }
         was_revealed
@@ -343,7 +346,9 @@ impl Store {
     /// `None` if no question is open.
     fn reveal_answer(&mut self) -> Option<bool> {
         let lesson = self.study.lesson.as_mut()?;
-        let right = lesson.right_answer().filter(|_| lesson.is_open())?;
+        let right = lesson
+            .right_answer()
+            .filter(|_| lesson.has_open_question())?;
         let name = lesson.place().name.clone();
         self.study
             .lesson_progress
@@ -364,7 +369,7 @@ impl Store {
         };
         let position = lesson.place().position;
         let mut setup = Setup {
-            source: Source::Own(lesson.solved_script.clone()),
+            source: Source::Custom(lesson.solved_script.clone()),
             ..self.run.setup.clone()
         };
         let Ok(timeline) = setup.start() else {
@@ -372,7 +377,7 @@ impl Store {
         };
         let (end, mut lesson_state) = (timeline.len(), self.study.lesson.clone());
         if let Some(lesson) = &mut lesson_state {
-            lesson.solution_shown |= lesson.reached.is_none();
+            lesson.solution_shown |= lesson.goal_result.is_none();
         }
         self.replace_run(setup, timeline);
         self.study.lesson = lesson_state;
@@ -397,11 +402,9 @@ impl Store {
         let from = lesson.place().position;
         let timeline = &self.run.timeline;
         let position = timeline.position();
-        let Some(goal) = lesson
-            .goal
-            .as_ref()
-            .filter(|_| lesson.is_goal() && position > from && lesson.reached.is_none())
-        else {
+        let Some(goal) = lesson.goal.as_ref().filter(|_| {
+            lesson.is_on_goal_card() && position > from && lesson.goal_result.is_none()
+        }) else {
             return;
         };
         let inputs = timeline.inputs();
@@ -414,9 +417,9 @@ impl Store {
             let forbidden = inputs_since
                 .into_iter()
                 .find(|input| !goal.allowed.permits(input));
-            lesson.forbidden = forbidden.map(|input| script::command_text(&input));
+            lesson.forbidden_input = forbidden.map(|input| script::command_text(&input));
         }
-        if lesson.forbidden.is_some() || !goal.is_reached(timeline) {
+        if lesson.forbidden_input.is_some() || !goal.is_reached(timeline) {
             return;
         }
         let count = count_actions(timeline, from, position);
@@ -431,8 +434,8 @@ impl Store {
             self.study.lesson_progress.record_goal(&lesson.id, count);
         }
         // Close the panel that the learner used, because it would hide the card.
-        self.view.dialog = None;
-        lesson.reached = Some(Reached {
+        self.view.panel = None;
+        lesson.goal_result = Some(GoalResult {
             inputs: count,
             link,
         });

@@ -56,7 +56,7 @@ fn next_until(store: &mut Store, name: &str) {
             return;
         }
         store.reduce(Study::Answer("1".to_owned()));
-        store.reduce(Study::Turn(true));
+        store.reduce(Study::TurnCard(true));
     }
     panic!("there is no card {name}");
 }
@@ -67,7 +67,7 @@ fn a_question_needs_an_answer_and_cards_can_go_back() {
     assert_eq!(card(&store), "start");
     next_until(&mut store, "whose-log");
     let here = store.run.timeline.position();
-    store.reduce(Study::Turn(true));
+    store.reduce(Study::TurnCard(true));
     assert_eq!(
         (card(&store).as_str(), store.run.timeline.position()),
         ("whose-log", here)
@@ -76,14 +76,14 @@ fn a_question_needs_an_answer_and_cards_can_go_back() {
     let lesson = store.study.lesson.as_ref().expect("a lesson is open");
     assert!(
         lesson
-            .ask()
+            .question()
             .expect("the card has a question")
-            .is_right(lesson.given().expect("the answer is recorded"))
+            .is_right(lesson.given_answer().expect("the answer is recorded"))
     );
-    store.reduce(Study::Turn(true));
+    store.reduce(Study::TurnCard(true));
     assert_eq!(card(&store), "first-copy");
     assert!(store.run.timeline.position() > here);
-    store.reduce(Study::Turn(false));
+    store.reduce(Study::TurnCard(false));
     assert_eq!(
         (card(&store).as_str(), store.run.timeline.position()),
         ("whose-log", here)
@@ -103,7 +103,7 @@ fn the_goal_is_reached_by_input_and_not_by_waiting() {
             .lesson
             .as_ref()
             .expect("a lesson is open")
-            .reached
+            .goal_result
             .is_none()
     );
     store.reduce(Input::Node(3, NodeInput::Crash));
@@ -120,10 +120,10 @@ fn the_goal_is_reached_by_input_and_not_by_waiting() {
             .lesson
             .as_ref()
             .expect("a lesson is open")
-            .reached
+            .goal_result
             .is_some()
     );
-    store.reduce(Study::Turn(false));
+    store.reduce(Study::TurnCard(false));
     assert_eq!(
         card(&store),
         "applied",
@@ -206,8 +206,8 @@ fn a_solved_challenge_gives_a_valid_result_link() {
         store.reduce(Time::Step);
     }
     let lesson = store.study.lesson.as_ref().expect("a lesson is open");
-    let reached = lesson.reached.clone().expect("two nodes are leaders");
-    assert_eq!((reached.inputs, lesson.par), (1, 1));
+    let reached = lesson.goal_result.clone().expect("two nodes are leaders");
+    assert_eq!((reached.inputs, lesson.solution_inputs), (1, 1));
     let link = course::link::Link::parse(&reached.link.expect("the result has a link"))
         .expect("the link is valid");
     let copy = course::challenge::Challenge::read("01-two-leaders", &challenge().script);
@@ -230,7 +230,7 @@ fn a_solved_challenge_gives_a_valid_result_link() {
             link: Some(link),
             ..Options::default()
         },
-        Prefs::by_event(),
+        Prefs::stepping_by_event(),
         true,
     );
     let leads = |node: &cluster::view::NodeView| node.role == raft_core::StateType::Leader;
@@ -270,8 +270,8 @@ fn forbidden_inputs_are_reported_and_do_not_reach_the_goal() {
         store.reduce(Time::Step);
     }
     let lesson = store.study.lesson.as_ref().expect("a lesson is open");
-    assert_eq!(lesson.reached, None);
-    assert_eq!(lesson.forbidden.as_deref(), Some("set prevote=true"));
+    assert_eq!(lesson.goal_result, None);
+    assert_eq!(lesson.forbidden_input.as_deref(), Some("set prevote=true"));
 }
 
 #[test]
@@ -283,7 +283,7 @@ fn the_worked_solution_gives_no_result_link() {
         .lesson
         .as_ref()
         .expect("a lesson is open")
-        .reached
+        .goal_result
         .clone();
     assert_eq!(reached.expect("the solution reaches the goal").link, None);
     assert_eq!(
@@ -330,7 +330,7 @@ fn texts_of_another_language_are_fetched_once_when_the_language_changes() {
         0
     );
     assert_eq!(requests(store.reduce(View::Locale(Locale::ZH))), 1);
-    assert_eq!(requests(store.reduce(Study::Turn(true))), 0);
+    assert_eq!(requests(store.reduce(Study::TurnCard(true))), 0);
     // The fetch failed, so the next language change requests the text again.
     let translated = |text| Study::Translated {
         id: files.id.clone(),
@@ -375,7 +375,7 @@ fn a_non_numeric_answer_keeps_a_numeric_question_open() {
     for (answer, given, notices) in [("two", None, 1), ("2", Some("2"), 0)] {
         store.reduce(Study::Answer(answer.to_owned()));
         let lesson = store.study.lesson.as_ref().expect("a lesson is open");
-        assert_eq!(lesson.given(), given);
+        assert_eq!(lesson.given_answer(), given);
         assert_eq!(store.view.notices.list().len(), notices, "{answer}");
     }
 }
@@ -405,10 +405,10 @@ fn the_goal_is_reached_under_any_leader() {
         via: Some(leader),
         text: "z=9".to_owned(),
     });
-    store.reduce(View::Open(crate::action::Dialog::Network));
+    store.reduce(View::Open(crate::action::Panel::Network));
     store.repeat(200, Time::Step);
     let lesson = store.study.lesson.as_ref().expect("a lesson is open");
-    assert!(lesson.reached.is_some() && store.view.dialog.is_none());
+    assert!(lesson.goal_result.is_some() && store.view.panel.is_none());
 }
 
 #[test]
@@ -419,7 +419,7 @@ fn selecting_a_node_answers_and_the_timeline_hides_later_steps() {
     assert!(strip.future.is_some() && strip.end < store.run.timeline.len());
     store.reduce(Select::Node(Some(2)));
     let lesson = store.study.lesson.as_ref().expect("a lesson is open");
-    assert_eq!(lesson.given(), Some("2"));
+    assert_eq!(lesson.given_answer(), Some("2"));
 }
 
 #[test]
@@ -438,9 +438,9 @@ fn the_goal_card_labels_the_first_hint_and_the_solution() {
 
 #[test]
 fn the_next_card_appears_when_the_animation_ends() {
-    let mut store = Store::new(Options::default(), Prefs::by_event(), false);
+    let mut store = Store::new(Options::default(), Prefs::stepping_by_event(), false);
     store.reduce(Study::Start(Box::new(files())));
-    store.reduce(Study::Turn(true));
+    store.reduce(Study::TurnCard(true));
     assert_eq!(card(&store), "start");
     for _ in 0..600 {
         store.reduce(Time::Elapsed(16.0));
@@ -465,17 +465,17 @@ fn the_clicker_skips_to_the_end_of_the_solution_and_keeps_the_card() {
         card.and_then(|card| card.goal).and_then(|goal| goal.state)
     };
     assert!(state(&store).is_some_and(|state| state.contains('▶')));
-    store.reduce(View::Present);
+    store.reduce(View::TogglePresentation);
     assert!(state(&store).is_some_and(|state| state.contains("Space")));
-    store.reduce(Time::Remote(true));
+    store.reduce(Time::Clicker(true));
     store.reduce(Time::Elapsed(100.0));
     assert!(store.playback.playing);
     assert_eq!(state(&store), None);
-    store.reduce(Time::Remote(true));
+    store.reduce(Time::Clicker(true));
     let lesson = store.study.lesson.as_ref().expect("a lesson is open");
-    assert!(lesson.reached.is_some() && !store.playback.playing);
+    assert!(lesson.goal_result.is_some() && !store.playback.playing);
     assert_eq!(card(&store), "goal");
-    store.reduce(Time::Remote(true));
+    store.reduce(Time::Clicker(true));
     assert_ne!(card(&store), "goal");
 }
 
@@ -483,19 +483,22 @@ fn the_clicker_skips_to_the_end_of_the_solution_and_keeps_the_card() {
 fn the_clicker_returns_to_the_card_after_the_presenter_steps_away() {
     let mut store = store();
     next_until(&mut store, "enough");
-    store.reduce(View::Present);
+    store.reduce(View::TogglePresentation);
     // In presentation mode a digit selects a node instead of answering, and the presenter can step.
-    store.reduce(Select::Number(3));
+    store.reduce(Select::Digit(3));
     store.reduce(Time::Step);
     assert_eq!(store.selection.node, Some(3));
     let place = |store: &Store| {
         let lesson = store.study.lesson.as_ref().expect("a lesson is open");
-        (lesson.given().is_some(), store.run.timeline.position())
+        (
+            lesson.given_answer().is_some(),
+            store.run.timeline.position(),
+        )
     };
     let moved = place(&store);
-    store.reduce(Time::Remote(true));
+    store.reduce(Time::Clicker(true));
     assert_eq!(card(&store), "enough");
     assert!(!moved.0 && place(&store).1 < moved.1);
-    store.reduce(Time::Remote(true));
+    store.reduce(Time::Clicker(true));
     assert!(place(&store).0, "the clicker reveals the answer");
 }

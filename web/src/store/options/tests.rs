@@ -6,7 +6,7 @@ use crate::view_model;
 
 /// Returns the texts of the notices that the app shows for one option.
 fn notices(name: &str, value: &str) -> Vec<String> {
-    let shown = view_model::notices::notices(&Store::opened_with(&[(name, value)]));
+    let shown = view_model::notices::notices(&Store::with_options(&[(name, value)]));
     shown.into_iter().map(|notice| notice.text).collect()
 }
 
@@ -32,7 +32,7 @@ fn bad_options_keep_their_defaults_and_show_a_notice() {
         ("readonly", "perhaps", "option.choice"),
         ("autoplay", "never", "option.choice"),
     ] {
-        let store = Store::opened_with(&[(name, value)]);
+        let store = Store::with_options(&[(name, value)]);
         assert_eq!(store.notice_keys(), [key], "{name}={value}");
         assert_eq!(store.lab().nodes().len(), 3);
     }
@@ -61,8 +61,8 @@ fn lms_and_tracking_parameters_are_ignored() {
 
 #[test]
 fn a_legacy_lesson_number_shows_a_notice() {
-    let mut store = Store::opened_with(&[("lesson", "11")]);
-    store.reduce(Run::Fresh);
+    let mut store = Store::with_options(&[("lesson", "11")]);
+    store.reduce(Run::Reset);
     let notice = &store.view.notices.list()[0];
     assert_eq!(
         Locale::EN.fill(notice.key, &notice.args),
@@ -85,15 +85,15 @@ fn selecting_panes_or_controls_switches_to_the_embed_layout() {
         ("controls", "mini", true),
         ("controls", "full", false),
     ] {
-        let store = Store::opened_with(&[(name, value)]);
-        assert_eq!(store.view.frame.is_embedded, is_part, "{name}={value}");
+        let store = Store::with_options(&[(name, value)]);
+        assert_eq!(store.view.embed.is_embedded, is_part, "{name}={value}");
     }
 }
 
 #[test]
 fn the_progress_pane_is_filled_at_every_depth() {
     for depth in ["paper", "etcd"] {
-        let store = Store::opened_with(&[("panes", "progress"), ("depth", depth)]);
+        let store = Store::with_options(&[("panes", "progress"), ("depth", depth)]);
         assert_eq!(view_model::progress::progress(&store).len(), 1, "{depth}");
     }
 }
@@ -115,7 +115,7 @@ fn good_options_are_applied() {
         ("speed", "0.25"),
         ("probe", "decrement"),
     ];
-    let store = Store::opened_with(&options);
+    let store = Store::with_options(&options);
     assert!(store.view.notices.list().is_empty());
     assert_eq!(store.lab().nodes().len(), 5);
     assert_eq!(store.lab().seed(), 9);
@@ -142,7 +142,7 @@ fn a_link_whose_run_diverges_opens_with_a_notice() {
             ..Link::default()
         };
         let store =
-            Store::opened_with(&[("link", &link.encode().expect("the run fits in a link"))]);
+            Store::with_options(&[("link", &link.encode().expect("the run fits in a link"))]);
         let nodes = store.lab().nodes();
         assert_eq!((nodes.len(), nodes[0].log.last), (1, 2), "{rest}");
         let keys = store.notice_keys();

@@ -15,8 +15,8 @@ fn file(name: &str) -> String {
 /// Performs the fetch effects by reading the files from the repository.
 fn fetch(store: &mut Store, effects: Vec<Effect>) {
     for effect in effects {
-        if let Effect::FetchSource(address) = &effect {
-            store.reduce(Run::ScriptLoaded(file(&format!("sim/{address}")), true));
+        if let Effect::FetchSource(url) = &effect {
+            store.reduce(Run::ScriptLoaded(file(&format!("sim/{url}")), true));
         }
         if let Effect::FetchLesson(id, _) = effect {
             store.reduce(Study::Start(Box::new(Files {
@@ -31,7 +31,7 @@ fn fetch(store: &mut Store, effects: Vec<Effect>) {
 }
 
 fn opened(options: &[(&str, &str)]) -> Store {
-    let mut store = Store::opened_with(options);
+    let mut store = Store::with_options(options);
     let effects = store.take_effects();
     fetch(&mut store, effects);
     store
@@ -47,14 +47,14 @@ fn card(store: &Store) -> String {
 
 /// Presses a clicker button and returns the card that is shown afterwards.
 fn press(store: &mut Store, forward: bool) -> String {
-    let effects = store.reduce(Time::Remote(forward));
+    let effects = store.reduce(Time::Clicker(forward));
     fetch(store, effects);
     card(store)
 }
 
 fn reloaded(store: &Store, options: &[(&str, &str)]) -> Store {
     let mut again =
-        Store::opened_with(options).with_saved_state(Default::default(), store.text_for_reload());
+        Store::with_options(options).with_saved_state(Default::default(), store.text_for_reload());
     let effects = again.take_effects();
     fetch(&mut again, effects);
     again
@@ -80,7 +80,7 @@ fn built_in_and_documented_paths_name_only_existing_cards() {
         .chain(lectures.map(str::to_owned))
     {
         for step in steps(&path).expect("the path is valid") {
-            let text = file(&format!("lessons/{}/en.md", step.what));
+            let text = file(&format!("lessons/{}/en.md", step.target));
             let names = step.cards.iter().flat_map(|range| range.split(".."));
             for name in names.filter(|name| !name.is_empty()) {
                 assert!(text.contains(&format!("## {name}: ")), "{path}: {name}");
@@ -96,7 +96,7 @@ fn a_path_lists_lessons_cards_and_urls() {
     let read = steps(line).expect("the path is valid");
     let read: Vec<_> = read
         .iter()
-        .map(|step| (step.what.as_str(), step.cards.join(" ")))
+        .map(|step| (step.target.as_str(), step.cards.join(" ")))
         .collect();
     let expected = [
         ("01-one-leader-one-log", "whose-log..committed"),
@@ -104,11 +104,14 @@ fn a_path_lists_lessons_cards_and_urls() {
         ("https://a.example/mine/", "start"),
         ("own/run.raft", ""),
     ];
-    assert_eq!(read, expected.map(|(what, cards)| (what, cards.to_owned())));
+    assert_eq!(
+        read,
+        expected.map(|(target, cards)| (target, cards.to_owned()))
+    );
     for (line, part) in [("", ""), ("99", "99"), ("01,nonsense", "nonsense")] {
         assert_eq!(steps(line), Err(part.to_owned()), "{line}");
     }
-    let store = Store::opened_with(&[("path", "01,nonsense")]);
+    let store = Store::with_options(&[("path", "01,nonsense")]);
     assert_eq!(store.notice_keys(), ["option.choice"]);
 }
 
@@ -145,9 +148,9 @@ fn the_clicker_returns_to_the_path_after_a_detour() {
     store.reduce(Time::Step);
     assert_eq!(advance(&mut store, 1), ["01/one-log"]);
     assert!(store.run.timeline.lab().nodes().iter().all(|node| node.up));
-    store.reduce(View::Present);
+    store.reduce(View::TogglePresentation);
     store.reduce(Study::Leave);
-    store.reduce(Run::Load("partition".to_owned()));
+    store.reduce(Run::LoadScenario("partition".to_owned()));
     assert!(store.study.lesson.is_none());
     assert_eq!(advance(&mut store, 1), ["01/one-log"]);
     assert_eq!(advance(&mut store, 1), ["01/whose-log"]);
@@ -157,14 +160,14 @@ fn the_clicker_returns_to_the_path_after_a_detour() {
 fn a_learner_resumes_a_path_at_the_last_step() {
     let mut store = opened(&[("path", "hour")]);
     assert_eq!(card(&store), "01/start");
-    let effects = store.reduce(Study::Follow("hour".to_owned(), Some(2)));
+    let effects = store.reduce(Study::OpenPath("hour".to_owned(), Some(2)));
     fetch(&mut store, effects);
     assert_eq!(card(&store), "02/start");
     let saved = store
         .serialize_run()
         .expect("the run is short enough to save");
     let progress = LessonProgress::parse(&store.study.lesson_progress.write());
-    let mut again = Store::opened_with(&[("path", "hour")]).with_saved_state(progress, None);
+    let mut again = Store::with_options(&[("path", "hour")]).with_saved_state(progress, None);
     let effects = again.take_effects();
     fetch(&mut again, effects);
     assert_eq!(card(&again), "02/start");
@@ -172,8 +175,11 @@ fn a_learner_resumes_a_path_at_the_last_step() {
     reloaded.resume(&saved);
     let effects = reloaded.take_effects();
     fetch(&mut reloaded, effects);
-    let next = reloaded.step_after().expect("the path has a next step").1;
-    assert_eq!(next.what, "04-the-life-of-an-entry");
+    let next = reloaded
+        .next_path_step()
+        .expect("the path has a next step")
+        .1;
+    assert_eq!(next.target, "04-the-life-of-an-entry");
 }
 
 #[test]
@@ -181,9 +187,9 @@ fn a_script_step_keeps_its_tour_across_detours_and_reloads() {
     for id in ["lease-read", "figure-7", "two-leaders"] {
         let path = format!("01:start,one-log,scenarios/{id}.raft,02:start");
         let options = [("path", &*path), ("present", "")];
-        let plan = advance(&mut opened(&options), 600);
-        assert!(plan.len() > 20, "{id}: {plan:?}");
-        assert_eq!(plan[plan.len() - 1], "02/start");
+        let cards = advance(&mut opened(&options), 600);
+        assert!(cards.len() > 20, "{id}: {cards:?}");
+        assert_eq!(cards[cards.len() - 1], "02/start");
 
         let mut store = opened(&options);
         advance(&mut store, 2);
@@ -192,9 +198,9 @@ fn a_script_step_keeps_its_tour_across_detours_and_reloads() {
         let mut store = reloaded(&store, &options);
         store.reduce(cluster::input::Input::AddNode);
         store.repeat(9, Time::Step);
-        assert_eq!(advance(&mut store, 600), plan[5..], "{id}");
+        assert_eq!(advance(&mut store, 600), cards[5..], "{id}");
         let mut store = reloaded(&store, &options);
-        assert_eq!(press(&mut store, false), plan[plan.len() - 2]);
+        assert_eq!(press(&mut store, false), cards[cards.len() - 2]);
     }
 }
 
@@ -203,16 +209,21 @@ fn a_reload_restores_presentation_mode_and_revealed_answers() {
     let options = [("path", "01:whose-log"), ("present", "")];
     let mut store = opened(&options);
     press(&mut store, true);
-    store.reduce(View::Present);
+    store.reduce(View::TogglePresentation);
     let store = reloaded(&store, &options);
     assert!(store.view.presentation.presenting);
-    assert!(store.study.lesson.is_some_and(|lesson| lesson.was_shown()));
+    assert!(
+        store
+            .study
+            .lesson
+            .is_some_and(|lesson| lesson.is_answer_revealed())
+    );
 }
 
 #[test]
 fn a_missing_step_is_reported_and_then_skipped() {
     let mut store = opened(&[("path", "01:start,nothing.raft,02:start")]);
-    store.reduce(Time::Remote(true));
+    store.reduce(Time::Clicker(true));
     store.reduce(Run::SourceMissing("nothing.raft".to_owned()));
     assert_eq!(store.notice_keys(), ["notice.no_source"]);
     assert_eq!(press(&mut store, true), "02/start");

@@ -21,8 +21,12 @@ impl Store {
         self.pause();
         self.run.has_user_moved = true;
         let start = self.run.timeline.position();
-        let before = self.news();
-        let is_new = |store: &Self| store.news().is_some_and(|news| Some(news) != before);
+        let before = self.notable_headline();
+        let is_new = |store: &Self| {
+            store
+                .notable_headline()
+                .is_some_and(|headline| Some(headline) != before)
+        };
         for _ in 0..MAX_EVENTS_PER_STEP {
             if !self.run.timeline.step_until(Stop::Event) || is_new(self) {
                 break;
@@ -54,13 +58,15 @@ impl Store {
         if is_user_input {
             return self.step_back(Stop::Input);
         }
-        let current = self.news();
+        let current = self.notable_headline();
         let (mut found, mut target) = (None, 0);
         while self.run.timeline.back_until(Stop::Event) {
-            let news = self.news().filter(|news| Some(news) != current.as_ref());
-            match (&found, news) {
-                (None, Some(news)) => found = Some(news),
-                (Some(found), Some(news)) if *found != news => break,
+            let headline = self
+                .notable_headline()
+                .filter(|headline| Some(headline) != current.as_ref());
+            match (&found, headline) {
+                (None, Some(headline)) => found = Some(headline),
+                (Some(found), Some(headline)) if *found != headline => break,
                 (_, None) => continue,
                 _ => {}
             }
@@ -77,31 +83,31 @@ impl Store {
         let timeline = &self.run.timeline;
         let is_at_end = timeline.position() == timeline.len();
         let is_off = timeline.lab().config().is_some_and(|config| !config.clock);
-        if self.run.changed && is_at_end && is_off {
+        if self.run.has_user_input && is_at_end && is_off {
             self.apply_input(Input::SetClock { on: true });
         }
     }
 
     /// Steps forward by the preferred step size.
     pub(in crate::store) fn step_by_preference(&mut self) -> bool {
-        if self.is_to_be_told() {
+        if self.can_start_tour() {
             return self.start_tour();
         }
         self.start_clock();
-        if self.view.prefs.stop == StopAt::News && !self.run.timeline.lab().is_script() {
+        if self.view.prefs.stop == StopAt::Headline && !self.run.timeline.lab().is_script() {
             return self.step_to_headline();
         }
-        if matches!(self.view.prefs.stop, StopAt::Command | StopAt::News) {
+        if matches!(self.view.prefs.stop, StopAt::Command | StopAt::Headline) {
             let here = self.run.timeline.position();
             if self.run.timeline.lab().is_script() {
                 return self.play_to_output();
             }
-            let next = (here < self.run.setup.notes_until).then(|| {
+            let next = (here < self.run.setup.notes_valid_until).then(|| {
                 let command = self.run.setup.notes.next_command(here);
-                command.unwrap_or(self.run.setup.notes_until)
+                command.unwrap_or(self.run.setup.notes_valid_until)
             });
             if let Some(command) = next {
-                return self.seek(command.min(self.run.setup.notes_until));
+                return self.seek(command.min(self.run.setup.notes_valid_until));
             }
         }
         self.step_forward(self.view.prefs.stop.to_stop())
@@ -109,15 +115,15 @@ impl Store {
 
     /// Steps back by the preferred step size.
     pub(in crate::store) fn back_by_preference(&mut self) -> bool {
-        if self.view.prefs.stop == StopAt::News && !self.run.timeline.lab().is_script() {
+        if self.view.prefs.stop == StopAt::Headline && !self.run.timeline.lab().is_script() {
             return self.back_to_headline();
         }
-        if matches!(self.view.prefs.stop, StopAt::Command | StopAt::News) {
+        if matches!(self.view.prefs.stop, StopAt::Command | StopAt::Headline) {
             let here = self.run.timeline.position();
             if self.run.timeline.lab().is_script() {
                 return self.back_to_output();
             }
-            if here <= self.run.setup.notes_until {
+            if here <= self.run.setup.notes_valid_until {
                 let before = self.run.setup.notes.previous_command(here);
                 return self.seek(before.unwrap_or(0));
             }
@@ -167,7 +173,7 @@ impl Store {
     pub(in crate::store) fn run_to_stage(&mut self, node: u64, stage: HostStage) -> bool {
         self.pause();
         self.run.has_user_moved = true;
-        let forked = self.next_input().is_some() && self.fork();
+        let forked = self.next_recorded_input().is_some() && self.fork();
         let done = |event: &Event| matches!(event, Event::Node(NodeEvent::StageDone { node: at, stage: completed, .. }) if *at == node && *completed == stage);
         let is_done = |events: &[Event]| events.iter().any(done);
         let start = self.run.timeline.position();
@@ -193,7 +199,7 @@ impl Store {
     /// path or steps.
     pub(super) fn handle_clicker(&mut self, forward: bool) -> bool {
         // Close an open panel first, because it would hide the result.
-        if self.view.dialog.take().is_some() {
+        if self.view.panel.take().is_some() {
             return true;
         }
         if self.return_to_card() {
@@ -253,7 +259,7 @@ impl Store {
 
     /// Jumps back to the position at which the run opened, or from there to position 0.
     pub(in crate::store) fn seek_home(&mut self) -> bool {
-        let opening = self.run.setup.start;
+        let opening = self.run.setup.start_position;
         let target = if self.run.timeline.position() > opening {
             opening
         } else {

@@ -8,7 +8,7 @@ use crate::store::Store;
 impl Store {
     /// Returns whether stepping forward should start the tour. That is the case if a scenario with
     /// captions opened at its end, the user has not moved, and nothing more is scheduled.
-    pub(crate) fn is_to_be_told(&self) -> bool {
+    pub(crate) fn can_start_tour(&self) -> bool {
         let run = &self.run;
         let is_at_end = run.timeline.position() == run.timeline.len();
         let has_notes = !run.setup.notes.captions.is_empty() && !run.has_user_moved;
@@ -18,7 +18,7 @@ impl Store {
     /// Computes the tour's stops and seeks to the first one.
     pub(in crate::store) fn start_tour(&mut self) -> bool {
         let first = self.run.setup.notes.first_caption_position();
-        self.run.stops = self.find_tour_stops(first);
+        self.run.tour_stops = self.find_tour_stops(first);
         self.seek(first)
     }
 
@@ -28,7 +28,7 @@ impl Store {
         let (mut stops, mut last, mut last_caption) = (vec![first], None, None);
         let (mut shown, mut first_event) = (None, None);
         self.run.timeline.seek(first);
-        while self.run.timeline.position() < self.run.setup.notes_until {
+        while self.run.timeline.position() < self.run.setup.notes_valid_until {
             self.run.timeline.step();
             let position = self.run.timeline.position();
             let caption = self.run.setup.notes.caption_at(position);
@@ -40,11 +40,15 @@ impl Store {
                 stops.extend((shown != last_caption).then_some(stop));
                 shown = caption;
             }
-            first_event = first_event.or_else(|| self.told().is_event.then_some(position));
-            let news = self.news().filter(|news| last.as_ref() != Some(news));
-            if let Some(news) = news.filter(|news| !news.is_routine() || caption != last_caption) {
+            first_event = first_event.or_else(|| self.describe_step().is_event.then_some(position));
+            let headline = self
+                .notable_headline()
+                .filter(|headline| last.as_ref() != Some(headline));
+            if let Some(headline) =
+                headline.filter(|headline| !headline.is_routine() || caption != last_caption)
+            {
                 stops.push(position);
-                (last, last_caption) = (Some(news), caption);
+                (last, last_caption) = (Some(headline), caption);
             }
         }
         stops.push(self.run.timeline.position());
@@ -53,15 +57,15 @@ impl Store {
     }
 
     /// Returns the position of the tour's next stop, or `None` if no tour is in progress.
-    pub(crate) fn next_stop(&self) -> Option<usize> {
+    pub(crate) fn next_tour_stop(&self) -> Option<usize> {
         let here = self.run.timeline.position();
-        let is_next = |stop: &usize| (here + 1..=self.run.setup.notes_until).contains(stop);
-        self.run.stops.iter().copied().find(is_next)
+        let is_next = |stop: &usize| (here + 1..=self.run.setup.notes_valid_until).contains(stop);
+        self.run.tour_stops.iter().copied().find(is_next)
     }
 
     /// Animates to the tour's next stop. Returns `None` if no tour is in progress.
     pub(super) fn play_to_next_tour_stop(&mut self) -> Option<bool> {
-        let next = self.next_stop()?;
+        let next = self.next_tour_stop()?;
         if self.playback.reduced_motion {
             return Some(self.seek(next));
         }
@@ -73,8 +77,8 @@ impl Store {
     /// scenario.
     pub(super) fn seek_previous_tour_stop(&mut self) -> Option<bool> {
         let here = self.run.timeline.position();
-        let stops = self.run.stops.iter().rev().copied();
+        let stops = self.run.tour_stops.iter().rev().copied();
         let before = stops.into_iter().find(|stop| *stop < here)?;
-        (here <= self.run.setup.notes_until).then(|| self.seek(before))
+        (here <= self.run.setup.notes_valid_until).then(|| self.seek(before))
     }
 }

@@ -7,7 +7,7 @@ use cluster::input::{Input, NodeInput};
 /// Returns a store with a proposal and a crash, rewound a little from the end.
 fn played() -> Store {
     let mut store = Store::fresh();
-    store.reduce(Run::Load("split-vote".to_owned()));
+    store.reduce(Run::LoadScenario("split-vote".to_owned()));
     store.reduce(Client::ProposeDraft);
     store.reduce(Time::Step);
     store.reduce(Input::Node(2, NodeInput::Crash));
@@ -83,18 +83,18 @@ fn a_trace_that_is_too_long_to_save_shows_a_notice() {
 fn only_changed_runs_are_saved_and_each_separately() {
     let mut store = Store::fresh();
     store.reduce(Time::Step);
-    assert_eq!(store.reduce(Run::Load("partition".to_owned())), []);
+    assert_eq!(store.reduce(Run::LoadScenario("partition".to_owned())), []);
     store.reduce(Input::Node(1, NodeInput::Crash));
-    store.apply(Run::Load("election".to_owned()).into());
+    store.apply(Run::LoadScenario("election".to_owned()).into());
     let first = runs_to_save(&mut store);
     assert_eq!(first.len(), 1, "only the run with the crash is saved");
     store.reduce(Input::Node(1, NodeInput::Crash));
-    store.apply(Run::Fresh.into());
+    store.apply(Run::Reset.into());
     let second = runs_to_save(&mut store);
     assert_ne!(first[0].number, second[0].number);
     store.saved_runs = vec![SavedRun {
         name: "7-1".to_owned(),
-        minutes: Some(3),
+        age_minutes: Some(3),
         text: first[0].text.clone(),
     }];
     store.reduce(Run::Reopen("7-1".to_owned()));
@@ -113,10 +113,15 @@ fn lesson() -> Files {
 fn a_reload_restores_the_card_the_answers_and_the_inputs_of_a_lesson() {
     let mut store = Store::fresh();
     store.reduce(Study::Start(Box::new(lesson())));
-    while !store.study.lesson.as_ref().is_some_and(Lesson::is_goal) {
+    while !store
+        .study
+        .lesson
+        .as_ref()
+        .is_some_and(Lesson::is_on_goal_card)
+    {
         store.reduce(Study::Answer("3".to_owned()));
         store.reduce(Study::Answer("no".to_owned()));
-        store.reduce(Study::Turn(true));
+        store.reduce(Study::TurnCard(true));
     }
     store.reduce(Input::Node(1, NodeInput::Crash));
     store.reduce(Time::Step);
@@ -131,12 +136,12 @@ fn a_reload_restores_the_card_the_answers_and_the_inputs_of_a_lesson() {
         let answers = lesson
             .answers()
             .map(|(name, given, _)| format!("{name} {given}"));
-        (lesson.at, answers.collect::<Vec<_>>())
+        (lesson.card_index, answers.collect::<Vec<_>>())
     };
     assert_eq!(answers(&after), answers(&store));
     assert!(after.lab() == store.lab());
-    after.reduce(Study::Turn(false));
-    after.reduce(Study::Turn(true));
+    after.reduce(Study::TurnCard(false));
+    after.reduce(Study::TurnCard(true));
     assert!(
         after.node(1).is_some_and(|node| node.up),
         "turning cards returns to the lesson's run"
@@ -152,12 +157,12 @@ fn a_reload_restores_a_lesson_that_was_dropped() {
     };
     let mut store = Store::fresh();
     store.reduce(Study::Start(Box::new(own)));
-    store.reduce(Study::Turn(true));
+    store.reduce(Study::TurnCard(true));
     let mut after = reloaded(&store);
     assert_eq!(after.take_effects(), []);
     let card = |store: &Store| {
         let lesson = store.study.lesson.as_ref().expect("a lesson is open");
-        (lesson.id.clone(), lesson.at)
+        (lesson.id.clone(), lesson.card_index)
     };
     assert_eq!(card(&after), ("mine".to_owned(), 1));
     assert_eq!(card(&after), card(&store));
@@ -198,21 +203,21 @@ fn a_restored_scenario_can_be_restarted() {
     let notices = after.view.notices.list();
     let offer = notices.last().and_then(|notice| notice.offer.clone());
     after.reduce(offer.expect("a restart is offered").1);
-    assert!(after.lab() == Store::showing("split-vote").lab());
+    assert!(after.lab() == Store::with_scenario("split-vote").lab());
 }
 
 #[test]
 fn a_reload_restores_presentation_mode_and_the_open_run() {
     let mut before = Store::fresh();
     assert_eq!(before.text_for_reload(), None);
-    before.reduce(Run::Load("two-leaders".to_owned()));
-    before.reduce(View::Present);
+    before.reduce(Run::LoadScenario("two-leaders".to_owned()));
+    before.reduce(View::TogglePresentation);
     let saved = before.text_for_reload().expect("there is state to restore");
     let mut after = Store::fresh();
     assert!(after.resume(&saved));
     assert!(after.view.presentation.presenting);
     assert!(after.run.setup == before.run.setup);
-    assert!(after.is_to_be_told() && after.view.notices.list().is_empty());
+    assert!(after.can_start_tour() && after.view.notices.list().is_empty());
     before.reduce(Study::Start(Box::new(lesson())));
     let mut after = Store::fresh();
     after.resume(&before.text_for_reload().expect("there is state to restore"));

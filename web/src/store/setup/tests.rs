@@ -33,7 +33,7 @@ fn a_non_numeric_seed_is_rejected() {
 
 #[test]
 fn the_strategy_can_be_switched_before_the_run() {
-    let mut store = Store::showing("figure-7");
+    let mut store = Store::with_scenario("figure-7");
     let mut choices = crate::view_model::menu::menu(&store).probes.into_iter();
     let decrement = choices.find(|choice| choice.label == "Decrement (paper)");
     store.reduce(decrement.expect("the strategy is on the menu").action);
@@ -48,22 +48,22 @@ fn the_strategy_can_be_switched_before_the_run() {
 fn an_invalid_script_shows_its_line_and_keeps_the_run() {
     let mut store = Store::fresh();
     let position = store.position();
-    store.reduce(View::Open(Dialog::Script));
-    store.open_text("cluster nodes=3\n\nfly to the moon\n");
-    let problem = store.view.script.problem.as_ref();
-    assert_eq!(problem.map(|problem| problem.line()), Some(3));
-    assert_eq!(store.view.dialog, Some(Dialog::Script));
+    store.reduce(View::Open(Panel::Script));
+    store.open_script_text("cluster nodes=3\n\nfly to the moon\n");
+    let error = store.view.script.error.as_ref();
+    assert_eq!(error.map(|error| error.line()), Some(3));
+    assert_eq!(store.view.panel, Some(Panel::Script));
     assert_eq!(store.position(), position);
 }
 
 #[test]
 fn scripts_of_both_kinds_open() {
     let mut store = Store::fresh();
-    store.open_text("cluster nodes=5 seed=3\n\nrun until quiet\n");
+    store.open_script_text("cluster nodes=5 seed=3\n\nrun until quiet\n");
     assert_eq!(store.lab().nodes().len(), 5);
-    store.open_text("add-nodes 3 voters=(1,2,3) index=2\n----\nok\n\ncampaign 1\n----\n");
+    store.open_script_text("add-nodes 3 voters=(1,2,3) index=2\n----\nok\n\ncampaign 1\n----\n");
     assert!(store.lab().is_script());
-    assert!(store.view.script.problem.is_none());
+    assert!(store.view.script.error.is_none());
 }
 
 #[test]
@@ -80,7 +80,7 @@ fn no_script_text_panics() {
         "🐢 🐢",
     ] {
         let mut store = Store::fresh();
-        store.open_text(text);
+        store.open_script_text(text);
         store.reduce(Time::Step);
         assert!(
             !store.lab().nodes().is_empty() || store.lab().is_script(),
@@ -99,7 +99,7 @@ fn scenarios_with_a_disabled_rule_violate_safety_with_any_seed_and_strategy() {
         store.reduce(Run::SetSeed(77));
         store.reduce(Run::SetProbe(ProbeStrategy::Decrement));
         store.reduce(Run::ScriptLoaded(script, true));
-        assert_eq!(store.view.script.problem, None, "{rule}");
+        assert_eq!(store.view.script.error, None, "{rule}");
         assert!(!store.lab().violations().is_empty(), "{rule}");
     }
 }
@@ -109,5 +109,5 @@ fn an_oversized_script_is_rejected_with_a_notice() {
     let mut store = Store::fresh();
     store.reduce(Run::ScriptLoaded("#".repeat(3_000_000), false));
     assert_eq!(store.notice_keys(), ["notice.too_big"]);
-    assert_eq!((store.view.dialog, &*store.view.script.text), (None, ""));
+    assert_eq!((store.view.panel, &*store.view.script.text), (None, ""));
 }

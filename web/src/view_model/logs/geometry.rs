@@ -3,8 +3,8 @@
 
 use super::Point;
 use super::columns::ColumnWidths;
-use crate::store::layout::Size;
 use crate::store::prefs::Depth;
+use crate::store::sizes::Size;
 
 /// How a cell arranges its term and its value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

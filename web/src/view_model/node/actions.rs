@@ -1,5 +1,5 @@
 //! The actions on a node: common faults, less common operations, and membership changes.
-use crate::action::{Action, Client, Command, Verb};
+use crate::action::{Action, Client, Command, Shortcut};
 use crate::i18n::args;
 use crate::store::Store;
 use crate::view_model::labels;
@@ -78,7 +78,7 @@ impl ActionBuilder<'_> {
 pub(super) fn primary(store: &Store, view: &NodeView) -> Vec<ActionVm> {
     let node = view.id;
     let builder = ActionBuilder { store, node };
-    if !store.may_act() {
+    if !store.accepts_input() {
         return Vec::new();
     }
     if !view.up {
@@ -95,7 +95,7 @@ pub(super) fn primary(store: &Store, view: &NodeView) -> Vec<ActionVm> {
         } else {
             "isolate"
         };
-        actions.push(builder.action(name, "X", Command::OnSelected(Verb::Isolate).into()));
+        actions.push(builder.action(name, "X", Command::OnSelected(Shortcut::Isolate).into()));
     }
     if view.role != StateType::Leader {
         actions.push(builder.input_with_shortcut("time-out", "T", NodeInput::Campaign));

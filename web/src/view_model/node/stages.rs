@@ -130,14 +130,17 @@ fn stage_vm(
         let input = Input::Node(view.id, NodeInput::CrashAfter { stage });
         ("node.stage_crash", Action::from(input))
     } else {
-        ("node.stage_run", Action::Time(Time::RunTo(view.id, stage)))
+        (
+            "node.stage_run",
+            Action::Time(Time::RunToStage(view.id, stage)),
+        )
     };
     StageVm {
         name: format!("stage-{stage:?}"),
         label,
         progress,
         title: store.fill(key, args![node, stage = label]),
-        action: store.may_act().then_some(action),
+        action: store.accepts_input().then_some(action),
         crashes_after: view.host.crash_after == Some(stage),
     }
 }

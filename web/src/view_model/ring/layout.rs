@@ -1,6 +1,6 @@
 //! Computes the positions of the nodes on the ring and of the links between them.
 use super::Point;
-use crate::store::layout::Size;
+use crate::store::sizes::Size;
 
 /// The number of nodes for which the ring has positions.
 pub(crate) const MAX_NODES: usize = 9;

@@ -2,14 +2,14 @@
 mod every_step;
 
 use super::*;
-use crate::action::{Client, Command, Run, Select, Verb};
+use crate::action::{Client, Command, Run, Select, Shortcut};
 use crate::i18n::Locale;
 use ::story::prose;
 use cluster::input::{Input, MessageInput, NetworkInput, NodeInput};
 use expect_test::{Expect, expect};
 
 fn store(options: &[(&str, &str)]) -> Store {
-    Store::opened_with(options)
+    Store::with_options(options)
 }
 
 fn sentences(store: &Store) -> String {
@@ -76,7 +76,7 @@ fn follows_a_value_to_the_disks() {
 fn a_crash_names_what_is_lost() {
     let mut store = store(&[]);
     store.reduce(Client::ProposeDraft);
-    store.reduce(Command::OnSelected(Verb::Crash));
+    store.reduce(Command::OnSelected(Shortcut::Crash));
     assert_text(
         narrate_steps(&mut store, 40),
         expect![[r#"
@@ -158,7 +158,7 @@ fn distinguishes_an_isolated_leader_from_the_new_one() {
     let mut store = store(&[("nodes", "5")]);
     let leader = store.leader();
     store.reduce(Select::Node(leader));
-    store.reduce(Command::OnSelected(Verb::Isolate));
+    store.reduce(Command::OnSelected(Shortcut::Isolate));
     let mut lines = vec![sentences(&store)];
     for _ in 0..12 {
         store.reduce(Time::NextMatch);
@@ -261,7 +261,7 @@ fn fast_playback_still_lists_the_election_and_the_surviving_entry() {
     let mut store = store(&[("speed", "8")]);
     for action in [
         Client::ProposeDraft.into(),
-        Action::from(Command::OnSelected(Verb::Crash)),
+        Action::from(Command::OnSelected(Shortcut::Crash)),
     ] {
         store.reduce(action);
         store.reduce(Time::TogglePlay);
@@ -389,7 +389,7 @@ fn a_membership_change_is_rejected_while_another_is_pending() {
     let machine = store.node(4).expect("it was added");
     assert_eq!(labels::role(Locale::EN, &machine), "No member");
     for change in ["v4", "r1"] {
-        store.reduce(Command::ChangeMembers(change.to_owned()));
+        store.reduce(Command::ChangeMembership(change.to_owned()));
     }
     let text = sentences(&store);
     assert!(text.contains("refuses the change"), "{text}");

@@ -50,7 +50,7 @@ pub(crate) struct TracksVm {
 
 /// Returns the height of all tracks, which is 0 unless the timeline is enlarged and has branches.
 pub(crate) fn height(store: &Store) -> i32 {
-    if store.view.presentation.time_big {
+    if store.view.presentation.tall_timeline {
         store.run.timeline.branches().len().min(MAX_TRACKS) as i32 * TRACK_HEIGHT
     } else {
         0
@@ -64,7 +64,7 @@ pub(crate) fn tracks(store: &Store, width: f64) -> Option<TracksVm> {
         return None;
     }
     let options = TimelineOptions {
-        zoom: store.view.presentation.time_zoom,
+        zoom: store.view.presentation.timeline_zoom,
         tall: true,
         ..TimelineOptions::default()
     };
@@ -106,7 +106,7 @@ mod tests {
     #[test]
     fn a_branch_starts_at_its_fork_and_a_click_switches_to_it() {
         let mut store = Store::fresh();
-        store.reduce(View::TimeBig);
+        store.reduce(View::ToggleTallTimeline);
         assert_eq!(tracks(&store, 900.0), None);
         let fork = store.position();
         store.repeat(30, Time::Step);

@@ -8,8 +8,8 @@ use std::collections::BTreeSet;
 
 #[test]
 fn a_finished_scenario_starts_its_tour_only_once() {
-    for action in [Time::Step, Time::Remote(true), Time::TogglePlay] {
-        let mut store = Store::opened_with(&[("scenario", "two-leaders")]);
+    for action in [Time::Step, Time::Clicker(true), Time::TogglePlay] {
+        let mut store = Store::with_options(&[("scenario", "two-leaders")]);
         let end = store.run.timeline.len();
         assert_eq!(store.run.timeline.position(), end);
         store.reduce(action.clone());
@@ -22,13 +22,13 @@ fn a_finished_scenario_starts_its_tour_only_once() {
 
 /// Steps through a whole tour. Returns its stops and the captions that were shown.
 fn run_tour(store: &mut Store) -> (Vec<usize>, BTreeSet<String>) {
-    store.view.prefs.stop = StopAt::News;
+    store.view.prefs.stop = StopAt::Headline;
     store.reduce(Time::Step);
     let (mut stops, mut captions) = (Vec::new(), BTreeSet::new());
     loop {
         stops.push(store.run.timeline.position());
         captions.extend(view_model::script::caption(store));
-        if store.next_stop().is_none() {
+        if store.next_tour_stop().is_none() {
             return (stops, captions);
         }
         store.reduce(Time::Step);
@@ -38,8 +38,8 @@ fn run_tour(store: &mut Store) -> (Vec<usize>, BTreeSet<String>) {
 #[test]
 fn a_tour_shows_every_caption_and_has_the_same_stops_both_ways() {
     for id in script::library::ALL {
-        let mut store = Store::opened_with(&[("scenario", id)]);
-        if !store.is_to_be_told() {
+        let mut store = Store::with_options(&[("scenario", id)]);
+        if !store.can_start_tour() {
             continue;
         }
         let (stops, captions) = run_tour(&mut store);
@@ -57,9 +57,9 @@ fn a_tour_shows_every_caption_and_has_the_same_stops_both_ways() {
 fn a_run_stops_at_the_same_steps_in_every_language() {
     for id in script::library::ALL {
         let stops = Locale::all().map(|locale| {
-            let mut store = Store::opened_with(&[("scenario", id)]);
+            let mut store = Store::with_options(&[("scenario", id)]);
             store.view.prefs.locale = locale;
-            store.view.prefs.stop = StopAt::News;
+            store.view.prefs.stop = StopAt::Headline;
             store.reduce(Time::Seek(0));
             let steps = (0..40).map(|_| {
                 store.reduce(Time::Step);
@@ -78,9 +78,9 @@ fn a_run_stops_at_the_same_steps_in_every_language() {
 
 #[test]
 fn figure_7_steps_by_headline_after_the_depth_changes() {
-    let mut store = Store::opened_with(&[("scenario", "figure-7"), ("depth", "paper")]);
+    let mut store = Store::with_options(&[("scenario", "figure-7"), ("depth", "paper")]);
     store.view.prefs.stop = StopAt::default();
     store.reduce(View::Depth(Depth::Etcd));
-    store.repeat(35, Time::Remote(true));
-    assert_eq!(store.told().headline, "told.quiet");
+    store.repeat(35, Time::Clicker(true));
+    assert_eq!(store.describe_step().headline, "told.quiet");
 }

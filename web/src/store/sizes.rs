@@ -2,11 +2,11 @@
 
 /// A pane that reports its size to the store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Pane {
+pub(crate) enum MeasuredPane {
     Page,
     Logs,
     Ring,
-    Strip,
+    Timeline,
 }
 
 /// Width and height in CSS pixels.
@@ -28,7 +28,7 @@ pub(crate) struct Sizes {
     pub page: Size,
     pub logs: Size,
     pub ring: Size,
-    pub strip: Size,
+    pub timeline: Size,
 }
 
 impl Default for Sizes {
@@ -39,7 +39,7 @@ impl Default for Sizes {
             page: Size::new(1440.0, 900.0),
             logs: Size::new(780.0, 620.0),
             ring: Size::new(276.0, 260.0),
-            strip: Size::new(820.0, 92.0),
+            timeline: Size::new(820.0, 92.0),
         }
     }
 }
@@ -47,12 +47,12 @@ impl Default for Sizes {
 impl Sizes {
     /// Stores a size, rounded down to whole pixels, and returns whether it changed. Ignores empty
     /// sizes, so a hidden pane keeps its last size.
-    pub(crate) fn set(&mut self, pane: Pane, size: Size) -> bool {
+    pub(crate) fn set(&mut self, pane: MeasuredPane, size: Size) -> bool {
         let slot = match pane {
-            Pane::Page => &mut self.page,
-            Pane::Logs => &mut self.logs,
-            Pane::Ring => &mut self.ring,
-            Pane::Strip => &mut self.strip,
+            MeasuredPane::Page => &mut self.page,
+            MeasuredPane::Logs => &mut self.logs,
+            MeasuredPane::Ring => &mut self.ring,
+            MeasuredPane::Timeline => &mut self.timeline,
         };
         let size = Size::new(size.width.floor(), size.height.floor());
         size.width >= 1.0 && size.height >= 1.0 && super::replace(slot, size)

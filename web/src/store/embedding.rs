@@ -75,7 +75,7 @@ pub(crate) enum Start {
 
 /// The options that restrict what the app shows and allows.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Frame {
+pub(crate) struct EmbedOptions {
     /// The panes to show. Empty means all of them.
     pub panes: Vec<Pane>,
     pub controls: Controls,
@@ -86,7 +86,7 @@ pub(crate) struct Frame {
     pub is_embedded: bool,
 }
 
-impl Frame {
+impl EmbedOptions {
     /// Returns whether the options include this pane. Lesson cards are shown regardless.
     pub(crate) fn shows(&self, pane: Pane) -> bool {
         self.panes.is_empty() || self.panes.contains(&pane)
@@ -95,7 +95,7 @@ impl Frame {
 
 /// Parses pane names separated by spaces or commas. Returns the known panes, without duplicates,
 /// and the unknown words.
-pub(crate) fn panes(text: &str) -> (Vec<Pane>, Vec<&str>) {
+pub(crate) fn parse_panes(text: &str) -> (Vec<Pane>, Vec<&str>) {
     let words = text.split([' ', ',', '\n', '\t']);
     let (mut known, mut unknown) = (Vec::new(), Vec::new());
     for word in words.filter(|word| !word.is_empty()) {
@@ -114,14 +114,14 @@ mod tests {
 
     #[test]
     fn parsing_panes_drops_duplicates_and_reports_unknown_names() {
-        let (known, unknown) = panes("logs,  time logs pictures");
+        let (known, unknown) = parse_panes("logs,  time logs pictures");
         assert_eq!(known, [Pane::Logs, Pane::Time]);
         assert_eq!(unknown, ["pictures"]);
-        let frame = Frame {
+        let embed = EmbedOptions {
             panes: known,
-            ..Frame::default()
+            ..EmbedOptions::default()
         };
-        assert!(frame.shows(Pane::Time) && !frame.shows(Pane::Network));
-        assert!(Frame::default().shows(Pane::Network));
+        assert!(embed.shows(Pane::Time) && !embed.shows(Pane::Network));
+        assert!(EmbedOptions::default().shows(Pane::Network));
     }
 }

@@ -5,20 +5,20 @@ use std::collections::BTreeMap;
 
 /// One change of a follower's Progress state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Change {
+pub(crate) struct ProgressChange {
     /// The position after the step that changed the state.
     pub position: usize,
     pub from: ProgressState,
     pub to: ProgressState,
     /// The locale key of the explanation.
-    pub cause: &'static str,
+    pub cause_key: &'static str,
 }
 
 /// The state changes for each `(leader, follower)` pair, ordered by position.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Causes(BTreeMap<(u64, u64), Vec<Change>>);
+pub(crate) struct ProgressChanges(BTreeMap<(u64, u64), Vec<ProgressChange>>);
 
-impl Causes {
+impl ProgressChanges {
     /// Records the changes in the step that led to `position`. Discards changes from that position
     /// on, because a rewind or a new branch has made them invalid.
     pub(crate) fn record(&mut self, position: usize, events: &[Event]) {
@@ -34,11 +34,17 @@ impl Causes {
             }) = event
                 && before.state != after.state
             {
-                let change = Change {
+                let change = ProgressChange {
                     position,
                     from: before.state,
                     to: after.state,
-                    cause: explain_change(events, *leader, *follower, before.state, after.state),
+                    cause_key: explain_change(
+                        events,
+                        *leader,
+                        *follower,
+                        before.state,
+                        after.state,
+                    ),
                 };
                 self.0.entry((*leader, *follower)).or_default().push(change);
             }
@@ -46,7 +52,7 @@ impl Causes {
     }
 
     /// Returns the most recent recorded change of the leader's Progress for the follower.
-    pub(crate) fn last(&self, leader: u64, follower: u64) -> Option<Change> {
+    pub(crate) fn last(&self, leader: u64, follower: u64) -> Option<ProgressChange> {
         self.0.get(&(leader, follower))?.last().copied()
     }
 }
