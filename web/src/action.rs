@@ -17,6 +17,8 @@ use cluster::view::HostStage;
 use raft_core::ProbeStrategy;
 use timeline::Kind;
 
+pub(crate) use timeline::Direction;
+
 /// An input to [`Store::reduce`](crate::store::Store::reduce).
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Action {
@@ -63,10 +65,13 @@ pub(crate) enum Time {
     Slower,
     SetSpeed(Speed),
     /// Runs until the node's host has completed the stage.
-    RunToStage(u64, HostStage),
+    RunToStage {
+        node: u64,
+        stage: HostStage,
+    },
     /// A button on a presentation clicker was pressed. It turns the card in a lesson, and otherwise
     /// steps.
-    Clicker(bool),
+    Clicker(Direction),
 }
 
 /// Actions that change the selection.
@@ -124,7 +129,7 @@ pub(crate) enum Command {
     /// Proposes the typed membership changes together, for example `v4 r3`.
     ChangeMembership(String),
     /// Changes the setting `name` to the typed number or range.
-    Set(&'static str, String),
+    Set { name: &'static str, text: String },
     /// Applies a keyboard shortcut to the selected node or message.
     OnSelected(Shortcut),
 }
@@ -164,7 +169,10 @@ pub(crate) enum Run {
     CopyRunToScript,
     /// A script was dropped, chosen or fetched. Unless `open_now` is set, it is only shown in the
     /// script panel.
-    ScriptLoaded(String, bool),
+    ScriptLoaded {
+        text: String,
+        open_now: bool,
+    },
     /// A dropped or chosen file could not be opened.
     FileUnreadable(FileError),
     /// Fetches and opens the lesson, challenge or script at this URL.
@@ -205,7 +213,7 @@ pub(crate) enum Study {
     /// Fetches and starts the built-in lesson or challenge with this ID.
     Open(String),
     /// Opens the step of a path with this index. `None` continues where the learner stopped.
-    OpenPath(String, Option<usize>),
+    OpenPath { path: String, step: Option<usize> },
     /// Starts a lesson or challenge whose files have been loaded.
     Start(Box<Files>),
     /// The files of the lesson with this ID could not be fetched.
@@ -217,7 +225,7 @@ pub(crate) enum Study {
         text: String,
     },
     /// Shows the next or the previous card.
-    TurnCard(bool),
+    TurnCard(Direction),
     /// Answers the question on the current card.
     Answer(String),
     /// Shows one more hint.
@@ -258,20 +266,31 @@ pub(crate) enum View {
     ToggleBlackScreen,
     ToggleLargeText,
     ToggleTallTimeline,
-    ZoomTimeline(i8),
+    ZoomTimeline(Zoom),
     /// Sets whether a click on a stage crashes the node after that stage. If off, the click only
     /// runs until the stage is complete.
-    SetCrashMode(bool),
+    SetCrashMode {
+        on: bool,
+    },
     /// Focuses the proposal field.
     FocusProposal,
     /// Opens the speaker window, or brings it to the front.
     OpenSpeakerWindow,
     /// A measured pane has a new size.
     Resized(MeasuredPane, Size),
-    /// Shows the notice with this locale key, to report the result of an effect.
+    /// Shows the informational notice with this locale key, to report the result of an effect.
     Notify(&'static str),
     /// Several files were dropped or chosen, but only the named one was opened.
     OnlyOpened(String),
+    /// An asset that an action needed could not be fetched.
+    AssetFetchFailed,
+}
+
+/// The direction in which to zoom by one level.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Zoom {
+    In,
+    Out,
 }
 
 /// Implements `From<Group> for Action` for each group of actions.

@@ -4,6 +4,7 @@
 //! Only their delivery uses the browser.
 use crate::store::Store;
 use crate::store::history::Cursor;
+use crate::store::notice::NoticeKind;
 use js_sys::Function;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -143,7 +144,7 @@ impl ReportedState {
         Self {
             cursor: store.cursor(),
             answers: cluster::gather(
-                answers.map(|(card, given, _)| (card.to_owned(), given.to_owned())),
+                answers.map(|answer| (answer.card.to_owned(), answer.given.to_owned())),
             ),
             lesson: lesson.map(|lesson| lesson.id.clone()),
             reached: lesson.is_some_and(|lesson| lesson.goal_result.is_some()),
@@ -168,12 +169,12 @@ fn events_between(before: &ReportedState, now: &ReportedState, store: &Store) ->
         let answered = |card: &str| before.answers.get(card).filter(|_| same_lesson);
         let new = lesson
             .answers()
-            .filter(|(card, given, _)| answered(card).is_none_or(|old| old != given));
-        events.extend(new.map(|(card, given, right)| HostEvent::Answer {
+            .filter(|answer| answered(answer.card).is_none_or(|old| old != answer.given));
+        events.extend(new.map(|answer| HostEvent::Answer {
             lesson: lesson.id.clone(),
-            card: card.to_owned(),
-            given: given.to_owned(),
-            right,
+            card: answer.card.to_owned(),
+            given: answer.given.to_owned(),
+            right: answer.is_right,
         }));
         let was_reached = before.reached && same_lesson;
         if let Some(reached) = lesson.goal_result.as_ref().filter(|_| !was_reached) {
@@ -194,7 +195,7 @@ fn events_between(before: &ReportedState, now: &ReportedState, store: &Store) ->
     let new = notices.filter(|notice| notice.id > before.notice);
     events.extend(new.filter_map(|notice| {
         Some(HostEvent::Error {
-            code: error_code(notice.key)?,
+            code: error_code(notice.kind)?,
             message: store.fill(notice.key, &notice.args),
         })
     }));
@@ -202,26 +203,29 @@ fn events_between(before: &ReportedState, now: &ReportedState, store: &Store) ->
 }
 
 /// Returns the API error code for a kind of notice, or `None` if it is not an error.
-fn error_code(key: &str) -> Option<&'static str> {
-    Some(match key {
-        "notice.lesson" => "lesson-wrong",
-        "notice.no_lesson" => "lesson-missing",
-        "notice.no_source" => "source-missing",
-        "notice.link" => "link-wrong",
-        "notice.link_engine" => "link-of-another-engine",
-        "notice.cannot_start" => "cannot-start",
-        "notice.unknown_scenario" => "scenario-missing",
-        key if key.starts_with("notice.file") => "file-unreadable",
-        "notice.not_fetched" => "rest",
-        _ if key.starts_with("option.") => "option-wrong",
-        _ => return None,
+fn error_code(kind: NoticeKind) -> Option<&'static str> {
+    Some(match kind {
+        NoticeKind::Info => return None,
+        NoticeKind::InvalidLesson => "lesson-wrong",
+        NoticeKind::MissingLesson => "lesson-missing",
+        NoticeKind::MissingSource => "source-missing",
+        NoticeKind::InvalidLink => "link-wrong",
+        NoticeKind::LinkFromOtherEngine => "link-of-another-engine",
+        NoticeKind::StartFailed => "cannot-start",
+        NoticeKind::UnknownScenario => "scenario-missing",
+        NoticeKind::UnreadableFile => "file-unreadable",
+        NoticeKind::AssetFetchFailed => "rest",
+        NoticeKind::InvalidOption => "option-wrong",
     })
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::action::{Action, Run, Select, Time};
+    use crate::action::{Action, FileError, FileErrorKind, Run, Select, Study, Time, View};
+    use crate::store::fixture::lesson_files;
+    use crate::store::lesson::Files;
+    use course::link::Link;
 
     fn reduce(store: &mut Store, action: impl Into<Action>) -> Vec<HostEvent> {
         let before = ReportedState::from_store(store);
@@ -251,6 +255,59 @@ mod tests {
         };
         assert_eq!(*code, "option-wrong");
         assert!(message.starts_with("nodes=300"));
+    }
+
+    #[test]
+    fn each_failure_has_its_error_code() {
+        let codes = |store: &Store| {
+            let notices = store.view.notices.list().iter();
+            notices
+                .map(|notice| error_code(notice.kind))
+                .collect::<Vec<_>>()
+        };
+        let text = || "nothing".to_owned();
+        let invalid_lesson = Files {
+            script: text(),
+            ..lesson_files("01-one-leader-one-log")
+        };
+        let no_file = FileError {
+            kind: FileErrorKind::NoFile,
+            name: String::new(),
+        };
+        let actions: [(Action, _); 8] = [
+            (
+                Study::Start(Box::new(invalid_lesson)).into(),
+                Some("lesson-wrong"),
+            ),
+            (Study::Open(text()).into(), Some("lesson-missing")),
+            (Run::SourceMissing(text()).into(), Some("source-missing")),
+            (Run::LoadScenario(text()).into(), Some("scenario-missing")),
+            (Run::FileUnreadable(no_file).into(), Some("file-unreadable")),
+            (Run::SeedText(text()).into(), Some("option-wrong")),
+            (View::AssetFetchFailed.into(), Some("rest")),
+            (Run::Redo.into(), None),
+        ];
+        for (action, code) in actions {
+            let mut store = Store::fresh();
+            store.reduce(action);
+            assert_eq!(codes(&store), [code]);
+        }
+        let old_link = Link {
+            engine: "0.0.0".to_owned(),
+            script: "cluster nodes=1\n".to_owned(),
+            ..Link::default()
+        };
+        let old_link = old_link.encode().expect("the run fits in a link");
+        for (name, value, code) in [
+            ("link", "nothing", "link-wrong"),
+            ("link", &old_link, "link-of-another-engine"),
+            ("mark", "nothing", "option-wrong"),
+            ("theme", "nothing", "option-wrong"),
+            ("nodez", "3", "option-wrong"),
+        ] {
+            let store = Store::with_options(&[(name, value)]);
+            assert_eq!(codes(&store), [Some(code)], "{name}={value}");
+        }
     }
 
     #[test]

@@ -1,5 +1,7 @@
 //! The keyboard shortcuts: the action of each key and its label in the shortcuts panel.
-use crate::action::{Action, Client, Command, Panel, Run, Select, Shortcut, Study, Time, View};
+use crate::action::{
+    Action, Client, Command, Direction, Panel, Run, Select, Shortcut, Study, Time, View, Zoom,
+};
 use crate::store::Store;
 use crate::store::presentation::Presentation;
 use cluster::input::{Input, NetworkInput};
@@ -33,6 +35,13 @@ pub(crate) struct Binding {
     /// The locale key of the description.
     pub label_key: &'static str,
     action: Action,
+}
+
+/// The bindings under one heading of the shortcuts panel.
+pub(crate) struct BindingGroup {
+    /// The locale key of the heading.
+    pub heading_key: &'static str,
+    pub bindings: Vec<Binding>,
 }
 
 impl Binding {
@@ -73,11 +82,28 @@ fn bind(
 const DIGITS: [&str; 9] = ["1", "2", "3", "4", "5", "6", "7", "8", "9"];
 
 /// Returns all bindings, grouped as in the shortcuts panel.
-pub(crate) fn groups() -> [(&'static str, Vec<Binding>); 4] {
-    let time = vec![
+pub(crate) fn groups() -> [BindingGroup; 4] {
+    let group = |heading_key, bindings| BindingGroup {
+        heading_key,
+        bindings,
+    };
+    [
+        group("keys.time", time_bindings()),
+        group("keys.nodes", node_bindings()),
+        group("keys.messages", message_bindings()),
+        group("keys.page", app_bindings()),
+    ]
+}
+
+fn time_bindings() -> Vec<Binding> {
+    vec![
         bind("keys.step", &["ArrowRight"], Time::Step),
-        bind("keys.remote", &["PageDown"], Time::Clicker(true)),
-        bind("keys.remote_back", &["PageUp"], Time::Clicker(false)),
+        bind("keys.remote", &["PageDown"], Time::Clicker(Direction::Next)),
+        bind(
+            "keys.remote_back",
+            &["PageUp"],
+            Time::Clicker(Direction::Previous),
+        ),
         bind("keys.back", &["ArrowLeft"], Time::Back),
         bind("keys.play", &[" "], Time::TogglePlay),
         bind("keys.undo", &["Ctrl+z"], Run::Undo),
@@ -90,10 +116,13 @@ pub(crate) fn groups() -> [(&'static str, Vec<Binding>); 4] {
         bind("keys.faster", &["+", "="], Time::Faster),
         bind("keys.slower", &["-", "_"], Time::Slower),
         bind("keys.time_big", &["z"], View::ToggleTallTimeline),
-        bind("keys.zoom_in", &[">"], View::ZoomTimeline(1)),
-        bind("keys.zoom_out", &["<"], View::ZoomTimeline(-1)),
-    ];
-    let nodes = vec![
+        bind("keys.zoom_in", &[">"], View::ZoomTimeline(Zoom::In)),
+        bind("keys.zoom_out", &["<"], View::ZoomTimeline(Zoom::Out)),
+    ]
+}
+
+fn node_bindings() -> Vec<Binding> {
+    vec![
         bind("keys.select", &DIGITS, Select::Digit(0)),
         bind("keys.propose", &["p"], Client::ProposeDraft),
         bind("keys.value", &["i"], View::FocusProposal),
@@ -114,8 +143,11 @@ pub(crate) fn groups() -> [(&'static str, Vec<Binding>); 4] {
             Command::OnSelected(Shortcut::Isolate),
         ),
         bind("keys.heal", &["h"], Input::Network(NetworkInput::Heal)),
-    ];
-    let messages = vec![
+    ]
+}
+
+fn message_bindings() -> Vec<Binding> {
+    vec![
         bind("keys.message", &["m"], Select::NextMessage),
         bind(
             "keys.deliver",
@@ -127,8 +159,11 @@ pub(crate) fn groups() -> [(&'static str, Vec<Binding>); 4] {
             &["Delete", "Backspace"],
             Command::OnSelected(Shortcut::Drop),
         ),
-    ];
-    let page = vec![
+    ]
+}
+
+fn app_bindings() -> Vec<Binding> {
+    vec![
         bind("keys.legend", &["l"], View::Open(Panel::Legend)),
         bind("keys.logs_only", &["f"], View::TogglePresentation),
         bind("keys.black", &["b", "."], View::ToggleBlackScreen),
@@ -140,23 +175,25 @@ pub(crate) fn groups() -> [(&'static str, Vec<Binding>); 4] {
         bind("keys.network", &["n"], View::Open(Panel::Network)),
         bind("keys.requests", &["q"], View::Open(Panel::Requests)),
         bind("keys.lessons", &["e"], View::Open(Panel::Library)),
-        bind("keys.card_next", &["j", "Enter"], Study::TurnCard(true)),
-        bind("keys.card_back", &["k"], Study::TurnCard(false)),
+        bind(
+            "keys.card_next",
+            &["j", "Enter"],
+            Study::TurnCard(Direction::Next),
+        ),
+        bind(
+            "keys.card_back",
+            &["k"],
+            Study::TurnCard(Direction::Previous),
+        ),
         bind("keys.script", &["o"], View::Open(Panel::Script)),
         bind("keys.keys", &["?"], View::Open(Panel::Keys)),
         bind("keys.leave", &["Escape"], View::Escape),
-    ];
-    [
-        ("keys.time", time),
-        ("keys.nodes", nodes),
-        ("keys.messages", messages),
-        ("keys.page", page),
     ]
 }
 
 /// Returns all bindings.
 pub(crate) fn bindings() -> impl Iterator<Item = Binding> {
-    groups().into_iter().flat_map(|(_, bindings)| bindings)
+    groups().into_iter().flat_map(|group| group.bindings)
 }
 
 /// Returns the name under which a key press is looked up in the bindings. Returns `None` for a
@@ -270,9 +307,12 @@ mod tests {
 
     #[test]
     fn the_clicker_works_from_within_a_field() {
-        for (key, forward) in [("PageDown", true), ("PageUp", false)] {
-            let remote = Action::Time(Time::Clicker(forward));
-            assert_eq!(action(key, Focus::Field), Some(remote));
+        for (key, direction) in [
+            ("PageDown", Direction::Next),
+            ("PageUp", Direction::Previous),
+        ] {
+            let clicker = Action::Time(Time::Clicker(direction));
+            assert_eq!(action(key, Focus::Field), Some(clicker));
         }
     }
 

@@ -48,6 +48,7 @@ use embedding::Start;
 use history::RunHistory;
 use lesson::StudyState;
 use lesson_progress::LessonProgress;
+use notice::{NoticeKind, NoticeText};
 use options::Options;
 use playback::Playback;
 use prefs::Prefs;
@@ -124,7 +125,9 @@ impl Store {
         if let Some(link) = &options.link {
             store.open_link(link);
         }
-        let path = options.path.map(|path| Study::OpenPath(path, None));
+        let path = options
+            .path
+            .map(|path| Study::OpenPath { path, step: None });
         let lesson = path.or(options.lesson.map(Study::Open)).map(Action::Study);
         let source = options.src.map(|url| Run::OpenSource(url).into());
         let pending = PendingStart {
@@ -202,7 +205,12 @@ impl Store {
 
     /// Shows an informational notice. Always returns `true`.
     fn notify(&mut self, key: &'static str, args: notice::Args) -> bool {
-        self.view.notices.show(key, args)
+        self.view.notices.show(NoticeText::info(key, args))
+    }
+
+    /// Shows a notice that is also reported to the host page. Always returns `true`.
+    fn notify_error(&mut self, kind: NoticeKind, key: &'static str, args: notice::Args) -> bool {
+        self.view.notices.show(NoticeText::new(kind, key, args))
     }
 
     /// Returns whether the user may send inputs to the simulator.
@@ -298,7 +306,11 @@ impl Store {
                     Start::Mark(name) => notice::excerpt(name),
                     Start::Step(number) => number.to_string(),
                 };
-                self.notify("option.start", vec![("value", value)]);
+                self.notify_error(
+                    NoticeKind::InvalidOption,
+                    "option.start",
+                    vec![("value", value)],
+                );
             }
         }
     }

@@ -366,7 +366,10 @@ mod tests {
         ];
         for script in scripts {
             let mut store = Store::fresh();
-            store.reduce(Run::ScriptLoaded(script.to_owned(), true));
+            store.reduce(Run::ScriptLoaded {
+                text: script.to_owned(),
+                open_now: true,
+            });
             assert!(store.lab().is_script());
             while store.run.timeline.step() {
                 let nodes = store.lab().nodes();

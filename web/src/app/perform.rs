@@ -33,7 +33,7 @@ impl App {
             let action = if is_loaded {
                 action
             } else {
-                View::Notify("notice.not_fetched").into()
+                View::AssetFetchFailed.into()
             };
             match request {
                 Some(request) => Msg::Fetched { request, action },
@@ -80,7 +80,11 @@ impl App {
                     let loaded = lessons::fetch_from(&url, &base).await;
                     let action = match loaded {
                         Some(Loaded::Lesson(files)) => Study::Start(Box::new(files)).into(),
-                        Some(Loaded::Script(text)) => Run::ScriptLoaded(text, true).into(),
+                        Some(Loaded::Script(text)) => Run::ScriptLoaded {
+                            text,
+                            open_now: true,
+                        }
+                        .into(),
                         None => Run::SourceMissing(url).into(),
                     };
                     Msg::Fetched { request, action }
@@ -131,7 +135,11 @@ impl App {
             };
             let open = Msg::Dispatch(match opened.content {
                 Loaded::Lesson(files) => Study::Start(Box::new(files)).into(),
-                Loaded::Script(text) => Run::ScriptLoaded(text, false).into(),
+                Loaded::Script(text) => Run::ScriptLoaded {
+                    text,
+                    open_now: false,
+                }
+                .into(),
             });
             let Some(names) = opened.subset_names else {
                 return open;

@@ -1,6 +1,6 @@
 //! DOM event handlers that several components share.
 use crate::action::{Action, Hover, Select};
-use crate::effects::dropped::{self, PathAndFile};
+use crate::effects::dropped::{self, DroppedFile};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -42,7 +42,7 @@ pub(crate) fn take_input_value(event: &Event, current: &str) -> String {
 
 /// Returns a handler that emits the files of an `<input type="file">`. It clears the input, so that
 /// the same files can be picked again.
-pub(crate) fn on_files_picked(files: &Callback<Vec<PathAndFile>>) -> Callback<Event> {
+pub(crate) fn on_files_picked(files: &Callback<Vec<DroppedFile>>) -> Callback<Event> {
     let files = files.clone();
     Callback::from(move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();

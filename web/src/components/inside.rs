@@ -37,7 +37,7 @@ pub(crate) fn inside(props: &Props<HostVm>) -> Html {
 /// Renders the checkbox that switches a click on a stage between running to it and crashing after
 /// it.
 fn crash_mode_switch(crash: bool, locale: Locale, dispatch: &Callback<Action>) -> Html {
-    let onchange = dispatch.reform(move |_: Event| Action::View(View::SetCrashMode(!crash)));
+    let onchange = dispatch.reform(move |_: Event| Action::View(View::SetCrashMode { on: !crash }));
     html! {
         <label class="setting-switch"><input type="checkbox" data-name="mode-crash" checked={crash} {onchange} /><span>{ locale.text("node.mode_crash").into_owned() }</span></label>
     }

@@ -1,6 +1,6 @@
 //! The panel with all keyboard shortcuts.
 use crate::i18n::Locale;
-use crate::keyboard::{Binding, groups};
+use crate::keyboard::{Binding, BindingGroup, groups};
 use yew::prelude::*;
 
 type Props = super::props::Props<()>;
@@ -11,9 +11,9 @@ pub(crate) fn panel(props: &Props) -> Html {
         <>
             <p class="note">{ props.text("keys.help") }</p>
             <div class="key-groups">
-            { for groups().iter().map(|(heading, bindings)| html! {
+            { for groups().iter().map(|BindingGroup { heading_key, bindings }| html! {
                 <div class="key-group">
-                    <h3>{ props.text(heading) }</h3>
+                    <h3>{ props.text(heading_key) }</h3>
                     <dl class="key-list">
                         { for bindings.iter().map(|binding| row(binding, props.locale)) }
                     </dl>

@@ -2,7 +2,7 @@
 use super::button::Button;
 use super::focus::use_focused_heading;
 use super::handlers::{filter_map_event, input_value};
-use crate::action::{Action, Export, Study};
+use crate::action::{Action, Direction, Export, Study};
 use crate::view_model::lesson::{Block, CardVm, GoalVm, Inline, OptionVm, QuestionVm};
 use yew::prelude::*;
 
@@ -72,13 +72,13 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
             </div>
             <div class="card-actions">
                 if vm.can_go_back {
-                    { Button::new("card-back", props.text("lesson.back"), "", Study::TurnCard(false)).draw(dispatch) }
+                    { Button::new("card-back", props.text("lesson.back"), "", Study::TurnCard(Direction::Previous)).draw(dispatch) }
                 }
                 if vm.can_show_solution {
                     <button type="button" class="button" data-name="solution" onclick={on_single_click(dispatch, Study::ShowSolution)}>{ props.text("lesson.show") }</button>
                 }
                 if let Some(next) = &vm.next {
-                    { Button::new("card-next", next.clone(), "Enter", Study::TurnCard(true)).primary(true).draw(dispatch) }
+                    { Button::new("card-next", next.clone(), "Enter", Study::TurnCard(Direction::Next)).primary(true).draw(dispatch) }
                 }
             </div>
         </section>

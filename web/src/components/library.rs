@@ -4,7 +4,7 @@ use super::focus::with_focus;
 use super::handlers::on_files_picked;
 use super::props::Props;
 use crate::action::{Action, Export, Panel, Run, Study, View};
-use crate::effects::dropped::PathAndFile;
+use crate::effects::dropped::DroppedFile;
 use crate::view_model::library::thumbnail::RowVm;
 use crate::view_model::library::{ItemVm, LibraryVm, PathVm, RunVm};
 use crate::view_model::style::{RoleStyle, hue_class};
@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 /// Renders the library, which replaces everything but the header. `files` receives the files of a
 /// lesson directory that the user picks.
-pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<PathAndFile>>) -> Html {
+pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile>>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let button = |name, key: &str, action: Action| {
         Button::new(name, props.text(key), "", action).draw(dispatch)
@@ -25,7 +25,7 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<PathAndFile
                     <span class="only-narrow">{ Button::new("close", props.text("app.close"), "Esc", View::Close).draw(dispatch) }</span>
                     <h2 class="big-title">{ vm.headline.clone() }</h2>
                     <p>{ vm.watch.clone() }</p>
-                    { Button::new("start-lesson", vm.start_label.clone(), "", Study::OpenPath(vm.start_path.to_owned(), None)).primary(true).draw(dispatch) }
+                    { Button::new("start-lesson", vm.start_label.clone(), "", Study::OpenPath { path: vm.start_path.to_owned(), step: None }).primary(true).draw(dispatch) }
                 </section>
                 <div class="paths">{ for vm.paths.iter().map(|item| path(item, dispatch)) }</div>
                 <h3>{ props.text("library.more") }</h3>
@@ -68,7 +68,10 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<PathAndFile
 
 fn path(vm: &PathVm, dispatch: &Callback<Action>) -> Html {
     let step = |(at, item): (usize, &ItemVm)| {
-        let open = Study::OpenPath(vm.name.to_owned(), Some(at));
+        let open = Study::OpenPath {
+            path: vm.name.to_owned(),
+            step: Some(at),
+        };
         item_button(item, open.into(), dispatch)
     };
     html! {

@@ -1,7 +1,7 @@
 //! Tests of the markup of the panels, rendered without a browser.
 use super::memo;
 use super::props::Props;
-use crate::action::{Action, Client, Run, Select, Study, Time};
+use crate::action::{Action, Client, Direction, Run, Select, Study, Time};
 use crate::i18n::Locale;
 use crate::keyboard::bindings;
 use crate::store::Store;
@@ -124,9 +124,9 @@ async fn an_answered_card_has_question_answer_and_explanation() {
         lesson.is_some_and(|lesson| lesson.place().name == "next-term")
     };
     while !is_asked(&store) {
-        store.reduce(Time::Clicker(true));
+        store.reduce(Time::Clicker(Direction::Next));
     }
-    store.reduce(Time::Clicker(true));
+    store.reduce(Time::Clicker(Direction::Next));
     let card = props(lesson::card(&store).expect("a lesson is open"));
     let html = memo::markup(html! { <super::lesson::LessonCard ..card /> }).await;
     let parts = ["In which term", "Answer: 2", "begins the next term"];

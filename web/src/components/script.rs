@@ -4,12 +4,12 @@ use super::focus::with_focus;
 use super::handlers::on_files_picked;
 use super::props::Props;
 use crate::action::{Action, Export, Run};
-use crate::effects::dropped::PathAndFile;
+use crate::effects::dropped::DroppedFile;
 use crate::view_model::script::{OutputVm, ScriptDialogVm};
 use yew::prelude::*;
 
 /// Renders the script panel. `files` receives the files that the user picks.
-pub(crate) fn dialog(props: &Props<ScriptDialogVm>, files: &Callback<Vec<PathAndFile>>) -> Html {
+pub(crate) fn dialog(props: &Props<ScriptDialogVm>, files: &Callback<Vec<DroppedFile>>) -> Html {
     let vm = &*props.vm;
     let oninput = props.dispatch.reform(|event: InputEvent| {
         let area: web_sys::HtmlTextAreaElement = event.target_unchecked_into();

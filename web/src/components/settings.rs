@@ -56,7 +56,11 @@ pub(crate) fn row(vm: &RowVm, dispatch: &Callback<Action>) -> Html {
             let setting = vm.name;
             let current = value.clone();
             let onchange = dispatch.reform(move |event| {
-                Command::Set(setting, take_input_value(&event, &current)).into()
+                Command::Set {
+                    name: setting,
+                    text: take_input_value(&event, &current),
+                }
+                .into()
             });
             html! {
                 <label class="setting-text">

@@ -62,7 +62,7 @@ pub(crate) fn welcome(props: &Props<WelcomeVm>) -> Html {
             <h2 class="big-title">{ vm.title.clone() }</h2>
             <p>{ props.text("welcome.text") }</p>
             { start_button("begin-propose", vm.propose.clone(), props.text("welcome.propose_more"), "P", Client::ProposeDraft.into()) }
-            { start_button("begin-learn", vm.lesson.label.clone(), vm.lesson.details.clone(), "", Study::OpenPath(vm.lesson.path.to_owned(), None).into()) }
+            { start_button("begin-learn", vm.lesson.label.clone(), vm.lesson.details.clone(), "", Study::OpenPath { path: vm.lesson.path.to_owned(), step: None }.into()) }
             if let Some(run) = &vm.run {
                 { start_button("begin-run", props.text("welcome.run"), run.title.clone(), "", Run::Reopen(run.name.clone()).into()) }
             }

@@ -17,11 +17,15 @@ use web_sys::{
 const MAX_FILES: usize = 2_000;
 
 /// A dropped or chosen file.
-pub(crate) type PathAndFile = (String, File);
+pub(crate) struct DroppedFile {
+    /// The relative path if it is known, and otherwise the name.
+    path: String,
+    file: File,
+}
 
 /// The contents of a drop or a file picker.
 pub(crate) enum Dropped {
-    Files(Vec<PathAndFile>),
+    Files(Vec<DroppedFile>),
     /// Directories, and any files that were dropped with them.
     Entries(Vec<FileSystemEntry>),
 }
@@ -40,21 +44,22 @@ pub(crate) fn from_data_transfer(data: &DataTransfer) -> Option<Dropped> {
 }
 
 /// Converts a file picker's list. The files have relative paths if a folder was chosen.
-pub(crate) fn from_file_list(list: &FileList) -> Vec<PathAndFile> {
+pub(crate) fn from_file_list(list: &FileList) -> Vec<DroppedFile> {
     let named = |file: File| {
         let path = Reflect::get(&file, &JsValue::from_str("webkitRelativePath"));
         let path = path
             .ok()
             .and_then(|path| path.as_string())
             .filter(|path| !path.is_empty());
-        (path.unwrap_or_else(|| file.name()), file)
+        let path = path.unwrap_or_else(|| file.name());
+        DroppedFile { path, file }
     };
     let files = (0..list.length()).filter_map(|at| list.get(at));
     files.take(MAX_FILES).map(named).collect()
 }
 
 /// Lists all dropped files, descending into directories. Skips anything unreadable.
-async fn list_files(dropped: Dropped) -> Vec<PathAndFile> {
+async fn list_files(dropped: Dropped) -> Vec<DroppedFile> {
     let entries = match dropped {
         Dropped::Files(files) => return files,
         Dropped::Entries(entries) => entries,
@@ -68,7 +73,8 @@ async fn list_files(dropped: Dropped) -> Vec<PathAndFile> {
         if entry.is_directory() {
             queue.extend(list_directory(entry.unchecked_into()).await);
         } else if let Some(file) = resolve_file(entry.clone().unchecked_into()).await {
-            files.push((entry.full_path().trim_start_matches('/').to_owned(), file));
+            let path = entry.full_path().trim_start_matches('/').to_owned();
+            files.push(DroppedFile { path, file });
         }
     }
     files
@@ -87,8 +93,8 @@ async fn resolve_file(entry: FileSystemFileEntry) -> Option<File> {
 }
 
 /// Lists a directory. The browser returns the entries in batches and ends with an empty batch.
-async fn list_directory(folder: FileSystemDirectoryEntry) -> Vec<FileSystemEntry> {
-    let reader = folder.create_reader();
+async fn list_directory(directory: FileSystemDirectoryEntry) -> Vec<FileSystemEntry> {
+    let reader = directory.create_reader();
     let mut entries = Vec::new();
     loop {
         let mut read = |resolve: js_sys::Function, reject: js_sys::Function| {
@@ -140,25 +146,27 @@ async fn read_text(file: &File) -> Result<String, FileError> {
 pub(crate) async fn read(dropped: Dropped) -> Result<Opened, FileError> {
     let files = list_files(dropped).await;
     // If the etcd logs page is available, it opens these files instead.
-    let is_wal = |(path, _): &&PathAndFile| path.trim_end_matches(".gz").ends_with(".wal");
-    if let Some((_, file)) = files.iter().find(is_wal) {
+    let is_wal = |item: &&DroppedFile| item.path.trim_end_matches(".gz").ends_with(".wal");
+    if let Some(DroppedFile { file, .. }) = files.iter().find(is_wal) {
         return Err(file_error(FileErrorKind::EtcdWal, file));
     }
     let name = |path: &str| path.rsplit('/').next().unwrap_or(path).to_owned();
     for kind in [Kind::Lesson, Kind::Challenge] {
-        let mut scripts = files.iter().filter(|(path, _)| name(path) == kind.script());
-        let Some((path, script)) = scripts.next() else {
+        let mut scripts = files
+            .iter()
+            .filter(|item| name(&item.path) == kind.script());
+        let Some(DroppedFile { path, file }) = scripts.next() else {
             continue;
         };
-        let script = read_text(script).await?;
-        let folder = path.strip_suffix(kind.script()).unwrap_or_default();
+        let script = read_text(file).await?;
+        let directory = path.strip_suffix(kind.script()).unwrap_or_default();
         let mut texts = Vec::new();
-        for (path, file) in &files {
-            if let Some(tag) = path.strip_prefix(folder).and_then(language) {
+        for DroppedFile { path, file } in &files {
+            if let Some(tag) = path.strip_prefix(directory).and_then(language) {
                 texts.push((tag.to_owned(), read_text(file).await?));
             }
         }
-        let id = name(folder.trim_end_matches('/'));
+        let id = name(directory.trim_end_matches('/'));
         let lesson = Files {
             is_built_in: false,
             id: id.clone(),
@@ -177,7 +185,7 @@ pub(crate) async fn read(dropped: Dropped) -> Result<Opened, FileError> {
         kind: FileErrorKind::NoFile,
         name: String::new(),
     };
-    for (path, file) in files {
+    for DroppedFile { path, file } in files {
         let name = name(&path);
         if name.starts_with('.') || SYSTEM_FILES.contains(&&*name) {
             continue;

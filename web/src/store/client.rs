@@ -159,8 +159,10 @@ impl Store {
         };
         let text = text.trim();
         if text.is_empty() {
-            let (key, args) = rejection_notice(&Refusal::EmptyProposal);
-            return self.notify(key, args);
+            return self
+                .view
+                .notices
+                .show(rejection_notice(&Refusal::EmptyProposal));
         }
         let (key, value) = text.split_once('=').unwrap_or((text, ""));
         let request = Request::Put {

@@ -16,7 +16,7 @@ impl Store {
             Command::Heal => self.apply_input(Input::Network(NetworkInput::Heal)),
             Command::Partition => self.apply_partition(),
             Command::ChangeMembership(text) => self.change_membership(&text),
-            Command::Set(name, text) => self.set_from_text(name, &text),
+            Command::Set { name, text } => self.set_from_text(name, &text),
             Command::OnSelected(verb) => self.apply_shortcut(verb),
         }
     }
@@ -34,8 +34,10 @@ impl Store {
         for change in &changes {
             let (node, kind) = (change.node_id, change.change_type);
             if kind != ConfChangeType::ConfChangeRemoveNode && self.node(node).is_none() {
-                let (key, args) = rejection_notice(&Refusal::UnknownNode { node });
-                return self.notify(key, args);
+                return self
+                    .view
+                    .notices
+                    .show(rejection_notice(&Refusal::UnknownNode { node }));
             }
         }
         let change = ConfChangeV2 {
@@ -145,8 +147,8 @@ impl Store {
                 self.after_input(before, branches);
                 true
             }
-            Err((key, args)) => {
-                self.notify(key, args);
+            Err(notice) => {
+                self.view.notices.show(notice);
                 false
             }
         }
@@ -169,9 +171,11 @@ impl Store {
         after.apply(input);
         match (after == *lab, input) {
             (false, _) => Ok(()),
-            (true, Input::Network(NetworkInput::Heal)) => Err(("notice.nothing_cut", Vec::new())),
+            (true, Input::Network(NetworkInput::Heal)) => {
+                Err(NoticeText::info("notice.nothing_cut", Vec::new()))
+            }
             (true, Input::Node(node, NodeInput::Campaign)) => Err(self.campaign_rejection(*node)),
-            (true, _) => Err(("notice.no_effect", Vec::new())),
+            (true, _) => Err(NoticeText::info("notice.no_effect", Vec::new())),
         }
     }
 
@@ -181,7 +185,7 @@ impl Store {
             Some(StateType::Leader) => "notice.leads_already",
             _ => "notice.may_not_stand",
         };
-        (key, vec![("node", node.to_string())])
+        NoticeText::info(key, vec![("node", node.to_string())])
     }
 
     /// Updates the undo stack, the notices and the display after inputs were applied. `before` and
@@ -203,7 +207,7 @@ impl Store {
 /// Returns the notice that explains why the simulator rejected an input.
 pub(crate) fn rejection_notice(refusal: &Refusal) -> NoticeText {
     let node_arg = |node: &u64| vec![("node", node.to_string())];
-    match refusal {
+    let (key, args) = match refusal {
         Refusal::UnknownNode { node } => ("refusal.unknown_node", node_arg(node)),
         Refusal::NodeDown { node } => ("refusal.node_down", node_arg(node)),
         Refusal::NodeUp { node } => ("refusal.node_up", node_arg(node)),
@@ -254,5 +258,6 @@ pub(crate) fn rejection_notice(refusal: &Refusal) -> NoticeText {
         ),
         Refusal::BadKey => ("refusal.bad_key", Vec::new()),
         Refusal::NoLease => ("refusal.no_lease", Vec::new()),
-    }
+    };
+    NoticeText::info(key, args)
 }

@@ -28,7 +28,16 @@ pub(crate) struct Comparison {
     /// One result per strategy. Empty until the user asks for the comparison.
     pub repairs: Vec<RepairStats>,
     /// The branch that is shown next to the current run.
-    pub branch: Option<(usize, Box<Timeline>)>,
+    pub branch: Option<ComparedBranch>,
+}
+
+/// A branch that is shown next to the current run.
+#[derive(Clone)]
+pub(crate) struct ComparedBranch {
+    /// The index among the branches of the current run.
+    pub index: usize,
+    /// The branch's own timeline, which follows the current position.
+    pub timeline: Box<Timeline>,
 }
 
 impl Store {
@@ -43,9 +52,9 @@ impl Store {
 
     /// Shows the branch with this index next to the current run. `None` ends the comparison.
     pub(super) fn compare_branch(&mut self, branch: Option<usize>) -> bool {
-        self.run.comparison.branch = branch.and_then(|number| {
-            let timeline = self.run.timeline.on_branch(number)?;
-            Some((number, Box::new(timeline)))
+        self.run.comparison.branch = branch.and_then(|index| {
+            let timeline = Box::new(self.run.timeline.on_branch(index)?);
+            Some(ComparedBranch { index, timeline })
         });
         self.sync_comparison();
         true
@@ -54,9 +63,9 @@ impl Store {
     /// Moves the compared branch to the current position, simulating further if necessary.
     pub(super) fn sync_comparison(&mut self) {
         let position = self.position();
-        if let Some((_, branch)) = &mut self.run.comparison.branch {
-            while branch.len() < position && branch.step() {}
-            branch.seek(position);
+        if let Some(ComparedBranch { timeline, .. }) = &mut self.run.comparison.branch {
+            while timeline.len() < position && timeline.step() {}
+            timeline.seek(position);
         }
     }
 }
@@ -143,8 +152,8 @@ mod tests {
         for _ in 0..90 {
             store.reduce(Time::Step);
             let compared = store.run.comparison.branch.as_ref();
-            let (_, branch) = compared.expect("a branch is being compared");
-            assert_eq!(branch.position(), store.position());
+            let branch = compared.expect("a branch is being compared");
+            assert_eq!(branch.timeline.position(), store.position());
         }
     }
 }

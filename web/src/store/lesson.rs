@@ -90,6 +90,14 @@ pub(crate) struct GoalResult {
     pub link: Option<String>,
 }
 
+/// A recorded answer to the question on a card.
+pub(crate) struct Answer<'a> {
+    /// The name of the card.
+    pub card: &'a str,
+    pub given: &'a str,
+    pub is_right: bool,
+}
+
 impl Lesson {
     pub(crate) fn card_count(&self) -> usize {
         self.places.len()
@@ -130,21 +138,25 @@ impl Lesson {
     }
 
     /// Returns all answers so far, including revealed ones.
-    pub(crate) fn answers(&self) -> impl Iterator<Item = (&str, &str, bool)> {
+    pub(crate) fn answers(&self) -> impl Iterator<Item = Answer<'_>> {
         self.given_answers.iter().map(|(name, given)| {
             let question = self
                 .questions
                 .iter()
                 .find(|question| *question.id == **name);
-            let right = question.is_some_and(|question| question.is_right(given));
-            (name.as_str(), given.as_str(), right)
+            let is_right = question.is_some_and(|question| question.is_right(given));
+            Answer {
+                card: name,
+                given,
+                is_right,
+            }
         })
     }
 
     /// Returns whether the learner answered the card's question correctly without revealing the
     /// answer.
     pub(crate) fn answered_right(&self, name: &str) -> bool {
-        let is_right = |(of, _, right): (&str, &str, bool)| of == name && right;
+        let is_right = |answer: Answer| answer.card == name && answer.is_right;
         !self.revealed_answers.contains(name) && self.answers().any(is_right)
     }
 

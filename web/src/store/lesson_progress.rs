@@ -11,48 +11,57 @@ const HEADER: &str = "raftglass-learned 1";
 
 /// The progress in one lesson or challenge.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Record {
+pub(crate) struct LessonRecord {
     /// The one-based number of the furthest card that was shown.
-    pub cards: (usize, usize),
+    pub furthest_card: usize,
+    /// The number of cards that the lesson had then.
+    pub card_count: usize,
     /// Whether the first answer was right, by card name.
     pub answers: BTreeMap<String, bool>,
     /// The fewest inputs with which the goal was reached, or `None` if it has not been reached.
-    pub inputs: Option<usize>,
+    pub fewest_inputs: Option<usize>,
 }
 
-impl Record {
+impl LessonRecord {
     /// Returns whether the goal was reached or the last card was shown.
     pub(crate) fn is_finished(&self) -> bool {
-        self.inputs.is_some() || self.saw_all_cards()
+        self.fewest_inputs.is_some() || self.saw_all_cards()
     }
 
     fn saw_all_cards(&self) -> bool {
-        self.cards.0 > 0 && self.cards.0 == self.cards.1
+        self.furthest_card > 0 && self.furthest_card == self.card_count
     }
 
     /// Merges in the progress from another visit. Existing first answers take precedence.
-    fn merge(&mut self, other: &Record) {
-        if !self.saw_all_cards() && (other.saw_all_cards() || other.cards.0 > self.cards.0) {
-            self.cards = other.cards;
+    fn merge(&mut self, other: &LessonRecord) {
+        if !self.saw_all_cards()
+            && (other.saw_all_cards() || other.furthest_card > self.furthest_card)
+        {
+            self.furthest_card = other.furthest_card;
+            self.card_count = other.card_count;
         }
         for (name, right) in &other.answers {
             self.answers.entry(name.clone()).or_insert(*right);
         }
-        self.inputs = self.inputs.into_iter().chain(other.inputs).min();
+        self.fewest_inputs = self
+            .fewest_inputs
+            .into_iter()
+            .chain(other.fewest_inputs)
+            .min();
     }
 }
 
 /// The progress in all lessons and challenges, by ID.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct LessonProgress {
-    records: BTreeMap<String, Record>,
+    records: BTreeMap<String, LessonRecord>,
     /// Stored lines that this version does not fully understand. They are written back unchanged.
     unknown_lines: BTreeSet<String>,
 }
 
 impl LessonProgress {
     /// Returns the progress in a lesson, or `None` if it was never opened.
-    pub(crate) fn of(&self, id: &str) -> Option<&Record> {
+    pub(crate) fn of(&self, id: &str) -> Option<&LessonRecord> {
         self.records.get(id)
     }
 
@@ -62,14 +71,15 @@ impl LessonProgress {
 
     /// Records that the one-based `card` was shown. A lesson that was read to the end stays
     /// finished if it later gains cards.
-    pub(crate) fn record_card(&mut self, id: &str, card: usize, of: usize) {
+    pub(crate) fn record_card(&mut self, id: &str, card: usize, card_count: usize) {
         let record = self.records.entry(id.to_owned()).or_default();
         let furthest = if record.saw_all_cards() {
-            of
+            card_count
         } else {
-            record.cards.0.min(of - 1).max(card)
+            record.furthest_card.min(card_count - 1).max(card)
         };
-        record.cards = (furthest, of);
+        record.furthest_card = furthest;
+        record.card_count = card_count;
     }
 
     /// Records whether an answer was right. Only the first answer to a question counts.
@@ -81,7 +91,11 @@ impl LessonProgress {
     /// Records that the goal was reached. Only the attempt with the fewest inputs counts.
     pub(crate) fn record_goal(&mut self, id: &str, inputs: usize) {
         let record = self.records.entry(id.to_owned()).or_default();
-        record.inputs = Some(record.inputs.map_or(inputs, |before| before.min(inputs)));
+        record.fewest_inputs = Some(
+            record
+                .fewest_inputs
+                .map_or(inputs, |before| before.min(inputs)),
+        );
     }
 
     /// Merges in the progress from another visit or tab.
@@ -126,7 +140,7 @@ impl LessonProgress {
 }
 
 /// Formats one line of the stored text, such as `01-a 3/10 who=wrong,why=right -`.
-fn format_record(id: &str, record: &Record) -> String {
+fn format_record(id: &str, record: &LessonRecord) -> String {
     let answers = record.answers.iter();
     let answers =
         answers.map(|(name, right)| format!("{name}={}", if *right { "right" } else { "wrong" }));
@@ -137,26 +151,27 @@ fn format_record(id: &str, record: &Record) -> String {
         answers.join(",")
     };
     let inputs = record
-        .inputs
+        .fewest_inputs
         .map_or("-".to_owned(), |inputs| inputs.to_string());
-    let (card, of) = record.cards;
-    format!("{id} {card}/{of} {answers} {inputs}")
+    let (card, card_count) = (record.furthest_card, record.card_count);
+    format!("{id} {card}/{card_count} {answers} {inputs}")
 }
 
 /// Parses one line of the stored text into a lesson ID and its record.
-fn parse_record(line: &str) -> Option<(&str, Record)> {
+fn parse_record(line: &str) -> Option<(&str, LessonRecord)> {
     let mut words = line.split(' ');
     let (id, cards) = (words.next()?, words.next()?);
     let (answers, inputs) = (words.next()?, words.next()?);
-    let (card, of) = cards.split_once('/')?;
+    let (card, card_count) = cards.split_once('/')?;
     let answers = answers.split(',').filter_map(|answer| {
         let (name, right) = answer.split_once('=')?;
         Some((name.to_owned(), right == "right"))
     });
-    let record = Record {
-        cards: (card.parse().ok()?, of.parse().ok()?),
+    let record = LessonRecord {
+        furthest_card: card.parse().ok()?,
+        card_count: card_count.parse().ok()?,
         answers: cluster::gather(answers),
-        inputs: inputs.parse().ok(),
+        fewest_inputs: inputs.parse().ok(),
     };
     Some((id, record))
 }
@@ -182,10 +197,13 @@ mod tests {
     fn the_furthest_card_the_first_answer_and_the_fewest_inputs_count() {
         let progress = example();
         let first = progress.of("01-a").expect("the lesson has a record");
-        assert_eq!(first.cards, (3, 10));
+        assert_eq!((first.furthest_card, first.card_count), (3, 10));
         assert!(!first.answers["who"]);
         assert_eq!(
-            progress.of("02-b").expect("the lesson has a record").inputs,
+            progress
+                .of("02-b")
+                .expect("the lesson has a record")
+                .fewest_inputs,
             Some(5)
         );
     }
@@ -198,7 +216,10 @@ mod tests {
         let mut parsed = LessonProgress::parse(&format!("{HEADER}\n{foreign}"));
         assert_eq!(parsed.of("01-a"), None);
         assert_eq!(
-            parsed.of("02-b").expect("the lesson has a record").inputs,
+            parsed
+                .of("02-b")
+                .expect("the lesson has a record")
+                .fewest_inputs,
             Some(4)
         );
         parsed.record_card("03-c", 1, 9);
@@ -207,7 +228,10 @@ mod tests {
         assert!(foreign.lines().all(|line| written.contains(line)));
         let again = LessonProgress::parse(&written);
         assert_eq!(
-            again.of("02-b").expect("the lesson has a record").inputs,
+            again
+                .of("02-b")
+                .expect("the lesson has a record")
+                .fewest_inputs,
             Some(3)
         );
         for cut in 0..progress.write().len() {
@@ -218,12 +242,16 @@ mod tests {
     #[test]
     fn a_finished_lesson_stays_finished_when_its_cards_change() {
         for (cards, is_finished) in [((10, 10), true), ((9, 10), false)] {
-            for of in [8, 12] {
+            for card_count in [8, 12] {
                 let mut progress = LessonProgress::default();
                 progress.record_card("01-a", cards.0, cards.1);
-                progress.record_card("01-a", 1, of);
+                progress.record_card("01-a", 1, card_count);
                 let record = progress.of("01-a").expect("the lesson has a record");
-                assert_eq!(record.is_finished(), is_finished, "{cards:?}, then {of}");
+                assert_eq!(
+                    record.is_finished(),
+                    is_finished,
+                    "{cards:?}, then {card_count}"
+                );
             }
         }
     }

@@ -17,11 +17,66 @@ pub(crate) fn excerpt(text: &str) -> String {
 /// The name and value of each placeholder in a text.
 pub(crate) type Args = Vec<(&'static str, String)>;
 
+/// What a notice reports. Every kind except `Info` also reaches the host page as an error event.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum NoticeKind {
+    /// Feedback that concerns only the user, such as a rejected input.
+    Info,
+    /// An option has an unknown name or an invalid value.
+    InvalidOption,
+    /// The files of a lesson contain an error.
+    InvalidLesson,
+    /// A built-in lesson does not exist or could not be fetched.
+    MissingLesson,
+    /// No lesson or script could be fetched from a URL.
+    MissingSource,
+    /// A link could not be decoded or played.
+    InvalidLink,
+    /// A link was made by another version of the simulator.
+    LinkFromOtherEngine,
+    /// A scenario failed with the chosen nodes, seed or probe strategy.
+    StartFailed,
+    UnknownScenario,
+    /// A dropped or chosen file could not be opened.
+    UnreadableFile,
+    /// A translation, a scenario or another asset could not be fetched.
+    AssetFetchFailed,
+}
+
 /// The content of a notice.
-pub(crate) type NoticeText = (&'static str, Args);
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct NoticeText {
+    pub kind: NoticeKind,
+    /// The locale key of the text.
+    pub key: &'static str,
+    pub args: Args,
+}
+
+impl NoticeText {
+    pub(crate) fn new(kind: NoticeKind, key: &'static str, args: Args) -> Self {
+        NoticeText { kind, key, args }
+    }
+
+    /// Creates a text of the kind [`NoticeKind::Info`].
+    pub(crate) fn info(key: &'static str, args: Args) -> Self {
+        Self::new(NoticeKind::Info, key, args)
+    }
+}
 
 /// A button on a notice.
-pub(crate) type Offer = (&'static str, Action);
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Offer {
+    /// The locale key of the button's label.
+    pub label_key: &'static str,
+    pub action: Action,
+}
+
+impl Offer {
+    pub(crate) fn new(label_key: &'static str, action: impl Into<Action>) -> Self {
+        let action = action.into();
+        Offer { label_key, action }
+    }
+}
 
 /// A visible notice. It stores a locale key and arguments instead of text, so that it follows
 /// language changes.
@@ -29,6 +84,7 @@ pub(crate) type Offer = (&'static str, Action);
 pub(crate) struct Notice {
     /// Unique within one app instance, and increasing.
     pub id: u32,
+    pub kind: NoticeKind,
     pub key: &'static str,
     pub args: Args,
     /// Additional texts that are shown in the same notice.
@@ -54,22 +110,22 @@ impl Notices {
     }
 
     /// Shows a notice. Always returns `true`, so that a reducer can return the result.
-    pub(crate) fn show(&mut self, key: &'static str, args: Args) -> bool {
-        self.push(key, args, None)
+    pub(crate) fn show(&mut self, text: NoticeText) -> bool {
+        self.push(text, None)
     }
 
     /// Shows an informational notice with a button, and removes earlier offers.
     pub(crate) fn show_offer(&mut self, key: &'static str, args: Args, offer: Offer) {
         self.remove_offers();
-        self.push(key, args, Some(offer));
+        self.push(NoticeText::info(key, args), Some(offer));
     }
 
     /// Shows several texts as one notice that survives the opening of a run. This is used for
     /// problems with the options.
     pub(crate) fn show_combined(&mut self, texts: Vec<NoticeText>) {
         let mut texts = texts.into_iter();
-        if let Some((key, args)) = texts.next() {
-            self.push(key, args, None);
+        if let Some(first) = texts.next() {
+            self.push(first, None);
             if let Some(notice) = self.list.last_mut() {
                 notice.extra_texts = texts.collect();
                 notice.survives_expiry = true;
@@ -102,7 +158,8 @@ impl Notices {
     }
 
     /// Adds a notice, replacing any visible notice with the same key.
-    fn push(&mut self, key: &'static str, args: Args, offer: Option<Offer>) -> bool {
+    fn push(&mut self, text: NoticeText, offer: Option<Offer>) -> bool {
+        let NoticeText { kind, key, args } = text;
         let same = self.list.iter().position(|notice| notice.key == key);
         let count = match same.map(|at| self.list.remove(at)) {
             Some(notice) if notice.args == args => notice.count + 1,
@@ -111,6 +168,7 @@ impl Notices {
         self.last_id += 1;
         self.list.push(Notice {
             id: self.last_id,
+            kind,
             key,
             args,
             extra_texts: Vec::new(),

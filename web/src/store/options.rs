@@ -3,7 +3,7 @@
 mod tests;
 
 use super::embedding::{self, Controls, EmbedOptions, Pane, Start};
-use super::notice::{self, NoticeText};
+use super::notice::{self, Args, NoticeKind, NoticeText};
 use super::path;
 use super::playback::Speed;
 use super::prefs::{self, Depth, Prefs, Theme};
@@ -109,7 +109,7 @@ impl Options {
 
     /// Sets one option, or returns the notice that explains why its name or value is invalid.
     fn set(&mut self, name: &str, value: &str) -> Result<(), NoticeText> {
-        let invalid = |key, used: &str| (key, notice_args(name, value, used));
+        let invalid = |key, used: &str| option_error(key, notice_args(name, value, used));
         let invalid_choice = |used: &str, known: &str| invalid_choice(name, value, used, known);
         match name {
             "nodes" => {
@@ -163,11 +163,7 @@ impl Options {
             }
             "present" => self.presenting = parse_bool(name, value)?,
             "src" => self.src = Some(value.to_owned()),
-            "link" => {
-                let link = Link::parse(value);
-                let invalid = |error| ("notice.link", vec![("why", ToString::to_string(&error))]);
-                self.link = Some(link.map_err(invalid)?);
-            }
+            "link" => self.link = Some(parse_link(value)?),
             "mark" => self.start = (!value.is_empty()).then(|| Start::Mark(value.to_owned())),
             "step" => {
                 let step = value.parse().map_err(|_| invalid("option.step", "0"))?;
@@ -227,6 +223,13 @@ impl Options {
     }
 }
 
+fn parse_link(value: &str) -> Result<Link, NoticeText> {
+    Link::parse(value).map_err(|error| {
+        let args = vec![("why", error.to_string())];
+        NoticeText::new(NoticeKind::InvalidLink, "notice.link", args)
+    })
+}
+
 /// Parses a boolean. As in HTML, an empty value or the attribute's own name means true.
 fn parse_bool(name: &str, value: &str) -> Result<bool, NoticeText> {
     match value {
@@ -242,7 +245,7 @@ fn parse_bool(name: &str, value: &str) -> Result<bool, NoticeText> {
 fn misspelling_notice(name: &str) -> Option<NoticeText> {
     let has_similar_length = |known: &&str| known.len().abs_diff(name.len()) <= 1;
     let meant = script::similar(name, NAMES.into_iter().filter(has_similar_length))?;
-    Some((
+    Some(option_error(
         "option.unknown",
         vec![("name", name.to_owned()), ("meant", meant)],
     ))
@@ -265,8 +268,12 @@ fn speed_exponent(speed: f64) -> Option<i8> {
     (speed > 0.0 && bounds.contains(&exponent)).then_some(exponent as i8)
 }
 
+fn option_error(key: &'static str, args: Args) -> NoticeText {
+    NoticeText::new(NoticeKind::InvalidOption, key, args)
+}
+
 /// Returns the arguments of a notice about an invalid `value`. `used` is the fallback.
-fn notice_args(name: &str, value: &str, used: &str) -> Vec<(&'static str, String)> {
+fn notice_args(name: &str, value: &str, used: &str) -> Args {
     vec![
         ("name", name.to_owned()),
         ("value", shorten(value)),
@@ -284,7 +291,7 @@ fn locale_tags() -> String {
 fn invalid_choice(name: &str, value: &str, used: &str, known: &str) -> NoticeText {
     let mut args = notice_args(name, value, used);
     args.push(("known", known.to_owned()));
-    ("option.choice", args)
+    option_error("option.choice", args)
 }
 
 /// Truncates a value for quoting, and adds an ellipsis if it was longer.

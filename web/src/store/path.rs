@@ -6,7 +6,8 @@
 mod tests;
 
 use super::embedding::Start;
-use super::lesson_progress::{LessonProgress, Record};
+use super::lesson_progress::{LessonProgress, LessonRecord};
+use super::run::PathSpan;
 use super::{PendingStart, Store, catalogue};
 use crate::action::{Run, Study};
 use timeline::Stop;
@@ -108,8 +109,12 @@ pub(crate) fn next_step(
     steps: &[PathStep],
 ) -> Option<usize> {
     let opened = progress.of(&record_name(path));
-    let from = opened.map_or(0, |record| record.cards.0.saturating_sub(1));
-    let is_done = |step: &PathStep| progress.of(&step.target).is_some_and(Record::is_finished);
+    let from = opened.map_or(0, |record| record.furthest_card.saturating_sub(1));
+    let is_done = |step: &PathStep| {
+        progress
+            .of(&step.target)
+            .is_some_and(LessonRecord::is_finished)
+    };
     (from..steps.len()).find(|at| !is_done(&steps[*at]))
 }
 
@@ -135,7 +140,7 @@ impl Store {
             progress.record_card(&record_name(path), here + 1, steps.len());
             let cards = progress
                 .of(&steps[here].target)
-                .map(|record| record.cards.0);
+                .map(|record| record.furthest_card);
             let is_resuming = at.is_none() && steps[here].cards.is_empty();
             if let Some(pending) = self.pending.as_mut().filter(|_| is_resuming) {
                 pending.start = cards.map(Start::Step);
@@ -172,8 +177,8 @@ impl Store {
             .clone()
             .filter(|current| current.path != lesson)?;
         let step = current.step()?;
-        let folder = step.target.trim_end_matches('/').rsplit('/').next();
-        (folder == Some(lesson)).then_some((current, step))
+        let directory = step.target.trim_end_matches('/').rsplit('/').next();
+        (directory == Some(lesson)).then_some((current, step))
     }
 
     /// Returns the position and the step that follow the current step of the path.
@@ -246,7 +251,10 @@ impl Store {
         if step.first_card().is_none_or(str::is_empty) && self.position() >= end {
             self.start_tour();
         }
-        self.run.path_span = Some((self.position(), end));
+        self.run.path_span = Some(PathSpan {
+            start: self.position(),
+            end,
+        });
         if let Some(position) = position {
             self.seek_to_start(&Start::Step(position.min(end)));
         }
@@ -255,8 +263,8 @@ impl Store {
     /// Handles the clicker's back button at the start of a script by opening the previous step.
     /// Returns whether it did.
     pub(super) fn rewind_path(&mut self) -> bool {
-        let part = self.run.path_span;
-        part.is_some_and(|(first, _)| self.position() <= first) && self.open_previous_step()
+        let span = self.run.path_span;
+        span.is_some_and(|span| self.position() <= span.start) && self.open_previous_step()
     }
 
     /// Handles the clicker's forward button outside a lesson, and returns whether the path used it.
@@ -269,7 +277,7 @@ impl Store {
         else {
             return false;
         };
-        if let Some((_, end)) = self.run.path_span {
+        if let Some(PathSpan { end, .. }) = self.run.path_span {
             if self.pending.is_some() || self.undo_all() {
                 return true;
             }

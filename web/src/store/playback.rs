@@ -154,8 +154,8 @@ impl Store {
             Time::Faster => self.set_speed(Speed::new(exponent + 1)),
             Time::Slower => self.set_speed(Speed::new(exponent - 1)),
             Time::SetSpeed(speed) => self.set_speed(speed),
-            Time::RunToStage(node, stage) => self.run_to_stage(node, stage),
-            Time::Clicker(forward) => self.handle_clicker(forward),
+            Time::RunToStage { node, stage } => self.run_to_stage(node, stage),
+            Time::Clicker(direction) => self.handle_clicker(direction),
         }
     }
 

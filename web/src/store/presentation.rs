@@ -1,5 +1,7 @@
 //! Display settings for presenting. They are not part of a run or of the stored preferences.
 
+use crate::action::Zoom;
+
 /// Maximum zoom level of the timeline, as a power-of-two exponent.
 const MAX_ZOOM: i8 = 5;
 
@@ -18,8 +20,11 @@ pub(crate) struct Presentation {
 
 impl Presentation {
     /// Zooms the timeline by one level and returns whether the level changed.
-    pub(super) fn zoom(&mut self, by: i8) -> bool {
-        let zoom = self.timeline_zoom.saturating_add(by).clamp(0, MAX_ZOOM);
-        super::replace(&mut self.timeline_zoom, zoom)
+    pub(super) fn zoom(&mut self, zoom: Zoom) -> bool {
+        let level = match zoom {
+            Zoom::In => self.timeline_zoom + 1,
+            Zoom::Out => self.timeline_zoom - 1,
+        };
+        super::replace(&mut self.timeline_zoom, level.clamp(0, MAX_ZOOM))
     }
 }

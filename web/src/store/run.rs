@@ -21,7 +21,7 @@ pub(crate) struct RunState {
     pub progress_changes: ProgressChanges,
     pub comparison: Comparison,
     /// Where the run starts and ends if it is a script step of a path.
-    pub path_span: Option<(usize, usize)>,
+    pub path_span: Option<PathSpan>,
     /// The positions at which the tour stops, in order. Empty until the tour starts.
     pub tour_stops: Vec<usize>,
     /// The number of accepted proposals, used to number the next suggested value.
@@ -34,6 +34,15 @@ pub(crate) struct RunState {
     pub has_user_input: bool,
     /// The name of the saved run that this run continues and will replace.
     pub replaces: Option<String>,
+}
+
+/// The part of a script's run that a path step shows.
+#[derive(Clone, Copy)]
+pub(crate) struct PathSpan {
+    /// The first position.
+    pub start: usize,
+    /// The last position.
+    pub end: usize,
 }
 
 impl RunState {

@@ -7,7 +7,8 @@ mod tests;
 
 use super::Store;
 use super::effect::Effect;
-use super::lesson::{Files, GoalResult};
+use super::lesson::{Answer, Files, GoalResult};
+use super::notice::Offer;
 use super::path::PathPosition;
 use super::run::RunState;
 use super::setup::{NODE_COUNTS, Setup, Source, is_built_in_scenario};
@@ -102,8 +103,8 @@ impl Store {
                     let _ = writeln!(text, "file {name} {}", file.replace('\n', LINE_END));
                 }
             }
-            for (name, given, _) in lesson.answers() {
-                let _ = writeln!(text, "answer {name} {given}");
+            for Answer { card, given, .. } in lesson.answers() {
+                let _ = writeln!(text, "answer {card} {given}");
             }
             for name in &lesson.revealed_answers {
                 let _ = writeln!(text, "shown {name}");
@@ -186,7 +187,7 @@ impl Store {
                 Source::BuiltIn(id) => Run::LoadScenario(id.clone()),
                 Source::Custom(_) => Run::Reset,
             };
-            let restart = ("notice.anew", restart.into());
+            let restart = Offer::new("notice.anew", restart);
             self.view
                 .notices
                 .show_offer("notice.restored", Vec::new(), restart);

@@ -27,7 +27,10 @@ pub(crate) struct SettingControl {
 /// The type of a control, with its current value.
 pub(crate) enum ControlKind {
     /// A checkbox. Applying `toggle` flips it.
-    Switch(bool, Setting),
+    Switch {
+        on: bool,
+        toggle: Setting,
+    },
     /// The probe strategy picker.
     Probe,
     Field(Field),
@@ -56,7 +59,10 @@ enum FieldFormat {
 
 /// Creates a checkbox.
 fn switch(name: &'static str, on: bool, to_setting: fn(bool) -> Setting) -> SettingControl {
-    let kind = ControlKind::Switch(on, to_setting(!on));
+    let kind = ControlKind::Switch {
+        on,
+        toggle: to_setting(!on),
+    };
     SettingControl { name, kind }
 }
 
@@ -330,7 +336,10 @@ mod tests {
             ("retries", "2"),
         ] {
             let before = texts(&store);
-            store.reduce(Command::Set(name, format!(" {value} ")));
+            store.reduce(Command::Set {
+                name,
+                text: format!(" {value} "),
+            });
             assert_eq!(texts(&store)[name], value, "{name}");
             let here = store.position();
             store.reduce(Time::Seek(here - 1));
@@ -345,7 +354,10 @@ mod tests {
         let position = store.position();
         for name in texts(&store).into_keys() {
             for typed in ["x", "1..2..3", "-1", "99999999999999999999", "9..x"] {
-                store.reduce(Command::Set(name, typed.to_owned()));
+                store.reduce(Command::Set {
+                    name,
+                    text: typed.to_owned(),
+                });
                 assert_eq!(store.position(), position, "{name} {typed}");
                 let notice = store.view.notices.list().last().expect("a notice is shown");
                 let bad = ["settings.bad_number", "settings.bad_range"];
@@ -364,7 +376,10 @@ mod tests {
             ("tick", "0"),
             ("loss", "70000"),
         ] {
-            store.reduce(Command::Set(name, typed.to_owned()));
+            store.reduce(Command::Set {
+                name,
+                text: typed.to_owned(),
+            });
             assert_eq!(store.position(), position, "{name} {typed}");
             assert!(!store.view.notices.list().is_empty());
         }

@@ -3,10 +3,11 @@
 #[cfg(test)]
 mod tests;
 
+use super::Store;
 use super::effect::Effect;
+use super::notice::{self, NoticeKind, Offer};
 use super::run::RunState;
 use super::scripts;
-use super::{Store, notice};
 use crate::action::{FileError, FileErrorKind, Panel, Run};
 use crate::tenths::Tenths;
 use course::challenge;
@@ -202,7 +203,11 @@ impl Store {
                 self.view.panel = None;
                 self.restart(&|setup| setup.source = Source::BuiltIn(id.clone()))
             }
-            Run::LoadScenario(id) => self.notify("notice.unknown_scenario", vec![("id", id)]),
+            Run::LoadScenario(id) => self.notify_error(
+                NoticeKind::UnknownScenario,
+                "notice.unknown_scenario",
+                vec![("id", id)],
+            ),
             Run::SetNodes(nodes) => self.restart(&|setup| {
                 setup.source = opening();
                 setup.nodes = nodes.clamp(*NODE_COUNTS.start(), *NODE_COUNTS.end());
@@ -226,13 +231,13 @@ impl Store {
             }
             Run::ScriptText(text) => self.set_script_draft(text),
             Run::CopyRunToScript => self.set_script_draft(self.run_text()),
-            Run::ScriptLoaded(text, open_now) => self.script_loaded(text, open_now),
+            Run::ScriptLoaded { text, open_now } => self.script_loaded(text, open_now),
             Run::FileUnreadable(error) => self.report_file_error(error),
             Run::OpenSource(url) => self.queue_effect(Effect::FetchSource(url)),
             Run::SourceMissing(url) => {
                 self.finish_fetch();
                 let args = vec![("address", url)];
-                self.notify("notice.no_source", args)
+                self.notify_error(NoticeKind::MissingSource, "notice.no_source", args)
             }
             Run::CompareStrategies => self.compare_strategies(),
             Run::CompareBranch(branch) => self.compare_branch(branch),
@@ -252,7 +257,11 @@ impl Store {
             FileErrorKind::NoFile => "notice.file_none",
         };
         let limit = (MAX_TRACE_BYTES >> 20).to_string();
-        self.notify(key, vec![("name", error.name), ("limit", limit)])
+        self.notify_error(
+            NoticeKind::UnreadableFile,
+            key,
+            vec![("name", error.name), ("limit", limit)],
+        )
     }
 
     fn set_script_draft(&mut self, text: String) -> bool {
@@ -321,7 +330,11 @@ impl Store {
                 self.show_position();
             }
             Err(error) => {
-                self.notify("notice.link", vec![("why", error.to_string())]);
+                self.notify_error(
+                    NoticeKind::InvalidLink,
+                    "notice.link",
+                    vec![("why", error.to_string())],
+                );
                 return;
             }
         }
@@ -331,7 +344,11 @@ impl Store {
         }
         if !link.is_current_engine() {
             let engine = link.engine.chars().take(MAX_ENGINE_CHARS).collect();
-            self.notify("notice.link_engine", vec![("engine", engine)]);
+            self.notify_error(
+                NoticeKind::LinkFromOtherEngine,
+                "notice.link_engine",
+                vec![("engine", engine)],
+            );
         }
         if let Some(id) = challenge::named(link) {
             let id = id.chars().take(MAX_CHALLENGE_ID_CHARS).collect();
@@ -345,7 +362,8 @@ impl Store {
             Ok(seed) => self.reduce_run(Run::SetSeed(seed)),
             Err(_) => {
                 let shown = notice::excerpt(text);
-                self.notify(
+                self.notify_error(
+                    NoticeKind::InvalidOption,
                     "option.seed",
                     vec![("value", shown), ("used", self.run.setup.seed.to_string())],
                 )
@@ -360,7 +378,11 @@ impl Store {
         setup.uses_script_seed = false;
         match setup.start() {
             Ok(timeline) => self.replace_run(setup, timeline),
-            Err(error) => self.notify("notice.cannot_start", vec![("why", error.to_string())]),
+            Err(error) => self.notify_error(
+                NoticeKind::StartFailed,
+                "notice.cannot_start",
+                vec![("why", error.to_string())],
+            ),
         }
     }
 
@@ -371,7 +393,7 @@ impl Store {
         let had_user_moved = self.run.has_user_moved && is_free_run;
         self.switch_run(RunState::new(setup, timeline));
         if had_user_moved {
-            let undo = ("notice.undo", Run::Undo.into());
+            let undo = Offer::new("notice.undo", Run::Undo);
             self.view
                 .notices
                 .show_offer("notice.new_run", Vec::new(), undo);

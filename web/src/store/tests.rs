@@ -1,6 +1,6 @@
 //! Tests how actions change the store.
 use super::*;
-use crate::action::{Client, Command, Panel, Run, Select, Shortcut, View};
+use crate::action::{Client, Command, Direction, Panel, Run, Select, Shortcut, View};
 use crate::i18n::Locale;
 use crate::store::client::RequestEdit;
 use crate::store::playback::Speed;
@@ -387,13 +387,13 @@ fn a_notice_expires_at_the_next_step_and_an_offer_one_step_later() {
     store.reduce(Time::Seek(store.run.setup.start_position - 1));
     store.reduce(Client::ProposeDraft);
     assert_eq!(store.notice_keys(), ["notice.forked"]);
-    store.reduce(Time::Clicker(true));
+    store.reduce(Time::Clicker(Direction::Next));
     assert!(store.notice_keys().is_empty());
     store.reduce(View::Notify("notice.copied"));
     store.reduce(Run::LoadScenario("partition".to_owned()));
     for keys in [&["notice.new_run"][..], &["notice.new_run"], &[]] {
         assert_eq!(store.notice_keys(), keys);
-        store.reduce(Time::Clicker(true));
+        store.reduce(Time::Clicker(Direction::Next));
     }
     store.reduce(Run::LoadScenario("election".to_owned()));
     store.reduce(Run::LoadScenario("partition".to_owned()));

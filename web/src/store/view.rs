@@ -1,7 +1,7 @@
 //! The appearance of the app and its open panels. None of this is part of a run.
 
 use super::embedding::{EmbedOptions, Pane};
-use super::notice::Notices;
+use super::notice::{NoticeKind, Notices};
 use super::options::Options;
 use super::prefs::{Depth, Prefs};
 use super::presentation::Presentation;
@@ -212,8 +212,8 @@ impl Store {
             View::ToggleBlackScreen => toggle(&mut state.presentation.black_screen),
             View::ToggleLargeText => toggle(&mut state.prefs.large_text),
             View::ToggleTallTimeline => toggle(&mut state.presentation.tall_timeline),
-            View::ZoomTimeline(by) => state.presentation.zoom(by),
-            View::SetCrashMode(on) => replace(&mut state.crash_mode, on),
+            View::ZoomTimeline(zoom) => state.presentation.zoom(zoom),
+            View::SetCrashMode { on } => replace(&mut state.crash_mode, on),
             View::FocusProposal => self.queue_effect(Effect::FocusProposal),
             View::OpenSpeakerWindow => {
                 self.queue_effect(Effect::OpenSpeakerWindow);
@@ -221,6 +221,11 @@ impl Store {
             }
             View::Resized(pane, size) => state.sizes.set(pane, size),
             View::Notify(key) => self.notify(key, Vec::new()),
+            View::AssetFetchFailed => self.notify_error(
+                NoticeKind::AssetFetchFailed,
+                "notice.not_fetched",
+                Vec::new(),
+            ),
             View::OnlyOpened(name) => self.notify("notice.only_opened", vec![("name", name)]),
         }
     }

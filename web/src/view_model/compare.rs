@@ -67,7 +67,7 @@ pub(crate) struct StrategyResultVm {
 pub(crate) fn compare(store: &Store) -> CompareVm {
     let comparison = &store.run.comparison;
     let compared = comparison.branch.as_ref();
-    let selected_branch = compared.map(|(number, _)| *number);
+    let selected_branch = compared.map(|branch| branch.index);
     let none = Choice {
         label: store.text("compare.none"),
         selected: selected_branch.is_none(),
@@ -90,7 +90,7 @@ pub(crate) fn compare(store: &Store) -> CompareVm {
     });
     CompareVm {
         branches: std::iter::once(none).chain(branches).collect(),
-        branch: compared.map(|(_, timeline)| compare_with_branch(store, timeline)),
+        branch: compared.map(|branch| compare_with_branch(store, &branch.timeline)),
         repairs: repairs.collect(),
     }
 }

@@ -3,7 +3,7 @@ pub(crate) mod thumbnail;
 
 use crate::i18n::{Locale, args};
 use crate::store::catalogue::{CHALLENGES, CatalogueEntry, LESSONS};
-use crate::store::lesson_progress::Record;
+use crate::store::lesson_progress::LessonRecord;
 use crate::store::saved_run::{SavedRun, SavedText};
 use crate::store::setup::{Source, is_built_in_scenario};
 use crate::store::{Store, path};
@@ -257,7 +257,7 @@ pub(crate) fn library(store: &Store) -> LibraryVm {
 fn path(store: &Store, name: &'static str, thumbnail: &str) -> PathVm {
     let steps = path::steps(name).unwrap_or_default();
     let record = store.study.lesson_progress.of(&path::record_name(name));
-    let opened = record.map_or(0, |record| record.cards.0);
+    let opened = record.map_or(0, |record| record.furthest_card);
     let steps = steps.iter().enumerate().filter_map(|(at, step)| {
         let item = lesson_item(store, LESSONS.iter().find(|entry| entry.0 == step.target)?);
         let done = item.done || !step.cards.is_empty() && at + 1 < opened;
@@ -283,7 +283,7 @@ fn title_and_watch(locale: Locale, (_, _, texts): &CatalogueEntry) -> (&'static 
 
 fn is_done(store: &Store, id: &str) -> bool {
     let record = store.study.lesson_progress.of(id);
-    record.is_some_and(Record::is_finished)
+    record.is_some_and(LessonRecord::is_finished)
 }
 
 fn lesson_item(store: &Store, entry: &CatalogueEntry) -> ItemVm {
@@ -293,10 +293,17 @@ fn lesson_item(store: &Store, entry: &CatalogueEntry) -> ItemVm {
     let done = is_done(store, id);
     let is_challenge =
         id.starts_with(|c: char| c.is_ascii_digit()) && CHALLENGES.iter().any(|c| c.0 == *id);
-    let note = match record.map(|record| (record.inputs, record.cards)) {
-        Some((Some(inputs), _)) if is_challenge => store.fill("library.reached", args![inputs]),
+    let note = match record {
+        Some(LessonRecord {
+            fewest_inputs: Some(inputs),
+            ..
+        }) if is_challenge => store.fill("library.reached", args![inputs]),
         _ if done => watch.to_owned(),
-        Some((_, (at @ 1.., all))) => store.fill("lesson.step", args![at, all]),
+        Some(LessonRecord {
+            furthest_card: at @ 1..,
+            card_count: all,
+            ..
+        }) => store.fill("lesson.step", args![at, all]),
         _ => store.fill("lesson.minutes", args![minutes]),
     };
     ItemVm {

@@ -16,9 +16,9 @@ pub(crate) fn notices(store: &Store) -> Vec<NoticeVm> {
     let notices = store.view.notices.list().iter();
     let vms = notices.map(|notice| {
         let mut text = store.fill(notice.key, &notice.args);
-        for (key, args) in &notice.extra_texts {
+        for extra in &notice.extra_texts {
             text.push_str(" · ");
-            text.push_str(&store.fill(key, args));
+            text.push_str(&store.fill(extra.key, &extra.args));
         }
         if notice.count > 1 {
             text.push_str(&format!(" (×{})", notice.count));
@@ -27,7 +27,7 @@ pub(crate) fn notices(store: &Store) -> Vec<NoticeVm> {
         NoticeVm {
             id: notice.id,
             text,
-            offer: offer.map(|(label, action)| (store.text(label), action)),
+            offer: offer.map(|offer| (store.text(offer.label_key), offer.action)),
         }
     });
     vms.collect()

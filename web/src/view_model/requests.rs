@@ -251,7 +251,10 @@ mod tests {
     fn a_stale_read_is_flagged_in_every_read_mode() {
         let script = include_str!("../../../sim/scenarios/modified/read-quorum-round.raft");
         let mut store = Store::fresh();
-        store.reduce(crate::action::Run::ScriptLoaded(script.to_owned(), true));
+        store.reduce(crate::action::Run::ScriptLoaded {
+            text: script.to_owned(),
+            open_now: true,
+        });
         let shown = requests(&store).list;
         let is_stale = |request: &RequestVm| request.status == Status::Stale;
         assert!(shown.iter().any(is_stale), "{shown:?}");

@@ -81,9 +81,9 @@ pub(crate) fn modified(store: &Store) -> Option<String> {
 fn row(store: &Store, setting: SettingControl) -> RowVm {
     let name = setting.name;
     let control = match setting.kind {
-        ControlKind::Switch(on, setting) => Control::Switch {
+        ControlKind::Switch { on, toggle } => Control::Switch {
             on,
-            action: Action::from(Input::Set(setting)),
+            action: Action::from(Input::Set(toggle)),
         },
         ControlKind::Probe => Control::Choice(probe_choices(store, |to| {
             Input::Set(Setting::Probe(to)).into()

@@ -124,15 +124,15 @@ fn upcoming(store: &Store) -> Vec<(String, String)> {
 
 /// Returns the action of the button with this name.
 pub(crate) fn action(name: &str) -> Option<crate::action::Action> {
-    use crate::action::{Action, Time, View};
+    use crate::action::{Action, Direction, Time, View};
     Some(match name {
         "home" => Action::Time(Time::Home),
         "back" => Action::Time(Time::Back),
         "play" => Action::Time(Time::TogglePlay),
         "step" => Action::Time(Time::Step),
         "next" => Action::Time(Time::NextMatch),
-        "remote" => Action::Time(Time::Clicker(true)),
-        "remote-back" => Action::Time(Time::Clicker(false)),
+        "remote" => Action::Time(Time::Clicker(Direction::Next)),
+        "remote-back" => Action::Time(Time::Clicker(Direction::Previous)),
         "black" => Action::View(View::ToggleBlackScreen),
         _ => return None,
     })

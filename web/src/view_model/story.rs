@@ -89,7 +89,7 @@ fn next_lesson(store: &Store) -> LessonOfferVm {
         .study
         .lesson_progress
         .of(id)
-        .map(|record| record.cards);
+        .map(|record| (record.furthest_card, record.card_count));
     let (text, details) = match progress {
         Some((at, count)) if at < count => (
             locale.fill("welcome.go_on", args![title]),

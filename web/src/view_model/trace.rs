@@ -178,7 +178,10 @@ mod tests {
         let mut store = Store::fresh();
         let before = store.lab().clone();
         let invalid = example().replace("StateLeader", "King");
-        store.reduce(Run::ScriptLoaded(invalid, false));
+        store.reduce(Run::ScriptLoaded {
+            text: invalid,
+            open_now: false,
+        });
         assert_eq!(store.view.panel, Some(Panel::Script));
         assert!(store.lab() == &before);
         let problem = store.view.script.error.expect("it cannot be played");

@@ -7,14 +7,14 @@ use crate::components::{
     checks, compare, inside, keys, legend, library, menu, messages, network, node, present,
     progress, quorum, requests, script, settings, share, story, trace, transport,
 };
-use crate::effects::dropped::{Dropped, PathAndFile};
+use crate::effects::dropped::{Dropped, DroppedFile};
 use crate::store::view::Section;
 use crate::view_model::{self as vm, moment::Moment};
 use yew::prelude::*;
 
 impl Layout<'_> {
     /// Returns the callback for files chosen in a file picker.
-    fn files(&self) -> Callback<Vec<PathAndFile>> {
+    fn files(&self) -> Callback<Vec<DroppedFile>> {
         self.dropped.reform(Dropped::Files)
     }
 

@@ -104,7 +104,10 @@ fn running_to_a_stage_in_the_past_does_not_repeat_the_crash() {
     store.repeat(2, Time::Step);
     store.reduce(Input::Node(leader, NodeInput::Crash));
     store.reduce(Time::Back);
-    store.reduce(Time::RunToStage(leader, cluster::view::HostStage::WalSync));
+    store.reduce(Time::RunToStage {
+        node: leader,
+        stage: cluster::view::HostStage::WalSync,
+    });
     let node = store.node(leader).expect("the node exists");
     assert!(node.up && node.host.wal_synced == node.log.last);
     assert!(!store.notice_keys().contains(&"notice.stage_far"));
@@ -192,6 +195,6 @@ fn running_to_an_unreachable_stage_records_no_steps() {
     let mut store = Store::fresh();
     let len = store.run.timeline.len();
     let stage = cluster::view::HostStage::SnapInstall;
-    store.reduce(Time::RunToStage(1, stage));
+    store.reduce(Time::RunToStage { node: 1, stage });
     assert_eq!(store.run.timeline.len(), len);
 }

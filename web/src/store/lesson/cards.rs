@@ -1,5 +1,5 @@
 //! Moves between the cards of a lesson, and from the last card to the next lesson.
-use crate::action::{Panel, Study};
+use crate::action::{Direction, Panel, Study};
 use crate::store::path::PathPosition;
 use crate::store::playback::MAX_CARD_ANIMATION_MS;
 use crate::store::{PendingStart, Store};
@@ -21,36 +21,40 @@ impl Store {
         if lesson.has_open_question() || is_task {
             self.show_solution()
         } else {
-            self.turn_card(true)
+            self.turn_card(Direction::Next)
         }
     }
 
     /// Shows the next or previous card. Going forward first animates the steps between the cards,
     /// and a second call skips the animation.
-    pub(in crate::store) fn turn_card(&mut self, forward: bool) -> bool {
+    pub(in crate::store) fn turn_card(&mut self, direction: Direction) -> bool {
         // If the worked solution or a step is playing, jump to its end instead.
-        if let Some(end) = self.step_target().filter(|_| forward) {
+        if let Some(end) = self.step_target().filter(|_| direction == Direction::Next) {
             return self.seek(end);
         }
         let Some(lesson) = &self.study.lesson else {
             return false;
         };
         match (
-            forward,
+            direction,
             lesson.pending_card,
             lesson.card_index.checked_sub(1),
         ) {
-            (true, Some(pending_card), _) => self.show_card(pending_card),
-            (true, None, _) if lesson.has_open_question() => {
-                self.view.notices.show("notice.answer_first", Vec::new())
+            (Direction::Next, Some(pending_card), _) => self.show_card(pending_card),
+            (Direction::Next, None, _) if lesson.has_open_question() => {
+                self.notify("notice.answer_first", Vec::new())
             }
-            (true, None, _) if lesson.is_on_last_card() => self.open_next_lesson(),
-            (true, None, _) => self.play_to_card(lesson.card_index + 1),
-            (false, Some(_), _) => self.show_card(lesson.card_index),
-            (false, None, Some(before)) => self.show_card(before),
-            (false, None, None) if lesson.path_position.is_some() => self.open_previous_step(),
+            (Direction::Next, None, _) if lesson.is_on_last_card() => self.open_next_lesson(),
+            (Direction::Next, None, _) => self.play_to_card(lesson.card_index + 1),
+            (Direction::Previous, Some(_), _) => self.show_card(lesson.card_index),
+            (Direction::Previous, None, Some(before)) => self.show_card(before),
+            (Direction::Previous, None, None) if lesson.path_position.is_some() => {
+                self.open_previous_step()
+            }
             // From the first card, go back to the previous lesson if this one followed it.
-            (false, None, None) => self.history.previous_run_is_lesson() && self.undo(),
+            (Direction::Previous, None, None) => {
+                self.history.previous_run_is_lesson() && self.undo()
+            }
         }
     }
 
@@ -62,7 +66,10 @@ impl Store {
             return false;
         }
         let next = match (self.next_path_step(), &self.study.lesson) {
-            (Some((next, _)), _) => Some(Study::OpenPath(next.path, Some(next.step_index))),
+            (Some((next, _)), _) => Some(Study::OpenPath {
+                path: next.path,
+                step: Some(next.step_index),
+            }),
             (None, Some(lesson)) => lesson.next_lesson_id().map(|id| Study::Open(id.to_owned())),
             (None, None) => None,
         };

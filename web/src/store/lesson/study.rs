@@ -5,10 +5,11 @@ use crate::action::Study;
 use crate::store::effect::Effect;
 use crate::store::embedding::Start;
 use crate::store::lesson_progress::LessonProgress;
+use crate::store::notice::{self, NoticeKind, NoticeText, Offer};
 use crate::store::path::PathPosition;
 use crate::store::playback::MAX_CARD_ANIMATION_MS;
 use crate::store::setup::{Setup, Source};
-use crate::store::{Store, catalogue, notice};
+use crate::store::{Store, catalogue};
 use course::challenge::{self, count_actions};
 use course::earlier;
 use course::lesson::{self, Kind, LEAVES_OUT};
@@ -37,12 +38,16 @@ impl Store {
         }
         match study {
             Study::Open(id) => self.open_lesson(&id),
-            Study::OpenPath(path, step) => self.open_path(&path, step),
+            Study::OpenPath { path, step } => self.open_path(&path, step),
             Study::Start(files) => self.on_lesson_loaded(*files),
             Study::FirstCard => self.show_card(0),
             Study::Missing(id) => {
                 self.finish_fetch();
-                self.view.notices.show("notice.no_lesson", vec![("id", id)])
+                self.notify_error(
+                    NoticeKind::MissingLesson,
+                    "notice.no_lesson",
+                    vec![("id", id)],
+                )
             }
             Study::Translated { id, tag, text } => {
                 let lesson = self.study.lesson.as_mut();
@@ -53,7 +58,7 @@ impl Store {
                 text.map(|text| lesson.texts.insert(tag.to_owned(), Rc::new(text)))
                     .is_ok()
             }
-            Study::TurnCard(forward) => self.turn_card(forward),
+            Study::TurnCard(direction) => self.turn_card(direction),
             Study::Answer(given) => self.answer(given),
             Study::Hint => self.next_hint(),
             Study::ShowSolution => self.show_solution(),
@@ -82,7 +87,7 @@ impl Store {
         }
         let record = self.study.lesson_progress.of(&files.id);
         let record = record.filter(|_| self.pending.is_none());
-        let progress = record.map(|record| record.cards);
+        let progress = record.map(|record| (record.furthest_card, record.card_count));
         self.start_lesson(&files);
         self.finish_fetch();
         if let Some((card, count)) = progress.filter(|(card, count)| *card > 1 && card < count) {
@@ -134,7 +139,7 @@ impl Store {
                 ("now", now),
                 ("other", other.to_owned()),
             ];
-            let notice = ("notice.earlier_lesson", args);
+            let notice = NoticeText::info("notice.earlier_lesson", args);
             self.view.notices.show_combined(vec![notice]);
         }
         Some(lesson)
@@ -180,7 +185,7 @@ impl Store {
         let count = self.study.lesson.as_ref().map(Lesson::card_count);
         if count == Some(earlier_count) {
             self.show_card(card - 1);
-            let first = ("notice.from_start", Study::FirstCard.into());
+            let first = Offer::new("notice.from_start", Study::FirstCard);
             let args = vec![("card", card.to_string())];
             self.view.notices.show_offer("notice.goes_on", args, first);
         }
@@ -189,7 +194,7 @@ impl Store {
     /// Closes the lesson but keeps its run, and offers to return in a notice.
     fn leave_lesson(&mut self) -> bool {
         self.study.left_lesson = self.study.lesson.take();
-        let back = ("notice.return", Study::Return.into());
+        let back = Offer::new("notice.return", Study::Return);
         self.view
             .notices
             .show_offer("notice.left_lesson", Vec::new(), back);
@@ -220,7 +225,8 @@ impl Store {
         // Close the library, which would hide an error notice.
         self.view.panel = None;
         if let Err(why) = self.try_start_lesson(files) {
-            self.notify(
+            self.notify_error(
+                NoticeKind::InvalidLesson,
                 "notice.lesson",
                 vec![("id", files.id.clone()), ("why", why)],
             );
@@ -284,9 +290,11 @@ impl Store {
             forbidden_input: None,
         };
         if let Some(Err(name)) = step.map(|step| lesson.retain_cards(&step.cards)) {
-            self.view
-                .notices
-                .show("option.start", vec![("value", name)]);
+            self.notify_error(
+                NoticeKind::InvalidOption,
+                "option.start",
+                vec![("value", name)],
+            );
         }
         self.study.lesson = Some(lesson);
         self.show_card(0);
@@ -304,8 +312,7 @@ impl Store {
             |question: &Ask| matches!(question.kind, AnswerKind::Number | AnswerKind::Index);
         if lesson.question().is_some_and(is_number) && given.parse::<u64>().is_err() {
             let text = notice::excerpt(given);
-            let notices = &mut self.view.notices;
-            return notices.show("settings.bad_number", vec![("text", text)]);
+            return self.notify("settings.bad_number", vec![("text", text)]);
         }
         let name = lesson.place().name.clone();
         let right = lesson.record_answer(&name, given);

@@ -1,6 +1,6 @@
 //! Tests the cards, answers, goals and results of lessons and challenges.
 use super::*;
-use crate::action::{Client, Select, Study, Time, View};
+use crate::action::{Client, Direction, Select, Study, Time, View};
 use crate::store::Store;
 use crate::store::effect::Effect;
 use crate::store::options::Options;
@@ -56,7 +56,7 @@ fn next_until(store: &mut Store, name: &str) {
             return;
         }
         store.reduce(Study::Answer("1".to_owned()));
-        store.reduce(Study::TurnCard(true));
+        store.reduce(Study::TurnCard(Direction::Next));
     }
     panic!("there is no card {name}");
 }
@@ -67,7 +67,7 @@ fn a_question_needs_an_answer_and_cards_can_go_back() {
     assert_eq!(card(&store), "start");
     next_until(&mut store, "whose-log");
     let here = store.run.timeline.position();
-    store.reduce(Study::TurnCard(true));
+    store.reduce(Study::TurnCard(Direction::Next));
     assert_eq!(
         (card(&store).as_str(), store.run.timeline.position()),
         ("whose-log", here)
@@ -80,10 +80,10 @@ fn a_question_needs_an_answer_and_cards_can_go_back() {
             .expect("the card has a question")
             .is_right(lesson.given_answer().expect("the answer is recorded"))
     );
-    store.reduce(Study::TurnCard(true));
+    store.reduce(Study::TurnCard(Direction::Next));
     assert_eq!(card(&store), "first-copy");
     assert!(store.run.timeline.position() > here);
-    store.reduce(Study::TurnCard(false));
+    store.reduce(Study::TurnCard(Direction::Previous));
     assert_eq!(
         (card(&store).as_str(), store.run.timeline.position()),
         ("whose-log", here)
@@ -123,7 +123,7 @@ fn the_goal_is_reached_by_input_and_not_by_waiting() {
             .goal_result
             .is_some()
     );
-    store.reduce(Study::TurnCard(false));
+    store.reduce(Study::TurnCard(Direction::Previous));
     assert_eq!(
         card(&store),
         "applied",
@@ -222,7 +222,7 @@ fn a_solved_challenge_gives_a_valid_result_link() {
             .lesson_progress
             .of("01-two-leaders")
             .expect("the challenge has a record")
-            .inputs,
+            .fewest_inputs,
         Some(1)
     );
     let mut other = Store::new(
@@ -292,7 +292,7 @@ fn the_worked_solution_gives_no_result_link() {
             .lesson_progress
             .of("01-two-leaders")
             .expect("the lesson has a record")
-            .inputs,
+            .fewest_inputs,
         None
     );
 }
@@ -306,7 +306,7 @@ fn only_the_first_answer_counts() {
         .of("01-one-leader-one-log")
         .expect("the lesson has a record");
     assert_eq!(record.answers.get("whose-log"), Some(&false));
-    assert_eq!(record.cards.1, 10);
+    assert_eq!(record.card_count, 10);
     store.reduce(Study::DeleteProgress);
     assert!(
         !store.study.lesson_progress.is_empty(),
@@ -330,7 +330,7 @@ fn texts_of_another_language_are_fetched_once_when_the_language_changes() {
         0
     );
     assert_eq!(requests(store.reduce(View::Locale(Locale::ZH))), 1);
-    assert_eq!(requests(store.reduce(Study::TurnCard(true))), 0);
+    assert_eq!(requests(store.reduce(Study::TurnCard(Direction::Next))), 0);
     // The fetch failed, so the next language change requests the text again.
     let translated = |text| Study::Translated {
         id: files.id.clone(),
@@ -440,7 +440,7 @@ fn the_goal_card_labels_the_first_hint_and_the_solution() {
 fn the_next_card_appears_when_the_animation_ends() {
     let mut store = Store::new(Options::default(), Prefs::stepping_by_event(), false);
     store.reduce(Study::Start(Box::new(files())));
-    store.reduce(Study::TurnCard(true));
+    store.reduce(Study::TurnCard(Direction::Next));
     assert_eq!(card(&store), "start");
     for _ in 0..600 {
         store.reduce(Time::Elapsed(16.0));
@@ -467,15 +467,15 @@ fn the_clicker_skips_to_the_end_of_the_solution_and_keeps_the_card() {
     assert!(state(&store).is_some_and(|state| state.contains('▶')));
     store.reduce(View::TogglePresentation);
     assert!(state(&store).is_some_and(|state| state.contains("Space")));
-    store.reduce(Time::Clicker(true));
+    store.reduce(Time::Clicker(Direction::Next));
     store.reduce(Time::Elapsed(100.0));
     assert!(store.playback.playing);
     assert_eq!(state(&store), None);
-    store.reduce(Time::Clicker(true));
+    store.reduce(Time::Clicker(Direction::Next));
     let lesson = store.study.lesson.as_ref().expect("a lesson is open");
     assert!(lesson.goal_result.is_some() && !store.playback.playing);
     assert_eq!(card(&store), "goal");
-    store.reduce(Time::Clicker(true));
+    store.reduce(Time::Clicker(Direction::Next));
     assert_ne!(card(&store), "goal");
 }
 
@@ -496,9 +496,9 @@ fn the_clicker_returns_to_the_card_after_the_presenter_steps_away() {
         )
     };
     let moved = place(&store);
-    store.reduce(Time::Clicker(true));
+    store.reduce(Time::Clicker(Direction::Next));
     assert_eq!(card(&store), "enough");
     assert!(!moved.0 && place(&store).1 < moved.1);
-    store.reduce(Time::Clicker(true));
+    store.reduce(Time::Clicker(Direction::Next));
     assert!(place(&store).0, "the clicker reveals the answer");
 }

@@ -1,6 +1,6 @@
 //! Tests built-in paths, paths given in a URL, and moving along a path.
 use super::*;
-use crate::action::{Time, View};
+use crate::action::{Direction, Time, View};
 use crate::store::effect::Effect;
 use crate::store::lesson::Files;
 use course::lesson::Kind;
@@ -16,7 +16,10 @@ fn file(name: &str) -> String {
 fn fetch(store: &mut Store, effects: Vec<Effect>) {
     for effect in effects {
         if let Effect::FetchSource(url) = &effect {
-            store.reduce(Run::ScriptLoaded(file(&format!("sim/{url}")), true));
+            store.reduce(Run::ScriptLoaded {
+                text: file(&format!("sim/{url}")),
+                open_now: true,
+            });
         }
         if let Effect::FetchLesson(id, _) = effect {
             store.reduce(Study::Start(Box::new(Files {
@@ -46,8 +49,8 @@ fn card(store: &Store) -> String {
 }
 
 /// Presses a clicker button and returns the card that is shown afterwards.
-fn press(store: &mut Store, forward: bool) -> String {
-    let effects = store.reduce(Time::Clicker(forward));
+fn press(store: &mut Store, direction: Direction) -> String {
+    let effects = store.reduce(Time::Clicker(direction));
     fetch(store, effects);
     card(store)
 }
@@ -64,7 +67,7 @@ fn reloaded(store: &Store, options: &[(&str, &str)]) -> Store {
 fn advance(store: &mut Store, times: usize) -> Vec<String> {
     let mut cards = Vec::new();
     for _ in 0..times {
-        cards.push(press(store, true));
+        cards.push(press(store, Direction::Next));
     }
     cards.dedup();
     cards
@@ -131,7 +134,7 @@ fn the_clicker_turns_cards_across_the_lessons_of_a_path() {
     );
     let record = store.study.lesson_progress.of("02-an-election");
     assert_eq!(
-        record.map(|record| record.cards.0),
+        record.map(|record| record.furthest_card),
         Some(0),
         "an excerpt does not count as reading the lesson"
     );
@@ -160,7 +163,10 @@ fn the_clicker_returns_to_the_path_after_a_detour() {
 fn a_learner_resumes_a_path_at_the_last_step() {
     let mut store = opened(&[("path", "hour")]);
     assert_eq!(card(&store), "01/start");
-    let effects = store.reduce(Study::OpenPath("hour".to_owned(), Some(2)));
+    let effects = store.reduce(Study::OpenPath {
+        path: "hour".to_owned(),
+        step: Some(2),
+    });
     fetch(&mut store, effects);
     assert_eq!(card(&store), "02/start");
     let saved = store
@@ -193,14 +199,17 @@ fn a_script_step_keeps_its_tour_across_detours_and_reloads() {
 
         let mut store = opened(&options);
         advance(&mut store, 2);
-        assert_eq!(press(&mut store, false), "01/one-log");
+        assert_eq!(press(&mut store, Direction::Previous), "01/one-log");
         advance(&mut store, 5);
         let mut store = reloaded(&store, &options);
         store.reduce(cluster::input::Input::AddNode);
         store.repeat(9, Time::Step);
         assert_eq!(advance(&mut store, 600), cards[5..], "{id}");
         let mut store = reloaded(&store, &options);
-        assert_eq!(press(&mut store, false), cards[cards.len() - 2]);
+        assert_eq!(
+            press(&mut store, Direction::Previous),
+            cards[cards.len() - 2]
+        );
     }
 }
 
@@ -208,7 +217,7 @@ fn a_script_step_keeps_its_tour_across_detours_and_reloads() {
 fn a_reload_restores_presentation_mode_and_revealed_answers() {
     let options = [("path", "01:whose-log"), ("present", "")];
     let mut store = opened(&options);
-    press(&mut store, true);
+    press(&mut store, Direction::Next);
     store.reduce(View::TogglePresentation);
     let store = reloaded(&store, &options);
     assert!(store.view.presentation.presenting);
@@ -223,8 +232,8 @@ fn a_reload_restores_presentation_mode_and_revealed_answers() {
 #[test]
 fn a_missing_step_is_reported_and_then_skipped() {
     let mut store = opened(&[("path", "01:start,nothing.raft,02:start")]);
-    store.reduce(Time::Clicker(true));
+    store.reduce(Time::Clicker(Direction::Next));
     store.reduce(Run::SourceMissing("nothing.raft".to_owned()));
     assert_eq!(store.notice_keys(), ["notice.no_source"]);
-    assert_eq!(press(&mut store, true), "02/start");
+    assert_eq!(press(&mut store, Direction::Next), "02/start");
 }

@@ -6,7 +6,7 @@ use crate::store::prefs::StopAt;
 use cluster::event::{Event, NodeEvent};
 use cluster::input::{Input, Refusal};
 use cluster::view::HostStage;
-use timeline::{INPUT_LIMIT, Stop};
+use timeline::{Direction, INPUT_LIMIT, Stop};
 use trace::recording::Recording;
 
 impl Store {
@@ -192,12 +192,12 @@ impl Store {
         }
         self.show_position();
         let args = vec![("node", node.to_string())];
-        self.view.notices.show("notice.stage_far", args)
+        self.notify("notice.stage_far", args)
     }
 
     /// Handles a presentation clicker button. It turns cards in a lesson, and otherwise follows the
     /// path or steps.
-    pub(super) fn handle_clicker(&mut self, forward: bool) -> bool {
+    pub(super) fn handle_clicker(&mut self, direction: Direction) -> bool {
         // Close an open panel first, because it would hide the result.
         if self.view.panel.take().is_some() {
             return true;
@@ -205,19 +205,22 @@ impl Store {
         if self.return_to_card() {
             return true;
         }
-        match (&self.study.lesson, forward) {
-            (Some(_), true) => self.advance_lesson(),
-            (Some(_), false) => self.hide_revealed_answer() || self.turn_card(false),
-            (None, true) => self.advance_path() || self.step_by_preference(),
-            (None, false) => self.rewind_path() || self.back_by_preference(),
+        match (&self.study.lesson, direction) {
+            (Some(_), Direction::Next) => self.advance_lesson(),
+            (Some(_), Direction::Previous) => {
+                self.hide_revealed_answer() || self.turn_card(Direction::Previous)
+            }
+            (None, Direction::Next) => self.advance_path() || self.step_by_preference(),
+            (None, Direction::Previous) => self.rewind_path() || self.back_by_preference(),
         }
     }
 
     /// Shows a notice that explains why a step forward found nothing to stop at.
     pub(super) fn notify_nothing_found(&mut self) {
         if self.run.timeline.position() >= INPUT_LIMIT {
-            let (key, args) = rejection_notice(&Refusal::RunIsFull { limit: INPUT_LIMIT });
-            self.view.notices.show(key, args);
+            self.view
+                .notices
+                .show(rejection_notice(&Refusal::RunIsFull { limit: INPUT_LIMIT }));
             return;
         }
         let lab = self.run.timeline.lab();
@@ -230,7 +233,7 @@ impl Store {
         } else {
             "notice.nothing_found"
         };
-        self.view.notices.show(key, Vec::new());
+        self.notify(key, Vec::new());
     }
 
     /// Steps back to the previous `stop`.

@@ -1,6 +1,6 @@
 //! Tests saving a run and restoring it after a reload.
 use super::*;
-use crate::action::{Client, Time, View};
+use crate::action::{Client, Direction, Time, View};
 use crate::store::lesson::{Files, Lesson};
 use cluster::input::{Input, NodeInput};
 
@@ -59,7 +59,10 @@ fn a_reload_restores_the_run_and_its_position() {
 fn a_long_run_is_saved_and_shared() {
     let mut before = Store::fresh();
     let script = "cluster nodes=3 seed=7\nrun 3m\n".to_owned();
-    before.reduce(Run::ScriptLoaded(script, true));
+    before.reduce(Run::ScriptLoaded {
+        text: script,
+        open_now: true,
+    });
     before.reduce(Input::Node(1, NodeInput::Crash));
     assert!(before.run.timeline.len() > 25_000);
     let after = reloaded(&before);
@@ -73,7 +76,10 @@ fn a_trace_that_is_too_long_to_save_shows_a_notice() {
     for (length, notices) in [(10, &[][..]), (5 << 20, &["notice.too_long_to_keep"])] {
         let mut store = Store::fresh();
         let trace = format!("{event}\n# {}", "-".repeat(length));
-        store.reduce(Run::ScriptLoaded(trace, false));
+        store.reduce(Run::ScriptLoaded {
+            text: trace,
+            open_now: false,
+        });
         assert_eq!(store.notice_keys(), notices);
         assert_eq!(store.text_for_reload().is_some(), notices.is_empty());
     }
@@ -121,7 +127,7 @@ fn a_reload_restores_the_card_the_answers_and_the_inputs_of_a_lesson() {
     {
         store.reduce(Study::Answer("3".to_owned()));
         store.reduce(Study::Answer("no".to_owned()));
-        store.reduce(Study::TurnCard(true));
+        store.reduce(Study::TurnCard(Direction::Next));
     }
     store.reduce(Input::Node(1, NodeInput::Crash));
     store.reduce(Time::Step);
@@ -135,13 +141,13 @@ fn a_reload_restores_the_card_the_answers_and_the_inputs_of_a_lesson() {
         let lesson = store.study.lesson.as_ref().expect("a lesson is open");
         let answers = lesson
             .answers()
-            .map(|(name, given, _)| format!("{name} {given}"));
+            .map(|answer| format!("{} {}", answer.card, answer.given));
         (lesson.card_index, answers.collect::<Vec<_>>())
     };
     assert_eq!(answers(&after), answers(&store));
     assert!(after.lab() == store.lab());
-    after.reduce(Study::TurnCard(false));
-    after.reduce(Study::TurnCard(true));
+    after.reduce(Study::TurnCard(Direction::Previous));
+    after.reduce(Study::TurnCard(Direction::Next));
     assert!(
         after.node(1).is_some_and(|node| node.up),
         "turning cards returns to the lesson's run"
@@ -157,7 +163,7 @@ fn a_reload_restores_a_lesson_that_was_dropped() {
     };
     let mut store = Store::fresh();
     store.reduce(Study::Start(Box::new(own)));
-    store.reduce(Study::TurnCard(true));
+    store.reduce(Study::TurnCard(Direction::Next));
     let mut after = reloaded(&store);
     assert_eq!(after.take_effects(), []);
     let card = |store: &Store| {
@@ -202,7 +208,7 @@ fn a_restored_scenario_can_be_restarted() {
     let mut after = reloaded(&played());
     let notices = after.view.notices.list();
     let offer = notices.last().and_then(|notice| notice.offer.clone());
-    after.reduce(offer.expect("a restart is offered").1);
+    after.reduce(offer.expect("a restart is offered").action);
     assert!(after.lab() == Store::with_scenario("split-vote").lab());
 }
 

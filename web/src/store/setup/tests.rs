@@ -98,7 +98,10 @@ fn scenarios_with_a_disabled_rule_violate_safety_with_any_seed_and_strategy() {
         let mut store = Store::fresh();
         store.reduce(Run::SetSeed(77));
         store.reduce(Run::SetProbe(ProbeStrategy::Decrement));
-        store.reduce(Run::ScriptLoaded(script, true));
+        store.reduce(Run::ScriptLoaded {
+            text: script,
+            open_now: true,
+        });
         assert_eq!(store.view.script.error, None, "{rule}");
         assert!(!store.lab().violations().is_empty(), "{rule}");
     }
@@ -107,7 +110,10 @@ fn scenarios_with_a_disabled_rule_violate_safety_with_any_seed_and_strategy() {
 #[test]
 fn an_oversized_script_is_rejected_with_a_notice() {
     let mut store = Store::fresh();
-    store.reduce(Run::ScriptLoaded("#".repeat(3_000_000), false));
+    store.reduce(Run::ScriptLoaded {
+        text: "#".repeat(3_000_000),
+        open_now: false,
+    });
     assert_eq!(store.notice_keys(), ["notice.too_big"]);
     assert_eq!((store.view.panel, &*store.view.script.text), (None, ""));
 }

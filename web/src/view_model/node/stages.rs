@@ -132,7 +132,10 @@ fn stage_vm(
     } else {
         (
             "node.stage_run",
-            Action::Time(Time::RunToStage(view.id, stage)),
+            Action::Time(Time::RunToStage {
+                node: view.id,
+                stage,
+            }),
         )
     };
     StageVm {

@@ -355,7 +355,10 @@ fn reports_a_follower_that_needs_a_snapshot() {
 fn a_safety_violation_names_the_committed_entry() {
     let script = include_str!("../../../../sim/scenarios/modified/up-to-date-vote.raft");
     let mut store = store(&[]);
-    store.reduce(Run::ScriptLoaded(script.to_owned(), true));
+    store.reduce(Run::ScriptLoaded {
+        text: script.to_owned(),
+        open_now: true,
+    });
     let is_bad = |store: &Store| story(store).is_violation;
     assert!(seek_until(&mut store, is_bad));
     assert_text(

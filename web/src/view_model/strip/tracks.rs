@@ -92,7 +92,7 @@ fn track(store: &Store, axis: &Axis, row: i32, (number, branch): (usize, &Branch
         forks_before_window: branch.at < from,
         label: branch_name(store, branch),
         is_label_left: x2 > axis.max_right - LABEL_WIDTH,
-        is_compared: matches!(&store.run.comparison.branch, Some((compared, _)) if *compared == number),
+        is_compared: matches!(&store.run.comparison.branch, Some(compared) if compared.index == number),
         action: Action::Run(Run::SwitchBranch(number)),
     }
 }

@@ -1,5 +1,5 @@
 //! Tests where the tour of a scenario stops.
-use crate::action::{Time, View};
+use crate::action::{Direction, Time, View};
 use crate::i18n::Locale;
 use crate::store::Store;
 use crate::store::prefs::{Depth, StopAt};
@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 #[test]
 fn a_finished_scenario_starts_its_tour_only_once() {
-    for action in [Time::Step, Time::Clicker(true), Time::TogglePlay] {
+    for action in [Time::Step, Time::Clicker(Direction::Next), Time::TogglePlay] {
         let mut store = Store::with_options(&[("scenario", "two-leaders")]);
         let end = store.run.timeline.len();
         assert_eq!(store.run.timeline.position(), end);
@@ -81,6 +81,6 @@ fn figure_7_steps_by_headline_after_the_depth_changes() {
     let mut store = Store::with_options(&[("scenario", "figure-7"), ("depth", "paper")]);
     store.view.prefs.stop = StopAt::default();
     store.reduce(View::Depth(Depth::Etcd));
-    store.repeat(35, Time::Clicker(true));
+    store.repeat(35, Time::Clicker(Direction::Next));
     assert_eq!(store.describe_step().headline, "told.quiet");
 }

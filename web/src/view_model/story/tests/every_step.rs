@@ -50,7 +50,10 @@ fn all_runs() -> Vec<(String, Store)> {
             std::fs::read_to_string(directory.path().join(course::lesson::Kind::Lesson.script()))
                 .ok()?;
         let mut store = store(&[("locale", "en")]);
-        store.reduce(Run::ScriptLoaded(script, true));
+        store.reduce(Run::ScriptLoaded {
+            text: script,
+            open_now: true,
+        });
         Some((directory.file_name().to_string_lossy().into_owned(), store))
     });
     scenarios.chain(lessons).collect()
