@@ -205,7 +205,7 @@ pub(crate) fn execute(store: &mut Store, call: Call) -> Result<Output, ApiError>
             return link.map(Output::Text);
         }
         Call::ExportScript => return Ok(Output::Text(store.run_text())),
-        Call::ExportText => return Ok(Output::Text(text::moment(store))),
+        Call::ExportText => return Ok(Output::Text(text::describe_state(store))),
         Call::ExportSvg => return Ok(Output::Svg(text::caption(store))),
     }
     Ok(Output::Done)

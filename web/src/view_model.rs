@@ -3,7 +3,7 @@
 pub(crate) mod checks;
 pub(crate) mod client;
 pub(crate) mod compare;
-pub(crate) mod folds;
+pub(crate) mod diagram_context;
 pub(crate) mod header;
 pub(crate) mod highlights;
 pub(crate) mod labels;
@@ -13,25 +13,25 @@ pub(crate) mod library;
 pub(crate) mod logs;
 pub(crate) mod menu;
 pub(crate) mod message;
-pub(crate) mod moment;
 pub(crate) mod network;
 pub(crate) mod node;
 pub(crate) mod notices;
+pub(crate) mod playback_controls;
 pub(crate) mod progress;
 pub(crate) mod quorum;
 pub(crate) mod requests;
 pub(crate) mod ring;
 pub(crate) mod script;
+pub(crate) mod sections;
 pub(crate) mod settings;
 pub(crate) mod share;
 pub(crate) mod source;
 pub(crate) mod speaker;
 pub(crate) mod story;
-pub(crate) mod strip;
 pub(crate) mod style;
 pub(crate) mod text;
+pub(crate) mod timeline_pane;
 pub(crate) mod trace;
-pub(crate) mod transport;
 
 #[cfg(test)]
 pub(crate) mod fixture;

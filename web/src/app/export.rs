@@ -27,7 +27,7 @@ impl App {
                     files::download(&root, "raftglass.png", &url);
                 });
             }
-            Export::Text => self.copy(ctx, text::moment(store)),
+            Export::Text => self.copy(ctx, text::describe_state(store)),
             Export::Script => download("raftglass.raft", &store.view.script.text),
             Export::Run => download("raftglass.raft", &store.run_text()),
             Export::LessonProgress => {
@@ -39,7 +39,7 @@ impl App {
                 effects::open_window(&url(&store.share_query().or(Err(TOO_LONG))?))
             }
             Export::Share(shared) => {
-                let mut texts = share::texts(store).into_iter().flatten();
+                let mut texts = share::snippets(store).into_iter().flatten();
                 let (_, text) = texts.find(|(form, _)| *form == shared).ok_or(TOO_LONG)?;
                 self.copy(ctx, text);
             }

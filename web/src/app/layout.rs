@@ -6,14 +6,14 @@
 mod panels;
 
 use crate::action::{Action, Export, Panel, View};
-use crate::components::button::{Button, press};
+use crate::components::button::{Button, on_click};
 use crate::components::lesson::LessonCard;
 use crate::components::measured::Measured;
 use crate::components::memo::memo;
 use crate::components::props::Props;
-use crate::components::segment::segment;
+use crate::components::segmented_control::segmented_control;
 use crate::components::{
-    client, header, legend, logs, node, notices, ring, story, strip, transport,
+    client, header, legend, logs, node, notices, playback_controls, ring, story, timeline_pane,
 };
 use crate::effects::{self, dropped::Dropped};
 use crate::i18n::{Locale, args};
@@ -25,10 +25,11 @@ use crate::store::view::Section;
 use crate::view_model::lesson::{self, CardVm};
 use crate::view_model::logs::LogsVm;
 use crate::view_model::menu;
+use crate::view_model::playback_controls::ControlOptions;
 use crate::view_model::prose::plain;
 use crate::view_model::script;
 use crate::view_model::story::{StoryVm, welcome};
-use crate::view_model::{self, strip::tracks};
+use crate::view_model::{self, timeline_pane::tracks};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -75,7 +76,7 @@ pub(crate) fn render(
             <p class="hidden" role="status" aria-live="polite" data-name="live">{ layout.live_region_text() }</p>
             if store.view.presentation.black_screen {
                 <button type="button" class="black-screen" data-name="black-screen" aria-label={store.text("present.white")}
-                    onclick={press(dispatch, View::ToggleBlackScreen)}></button>
+                    onclick={on_click(dispatch, View::ToggleBlackScreen)}></button>
             }
         </div>
     }
@@ -137,7 +138,7 @@ impl Layout<'_> {
     fn live_region_text(&self) -> String {
         let headline = plain(&self.story.headline);
         match &self.card {
-            Some(card) => lesson::news(self.store, card, headline),
+            Some(card) => lesson::announcement(self.store, card, headline),
             None => headline,
         }
     }
@@ -166,14 +167,14 @@ impl Layout<'_> {
         html! {
             <>
                 { self.notices() }
-                { header::modified(view_model::settings::modified(self.store).as_deref(), self.locale) }
+                { header::disabled_rules_warning(view_model::settings::disabled_rules_warning(self.store).as_deref(), self.locale) }
                 { self.logs() }
                 if let Some(card) = self.card.as_ref().filter(|_| self.store.study.lesson.is_some()) {
                     <LessonCard ..self.shared(card) />
                 } else {
                     { story::caption(&self.story, script::caption(self.store), None, self.dispatch) }
                 }
-                <footer class="time">{ self.strip() }</footer>
+                <footer class="time">{ self.timeline() }</footer>
             </>
         }
     }
@@ -194,7 +195,7 @@ impl Layout<'_> {
         html! {
             <>
                 { self.notices() }
-                { header::modified(view_model::settings::modified(self.store).as_deref(), self.locale) }
+                { header::disabled_rules_warning(view_model::settings::disabled_rules_warning(self.store).as_deref(), self.locale) }
                 <div class="bench">
                     if let Some(ring) = self.ring() { <section class="net" aria-label={self.store.text("app.network")}>{ ring }</section> }
                     if self.shows(Pane::Logs) { { self.logs() } }
@@ -202,7 +203,7 @@ impl Layout<'_> {
                         <LessonCard ..self.shared(card) />
                     }
                     if self.shows(Pane::Progress) && !self.store.view.embed.panes.is_empty() {
-                        <div class="beliefs scrolls" tabindex="0">{ for self.fold(Section::Quorum) }{ for self.fold(Section::Progress) }</div>
+                        <div class="beliefs scrolls" tabindex="0">{ for self.section_content(Section::Quorum) }{ for self.section_content(Section::Progress) }</div>
                     }
                 </div>
                 if self.card.is_none() && (self.shows(Pane::Explain) || propose.is_some()) {
@@ -210,9 +211,9 @@ impl Layout<'_> {
                 }
                 if controls != Controls::None || self.shows(Pane::Time) {
                     <footer class="time">
-                        if controls != Controls::None { { self.transport(false) } }
-                        if self.shows(Pane::Time) { { self.strip() } }
-                        if controls != Controls::None { <span class="whole">{ open_full_app.draw(self.dispatch) }</span> }
+                        if controls != Controls::None { { self.playback_controls() } }
+                        if self.shows(Pane::Time) { { self.timeline() } }
+                        if controls != Controls::None { <span class="whole">{ open_full_app.render(self.dispatch) }</span> }
                     </footer>
                 }
             </>
@@ -241,7 +242,7 @@ impl Layout<'_> {
     /// Renders the logs with the toolbar above them and the legend below.
     fn logs_section(&self) -> Html {
         let in_lesson = self.card.is_some() && !self.is_task();
-        let depths = menu::depths(self.store);
+        let view_choices = menu::view_choices(self.store);
         let small = self.store.view.is_small();
         let first = self.store.is_first_visit();
         html! {
@@ -256,10 +257,10 @@ impl Layout<'_> {
                 }
                 { self.logs() }
                 <div class="marks-line">
-                    { memo(self.logs.marks.clone(), legend::line) }
+                    { memo(self.logs.legend.clone(), legend::line) }
                     if !in_lesson {
-                        { segment("depth", self.store.text("depth.label"), &depths, self.dispatch) }
-                        <button type="button" class="all-marks" data-name="all-marks" onclick={press(self.dispatch, View::Open(Panel::Legend))}>
+                        { segmented_control("depth", self.store.text("depth.label"), &view_choices, self.dispatch) }
+                        <button type="button" class="all-marks" data-name="all-marks" onclick={on_click(self.dispatch, View::Open(Panel::Legend))}>
                             <u>{ self.store.text("marks.all") }</u><kbd aria-hidden="true">{ "L" }</kbd>
                         </button>
                     }
@@ -308,8 +309,8 @@ impl Layout<'_> {
                 { self.output() }
                 if self.store.view.is_small() { { self.node() } }
                 <div class="folds">
-                    { for view_model::network::fault_line(self.store).iter().map(|faults| story::faults(faults, self.locale, self.dispatch)) }
-                    { for self.folds() }
+                    { for view_model::network::fault_summary(self.store).iter().map(|faults| story::faults(faults, self.locale, self.dispatch)) }
+                    { for self.sections() }
                 </div>
             </div>
         }
@@ -319,28 +320,33 @@ impl Layout<'_> {
     fn footer(&self) -> Html {
         html! {
             <footer class="time" aria-label={self.store.text("app.time")}>
-                { self.transport(self.card.is_none()) }
-                { self.strip() }
+                { self.playback_controls() }
+                { self.timeline() }
             </footer>
         }
     }
 
-    /// Renders the playback controls, with the time display if `shows_clock` is set.
-    fn transport(&self, shows_clock: bool) -> Html {
-        let forward = shows_clock && self.story.forward && welcome(self.store).is_none();
-        let vm = view_model::transport::transport(self.store, shows_clock, forward);
-        memo(self.props(vm), transport::transport)
+    fn playback_controls(&self) -> Html {
+        let shows_clock = !self.store.view.embed.is_embedded && self.card.is_none();
+        let options = ControlOptions {
+            shows_clock,
+            step_is_primary: shows_clock
+                && self.story.suggests_step
+                && welcome(self.store).is_none(),
+        };
+        let vm = view_model::playback_controls::playback_controls(self.store, options);
+        memo(self.props(vm), playback_controls::playback_controls)
     }
 
     /// Renders the timeline.
-    fn strip(&self) -> Html {
+    fn timeline(&self) -> Html {
         let size = self.store.view.sizes.timeline;
-        let vm = view_model::strip::strip(self.store, size.width, size.height);
+        let vm = view_model::timeline_pane::timeline(self.store, size.width, size.height);
         html! {
             <Measured pane={MeasuredPane::Timeline} class="strip-box" dispatch={self.dispatch.clone()}>
-                { memo(self.props(vm), strip::pane) }
+                { memo(self.props(vm), timeline_pane::pane) }
                 if let Some(vm) = tracks::tracks(self.store, size.width) {
-                    { memo(self.props(vm), strip::tracks) }
+                    { memo(self.props(vm), timeline_pane::tracks) }
                 }
             </Measured>
         }
@@ -379,7 +385,7 @@ mod tests {
                     store.selection.follower = nodes.last().map(|node| node.id);
                     let root = NodeRef::default();
                     let _ = render(&store, &Callback::noop(), &root, Callback::noop());
-                    view_model::text::moment(&store);
+                    view_model::text::describe_state(&store);
                 }
             }
             assert!(store.run.timeline.len() > 100);

@@ -4,7 +4,7 @@ use crate::action::Action;
 use yew::prelude::*;
 
 /// Returns a click handler that dispatches `action`.
-pub(crate) fn press(
+pub(crate) fn on_click(
     dispatch: &Callback<Action>,
     action: impl Into<Action>,
 ) -> Callback<MouseEvent> {
@@ -44,8 +44,8 @@ impl Button {
         Button { is_primary, ..self }
     }
 
-    pub(crate) fn draw(self, dispatch: &Callback<Action>) -> Html {
-        let onclick = press(dispatch, self.action);
+    pub(crate) fn render(self, dispatch: &Callback<Action>) -> Html {
+        let onclick = on_click(dispatch, self.action);
         html! {
             <button type="button" class={classes!("button", self.is_primary.then_some("go"))} data-name={self.name} {onclick}>
                 { self.text }

@@ -38,7 +38,7 @@ pub(crate) fn client(props: &Props) -> Html {
             <input class="value" data-name="value" autocomplete="off" spellcheck="false" size="8"
                 aria-label={props.text("client.value")} title={props.text("client.hint")} placeholder={vm.suggestion.clone()}
                 value={vm.draft.clone()} {oninput} {onkeydown} />
-            { button.draw(dispatch) }
+            { button.render(dispatch) }
             </form>
         </>
     }

@@ -1,5 +1,5 @@
 //! The comparison panel.
-use super::button::{Button, press};
+use super::button::{Button, on_click};
 use super::picker::{Picker, picker};
 use crate::action::Run;
 use crate::i18n::{Locale, args};
@@ -17,7 +17,7 @@ pub(crate) fn panel(props: &Props) -> Html {
         <>
             <h3>{ props.text("compare.strategies") }</h3>
             <p class="note">{ props.text("compare.strategies_help") }</p>
-            <div class="deeds">{ Button::new("compare-strategies", props.text("compare.run"), "", Run::CompareStrategies).draw(&props.dispatch) }</div>
+            <div class="deeds">{ Button::new("compare-strategies", props.text("compare.run"), "", Run::CompareStrategies).render(&props.dispatch) }</div>
             if !vm.repairs.is_empty() {
                 { strategy_table(vm, props.locale) }
             }
@@ -70,7 +70,7 @@ fn branch(vm: &BranchVm, props: &Props) -> Html {
         <>
             <p data-name="parts">{ vm.divergence.clone() }</p>
             if let Some(action) = vm.seek.clone() {
-                <div class="deeds"><button type="button" class="button" onclick={press(&props.dispatch, action.clone())}>{ props.text("compare.go") }</button></div>
+                <div class="deeds"><button type="button" class="button" onclick={on_click(&props.dispatch, action.clone())}>{ props.text("compare.go") }</button></div>
             }
             <p class="note">{ props.locale.fill("compare.columns", args![first = vm.window.first, last = vm.window.last]) }</p>
             <table class="branch-comparison">

@@ -6,7 +6,7 @@ use web_sys::{Document, Element, FocusOptions, HtmlElement};
 use yew::prelude::*;
 
 /// Focuses an element without scrolling, because scrolling could also move the host page.
-pub(crate) fn focus_quietly(element: &Element) {
+pub(crate) fn focus_without_scrolling(element: &Element) {
     let options = FocusOptions::new();
     options.set_prevent_scroll(true);
     let _ = element
@@ -44,7 +44,7 @@ pub fn use_focused_heading<T: Clone + PartialEq + 'static>(heading: NodeRef, sho
             FocusLocation::Outside => false,
         };
         if had_focus && is_lost || gets_keys && old != Some(shown) {
-            focus_quietly(&heading);
+            focus_without_scrolling(&heading);
         }
     });
 }
@@ -98,7 +98,7 @@ fn take_focus(element: Element) -> Option<impl FnOnce()> {
     let document = element.owner_document()?;
     let before = focused_element(&document);
     let (panel, page) = (closest(&element, ".panel"), closest(&element, ".raftglass"));
-    focus_quietly(&element);
+    focus_without_scrolling(&element);
     Some(move || {
         let is_in_panel = |now: HtmlElement| panel.is_some_and(|panel| panel.contains(Some(&now)));
         let restore_to = before.filter(|element| element.is_connected()).or(page);

@@ -1,6 +1,6 @@
 //! The page header: the logo, the title of the open lesson or scenario, and navigation buttons.
 
-use super::button::press;
+use super::button::on_click;
 use super::props::Props;
 use crate::action::{Panel, Run, Study, View};
 use crate::i18n::Locale;
@@ -10,15 +10,15 @@ use yew::prelude::*;
 /// Renders the header.
 pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
     let Props { vm, dispatch, .. } = props;
-    let panel_button = |name: &'static str, key: &str, dialog: Panel| {
-        let is_open = vm.open_dialog == Some(dialog);
+    let panel_button = |name: &'static str, key: &str, panel: Panel| {
+        let is_open = vm.open_panel == Some(panel);
         let class = classes!("top", is_open.then_some("is-on"));
-        let onclick = press(dispatch, View::Open(dialog));
+        let onclick = on_click(dispatch, View::Open(panel));
         html! { <button type="button" {class} data-name={name} aria-pressed={is_open.to_string()} {onclick}>{ props.text(key) }</button> }
     };
     html! {
         <header class="header">
-            <button type="button" class="logo" data-name="home-page" title={props.text("header.fresh")} onclick={press(dispatch, Run::Reset)}>
+            <button type="button" class="logo" data-name="home-page" title={props.text("header.fresh")} onclick={on_click(dispatch, Run::Reset)}>
                 { logo() }<span>{ props.text("app.name") }</span>
             </button>
             <h1 class="name" data-name="name">{ vm.title.clone() }
@@ -26,27 +26,27 @@ pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
                     <small>{ " · " }{ vm.subtitle.clone() }</small>
                 }
             </h1>
-            { modified(vm.modified.as_deref(), props.locale) }
+            { disabled_rules_warning(vm.disabled_rules_warning.as_deref(), props.locale) }
             <nav aria-label={props.text("header.label")}>
                 if vm.in_lesson {
-                    <button type="button" class="top" data-name="leave-lesson" onclick={press(dispatch, Study::Leave)}>{ props.text("lesson.leave") }</button>
-                    <button type="button" class="top" data-name="present" onclick={press(dispatch, View::TogglePresentation)}>{ props.text("header.present") }</button>
+                    <button type="button" class="top" data-name="leave-lesson" onclick={on_click(dispatch, Study::Leave)}>{ props.text("lesson.leave") }</button>
+                    <button type="button" class="top" data-name="present" onclick={on_click(dispatch, View::TogglePresentation)}>{ props.text("header.present") }</button>
                 } else {
                     { panel_button("learn", "header.learn", Panel::Library) }
                     { panel_button("open", "header.open", Panel::Script) }
                     { panel_button("share", "header.share", Panel::Share) }
-                    <button type="button" class="top" data-name="present" onclick={press(dispatch, View::TogglePresentation)}>{ props.text("header.present") }</button>
+                    <button type="button" class="top" data-name="present" onclick={on_click(dispatch, View::TogglePresentation)}>{ props.text("header.present") }</button>
                 }
-                <button type="button" class={classes!("top", "dots", (vm.open_dialog == Some(Panel::Menu)).then_some("is-on"))} data-name="menu"
-                    aria-label={props.text("menu.title")} aria-pressed={(vm.open_dialog == Some(Panel::Menu)).to_string()}
-                    onclick={press(dispatch, View::Open(Panel::Menu))}>{ "⋯" }</button>
+                <button type="button" class={classes!("top", "dots", (vm.open_panel == Some(Panel::Menu)).then_some("is-on"))} data-name="menu"
+                    aria-label={props.text("menu.title")} aria-pressed={(vm.open_panel == Some(Panel::Menu)).to_string()}
+                    onclick={on_click(dispatch, View::Open(Panel::Menu))}>{ "⋯" }</button>
             </nav>
         </header>
     }
 }
 
 /// Renders the warning that lists the disabled Raft rules, if there is one.
-pub(crate) fn modified(warning: Option<&str>, locale: Locale) -> Html {
+pub(crate) fn disabled_rules_warning(warning: Option<&str>, locale: Locale) -> Html {
     let title = locale.text("settings.modified_title").into_owned();
     warning.map_or_else(
         || html! {},

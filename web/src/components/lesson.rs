@@ -3,7 +3,7 @@ use super::button::Button;
 use super::focus::use_focused_heading;
 use super::handlers::{filter_map_event, input_value};
 use crate::action::{Action, Direction, Export, Study};
-use crate::view_model::lesson::{Block, CardVm, GoalVm, Inline, OptionVm, QuestionVm};
+use crate::view_model::lesson::{Block, CardVm, GoalDoneVm, GoalVm, Inline, OptionVm, QuestionVm};
 use yew::prelude::*;
 
 type CardProps = super::props::Props<CardVm>;
@@ -72,13 +72,13 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
             </div>
             <div class="card-actions">
                 if vm.can_go_back {
-                    { Button::new("card-back", props.text("lesson.back"), "", Study::TurnCard(Direction::Previous)).draw(dispatch) }
+                    { Button::new("card-back", props.text("lesson.back"), "", Study::TurnCard(Direction::Previous)).render(dispatch) }
                 }
                 if vm.can_show_solution {
                     <button type="button" class="button" data-name="solution" onclick={on_single_click(dispatch, Study::ShowSolution)}>{ props.text("lesson.show") }</button>
                 }
                 if let Some(next) = &vm.next {
-                    { Button::new("card-next", next.clone(), "Enter", Study::TurnCard(Direction::Next)).primary(true).draw(dispatch) }
+                    { Button::new("card-next", next.clone(), "Enter", Study::TurnCard(Direction::Next)).primary(true).render(dispatch) }
                 }
             </div>
         </section>
@@ -180,23 +180,23 @@ fn goal(vm: &GoalVm, props: &CardProps) -> Html {
                 <p class="problem" data-name="forbidden">{ forbidden.clone() }</p>
             }
             { for vm.hints.iter().map(|hint| html! { <div class="hint">{ blocks(hint) }</div> }) }
-            if let Some(state) = &vm.state {
-                <p class="goal-state" data-name="goal-state">{ state.clone() }</p>
+            if let Some(status) = &vm.status {
+                <p class="goal-state" data-name="goal-state">{ status.clone() }</p>
             }
-            if let Some((title, done)) = &vm.done {
+            if let Some(GoalDoneVm { heading: title, text }) = &vm.done {
                 <div class="verdict good" data-name="goal-reached">
                     <p><strong>{ title.clone() }</strong></p>
-                    { blocks(done) }
+                    { blocks(text) }
                     if let Some(link) = &vm.link {
                         <p>{ props.text("lesson.hand_in") }</p>
                         <div class="deeds">
                             <a class="button" data-name="result-link" href={link.clone()} target="_blank">{ props.text("lesson.open_result") }</a>
-                            { button("copy-result", "lesson.copy_result", Export::ResultLink.into()).primary(true).draw(&props.dispatch) }
+                            { button("copy-result", "lesson.copy_result", Export::ResultLink.into()).primary(true).render(&props.dispatch) }
                         </div>
                     }
                 </div>
-            } else if let Some(more) = &vm.more {
-                <div class="deeds">{ Button::new("hint", more.clone(), "", Study::Hint).draw(&props.dispatch) }</div>
+            } else if let Some(label) = &vm.hint_label {
+                <div class="deeds">{ Button::new("hint", label.clone(), "", Study::Hint).render(&props.dispatch) }</div>
             }
         </div>
     }

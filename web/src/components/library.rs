@@ -1,5 +1,5 @@
 //! The library: lessons, challenges, scenarios and saved runs.
-use super::button::{Button, press};
+use super::button::{Button, on_click};
 use super::focus::with_focus;
 use super::handlers::on_files_picked;
 use super::props::Props;
@@ -15,17 +15,17 @@ use yew::prelude::*;
 pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile>>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let button = |name, key: &str, action: Action| {
-        Button::new(name, props.text(key), "", action).draw(dispatch)
+        Button::new(name, props.text(key), "", action).render(dispatch)
     };
     let focus_target = NodeRef::default();
     let panel = html! {
         <div ref={focus_target.clone()} tabindex="-1" class="library scrolls" data-name="library" role="region" aria-label={props.text("library.title")}>
             <div class="course">
                 <section class="hero">
-                    <span class="only-narrow">{ Button::new("close", props.text("app.close"), "Esc", View::Close).draw(dispatch) }</span>
+                    <span class="only-narrow">{ Button::new("close", props.text("app.close"), "Esc", View::Close).render(dispatch) }</span>
                     <h2 class="big-title">{ vm.headline.clone() }</h2>
                     <p>{ vm.watch.clone() }</p>
-                    { Button::new("start-lesson", vm.start_label.clone(), "", Study::OpenPath { path: vm.start_path.to_owned(), step: None }).primary(true).draw(dispatch) }
+                    { Button::new("start-lesson", vm.start_label.clone(), "", Study::OpenPath { path: vm.start_path.to_owned(), step: None }).primary(true).render(dispatch) }
                 </section>
                 <div class="paths">{ for vm.paths.iter().map(|item| path(item, dispatch)) }</div>
                 <h3>{ props.text("library.more") }</h3>
@@ -57,7 +57,7 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile
                     <p class="note">{ props.text("library.learned") }</p>
                     <div class="deeds">
                         { button("export-learned", "library.export", Export::LessonProgress.into()) }
-                        { Button::new("forget-learned", vm.delete_label.clone(), "", Study::DeleteProgress).draw(dispatch) }
+                        { Button::new("forget-learned", vm.delete_label.clone(), "", Study::DeleteProgress).render(dispatch) }
                     </div>
                 }
             </div>
@@ -87,7 +87,7 @@ fn path(vm: &PathVm, dispatch: &Callback<Action>) -> Html {
 fn saved_run(run: &RunVm, dispatch: &Callback<Action>) -> Html {
     html! {
         <li key={run.name.clone()}>
-            <button type="button" class="lesson" data-run={run.name.clone()} onclick={press(dispatch, Run::Reopen(run.name.clone()))}>
+            <button type="button" class="lesson" data-run={run.name.clone()} onclick={on_click(dispatch, Run::Reopen(run.name.clone()))}>
                 <span class="thumbnail">{ thumbnail(&run.thumbnail) }</span>
                 <b>{ run.title.clone() }</b><small>{ run.note.clone() }</small>
             </button>
@@ -137,7 +137,7 @@ fn item_button(item: &ItemVm, action: Action, dispatch: &Callback<Action>) -> Ht
     };
     html! {
         <li key={item.id.clone()}>
-            <button type="button" data-lesson={lesson} data-scenario={scenario} onclick={press(dispatch, action)}>
+            <button type="button" data-lesson={lesson} data-scenario={scenario} onclick={on_click(dispatch, action)}>
                 <b>{ item.title.clone() }</b><span>{ if item.done { "✓ " } else { "" } }{ item.note.clone() }</span>
             </button>
         </li>

@@ -1,11 +1,11 @@
 //! The menu panel (`⋯`), with the options of the current run, the appearance of the page, and links
 //! to the less common panels.
 
-use super::button::{Button, press};
+use super::button::{Button, on_click};
 use super::handlers::take_input_value;
 use super::picker::{Picker, picker};
 use super::props::Props;
-use super::segment::segment;
+use super::segmented_control::segmented_control;
 use crate::action::{Action, Panel, Run, View};
 use crate::i18n::Locale;
 use crate::view_model::menu::MenuVm;
@@ -18,7 +18,7 @@ struct PanelLink {
     /// The locale key of the label.
     label: &'static str,
     shortcut: &'static str,
-    dialog: Panel,
+    panel: Panel,
 }
 
 impl PanelLink {
@@ -26,13 +26,13 @@ impl PanelLink {
         name: &'static str,
         label: &'static str,
         shortcut: &'static str,
-        dialog: Panel,
+        panel: Panel,
     ) -> Self {
         Self {
             name,
             label,
             shortcut,
-            dialog,
+            panel,
         }
     }
 }
@@ -61,10 +61,12 @@ pub(crate) fn menu(props: &Props<MenuVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let panel = |link: &PanelLink| {
         html! {
-            <li><button type="button" data-name={link.name} onclick={press(dispatch, View::Open(link.dialog))}>{ props.text(link.label) }<kbd aria-hidden="true">{ link.shortcut }</kbd></button></li>
+            <li><button type="button" data-name={link.name} onclick={on_click(dispatch, View::Open(link.panel))}>{ props.text(link.label) }<kbd aria-hidden="true">{ link.shortcut }</kbd></button></li>
         }
     };
-    let narrow = NARROW_PAGE_LINKS.iter().filter(|_| !vm.depths.is_empty());
+    let narrow = NARROW_PAGE_LINKS
+        .iter()
+        .filter(|_| !vm.view_choices.is_empty());
     let nodes = Picker {
         title: vm.nodes_fixed.clone(),
         disabled: vm.nodes_fixed.is_some(),
@@ -77,11 +79,11 @@ pub(crate) fn menu(props: &Props<MenuVm>) -> Html {
             { picker(nodes) }
             { seed(vm.seed, props.locale, dispatch) }
             { picker(Picker::new("probe", props.text("menu.probe"), &vm.probes, dispatch)) }
-            <div class="deeds">{ Button::new("fresh", props.text("menu.fresh"), "", Run::Reset).draw(dispatch) }</div>
+            <div class="deeds">{ Button::new("fresh", props.text("menu.fresh"), "", Run::Reset).render(dispatch) }</div>
             <h3>{ props.text("menu.look") }</h3>
-            if !vm.depths.is_empty() { { segment("depth", props.text("depth.label"), &vm.depths, dispatch) } }
+            if !vm.view_choices.is_empty() { { segmented_control("depth", props.text("depth.label"), &vm.view_choices, dispatch) } }
             { picker(Picker::new("theme", props.text("menu.theme"), &vm.themes, dispatch)) }
-            { segment("locale", props.text("menu.locale"), &vm.locales, dispatch) }
+            { segmented_control("locale", props.text("menu.locale"), &vm.locales, dispatch) }
             <h3>{ props.text("menu.more") }</h3>
             <ul class="item-list">{ for narrow.chain(&PANEL_LINKS).map(panel) }</ul>
         </section>

@@ -2,7 +2,7 @@
 //! compositor can move it without a repaint. Positions are set through the DOM API because the
 //! content security policy forbids `style` attributes.
 
-use super::button::press;
+use super::button::on_click;
 use super::handlers::on_hover;
 use crate::action::{Action, Hover, Select};
 use crate::components::px::{SMALL_TEXT_BASELINE, TEXT_BASELINE, px, view_box};
@@ -163,7 +163,7 @@ fn animate_delivery(marker: &MessageMarkerVm, element: &HtmlElement, duration_ms
 /// Renders a marker in the element that is positioned, clicked and hovered.
 fn interactive_marker(marker: &MessageMarkerVm, dispatch: &Callback<Action>) -> Html {
     let (id, selected) = (marker.id, marker.selected);
-    let onclick = press(dispatch, Select::Message((!selected).then_some(id)));
+    let onclick = on_click(dispatch, Select::Message((!selected).then_some(id)));
     let onpointerenter = on_hover(dispatch, Some(Hover::Message(id)));
     let onpointerleave = on_hover(dispatch, None);
     html! {

@@ -1,5 +1,5 @@
 //! The messages in flight, and the details of the selected one.
-use super::button::press;
+use super::button::on_click;
 use super::node::{action_button, fields};
 use crate::action::Select;
 use crate::i18n::args;
@@ -19,7 +19,7 @@ pub(crate) fn panel(props: &Props) -> Html {
             <ul class="message-list">
                 { for vm.list.iter().map(|message| {
                     let id = (!message.selected).then_some(message.id);
-                    let onclick = press(&props.dispatch, Select::Message(id));
+                    let onclick = on_click(&props.dispatch, Select::Message(id));
                     html! {
                         <li key={message.id}>
                             <button type="button" class={classes!("message-item", message.held.then_some("held"))} data-message={message.id.to_string()}

@@ -1,5 +1,5 @@
 //! The network panel: a partition editor, every directed link, and all network faults.
-use super::button::{Button, press};
+use super::button::{Button, on_click};
 use super::settings;
 use crate::action::Command;
 use crate::view_model::network::{FaultVm, LinkVm, NetworkVm};
@@ -33,7 +33,7 @@ fn faults(props: &Props) -> Html {
             <li>
                 <span>{ fault.text.clone() }</span>
                 if let Some(action) = fault.repair.clone() {
-                    <button type="button" class="button small" onclick={press(&props.dispatch, action.clone())}>
+                    <button type="button" class="button small" onclick={on_click(&props.dispatch, action.clone())}>
                         { props.text("network.mend") }
                     </button>
                 }
@@ -47,7 +47,7 @@ fn faults(props: &Props) -> Html {
                 <p class="note">{ props.text("network.no_faults") }</p>
             } else {
                 <ul class="faults">{ for props.vm.faults.iter().map(fault) }</ul>
-                { Button::new("heal-all", props.text("network.heal"), "H", Command::Heal).primary(true).draw(&props.dispatch) }
+                { Button::new("heal-all", props.text("network.heal"), "H", Command::Heal).primary(true).render(&props.dispatch) }
             }
         </>
     }
@@ -55,7 +55,7 @@ fn faults(props: &Props) -> Html {
 
 /// Renders the editor that assigns each node to a side of a partition.
 fn partition(props: &Props) -> Html {
-    let divide = press(&props.dispatch, Command::Partition);
+    let divide = on_click(&props.dispatch, Command::Partition);
     html! {
         <>
             <h3>{ props.text("network.partition") }</h3>
@@ -64,7 +64,7 @@ fn partition(props: &Props) -> Html {
                 { for props.vm.sides.iter().map(|side| html! {
                     <button type="button" class={classes!("pick", "side-pick", format!("side-{}", side.side))} key={side.node.clone()}
                         data-name={format!("side-{}", side.node)} title={side.title.clone()}
-                        onclick={press(&props.dispatch, side.action.clone())}>
+                        onclick={on_click(&props.dispatch, side.action.clone())}>
                         { side.node.clone() }{ " " }<strong>{ side.side }</strong>
                     </button>
                 }) }
@@ -107,10 +107,10 @@ fn link(vm: &LinkVm, props: &Props) -> Html {
         <span class="link-actions">
             <button type="button" class={classes!("link-action", vm.is_cut.then_some("cut"))} data-name={format!("link-{}", vm.name)}
                 title={vm.title.clone()} aria-label={vm.title.clone()}
-                onclick={press(&props.dispatch, vm.cut.clone())}>{ vm.symbol }</button>
+                onclick={on_click(&props.dispatch, vm.cut.clone())}>{ vm.symbol }</button>
             <button type="button" class="link-action hold" data-name={format!("hold-{}", vm.name)} aria-pressed={vm.held.to_string()}
                 title={hold_title.clone()} aria-label={format!("{hold_title} {}", vm.name)}
-                onclick={press(&props.dispatch, vm.hold.clone())}>{ "‖" }</button>
+                onclick={on_click(&props.dispatch, vm.hold.clone())}>{ "‖" }</button>
         </span>
     }
 }

@@ -1,6 +1,6 @@
 //! The action bar for the selected node or message, and the node panel.
 
-use super::button::{Button, press, shortcut_hint};
+use super::button::{Button, on_click, shortcut_hint};
 use super::handlers::input_value;
 use super::props::Props;
 use crate::action::{Action, Command, Panel, View};
@@ -17,7 +17,7 @@ pub(crate) fn node(props: &Props<NodeVm>) -> Html {
                 <p class="selection-title" data-name="node-title"><b>{ name.clone() }</b>{ " " }{ state.clone() }</p>
                 { for vm.actions.iter().map(|vm| action_button(vm, dispatch)) }
                 if vm.has_more {
-                    { Button::new("more", props.text("node.more"), "›", View::Open(Panel::Node)).draw(dispatch) }
+                    { Button::new("more", props.text("node.more"), "›", View::Open(Panel::Node)).render(dispatch) }
                 }
             } else {
                 <p class="selection-title" data-name="first-help">{ vm.help.clone() }</p>
@@ -28,7 +28,7 @@ pub(crate) fn node(props: &Props<NodeVm>) -> Html {
 
 /// Renders the button for an action on a node or a message.
 pub(crate) fn action_button(vm: &ActionVm, dispatch: &Callback<Action>) -> Html {
-    let onclick = press(dispatch, vm.action.clone());
+    let onclick = on_click(dispatch, vm.action.clone());
     html! {
         <button type="button" class="button" data-name={vm.name} title={vm.title.clone()} {onclick}>
             { vm.label.clone() }
@@ -38,7 +38,7 @@ pub(crate) fn action_button(vm: &ActionVm, dispatch: &Callback<Action>) -> Html 
 }
 
 /// Renders the node panel, which has the less common actions.
-pub(crate) fn more(props: &Props<NodePanelVm>) -> Html {
+pub(crate) fn panel(props: &Props<NodePanelVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let changes = dispatch.reform(|event| Command::ChangeMembership(input_value(&event)).into());
     html! {
@@ -46,7 +46,7 @@ pub(crate) fn more(props: &Props<NodePanelVm>) -> Html {
             { props.panel_header(vm.name.clone()) }
             <div class="deeds">
                 { for vm.machine.iter().map(|action| action_button(action, dispatch)) }
-                { Button::new("network", props.text("network.open"), "›", View::Open(Panel::Network)).draw(dispatch) }
+                { Button::new("network", props.text("network.open"), "›", View::Open(Panel::Network)).render(dispatch) }
             </div>
             <h3>{ props.text("node.members") }</h3>
             <p class="note">{ vm.membership.clone() }</p>

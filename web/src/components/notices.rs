@@ -1,5 +1,5 @@
 //! The notices. They have their own row, so that they never cover the diagram.
-use super::button::press;
+use super::button::on_click;
 use crate::action::View;
 use crate::view_model::notices::NoticeVm;
 use yew::prelude::*;
@@ -17,12 +17,12 @@ pub(crate) fn notices(props: &Props) -> Html {
 
 fn notice(notice: &NoticeVm, props: &Props) -> Html {
     let id = notice.id;
-    let dismiss = press(&props.dispatch, View::Dismiss(id));
+    let dismiss = on_click(&props.dispatch, View::Dismiss(id));
     html! {
         <div class="notice" key={id} data-name="notice">
             <span>{ notice.text.clone() }</span>
             if let Some((label, action)) = &notice.offer {
-                <button type="button" class="button" data-name="offer" onclick={press(&props.dispatch, action.clone())}>{ label.clone() }</button>
+                <button type="button" class="button" data-name="offer" onclick={on_click(&props.dispatch, action.clone())}>{ label.clone() }</button>
             }
             <button type="button" class="button dismiss" aria-label={props.text("notice.dismiss")} onclick={dismiss}>{ "×" }</button>
         </div>

@@ -47,8 +47,8 @@ async fn the_headline_has_its_paper_section_and_function() {
 #[tokio::test]
 async fn the_next_stage_is_highlighted() {
     let store = store_after(&[Client::ProposeDraft.into(), Time::Step.into()]);
-    let vm = node::inside(&store).expect("a node is selected");
-    let html = markup(vm, super::inside::inside).await;
+    let vm = node::host(&store).expect("a node is selected");
+    let html = markup(vm, super::host::host).await;
     assert!(html.contains("aria-current=\"step\""), "{html}");
     assert!(html.contains("stage is-done"), "{html}");
 }
@@ -78,8 +78,8 @@ async fn a_probed_follower_is_paused_with_a_cause() {
 async fn the_invalid_line_of_a_script_is_highlighted() {
     let mut store = Store::fresh();
     store.open_script_text("cluster nodes=3\n\nfly\n");
-    let dialog = super::script::dialog(&props(script::dialog(&store)), &Callback::noop());
-    let html = memo::markup(dialog).await;
+    let panel = super::script::panel(&props(script::panel(&store)), &Callback::noop());
+    let html = memo::markup(panel).await;
     let line = "<li class=\"has-error\"><span class=\"line-number\">3</span><code>fly</code></li>";
     assert!(html.contains(line), "{html}");
     assert!(html.contains("aria-invalid=\"true\""), "{html}");
@@ -100,7 +100,7 @@ async fn the_output_of_a_script_is_compared_with_the_recorded_one() {
 }
 
 #[tokio::test]
-async fn the_dialog_of_keys_has_a_row_for_every_key() {
+async fn the_shortcuts_panel_has_a_row_for_every_binding() {
     let html = markup((), super::keys::panel).await;
     assert_eq!(
         html.matches("class=\"key-row\"").count(),

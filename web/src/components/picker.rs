@@ -39,10 +39,10 @@ impl Picker {
 
 /// Renders a drop-down list, memoized.
 pub(crate) fn picker(props: Picker) -> Html {
-    memo(props, draw)
+    memo(props, render)
 }
 
-fn draw(props: &Picker) -> Html {
+fn render(props: &Picker) -> Html {
     let choices = props.choices.clone();
     let onchange = filter_map_event(&props.dispatch, move |event: Event| {
         let list: web_sys::HtmlSelectElement = event.target_unchecked_into();

@@ -1,15 +1,22 @@
 //! The presentation panel: display modes, the speaker window and exports.
-use super::button::{press, shortcut_hint};
+use super::button::{on_click, shortcut_hint};
 use crate::action::{Action, Export, Panel, Run, View};
 use yew::prelude::*;
 
-/// Whether presentation mode is on, whether the type is large, and whether the timeline is tall.
-type Props = super::props::Props<(bool, bool, bool)>;
+/// The state of the display modes that the panel toggles.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) struct PresentationVm {
+    pub is_presenting: bool,
+    pub has_large_text: bool,
+    pub is_timeline_tall: bool,
+}
+
+type Props = super::props::Props<PresentationVm>;
 
 /// Renders the presentation panel.
 pub(crate) fn panel(props: &Props) -> Html {
     let button = |name: &'static str, label, key, pressed: Option<bool>, action: Action| {
-        let onclick = press(&props.dispatch, action);
+        let onclick = on_click(&props.dispatch, action);
         html! {
             <button type="button" class="button" data-name={name} aria-pressed={pressed.map(|on| on.to_string())} {onclick}>
                 { props.text(label) }
@@ -17,7 +24,11 @@ pub(crate) fn panel(props: &Props) -> Html {
             </button>
         }
     };
-    let (is_presenting, has_large_type, is_timeline_tall) = *props.vm;
+    let PresentationVm {
+        is_presenting,
+        has_large_text,
+        is_timeline_tall,
+    } = *props.vm;
     let body = html! {
         <>
             <p class="note">{ props.text("present.help") }</p>
@@ -25,7 +36,7 @@ pub(crate) fn panel(props: &Props) -> Html {
             <div class="deeds">
                 { button("logs-only", "present.logs_only", "F", Some(is_presenting), Action::View(View::TogglePresentation)) }
                 { button("time-big", "present.time_big", "Z", Some(is_timeline_tall), Action::View(View::ToggleTallTimeline)) }
-                { button("big", "present.big", "G", Some(has_large_type), Action::View(View::ToggleLargeText)) }
+                { button("big", "present.big", "G", Some(has_large_text), Action::View(View::ToggleLargeText)) }
                 { button("black", "present.black", "B", None, Action::View(View::ToggleBlackScreen)) }
                 { button("speaker", "present.speaker", "", None, Action::View(View::OpenSpeakerWindow)) }
             </div>

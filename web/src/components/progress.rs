@@ -1,5 +1,5 @@
 //! The Progress panel, which shows each leader's view of its followers.
-use super::button::press;
+use super::button::on_click;
 use super::node::fields;
 use super::px::SMALL_TEXT_BASELINE;
 use crate::i18n::{Locale, args};
@@ -43,7 +43,7 @@ fn leader(vm: &ProgressVm, props: &Props) -> Html {
 /// Renders the table row of a follower and, if it is expanded, a row with its details.
 fn row(row: &RowVm, props: &Props) -> Html {
     let locale = props.locale;
-    let onclick = press(&props.dispatch, row.toggle.clone());
+    let onclick = on_click(&props.dispatch, row.toggle.clone());
     let state = format!("chip {}", row.state.to_ascii_lowercase());
     let title = row
         .paused

@@ -59,5 +59,5 @@ impl<T: PartialEq> Props<T> {
 /// once.
 fn panel_header(title: String, locale: Locale, dispatch: &Callback<Action>) -> Html {
     let close = Button::new("close", locale.text("app.close"), "Esc", View::Close);
-    html! { <div class="panel-head"><h2>{ title }</h2>{ close.draw(dispatch) }</div> }
+    html! { <div class="panel-head"><h2>{ title }</h2>{ close.render(dispatch) }</div> }
 }

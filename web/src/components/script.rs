@@ -5,11 +5,11 @@ use super::handlers::on_files_picked;
 use super::props::Props;
 use crate::action::{Action, Export, Run};
 use crate::effects::dropped::DroppedFile;
-use crate::view_model::script::{OutputVm, ScriptDialogVm};
+use crate::view_model::script::{OutputVm, ScriptPanelVm};
 use yew::prelude::*;
 
 /// Renders the script panel. `files` receives the files that the user picks.
-pub(crate) fn dialog(props: &Props<ScriptDialogVm>, files: &Callback<Vec<DroppedFile>>) -> Html {
+pub(crate) fn panel(props: &Props<ScriptPanelVm>, files: &Callback<Vec<DroppedFile>>) -> Html {
     let vm = &*props.vm;
     let oninput = props.dispatch.reform(|event: InputEvent| {
         let area: web_sys::HtmlTextAreaElement = event.target_unchecked_into();
@@ -32,9 +32,9 @@ pub(crate) fn dialog(props: &Props<ScriptDialogVm>, files: &Callback<Vec<Dropped
                 </div>
             }
             <div class="deeds">
-                { Button::new("open-script", props.text("script.open"), "", Run::OpenScript).primary(true).draw(&props.dispatch) }
-                { Button::new("take-script", props.text("script.take"), "", Run::CopyRunToScript).draw(&props.dispatch) }
-                { Button::new("save-script", props.text("script.save"), "", Export::Script).draw(&props.dispatch) }
+                { Button::new("open-script", props.text("script.open"), "", Run::OpenScript).primary(true).render(&props.dispatch) }
+                { Button::new("take-script", props.text("script.take"), "", Run::CopyRunToScript).render(&props.dispatch) }
+                { Button::new("save-script", props.text("script.save"), "", Export::Script).render(&props.dispatch) }
                 <label class="button file">{ props.text("script.file") }<input type="file" class="hidden" accept=".txt,.raft,.jsonl,.log,.gz,text/plain" {onchange} /></label>
                 <a class="button" data-name="open-logs" href="logs.html">{ props.text("welcome.logs") }</a>
             </div>

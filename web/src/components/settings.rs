@@ -1,5 +1,5 @@
 //! The settings of the running cluster.
-use super::button::press;
+use super::button::on_click;
 use super::handlers::take_input_value;
 use super::picker::{Picker, picker};
 use crate::action::{Action, Command};
@@ -78,7 +78,7 @@ pub(crate) fn row(vm: &RowVm, dispatch: &Callback<Action>) -> Html {
             <p class="note">{ vm.help.clone() }</p>
             if let Some((label, action)) = &vm.example {
                 <button type="button" class="button" data-name={format!("show-{}", vm.name)}
-                    onclick={press(dispatch, action.clone())}>{ label.clone() }</button>
+                    onclick={on_click(dispatch, action.clone())}>{ label.clone() }</button>
             }
         </div>
     }

@@ -1,5 +1,5 @@
 //! The panel for sharing the current position.
-use super::button::{Button, press};
+use super::button::{Button, on_click};
 use crate::action::Export;
 use crate::view_model::share::{QrCodeVm, RowVm, ShareVm};
 use yew::prelude::*;
@@ -10,7 +10,7 @@ type Props = super::props::Props<ShareVm>;
 pub(crate) fn panel(props: &Props) -> Html {
     let vm = &*props.vm;
     let export_button =
-        |name, key, export| Button::new(name, props.text(key), "", export).draw(&props.dispatch);
+        |name, key, export| Button::new(name, props.text(key), "", export).render(&props.dispatch);
     let body = html! {
         <>
             <p class="note" data-name="share-note">{ vm.note.clone() }</p>
@@ -31,7 +31,7 @@ pub(crate) fn panel(props: &Props) -> Html {
 }
 
 fn row(row: &RowVm, props: &Props) -> Html {
-    let copy = press(&props.dispatch, row.export);
+    let copy = on_click(&props.dispatch, row.export);
     let label = row.label.clone();
     let copy_label = format!("{}: {label}", props.locale.text("share.copy"));
     html! {

@@ -1,14 +1,14 @@
 //! The narration column: the headline with its explanation and suggestion, earlier steps, and
 //! collapsible sections.
 
-use super::button::{Button, press};
+use super::button::{Button, on_click};
 use super::node::fields;
 use super::props::Props;
 use super::rich_text::rich_text;
 use crate::action::{Action, Client, Command, Panel, Run, Study, View};
 use crate::i18n::Locale;
-use crate::view_model::folds::SectionVm;
 use crate::view_model::prose::Piece;
+use crate::view_model::sections::SectionVm;
 use crate::view_model::source::SourceVm;
 use crate::view_model::story::{FactsVm, StoryVm, WelcomeVm};
 use web_sys::Element;
@@ -29,12 +29,12 @@ pub(crate) fn story(props: &Props<StoryVm>) -> Html {
             }
             if let Some(repeats) = &vm.next_input_note {
                 <p class="next-input"><span>{ repeats.clone() }</span>
-                    { Button::new("part", props.locale.text("story.part"), "A", Run::Fork).draw(&props.dispatch) }
+                    { Button::new("part", props.locale.text("story.part"), "A", Run::Fork).render(&props.dispatch) }
                 </p>
             }
             if !vm.past.is_empty() {
                 <ol class="recent-steps">{ for vm.past.iter().map(|past| html! {
-                    <li><button type="button" onclick={press(&props.dispatch, past.action.clone())}><time>{ past.time.clone() }</time>{ past.text.clone() }</button></li>
+                    <li><button type="button" onclick={on_click(&props.dispatch, past.action.clone())}><time>{ past.time.clone() }</time>{ past.text.clone() }</button></li>
                 }) }</ol>
             }
         </section>
@@ -51,7 +51,7 @@ pub(crate) fn welcome(props: &Props<WelcomeVm>) -> Html {
                         action: Action| {
         let class = classes!("way", (!key.is_empty()).then_some("go"));
         html! {
-            <button type="button" {class} data-name={name} onclick={press(dispatch, action)}>
+            <button type="button" {class} data-name={name} onclick={on_click(dispatch, action)}>
                 <span><b>{ title }</b>{ details }</span>
                 if key.is_empty() { <i aria-hidden="true">{ "›" }</i> } else { <kbd aria-hidden="true">{ key }</kbd> }
             </button>
@@ -78,21 +78,21 @@ pub(crate) fn faults(faults: &str, locale: Locale, dispatch: &Callback<Action>) 
     let text = |key: &str| locale.text(key).into_owned();
     html! {
         <div class="collapsible faults-line">
-            <button type="button" class="collapsible__header" data-name="cuts" onclick={press(dispatch, View::Open(Panel::Network))}>
+            <button type="button" class="collapsible__header" data-name="cuts" onclick={on_click(dispatch, View::Open(Panel::Network))}>
                 <i aria-hidden="true">{ "›" }</i><b>{ text("app.network") }</b><span>{ faults }</span>
             </button>
-            { Button::new("heal", text("deed.heal"), "H", Command::Heal).draw(dispatch) }
+            { Button::new("heal", text("deed.heal"), "H", Command::Heal).render(dispatch) }
         </div>
     }
 }
 
 /// Renders the summary line of a collapsible section, followed by `content` if there is any.
-pub(crate) fn fold(vm: &SectionVm, content: Option<Html>, dispatch: &Callback<Action>) -> Html {
+pub(crate) fn section(vm: &SectionVm, content: Option<Html>, dispatch: &Callback<Action>) -> Html {
     let tone = vm.tone.class();
-    let name = format!("fold-{:?}", vm.fold).to_ascii_lowercase();
+    let name = format!("fold-{:?}", vm.section).to_ascii_lowercase();
     html! {
         <div class="collapsible" key={vm.title.clone()}>
-            <button type="button" class="collapsible__header" data-name={name} aria-expanded={vm.open.to_string()} onclick={press(dispatch, View::ToggleSection(vm.fold))}>
+            <button type="button" class="collapsible__header" data-name={name} aria-expanded={vm.open.to_string()} onclick={on_click(dispatch, View::ToggleSection(vm.section))}>
                 <i aria-hidden="true">{ "›" }</i><b>{ vm.title.clone() }</b><span class={tone}>{ vm.summary.clone() }</span>
             </button>
             if let Some(content) = content {
@@ -162,7 +162,7 @@ pub(crate) fn caption(
                 <p class="author-caption" data-name="why">{ author_caption }</p>
             }
             if let Some(text) = propose {
-                { Button::new("propose", text, "P", Client::ProposeDraft).primary(true).draw(dispatch) }
+                { Button::new("propose", text, "P", Client::ProposeDraft).primary(true).render(dispatch) }
             }
         </div>
     }

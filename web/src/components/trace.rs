@@ -1,5 +1,5 @@
 //! The panel for a trace that another Raft implementation recorded.
-use super::button::press;
+use super::button::on_click;
 use crate::view_model::trace::{FindingVm, TraceVm};
 use yew::prelude::*;
 
@@ -35,7 +35,7 @@ pub(crate) fn panel(props: &Props) -> Html {
 }
 
 fn finding(vm: &FindingVm, props: &Props) -> Html {
-    let onclick = press(&props.dispatch, vm.action.clone());
+    let onclick = on_click(&props.dispatch, vm.action.clone());
     html! {
         <li>
             <button type="button" class="finding" aria-current={vm.is_current.then_some("step")} {onclick}>

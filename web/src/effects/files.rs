@@ -1,5 +1,5 @@
 //! Downloads files and copies text to the clipboard.
-use crate::components::focus::focus_quietly;
+use crate::components::focus::focus_without_scrolling;
 use js_sys::Reflect;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
@@ -59,6 +59,6 @@ fn copy_selection(root: &Element, text: &str) -> Option<bool> {
     field.select();
     let is_copied = document.exec_command("copy");
     field.remove();
-    focus_quietly(root);
+    focus_without_scrolling(root);
     is_copied.ok()
 }

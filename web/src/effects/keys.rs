@@ -2,7 +2,7 @@
 //! working.
 
 use crate::action::Action;
-use crate::components::focus::focus_quietly;
+use crate::components::focus::focus_without_scrolling;
 use crate::keyboard::{self, Focus, Modifiers};
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use std::cell::Cell;
@@ -50,7 +50,7 @@ pub(crate) fn release_focus(root: &NodeRef) -> Vec<EventListener> {
 /// embed only receives keys while it has the focus.
 fn blur_control(control: &Element) {
     match control.closest(".raftglass.part") {
-        Ok(Some(embed)) => focus_quietly(&embed),
+        Ok(Some(embed)) => focus_without_scrolling(&embed),
         _ => drop(control.unchecked_ref::<HtmlElement>().blur()),
     }
 }

@@ -1,5 +1,5 @@
 //! Test fixtures: real runs at known positions, and fake logs that are too long for a real run.
-use super::moment::{EntrySource, Moment};
+use super::diagram_context::{DiagramContext, EntrySource};
 use crate::i18n::Locale;
 use crate::store::prefs::Depth;
 use crate::store::selection::current_leader;
@@ -13,9 +13,9 @@ use std::ops::RangeInclusive;
 use timeline::{Stop, Timeline};
 
 /// Returns the context for the current position of a run, in English and in the etcd view.
-pub(crate) fn diagram_context(run: &Timeline) -> Moment<'_> {
+pub(crate) fn diagram_context(run: &Timeline) -> DiagramContext<'_> {
     let lab = run.lab();
-    Moment {
+    DiagramContext {
         nodes: lab.nodes(),
         messages: lab.messages(),
         cuts: lab.cuts(),
@@ -124,7 +124,7 @@ fn long_cell(node: NodeId, index: Index) -> CellView {
 }
 
 /// Returns a context in which three nodes have the long logs.
-pub(crate) fn long_logs_context(logs: &LongLogs) -> Moment<'_> {
+pub(crate) fn long_logs_context(logs: &LongLogs) -> DiagramContext<'_> {
     let mut context = diagram_context(&logs.run);
     (context.entries, context.events) = (logs, &[]);
     for node in &mut context.nodes {

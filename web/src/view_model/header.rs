@@ -13,10 +13,10 @@ pub(crate) struct HeaderVm {
     /// For example `Lesson 7`, or `Raft in an hour 2/8` on a path. Empty outside the course.
     pub subtitle: String,
     /// A warning that lists the disabled Raft rules; `None` if Raft is unmodified.
-    pub modified: Option<String>,
+    pub disabled_rules_warning: Option<String>,
     /// Whether a lesson is open, in which case the header has fewer links.
     pub in_lesson: bool,
-    pub open_dialog: Option<Panel>,
+    pub open_panel: Option<Panel>,
 }
 
 /// Builds the header.
@@ -35,9 +35,9 @@ pub(crate) fn header(store: &Store) -> HeaderVm {
             (Some(_), Some(_)) => store.text("header.challenge"),
             _ => String::new(),
         },
-        modified: super::settings::modified(store),
+        disabled_rules_warning: super::settings::disabled_rules_warning(store),
         in_lesson: lesson.is_some(),
-        open_dialog: store.view.panel,
+        open_panel: store.view.panel,
     }
 }
 

@@ -1,9 +1,9 @@
 //! The legend. The line under the logs explains the symbols that are currently visible, and the
 //! legend panel explains all of them.
 
+use super::diagram_context::DiagramContext;
 use super::labels;
 use super::logs::{Durability, LaneVm, MessageLayerVm, MessageStyle, PrefixKind};
-use super::moment::Moment;
 use crate::store::prefs::Depth;
 use std::rc::Rc;
 
@@ -142,7 +142,7 @@ const SYMBOLS: [(LegendSymbol, &str, Depth); 27] = [
 pub(crate) type LegendItems = Vec<(LegendSymbol, String)>;
 
 /// Returns every symbol that the current view can show.
-pub(crate) fn all(context: &Moment) -> LegendItems {
+pub(crate) fn all(context: &DiagramContext) -> LegendItems {
     let visible = SYMBOLS
         .iter()
         .filter(|(_, _, depth)| *depth == Depth::Paper || context.is_etcd_view());
@@ -202,7 +202,7 @@ const LINE_ITEMS: [LineItem; 14] = [
 
 /// Returns the most important visible symbols that fit in `width` pixels.
 pub(crate) fn visible(
-    context: &Moment,
+    context: &DiagramContext,
     lanes: &[Rc<LaneVm>],
     messages: &MessageLayerVm,
     width: i32,

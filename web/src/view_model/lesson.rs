@@ -91,13 +91,20 @@ pub(crate) struct GoalVm {
     /// After a challenge, the URL fragment of the result.
     pub link: Option<String>,
     /// A prompt to act, or the conditions of the goal that are not met yet.
-    pub state: Option<String>,
-    /// The heading and the closing text; `None` until the goal is reached.
-    pub done: Option<(String, Vec<Block>)>,
+    pub status: Option<String>,
+    /// `None` until the goal is reached.
+    pub done: Option<GoalDoneVm>,
     /// The hints shown so far.
     pub hints: Vec<Vec<Block>>,
     /// The label of the button for the next hint; `None` if there are no more hints.
-    pub more: Option<String>,
+    pub hint_label: Option<String>,
+}
+
+/// What a card shows once its goal is reached.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct GoalDoneVm {
+    pub heading: String,
+    pub text: Vec<Block>,
 }
 
 /// Builds the current card. Returns `None` if no lesson is open.
@@ -127,14 +134,17 @@ pub(crate) fn card(store: &Store) -> Option<CardVm> {
             .map(|ask| question(store, lesson, ask, card)),
         lane: focused_lane(store, lesson),
         goal: lesson.is_on_goal_card().then(|| GoalVm {
-            state: goal_status(store, lesson),
+            status: goal_status(store, lesson),
             done: lesson.goal_result.as_ref().map(|_| {
                 let key = if lesson.solution_shown {
                     "lesson.shown"
                 } else {
                     "lesson.reached"
                 };
-                (locale.text(key).into_owned(), card.done.clone())
+                GoalDoneVm {
+                    heading: locale.text(key).into_owned(),
+                    text: card.done.clone(),
+                }
             }),
             count: input_count_text(store, lesson),
             forbidden: lesson
@@ -151,7 +161,7 @@ pub(crate) fn card(store: &Store) -> Option<CardVm> {
                 .take(lesson.hints_shown)
                 .cloned()
                 .collect(),
-            more: (lesson.hints_shown < card.hints.len()).then(|| {
+            hint_label: (lesson.hints_shown < card.hints.len()).then(|| {
                 let key = if lesson.hints_shown == 0 {
                     "lesson.hint"
                 } else {
@@ -181,7 +191,7 @@ pub(crate) fn card(store: &Store) -> Option<CardVm> {
 ///
 /// The text is empty during and just after a card change, because the new card takes the focus and
 /// is read anyway.
-pub(crate) fn news(store: &Store, card: &CardVm, headline: String) -> String {
+pub(crate) fn announcement(store: &Store, card: &CardVm, headline: String) -> String {
     let explanation = card
         .question
         .as_ref()
@@ -193,14 +203,18 @@ pub(crate) fn news(store: &Store, card: &CardVm, headline: String) -> String {
         (_, Some(explanation)) => format!("{}. {}", card.title, plain_text(explanation)),
         (
             Some(GoalVm {
-                done: Some((title, text)),
+                done:
+                    Some(GoalDoneVm {
+                        heading: title,
+                        text,
+                    }),
                 ..
             }),
             _,
         ) => format!("{title} {}", plain_text(text)),
         (Some(goal), _) if !is_at_card_start => {
-            let more = goal.forbidden.as_ref().or(goal.state.as_ref());
-            format!("{headline} {}", more.map_or("", String::as_str))
+            let detail = goal.forbidden.as_ref().or(goal.status.as_ref());
+            format!("{headline} {}", detail.map_or("", String::as_str))
         }
         _ => String::new(),
     }

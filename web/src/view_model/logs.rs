@@ -24,8 +24,8 @@ pub(crate) use vm::{
     RulerVm, SearchVm, Size, SnapshotVm, TableVm, TagVm, TermRunVm, TextAnchor, TickVm,
 };
 
+use super::diagram_context::DiagramContext;
 use super::legend;
-use super::moment::Moment;
 use super::ring::partition_sides;
 use crate::store::Store;
 use crate::store::sizes::Size as PaneSize;
@@ -67,12 +67,12 @@ impl AnimationTiming {
 pub(crate) fn logs(store: &Store, size: PaneSize) -> LogsVm {
     LogsVm {
         timing: AnimationTiming::from_store(store),
-        ..from_context(&Moment::of(store), size)
+        ..from_context(&DiagramContext::from_store(store), size)
     }
 }
 
 /// Lays out the logs pane for `context`, without animation.
-pub(crate) fn from_context(context: &Moment, size: PaneSize) -> LogsVm {
+pub(crate) fn from_context(context: &DiagramContext, size: PaneSize) -> LogsVm {
     let (nodes, divider) = nodes_by_side(context);
     let count = LaneCount {
         lanes: nodes.len(),
@@ -108,7 +108,7 @@ pub(crate) fn from_context(context: &Moment, size: PaneSize) -> LogsVm {
         .map(|node| Rc::new(lane::lane(context, node, &columns, &geometry)));
     let lanes: Vec<Rc<LaneVm>> = lanes.collect();
     LogsVm {
-        marks: Rc::new(legend::visible(
+        legend: Rc::new(legend::visible(
             context,
             &lanes,
             &messages,
@@ -133,7 +133,7 @@ pub(crate) fn from_context(context: &Moment, size: PaneSize) -> LogsVm {
 const MAX_MEASURED_LOG: Index = 16;
 
 /// Returns the number of characters in the longest value, or 0 if any log is too long to measure.
-fn longest_value_chars(context: &Moment) -> usize {
+fn longest_value_chars(context: &DiagramContext) -> usize {
     if context
         .nodes
         .iter()
@@ -149,7 +149,7 @@ fn longest_value_chars(context: &Moment) -> usize {
 
 /// Returns the nodes in lane order, which is normally by id. If the network has exactly two sides,
 /// the nodes are grouped by side and the first row of the second side is returned too.
-fn nodes_by_side<'m>(context: &'m Moment) -> (Vec<&'m NodeView>, Option<usize>) {
+fn nodes_by_side<'m>(context: &'m DiagramContext) -> (Vec<&'m NodeView>, Option<usize>) {
     let sides = partition_sides(context);
     match &sides[..] {
         [first, second] => {

@@ -18,7 +18,7 @@ pub(crate) struct MenuVm {
     pub seed: u64,
     pub probes: Vec<Choice>,
     /// The Paper and etcd views. Empty on a wide page, which has this switch under the logs.
-    pub depths: Vec<Choice>,
+    pub view_choices: Vec<Choice>,
     pub themes: Vec<Choice>,
     pub locales: Vec<Choice>,
 }
@@ -33,8 +33,8 @@ pub(crate) fn menu(store: &Store) -> MenuVm {
             .then(|| locale.text("menu.nodes_fixed").into_owned()),
         seed: store.run.setup.seed,
         probes: probe_choices(store, |probe| Run::SetProbe(probe).into()),
-        depths: if store.view.is_small() {
-            depths(store)
+        view_choices: if store.view.is_small() {
+            view_choices(store)
         } else {
             Vec::new()
         },
@@ -56,7 +56,7 @@ pub(crate) fn menu(store: &Store) -> MenuVm {
 }
 
 /// Returns the choices between the Paper view and the etcd view.
-pub(crate) fn depths(store: &Store) -> Vec<Choice> {
+pub(crate) fn view_choices(store: &Store) -> Vec<Choice> {
     let choice = |depth, key| Choice {
         label: store.text(key),
         selected: depth == store.view.prefs.depth,

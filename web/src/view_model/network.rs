@@ -1,6 +1,6 @@
 //! The network panel: a partition editor, every directed link, and all network faults.
+use super::diagram_context::DiagramContext;
 use super::labels;
-use super::moment::Moment;
 use super::ring::partition_sides;
 use super::settings::RowVm;
 use crate::action::{Action, Select};
@@ -246,7 +246,7 @@ fn faults(store: &Store) -> Vec<FaultVm> {
 }
 
 /// Returns all faults as one line of text, or `None` if the network is healthy.
-pub(crate) fn fault_line(store: &Store) -> Option<String> {
+pub(crate) fn fault_summary(store: &Store) -> Option<String> {
     let texts: Vec<String> = faults(store).into_iter().map(|fault| fault.text).collect();
     (!texts.is_empty()).then(|| texts.join(" · "))
 }
@@ -273,7 +273,7 @@ fn describe_cuts(store: &Store) -> Option<String> {
 /// Describes a clean partition, such as `Split: n1, n2, n3 | n4, n5`. Returns `None` unless there
 /// are exactly two sides, each has several nodes, and no other link is cut.
 fn describe_partition(store: &Store) -> Option<String> {
-    let context = Moment::of(store);
+    let context = DiagramContext::from_store(store);
     let groups = partition_sides(&context);
     let [first, second] = &groups[..] else {
         return None;
@@ -325,9 +325,9 @@ mod tests {
         store.reduce(Input::Network(NetworkInput::Cut { from: 2, to: 3 }));
         let shown = network(&store);
         assert_eq!(shown.faults.len(), 2, "{:?}", shown.faults);
-        assert!(fault_line(&store).is_some_and(|text| text.contains("250")));
+        assert!(fault_summary(&store).is_some_and(|text| text.contains("250")));
         store.reduce(Input::Network(NetworkInput::Heal));
         assert!(network(&store).faults.is_empty());
-        assert_eq!(fault_line(&store), None);
+        assert_eq!(fault_summary(&store), None);
     }
 }

@@ -115,7 +115,7 @@ fn inactivity_reason(locale: Locale, view: &NodeView) -> String {
 }
 
 /// Builds the node panel. Returns `None` if no node is selected.
-pub(crate) fn more(store: &Store) -> Option<NodePanelVm> {
+pub(crate) fn node_panel(store: &Store) -> Option<NodePanelVm> {
     let view = store.selection.node.and_then(|id| store.node(id))?;
     Some(NodePanelVm {
         name: labels::node(view.id),
@@ -126,7 +126,7 @@ pub(crate) fn more(store: &Store) -> Option<NodePanelVm> {
 }
 
 /// Returns the internals of the selected node or, if none is selected, of the leader.
-pub(crate) fn inside(store: &Store) -> Option<HostVm> {
+pub(crate) fn host(store: &Store) -> Option<HostVm> {
     let id = store.selection.node.or_else(|| store.leader())?;
     let view = store.node(id)?;
     Some(HostVm {

@@ -1,7 +1,7 @@
 //! The quorum panel. For each candidate's election and each leader's next commit, it shows how many
 //! members are needed and how many agree. Joint consensus needs two majorities.
+use super::diagram_context::DiagramContext;
 use super::labels;
-use super::moment::Moment;
 use crate::i18n::{Locale, args};
 use crate::store::Store;
 use ::story::latest;
@@ -171,7 +171,7 @@ fn commit_meter(locale: Locale, lab: &Lab, leader: &NodeView) -> MeterVm {
     let is_pending = leader.log.last > committed;
     let index = if is_pending { committed + 1 } else { committed };
     let member = |id: NodeId| {
-        let matched = Moment::progress_of(leader, id).map_or(0, |row| row.matched);
+        let matched = DiagramContext::progress_of(leader, id).map_or(0, |row| row.matched);
         let node = labels::node(id);
         MemberVm {
             title: locale.fill("quorum.match_title", args![node, matched]),
@@ -261,7 +261,7 @@ mod tests {
     use super::*;
     use crate::action::{Client, Time};
     use crate::store::view::Section;
-    use crate::view_model::folds::folds;
+    use crate::view_model::sections::sections;
 
     /// Plays a scenario from its start until a meter satisfies `predicate`.
     fn play_until(scenario: &str, predicate: impl Fn(&MeterVm) -> bool) -> QuorumVm {
@@ -287,8 +287,8 @@ mod tests {
         assert_eq!(meter.majorities[0].needed, 2);
         assert!(meter.majorities[0].have < 2);
         let summary = |store: &Store| {
-            let mut folds = folds(store).into_iter();
-            let majority = folds.find(|section| section.fold == Section::Quorum);
+            let mut sections = sections(store).into_iter();
+            let majority = sections.find(|section| section.section == Section::Quorum);
             majority.expect("there is a leader").summary
         };
         assert_eq!(summary(&store), "entry 2 is on 0 of 3 disks");

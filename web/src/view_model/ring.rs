@@ -6,10 +6,10 @@ pub(crate) use sides::partition_sides;
 #[cfg(test)]
 mod tests;
 
+use super::diagram_context::DiagramContext;
 use super::logs::{
     self, AnimationTiming, HEARTBEAT_SIZE, MessageLayerVm, MessageMarkerVm, MessageStyle,
 };
-use super::moment::Moment;
 use super::style::{Hue, RoleStyle, hue};
 use crate::action::Action;
 use crate::i18n::args;
@@ -135,7 +135,7 @@ pub(crate) struct NodeVm {
 
 /// Builds the network diagram for a pane of this size.
 pub(crate) fn ring(store: &Store, size: Size) -> RingVm {
-    let context = Moment::of(store);
+    let context = DiagramContext::from_store(store);
     let mut vm = from_context(&context, size);
     if !store.view.embed.shows(Pane::Logs) {
         vm.messages = Rc::new(message_dots(&context, size));
@@ -145,7 +145,7 @@ pub(crate) fn ring(store: &Store, size: Size) -> RingVm {
 }
 
 /// Lays out the network diagram for `context`, without messages.
-pub(crate) fn from_context(context: &Moment, size: Size) -> RingVm {
+pub(crate) fn from_context(context: &DiagramContext, size: Size) -> RingVm {
     let layout = RingLayout::new(context.nodes.len(), size, max_node_radius(context));
     let nodes = context.nodes.iter().enumerate();
     let nodes = nodes.map(|(position, node)| Rc::new(node_vm(context, node, position, &layout)));
@@ -163,7 +163,7 @@ pub(crate) fn from_context(context: &Moment, size: Size) -> RingVm {
 }
 
 /// Returns the largest radius that a node may have, which depends on the type size.
-fn max_node_radius(context: &Moment) -> f64 {
+fn max_node_radius(context: &DiagramContext) -> f64 {
     if context.large_type {
         NODE_RADIUS * LARGE_TYPE_SCALE
     } else {
@@ -172,7 +172,7 @@ fn max_node_radius(context: &Moment) -> f64 {
 }
 
 /// Returns a dot for each message in flight, placed just before its receiver.
-fn message_dots(context: &Moment, size: Size) -> MessageLayerVm {
+fn message_dots(context: &DiagramContext, size: Size) -> MessageLayerVm {
     let layout = RingLayout::new(context.nodes.len(), size, max_node_radius(context));
     let position = |id: NodeId| context.nodes.iter().position(|node| node.id == id);
     let top_left = |at: Point| logs::Point {
@@ -203,7 +203,12 @@ fn message_dots(context: &Moment, size: Size) -> MessageLayerVm {
     }
 }
 
-fn node_vm(context: &Moment, node: &NodeView, position: usize, layout: &RingLayout) -> NodeVm {
+fn node_vm(
+    context: &DiagramContext,
+    node: &NodeView,
+    position: usize,
+    layout: &RingLayout,
+) -> NodeVm {
     let (role, term) = (labels::role(context.locale, node), node.term);
     NodeVm {
         id: node.id,
@@ -220,7 +225,7 @@ fn node_vm(context: &Moment, node: &NodeView, position: usize, layout: &RingLayo
     }
 }
 
-fn links(context: &Moment, layout: &RingLayout) -> LinksVm {
+fn links(context: &DiagramContext, layout: &RingLayout) -> LinksVm {
     let mut links = LinksVm::default();
     let sides = partition_sides(context);
     let side_of = |position| sides.iter().position(|side| side.contains(&position));
@@ -243,7 +248,11 @@ fn links(context: &Moment, layout: &RingLayout) -> LinksVm {
     links
 }
 
-fn direction(context: &Moment, layout: &RingLayout, (a, b): (usize, usize)) -> Option<DirectionVm> {
+fn direction(
+    context: &DiagramContext,
+    layout: &RingLayout,
+    (a, b): (usize, usize),
+) -> Option<DirectionVm> {
     let link = layout.directed_link(a, b)?;
     let (from, to) = (context.nodes[a].id, context.nodes[b].id);
     let cut = context.cuts.contains(&(from, to));

@@ -27,7 +27,7 @@ pub(crate) struct OutputVm {
 
 /// The panel in which the user edits and opens a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct ScriptDialogVm {
+pub(crate) struct ScriptPanelVm {
     pub text: String,
     /// Why the script cannot be opened.
     pub problem: Option<String>,
@@ -128,10 +128,10 @@ fn caption_text(store: &Store, caption: &Caption) -> String {
 }
 
 /// Builds the script panel.
-pub(crate) fn dialog(store: &Store) -> ScriptDialogVm {
+pub(crate) fn panel(store: &Store) -> ScriptPanelVm {
     let ScriptDraft { text, error } = &store.view.script;
     let error = error.as_ref();
-    ScriptDialogVm {
+    ScriptPanelVm {
         text: text.clone(),
         lines: error.map_or_else(Vec::new, |error| lines_around(text, error.line())),
         problem: error.map(|error| describe_error(store, error)),

@@ -72,7 +72,7 @@ pub(crate) fn settings(store: &Store) -> Vec<GroupVm> {
 }
 
 /// Returns a warning that lists the disabled rules, or `None` if Raft is unmodified.
-pub(crate) fn modified(store: &Store) -> Option<String> {
+pub(crate) fn disabled_rules_warning(store: &Store) -> Option<String> {
     let disabled: Vec<&str> = store.lab().rules().off().map(Rule::name).collect();
     let rules = disabled.join(&store.text("word.list"));
     (!disabled.is_empty()).then(|| store.fill("settings.modified", args![rules]))
@@ -173,21 +173,21 @@ mod tests {
             store.reduce(action);
             assert_eq!(control(&store, name).map(|(on, _)| on), Some(!on), "{name}");
         }
-        assert!(modified(&store).is_some());
+        assert!(disabled_rules_warning(&store).is_some());
     }
 
     #[test]
     fn names_the_rules_that_are_off() {
         let mut store = Store::fresh();
-        assert_eq!(modified(&store), None);
+        assert_eq!(disabled_rules_warning(&store), None);
         let set = |store: &mut Store, on| {
             let rule = Rule::PersistVote;
             store.reduce(Input::Set(Setting::Rule { rule, on }));
         };
         set(&mut store, false);
-        assert!(modified(&store).is_some_and(|text| text.contains("persist-vote")));
+        assert!(disabled_rules_warning(&store).is_some_and(|text| text.contains("persist-vote")));
         set(&mut store, true);
-        assert_eq!(modified(&store), None);
+        assert_eq!(disabled_rules_warning(&store), None);
     }
 
     #[test]

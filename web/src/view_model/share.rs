@@ -44,7 +44,7 @@ pub(crate) struct QrCodeVm {
 
 /// Returns the texts that can be copied: the URL, the iframe markup and the element markup. Returns
 /// `None` if the run does not fit in a link.
-pub(crate) fn texts(store: &Store) -> Option<[(ShareFormat, String); 3]> {
+pub(crate) fn snippets(store: &Store) -> Option<[(ShareFormat, String); 3]> {
     let relative_url = store.share_query().ok()?;
     let (base, _) = store.view.app_url.rsplit_once('/').unwrap_or_default();
     let title = match &store.study.lesson {
@@ -94,7 +94,7 @@ fn escape_html(text: &str) -> String {
 
 /// Builds the share panel.
 pub(crate) fn share(store: &Store) -> ShareVm {
-    let Some(texts) = texts(store) else {
+    let Some(texts) = snippets(store) else {
         return ShareVm {
             rows: Vec::new(),
             note: store.text("notice.too_long"),

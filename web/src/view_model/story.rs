@@ -28,7 +28,7 @@ pub(crate) struct StoryVm {
     /// A suggestion for what to try next.
     pub next: Prose,
     /// Whether the suggestion is to step forward.
-    pub forward: bool,
+    pub suggests_step: bool,
     /// A note about the next recorded input, which playback will repeat.
     pub next_input_note: Option<String>,
     /// Whether an invariant is violated.
@@ -164,7 +164,7 @@ pub(crate) fn story(store: &Store) -> StoryVm {
         headline: text(description.headline),
         explanation,
         next: next.map(text).unwrap_or_default(),
-        forward: description.forward,
+        suggests_step: description.forward,
         next_input_note: store
             .next_recorded_input()
             .map(|input| locale.fill("story.repeats", args![deed = input])),

@@ -10,17 +10,17 @@ const MAX_ENTRIES: Index = 24;
 
 /// Returns the caption lines for an exported diagram.
 pub(crate) fn caption(store: &Store) -> Vec<String> {
-    let text = moment(store);
+    let text = describe_state(store);
     let lines = text.lines().take_while(|line| !line.is_empty());
     lines.map(str::to_owned).collect()
 }
 
 /// Describes the run, its position, the last step, every log and every `Progress`.
-pub(crate) fn moment(store: &Store) -> String {
+pub(crate) fn describe_state(store: &Store) -> String {
     let lab = store.lab();
     let mut text = format!("Raftglass · {}\n", heading(store));
-    if let Some(modified) = super::settings::modified(store) {
-        text.push_str(&format!("{modified}\n"));
+    if let Some(warning) = super::settings::disabled_rules_warning(store) {
+        text.push_str(&format!("{warning}\n"));
     }
     let headline = story::headline(store);
     if !headline.is_empty() {
@@ -104,7 +104,7 @@ mod tests {
     fn contains_every_log_and_every_progress() {
         let mut store = Store::fresh();
         store.reduce(Client::ProposeDraft);
-        let text = moment(&store);
+        let text = describe_state(&store);
         for node in ["n1 ", "n2 ", "n3 "] {
             assert!(text.lines().any(|line| line.starts_with(node)), "{text}");
         }
@@ -119,6 +119,6 @@ mod tests {
         let rule = cluster::rule::Rule::PersistVote;
         let setting = Setting::Rule { rule, on: false };
         store.reduce(Input::Set(setting));
-        assert!(moment(&store).contains("persist-vote"));
+        assert!(describe_state(&store).contains("persist-vote"));
     }
 }

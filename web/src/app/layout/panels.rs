@@ -4,12 +4,12 @@ use super::Layout;
 use crate::action::Panel;
 use crate::components::memo::memo;
 use crate::components::{
-    checks, compare, inside, keys, legend, library, menu, messages, network, node, present,
-    progress, quorum, requests, script, settings, share, story, trace, transport,
+    checks, compare, host, keys, legend, library, menu, messages, network, node, playback_controls,
+    present, progress, quorum, requests, script, settings, share, story, trace,
 };
 use crate::effects::dropped::{Dropped, DroppedFile};
 use crate::store::view::Section;
-use crate::view_model::{self as vm, moment::Moment};
+use crate::view_model::{self as vm, diagram_context::DiagramContext};
 use yew::prelude::*;
 
 impl Layout<'_> {
@@ -28,17 +28,24 @@ impl Layout<'_> {
         Some(match view.panel? {
             Panel::Library => return None,
             Panel::Menu => menu::menu(&self.props(vm::menu::menu(store))),
-            Panel::Node => node::more(&self.props(vm::node::more(store)?)),
-            Panel::Playback => transport::pace(&self.props(vm::transport::pace(store))),
-            Panel::Legend => legend::panel(&self.props(vm::legend::all(&Moment::of(store)))),
+            Panel::Node => node::panel(&self.props(vm::node::node_panel(store)?)),
+            Panel::Playback => playback_controls::playback_panel(
+                &self.props(vm::playback_controls::playback_panel(store)),
+            ),
+            Panel::Legend => {
+                legend::panel(&self.props(vm::legend::all(&DiagramContext::from_store(store))))
+            }
             Panel::Keys => memo(self.props(()), keys::panel),
-            Panel::Script => script::dialog(&self.props(vm::script::dialog(store)), &self.files()),
+            Panel::Script => script::panel(&self.props(vm::script::panel(store)), &self.files()),
             Panel::Settings => memo(self.props(vm::settings::settings(store)), settings::panel),
             Panel::Requests => memo(self.props(vm::requests::requests(store)), requests::panel),
             Panel::Present => {
-                let shown = view.presentation;
-                let on = (shown.presenting, view.prefs.large_text, shown.tall_timeline);
-                memo(self.props(on), present::panel)
+                let vm = present::PresentationVm {
+                    is_presenting: view.presentation.presenting,
+                    has_large_text: view.prefs.large_text,
+                    is_timeline_tall: view.presentation.tall_timeline,
+                };
+                memo(self.props(vm), present::panel)
             }
             Panel::Compare => memo(self.props(vm::compare::compare(store)), compare::panel),
             Panel::Network => {
@@ -50,25 +57,31 @@ impl Layout<'_> {
     }
 
     /// Renders the sections below the narration, including the content of the expanded ones.
-    pub(super) fn folds(&self) -> impl Iterator<Item = Html> {
+    pub(super) fn sections(&self) -> impl Iterator<Item = Html> {
         let mut seen = Vec::new();
-        vm::folds::folds(self.store).into_iter().map(move |line| {
-            // With two leaders a section appears twice, but its content is shown once.
-            let is_first = line.open && !seen.contains(&line.fold);
-            seen.push(line.fold);
-            let body = if is_first { self.fold(line.fold) } else { None };
-            story::fold(&line, body, self.dispatch)
-        })
+        vm::sections::sections(self.store)
+            .into_iter()
+            .map(move |line| {
+                // With two leaders a section appears twice, but its content is shown once.
+                let is_first = line.open && !seen.contains(&line.section);
+                seen.push(line.section);
+                let body = if is_first {
+                    self.section_content(line.section)
+                } else {
+                    None
+                };
+                story::section(&line, body, self.dispatch)
+            })
     }
 
     /// Renders the content of one section.
-    pub(super) fn fold(&self, fold: Section) -> Option<Html> {
+    pub(super) fn section_content(&self, section: Section) -> Option<Html> {
         let store = self.store;
-        Some(match fold {
+        Some(match section {
             Section::Source => story::facts(&self.story.facts),
             Section::Quorum => memo(self.props(vm::quorum::quorum(store)), quorum::panel),
             Section::Progress => memo(self.props(vm::progress::progress(store)), progress::panel),
-            Section::Host => inside::inside(&self.props(vm::node::inside(store)?)),
+            Section::Host => host::host(&self.props(vm::node::host(store)?)),
             Section::Messages => memo(self.props(vm::message::messages(store)), messages::panel),
             Section::Clients => requests::list(&self.props(vm::requests::requests(store))),
             Section::Checks => memo(self.props(vm::checks::checks(store)), checks::checks),

@@ -3,7 +3,7 @@
 
 use crate::action::{Action, Hover, Select};
 use crate::components::badge::{Badge, badge};
-use crate::components::button::press;
+use crate::components::button::on_click;
 use crate::components::handlers::on_hover;
 use crate::components::px::px;
 use crate::view_model::logs::{BADGE_PADDING, DISC_RIM_TIGHT, Geometry, HeadVm, ProgressChipVm};
@@ -25,7 +25,7 @@ pub(super) struct HeadProps {
 /// Renders the head as an option in the list of lanes.
 pub(super) fn head(props: &HeadProps) -> Html {
     let (id, head, geometry, dispatch) = (props.id, &props.head, &props.geometry, &props.dispatch);
-    let onclick = press(dispatch, Select::ClickNode(id));
+    let onclick = on_click(dispatch, Select::ClickNode(id));
     let onpointerenter = on_hover(dispatch, Some(Hover::Node(id)));
     let onpointerleave = on_hover(dispatch, None);
     // The election timer surrounds the disc if there is room.

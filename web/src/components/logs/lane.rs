@@ -102,7 +102,7 @@ fn log_svg(lane: &LaneVm, geometry: &Geometry) -> Html {
             if let Some(block) = &lane.snapshot {
                 { snapshot(block, geometry) }
             }
-            <g>{ for lane.folds.iter().map(|range| fold(range, geometry)) }</g>
+            <g>{ for lane.sections.iter().map(|range| fold(range, geometry)) }</g>
             <g>{ for lane.cells.iter().map(|entry| cell(entry, lane.column_width, geometry)) }</g>
             { for lane.highlights.iter().map(|highlight| html! {
                 <rect class={classes!("highlight", highlight.kind.class())} x={px(highlight.x + CELL_GAP / 2)} y={px(geometry.cell_top)} width={cell_width.clone()} height={px(geometry.cell_height)} rx="7" />

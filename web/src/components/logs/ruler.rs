@@ -38,7 +38,7 @@ pub(super) fn ruler(props: &RulerProps) -> Html {
                 { for ruler.highlights.iter().map(|highlight| html! {
                     <text class={classes!("highlight__symbol", highlight.kind.class())} x={px(highlight.x + SYMBOL_OFFSET)} y={y.clone()}>{ highlight.kind.symbol() }</text>
                 }) }
-                { for ruler.folds.iter().map(|FoldLabelVm { x, text }| html! {
+                { for ruler.sections.iter().map(|FoldLabelVm { x, text }| html! {
                     <text class="ruler__index" x={px(*x)} y={y.clone()}>{ text }</text>
                 }) }
             </svg>

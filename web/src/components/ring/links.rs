@@ -1,6 +1,6 @@
 //! The links in the network diagram.
 use crate::action::Action;
-use crate::components::button::press;
+use crate::components::button::on_click;
 use crate::components::props::Props;
 use crate::view_model::ring::{DirectionVm, LinksVm, Point};
 use yew::prelude::*;
@@ -43,7 +43,7 @@ fn direction(vm: &DirectionVm) -> Html {
 /// Renders a wide invisible line that cuts or restores a direction when it is clicked.
 fn click_target(target: &DirectionVm, dispatch: &Callback<Action>) -> Html {
     html! {
-        <path class="link-target" d={line(target.start, target.end)} onclick={press(dispatch, target.toggle.clone())}>
+        <path class="link-target" d={line(target.start, target.end)} onclick={on_click(dispatch, target.toggle.clone())}>
             <title>{ &target.title }</title>
         </path>
     }

@@ -1,7 +1,7 @@
 //! A node in the ring with its election timer.
 use crate::action::{Hover, Select};
 use crate::components::badge::{Badge, badge};
-use crate::components::button::press;
+use crate::components::button::on_click;
 use crate::components::handlers::on_hover;
 use crate::components::props::Props;
 use crate::components::px::px;
@@ -17,7 +17,7 @@ const BACKGROUND_GAP: f64 = 11.0;
 pub(super) fn node(props: &Props<NodeVm>) -> Html {
     let (node, dispatch) = (&*props.vm, &props.dispatch);
     let (id, selected) = (node.id, node.selected);
-    let onclick = press(dispatch, Select::ClickNode(id));
+    let onclick = on_click(dispatch, Select::ClickNode(id));
     let onpointerenter = on_hover(dispatch, Some(Hover::Node(id)));
     let onpointerleave = on_hover(dispatch, None);
     let classes = classes!(

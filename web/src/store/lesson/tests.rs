@@ -415,8 +415,8 @@ fn the_goal_is_reached_under_any_leader() {
 fn selecting_a_node_answers_and_the_timeline_hides_later_steps() {
     let mut store = store();
     next_until(&mut store, "whose-log");
-    let strip = view_model::strip::strip(&store, 900.0, 76.0);
-    assert!(strip.future.is_some() && strip.end < store.run.timeline.len());
+    let timeline = view_model::timeline_pane::timeline(&store, 900.0, 76.0);
+    assert!(timeline.hidden_from_x.is_some() && timeline.end < store.run.timeline.len());
     store.reduce(Select::Node(Some(2)));
     let lesson = store.study.lesson.as_ref().expect("a lesson is open");
     assert_eq!(lesson.given_answer(), Some("2"));
@@ -430,10 +430,10 @@ fn the_goal_card_labels_the_first_hint_and_the_solution() {
         card.and_then(|card| card.goal)
             .expect("the goal card is shown")
     };
-    assert_eq!(goal(&store).more.as_deref(), Some("A hint"));
+    assert_eq!(goal(&store).hint_label.as_deref(), Some("A hint"));
     store.reduce(Study::ShowSolution);
     let done = goal(&store).done.expect("the solution reaches the goal");
-    assert_eq!(done.0, "This is one way to do it.");
+    assert_eq!(done.heading, "This is one way to do it.");
 }
 
 #[test]
@@ -462,7 +462,7 @@ fn the_clicker_skips_to_the_end_of_the_solution_and_keeps_the_card() {
     store.playback.reduced_motion = false;
     let state = |store: &Store| {
         let card = view_model::lesson::card(store);
-        card.and_then(|card| card.goal).and_then(|goal| goal.state)
+        card.and_then(|card| card.goal).and_then(|goal| goal.status)
     };
     assert!(state(&store).is_some_and(|state| state.contains('▶')));
     store.reduce(View::TogglePresentation);

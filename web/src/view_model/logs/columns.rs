@@ -1,7 +1,7 @@
 //! The columns of the logs: which indexes get a column, which ranges are folded, and where each is
 //! placed. All lanes share the columns, so an index has the same x coordinate in every log.
 use super::Extent;
-use crate::view_model::moment::Moment;
+use crate::view_model::diagram_context::DiagramContext;
 use cluster::event::{LogEvent, TruncateReason};
 use cluster::view::{LogView, NodeView};
 use raft_core::Index;
@@ -56,7 +56,7 @@ pub(super) struct Columns {
 
 impl Columns {
     /// Chooses the columns that fit in `width` pixels, folding ranges of indexes if necessary.
-    pub(super) fn choose(context: &Moment, width: i32, widths: ColumnWidths) -> Self {
+    pub(super) fn choose(context: &DiagramContext, width: i32, widths: ColumnWidths) -> Self {
         let available = (width - GUTTER - RIGHT_MARGIN).max(widths.min * MIN_VISIBLE_COLUMNS);
         let end = last_index(context);
         let reserved = reserved_columns(end, available, widths);
@@ -196,7 +196,7 @@ fn reserved_columns(end: Index, available: i32, widths: ColumnWidths) -> Index {
 }
 
 /// Returns the highest index that any node has, compares or would send next.
-pub(super) fn last_index(context: &Moment) -> Index {
+pub(super) fn last_index(context: &DiagramContext) -> Index {
     let progresses = context.nodes.iter().flat_map(|node| &node.progress);
     let next = progresses.map(|progress| progress.next);
     let logs = context.nodes.iter().map(|node| node.log.last + 1);
@@ -210,7 +210,7 @@ pub(super) fn last_index(context: &Moment) -> Index {
 }
 
 /// Returns the first differing index of every log that conflicts with the most up-to-date log.
-fn divergences(context: &Moment) -> Vec<Index> {
+fn divergences(context: &DiagramContext) -> Vec<Index> {
     let nodes = context.nodes.iter();
     let most_up_to_date = nodes
         .clone()
@@ -221,7 +221,7 @@ fn divergences(context: &Moment) -> Vec<Index> {
 
 /// Returns the first index at which two logs have different terms. By the Log Matching Property
 /// (section 5.3), they agree before it and differ after it, so a binary search finds it.
-fn first_difference(context: &Moment, a: &NodeView, b: &NodeView) -> Option<Index> {
+fn first_difference(context: &DiagramContext, a: &NodeView, b: &NodeView) -> Option<Index> {
     let differ = |index| context.term_at(a.id, index) != context.term_at(b.id, index);
     let mut low = a.log.first.max(b.log.first);
     let mut high = a.log.last.min(b.log.last);
@@ -240,7 +240,7 @@ fn first_difference(context: &Moment, a: &NodeView, b: &NodeView) -> Option<Inde
 }
 
 /// Returns the indexes that should have a column, most important first.
-fn indexes_by_priority(context: &Moment) -> Vec<Index> {
+fn indexes_by_priority(context: &DiagramContext) -> Vec<Index> {
     let from_each_log = |indexes: fn(&LogView) -> [Index; 2]| {
         context
             .nodes
@@ -296,7 +296,7 @@ fn event_indexes(event: &LogEvent) -> Vec<Index> {
 /// Chooses the indexes that get a column in `available` pixels: first the important ones, then as
 /// many as fit from the end of the logs.
 fn choose_indexes(
-    context: &Moment,
+    context: &DiagramContext,
     end: Index,
     available: i32,
     widths: ColumnWidths,
@@ -341,12 +341,12 @@ fn close_small_gaps(chosen: &mut BTreeSet<Index>, end: Index, widths: ColumnWidt
 /// Counts the gaps that `chosen` leaves in the indexes from 1 to `end`.
 fn fold_count(chosen: &BTreeSet<Index>, end: Index) -> i32 {
     let mut previous = 0;
-    let mut folds = 0;
+    let mut sections = 0;
     for &index in chosen {
-        folds += i32::from(index > previous + 1);
+        sections += i32::from(index > previous + 1);
         previous = index;
     }
-    folds + i32::from(previous < end)
+    sections + i32::from(previous < end)
 }
 
 /// Returns the width that the chosen columns and the folds between them need.

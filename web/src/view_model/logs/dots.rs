@@ -5,13 +5,13 @@
 use super::columns::Columns;
 use super::{QuorumCount, QuorumDotsVm};
 use crate::i18n::args;
-use crate::view_model::moment::Moment;
+use crate::view_model::diagram_context::DiagramContext;
 use cluster::view::{Durability, NodeView};
 use raft_core::{Index, NodeId, StateType};
 
 /// Returns the dots under the uncommitted entries of `node`; empty unless it is a running leader.
 pub(super) fn quorum_dots(
-    context: &Moment,
+    context: &DiagramContext,
     node: &NodeView,
     columns: &Columns,
 ) -> Vec<QuorumDotsVm> {
@@ -24,7 +24,7 @@ pub(super) fn quorum_dots(
         // The leader knows that its own write is durable before its Match reflects that.
         let own = context.entries.cells(node.id, index..=index);
         let is_stored = own.iter().any(|cell| cell.durability == Durability::Stored);
-        let has_persisted = |voter: &&NodeId| match Moment::progress_of(node, **voter) {
+        let has_persisted = |voter: &&NodeId| match DiagramContext::progress_of(node, **voter) {
             _ if **voter == node.id => is_stored,
             progress => progress.is_some_and(|progress| progress.matched >= index),
         };

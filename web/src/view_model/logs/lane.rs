@@ -9,9 +9,9 @@ use super::{
 use super::{dots, progress, screen_reader, step_effects};
 use crate::action::Hover;
 use crate::i18n::args;
+use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::highlights::LessonHighlight;
 use crate::view_model::labels;
-use crate::view_model::moment::Moment;
 use crate::view_model::style::{RoleStyle, hue, text_width};
 use cluster::event::{Event, MachineEvent, NodeEvent};
 use cluster::view::{CellView, NodeView};
@@ -31,7 +31,7 @@ const OUTBOX_GAP: i32 = 4;
 const MAX_OUTBOX_LINES: usize = 6;
 
 /// Builds the ruler. If the columns are too narrow for their indexes, only every n-th is labelled.
-pub(super) fn ruler(context: &Moment, columns: &Columns) -> RulerVm {
+pub(super) fn ruler(context: &DiagramContext, columns: &Columns) -> RulerVm {
     let highlighted = highlighted_index(context);
     let label_width = text_width(&columns.last().to_string(), FONT_SIZE) + TICK_SPACING;
     let stride = ((label_width + columns.column_width - 1) / columns.column_width).max(1) as Index;
@@ -44,7 +44,7 @@ pub(super) fn ruler(context: &Moment, columns: &Columns) -> RulerVm {
         text: index.to_string(),
         highlighted: highlighted == Some(index),
     });
-    let folds = columns.folded().map(|span| {
+    let sections = columns.folded().map(|span| {
         let count = span.last - span.first + 1;
         let text = context.fill("picture.logs.fold", args![count]);
         FoldLabelVm {
@@ -55,7 +55,7 @@ pub(super) fn ruler(context: &Moment, columns: &Columns) -> RulerVm {
     RulerVm {
         height: RULER_HEIGHT,
         ticks: ticks.collect(),
-        folds: folds.collect(),
+        sections: sections.collect(),
         highlighted_column: highlighted_column(context, columns),
         highlights: context
             .highlights
@@ -71,14 +71,14 @@ pub(super) fn ruler(context: &Moment, columns: &Columns) -> RulerVm {
 }
 
 /// Returns the hovered index, or else the index that a rejection compared in this step.
-fn highlighted_index(context: &Moment) -> Option<Index> {
+fn highlighted_index(context: &DiagramContext) -> Option<Index> {
     match context.hovered {
         Some(Hover::Cell { index, .. }) => Some(index),
         _ => step_effects::compared_index(context),
     }
 }
 
-fn highlighted_column(context: &Moment, columns: &Columns) -> Option<Extent> {
+fn highlighted_column(context: &DiagramContext, columns: &Columns) -> Option<Extent> {
     highlighted_index(context)
         .filter(|index| columns.shows(*index))
         .map(|index| Extent {
@@ -89,7 +89,7 @@ fn highlighted_column(context: &Moment, columns: &Columns) -> Option<Extent> {
 
 /// Builds the lane of one node.
 pub(super) fn lane(
-    context: &Moment,
+    context: &DiagramContext,
     node: &NodeView,
     columns: &Columns,
     geometry: &Geometry,
@@ -119,7 +119,7 @@ pub(super) fn lane(
         asks_index: context.highlights.asks_index,
         column_width: columns.column_width,
         snapshot: snapshot(context, node, columns),
-        folds: columns
+        sections: columns
             .folded()
             .filter_map(|span| fold(context, node, span, columns))
             .collect(),
@@ -142,14 +142,14 @@ pub(super) fn lane(
 
 /// Returns whether the node that `voter` voted for is still a candidate, or the leader, in that
 /// term.
-fn voted_for_active_node(context: &Moment, voter: &NodeView) -> bool {
+fn voted_for_active_node(context: &DiagramContext, voter: &NodeView) -> bool {
     let mut nodes = context.nodes.iter().filter(|node| node.id == voter.vote);
     nodes.any(|node| node.up && node.term == voter.term && node.role != StateType::Follower)
 }
 
 /// Returns whether `node` is missing from the leader's configuration. The node's own configuration
 /// is not enough, because a node that is down might never learn of its removal.
-fn is_removed(context: &Moment, node: &NodeView) -> bool {
+fn is_removed(context: &DiagramContext, node: &NodeView) -> bool {
     context.leaders().first().is_some_and(|leader| {
         let config = &leader.config;
         let members = [&config.voters, &config.voters_outgoing, &config.learners];
@@ -158,7 +158,7 @@ fn is_removed(context: &Moment, node: &NodeView) -> bool {
 }
 
 /// Builds the head of a lane, which shows the node's badge, role and term.
-fn head(context: &Moment, node: &NodeView, geometry: &Geometry) -> HeadVm {
+fn head(context: &DiagramContext, node: &NodeView, geometry: &Geometry) -> HeadVm {
     let locale = context.locale;
     let role = RoleStyle::new(node.up, node.role);
     let term = context.fill("picture.head.term", args![term = node.term]);
@@ -202,7 +202,7 @@ fn head(context: &Moment, node: &NodeView, geometry: &Geometry) -> HeadVm {
 }
 
 /// Returns the block that replaces a node's compacted entries, with the longest label that fits.
-fn snapshot(context: &Moment, node: &NodeView, columns: &Columns) -> Option<SnapshotVm> {
+fn snapshot(context: &DiagramContext, node: &NodeView, columns: &Columns) -> Option<SnapshotVm> {
     let (index, term) = node.log.snapshot;
     if index == 0 {
         return None;
@@ -225,7 +225,7 @@ fn snapshot(context: &Moment, node: &NodeView, columns: &Columns) -> Option<Snap
 
 /// Returns the label after the last entry that counts the messages waiting for a disk write. Only
 /// the etcd view has it.
-fn outbox(context: &Moment, node: &NodeView, columns: &Columns) -> Option<OutboxVm> {
+fn outbox(context: &DiagramContext, node: &NodeView, columns: &Columns) -> Option<OutboxVm> {
     let queued = &node.host.outbox;
     if !context.is_etcd_view() || queued.is_empty() {
         return None;
@@ -249,7 +249,12 @@ fn outbox(context: &Moment, node: &NodeView, columns: &Columns) -> Option<Outbox
 const MAX_RUNS_PER_FOLD: usize = 8;
 
 /// Returns the part of a node's log within a folded span, or `None` if it has no entries there.
-fn fold(context: &Moment, node: &NodeView, span: &Span, columns: &Columns) -> Option<FoldVm> {
+fn fold(
+    context: &DiagramContext,
+    node: &NodeView,
+    span: &Span,
+    columns: &Columns,
+) -> Option<FoldVm> {
     let (first, last) = (span.first.max(node.log.first), span.last.min(node.log.last));
     if first > last {
         return None;
@@ -291,7 +296,13 @@ fn fold_label(count: Index, width: i32) -> String {
 
 /// Returns the last index in `first..=last` that has `term`, the term at `first`. A binary search
 /// works because terms never decrease along a log.
-fn last_index_of_term(context: &Moment, node: u64, first: Index, last: Index, term: u64) -> Index {
+fn last_index_of_term(
+    context: &DiagramContext,
+    node: u64,
+    first: Index,
+    last: Index,
+    term: u64,
+) -> Index {
     let (mut low, mut high) = (first, last);
     while low < high {
         let middle = high - (high - low) / 2;
@@ -326,7 +337,7 @@ pub(super) fn truncated_value(cell: &CellView, columns: &Columns, geometry: &Geo
 }
 
 fn cell_vm(
-    context: &Moment,
+    context: &DiagramContext,
     node: &NodeView,
     cell: &CellView,
     columns: &Columns,
@@ -359,7 +370,7 @@ fn cell_vm(
 }
 
 /// Returns the bars under a log that show its committed and applied prefixes.
-fn prefix_bars(context: &Moment, node: &NodeView, columns: &Columns) -> Vec<PrefixBarVm> {
+fn prefix_bars(context: &DiagramContext, node: &NodeView, columns: &Columns) -> Vec<PrefixBarVm> {
     use PrefixKind::{Applied, Committed, CommittedElsewhere};
     let mut bars = Vec::new();
     let mut add = |kind, after: Index, index: Index, key| {

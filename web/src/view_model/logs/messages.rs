@@ -13,7 +13,7 @@ use super::{
     ConnectorVm, MessageLayerVm, MessageMarkerVm, MessageStyle, Point, RejectHintVm, Size, TagVm,
 };
 use crate::i18n::args;
-use crate::view_model::moment::Moment;
+use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::ring::partition_sides;
 use crate::view_model::style::{hue, text_width};
 use cluster::event::{Event, LossReason, NetworkEvent};
@@ -75,7 +75,7 @@ const CONNECTOR_CORNER_RADIUS: i32 = 6;
 
 /// Everything needed to place messages. The origin is the top left corner of the first lane.
 pub(super) struct MessageLayout<'p> {
-    pub context: &'p Moment<'p>,
+    pub context: &'p DiagramContext<'p>,
     /// The nodes from top to bottom.
     pub nodes: &'p [&'p NodeView],
     /// The first row of the second side of a partitioned network.
@@ -326,7 +326,7 @@ impl MessageLayout<'_> {
             }
             (MessageType::MsgSnap, _) => {
                 let leader = self.nodes[placed.peer_row];
-                let sent = Moment::progress_of(leader, message.to)
+                let sent = DiagramContext::progress_of(leader, message.to)
                     .map_or(0, |progress| progress.pending_snapshot);
                 (
                     MessageStyle::Request,

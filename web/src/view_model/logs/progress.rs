@@ -4,8 +4,8 @@
 use super::columns::Columns;
 use super::{CaretLabelVm, Geometry, ProgressCaretsVm, ProgressChipVm, TextAnchor};
 use crate::i18n::args;
+use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::labels::progress_state;
-use crate::view_model::moment::Moment;
 use crate::view_model::style::hue;
 use cluster::event::LogEvent;
 use cluster::view::{NodeView, ProgressView};
@@ -29,7 +29,7 @@ const EDGE_MARGIN: i32 = 2;
 /// Returns the selected leader, or else the leader with the highest term, and its `Progress` for
 /// `node`. Returns `None` if `node` is that leader.
 fn shown_progress<'m>(
-    context: &'m Moment,
+    context: &'m DiagramContext,
     node: &NodeView,
 ) -> Option<(&'m NodeView, &'m ProgressView)> {
     let leaders = context.leaders();
@@ -37,12 +37,12 @@ fn shown_progress<'m>(
         .iter()
         .find(|leader| context.selected == Some(leader.id));
     let leader = *selected.or(leaders.first())?;
-    let progress = Moment::progress_of(leader, node.id).filter(|_| leader.id != node.id)?;
+    let progress = DiagramContext::progress_of(leader, node.id).filter(|_| leader.id != node.id)?;
     Some((leader, progress))
 }
 
 /// Returns the chip that shows the state of the leader's `Progress` for `node`.
-pub(super) fn chip(context: &Moment, node: &NodeView) -> Option<ProgressChipVm> {
+pub(super) fn chip(context: &DiagramContext, node: &NodeView) -> Option<ProgressChipVm> {
     let (leader, progress) = shown_progress(context, node)?;
     let changed = context.log_events().any(|event| {
 matches!(event, LogEvent::ProgressChanged { leader: id, before, after, .. }
@@ -58,7 +58,7 @@ matches!(event, LogEvent::ProgressChanged { leader: id, before, after, .. }
 }
 
 /// Explains why a leader has paused sending to a follower.
-fn pause_reason(context: &Moment, progress: &ProgressView) -> String {
+fn pause_reason(context: &DiagramContext, progress: &ProgressView) -> String {
     let key = match progress.state {
         ProgressState::Probe => "picture.paused.probe",
         ProgressState::Replicate if progress.inflights.full => "picture.paused.full",
@@ -71,7 +71,7 @@ fn pause_reason(context: &Moment, progress: &ProgressView) -> String {
 
 /// Describes a `Progress` in full, for tooltips and screen readers.
 pub(super) fn progress_text(
-    context: &Moment,
+    context: &DiagramContext,
     leader: &NodeView,
     progress: &ProgressView,
 ) -> String {
@@ -98,7 +98,7 @@ pub(super) fn progress_text(
 
 /// Returns the Match and Next carets above a follower's log. Only the etcd view has them.
 pub(super) fn carets(
-    context: &Moment,
+    context: &DiagramContext,
     node: &NodeView,
     columns: &Columns,
     geometry: &Geometry,
@@ -126,7 +126,7 @@ pub(super) fn carets(
 
 /// Places the labels above the carets if there is room, or else on their outer sides.
 fn caret_labels(
-    context: &Moment,
+    context: &DiagramContext,
     geometry: &Geometry,
     (matched, next): (i32, i32),
 ) -> Vec<CaretLabelVm> {

@@ -1,8 +1,8 @@
 //! Describes the logs as text, for screen readers.
 use super::{LaneVm, TableVm, lane, progress};
 use crate::i18n::{Locale, args};
+use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::labels;
-use crate::view_model::moment::Moment;
 use cluster::view::{CellView, Durability, LogView, NodeView};
 use raft_core::Index;
 use std::rc::Rc;
@@ -17,7 +17,7 @@ pub(super) fn durability_key(durability: Durability) -> &'static str {
 }
 
 /// Summarizes a node and its log in a few sentences.
-pub(super) fn summary(context: &Moment, node: &NodeView) -> String {
+pub(super) fn summary(context: &DiagramContext, node: &NodeView) -> String {
     let role = labels::role(context.locale, node);
     let log = describe_range(context, &node.log);
     let (committed, applied) = (node.log.committed, node.log.machine);
@@ -26,7 +26,7 @@ pub(super) fn summary(context: &Moment, node: &NodeView) -> String {
     context.fill("picture.lane.sentence", args)
 }
 
-fn describe_range(context: &Moment, log: &LogView) -> String {
+fn describe_range(context: &DiagramContext, log: &LogView) -> String {
     if log.last < log.first && log.snapshot.0 == 0 {
         return context.text("picture.lane.empty");
     }
@@ -36,13 +36,18 @@ fn describe_range(context: &Moment, log: &LogView) -> String {
 
 /// Returns a node's row in the table: name, role, term and vote, entries, commit and applied
 /// indexes, and each leader's `Progress` for it.
-pub(super) fn table_row(context: &Moment, node: &NodeView, cells: &[CellView]) -> Vec<String> {
+pub(super) fn table_row(
+    context: &DiagramContext,
+    node: &NodeView,
+    cells: &[CellView],
+) -> Vec<String> {
     let vote = match node.vote {
         0 => context.fill("picture.head.no_vote", args![term = node.term]),
         vote => context.fill("picture.head.vote", args![term = node.term, vote]),
     };
     let progress_texts = context.leaders().into_iter().filter_map(|leader| {
-        let progress = Moment::progress_of(leader, node.id).filter(|_| leader.id != node.id)?;
+        let progress =
+            DiagramContext::progress_of(leader, node.id).filter(|_| leader.id != node.id)?;
         Some(progress::progress_text(context, leader, progress))
     });
     vec![
@@ -59,7 +64,7 @@ pub(super) fn table_row(context: &Moment, node: &NodeView, cells: &[CellView]) -
 }
 
 /// Lists a node's snapshot, its visible `cells` and the folded ranges between them.
-fn describe_entries(context: &Moment, node: &NodeView, cells: &[CellView]) -> String {
+fn describe_entries(context: &DiagramContext, node: &NodeView, cells: &[CellView]) -> String {
     let mut parts = Vec::new();
     if node.log.snapshot.0 > 0 {
         let (index, term) = node.log.snapshot;

@@ -4,7 +4,7 @@ use super::columns::Columns;
 use super::lane::truncated_value;
 use super::{ArcVm, Extent, Geometry, RejectionVm, RemovedEntriesVm, RemovedEntryVm, SearchVm};
 use crate::i18n::args;
-use crate::view_model::moment::Moment;
+use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::style::hue;
 use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::{HostStage, MessageView, NodeView};
@@ -14,7 +14,7 @@ use raft_core::{Index, MessageType, NodeId};
 const MIN_OUTLINE_WIDTH: i32 = 8;
 
 /// Returns whether an entry was appended or changed its durability in this step.
-pub(super) fn cell_changed(context: &Moment, node_id: NodeId, index: Index) -> bool {
+pub(super) fn cell_changed(context: &DiagramContext, node_id: NodeId, index: Index) -> bool {
     let mut changed = context.events.iter().filter_map(|event| match event {
         Event::Log(LogEvent::Appended { node, first, last }) if *node == node_id => {
             Some((*first, *last))
@@ -31,7 +31,7 @@ pub(super) fn cell_changed(context: &Moment, node_id: NodeId, index: Index) -> b
 
 /// Returns the index that a rejection compared in this step. Its column is highlighted in all
 /// lanes.
-pub(super) fn compared_index(context: &Moment) -> Option<Index> {
+pub(super) fn compared_index(context: &DiagramContext) -> Option<Index> {
     context.log_events().rev().find_map(|event| match event {
         LogEvent::AppRejected { index, .. } => Some(*index),
         LogEvent::RejectHandled {
@@ -46,7 +46,7 @@ pub(super) fn compared_index(context: &Moment) -> Option<Index> {
 /// Returns the rejection to draw in a follower's lane. It is shown from the step in which the
 /// follower rejects an append to the step in which the leader lowers Next.
 pub(super) fn rejection(
-    context: &Moment,
+    context: &DiagramContext,
     node: &NodeView,
     columns: &Columns,
 ) -> Option<RejectionVm> {
@@ -65,7 +65,7 @@ fn column_extent(columns: &Columns, index: Index) -> Extent {
 
 /// Describes the compared terms, such as `3, not 6`. `own` is `None` if the follower has no entry
 /// at the index.
-fn describe_mismatch(context: &Moment, own: Option<u64>, leader: u64) -> String {
+fn describe_mismatch(context: &DiagramContext, own: Option<u64>, leader: u64) -> String {
     match own {
         Some(own) => context.fill("picture.reject.term", args![own, leader]),
         None => context.text("picture.reject.missing"),
@@ -74,7 +74,7 @@ fn describe_mismatch(context: &Moment, own: Option<u64>, leader: u64) -> String 
 
 /// Returns the rejection that the follower `node_id` issued in this step.
 fn rejected_by_follower(
-    context: &Moment,
+    context: &DiagramContext,
     node_id: NodeId,
     columns: &Columns,
 ) -> Option<RejectionVm> {
@@ -97,7 +97,11 @@ fn rejected_by_follower(
 
 /// Returns the rejection from `node_id` that the leader handled in this step, with the move of
 /// Next.
-fn handled_by_leader(context: &Moment, node_id: NodeId, columns: &Columns) -> Option<RejectionVm> {
+fn handled_by_leader(
+    context: &DiagramContext,
+    node_id: NodeId,
+    columns: &Columns,
+) -> Option<RejectionVm> {
     context.log_events().rev().find_map(|event| match *event {
         LogEvent::RejectHandled {
             leader,
@@ -123,7 +127,7 @@ fn handled_by_leader(context: &Moment, node_id: NodeId, columns: &Columns) -> Op
 
 /// Returns a rejection from `node` that is still in its outbox or in flight.
 fn rejection_in_flight(
-    context: &Moment,
+    context: &DiagramContext,
     node: &NodeView,
     columns: &Columns,
 ) -> Option<RejectionVm> {
@@ -151,7 +155,11 @@ fn rejection_in_flight(
 
 /// Returns the range of its own log that a leader searched after it received a hint with a term
 /// (`RaftLog::find_conflict_by_term`).
-pub(super) fn search(context: &Moment, node: &NodeView, columns: &Columns) -> Option<SearchVm> {
+pub(super) fn search(
+    context: &DiagramContext,
+    node: &NodeView,
+    columns: &Columns,
+) -> Option<SearchVm> {
     context.log_events().rev().find_map(|event| match event {
         LogEvent::RejectHandled {
             leader,
@@ -173,7 +181,7 @@ pub(super) fn search(context: &Moment, node: &NodeView, columns: &Columns) -> Op
 
 /// Returns the entries that were removed from a node's log in this step.
 pub(super) fn removed_entries(
-    context: &Moment,
+    context: &DiagramContext,
     node: &NodeView,
     columns: &Columns,
     geometry: &Geometry,

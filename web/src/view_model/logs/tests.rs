@@ -283,7 +283,7 @@ fn long_logs_read_few_entries_and_show_the_important_ones() {
     let right = columns.left(columns.last() + 1);
     assert!(right <= geometry.width, "{right} of {}", geometry.width);
     for lane in from_context(&context, SIZE).lanes {
-        assert!(lane.cells.len() + lane.folds.len() < 24);
+        assert!(lane.cells.len() + lane.sections.len() < 24);
     }
     let read = logs.entries_read.get();
     assert!(read < 1_000, "{read} entries were read");
@@ -296,7 +296,7 @@ fn a_log_that_nearly_fits_shows_every_term_instead_of_folding() {
     let vm = from_context(&diagram_context(&run), size);
     assert_eq!(vm.geometry.text, CellText::TermOnly);
     let leader = &vm.lanes[0];
-    assert!(leader.folds.is_empty() && leader.cells.len() >= 10);
+    assert!(leader.sections.is_empty() && leader.cells.len() >= 10);
     assert!(leader.cells.iter().all(|cell| cell.text.is_empty()));
 }
 

@@ -48,7 +48,7 @@ pub(crate) struct LogsVm {
     /// The accessible name of the pane.
     pub label: String,
     /// The legend items for the visible symbols.
-    pub marks: Rc<Vec<(LegendSymbol, String)>>,
+    pub legend: Rc<Vec<(LegendSymbol, String)>>,
     /// The divider between the two sides of a partitioned network.
     pub divider: Option<DividerVm>,
     /// Whether the pane scrolls and therefore has to be focusable.
@@ -193,7 +193,7 @@ pub(crate) struct RulerVm {
     pub height: i32,
     pub ticks: Vec<TickVm>,
     /// The labels of the folded ranges.
-    pub folds: Vec<FoldLabelVm>,
+    pub sections: Vec<FoldLabelVm>,
     pub highlighted_column: Option<Extent>,
     pub highlights: Vec<HighlightVm>,
 }
@@ -236,7 +236,7 @@ pub(crate) struct LaneVm {
     pub column_width: i32,
     /// The entries covered by the snapshot.
     pub snapshot: Option<SnapshotVm>,
-    pub folds: Vec<FoldVm>,
+    pub sections: Vec<FoldVm>,
     pub cells: Vec<CellVm>,
     pub prefix_bars: Vec<PrefixBarVm>,
     /// The quorum dots under a leader's uncommitted entries.

@@ -3,12 +3,12 @@
 use super::layout::RingLayout;
 use super::{Point, SideVm};
 use crate::i18n::args;
-use crate::view_model::moment::Moment;
+use crate::view_model::diagram_context::DiagramContext;
 use raft_core::NodeId;
 
 /// Returns the outline of each side of a partition, ordered by lowest node. The list is empty while
 /// all nodes are connected.
-pub(super) fn sides(context: &Moment, layout: &RingLayout) -> Vec<SideVm> {
+pub(super) fn sides(context: &DiagramContext, layout: &RingLayout) -> Vec<SideVm> {
     let groups = partition_sides(context);
     if groups.len() < 2 {
         return Vec::new();
@@ -29,7 +29,7 @@ pub(super) fn sides(context: &Moment, layout: &RingLayout) -> Vec<SideVm> {
 
 /// Returns the path of a zigzag line between two sides, or `None` unless there are exactly two
 /// sides with several nodes each.
-pub(super) fn divider(context: &Moment, layout: &RingLayout) -> Option<String> {
+pub(super) fn divider(context: &DiagramContext, layout: &RingLayout) -> Option<String> {
     let groups = partition_sides(context);
     let [first, second] = &groups[..] else {
         return None;
@@ -74,7 +74,7 @@ const SIDE_PADDING: f64 = 11.0;
 
 /// Returns the nodes on each side, as indexes into `context.nodes`. A connected network has a
 /// single side.
-pub(crate) fn partition_sides(context: &Moment) -> Vec<Vec<usize>> {
+pub(crate) fn partition_sides(context: &DiagramContext) -> Vec<Vec<usize>> {
     let ids: Vec<NodeId> = context.nodes.iter().map(|node| node.id).collect();
     connected_groups(&ids, &context.cuts)
 }

@@ -70,7 +70,7 @@ fn only_nodes_that_can_time_out_have_an_election_timer() {
     let mut run = elected_cluster(3);
     let node = leader(&run);
     let mut context = diagram_context(&run);
-    let timers = |context: &Moment| -> Vec<_> {
+    let timers = |context: &DiagramContext| -> Vec<_> {
         let nodes = from_context(context, SIZE).nodes;
         nodes.iter().map(|node| node.timer).collect()
     };

@@ -23,7 +23,7 @@ fn a_short_log_is_drawn_larger_and_more_so_for_an_audience() {
     let run = elected_cluster(3);
     let mut context = diagram_context(&run);
     let size = PaneSize::new(1280.0, 560.0);
-    let zoom = |context: &Moment| from_context(context, size).geometry.zoom;
+    let zoom = |context: &DiagramContext| from_context(context, size).geometry.zoom;
     assert_eq!(zoom(&context), 140);
     context.presenting = true;
     assert_eq!(zoom(&context), 160);
@@ -38,8 +38,9 @@ fn a_short_log_is_drawn_larger_and_more_so_for_an_audience() {
 fn a_pane_that_is_too_short_for_its_lanes_scrolls() {
     let run = elected_cluster(9);
     let context = diagram_context(&run);
-    let scrolls =
-        |context: &Moment, width, height| from_context(context, PaneSize { width, height }).scrolls;
+    let scrolls = |context: &DiagramContext, width, height| {
+        from_context(context, PaneSize { width, height }).scrolls
+    };
     assert!(scrolls(&context, 756.0, 300.0) && !scrolls(&context, 756.0, 640.0));
 }
 

@@ -1,6 +1,6 @@
 //! The internals of a node: the stages of its host, its WAL and its state machine.
 
-use super::button::press;
+use super::button::on_click;
 use super::node::fields;
 use super::props::Props;
 use crate::action::{Action, View};
@@ -9,7 +9,7 @@ use crate::view_model::node::{DiskVm, HostVm, RecordVm, RowVm, StageProgress, St
 use yew::prelude::*;
 
 /// Renders the internals of a node.
-pub(crate) fn inside(props: &Props<HostVm>) -> Html {
+pub(crate) fn host(props: &Props<HostVm>) -> Html {
     let (vm, locale, dispatch) = (&*props.vm, props.locale, &props.dispatch);
     html! {
         <div class="inside" data-name="inside">
@@ -67,7 +67,7 @@ fn stage(stage: &StageVm, dispatch: &Callback<Action>) -> Html {
     html! {
         <li {class} aria-current={current}>
             if let Some(action) = stage.action.clone() {
-                <button type="button" data-name={stage.name.clone()} title={stage.title.clone()} onclick={press(dispatch, action)}>{ label }</button>
+                <button type="button" data-name={stage.name.clone()} title={stage.title.clone()} onclick={on_click(dispatch, action)}>{ label }</button>
             } else {
                 { label }
             }

@@ -1,9 +1,9 @@
 //! Renders branches as tracks under the timeline.
 use crate::action::Action;
-use crate::components::button::press;
+use crate::components::button::on_click;
 use crate::components::props::Props;
 use crate::components::px::{SMALL_TEXT_BASELINE, px};
-use crate::view_model::strip::tracks::{TRACK_HEIGHT, TrackVm, TracksVm};
+use crate::view_model::timeline_pane::tracks::{TRACK_HEIGHT, TrackVm, TracksVm};
 use yew::prelude::*;
 
 /// The space between a label and the start of its track.
@@ -24,7 +24,7 @@ pub(crate) fn tracks(props: &Props<TracksVm>) -> Html {
 fn track_button(track: &TrackVm, width: i32, dispatch: &Callback<Action>) -> Html {
     let (x1, x2) = (track.left, track.right);
     let y = track.y;
-    let onclick = press(dispatch, track.action.clone());
+    let onclick = on_click(dispatch, track.action.clone());
     let (dispatch, action) = (dispatch.clone(), track.action.clone());
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         if matches!(event.key().as_str(), "Enter" | " ") {

@@ -2,8 +2,8 @@
 //! when it changes.
 use crate::components::px::{SMALL_TEXT_BASELINE, px};
 use crate::tenths::Tenths;
-use crate::view_model::strip::{BandVm, ClientLaneVm, DrawingVm, LaneVm, PathVm};
 use crate::view_model::style::{RoleStyle, hue_class};
+use crate::view_model::timeline_pane::{BandVm, ClientLaneVm, DrawingVm, LaneVm, PathVm};
 use std::rc::Rc;
 use yew::prelude::*;
 

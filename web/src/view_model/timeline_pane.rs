@@ -23,7 +23,7 @@ pub(crate) struct TimelineVm {
     /// The x coordinate of the current position.
     pub cursor: i32,
     /// In a lesson, the x coordinate from which the rest of the run is hidden.
-    pub future: Option<i32>,
+    pub hidden_from_x: Option<i32>,
     /// The current position.
     pub position: usize,
     /// The last position that can be selected.
@@ -114,7 +114,7 @@ pub(crate) struct LaneVm {
 }
 
 /// Builds the timeline for a pane of `width` × `height` pixels, leaving room for the branch tracks.
-pub(crate) fn strip(store: &Store, width: f64, height: f64) -> TimelineVm {
+pub(crate) fn timeline(store: &Store, width: f64, height: f64) -> TimelineVm {
     let presentation = &store.view.presentation;
     let options = TimelineOptions {
         zoom: presentation.timeline_zoom,
@@ -162,7 +162,7 @@ pub(crate) fn from_timeline(
         cursor: axis.x(timeline.position()),
         position: timeline.position(),
         end: hidden_after.unwrap_or(timeline.len()),
-        future: hidden_after.map(|last| axis.x(last)),
+        hidden_from_x: hidden_after.map(|last| axis.x(last)),
         value: locale.fill("picture.strip.value", value),
         label: locale.text("picture.strip.label").into_owned(),
         drawing: Rc::new(drawing::draw(timeline, &axis, size, locale, options)),

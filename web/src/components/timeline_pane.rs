@@ -7,7 +7,7 @@ use super::props::Props;
 use crate::action::{Action, Time};
 use crate::components::memo::memo;
 use crate::components::px::{px, view_box};
-use crate::view_model::strip::TimelineVm;
+use crate::view_model::timeline_pane::TimelineVm;
 pub(crate) use tracks::tracks;
 use web_sys::Element;
 use yew::prelude::*;
@@ -29,14 +29,14 @@ pub(crate) fn pane(props: &Props<TimelineVm>) -> Html {
         })
     };
     // A lesson hides the part of the run that its cards have not reached.
-    let visible_width = vm.future.unwrap_or(drawing.width);
+    let visible_width = vm.hidden_from_x.unwrap_or(drawing.width);
     html! {
         <div class="timeline" role="slider" tabindex="0" aria-label={vm.label.clone()} aria-valuemin="0"
             aria-valuemax={px(vm.end)} aria-valuenow={px(vm.position)} aria-valuetext={vm.value.clone()}
             onpointerdown={seek(capture_pointer)} onpointermove={seek(|event| event.buttons() & 1 == 1)} onkeydown={filter_map_event(dispatch, on_slider_key)}>
             <svg class="timeline__diagram" width={px(drawing.width)} height={px(height)} viewBox={view_box(drawing.width, height)} aria-hidden="true">
                 <svg width={px(visible_width)} height={px(height)}>{ memo(drawing.clone(), drawing::drawing) }</svg>
-                if vm.future.is_some() {
+                if vm.hidden_from_x.is_some() {
                     { for drawing.lanes.iter().map(|lane| html! {
                         <path class="timeline__hidden" d={format!("M{} {}H{}", visible_width + HIDDEN_LINE_INSET, lane.y, drawing.width - HIDDEN_LINE_INSET)} />
                     }) }

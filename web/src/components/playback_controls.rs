@@ -1,14 +1,14 @@
 //! The playback controls, and the playback panel that the clock opens.
 
-use super::button::{Button, press};
+use super::button::{Button, on_click};
 use super::picker::{Picker, picker};
 use super::props::Props;
 use crate::action::{Panel, Time, View};
-use crate::view_model::transport::{PaceVm, TransportVm};
+use crate::view_model::playback_controls::{PlaybackControlsVm, PlaybackPanelVm};
 use yew::prelude::*;
 
 /// Renders the back, play and step buttons, and the clock.
-pub(crate) fn transport(props: &Props<TransportVm>) -> Html {
+pub(crate) fn playback_controls(props: &Props<PlaybackControlsVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let control = |name: &'static str,
                    key: &str,
@@ -18,7 +18,7 @@ pub(crate) fn transport(props: &Props<TransportVm>) -> Html {
                    enabled: bool| {
         html! {
             <button type="button" class={classes!("control", class)} data-name={name} aria-label={props.text(key)} title={props.text(key)} disabled={!enabled}
-                onclick={press(dispatch, action)}><svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">{ icon }</svg></button>
+                onclick={on_click(dispatch, action)}><svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">{ icon }</svg></button>
         }
     };
     let line = |path: &'static str| html! { <path class="control__line" d={path} /> };
@@ -34,9 +34,9 @@ pub(crate) fn transport(props: &Props<TransportVm>) -> Html {
         <div class="transport" role="group" aria-label={props.text("time.label")}>
             { control("back", "time.back", None, line("M11 2 4 8l7 6"), Time::Back, vm.can_go_back) }
             { control("play", play, Some("play"), icon, Time::TogglePlay, true) }
-            { control("step", "time.step", vm.forward.then_some("go"), line("m5 2 7 6-7 6"), Time::Step, true) }
-            if vm.clock {
-                <button type="button" class="when" data-name="pace" title={props.text("time.pace")} onclick={press(dispatch, View::Open(Panel::Playback))}>
+            { control("step", "time.step", vm.step_is_primary.then_some("go"), line("m5 2 7 6-7 6"), Time::Step, true) }
+            if vm.shows_clock {
+                <button type="button" class="when" data-name="pace" title={props.text("time.pace")} onclick={on_click(dispatch, View::Open(Panel::Playback))}>
                     <b data-name="now">{ vm.time.clone() }</b>
                     <span data-name="position">{ vm.position.clone() }<i aria-hidden="true">{ " ▾" }</i></span>
                 </button>
@@ -46,10 +46,10 @@ pub(crate) fn transport(props: &Props<TransportVm>) -> Html {
 }
 
 /// Renders the playback panel: speed, step size, event filter and branches.
-pub(crate) fn pace(props: &Props<PaceVm>) -> Html {
+pub(crate) fn playback_panel(props: &Props<PlaybackPanelVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let seek_button = |name, key: &str, hint, action: Time| {
-        Button::new(name, props.text(key), hint, action).draw(dispatch)
+        Button::new(name, props.text(key), hint, action).render(dispatch)
     };
     html! {
         <section class="panel pace" data-name="pace-dialog" aria-label={props.text("time.pace")}>

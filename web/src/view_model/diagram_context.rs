@@ -42,7 +42,7 @@ impl EntrySource for Lab {
 }
 
 /// Everything that the logs pane and the network diagram are drawn from.
-pub(crate) struct Moment<'a> {
+pub(crate) struct DiagramContext<'a> {
     /// The nodes, ordered by id.
     pub nodes: Vec<NodeView>,
     /// The messages in flight, in the order in which they were sent.
@@ -70,9 +70,9 @@ pub(crate) struct Moment<'a> {
     pub highlights: LessonHighlights,
 }
 
-impl<'a> Moment<'a> {
+impl<'a> DiagramContext<'a> {
     /// Returns the context for the store's current position.
-    pub(crate) fn of(store: &'a Store) -> Self {
+    pub(crate) fn from_store(store: &'a Store) -> Self {
         let lab = store.lab();
         // A first-time visitor sees a still diagram, without messages or highlights.
         let (messages, events) = if store.is_first_visit() {
@@ -80,7 +80,7 @@ impl<'a> Moment<'a> {
         } else {
             (lab.messages(), store.run.timeline.events())
         };
-        Moment {
+        DiagramContext {
             nodes: lab.nodes(),
             messages,
             cuts: lab.cuts(),

@@ -17,7 +17,7 @@ use timeline::lab::Lab;
 /// The summary line of a collapsible section.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct SectionVm {
-    pub fold: Section,
+    pub section: Section,
     /// The heading, such as `Majority`.
     pub title: String,
     /// The summary, such as `entry 2 is on 1 of 3 disks`.
@@ -27,19 +27,23 @@ pub(crate) struct SectionVm {
 }
 
 /// Returns the sections that have content at the current position, from top to bottom.
-pub(crate) fn folds(store: &Store) -> Vec<SectionVm> {
+pub(crate) fn sections(store: &Store) -> Vec<SectionVm> {
     let lab = store.lab();
     let nodes = lab.nodes();
-    let section = |fold, title: String, summary: String| SectionVm {
-        fold,
+    let new_section = |section, title: String, summary: String| SectionVm {
+        section,
         title,
         summary,
         tone: Tone::Neutral,
-        open: store.view.is_expanded(fold),
+        open: store.view.is_expanded(section),
     };
     let mut sections = Vec::new();
     if let Some(source) = source_summary(store) {
-        sections.push(section(Section::Source, store.text("fold.source"), source));
+        sections.push(new_section(
+            Section::Source,
+            store.text("fold.source"),
+            source,
+        ));
     }
     let leaders_and_candidates = latest(&nodes, |role| role != StateType::Follower);
     for node in &leaders_and_candidates {
@@ -47,28 +51,23 @@ pub(crate) fn folds(store: &Store) -> Vec<SectionVm> {
             1 => store.text("fold.majority"),
             _ => store.fill("fold.majority_of", args![node = labels::node(node.id)]),
         };
-        sections.push(section(
-            Section::Quorum,
-            title,
-            quorum_summary(store, lab, node),
-        ));
+        let summary = quorum_summary(store, lab, node);
+        sections.push(new_section(Section::Quorum, title, summary));
     }
     if store.depth() == Depth::Etcd {
         let leaders = latest(&nodes, |role| role == StateType::Leader);
         for leader in leaders.iter().filter(|leader| leader.progress.len() > 1) {
             let title = store.fill("fold.beliefs", args![node = labels::node(leader.id)]);
-            sections.push(section(Section::Progress, title, progress_summary(leader)));
+            let summary = progress_summary(leader);
+            sections.push(new_section(Section::Progress, title, summary));
         }
         let selected = nodes
             .iter()
             .find(|node| store.selection.node == Some(node.id));
         if let Some(node) = selected.or(leaders_and_candidates.first().copied()) {
             let title = store.fill("fold.inside", args![node = labels::node(node.id)]);
-            sections.push(section(
-                Section::Host,
-                title,
-                store.text(next_stage_key(node)),
-            ));
+            let summary = store.text(next_stage_key(node));
+            sections.push(new_section(Section::Host, title, summary));
         }
     }
     let in_flight = lab.messages().len();
@@ -76,7 +75,7 @@ pub(crate) fn folds(store: &Store) -> Vec<SectionVm> {
         && (store.selection.message.is_some() || store.view.is_expanded(Section::Messages))
     {
         let summary = store.fill("fold.flying", args![count = in_flight]);
-        sections.push(section(
+        sections.push(new_section(
             Section::Messages,
             store.text("fold.messages"),
             summary,
@@ -85,7 +84,7 @@ pub(crate) fn folds(store: &Store) -> Vec<SectionVm> {
     let open = lab.open_requests();
     if !open.is_empty() || lab.finished_request_count() > 0 {
         let summary = clients_summary(store, &open);
-        sections.push(section(
+        sections.push(new_section(
             Section::Clients,
             store.text("fold.clients"),
             summary,
@@ -99,8 +98,8 @@ pub(crate) fn folds(store: &Store) -> Vec<SectionVm> {
         (violations, _) => ("fold.broken", violations, Tone::Bad),
     };
     let summary = store.fill(key, args![count]);
-    let rules = section(Section::Checks, store.text("fold.rules"), summary);
-    sections.push(SectionVm { tone, ..rules });
+    let checks = new_section(Section::Checks, store.text("fold.rules"), summary);
+    sections.push(SectionVm { tone, ..checks });
     sections
 }
 

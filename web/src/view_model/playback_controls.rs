@@ -10,13 +10,13 @@ use timeline::Kind;
 
 /// The state of the playback controls.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct TransportVm {
+pub(crate) struct PlaybackControlsVm {
     pub playing: bool,
     pub can_go_back: bool,
     /// Whether the step button is the primary one.
-    pub forward: bool,
+    pub step_is_primary: bool,
     /// Whether to show the clock, which opens the playback panel.
-    pub clock: bool,
+    pub shows_clock: bool,
     /// The position, such as `event 12`, or `input 30` when stepping by input.
     pub position: String,
     /// Virtual time; empty in a run without a clock.
@@ -25,7 +25,7 @@ pub(crate) struct TransportVm {
 
 /// The playback panel, which the clock opens.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct PaceVm {
+pub(crate) struct PlaybackPanelVm {
     pub speeds: Vec<Choice>,
     /// The choices for where a step stops.
     pub stops: Vec<Choice>,
@@ -35,20 +35,28 @@ pub(crate) struct PaceVm {
     pub branches: Vec<Choice>,
 }
 
-/// Builds the playback controls. `clock` shows the clock, and `forward` makes the step button the
-/// primary one.
-pub(crate) fn transport(store: &Store, clock: bool, forward: bool) -> TransportVm {
+/// The parts of the playback controls that depend on the layout around them.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ControlOptions {
+    /// Whether to show the clock, which opens the playback panel.
+    pub shows_clock: bool,
+    /// Whether the step button is the primary one.
+    pub step_is_primary: bool,
+}
+
+/// Builds the playback controls.
+pub(crate) fn playback_controls(store: &Store, options: ControlOptions) -> PlaybackControlsVm {
     let timeline = &store.run.timeline;
     let position = timeline.position();
     let (key, shown) = match store.view.prefs.stop {
         StopAt::Input => ("time.input", position),
         _ => ("time.event", timeline.mark_at(position).ordinal),
     };
-    TransportVm {
+    PlaybackControlsVm {
         playing: store.playback.playing,
         can_go_back: position > 0,
-        forward,
-        clock,
+        step_is_primary: options.step_is_primary,
+        shows_clock: options.shows_clock,
         position: store.fill(key, args![position = shown]),
         time: match timeline.lab().now_ms() {
             0 if position > 0 => String::new(),
@@ -58,9 +66,9 @@ pub(crate) fn transport(store: &Store, clock: bool, forward: bool) -> TransportV
 }
 
 /// Builds the playback panel.
-pub(crate) fn pace(store: &Store) -> PaceVm {
+pub(crate) fn playback_panel(store: &Store) -> PlaybackPanelVm {
     let speeds = (Speed::SLOWEST..=Speed::FASTEST).map(Speed::new);
-    PaceVm {
+    PlaybackPanelVm {
         speeds: speeds
             .map(|speed| Choice {
                 label: speed.label(),
@@ -113,9 +121,13 @@ mod tests {
         let mut store = Store::fresh();
         store.reduce(View::StepSize(StopAt::Input));
         for _ in 0..14 {
-            let before = transport(&store, true, false).position;
+            let options = ControlOptions {
+                shows_clock: true,
+                step_is_primary: false,
+            };
+            let before = playback_controls(&store, options).position;
             store.reduce(Time::Step);
-            assert_ne!(transport(&store, true, false).position, before);
+            assert_ne!(playback_controls(&store, options).position, before);
         }
     }
 }
