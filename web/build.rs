@@ -7,23 +7,29 @@ fn main() {
     let here = PathBuf::from(env::var("CARGO_MANIFEST_DIR").expect("Cargo sets this variable"));
     let out = PathBuf::from(env::var("OUT_DIR").expect("Cargo sets this variable"));
     for (kind, script) in [("lessons", "lesson.raft"), ("challenges", "challenge.raft")] {
-        let folder = here.join("..").join(kind);
-        println!("cargo:rerun-if-changed={}", folder.display());
-        fs::write(out.join(format!("{kind}.rs")), lessons(&folder, script))
-            .expect("OUT_DIR is writable");
+        let directory = here.join("..").join(kind);
+        println!("cargo:rerun-if-changed={}", directory.display());
+        fs::write(
+            out.join(format!("{kind}.rs")),
+            catalogue(&directory, script),
+        )
+        .expect("OUT_DIR is writable");
     }
 }
 
 /// Returns Rust code for a slice with one `CatalogueEntry` per subdirectory that contains a file
 /// named `script`. It does not validate the lessons, because `raftglass check` does.
-fn lessons(folder: &Path, script: &str) -> String {
-    let entries = fs::read_dir(folder).expect("the lessons directory is readable");
-    let mut folders: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
-    folders.sort();
+fn catalogue(directory: &Path, script: &str) -> String {
+    let entries = fs::read_dir(directory).expect("the lessons directory is readable");
+    let mut directories: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
+    directories.sort();
     let mut code = String::from("&[\n");
-    for folder in folders.iter().filter(|path| path.join(script).is_file()) {
-        let id = folder.file_name().unwrap_or_default().to_string_lossy();
-        let entries = fs::read_dir(folder).expect("the lesson directory is readable");
+    for directory in directories
+        .iter()
+        .filter(|path| path.join(script).is_file())
+    {
+        let id = directory.file_name().unwrap_or_default().to_string_lossy();
+        let entries = fs::read_dir(directory).expect("the lesson directory is readable");
         let mut files: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
         files.sort();
         let (mut minutes, mut texts) = (0, String::new());
@@ -32,9 +38,9 @@ fn lessons(folder: &Path, script: &str) -> String {
             .filter(|file| file.extension().is_some_and(|kind| kind == "md"))
         {
             let text = fs::read_to_string(file).expect("the lesson text is readable");
-            let after = |head: &str| {
+            let value_after = |prefix: &str| {
                 text.lines()
-                    .find_map(|line| line.strip_prefix(head))
+                    .find_map(|line| line.strip_prefix(prefix))
                     .unwrap_or("")
                     .trim()
             };
@@ -42,10 +48,10 @@ fn lessons(folder: &Path, script: &str) -> String {
             let _ = write!(
                 texts,
                 "({tag:?}, {:?}, {:?}), ",
-                after("# "),
-                after("watch:")
+                value_after("# "),
+                value_after("watch:")
             );
-            minutes = after("minutes:").parse().unwrap_or(minutes);
+            minutes = value_after("minutes:").parse().unwrap_or(minutes);
         }
         let _ = writeln!(code, "    ({id:?}, {minutes}, &[{texts}]),");
     }

@@ -19,10 +19,10 @@ use crate::effects::{
     keys::{self, KeyScope},
 };
 use crate::frame_turns::FrameTurn;
-use crate::host_api::{self, ApiError, Call};
-use crate::host_events::HostEvents;
+use crate::host::api::{self, ApiError, Call};
+use crate::host::events::HostEvents;
+use crate::host::roots::Mailbox;
 use crate::keyboard;
-use crate::roots::Mailbox;
 use crate::store::Store;
 use crate::store::effect::Effect;
 use crate::store::options::Options;
@@ -164,7 +164,7 @@ impl Component for App {
             Msg::Call(call, reply) => match self.pending_fetch.defer(call, reply) {
                 Some((call, reply)) => {
                     let before = self.store.revision;
-                    let result = host_api::execute(&mut self.store, call);
+                    let result = api::execute(&mut self.store, call);
                     reply(result.and_then(|output| self.output_to_js(output)));
                     let effects = self.store.take_effects();
                     self.after_update(ctx, before, effects)

@@ -10,19 +10,6 @@
 //! measure their own size.
 #![forbid(unsafe_code)]
 
-#[cfg(test)]
-#[path = "../tests/contrast.rs"]
-mod contrast;
-#[cfg(test)]
-#[path = "../tests/layers.rs"]
-mod layers;
-#[cfg(test)]
-#[path = "../tests/released.rs"]
-mod released;
-#[cfg(test)]
-#[path = "../tests/sheets.rs"]
-mod sheets;
-
 mod action;
 mod app;
 mod assets;
@@ -31,14 +18,16 @@ mod components;
 mod crash_report;
 mod effects;
 mod frame_turns;
-mod host_api;
-mod host_events;
+mod host;
 mod i18n;
 mod keyboard;
-mod mount;
-mod roots;
 mod store;
 mod tenths;
 mod view_model;
 
-pub use mount::{Handle, learn, mount, needs};
+#[cfg(test)]
+mod test_support;
+#[cfg(test)]
+mod tests;
+
+pub use host::mount::{Handle, learn, mount, needs};

@@ -1,7 +1,7 @@
 //! Tracks the fetch of a run, and defers host API calls until that run is shown.
 
 use super::{Msg, Reply};
-use crate::host_api::{ApiError, Call};
+use crate::host::api::{ApiError, Call};
 
 /// The state of the most recent fetch of a run.
 #[derive(Default)]

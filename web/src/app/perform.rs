@@ -7,8 +7,8 @@ use crate::effects::dropped::{self, Dropped};
 use crate::effects::lessons::{self, Loaded};
 use crate::effects::speaker::{SpeakerRequest, SpeakerWindow};
 use crate::effects::{self, image};
-use crate::host_api::{ApiError, Output};
-use crate::host_events;
+use crate::host::api::{ApiError, Output};
+use crate::host::events;
 use crate::store::effect::Effect;
 use crate::view_model::speaker::{self, SpeakerVm};
 use wasm_bindgen::JsValue;
@@ -111,7 +111,7 @@ impl App {
     /// requested.
     pub(super) fn output_to_js(&self, output: Output) -> Result<JsValue, ApiError> {
         let Output::Svg(caption) = output else {
-            return Ok(host_events::to_js(&output));
+            return Ok(events::to_js(&output));
         };
         let root = self.root.cast::<Element>();
         let picture = root.and_then(|root| image::svg(&root, &caption));

@@ -47,9 +47,10 @@ impl Store {
 
 /// Reads the script and the English text of a built-in lesson from the repository.
 pub(crate) fn lesson_files(id: &str) -> Files {
-    let folder = format!("{}/../lessons/{id}", env!("CARGO_MANIFEST_DIR"));
-    let file =
-        |name| std::fs::read_to_string(format!("{folder}/{name}")).expect("the lesson file exists");
+    let directory = format!("{}/../lessons/{id}", env!("CARGO_MANIFEST_DIR"));
+    let file = |name| {
+        std::fs::read_to_string(format!("{directory}/{name}")).expect("the lesson file exists")
+    };
     Files {
         is_built_in: true,
         id: id.to_owned(),

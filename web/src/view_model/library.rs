@@ -327,7 +327,7 @@ fn scenario_item(store: &Store, id: &str) -> ItemVm {
 mod tests {
     use super::*;
     use crate::store::catalogue::files;
-    use crate::view_model::source::tests::{functions, sources};
+    use crate::test_support::{for_each_method, sources};
     use std::collections::{BTreeMap, BTreeSet};
     use std::path::Path;
 
@@ -391,7 +391,7 @@ mod tests {
         let mut known = BTreeSet::new();
         let core = Path::new(env!("CARGO_MANIFEST_DIR")).join("../raft-core/src");
         for (_, text) in sources(&core) {
-            functions(&text, |name, _| {
+            for_each_method(&text, |name, _| {
                 known.insert(name);
             });
         }

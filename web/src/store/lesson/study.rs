@@ -100,14 +100,14 @@ impl Store {
     /// name.
     fn open_lesson(&mut self, id: &str) -> bool {
         let current_id = self.resolve_legacy_lesson(id).unwrap_or(id);
-        let Some((id, (folder, kind, mut languages))) = catalogue::files(current_id) else {
+        let Some((id, (directory, kind, mut languages))) = catalogue::files(current_id) else {
             return self.reduce_study(Study::Missing(id.to_owned()));
         };
         let tag = self.view.prefs.locale.tag();
         if languages.contains(&tag) {
             languages = vec![tag];
         }
-        self.queue_effect(Effect::FetchLesson(id, (folder, kind, languages)))
+        self.queue_effect(Effect::FetchLesson(id, (directory, kind, languages)))
     }
 
     /// Maps a former lesson name or number to the current lesson, and rewrites the pending start to
@@ -158,11 +158,11 @@ impl Store {
             return;
         }
         let is_requested = lesson.requested_tag.replace(tag) == Some(tag);
-        let Some((id, (folder, _, languages))) = catalogue::files(&lesson.id) else {
+        let Some((id, (directory, _, languages))) = catalogue::files(&lesson.id) else {
             return;
         };
         if !is_requested && languages.contains(&tag) {
-            let file = format!("{folder}/{id}/{tag}.txt");
+            let file = format!("{directory}/{id}/{tag}.txt");
             self.queue_effect(Effect::FetchTranslation { id, file, tag });
         }
     }

@@ -92,8 +92,8 @@ fn no_script_text_panics() {
 #[test]
 fn scenarios_with_a_disabled_rule_violate_safety_with_any_seed_and_strategy() {
     for rule in cluster::rule::Rule::ALL {
-        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../sim/scenarios/modified");
-        let script = std::fs::read_to_string(format!("{folder}/{rule}.raft"))
+        let directory = concat!(env!("CARGO_MANIFEST_DIR"), "/../sim/scenarios/modified");
+        let script = std::fs::read_to_string(format!("{directory}/{rule}.raft"))
             .expect("each rule has a scenario");
         let mut store = Store::fresh();
         store.reduce(Run::SetSeed(77));

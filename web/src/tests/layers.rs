@@ -1,11 +1,11 @@
 //! Checks that the source files respect the layers described in ARCHITECTURE.md.
 #![cfg(not(target_arch = "wasm32"))]
-use crate::view_model::source::tests::sources;
+use crate::test_support::sources;
 use std::path::Path;
 
 /// Asserts that no code in the file or directory `below` contains any of `words`. Comments and test
 /// files are ignored.
-fn assert_free_of(below: &str, words: &[&str]) {
+fn assert_not_used_in(below: &str, words: &[&str]) {
     let src = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
     for (path, text) in sources(&src.join(below)) {
         for (number, line) in (1..).zip(text.lines()) {
@@ -23,7 +23,7 @@ fn components_use_neither_the_simulator_nor_raft_core() {
     let simulator = simulator.map(|name| format!("use {name}::"));
     let mut words: Vec<&str> = simulator.iter().map(String::as_str).collect();
     words.push("raft_core");
-    assert_free_of("components", &words);
+    assert_not_used_in("components", &words);
 }
 
 #[test]
@@ -36,7 +36,7 @@ fn view_models_and_the_store_use_no_browser_api() {
         "action.rs",
         "keyboard.rs",
     ] {
-        assert_free_of(below, &["web_sys", "gloo", "js_sys", "wasm_bindgen"]);
+        assert_not_used_in(below, &["web_sys", "gloo", "js_sys", "wasm_bindgen"]);
     }
 }
 
@@ -48,11 +48,11 @@ fn the_store_uses_nothing_above_it() {
             "assets",
             "components",
             "effects",
-            "host_api",
+            "host",
             "keyboard",
             "view_model",
         ] {
-            assert_free_of(below, &[&format!("crate::{above}")]);
+            assert_not_used_in(below, &[&format!("crate::{above}")]);
         }
     }
     // A `Store` method defined in a higher layer would be a dependency that no `use` reveals.
@@ -60,10 +60,11 @@ fn the_store_uses_nothing_above_it() {
         "app",
         "assets.rs",
         "components",
-        "host_api.rs",
+        "host",
+        "host.rs",
         "keyboard.rs",
         "view_model",
     ] {
-        assert_free_of(elsewhere, &["impl Store "]);
+        assert_not_used_in(elsewhere, &["impl Store "]);
     }
 }

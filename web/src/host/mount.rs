@@ -5,9 +5,9 @@ use crate::app::{AppProps, Msg, Reply};
 use crate::assets;
 use crate::crash_report;
 use crate::effects;
-use crate::host_api::{ApiError, Argument, Call};
-use crate::host_events;
-use crate::roots::{Mailbox, Root};
+use crate::host::api::{ApiError, Argument, Call};
+use crate::host::events;
+use crate::host::roots::{Mailbox, Root};
 use crate::store::options::{Options, RUN_OPTIONS};
 use crate::store::prefs::{Depth, Prefs};
 use js_sys::{Array, Function, Object, Promise, Reflect};
@@ -146,7 +146,7 @@ fn result_object(result: Result<JsValue, ApiError>) -> JsValue {
     let object = Object::new();
     let (name, value) = match &result {
         Ok(value) => ("value", value.clone()),
-        Err(error) => ("error", host_events::to_js(error)),
+        Err(error) => ("error", events::to_js(error)),
     };
     let _ = Reflect::set(&object, &"ok".into(), &result.is_ok().into());
     let _ = Reflect::set(&object, &name.into(), &value);

@@ -333,12 +333,12 @@ mod tests {
 
     #[test]
     fn links_restore_the_position_in_scenarios_etcd_scripts_and_traces() {
-        let trace = include_str!("../../docs/your-raft.md")
+        let trace = include_str!("../../../docs/your-raft.md")
             .split("```")
             .find_map(|block| block.strip_prefix("jsonl double-vote.jsonl\n"));
         for script in [
-            include_str!("../../sim/scenarios/figure-8.raft"),
-            include_str!("../../sim/tests/testdata/async.txt"),
+            include_str!("../../../sim/scenarios/figure-8.raft"),
+            include_str!("../../../sim/tests/testdata/async.txt"),
             trace.expect("the guide contains the example trace"),
         ] {
             let mut store = Store::fresh();

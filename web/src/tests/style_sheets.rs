@@ -1,5 +1,4 @@
 //! Checks that no CSS rule affects a host page or needs a browser newer than 2022.
-#![forbid(unsafe_code)]
 use std::{fs, path::Path};
 
 /// CSS features that browsers from 2022 lack, and without which text turns black or part of the app
@@ -33,8 +32,8 @@ struct Rule<'a> {
 
 /// Returns the path and the text, without comments, of every style sheet.
 fn sheets() -> Vec<(String, String)> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../static");
-    let files = fs::read_dir(folder).expect("static/ is readable");
+    let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("../static");
+    let files = fs::read_dir(directory).expect("static/ is readable");
     let paths = files.map(|file| file.expect("the directory entry is readable").path());
     let sheets: Vec<_> = paths
         .filter(|path| path.extension().is_some_and(|kind| kind == "css"))

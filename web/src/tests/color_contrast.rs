@@ -1,8 +1,7 @@
 //! Checks the WCAG 2.2 contrast ratio of every pair of design-token colours that the app combines.
-#![forbid(unsafe_code)]
 use std::collections::BTreeMap;
 
-const TOKENS: &str = include_str!("../../static/tokens.css");
+const TOKENS: &str = include_str!("../../../static/tokens.css");
 
 /// Pairs of text and background colours. They need a ratio of 4.5, or 7 in the projector theme.
 const TEXT: [(&str, &str); 22] = [

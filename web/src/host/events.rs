@@ -312,7 +312,7 @@ mod tests {
 
     #[test]
     fn reports_a_violation_once() {
-        let script = include_str!("../../sim/scenarios/modified/quorum-size.raft");
+        let script = include_str!("../../../sim/scenarios/modified/quorum-size.raft");
         let mut store = Store::fresh();
         store.reduce(Run::ScriptText(script.to_owned()));
         let mut violations = |action: Action| {

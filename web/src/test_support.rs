@@ -1,0 +1,82 @@
+//! Helpers for tests that inspect Rust source files.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use walkdir::WalkDir;
+
+/// Returns the path and text of each Rust file in `root`, sorted by path and excluding test files.
+/// `root` is a directory or a single file.
+///
+/// # Panics
+/// Panics if there is no such file, so that a test cannot pass by scanning a path that has moved.
+pub(crate) fn sources(root: &Path) -> Vec<(PathBuf, String)> {
+    let is_test = |path: &Path| {
+        let relative = path.strip_prefix(root).unwrap_or(path);
+        relative.to_string_lossy().contains("tests")
+    };
+    let mut found = Vec::new();
+    for entry in WalkDir::new(root) {
+        let path = entry.expect("the source path is readable").into_path();
+        if path.extension().is_some_and(|extension| extension == "rs") && !is_test(&path) {
+            let text = fs::read_to_string(&path).expect("the source file is readable");
+            found.push((path, text));
+        }
+    }
+    assert!(!found.is_empty(), "no Rust files in {}", root.display());
+    found.sort();
+    found
+}
+
+/// Calls `emit` for each inherent method in rustfmt-formatted source text. It receives the name as
+/// `Type::method`, and the source code including the doc comment.
+pub(crate) fn for_each_method(text: &str, mut emit: impl FnMut(String, String)) {
+    let lines: Vec<&str> = text.lines().collect();
+    let mut owner = None;
+    for (at, line) in lines.iter().enumerate() {
+        if line.starts_with("impl") {
+            owner = impl_type(line);
+        } else if *line == "}" {
+            owner = None;
+        }
+        let (Some(owner), Some(name)) = (owner, method_name(line)) else {
+            continue;
+        };
+        let is_doc_or_attribute =
+            |line: &&&str| line.starts_with("    ///") || line.starts_with("    #[");
+        let preamble = lines[..at]
+            .iter()
+            .rev()
+            .take_while(is_doc_or_attribute)
+            .count();
+        let Some(length) = lines[at..].iter().position(|line| *line == "    }") else {
+            continue;
+        };
+        let source: Vec<&str> = lines[at - preamble..=at + length]
+            .iter()
+            .filter(|line| !line.starts_with("    #["))
+            .map(|line| line.strip_prefix("    ").unwrap_or(line))
+            .collect();
+        emit(format!("{owner}::{name}"), source.join("\n"));
+    }
+}
+
+/// Extracts `Raft` from the line `impl<S: Storage> Raft<S> {`. Returns `None` for a trait impl.
+fn impl_type(line: &str) -> Option<&str> {
+    if line.contains(" for ") {
+        return None;
+    }
+    let head = line.strip_suffix(" {")?;
+    let name = head.rsplit(' ').next()?;
+    name.split('<').next()
+}
+
+/// Extracts `step` from the line `    pub(crate) fn step(&mut self)`.
+fn method_name(line: &str) -> Option<&str> {
+    let inside = line
+        .strip_prefix("    ")
+        .filter(|rest| !rest.starts_with(' '))?;
+    let (before, after) = inside.split_once("fn ")?;
+    let is_method = before.is_empty() || before.ends_with(' ');
+    let name = after.split(['(', '<']).next()?;
+    (is_method && !before.contains('/')).then_some(name)
+}

@@ -1,0 +1,6 @@
+//! Tests that span the whole crate or check files outside it.
+
+mod color_contrast;
+mod layers;
+mod released;
+mod style_sheets;
