@@ -121,15 +121,15 @@ impl Layout<'_> {
         classes!(
             "raftglass",
             view.presentation.presenting.then_some("presenting"),
-            view.presentation.tall_timeline.then_some("time-big"),
+            view.presentation.tall_timeline.then_some("tall-timeline"),
             view.prefs.large_text.then_some("big"),
             view.is_narrow().then_some("narrow"),
             view.is_short().then_some("short"),
             (view.sizes.page.width <= COMPACT_WIDTH).then_some("compact"),
-            (self.logs.lanes.len() > MAX_FULL_SIZE_LANES).then_some("many"),
+            (self.logs.lanes.len() > MAX_FULL_SIZE_LANES).then_some("many-nodes"),
             view.embed.is_embedded.then_some("part"),
             self.store.study.lesson.is_some().then_some("in-lesson"),
-            self.store.pending.is_some().then_some("waiting"),
+            self.store.pending.is_some().then_some("is-loading"),
             (!self.shows(Pane::Logs)).then_some("no-logs"),
         )
     }
@@ -197,7 +197,7 @@ impl Layout<'_> {
                 { self.notices() }
                 { header::disabled_rules_warning(view_model::settings::disabled_rules_warning(self.store).as_deref(), self.locale) }
                 <div class="bench">
-                    if let Some(ring) = self.ring() { <section class="net" aria-label={self.store.text("app.network")}>{ ring }</section> }
+                    if let Some(ring) = self.ring() { <section class="network-pane" aria-label={self.store.text("app.network")}>{ ring }</section> }
                     if self.shows(Pane::Logs) { { self.logs() } }
                     if let Some(card) = &self.card {
                         <LessonCard ..self.shared(card) />
@@ -213,7 +213,7 @@ impl Layout<'_> {
                     <footer class="time">
                         if controls != Controls::None { { self.playback_controls() } }
                         if self.shows(Pane::Time) { { self.timeline() } }
-                        if controls != Controls::None { <span class="whole">{ open_full_app.render(self.dispatch) }</span> }
+                        if controls != Controls::None { <span class="open-full-page">{ open_full_app.render(self.dispatch) }</span> }
                     </footer>
                 }
             </>
@@ -230,7 +230,7 @@ impl Layout<'_> {
         let (is_shown, size) = (self.store.shows_network(), self.store.view.sizes.ring);
         let vm = is_shown.then(|| view_model::ring::ring(self.store, size))?;
         Some(html! {
-            <Measured pane={MeasuredPane::Ring} class="ring-box" dispatch={self.dispatch.clone()}>{ memo(self.props(vm), ring::ring) }</Measured>
+            <Measured pane={MeasuredPane::Ring} class="ring-pane" dispatch={self.dispatch.clone()}>{ memo(self.props(vm), ring::ring) }</Measured>
         })
     }
 
@@ -260,7 +260,7 @@ impl Layout<'_> {
                     { memo(self.logs.legend.clone(), legend::line) }
                     if !in_lesson {
                         { segmented_control("depth", self.store.text("depth.label"), &view_choices, self.dispatch) }
-                        <button type="button" class="all-marks" data-name="all-marks" onclick={on_click(self.dispatch, View::Open(Panel::Legend))}>
+                        <button type="button" class="legend-button" data-name="all-marks" onclick={on_click(self.dispatch, View::Open(Panel::Legend))}>
                             <u>{ self.store.text("marks.all") }</u><kbd aria-hidden="true">{ "L" }</kbd>
                         </button>
                     }
@@ -277,10 +277,10 @@ impl Layout<'_> {
 
     fn logs(&self) -> Html {
         html! {
-            <Measured pane={MeasuredPane::Logs} class="logs-box" scrolls={self.logs.scrolls} dispatch={self.dispatch.clone()}>
+            <Measured pane={MeasuredPane::Logs} class="logs-pane" scrolls={self.logs.scrolls} dispatch={self.dispatch.clone()}>
                 { memo(self.shared(&self.logs), logs::pane) }
                 if !self.store.has_node_toolbar() && self.store.accepts_input() && view_model::node::node(self.store).title.is_some() {
-                    <div class="over-logs">{ self.node() }</div>
+                    <div class="floating-actions">{ self.node() }</div>
                 }
             </Measured>
         }
@@ -308,7 +308,7 @@ impl Layout<'_> {
                 { memo(self.shared(&self.story), story::story) }
                 { self.output() }
                 if self.store.view.is_small() { { self.node() } }
-                <div class="folds">
+                <div class="collapsibles">
                     { for view_model::network::fault_summary(self.store).iter().map(|faults| story::faults(faults, self.locale, self.dispatch)) }
                     { for self.sections() }
                 </div>
@@ -343,7 +343,7 @@ impl Layout<'_> {
         let size = self.store.view.sizes.timeline;
         let vm = view_model::timeline_pane::timeline(self.store, size.width, size.height);
         html! {
-            <Measured pane={MeasuredPane::Timeline} class="strip-box" dispatch={self.dispatch.clone()}>
+            <Measured pane={MeasuredPane::Timeline} class="timeline-pane" dispatch={self.dispatch.clone()}>
                 { memo(self.props(vm), timeline_pane::pane) }
                 if let Some(vm) = tracks::tracks(self.store, size.width) {
                     { memo(self.props(vm), timeline_pane::tracks) }

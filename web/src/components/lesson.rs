@@ -105,7 +105,7 @@ fn scroll_to_lane(card: &NodeRef, lane: Option<u32>) {
         let page = card.closest(".raftglass").ok().flatten()?;
         page.query_selector(css).ok().flatten()
     };
-    let (Some(logs), Some(lanes), Some(lane)) = (find(".logs-box"), find(".logs__lanes"), lane)
+    let (Some(logs), Some(lanes), Some(lane)) = (find(".logs-pane"), find(".logs__lanes"), lane)
     else {
         return;
     };

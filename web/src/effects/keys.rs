@@ -184,7 +184,7 @@ fn handle_key(
         return KeyOutcome::Dispatched;
     }
     let scrolls = || {
-        let pane = target?.closest(".scrolls, .logs-box").ok()??;
+        let pane = target?.closest(".scrolls, .logs-pane").ok()??;
         let is_arrow = key == "ArrowUp" || key == "ArrowDown";
         (is_arrow && pane.scroll_height() > pane.client_height()).then_some(())
     };
