@@ -89,7 +89,7 @@ pub(crate) fn faults(faults: &str, locale: Locale, dispatch: &Callback<Action>) 
 /// Renders the summary line of a collapsible section, followed by `content` if there is any.
 pub(crate) fn section(vm: &SectionVm, content: Option<Html>, dispatch: &Callback<Action>) -> Html {
     let tone = vm.tone.class();
-    let name = format!("fold-{:?}", vm.section).to_ascii_lowercase();
+    let name = vm.section.data_name();
     html! {
         <div class="collapsible" key={vm.title.clone()}>
             <button type="button" class="collapsible__header" data-name={name} aria-expanded={vm.open.to_string()} onclick={on_click(dispatch, View::ToggleSection(vm.section))}>

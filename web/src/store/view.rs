@@ -66,6 +66,21 @@ pub(crate) enum Section {
     Checks,
 }
 
+impl Section {
+    /// Returns the `data-name` of the section's header, by which browser tests find it.
+    pub(crate) fn data_name(self) -> &'static str {
+        match self {
+            Self::Source => "fold-source",
+            Self::Quorum => "fold-majority",
+            Self::Progress => "fold-beliefs",
+            Self::Host => "fold-inside",
+            Self::Messages => "fold-messages",
+            Self::Clients => "fold-clients",
+            Self::Checks => "fold-rules",
+        }
+    }
+}
+
 impl ViewState {
     /// Creates the view state from the options, with `prefs` as the defaults.
     pub(crate) fn new(options: &Options, prefs: Prefs) -> Self {
