@@ -15,15 +15,15 @@ impl App {
     pub(super) fn export(&self, ctx: &Context<Self>, export: Export) -> Result<(), &'static str> {
         let store = &self.store;
         let root: Element = self.root.cast().ok_or("notice.no_picture")?;
-        let picture = || image::svg(&root, &text::caption(store)).ok_or("notice.no_picture");
+        let svg = || image::svg(&root, &text::caption(store)).ok_or("notice.no_picture");
         let download = |name, text: &str| files::download_text(&root, name, "text/plain", text);
         let url = |end: &str| store.view.app_url.clone() + end;
         match export {
             Export::Svg => {
-                files::download_text(&root, "raftglass.svg", "image/svg+xml", &picture()?.text);
+                files::download_text(&root, "raftglass.svg", "image/svg+xml", &svg()?.text);
             }
             Export::Png => {
-                picture()?.draw_png(move |url| {
+                svg()?.draw_png(move |url| {
                     files::download(&root, "raftglass.png", &url);
                 });
             }

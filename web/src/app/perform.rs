@@ -114,9 +114,9 @@ impl App {
             return Ok(events::to_js(&output));
         };
         let root = self.root.cast::<Element>();
-        let picture = root.and_then(|root| image::svg(&root, &caption));
+        let svg = root.and_then(|root| image::svg(&root, &caption));
         let error = || ApiError::new("no-picture", "the picture cannot be taken");
-        picture.map(|picture| picture.text.into()).ok_or_else(error)
+        svg.map(|svg| svg.text.into()).ok_or_else(error)
     }
 
     /// Dispatches an action through the component's message queue.
@@ -194,9 +194,9 @@ impl App {
         if let Some(window) = &mut self.speaker
             && window.needs_update(playing)
         {
-            let picture = self.root.cast().and_then(|root| image::svg(&root, &[]));
+            let svg = self.root.cast().and_then(|root| image::svg(&root, &[]));
             window.update(&SpeakerVm {
-                picture: picture.map_or_else(String::new, |picture| picture.text),
+                picture: svg.map_or_else(String::new, |svg| svg.text),
                 ..speaker::speaker(&self.store)
             });
         }

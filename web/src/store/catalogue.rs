@@ -3,7 +3,8 @@
 use crate::i18n::Locale;
 use course::lesson::Kind;
 
-/// A built-in lesson or challenge.
+/// A built-in lesson or challenge: its ID, its duration in minutes, and for each language the tag,
+/// the title and what to watch for.
 pub(crate) type CatalogueEntry = (
     &'static str,
     u32,

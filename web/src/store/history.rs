@@ -52,7 +52,9 @@ pub(crate) struct RunHistory {
 impl RunHistory {
     /// Returns whether undoing the current run would return to a lesson.
     pub(super) fn previous_run_is_lesson(&self) -> bool {
-        self.before.last().is_some_and(|left| left.lesson.is_some())
+        self.before
+            .last()
+            .is_some_and(|stashed| stashed.lesson.is_some())
     }
 }
 

@@ -125,33 +125,33 @@ pub(crate) fn record_name(path: &str) -> String {
 
 impl Store {
     /// Opens the step of a path with this index. `None` continues where the learner stopped.
-    pub(super) fn open_path(&mut self, path: &str, at: Option<usize>) -> bool {
+    pub(super) fn open_path(&mut self, path: &str, step_index: Option<usize>) -> bool {
         let Ok(steps) = steps(path) else {
             return false;
         };
         let progress = &mut self.study.lesson_progress;
         let is_built_in = names().any(|name| name == path);
-        let next = match at {
+        let next = match step_index {
             None if is_built_in => next_step(progress, path, &steps),
-            _ => at,
+            _ => step_index,
         };
-        let here = next.filter(|at| *at < steps.len()).unwrap_or(0);
+        let opened_index = next.filter(|at| *at < steps.len()).unwrap_or(0);
         if is_built_in {
-            progress.record_card(&record_name(path), here + 1, steps.len());
+            progress.record_card(&record_name(path), opened_index + 1, steps.len());
             let cards = progress
-                .of(&steps[here].target)
+                .of(&steps[opened_index].target)
                 .map(|record| record.furthest_card);
-            let is_resuming = at.is_none() && steps[here].cards.is_empty();
+            let is_resuming = step_index.is_none() && steps[opened_index].cards.is_empty();
             if let Some(pending) = self.pending.as_mut().filter(|_| is_resuming) {
                 pending.start = cards.map(Start::Step);
             }
         }
         self.study.path_position = Some(PathPosition {
             path: path.to_owned(),
-            step_index: here,
+            step_index: opened_index,
             card: None,
         });
-        self.open_step(&steps[here])
+        self.open_step(&steps[opened_index])
     }
 
     /// Requests the lesson or script of a step.
@@ -204,12 +204,12 @@ impl Store {
     }
 
     /// Reopens a step. `offset` is a card index for a lesson, or a position for a script.
-    pub(super) fn return_to_step(&mut self, path: &str, at: usize, offset: usize) {
+    pub(super) fn return_to_step(&mut self, path: &str, step_index: usize, offset: usize) {
         self.pending = Some(PendingStart {
             offset_in_step: Some(offset),
             ..PendingStart::default()
         });
-        self.open_path(path, Some(at));
+        self.open_path(path, Some(step_index));
     }
 
     /// Opens the previous step at its end. Returns whether there is one to open.

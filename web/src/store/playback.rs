@@ -162,8 +162,8 @@ impl Store {
     /// Returns the virtual milliseconds per real millisecond, or `None` while paused.
     pub(crate) fn playback_rate(&self) -> Option<f64> {
         let target = self.playback.target.map(|target| target.factor);
-        let pace = target.unwrap_or(self.playback.speed.factor());
-        self.playback.playing.then_some(pace)
+        let rate = target.unwrap_or(self.playback.speed.factor());
+        self.playback.playing.then_some(rate)
     }
 
     /// Returns whether the app needs animation frames.

@@ -58,14 +58,14 @@ impl LessonHighlights {
             .place()
             .look
             .and_then(|look| Some((look.node, look.index?)));
-        let Some(ask) = lesson.question() else {
+        let Some(question) = lesson.question() else {
             return highlights;
         };
         let Some(given) = lesson.given_answer() else {
-            highlights.asks_index = ask.kind == AnswerKind::Index;
+            highlights.asks_index = question.kind == AnswerKind::Index;
             return highlights;
         };
-        let right = match &ask.right {
+        let right = match &question.right {
             Some(Datum::Node(number) | Datum::Number(number)) => Some(*number),
             _ => None,
         };
@@ -73,7 +73,7 @@ impl LessonHighlights {
         let wrong = given.filter(|given| right != Some(*given));
         let mut answers = Vec::from_iter(right.zip(Some(LessonHighlight::Correct)));
         answers.extend(wrong.zip(Some(LessonHighlight::Incorrect)));
-        match ask.kind {
+        match question.kind {
             AnswerKind::Index => highlights.columns = answers,
             AnswerKind::Node => highlights.nodes = answers,
             _ => {}

@@ -131,7 +131,7 @@ pub(crate) fn card(store: &Store) -> Option<CardVm> {
         body: card.body.clone(),
         question: lesson
             .question()
-            .map(|ask| question(store, lesson, ask, card)),
+            .map(|question| question_vm(store, lesson, question, card)),
         lane: focused_lane(store, lesson),
         goal: lesson.is_on_goal_card().then(|| GoalVm {
             status: goal_status(store, lesson),
@@ -336,12 +336,15 @@ fn progress_text(store: &Store, lesson: &Lesson, (at, count): (usize, usize)) ->
 /// Returns the title of the card or, once its question is answered, whether the answer is correct.
 fn card_title(store: &Store, lesson: &Lesson, card: &Card) -> String {
     let locale = store.view.prefs.locale;
-    let Some((ask, given)) = lesson.question().zip(lesson.given_answer()) else {
+    let Some((question, given)) = lesson.question().zip(lesson.given_answer()) else {
         return card.title.clone();
     };
-    let given_node = given.parse().ok().filter(|_| ask.kind == AnswerKind::Node);
+    let given_node = given
+        .parse()
+        .ok()
+        .filter(|_| question.kind == AnswerKind::Node);
     let given_shown = given_node.map_or_else(|| given.to_owned(), labels::node);
-    match (ask.is_right(given), &ask.kind, &ask.right) {
+    match (question.is_right(given), &question.kind, &question.right) {
         (true, ..) if lesson.is_answer_revealed() => card.title.clone(),
         (true, ..) => locale.text("lesson.right").into_owned(),
         (_, AnswerKind::Choice(_), _) | (.., None) => locale.text("lesson.not_so").into_owned(),
@@ -376,16 +379,16 @@ fn focused_lane(store: &Store, lesson: &Lesson) -> Option<u32> {
     u32::try_from(position).ok()
 }
 
-fn question(store: &Store, lesson: &Lesson, ask: &Ask, card: &Card) -> QuestionVm {
+fn question_vm(store: &Store, lesson: &Lesson, question: &Ask, card: &Card) -> QuestionVm {
     let locale = store.view.prefs.locale;
     let given = lesson.given_answer().unwrap_or_default();
     let option = |label: String, answer: String| OptionVm {
         label,
         selected: given == answer,
-        right: ask.is_right(&answer),
+        right: question.is_right(&answer),
         value: answer,
     };
-    let options: Vec<OptionVm> = match &ask.kind {
+    let options: Vec<OptionVm> = match &question.kind {
         AnswerKind::Choice(options) => {
             let label = |option: &str| card.answer(option).and_then(|answer| answer.label.clone());
             options
@@ -413,7 +416,7 @@ fn question(store: &Store, lesson: &Lesson, ask: &Ask, card: &Card) -> QuestionV
     let answer = right_answer(lesson, card).filter(|_| options.is_empty() && explanation.is_some());
     QuestionVm {
         answer: answer.map(|answer| locale.fill("present.answer", args![answer])),
-        input_prompt: match ask.kind {
+        input_prompt: match question.kind {
             AnswerKind::Number => Some(locale.text("lesson.number").into_owned()),
             AnswerKind::Index => Some(locale.text("lesson.index").into_owned()),
             _ => None,

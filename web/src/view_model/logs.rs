@@ -53,7 +53,7 @@ impl AnimationTiming {
             _ if store.playback.reduced_motion => 0.0,
             None if store.playback.seek_target == Some(store.position()) => 0.0,
             None => MAX_ANIMATION_MS,
-            Some(pace) => MAX_ANIMATION_MS.min(MAX_ANIMATION_VIRTUAL_MS / pace),
+            Some(rate) => MAX_ANIMATION_MS.min(MAX_ANIMATION_VIRTUAL_MS / rate),
         };
         AnimationTiming {
             position: store.position(),

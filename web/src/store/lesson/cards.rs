@@ -16,9 +16,9 @@ impl Store {
         let Some(lesson) = &self.study.lesson else {
             return false;
         };
-        let is_task =
+        let is_unsolved_goal =
             lesson.is_on_goal_card() && lesson.goal_result.is_none() && !lesson.solution_shown;
-        if lesson.has_open_question() || is_task {
+        if lesson.has_open_question() || is_unsolved_goal {
             self.show_solution()
         } else {
             self.turn_card(Direction::Next)
@@ -91,29 +91,28 @@ impl Store {
         let timeline = &self.run.timeline;
         let lesson = self.study.lesson.as_ref().filter(|lesson| {
             let may_deviate = lesson.is_on_goal_card() || lesson.place().name == LEAVES_OUT;
-            let is_moved =
+            let has_moved =
                 lesson.pending_card.is_none() && timeline.position() != lesson.place().position;
-            !may_deviate && (*timeline.line() != lesson.branch || is_moved)
+            !may_deviate && (*timeline.line() != lesson.branch || has_moved)
         });
-        let at = lesson.map(|lesson| lesson.card_index);
-        at.is_some_and(|at| self.show_card(at))
+        let index = lesson.map(|lesson| lesson.card_index);
+        index.is_some_and(|index| self.show_card(index))
     }
 
     /// Plays up to the position of the card with this index and then shows the card.
-    fn play_to_card(&mut self, at: usize) -> bool {
+    fn play_to_card(&mut self, index: usize) -> bool {
         let Some(lesson) = &mut self.study.lesson else {
             return false;
         };
-        let place = &lesson.places[at];
+        let place = &lesson.places[index];
         let timeline = &self.run.timeline;
         let is_ahead = *timeline.line() == lesson.branch && timeline.position() < place.position;
         if self.playback.reduced_motion || !is_ahead || place.name == LEAVES_OUT {
-            return self.show_card(at);
+            return self.show_card(index);
         }
         let position = place.position;
-        lesson.pending_card = Some(at);
+        lesson.pending_card = Some(index);
         self.pause();
-
         let slowdown = if self.view.presentation.presenting {
             PRESENTATION_SLOWDOWN
         } else {
@@ -137,16 +136,16 @@ impl Store {
 
     /// Shows the card with this index: records the progress, seeks to the card's position and
     /// applies its selection.
-    pub(in crate::store) fn show_card(&mut self, at: usize) -> bool {
+    pub(in crate::store) fn show_card(&mut self, index: usize) -> bool {
         let Some(lesson) = &mut self.study.lesson else {
             return false;
         };
-        lesson.card_index = at;
+        lesson.card_index = index;
         lesson.pending_card = None;
         if !lesson.is_excerpt {
             self.study
                 .lesson_progress
-                .record_card(&lesson.id, at + 1, lesson.places.len());
+                .record_card(&lesson.id, index + 1, lesson.places.len());
         }
         let single_step_path = || PathPosition {
             path: lesson.id.clone(),
@@ -172,9 +171,9 @@ impl Store {
         }
         if *self.run.timeline.line() != branch {
             let branches = self.run.timeline.branches();
-            let index = branches.iter().position(|other| other.name == branch);
-            if let Some(index) = index {
-                self.run.timeline.switch(index);
+            let branch_index = branches.iter().position(|other| other.name == branch);
+            if let Some(branch_index) = branch_index {
+                self.run.timeline.switch(branch_index);
             }
         }
         self.pause();
@@ -184,7 +183,7 @@ impl Store {
         }
         self.run.timeline.seek(position);
         self.show_position();
-        if at == 0 && cue.is_none() {
+        if index == 0 && cue.is_none() {
             self.select_leader();
         }
         if let Some(lesson) = &mut self.study.lesson {

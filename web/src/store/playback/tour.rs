@@ -11,8 +11,9 @@ impl Store {
     pub(crate) fn can_start_tour(&self) -> bool {
         let run = &self.run;
         let is_at_end = run.timeline.position() == run.timeline.len();
-        let has_notes = !run.setup.notes.captions.is_empty() && !run.has_user_moved;
-        is_at_end && has_notes && run.timeline.lab().peek().is_none()
+        let is_untouched_with_captions =
+            !run.setup.notes.captions.is_empty() && !run.has_user_moved;
+        is_at_end && is_untouched_with_captions && run.timeline.lab().peek().is_none()
     }
 
     /// Computes the tour's stops and seeks to the first one.
@@ -25,30 +26,30 @@ impl Store {
     /// Returns the positions at which the tour stops: one for each new headline. Routine headlines,
     /// which every election or entry repeats, count only if they have a new caption.
     fn find_tour_stops(&mut self, first: usize) -> Vec<usize> {
-        let (mut stops, mut last, mut last_caption) = (vec![first], None, None);
-        let (mut shown, mut first_event) = (None, None);
+        let (mut stops, mut last_headline, mut last_caption) = (vec![first], None, None);
+        let (mut current_caption, mut first_event) = (None, None);
         self.run.timeline.seek(first);
         while self.run.timeline.position() < self.run.setup.notes_valid_until {
             self.run.timeline.step();
             let position = self.run.timeline.position();
             let caption = self.run.setup.notes.caption_at(position);
             let caption = caption.map(|caption| caption.position);
-            if caption != shown {
+            if caption != current_caption {
                 // If the previous caption had no notable headline, stop at its first event, or else
                 // at its end.
                 let stop = first_event.take().unwrap_or(position - 1);
-                stops.extend((shown != last_caption).then_some(stop));
-                shown = caption;
+                stops.extend((current_caption != last_caption).then_some(stop));
+                current_caption = caption;
             }
             first_event = first_event.or_else(|| self.describe_step().is_event.then_some(position));
             let headline = self
                 .notable_headline()
-                .filter(|headline| last.as_ref() != Some(headline));
+                .filter(|headline| last_headline.as_ref() != Some(headline));
             if let Some(headline) =
                 headline.filter(|headline| !headline.is_routine() || caption != last_caption)
             {
                 stops.push(position);
-                (last, last_caption) = (Some(headline), caption);
+                (last_headline, last_caption) = (Some(headline), caption);
             }
         }
         stops.push(self.run.timeline.position());
