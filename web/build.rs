@@ -47,13 +47,16 @@ fn catalogue(directory: &Path, script: &str) -> String {
             let tag = file.file_stem().unwrap_or_default().to_string_lossy();
             let _ = write!(
                 texts,
-                "({tag:?}, {:?}, {:?}), ",
+                "Summary {{ tag: {tag:?}, title: {:?}, watch: {:?} }}, ",
                 value_after("# "),
                 value_after("watch:")
             );
             minutes = value_after("minutes:").parse().unwrap_or(minutes);
         }
-        let _ = writeln!(code, "    ({id:?}, {minutes}, &[{texts}]),");
+        let _ = writeln!(
+            code,
+            "    CatalogueEntry {{ id: {id:?}, minutes: {minutes}, summaries: &[{texts}] }},"
+        );
     }
     code.push_str("]\n");
     code

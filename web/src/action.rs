@@ -5,7 +5,7 @@
 
 use crate::i18n::Locale;
 use crate::store::client::RequestEdit;
-use crate::store::lesson::Files;
+use crate::store::lesson::LessonFiles;
 use crate::store::options::Options;
 use crate::store::playback::Speed;
 use crate::store::prefs::{Depth, StopAt, Theme};
@@ -215,7 +215,7 @@ pub(crate) enum Study {
     /// Opens the step of a path with this index. `None` continues where the learner stopped.
     OpenPath { path: String, step: Option<usize> },
     /// Starts a lesson or challenge whose files have been loaded.
-    Start(Box<Files>),
+    Start(Box<LessonFiles>),
     /// The files of the lesson with this ID could not be fetched.
     Missing(String),
     /// The Markdown `text` of lesson `id` has been fetched in the language `tag`.

@@ -26,7 +26,7 @@ use crate::keyboard;
 use crate::store::Store;
 use crate::store::effect::Effect;
 use crate::store::options::Options;
-use crate::store::prefs::Prefs;
+use crate::store::prefs::{Motion, Prefs};
 use autosave::Autosave;
 use gloo_events::EventListener;
 use js_sys::Function;
@@ -41,8 +41,7 @@ pub(crate) struct AppProps {
     pub options: Options,
     /// The preferences from the last visit.
     pub prefs: Prefs,
-    /// Whether the system asks for reduced motion.
-    pub reduced_motion: bool,
+    pub motion: Motion,
     /// The host page's callback, which receives each event's name and detail.
     pub on_event: Option<Function>,
     /// Delivers messages from the host page.
@@ -106,7 +105,7 @@ impl Component for App {
         let AppProps {
             mut options,
             prefs,
-            reduced_motion,
+            motion,
             on_event,
             mailbox,
         } = ctx.props().clone();
@@ -115,7 +114,7 @@ impl Component for App {
             options.app_url = effects::url().unwrap_or_default();
         }
         let saved = effects::saved_runs::load_current(&options);
-        let mut store = Store::new(options, prefs, reduced_motion)
+        let mut store = Store::new(options, prefs, motion)
             .with_saved_state(effects::lesson_progress::load(), saved);
         if store.view.is_standalone {
             store.saved_runs = effects::saved_runs::load_all();

@@ -13,18 +13,23 @@ pub(crate) mod prefs;
 pub(crate) mod saved_runs;
 pub(crate) mod speaker;
 
+use crate::store::prefs::Motion;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlInputElement, Storage, Window};
 
 /// Returns whether the system asks for reduced motion.
-pub(crate) fn reduced_motion() -> bool {
+pub(crate) fn preferred_motion() -> Motion {
     let query = window().and_then(|window| {
         window
             .match_media("(prefers-reduced-motion: reduce)")
             .ok()
             .flatten()
     });
-    query.is_some_and(|query| query.matches())
+    if query.is_some_and(|query| query.matches()) {
+        Motion::Reduced
+    } else {
+        Motion::Full
+    }
 }
 
 /// Focuses the proposal field and selects its text. Returns `false` if there is no such field.

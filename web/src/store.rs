@@ -51,7 +51,7 @@ use lesson_progress::LessonProgress;
 use notice::{NoticeKind, NoticeText};
 use options::Options;
 use playback::Playback;
-use prefs::Prefs;
+use prefs::{Motion, Prefs};
 use run::RunState;
 use saved_run::SavedRun;
 use selection::Selection;
@@ -105,10 +105,10 @@ pub(crate) struct Store {
 impl Store {
     /// Creates the store of a new app instance. Call [`Store::take_effects`] next, because the
     /// options may name a lesson or script to fetch.
-    pub(crate) fn new(options: Options, prefs: Prefs, reduced_motion: bool) -> Self {
+    pub(crate) fn new(options: Options, prefs: Prefs, motion: Motion) -> Self {
         let run = RunState::open(&options);
         let mut store = Store {
-            playback: Playback::paused_at(run.timeline.lab().now_ms(), &options, reduced_motion),
+            playback: Playback::paused_at(run.timeline.lab().now_ms(), &options, motion),
             run,
             selection: Selection::default(),
             client: ClientState::default(),
@@ -264,7 +264,7 @@ impl Store {
             (None, position) if pending.is_path_script => self.begin_path_script(position),
             _ => {}
         }
-        if pending.autoplay && !self.playback.reduced_motion && !self.playback.playing {
+        if pending.autoplay && !self.playback.has_reduced_motion() && !self.playback.playing {
             let has_user_moved = self.run.has_user_moved;
             self.toggle_play();
             self.run.has_user_moved = has_user_moved;
@@ -281,7 +281,7 @@ impl Store {
     /// Seeks to a position or lesson card. Shows a notice if it does not exist.
     pub(crate) fn seek_to_start(&mut self, start: &Start) {
         let found = match (start, &self.study.lesson) {
-            (Start::Mark(name), Some(lesson)) => lesson.card_named(name),
+            (Start::Mark(name), Some(lesson)) => lesson.find_card(name),
             (Start::Step(number), Some(lesson)) => {
                 number.checked_sub(1).filter(|at| *at < lesson.card_count())
             }
@@ -330,10 +330,7 @@ impl Store {
             }
             return true;
         }
-        let before = std::mem::replace(
-            self,
-            Store::new(options, stored, self.playback.reduced_motion),
-        );
+        let before = std::mem::replace(self, Store::new(options, stored, self.playback.motion));
         self.study.lesson_progress = before.study.lesson_progress;
         self.view.sizes = before.view.sizes;
         self.view.is_standalone = before.view.is_standalone;

@@ -31,7 +31,7 @@ impl App {
             Export::Script => download("raftglass.raft", &store.view.script.text),
             Export::Run => download("raftglass.raft", &store.run_text()),
             Export::LessonProgress => {
-                let text = store.study.lesson_progress.write();
+                let text = store.study.lesson_progress.serialize();
                 download("raftglass-learned.txt", &text);
             }
             Export::ResultLink => self.copy(ctx, url(store.result_link().ok_or(TOO_LONG)?)),

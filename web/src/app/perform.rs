@@ -46,12 +46,12 @@ impl App {
     fn perform(&mut self, ctx: &Context<Self>, effect: Effect) {
         let link = ctx.link();
         match effect {
-            Effect::FetchLesson(id, files) => {
+            Effect::FetchLesson(location) => {
                 let (base, request) =
                     (self.store.view.base_url.clone(), self.pending_fetch.begin());
                 link.send_future(async move {
-                    let loaded = lessons::fetch(&base, id, files).await;
-                    let missing = Study::Missing(id.to_owned());
+                    let missing = Study::Missing(location.id.to_owned());
+                    let loaded = lessons::fetch(&base, location).await;
                     let study = loaded.map_or(missing, |files| Study::Start(Box::new(files)));
                     Msg::Fetched {
                         request,

@@ -6,7 +6,7 @@ use crate::i18n::Locale;
 use crate::keyboard::bindings;
 use crate::store::Store;
 use crate::store::options::Options;
-use crate::store::prefs::Prefs;
+use crate::store::prefs::{Motion, Prefs};
 use crate::view_model::{lesson, node, notices, progress, script, story};
 use cluster::input::{Input, NodeInput};
 use std::rc::Rc;
@@ -89,7 +89,7 @@ async fn the_invalid_line_of_a_script_is_highlighted() {
 async fn the_output_of_a_script_is_compared_with_the_recorded_one() {
     for (recorded, verdict) in [("ok", "verdict good"), ("never printed", "verdict bad")] {
         let script = format!("log-level none\n----\n{recorded}\n");
-        let mut store = Store::new(Options::default(), Prefs::default(), true);
+        let mut store = Store::new(Options::default(), Prefs::default(), Motion::Reduced);
         store.reduce(Run::ScriptText(script));
         store.reduce(Run::OpenScript);
         store.reduce(Time::Step);
@@ -121,7 +121,7 @@ async fn an_answered_card_has_question_answer_and_explanation() {
     let mut store = store_after(&[Action::Study(Study::Start(Box::new(files)))]);
     let is_asked = |store: &Store| {
         let lesson = store.study.lesson.as_ref();
-        lesson.is_some_and(|lesson| lesson.place().name == "next-term")
+        lesson.is_some_and(|lesson| lesson.anchor().name == "next-term")
     };
     while !is_asked(&store) {
         store.reduce(Time::Clicker(Direction::Next));

@@ -1,7 +1,7 @@
 //! Reads dropped or chosen files and decides which of them to open together.
 use super::lessons::Loaded;
 use crate::action::{FileError, FileErrorKind};
-use crate::store::lesson::Files;
+use crate::store::lesson::LessonFiles;
 use crate::store::setup::MAX_TRACE_BYTES;
 use course::lesson::{Kind, language};
 use js_sys::{Array, Promise, Reflect};
@@ -167,7 +167,7 @@ pub(crate) async fn read(dropped: Dropped) -> Result<Opened, FileError> {
             }
         }
         let id = name(directory.trim_end_matches('/'));
-        let lesson = Files {
+        let lesson = LessonFiles {
             is_built_in: false,
             id: id.clone(),
             kind,

@@ -19,7 +19,7 @@ pub(crate) fn save(progress: &LessonProgress) {
         } else {
             let mut all = load();
             all.merge(progress);
-            storage.set_item(KEY, &all.write())
+            storage.set_item(KEY, &all.serialize())
         };
     }
 }

@@ -1,7 +1,7 @@
 //! Fetches lessons, challenges and scripts, either built-in ones or from a given URL.
 use crate::i18n::Locale;
-use crate::store::catalogue;
-use crate::store::lesson::Files;
+use crate::store::catalogue::{self, LessonLocation};
+use crate::store::lesson::LessonFiles;
 use crate::store::setup::is_built_in_scenario;
 use course::earlier;
 use course::lesson::Kind;
@@ -11,16 +11,18 @@ use web_sys::Response;
 
 /// A lesson or script that was fetched or dropped.
 pub(crate) enum Loaded {
-    Lesson(Files),
+    Lesson(LessonFiles),
     Script(String),
 }
 
 /// Fetches a built-in lesson or challenge. Returns `None` if any of its files is missing.
-pub(crate) async fn fetch(
-    base: &str,
-    id: &str,
-    (directory, kind, languages): (&str, Kind, Vec<&str>),
-) -> Option<Files> {
+pub(crate) async fn fetch(base: &str, location: LessonLocation) -> Option<LessonFiles> {
+    let LessonLocation {
+        id,
+        directory,
+        kind,
+        languages,
+    } = location;
     let directory = format!("{base}{directory}/{id}");
     let script = fetch_text(format!("{directory}/{}", kind.script())).await?;
     let mut texts = Vec::new();
@@ -28,7 +30,7 @@ pub(crate) async fn fetch(
         let text = self::fetch_text(format!("{directory}/{tag}.txt")).await?;
         texts.push((tag.to_owned(), text));
     }
-    Some(Files {
+    Some(LessonFiles {
         is_built_in: true,
         id: id.to_owned(),
         kind,
@@ -68,7 +70,7 @@ pub(crate) async fn fetch_from(url: &str, base: &str) -> Option<Loaded> {
             }
         }
         let id = directory.rsplit('/').next().unwrap_or(directory).to_owned();
-        return Some(Loaded::Lesson(Files {
+        return Some(Loaded::Lesson(LessonFiles {
             is_built_in: false,
             id,
             kind,
@@ -92,7 +94,7 @@ fn relocated_url(url: &str, base: &str) -> Option<String> {
     match directory {
         "lessons" | "challenges" => {
             let earlier = earlier::lesson(name).and_then(|lesson| lesson.lessons().next());
-            let (id, _) = catalogue::files(earlier.unwrap_or(name))?;
+            let id = catalogue::locate(earlier.unwrap_or(name))?.id;
             Some(format!("{base}{directory}/{id}/{file}"))
         }
         "scenarios" => is_built_in_scenario(name.strip_suffix(".raft")?)

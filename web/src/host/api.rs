@@ -215,7 +215,7 @@ pub(crate) fn execute(store: &mut Store, call: Call) -> Result<Output, ApiError>
 fn seek(store: &mut Store, start: &Start) -> Result<(), ApiError> {
     if let Start::Mark(name) = start {
         let (kind, found) = match &store.study.lesson {
-            Some(lesson) => ("card", lesson.card_named(name)),
+            Some(lesson) => ("card", lesson.find_card(name)),
             None => ("mark", store.run.timeline.named(name)),
         };
         if found.is_none() {
@@ -262,7 +262,7 @@ impl State {
             card: lesson.map(|lesson| CardState {
                 number: lesson.card_index + 1,
                 count: lesson.card_count(),
-                name: lesson.place().name.clone(),
+                name: lesson.anchor().name.clone(),
             }),
             nodes: lab
                 .nodes()

@@ -224,7 +224,7 @@ mod tests {
     use super::*;
     use crate::action::{Action, FileError, FileErrorKind, Run, Select, Study, Time, View};
     use crate::store::fixture::lesson_files;
-    use crate::store::lesson::Files;
+    use crate::store::lesson::LessonFiles;
     use course::link::Link;
 
     fn reduce(store: &mut Store, action: impl Into<Action>) -> Vec<HostEvent> {
@@ -266,7 +266,7 @@ mod tests {
                 .collect::<Vec<_>>()
         };
         let text = || "nothing".to_owned();
-        let invalid_lesson = Files {
+        let invalid_lesson = LessonFiles {
             script: text(),
             ..lesson_files("01-one-leader-one-log")
         };

@@ -98,7 +98,7 @@ pub fn mount(
     let props = AppProps {
         options,
         prefs,
-        reduced_motion: effects::reduced_motion(),
+        motion: effects::preferred_motion(),
         on_event,
         mailbox: Mailbox::default(),
     };

@@ -3,51 +3,85 @@
 use crate::i18n::Locale;
 use course::lesson::Kind;
 
-/// A built-in lesson or challenge: its ID, its duration in minutes, and for each language the tag,
-/// the title and what to watch for.
-pub(crate) type CatalogueEntry = (
-    &'static str,
-    u32,
-    &'static [(&'static str, &'static str, &'static str)],
-);
+/// A built-in lesson or challenge.
+pub(crate) struct CatalogueEntry {
+    /// The name of its directory.
+    pub id: &'static str,
+    /// The estimated duration.
+    pub minutes: u32,
+    pub summaries: &'static [Summary],
+}
+
+/// What the library shows about a lesson in one language.
+pub(crate) struct Summary {
+    /// The language tag.
+    pub tag: &'static str,
+    pub title: &'static str,
+    /// What to watch for in the lesson.
+    pub watch: &'static str,
+}
+
+impl CatalogueEntry {
+    /// Returns the summary in `locale`, or else in the lesson's first language.
+    pub(crate) fn summary(&self, locale: Locale) -> Option<&'static Summary> {
+        let mut summaries = self.summaries.iter();
+        let translated = summaries.find(|summary| summary.tag == locale.tag());
+        translated.or(self.summaries.first())
+    }
+}
 
 pub(crate) const LESSONS: &[CatalogueEntry] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 pub(crate) const CHALLENGES: &[CatalogueEntry] =
     include!(concat!(env!("OUT_DIR"), "/challenges.rs"));
 
-/// Where to fetch a built-in lesson or challenge: its parent directory relative to the base URL,
-/// its kind, and its language tags.
-pub(crate) type Files = (&'static str, Kind, Vec<&'static str>);
+/// Where to fetch a built-in lesson or challenge.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct LessonLocation {
+    /// The full ID, which is also the name of the lesson's directory.
+    pub id: &'static str,
+    /// The parent directory, relative to the base URL.
+    pub directory: &'static str,
+    pub kind: Kind,
+    /// The language tags of its texts.
+    pub languages: Vec<&'static str>,
+}
 
-/// Looks up a lesson or challenge and returns its full ID and its location. `id` can also be just
-/// the two-digit number, such as `07`.
-pub(crate) fn files(id: &str) -> Option<(&'static str, Files)> {
+/// Looks up a lesson or challenge. `id` can also be just the two-digit number, such as `07`.
+pub(crate) fn locate(id: &str) -> Option<LessonLocation> {
     let prefix = format!("{id}-");
+    let has_number = |entry: &&CatalogueEntry| entry.id.starts_with(&prefix) && id.len() == 2;
     let find_in = |list: &'static [CatalogueEntry], directory, kind| {
-        let exact = list.iter().find(|(name, ..)| *name == id);
-        let has_number = |name: &str| name.starts_with(&prefix) && id.len() == 2;
-        let (name, _, texts) = exact.or_else(|| list.iter().find(|(name, ..)| has_number(name)))?;
-        let tags = texts.iter().map(|(tag, ..)| *tag).collect();
-        Some((*name, (directory, kind, tags)))
+        let exact = list.iter().find(|entry| entry.id == id);
+        let entry = exact.or_else(|| list.iter().find(has_number))?;
+        Some(LessonLocation {
+            id: entry.id,
+            directory,
+            kind,
+            languages: entry.summaries.iter().map(|summary| summary.tag).collect(),
+        })
     };
     find_in(LESSONS, "lessons", Kind::Lesson)
         .or_else(|| find_in(CHALLENGES, "challenges", Kind::Challenge))
 }
 
+fn entry(id: &str) -> Option<&'static CatalogueEntry> {
+    LESSONS
+        .iter()
+        .chain(CHALLENGES)
+        .find(|entry| entry.id == id)
+}
+
 /// Returns the title of a lesson or challenge. Falls back to its first language if it has no
 /// translation for `locale`.
 pub(crate) fn title(id: &str, locale: Locale) -> Option<&'static str> {
-    let mut all = LESSONS.iter().chain(CHALLENGES);
-    let (_, _, texts) = all.find(|(name, ..)| *name == id)?;
-    let translated = texts.iter().find(|(tag, ..)| *tag == locale.tag());
-    translated.or(texts.first()).map(|(_, title, _)| *title)
+    Some(entry(id)?.summary(locale)?.title)
 }
 
 /// Returns the ID of the next numbered lesson. Returns `None` for the last lesson, an exam or a
 /// challenge.
 pub(crate) fn next(id: &str) -> Option<&'static str> {
-    let at = LESSONS.iter().position(|(name, ..)| *name == id)?;
-    let next = LESSONS.get(at + 1).map(|(next, ..)| *next);
+    let at = LESSONS.iter().position(|entry| entry.id == id)?;
+    let next = LESSONS.get(at + 1).map(|entry| entry.id);
     next.filter(|next| number(next).is_some())
 }
 
@@ -58,7 +92,5 @@ pub(crate) fn number(id: &str) -> Option<u32> {
 
 /// Returns the estimated duration of a lesson or challenge in minutes.
 pub(crate) fn minutes(id: &str) -> Option<u32> {
-    let mut all = LESSONS.iter().chain(CHALLENGES);
-    all.find(|(name, ..)| *name == id)
-        .map(|(_, minutes, _)| *minutes)
+    Some(entry(id)?.minutes)
 }

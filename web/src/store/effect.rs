@@ -1,14 +1,14 @@
 //! Side effects as values. `Store::reduce` returns them and the root component performs them.
 
-use super::catalogue::Files;
+use super::catalogue::LessonLocation;
 use super::saved_run::RunToSave;
 use crate::action::Export;
 
 /// A side effect that needs the browser.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Effect {
-    /// Fetches and starts the built-in lesson or challenge with this ID.
-    FetchLesson(&'static str, Files),
+    /// Fetches and starts a built-in lesson or challenge.
+    FetchLesson(LessonLocation),
     /// Fetches the text of lesson `id` in the language `tag`. `file` is relative to the base URL.
     FetchTranslation {
         id: &'static str,

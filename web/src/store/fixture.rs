@@ -1,8 +1,8 @@
 //! Stores for tests. They step from event to event and have animations turned off.
 use super::Store;
-use super::lesson::Files;
+use super::lesson::LessonFiles;
 use super::options::Options;
-use super::prefs::Prefs;
+use super::prefs::{Motion, Prefs};
 use crate::action::{Action, Run};
 use course::lesson::Kind;
 
@@ -17,7 +17,11 @@ impl Store {
         let entries = options
             .iter()
             .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
-        Store::new(Options::parse(entries), Prefs::stepping_by_event(), true)
+        Store::new(
+            Options::parse(entries),
+            Prefs::stepping_by_event(),
+            Motion::Reduced,
+        )
     }
 
     /// Creates a store that shows a built-in scenario.
@@ -46,12 +50,12 @@ impl Store {
 }
 
 /// Reads the script and the English text of a built-in lesson from the repository.
-pub(crate) fn lesson_files(id: &str) -> Files {
+pub(crate) fn lesson_files(id: &str) -> LessonFiles {
     let directory = format!("{}/../lessons/{id}", env!("CARGO_MANIFEST_DIR"));
     let file = |name| {
         std::fs::read_to_string(format!("{directory}/{name}")).expect("the lesson file exists")
     };
-    Files {
+    LessonFiles {
         is_built_in: true,
         id: id.to_owned(),
         kind: Kind::Lesson,

@@ -21,7 +21,7 @@ use timeline::{Inputs, Timeline};
 
 /// The source files of a lesson or challenge.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Files {
+pub(crate) struct LessonFiles {
     /// The name of the lesson's directory.
     pub id: String,
     pub kind: Kind,
@@ -43,12 +43,12 @@ pub(crate) struct Lesson {
     /// The parsed texts by language tag.
     texts: BTreeMap<String, Rc<Text>>,
     /// The source files if the lesson is not built in. They are saved to survive a reload.
-    pub custom_files: Option<Rc<Files>>,
+    pub custom_files: Option<Rc<LessonFiles>>,
     /// The language tag of the last translation that was requested. It is cleared once the current
     /// language is available.
     requested_tag: Option<&'static str>,
     /// The name and position of each card, in order. Never empty.
-    pub places: Vec<Place>,
+    pub anchors: Vec<Place>,
     /// The path step that opened this lesson, if any.
     pub path_position: Option<PathPosition>,
     /// Whether the path step selects only some of the lesson's cards.
@@ -100,17 +100,17 @@ pub(crate) struct Answer<'a> {
 
 impl Lesson {
     pub(crate) fn card_count(&self) -> usize {
-        self.places.len()
+        self.anchors.len()
     }
 
     /// Returns the name and position of the current card.
-    pub(crate) fn place(&self) -> &Place {
-        &self.places[self.card_index.min(self.places.len() - 1)]
+    pub(crate) fn anchor(&self) -> &Place {
+        &self.anchors[self.card_index.min(self.anchors.len() - 1)]
     }
 
     /// Returns the index of the card with this name or former name.
-    pub(crate) fn card_named(&self, name: &str) -> Option<usize> {
-        let named = |name| self.places.iter().position(|place| place.name == name);
+    pub(crate) fn find_card(&self, name: &str) -> Option<usize> {
+        let named = |name| self.anchors.iter().position(|anchor| anchor.name == name);
         named(name).or_else(|| named(earlier::card(&self.id, name)?))
     }
 
@@ -125,14 +125,14 @@ impl Lesson {
             let (first, last) = range.split_once("..").unwrap_or((range, range));
             let find = |name: &str, end| match name {
                 "" => Ok(end),
-                _ => self.card_named(name).ok_or_else(|| name.to_owned()),
+                _ => self.find_card(name).ok_or_else(|| name.to_owned()),
             };
-            kept.extend(find(first, 0)?..=find(last, self.places.len() - 1)?);
+            kept.extend(find(first, 0)?..=find(last, self.anchors.len() - 1)?);
         }
         self.is_excerpt = !kept.is_empty();
         if self.is_excerpt {
-            let places = kept.into_iter().map(|at| self.places[at].clone());
-            self.places = places.collect();
+            let places = kept.into_iter().map(|at| self.anchors[at].clone());
+            self.anchors = places.collect();
         }
         Ok(())
     }
@@ -169,12 +169,12 @@ impl Lesson {
 
     /// Returns the text of the current card.
     pub(crate) fn card(&self, locale: Locale) -> Option<&Card> {
-        self.text(locale)?.card(&self.place().name)
+        self.text(locale)?.card(&self.anchor().name)
     }
 
     /// Returns the question on the current card, if it has one.
     pub(crate) fn question(&self) -> Option<&Ask> {
-        let name = &self.place().name;
+        let name = &self.anchor().name;
         self.questions
             .iter()
             .find(|question| *question.id == **name)
@@ -191,37 +191,37 @@ impl Lesson {
 
     /// Returns whether the answer to the current question was revealed instead of given.
     pub(crate) fn is_answer_revealed(&self) -> bool {
-        self.revealed_answers.contains(&self.place().name)
+        self.revealed_answers.contains(&self.anchor().name)
     }
 
     /// Returns the titles of the cards after the current one.
     pub(crate) fn upcoming_titles(&self, locale: Locale) -> impl Iterator<Item = String> {
         let text = self.text(locale).cloned();
-        let next = self.places[self.card_index + 1..].iter();
-        next.filter_map(move |place| Some(text.as_ref()?.card(&place.name)?.title.clone()))
+        let next = self.anchors[self.card_index + 1..].iter();
+        next.filter_map(move |anchor| Some(text.as_ref()?.card(&anchor.name)?.title.clone()))
     }
 
     /// Returns the answer that is recorded for the current question.
     pub(crate) fn given_answer(&self) -> Option<&str> {
         self.given_answers
-            .get(&self.place().name)
+            .get(&self.anchor().name)
             .map(String::as_str)
     }
 
     /// Counts the inputs between the current card's position and the current position, not counting
     /// the passing of time.
     pub(crate) fn inputs_used(&self, timeline: &Timeline) -> usize {
-        count_actions(timeline, self.place().position, timeline.position())
+        count_actions(timeline, self.anchor().position, timeline.position())
     }
 
     /// Returns whether the current card is the task that the learner must solve.
     pub(crate) fn is_on_goal_card(&self) -> bool {
-        self.place().name == GOAL
+        self.anchor().name == GOAL
     }
 
     /// Returns whether any card focuses on a follower's Progress.
     pub(crate) fn shows_progress(&self) -> bool {
-        let mut looks = self.places.iter().filter_map(|place| place.look);
+        let mut looks = self.anchors.iter().filter_map(|anchor| anchor.look);
         looks.any(|look| look.follower.is_some())
     }
 
@@ -239,7 +239,7 @@ impl Lesson {
     }
 
     pub(crate) fn is_on_last_card(&self) -> bool {
-        self.card_index + 1 == self.places.len()
+        self.card_index + 1 == self.anchors.len()
     }
 
     /// Records an answer and returns whether it is right. Returns `None` if the named card has no

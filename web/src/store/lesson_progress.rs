@@ -61,7 +61,7 @@ pub(crate) struct LessonProgress {
 
 impl LessonProgress {
     /// Returns the progress in a lesson, or `None` if it was never opened.
-    pub(crate) fn of(&self, id: &str) -> Option<&LessonRecord> {
+    pub(crate) fn get(&self, id: &str) -> Option<&LessonRecord> {
         self.records.get(id)
     }
 
@@ -108,7 +108,7 @@ impl LessonProgress {
     }
 
     /// Serializes the progress, one line per lesson.
-    pub(crate) fn write(&self) -> String {
+    pub(crate) fn serialize(&self) -> String {
         let records = self
             .records
             .iter()
@@ -196,12 +196,12 @@ mod tests {
     #[test]
     fn the_furthest_card_the_first_answer_and_the_fewest_inputs_count() {
         let progress = example();
-        let first = progress.of("01-a").expect("the lesson has a record");
+        let first = progress.get("01-a").expect("the lesson has a record");
         assert_eq!((first.furthest_card, first.card_count), (3, 10));
         assert!(!first.answers["who"]);
         assert_eq!(
             progress
-                .of("02-b")
+                .get("02-b")
                 .expect("the lesson has a record")
                 .fewest_inputs,
             Some(5)
@@ -211,31 +211,31 @@ mod tests {
     #[test]
     fn progress_round_trips_and_keeps_unknown_lines() {
         let progress = example();
-        assert_eq!(LessonProgress::parse(&progress.write()), progress);
+        assert_eq!(LessonProgress::parse(&progress.serialize()), progress);
         let foreign = "01-a 3/ten - -\n02-b 1/2 - 4 7s\n{}\nnonsense\n";
         let mut parsed = LessonProgress::parse(&format!("{HEADER}\n{foreign}"));
-        assert_eq!(parsed.of("01-a"), None);
+        assert_eq!(parsed.get("01-a"), None);
         assert_eq!(
             parsed
-                .of("02-b")
+                .get("02-b")
                 .expect("the lesson has a record")
                 .fewest_inputs,
             Some(4)
         );
         parsed.record_card("03-c", 1, 9);
         parsed.record_goal("02-b", 3);
-        let written = parsed.write();
+        let written = parsed.serialize();
         assert!(foreign.lines().all(|line| written.contains(line)));
         let again = LessonProgress::parse(&written);
         assert_eq!(
             again
-                .of("02-b")
+                .get("02-b")
                 .expect("the lesson has a record")
                 .fewest_inputs,
             Some(3)
         );
-        for cut in 0..progress.write().len() {
-            drop(LessonProgress::parse(&progress.write()[..cut]));
+        for cut in 0..progress.serialize().len() {
+            drop(LessonProgress::parse(&progress.serialize()[..cut]));
         }
     }
 
@@ -246,7 +246,7 @@ mod tests {
                 let mut progress = LessonProgress::default();
                 progress.record_card("01-a", cards.0, cards.1);
                 progress.record_card("01-a", 1, card_count);
-                let record = progress.of("01-a").expect("the lesson has a record");
+                let record = progress.get("01-a").expect("the lesson has a record");
                 assert_eq!(
                     record.is_finished(),
                     is_finished,
@@ -263,8 +263,8 @@ mod tests {
         second.record_card("01-a", 4, 10);
         second.record_answer("03-c", "why", true);
         first.merge(&second);
-        let record = first.of("01-a").expect("the lesson has a record");
+        let record = first.get("01-a").expect("the lesson has a record");
         assert!(record.is_finished() && !record.answers["who"]);
-        assert!(first.of("03-c").is_some());
+        assert!(first.get("03-c").is_some());
     }
 }

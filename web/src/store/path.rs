@@ -81,7 +81,7 @@ pub(crate) fn steps(path: &str) -> Result<Vec<PathStep>, String> {
             .rsplit_once(':')
             .filter(|(_, cards)| !cards.contains('/'));
         let (target, cards) = split.unwrap_or((part, ""));
-        let built_in_id = catalogue::files(target).map(|(id, _)| id);
+        let built_in_id = catalogue::locate(target).map(|location| location.id);
         let url = (target.contains('/') || target.ends_with(".raft")).then_some(target);
         match (built_in_id.or(url), steps.last_mut()) {
             (Some(target), _) => steps.push(PathStep {
@@ -108,11 +108,11 @@ pub(crate) fn next_step(
     path: &str,
     steps: &[PathStep],
 ) -> Option<usize> {
-    let opened = progress.of(&record_name(path));
+    let opened = progress.get(&record_name(path));
     let from = opened.map_or(0, |record| record.furthest_card.saturating_sub(1));
     let is_done = |step: &PathStep| {
         progress
-            .of(&step.target)
+            .get(&step.target)
             .is_some_and(LessonRecord::is_finished)
     };
     (from..steps.len()).find(|at| !is_done(&steps[*at]))
@@ -139,7 +139,7 @@ impl Store {
         if is_built_in {
             progress.record_card(&record_name(path), opened_index + 1, steps.len());
             let cards = progress
-                .of(&steps[opened_index].target)
+                .get(&steps[opened_index].target)
                 .map(|record| record.furthest_card);
             let is_resuming = step_index.is_none() && steps[opened_index].cards.is_empty();
             if let Some(pending) = self.pending.as_mut().filter(|_| is_resuming) {
@@ -156,8 +156,8 @@ impl Store {
 
     /// Requests the lesson or script of a step.
     fn open_step(&mut self, step: &PathStep) -> bool {
-        if let Some((id, _)) = catalogue::files(&step.target) {
-            return self.reduce_study(Study::Open(id.to_owned()));
+        if let Some(location) = catalogue::locate(&step.target) {
+            return self.reduce_study(Study::Open(location.id.to_owned()));
         }
         let first = step.first_card().filter(|first| !first.is_empty());
         let pending = self.pending.get_or_insert_default();

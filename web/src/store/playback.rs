@@ -3,6 +3,7 @@ mod steps;
 mod tour;
 
 use super::options::Options;
+use super::prefs::Motion;
 use super::{Store, replace};
 use crate::action::Time;
 use cluster::event::{Event, LabEvent};
@@ -99,8 +100,7 @@ pub(crate) struct Playback {
     pub speed: Speed,
     /// The virtual time on display. During playback it lies between two steps.
     pub display_ms: f64,
-    /// Whether the user prefers reduced motion. If so, steps jump instead of being animated.
-    pub reduced_motion: bool,
+    pub motion: Motion,
     /// The target of the last action if that was a seek. Messages are not animated on a seek.
     pub seek_target: Option<usize>,
     /// The kind of event that a search stops at. `None` means any notable event.
@@ -116,17 +116,21 @@ pub(crate) struct Playback {
 }
 
 impl Playback {
+    pub(crate) fn has_reduced_motion(&self) -> bool {
+        self.motion == Motion::Reduced
+    }
+
     /// Returns whether playback is waiting so that the user can read a new headline.
     pub(crate) fn is_holding(&self) -> bool {
         self.target.is_none() && self.hold_remaining_ms > 0.0
     }
 
     /// Creates a playback state that is paused at the given virtual time.
-    pub(crate) fn paused_at(now_ms: u64, options: &Options, reduced_motion: bool) -> Self {
+    pub(crate) fn paused_at(now_ms: u64, options: &Options, motion: Motion) -> Self {
         Playback {
             display_ms: now_ms as f64,
             speed: options.speed.unwrap_or_default(),
-            reduced_motion,
+            motion,
             ..Playback::default()
         }
     }

@@ -80,6 +80,15 @@ impl StopAt {
     }
 }
 
+/// Whether steps are animated, as the system's `prefers-reduced-motion` setting decides.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Motion {
+    #[default]
+    Full,
+    /// Steps jump instead of being animated.
+    Reduced,
+}
+
 /// The user's preferences.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Prefs {

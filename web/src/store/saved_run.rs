@@ -7,7 +7,7 @@ mod tests;
 
 use super::Store;
 use super::effect::Effect;
-use super::lesson::{Answer, Files, GoalResult};
+use super::lesson::{Answer, GoalResult, LessonFiles};
 use super::notice::Offer;
 use super::path::PathPosition;
 use super::run::RunState;
@@ -94,7 +94,7 @@ impl Store {
                 text,
                 "lesson {}\ncard {}\nhints {}",
                 lesson.id,
-                lesson.place().name,
+                lesson.anchor().name,
                 lesson.hints_shown
             );
             if let Some(files) = &lesson.custom_files {
@@ -233,12 +233,12 @@ impl Store {
         let Some((saved, lesson)) = SavedText::parse(text).zip(self.study.lesson.as_mut()) else {
             return;
         };
-        let exists = |name: &str| lesson.places.iter().any(|place| place.name == name);
+        let exists = |name: &str| lesson.anchors.iter().any(|anchor| anchor.name == name);
         let answers = saved
             .values("answer")
             .filter_map(|line| line.split_once(' '));
         let answers: Vec<_> = answers.filter(|(name, _)| exists(name)).collect();
-        let card = saved.value("card").and_then(|name| lesson.card_named(name));
+        let card = saved.value("card").and_then(|name| lesson.find_card(name));
         for (name, given) in answers {
             lesson.record_answer(name, given);
         }
@@ -312,13 +312,13 @@ impl<'a> SavedText<'a> {
     }
 
     /// Returns the saved files of a custom lesson, or `None` if the text has none.
-    fn files(&self, id: &str) -> Option<Files> {
+    fn files(&self, id: &str) -> Option<LessonFiles> {
         let files = self.values("file").filter_map(|line| line.split_once(' '));
         let files = files.map(|(name, text)| (name.to_owned(), text.replace(LINE_END, "\n")));
         let mut texts: Vec<_> = files.collect();
         let (name, script) = texts.pop()?;
         let mut kinds = [Kind::Lesson, Kind::Challenge].into_iter();
-        Some(Files {
+        Some(LessonFiles {
             is_built_in: false,
             id: id.to_owned(),
             kind: kinds.find(|kind| kind.script() == name)?,

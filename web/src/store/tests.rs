@@ -269,7 +269,7 @@ fn no_action_on_any_node_or_message_panics() {
 
 #[test]
 fn stepping_by_headline_has_the_same_stops_both_ways() {
-    let mut store = Store::new(Options::default(), Prefs::default(), true);
+    let mut store = Store::new(Options::default(), Prefs::default(), Motion::Reduced);
     store.reduce(Client::ProposeDraft);
     let headline = |store: &Store| crate::view_model::story::headline(store);
     let mut stops = vec![(store.position(), headline(&store))];
@@ -290,7 +290,7 @@ fn stepping_by_headline_has_the_same_stops_both_ways() {
 
 #[test]
 fn a_command_during_an_animated_step_applies_after_the_step() {
-    let mut store = Store::new(Options::default(), Prefs::default(), false);
+    let mut store = Store::new(Options::default(), Prefs::default(), Motion::Full);
     store.reduce(Client::ProposeDraft);
     store.reduce(Time::Step);
     assert!(store.playback.playing);

@@ -1,5 +1,6 @@
 //! Builds the URLs that lead back to the current step.
-use super::{Store, catalogue};
+use super::Store;
+use super::catalogue::{self, LessonLocation};
 use course::link::{Link, LinkError};
 
 impl Store {
@@ -14,9 +15,9 @@ impl Store {
     pub(crate) fn share_query(&self) -> Result<String, LinkError> {
         let locale = self.locale().tag();
         if let Some(lesson) = &self.study.lesson
-            && let Some((id, _)) = catalogue::files(&lesson.id)
+            && let Some(LessonLocation { id, .. }) = catalogue::locate(&lesson.id)
         {
-            let card = &lesson.place().name;
+            let card = &lesson.anchor().name;
             return Ok(format!("?locale={locale}&lesson={id}&mark={card}"));
         }
         Ok(format!("?locale={locale}{}", self.share_fragment()?))

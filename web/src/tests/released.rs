@@ -2,12 +2,12 @@
 #![cfg(not(target_arch = "wasm32"))]
 use crate::action::Study;
 use crate::store::Store;
-use crate::store::catalogue::{CHALLENGES, LESSONS};
+use crate::store::catalogue::{CHALLENGES, LESSONS, LessonLocation};
 use crate::store::effect::Effect;
-use crate::store::lesson::Files;
+use crate::store::lesson::LessonFiles;
 use crate::store::lesson_progress::LessonProgress;
 use crate::store::options::Options;
-use crate::store::prefs::Prefs;
+use crate::store::prefs::{Motion, Prefs};
 use course::challenge::{Challenge, named};
 use course::lesson::{self, Kind};
 use course::link::Link;
@@ -139,12 +139,12 @@ fn lines(
 }
 
 /// Reads the files of a lesson or a challenge.
-fn lesson_files(id: &str, kind: Kind, folder: &Path) -> Files {
+fn lesson_files(id: &str, kind: Kind, folder: &Path) -> LessonFiles {
     let texts = names(folder).into_iter().filter_map(|name| {
         let tag = name.strip_suffix(".md")?.to_owned();
         Some((tag, read(&folder.join(name))))
     });
-    Files {
+    LessonFiles {
         id: id.to_owned(),
         kind,
         script: read(&folder.join(kind.script())),
@@ -162,7 +162,13 @@ fn fetch(store: &mut Store) {
 /// Performs the effects that fetch a lesson, as the browser would.
 fn fetch_lessons(store: &mut Store, effects: Vec<Effect>) {
     for effect in effects {
-        if let Effect::FetchLesson(id, (parent, kind, _)) = effect {
+        if let Effect::FetchLesson(LessonLocation {
+            id,
+            directory: parent,
+            kind,
+            ..
+        }) = effect
+        {
             let files = lesson_files(id, kind, &root().join(parent).join(id));
             store.reduce(Study::Start(Box::new(files)));
         }
@@ -181,8 +187,8 @@ fn open_with_progress(query: &str, progress: LessonProgress) -> Result<Store, St
         let (name, value) = word.split_once('=').unwrap_or((word, ""));
         (name.to_owned(), value.replace('+', " "))
     });
-    let store = Store::new(Options::parse(entries), Prefs::default(), true);
-    let mut store = store.resuming(progress, None);
+    let store = Store::new(Options::parse(entries), Prefs::default(), Motion::Reduced);
+    let mut store = store.with_saved_state(progress, None);
     fetch(&mut store);
     let notices = store.view.notices.list().iter();
     let mut complaints = notices.filter(|notice| notice.key != "notice.earlier_lesson");
@@ -204,7 +210,7 @@ fn shows(store: &Store, expected: &str) -> Checked {
         return holds(expected, &store.run.timeline);
     }
     let lesson = store.study.lesson.as_ref().ok_or("no lesson is open")?;
-    let opened = format!("{}/{}", lesson.id, lesson.place().name);
+    let opened = format!("{}/{}", lesson.id, lesson.anchor().name);
     require(opened == expected, format!("{opened} is not {expected}"))
 }
 
@@ -212,13 +218,21 @@ fn shows(store: &Store, expected: &str) -> Checked {
 /// each step. The path may have gained steps and cards.
 fn path_cards(query: &str, expected: &str) -> Checked {
     let mut store = open(query)?;
-    let path = store.study.plan.clone().ok_or("no path is open")?.path;
+    let path = store
+        .study
+        .path_position
+        .clone()
+        .ok_or("no path is open")?
+        .path;
     let mut shown = Vec::new();
     for step in 0..crate::store::path::steps(&path)?.len() {
-        let effects = store.reduce(Study::Follow(path.clone(), Some(step)));
+        let effects = store.reduce(Study::OpenPath {
+            path: path.clone(),
+            step: Some(step),
+        });
         fetch_lessons(&mut store, effects);
         let lesson = store.study.lesson.as_ref().ok_or("a step does not open")?;
-        let names = lesson.places.iter().map(|card| &card.name);
+        let names = lesson.anchors.iter().map(|card| &card.name);
         shown.extend(names.map(|name| format!("{}/{name}", lesson.id)));
     }
     let mut shown = shown.into_iter();
@@ -237,7 +251,7 @@ fn path_cards(query: &str, expected: &str) -> Checked {
 fn resumes_path(stored: &str, expected: &str) -> Checked {
     let (query, expected) = expected.split_once(' ').ok_or("expected QUERY LESSON")?;
     let progress = LessonProgress::parse(stored);
-    require(progress.write() == stored, "it is not kept".to_owned())?;
+    require(progress.serialize() == stored, "it is not kept".to_owned())?;
     let store = open_with_progress(query, progress)?;
     let opened = store.study.lesson.ok_or("no lesson is open")?.id;
     require(opened == expected, format!("{opened} is not {expected}"))
@@ -249,7 +263,7 @@ fn cards(id: &str, names: &str) -> Checked {
     let lesson = store.study.lesson.as_ref().ok_or("it does not open")?;
     let leads_astray = |word: &&str| {
         let (then, today) = word.split_once('=').unwrap_or((word, word));
-        let found = lesson.card_named(then).map(|at| &lesson.places[at]);
+        let found = lesson.find_card(then).map(|at| &lesson.anchors[at]);
         found.is_none_or(|place| place.name != today)
     };
     match names.split(' ').find(leads_astray) {
@@ -288,7 +302,7 @@ fn script(text: &str) -> Result<Timeline, String> {
 fn run(text: &str) -> Result<Store, String> {
     let (address, rest) = text.split_once('\n').unwrap_or_default();
     let text = if address.contains("://") { rest } else { text };
-    let mut store = Store::new(Options::default(), Prefs::default(), true);
+    let mut store = Store::new(Options::default(), Prefs::default(), Motion::Reduced);
     if !store.resume(text) {
         return Err("it cannot be read".to_owned());
     }
@@ -313,13 +327,13 @@ fn folder_of_lesson(folder: &Path) -> Checked {
 /// The stored progress finishes the expected lessons and challenges, and is written back without a loss.
 fn progress(text: &str, expected: &Expected) -> Checked {
     let progress = LessonProgress::parse(text);
-    let written = progress.write();
+    let written = progress.serialize();
     for line in text.lines() {
         let is_kept = written.lines().any(|other| other == line);
         require(is_kept, format!("{line} is not written back"))?;
     }
-    let all = LESSONS.iter().chain(CHALLENGES).map(|(id, ..)| *id);
-    let is_finished = |id: &&str| progress.of(id).is_some_and(|record| record.is_finished());
+    let all = LESSONS.iter().chain(CHALLENGES).map(|entry| entry.id);
+    let is_finished = |id: &&str| progress.get(id).is_some_and(|record| record.is_finished());
     let finished: BTreeSet<&str> = all.filter(is_finished).collect();
     let expected: BTreeSet<&str> = expected
         .of("learned.txt")

@@ -55,7 +55,7 @@ impl LessonHighlights {
             return highlights;
         };
         highlights.focus = lesson
-            .place()
+            .anchor()
             .look
             .and_then(|look| Some((look.node, look.index?)));
         let Some(question) = lesson.question() else {

@@ -196,7 +196,7 @@ pub(crate) fn announcement(store: &Store, card: &CardVm, headline: String) -> St
         .question
         .as_ref()
         .and_then(|question| question.explanation.as_ref());
-    let place = store.study.lesson.as_ref().map(Lesson::place);
+    let place = store.study.lesson.as_ref().map(Lesson::anchor);
     let is_at_card_start = place.is_some_and(|at| at.position == store.run.timeline.position());
     match (&card.goal, explanation) {
         _ if card.is_turning => String::new(),
@@ -245,7 +245,7 @@ fn format_citations(locale: Locale, sources: &str) -> String {
 /// Returns the result of an exam, or `None` for any other lesson. An exam is a lesson whose
 /// explanations link to the cards that teach the answers.
 fn exam_result(locale: Locale, lesson: &Lesson, text: &Text) -> Option<ExamVm> {
-    let questions = lesson.places.iter().filter_map(|place| {
+    let questions = lesson.anchors.iter().filter_map(|place| {
         let card = text.card(&place.name)?;
         let link = card
             .answers
@@ -372,7 +372,7 @@ fn input_count_text(store: &Store, lesson: &Lesson) -> Option<String> {
 /// Returns the lane that the card is about: that of its follower if it names one, or else that of
 /// its node.
 fn focused_lane(store: &Store, lesson: &Lesson) -> Option<u32> {
-    let look = lesson.place().look?;
+    let look = lesson.anchor().look?;
     let id = look.follower.unwrap_or(look.node);
     let nodes = store.run.timeline.lab().nodes();
     let position = nodes.iter().position(|node| node.id == id)?;

@@ -161,12 +161,12 @@ pub(crate) fn next_lesson(store: &Store) -> (&'static str, Option<&'static Catal
     let unfinished = path::names().filter_map(|name| {
         let steps = path::steps(name).ok()?;
         let step = &steps[path::next_step(progress, name, &steps)?];
-        Some((name, LESSONS.iter().find(|entry| entry.0 == step.target)))
+        Some((name, LESSONS.iter().find(|entry| entry.id == step.target)))
     });
     let unfinished: Vec<_> = unfinished.collect();
     let position = store.study.path_position.as_ref();
     let is_current = |name| position.is_some_and(|position| position.path == name);
-    let is_started = |name| progress.of(&path::record_name(name)).is_some();
+    let is_started = |name| progress.get(&path::record_name(name)).is_some();
     let found = unfinished.iter().find(|(name, _)| is_current(*name));
     let found = found.or_else(|| unfinished.iter().find(|(name, _)| is_started(name)));
     let first = || (path::names().next().unwrap_or(""), LESSONS.first());
@@ -198,11 +198,11 @@ pub(crate) fn saved_run(store: &Store, run: &SavedRun) -> RunVm {
 
 /// Builds the library.
 pub(crate) fn library(store: &Store) -> LibraryVm {
-    let done = |entry: &&CatalogueEntry| is_done(store, entry.0);
+    let done = |entry: &&CatalogueEntry| is_done(store, entry.id);
     let (path, next) = next_lesson(store);
     let count = LESSONS.iter().filter(done).count();
     let (title, watch) = next.map_or(("", ""), |entry| title_and_watch(store.locale(), entry));
-    let minutes = next.map_or(0, |entry| entry.1);
+    let minutes = next.map_or(0, |entry| entry.minutes);
     let topic = |(key, ids): &(&str, &[&str])| TopicVm {
         title: store.text(key),
         scenarios: ids.iter().map(|id| scenario_item(store, id)).collect(),
@@ -224,7 +224,7 @@ pub(crate) fn library(store: &Store) -> LibraryVm {
         .collect();
     let is_on_path = |entry: &CatalogueEntry| {
         let mut steps = paths.iter().flat_map(|path| &path.steps);
-        steps.any(|step| step.id == entry.0)
+        steps.any(|step| step.id == entry.id)
     };
     let others = LESSONS.iter().filter(|entry| !is_on_path(entry));
     LibraryVm {
@@ -256,10 +256,10 @@ pub(crate) fn library(store: &Store) -> LibraryVm {
 
 fn path(store: &Store, name: &'static str, thumbnail: &str) -> PathVm {
     let steps = path::steps(name).unwrap_or_default();
-    let record = store.study.lesson_progress.of(&path::record_name(name));
+    let record = store.study.lesson_progress.get(&path::record_name(name));
     let opened = record.map_or(0, |record| record.furthest_card);
     let steps = steps.iter().enumerate().filter_map(|(at, step)| {
-        let item = lesson_item(store, LESSONS.iter().find(|entry| entry.0 == step.target)?);
+        let item = lesson_item(store, LESSONS.iter().find(|entry| entry.id == step.target)?);
         let done = item.done || !step.cards.is_empty() && at + 1 < opened;
         let note = if done { String::new() } else { item.note };
         Some(ItemVm { done, note, ..item })
@@ -275,24 +275,23 @@ fn path(store: &Store, name: &'static str, thumbnail: &str) -> PathVm {
 
 /// Returns the title of a lesson and what to watch for, in `locale` or else in the first available
 /// language.
-fn title_and_watch(locale: Locale, (_, _, texts): &CatalogueEntry) -> (&'static str, &'static str) {
-    let own = texts.iter().find(|(tag, ..)| *tag == locale.tag());
-    own.or(texts.first())
-        .map_or(("", ""), |(_, title, watch)| (*title, *watch))
+fn title_and_watch(locale: Locale, entry: &CatalogueEntry) -> (&'static str, &'static str) {
+    let summary = entry.summary(locale);
+    summary.map_or(("", ""), |summary| (summary.title, summary.watch))
 }
 
 fn is_done(store: &Store, id: &str) -> bool {
-    let record = store.study.lesson_progress.of(id);
+    let record = store.study.lesson_progress.get(id);
     record.is_some_and(LessonRecord::is_finished)
 }
 
 fn lesson_item(store: &Store, entry: &CatalogueEntry) -> ItemVm {
-    let (id, minutes, _) = entry;
+    let CatalogueEntry { id, minutes, .. } = entry;
     let (title, watch) = title_and_watch(store.locale(), entry);
-    let record = store.study.lesson_progress.of(id);
+    let record = store.study.lesson_progress.get(id);
     let done = is_done(store, id);
     let is_challenge =
-        id.starts_with(|c: char| c.is_ascii_digit()) && CHALLENGES.iter().any(|c| c.0 == *id);
+        id.starts_with(|c: char| c.is_ascii_digit()) && CHALLENGES.iter().any(|c| c.id == *id);
     let note = match record {
         Some(LessonRecord {
             fewest_inputs: Some(inputs),
@@ -326,7 +325,7 @@ fn scenario_item(store: &Store, id: &str) -> ItemVm {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::store::catalogue::files;
+    use crate::store::catalogue::{LessonLocation, locate};
     use crate::test_support::{for_each_method, sources};
     use std::collections::{BTreeMap, BTreeSet};
     use std::path::Path;
@@ -361,7 +360,11 @@ mod tests {
             let ids: Vec<String> = listed.iter().map(|item| item.id.clone()).collect();
             assert_eq!(ids, directories(name));
             for item in &listed {
-                let (_, (directory, _, tags)) = files(&item.id).expect("it is listed");
+                let LessonLocation {
+                    directory,
+                    languages: tags,
+                    ..
+                } = locate(&item.id).expect("the lesson is in the catalogue");
                 assert_eq!(directory, name);
                 assert!(
                     Locale::all().all(|locale| tags.contains(&locale.tag())),

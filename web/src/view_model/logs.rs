@@ -50,7 +50,7 @@ impl AnimationTiming {
     /// prefers reduced motion.
     pub(crate) fn from_store(store: &Store) -> Self {
         let duration_ms = match store.playback_rate() {
-            _ if store.playback.reduced_motion => 0.0,
+            _ if store.playback.has_reduced_motion() => 0.0,
             None if store.playback.seek_target == Some(store.position()) => 0.0,
             None => MAX_ANIMATION_MS,
             Some(rate) => MAX_ANIMATION_MS.min(MAX_ANIMATION_VIRTUAL_MS / rate),

@@ -83,12 +83,12 @@ pub(crate) fn welcome(store: &Store) -> Option<WelcomeVm> {
 fn next_lesson(store: &Store) -> LessonOfferVm {
     let locale = store.view.prefs.locale;
     let (path, next) = library::next_lesson(store);
-    let (id, minutes) = next.map_or(("", 0), |entry| (entry.0, entry.1));
+    let (id, minutes) = next.map_or(("", 0), |entry| (entry.id, entry.minutes));
     let title = catalogue::title(id, locale).unwrap_or_default();
     let progress = store
         .study
         .lesson_progress
-        .of(id)
+        .get(id)
         .map(|record| (record.furthest_card, record.card_count));
     let (text, details) = match progress {
         Some((at, count)) if at < count => (

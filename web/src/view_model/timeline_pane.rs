@@ -122,7 +122,7 @@ pub(crate) fn timeline(store: &Store, width: f64, height: f64) -> TimelineVm {
         tall: presentation.tall_timeline,
         visible_to: store.study.lesson.as_ref().map(|lesson| {
             let position = store.position();
-            position.max(lesson.place().position)
+            position.max(lesson.anchor().position)
         }),
     };
     let height = height as i32 - tracks::height(store);

@@ -90,9 +90,9 @@ impl Store {
     pub(in crate::store) fn return_to_card(&mut self) -> bool {
         let timeline = &self.run.timeline;
         let lesson = self.study.lesson.as_ref().filter(|lesson| {
-            let may_deviate = lesson.is_on_goal_card() || lesson.place().name == LEAVES_OUT;
+            let may_deviate = lesson.is_on_goal_card() || lesson.anchor().name == LEAVES_OUT;
             let has_moved =
-                lesson.pending_card.is_none() && timeline.position() != lesson.place().position;
+                lesson.pending_card.is_none() && timeline.position() != lesson.anchor().position;
             !may_deviate && (*timeline.line() != lesson.branch || has_moved)
         });
         let index = lesson.map(|lesson| lesson.card_index);
@@ -104,13 +104,13 @@ impl Store {
         let Some(lesson) = &mut self.study.lesson else {
             return false;
         };
-        let place = &lesson.places[index];
+        let anchor = &lesson.anchors[index];
         let timeline = &self.run.timeline;
-        let is_ahead = *timeline.line() == lesson.branch && timeline.position() < place.position;
-        if self.playback.reduced_motion || !is_ahead || place.name == LEAVES_OUT {
+        let is_ahead = *timeline.line() == lesson.branch && timeline.position() < anchor.position;
+        if self.playback.has_reduced_motion() || !is_ahead || anchor.name == LEAVES_OUT {
             return self.show_card(index);
         }
-        let position = place.position;
+        let position = anchor.position;
         lesson.pending_card = Some(index);
         self.pause();
         let slowdown = if self.view.presentation.presenting {
@@ -145,7 +145,7 @@ impl Store {
         if !lesson.is_excerpt {
             self.study
                 .lesson_progress
-                .record_card(&lesson.id, index + 1, lesson.places.len());
+                .record_card(&lesson.id, index + 1, lesson.anchors.len());
         }
         let single_step_path = || PathPosition {
             path: lesson.id.clone(),
@@ -153,15 +153,15 @@ impl Store {
             card: None,
         };
         self.study.path_position = Some(PathPosition {
-            card: Some(lesson.place().name.clone()),
+            card: Some(lesson.anchor().name.clone()),
             ..lesson
                 .path_position
                 .clone()
                 .unwrap_or_else(single_step_path)
         });
-        let (name, branch) = (lesson.place().name.clone(), lesson.branch.clone());
-        let position = lesson.place().position;
-        let cue = lesson.place().look;
+        let (name, branch) = (lesson.anchor().name.clone(), lesson.branch.clone());
+        let position = lesson.anchor().position;
+        let cue = lesson.anchor().look;
         // Hide the node's commands, which only appear right after the user clicks a node.
         self.selection.is_user_selected = false;
         // The closing card is about the whole lesson, so it leaves the run as it is. A link to that

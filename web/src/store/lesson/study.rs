@@ -1,7 +1,9 @@
 //! Handles the learner's actions in a lesson or exam: starting, leaving, answering and asking for
 //! hints.
-use super::{Files, GoalResult, Lesson};
+use super::{GoalResult, Lesson, LessonFiles};
 use crate::action::Study;
+use crate::store::Store;
+use crate::store::catalogue::{self, LessonLocation};
 use crate::store::effect::Effect;
 use crate::store::embedding::Start;
 use crate::store::lesson_progress::LessonProgress;
@@ -9,7 +11,6 @@ use crate::store::notice::{self, NoticeKind, NoticeText, Offer};
 use crate::store::path::PathPosition;
 use crate::store::playback::MAX_CARD_ANIMATION_MS;
 use crate::store::setup::{Setup, Source};
-use crate::store::{Store, catalogue};
 use course::challenge::{self, count_actions};
 use course::earlier;
 use course::lesson::{self, Kind, LEAVES_OUT};
@@ -75,7 +76,7 @@ impl Store {
 
     /// Starts a lesson whose files have been loaded. Applies the seed from the URL to a challenge,
     /// and resumes a lesson that was left unfinished unless a start was requested.
-    fn on_lesson_loaded(&mut self, mut files: Files) -> bool {
+    fn on_lesson_loaded(&mut self, mut files: LessonFiles) -> bool {
         let seed = self.pending.as_ref().and_then(|pending| pending.seed);
         if let Some(seed) = seed.filter(|_| files.kind == Kind::Challenge) {
             let seeded = lesson::with_seed(&files.script, seed);
@@ -85,7 +86,7 @@ impl Store {
                 self.notify("notice.no_seed", vec![("seed", seed.to_string())]);
             }
         }
-        let record = self.study.lesson_progress.of(&files.id);
+        let record = self.study.lesson_progress.get(&files.id);
         let record = record.filter(|_| self.pending.is_none());
         let progress = record.map(|record| (record.furthest_card, record.card_count));
         self.start_lesson(&files);
@@ -100,14 +101,14 @@ impl Store {
     /// name.
     fn open_lesson(&mut self, id: &str) -> bool {
         let current_id = self.resolve_legacy_lesson(id).unwrap_or(id);
-        let Some((id, (directory, kind, mut languages))) = catalogue::files(current_id) else {
+        let Some(mut location) = catalogue::locate(current_id) else {
             return self.reduce_study(Study::Missing(id.to_owned()));
         };
         let tag = self.view.prefs.locale.tag();
-        if languages.contains(&tag) {
-            languages = vec![tag];
+        if location.languages.contains(&tag) {
+            location.languages = vec![tag];
         }
-        self.queue_effect(Effect::FetchLesson(id, (directory, kind, languages)))
+        self.queue_effect(Effect::FetchLesson(location))
     }
 
     /// Maps a former lesson name or number to the current lesson, and rewrites the pending start to
@@ -132,12 +133,12 @@ impl Store {
         if let Some(start) = start {
             *start = Start::Mark(card.to_owned());
         }
-        if let Some((other, _)) = catalogue::files(id).filter(|_| is_number) {
+        if let Some(other) = catalogue::locate(id).filter(|_| is_number) {
             let now = catalogue::number(lesson).unwrap_or(0).to_string();
             let args = vec![
                 ("number", id.to_owned()),
                 ("now", now),
-                ("other", other.to_owned()),
+                ("other", other.id.to_owned()),
             ];
             let notice = NoticeText::info("notice.earlier_lesson", args);
             self.view.notices.show_combined(vec![notice]);
@@ -158,7 +159,13 @@ impl Store {
             return;
         }
         let is_requested = lesson.requested_tag.replace(tag) == Some(tag);
-        let Some((id, (directory, _, languages))) = catalogue::files(&lesson.id) else {
+        let Some(LessonLocation {
+            id,
+            directory,
+            languages,
+            ..
+        }) = catalogue::locate(&lesson.id)
+        else {
             return;
         };
         if !is_requested && languages.contains(&tag) {
@@ -221,7 +228,7 @@ impl Store {
     }
 
     /// Starts a lesson. If its files are invalid, shows a notice and keeps the current run.
-    fn start_lesson(&mut self, files: &Files) {
+    fn start_lesson(&mut self, files: &LessonFiles) {
         // Close the library, which would hide an error notice.
         self.view.panel = None;
         if let Err(why) = self.try_start_lesson(files) {
@@ -235,7 +242,7 @@ impl Store {
 
     /// Parses the files, replaces the run and shows the first card. Returns the first problem
     /// with the files as an error, before anything has changed.
-    fn try_start_lesson(&mut self, files: &Files) -> Result<(), String> {
+    fn try_start_lesson(&mut self, files: &LessonFiles) -> Result<(), String> {
         let mut texts = BTreeMap::new();
         for (tag, source) in &files.texts {
             let text = lesson::read(&format!("{tag}.md"), source);
@@ -243,11 +250,11 @@ impl Store {
             texts.insert(tag.clone(), Rc::new(text));
         }
         let solution = lesson::run(&files.script).map_err(|errors| errors[0].to_string())?;
-        let mut places = lesson::places(&solution);
-        places.retain(|place| {
-            place.name != LEAVES_OUT || texts.values().any(|text| text.card(LEAVES_OUT).is_some())
+        let mut anchors = lesson::places(&solution);
+        anchors.retain(|anchor| {
+            anchor.name != LEAVES_OUT || texts.values().any(|text| text.card(LEAVES_OUT).is_some())
         });
-        if places.is_empty() || texts.is_empty() {
+        if anchors.is_empty() || texts.is_empty() {
             return Err("it has no cards".to_owned());
         }
         let mut setup = Setup {
@@ -272,7 +279,7 @@ impl Store {
             texts,
             custom_files: (!files.is_built_in).then(|| Rc::new(files.clone())),
             requested_tag: None,
-            places,
+            anchors,
             path_position,
             is_excerpt: false,
             questions: solution.asks,
@@ -314,7 +321,7 @@ impl Store {
             let text = notice::excerpt(given);
             return self.notify("settings.bad_number", vec![("text", text)]);
         }
-        let name = lesson.place().name.clone();
+        let name = lesson.anchor().name.clone();
         let right = lesson.record_answer(&name, given);
         if let Some(right) = right {
             self.view.notices.expire();
@@ -339,7 +346,7 @@ impl Store {
         let Some(lesson) = &mut self.study.lesson else {
             return false;
         };
-        let name = lesson.place().name.clone();
+        let name = lesson.anchor().name.clone();
         let was_revealed = lesson.revealed_answers.remove(&name);
         if was_revealed {
             lesson.given_answers.remove(&name);
@@ -356,7 +363,7 @@ impl Store {
         let right = lesson
             .right_answer()
             .filter(|_| lesson.has_open_question())?;
-        let name = lesson.place().name.clone();
+        let name = lesson.anchor().name.clone();
         self.study
             .lesson_progress
             .record_answer(&lesson.id, &name, false);
@@ -374,7 +381,7 @@ impl Store {
         let Some(lesson) = &self.study.lesson else {
             return false;
         };
-        let position = lesson.place().position;
+        let position = lesson.anchor().position;
         let mut setup = Setup {
             source: Source::Custom(lesson.solved_script.clone()),
             ..self.run.setup.clone()
@@ -391,7 +398,7 @@ impl Store {
         self.run.has_user_moved = true;
         self.run.timeline.seek(position);
         self.show_position();
-        if self.playback.reduced_motion {
+        if self.playback.has_reduced_motion() {
             self.run.timeline.seek(end);
             self.show_position();
         } else {
@@ -406,7 +413,7 @@ impl Store {
         let Some(lesson) = &mut self.study.lesson else {
             return;
         };
-        let from = lesson.place().position;
+        let from = lesson.anchor().position;
         let timeline = &self.run.timeline;
         let position = timeline.position();
         let Some(goal) = lesson.goal.as_ref().filter(|_| {

@@ -4,14 +4,14 @@ use crate::action::{Client, Direction, Select, Study, Time, View};
 use crate::store::Store;
 use crate::store::effect::Effect;
 use crate::store::options::Options;
-use crate::store::prefs::Prefs;
+use crate::store::prefs::{Motion, Prefs};
 use crate::view_model;
 use cluster::input::{Input, NetworkInput, NodeInput};
 
 /// Returns the files of the first lesson, in English and Chinese.
-fn files() -> Files {
+fn files() -> LessonFiles {
     let text = |text: &str| text.to_owned();
-    Files {
+    LessonFiles {
         is_built_in: true,
         id: text("01-one-leader-one-log"),
         kind: Kind::Lesson,
@@ -46,7 +46,7 @@ fn card(store: &Store) -> String {
         .study
         .lesson
         .as_ref()
-        .map_or_else(String::new, |lesson| lesson.place().name.clone())
+        .map_or_else(String::new, |lesson| lesson.anchor().name.clone())
 }
 
 /// Answers questions with `1` and turns cards until the named card is shown.
@@ -145,22 +145,22 @@ fn the_goal_is_reached_by_input_and_not_by_waiting() {
 #[test]
 fn an_invalid_lesson_changes_nothing() {
     for broken in [
-        Files {
+        LessonFiles {
             is_built_in: true,
             script: "cluster nodes=3\nnonsense".to_owned(),
             ..files()
         },
-        Files {
+        LessonFiles {
             is_built_in: true,
             texts: vec![("en".to_owned(), "no head".to_owned())],
             ..files()
         },
-        Files {
+        LessonFiles {
             is_built_in: true,
             texts: Vec::new(),
             ..files()
         },
-        Files {
+        LessonFiles {
             is_built_in: true,
             script: "campaign 1".to_owned(),
             ..files()
@@ -175,9 +175,9 @@ fn an_invalid_lesson_changes_nothing() {
     }
 }
 
-fn challenge() -> Files {
+fn challenge() -> LessonFiles {
     let text = |text: &str| text.to_owned();
-    Files {
+    LessonFiles {
         is_built_in: true,
         id: text("01-two-leaders"),
         kind: Kind::Challenge,
@@ -191,7 +191,7 @@ fn challenge() -> Files {
     }
 }
 
-fn at_the_goal(files: Files) -> Store {
+fn at_the_goal(files: LessonFiles) -> Store {
     let mut store = Store::fresh();
     store.reduce(Study::Start(Box::new(files)));
     next_until(&mut store, "goal");
@@ -220,7 +220,7 @@ fn a_solved_challenge_gives_a_valid_result_link() {
         store
             .study
             .lesson_progress
-            .of("01-two-leaders")
+            .get("01-two-leaders")
             .expect("the challenge has a record")
             .fewest_inputs,
         Some(1)
@@ -231,7 +231,7 @@ fn a_solved_challenge_gives_a_valid_result_link() {
             ..Options::default()
         },
         Prefs::stepping_by_event(),
-        true,
+        Motion::Reduced,
     );
     let leads = |node: &cluster::view::NodeView| node.role == raft_core::StateType::Leader;
     assert_eq!(
@@ -290,7 +290,7 @@ fn the_worked_solution_gives_no_result_link() {
         store
             .study
             .lesson_progress
-            .of("01-two-leaders")
+            .get("01-two-leaders")
             .expect("the lesson has a record")
             .fewest_inputs,
         None
@@ -303,7 +303,7 @@ fn only_the_first_answer_counts() {
     let record = store
         .study
         .lesson_progress
-        .of("01-one-leader-one-log")
+        .get("01-one-leader-one-log")
         .expect("the lesson has a record");
     assert_eq!(record.answers.get("whose-log"), Some(&false));
     assert_eq!(record.card_count, 10);
@@ -360,7 +360,7 @@ fn a_custom_lesson_does_not_fetch_translations_of_its_built_in_namesake() {
 fn a_non_numeric_answer_keeps_a_numeric_question_open() {
     let text = |text: &str| text.to_owned();
     let mut store = Store::fresh();
-    store.reduce(Study::Start(Box::new(Files {
+    store.reduce(Study::Start(Box::new(LessonFiles {
         id: text("02-an-election"),
         script: text(include_str!(
             "../../../../lessons/02-an-election/lesson.raft"
@@ -438,7 +438,7 @@ fn the_goal_card_labels_the_first_hint_and_the_solution() {
 
 #[test]
 fn the_next_card_appears_when_the_animation_ends() {
-    let mut store = Store::new(Options::default(), Prefs::stepping_by_event(), false);
+    let mut store = Store::new(Options::default(), Prefs::stepping_by_event(), Motion::Full);
     store.reduce(Study::Start(Box::new(files())));
     store.reduce(Study::TurnCard(Direction::Next));
     assert_eq!(card(&store), "start");
@@ -459,7 +459,7 @@ fn speaker_notes_show_the_text_of_the_right_choice() {
 #[test]
 fn the_clicker_skips_to_the_end_of_the_solution_and_keeps_the_card() {
     let mut store = at_the_goal(files());
-    store.playback.reduced_motion = false;
+    store.playback.motion = Motion::Full;
     let state = |store: &Store| {
         let card = view_model::lesson::card(store);
         card.and_then(|card| card.goal).and_then(|goal| goal.status)
@@ -488,17 +488,17 @@ fn the_clicker_returns_to_the_card_after_the_presenter_steps_away() {
     store.reduce(Select::Digit(3));
     store.reduce(Time::Step);
     assert_eq!(store.selection.node, Some(3));
-    let place = |store: &Store| {
+    let anchor = |store: &Store| {
         let lesson = store.study.lesson.as_ref().expect("a lesson is open");
         (
             lesson.given_answer().is_some(),
             store.run.timeline.position(),
         )
     };
-    let moved = place(&store);
+    let moved = anchor(&store);
     store.reduce(Time::Clicker(Direction::Next));
     assert_eq!(card(&store), "enough");
-    assert!(!moved.0 && place(&store).1 < moved.1);
+    assert!(!moved.0 && anchor(&store).1 < moved.1);
     store.reduce(Time::Clicker(Direction::Next));
-    assert!(place(&store).0, "the clicker reveals the answer");
+    assert!(anchor(&store).0, "the clicker reveals the answer");
 }

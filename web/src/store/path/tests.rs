@@ -2,7 +2,7 @@
 use super::*;
 use crate::action::{Direction, Time, View};
 use crate::store::effect::Effect;
-use crate::store::lesson::Files;
+use crate::store::lesson::LessonFiles;
 use course::lesson::Kind;
 use std::fs::read_to_string;
 
@@ -21,8 +21,9 @@ fn fetch(store: &mut Store, effects: Vec<Effect>) {
                 open_now: true,
             });
         }
-        if let Effect::FetchLesson(id, _) = effect {
-            store.reduce(Study::Start(Box::new(Files {
+        if let Effect::FetchLesson(location) = effect {
+            let id = location.id;
+            store.reduce(Study::Start(Box::new(LessonFiles {
                 is_built_in: true,
                 id: id.to_owned(),
                 kind: Kind::Lesson,
@@ -45,7 +46,7 @@ fn card(store: &Store) -> String {
     let Some(lesson) = &store.study.lesson else {
         return store.position().to_string();
     };
-    format!("{}/{}", &lesson.id[..2], lesson.place().name)
+    format!("{}/{}", &lesson.id[..2], lesson.anchor().name)
 }
 
 /// Presses a clicker button and returns the card that is shown afterwards.
@@ -132,7 +133,7 @@ fn the_clicker_turns_cards_across_the_lessons_of_a_path() {
         store.view.presentation.presenting,
         "the end of the path opens no panel"
     );
-    let record = store.study.lesson_progress.of("02-an-election");
+    let record = store.study.lesson_progress.get("02-an-election");
     assert_eq!(
         record.map(|record| record.furthest_card),
         Some(0),
@@ -172,7 +173,7 @@ fn a_learner_resumes_a_path_at_the_last_step() {
     let saved = store
         .serialize_run()
         .expect("the run is short enough to save");
-    let progress = LessonProgress::parse(&store.study.lesson_progress.write());
+    let progress = LessonProgress::parse(&store.study.lesson_progress.serialize());
     let mut again = Store::with_options(&[("path", "hour")]).with_saved_state(progress, None);
     let effects = again.take_effects();
     fetch(&mut again, effects);

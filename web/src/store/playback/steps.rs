@@ -36,7 +36,7 @@ impl Store {
         if end == start {
             self.notify_nothing_found();
         }
-        if self.playback.reduced_motion {
+        if self.playback.has_reduced_motion() {
             self.show_position();
         } else {
             self.run.timeline.seek(start);

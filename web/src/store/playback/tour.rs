@@ -67,7 +67,7 @@ impl Store {
     /// Animates to the tour's next stop. Returns `None` if no tour is in progress.
     pub(super) fn play_to_next_tour_stop(&mut self) -> Option<bool> {
         let next = self.next_tour_stop()?;
-        if self.playback.reduced_motion {
+        if self.playback.has_reduced_motion() {
             return Some(self.seek(next));
         }
         self.play_until(next, MAX_STEP_ANIMATION_MS);

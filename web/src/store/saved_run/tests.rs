@@ -1,7 +1,7 @@
 //! Tests saving a run and restoring it after a reload.
 use super::*;
 use crate::action::{Client, Direction, Time, View};
-use crate::store::lesson::{Files, Lesson};
+use crate::store::lesson::{Lesson, LessonFiles};
 use cluster::input::{Input, NodeInput};
 
 /// Returns a store with a proposal and a crash, rewound a little from the end.
@@ -111,7 +111,7 @@ fn only_changed_runs_are_saved_and_each_separately() {
 }
 
 /// Returns the files of the first lesson.
-fn lesson() -> Files {
+fn lesson() -> LessonFiles {
     crate::store::fixture::lesson_files("01-one-leader-one-log")
 }
 
@@ -156,7 +156,7 @@ fn a_reload_restores_the_card_the_answers_and_the_inputs_of_a_lesson() {
 
 #[test]
 fn a_reload_restores_a_lesson_that_was_dropped() {
-    let own = Files {
+    let own = LessonFiles {
         id: "mine".to_owned(),
         is_built_in: false,
         ..lesson()

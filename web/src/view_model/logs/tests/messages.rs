@@ -133,7 +133,7 @@ fn dots_count_the_disks_until_the_entry_is_committed() {
 fn messages_are_animated_after_a_step_but_not_after_a_seek() {
     use crate::action::Time;
     let mut store = Store::fresh();
-    store.playback.reduced_motion = false;
+    store.playback.motion = crate::store::prefs::Motion::Full;
     for (time, is_animated) in [(Time::Seek(20), false), (Time::Step, true)] {
         store.reduce(time);
         assert_eq!(
