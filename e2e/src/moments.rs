@@ -88,7 +88,7 @@ pub const ALL: [Moment; 12] = [
         name: "divided-network",
         query: "scenario=two-leaders",
         step: "[",
-        condition: "document.querySelector('.logs__cut')",
+        condition: "document.querySelector('.logs__divider')",
         last: "n",
         ..OPENING
     },
@@ -157,7 +157,7 @@ const FIND_CLIPPED: &str = "
     const hides = style.overflowX === 'hidden' || style.overflowX === 'clip';
     if (hides && style.textOverflow !== 'ellipsis' && box.scrollWidth > box.clientWidth + 1 && box.clientWidth > 1)
       found.push(`${box.tagName}.${box.className}: ${box.textContent.slice(0, 40)}`);
-    const pane = box.closest('.column, .net');
+    const pane = box.closest('.column, .network-pane');
     if (pane && box.getBoundingClientRect().right > pane.getBoundingClientRect().right + 1)
       found.push(`out of its pane: ${box.tagName}.${box.className}: ${box.textContent.slice(0, 40)}`);
   }

@@ -64,8 +64,8 @@ impl Page {
         self.goto(url).await?;
         // Ignore the loading screen: keys pressed there would be lost.
         self.until(
-            "document.querySelector('#app .raftglass:not(.waiting), #app > .boot[role=alert]')
-             ?? document.querySelector('raft-glass')?.shadowRoot.querySelector('.raftglass:not(.waiting), [role=alert]')",
+            "document.querySelector('#app .raftglass:not(.is-loading), #app > .boot[role=alert]')
+             ?? document.querySelector('raft-glass')?.shadowRoot.querySelector('.raftglass:not(.is-loading), [role=alert]')",
         )
             .await
             .map(drop)

@@ -87,7 +87,7 @@ async fn play(page: &Page) -> Result {
     .await?;
     page.click("[data-name=open-script]").await?;
     // Fail if the scenario did not open.
-    page.until("document.querySelectorAll('.letter').length >= 12")
+    page.until("document.querySelectorAll('.message-marker').length >= 12")
         .await?;
     page.keys("End").await?;
     page.click("[data-name=play]").await

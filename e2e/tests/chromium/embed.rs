@@ -31,7 +31,7 @@ async fn an_element_shows_a_lesson_without_affecting_the_page() -> Result {
     let count = async |css: &str| page.js(&format!("return ({shown})({css:?})")).await;
     assert_eq!(count(".lane").await?, 7);
     assert_eq!(
-        count(".header, .net").await?,
+        count(".header, .network-pane").await?,
         0,
         "they are hidden in a small element"
     );
@@ -48,7 +48,7 @@ async fn an_element_shows_a_lesson_without_affecting_the_page() -> Result {
     .await?;
     // The host page's styles do not affect the element.
     let colour =
-        "getComputedStyle(el.shadowRoot.querySelector('.card-ways .button')).backgroundColor";
+        "getComputedStyle(el.shadowRoot.querySelector('.card-actions .button')).backgroundColor";
     assert_ne!(
         page.js(&format!("return {colour}")).await?,
         "rgb(255, 0, 0)"
@@ -385,7 +385,7 @@ async fn elements_of_every_size_show_all_nodes_the_text_and_the_controls() -> Re
     for query in ["nodes=5", "nodes=7", "lesson=07", "lesson=03&step=3"] {
         page.goto(&site.url(&format!("embed.html?locale=en&{query}")))
             .await?;
-        page.until("document.querySelector('raft-glass')?.shadowRoot.querySelector('.raftglass:not(.waiting) .lane')").await?;
+        page.until("document.querySelector('raft-glass')?.shadowRoot.querySelector('.raftglass:not(.is-loading) .lane')").await?;
         for (width, height) in [(800, 580), (720, 440), (640, 420), (360, 560), (360, 480)] {
             page.resize(Size::new(width, height)).await?;
             let cut = page.js(FIND_CLIPPED).await?;

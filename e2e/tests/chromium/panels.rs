@@ -59,7 +59,7 @@ async fn a_process_crashes_after_the_chosen_stage() -> Result {
         .await?;
     assert!(down.has("restart") && !down.has("crash"));
     assert_eq!(
-        app.page.count(".record.is-behind").await?,
+        app.page.count(".record.is-unsynced").await?,
         0,
         "only fsynced records are left"
     );
@@ -94,7 +94,7 @@ async fn presentation_mode_hides_panels() -> Result {
     app.keys("Escape").await?;
     app.until(|view| view.has("menu")).await?;
     app.keys("z").await?;
-    let strip = app.page.find(".strip-box").await?.rect().await?;
+    let strip = app.page.find(".timeline-pane").await?.rect().await?;
     assert!(strip.height > 240.0, "{strip:?}");
     app.expect_accessible().await?;
     app.finish().await

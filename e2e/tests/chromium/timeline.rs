@@ -24,9 +24,9 @@ async fn a_branch_is_selected_by_keyboard_and_compared() -> Result {
     app.choose("compare-branch", &kept[1]).await?;
     app.keys("ArrowRight ArrowRight ArrowRight ArrowRight ArrowRight ArrowRight")
         .await?;
-    assert_eq!(app.page.count(".pair").await?, 6);
-    assert!(app.page.count(".besides .differs").await? > 0);
-    assert!(app.page.count(".track.is-beside").await? > 0);
+    assert_eq!(app.page.count(".mini-log").await?, 6);
+    assert!(app.page.count(".branch-comparison .differs").await? > 0);
+    assert!(app.page.count(".track.is-compared").await? > 0);
     app.expect_accessible().await?;
     app.finish().await
 }
@@ -67,7 +67,7 @@ async fn every_panel_can_be_opened_on_a_phone() -> Result {
 #[tokio::test]
 async fn an_entry_is_animated_to_its_index_but_not_when_stepping_back() -> Result {
     const COPIES: &str =
-        "[...document.querySelectorAll('.letter')].filter((it) => it.textContent.includes('x=1'))";
+        "[...document.querySelectorAll('.message-marker')].filter((it) => it.textContent.includes('x=1'))";
     let app = App::open(Size::DESKTOP, "?").await?;
     let page = &app.page;
     page.emulate_media(&[("prefers-reduced-motion", "no-preference")])
