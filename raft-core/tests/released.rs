@@ -1,4 +1,4 @@
-//! Logs and programs of earlier releases go on working.
+//! Tests that the logs and the API calls of earlier releases still work.
 
 use crate::cluster::{Cluster, config};
 use raft_core::{
@@ -7,15 +7,16 @@ use raft_core::{
 };
 use std::path::Path;
 
-fn released(file: &str) -> String {
+fn read_released(file: &str) -> String {
     let path = Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("../released")
         .join(file);
     std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
-/// Starts nodes from what the disks had, and lets node 2 lead: what was committed stays, and what only node 1 had goes.
-fn go_on(storages: Vec<(NodeId, MemoryStorage)>, founders_outside_log: bool) {
+/// Starts a cluster from stored logs and elects node 2. Asserts that committed entries survive, and
+/// that the entry that only node 1 had is truncated.
+fn assert_cluster_recovers(storages: Vec<(NodeId, MemoryStorage)>, founders_outside_log: bool) {
     let mut cluster = Cluster::from_storages(storages, |config| {
         config.founders_outside_log = founders_outside_log;
     });
@@ -32,10 +33,11 @@ fn go_on(storages: Vec<(NodeId, MemoryStorage)>, founders_outside_log: bool) {
     }
 }
 
-/// A service of the first release wrote entries and hard state with serde; its founders are in no entry.
+/// A service built on the first release stored entries and `HardState` with serde. Its initial
+/// members do not appear in any entry.
 #[cfg(feature = "serde")]
 #[test]
-fn logs_that_were_founded_with_with_conf_state_open_again() {
+fn logs_initialized_by_with_conf_state_reopen() {
     #[derive(serde::Deserialize)]
     struct Disk {
         node: NodeId,
@@ -43,9 +45,9 @@ fn logs_that_were_founded_with_with_conf_state_open_again() {
         conf_state: ConfState,
         entries: Vec<Entry>,
     }
-    let disks = released("5858931/raft-core.jsonl");
+    let disks = read_released("5858931/raft-core.jsonl");
     let stored = |line| {
-        let disk: Disk = serde_json::from_str(line).expect("it is what serde wrote");
+        let disk: Disk = serde_json::from_str(line).expect("the line is valid JSON");
         let mut storage = MemoryStorage::with_conf_state(disk.conf_state);
         storage.append(&disk.entries).expect("there is no gap");
         storage.set_hard_state(disk.hard_state);
@@ -57,19 +59,19 @@ fn logs_that_were_founded_with_with_conf_state_open_again() {
         id,
         ..Config::default()
     };
-    let refused = RawNode::new(config.clone(), storage.clone()).unwrap_err();
-    assert_eq!(refused, ConfigError::FoundersOutsideLog);
+    let error = RawNode::new(config.clone(), storage.clone()).unwrap_err();
+    assert_eq!(error, ConfigError::FoundersOutsideLog);
     let node = RawNode::reopen(config, storage).expect("it is an old log");
     assert_eq!(node.raft().log().committed(), 3);
     assert_eq!(node.conf_state(), ConfState::from_voters([1, 2, 3]));
-    go_on(storages, true);
+    assert_cluster_recovers(storages, true);
 }
 
-/// A service of the second release wrote what `encode` gives.
+/// A service built on the second release stored the output of `encode`.
 #[test]
 fn logs_of_encoded_records_open() {
     let mut storages: Vec<(NodeId, MemoryStorage)> = Vec::new();
-    for line in released("4d8aadc/raft-core.txt").lines() {
+    for line in read_released("4d8aadc/raft-core.txt").lines() {
         let (kind, text) = line.split_once(' ').expect("a kind and a value");
         if kind == "node" {
             storages.push((text.parse().expect("an id"), MemoryStorage::new()));
@@ -86,11 +88,11 @@ fn logs_of_encoded_records_open() {
             _ => storage.append(&[Entry::decode(&bytes).unwrap()]).unwrap(),
         }
     }
-    go_on(storages, false);
+    assert_cluster_recovers(storages, false);
 }
 
 #[test]
-fn calls_of_the_first_release_do_what_they_did() {
+fn calls_of_the_first_release_keep_their_behaviour() {
     let config = Config {
         record_events: false,
         ..config(1)
