@@ -1,21 +1,16 @@
-//! Turns files into the text that members wrote: unpacks archives, decodes UTF-16, and converts exports of log databases.
-mod archive;
+//! Turns an input file into log text: extracts archives, decodes UTF-16, and converts exports.
+mod decode;
 mod export;
 
-use archive::Tar;
-use flate2::write::MultiGzDecoder;
-use std::io::{Cursor, Read, Write};
-use std::num::NonZeroUsize;
-use xz4rust::{XzDecoder, XzReader};
+use decode::TextDecoder;
+use etcd_archive::{Completeness, Error, Extractor, Sink, UnsupportedFormat};
+use std::ops::ControlFlow;
 
-/// Archives in archives are unpacked up to this depth.
-const MAX_DEPTH: u8 = 4;
+/// The most text that [`unpack`] returns, in bytes.
+const MAX_UNPACKED_SIZE: usize = 1 << 30;
 
-/// Later bytes do not tell more about the format.
-const MAX_START: usize = 4096;
-
-/// The largest dictionary of an `.xz` file, in bytes: `xz -9` uses half of it.
-const MAX_DICTIONARY: usize = 1 << 27;
+/// The number of input bytes after which [`unpack`] checks whether its output is full.
+const UNPACK_CHUNK_SIZE: usize = 1 << 16;
 
 /// The reason why a file could not be read, or could be read only in part.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,221 +34,147 @@ pub enum Unreadable {
     MixedMembers,
     /// The file is an encrypted archive.
     Encrypted,
-    /// The file is corrupt or truncated.
+    /// The file, or the archive that contains it, is corrupt.
     Damaged,
+    /// The file is compressed or an archive, and its end is missing.
+    Truncated,
+    /// The archive that contains the file ends early, either within the file or after it.
+    TruncatedArchive,
+    /// The file is a zip archive with a compression method other than deflate.
+    ZipMethod,
+    /// The file has too many layers of compression and archives.
+    TooDeep,
+    /// The file is an archive with too many entries, or the last entry read from one.
+    TooManyEntries,
+    /// The file is a JSON or CSV export that is too large to convert in memory.
+    ExportTooLarge,
 }
 
-/// Recognizes an unsupported file format by its first bytes.
-fn unsupported_format(start: &[u8]) -> Option<Unreadable> {
-    Some(match start {
-        [b'B', b'Z', b'h', ..] => Unreadable::Bzip2,
-        [0x28, 0xb5, 0x2f, 0xfd, ..] => Unreadable::Zstd,
-        [b'7', b'z', 0xbc, 0xaf, ..] => Unreadable::SevenZip,
-        [b'R', b'a', b'r', b'!', ..] => Unreadable::Rar,
-        _ if start.starts_with(b"LPKSHHRH") => Unreadable::SystemdJournal,
-        [b'%', b'P', b'D', b'F', ..] => Unreadable::Pdf,
-        [0x89, b'P', b'N', b'G', ..] | [0xff, 0xd8, 0xff, ..] => Unreadable::Image,
-        _ => return None,
-    })
+impl Unreadable {
+    /// Returns whether the only problem is that the input ended early.
+    pub fn is_truncation(self) -> bool {
+        matches!(self, Self::Truncated | Self::TruncatedArchive)
+    }
 }
 
-/// What a file turns out to hold.
+/// One piece of the output of an [`Unpacker`].
 pub(crate) enum Part<'a> {
-    /// A file within an archive begins.
+    /// An archive entry with this path begins.
     File(&'a str),
+    /// The next chunk of text.
     Text(&'a [u8]),
+    /// A problem with the file that began last.
     Unreadable(Unreadable),
 }
 
-type Out<'o> = &'o mut dyn FnMut(Part);
+/// The callback that receives the parts of a file.
+type Emit<'a> = &'a mut dyn FnMut(Part);
 
-/// Reads one file in chunks.
+/// Unpacks one input file that arrives in chunks.
 #[derive(Default)]
 pub(crate) struct Unpacker {
-    depth: u8,
-    /// What was read before the format was known.
-    start: Vec<u8>,
-    format: Option<Format>,
+    extractor: Extractor,
+    current: CurrentFile,
 }
 
-enum Format {
-    Plain,
-    Gzip(Box<(MultiGzDecoder<Vec<u8>>, Unpacker)>),
-    /// Whether the first byte is the lower one, and the half of a letter that is not complete yet.
-    Utf16(bool, Vec<u8>),
-    Tar(Tar, Box<Unpacker>),
-    /// Has to be read as a whole.
-    Whole(Whole, Vec<u8>),
-    Skipped,
-}
-
-#[derive(Clone, Copy)]
-enum Whole {
-    Zip,
-    Xz,
-    Json,
-    Csv,
+/// The state of the input file, or of the archive entry that began last.
+#[derive(Default)]
+struct CurrentFile {
+    decoder: TextDecoder,
+    /// Whether the entry has ended, so that an error concerns the archive around it.
+    has_ended: bool,
 }
 
 impl Unpacker {
-    fn nested(&self) -> Self {
-        Self {
-            depth: self.depth + 1,
-            ..Self::default()
-        }
+    /// Returns whether the text is identical to the input, as far as is known yet.
+    pub(crate) fn is_plain(&self) -> bool {
+        !self.extractor.is_container() && self.current.decoder.is_plain()
     }
 
-    pub fn is_plain(&self) -> bool {
-        matches!(self.format, None | Some(Format::Plain))
+    /// Processes the next chunk of the input.
+    pub(crate) fn push(&mut self, bytes: &[u8], emit: Emit) {
+        let file = &mut self.current;
+        self.extractor.push(bytes, &mut PartSink { file, emit });
     }
 
-    pub fn push(&mut self, bytes: &[u8], out: Out) {
-        if self.format.is_some() {
-            return self.read(bytes, out);
-        }
-        self.start.extend_from_slice(bytes);
-        self.format = self.detect(false, out);
-        if self.format.is_some() {
-            let start = std::mem::take(&mut self.start);
-            self.read(&start, out);
-        }
-    }
-
-    pub fn close(&mut self, out: Out) {
-        if self.format.is_none() {
-            self.format = self.detect(true, out);
-            let start = std::mem::take(&mut self.start);
-            self.read(&start, out);
-        }
-        let mut nested = self.nested();
-        match self.format.take() {
-            Some(Format::Gzip(mut gzip)) => gzip.1.close(out),
-            Some(Format::Tar(_, mut inner)) => inner.close(out),
-            Some(Format::Whole(Whole::Zip, bytes)) => archive::unzip(&bytes, &mut |name, bytes| {
-                out(Part::File(name));
-                let mut nested = self.nested();
-                nested.push(bytes, out);
-                nested.close(out);
-            })
-            .unwrap_or_else(|problem| out(Part::Unreadable(problem))),
-            Some(Format::Whole(Whole::Xz, bytes)) => {
-                let decoder = XzDecoder::in_heap_with_alloc_dict_size(1 << 16, MAX_DICTIONARY);
-                let buffer = NonZeroUsize::new(1 << 13).expect("it is not zero");
-                let mut xz =
-                    XzReader::new_with_buffer_size_and_decoder(Cursor::new(bytes), buffer, decoder);
-                let mut buffer = vec![0; 1 << 16];
-                loop {
-                    match xz.read(&mut buffer) {
-                        Ok(0) => break,
-                        Ok(length) => nested.push(&buffer[..length], out),
-                        Err(_) => {
-                            out(Part::Unreadable(Unreadable::Damaged));
-                            break;
-                        }
-                    }
-                }
-                nested.close(out);
-            }
-            Some(Format::Whole(Whole::Json, bytes)) => out(Part::Text(&export::json(&bytes))),
-            Some(Format::Whole(Whole::Csv, bytes)) => out(Part::Text(&export::csv(&bytes))),
-            _ => {}
-        }
-        *self = Self::default();
-    }
-
-    /// Recognizes a format; `None` if more bytes are needed.
-    fn detect(&self, is_all: bool, out: Out) -> Option<Format> {
-        let start = &self.start[..];
-        let whole = |whole| Some(Format::Whole(whole, Vec::new()));
-        let is_all = is_all || start.len() >= MAX_START;
-        if self.depth > MAX_DEPTH {
-            return Some(Format::Skipped);
-        }
-        if let Some(problem) = unsupported_format(start) {
-            out(Part::Unreadable(problem));
-            return Some(Format::Skipped);
-        }
-        match start {
-            _ if start.len() < 8 && !is_all => None,
-            [] => Some(Format::Plain),
-            [0x1f, 0x8b, ..] => Some(Format::Gzip(Box::new((
-                MultiGzDecoder::new(Vec::new()),
-                self.nested(),
-            )))),
-            [b'P', b'K', 3, 4, ..] => whole(Whole::Zip),
-            [0xfd, b'7', b'z', b'X', b'Z', ..] => whole(Whole::Xz),
-            [0xff, 0xfe, ..] | [1..=255, 0, 1..=255, 0, ..] => {
-                Some(Format::Utf16(true, Vec::new()))
-            }
-            [0xfe, 0xff, ..] | [0, 1..=255, 0, 1..=255, ..] => {
-                Some(Format::Utf16(false, Vec::new()))
-            }
-            _ => match export::is_json(start) {
-                Some(true) => whole(Whole::Json),
-                None if !is_all => None,
-                _ if start[0].is_ascii_digit() || start[0] == b'{' => Some(Format::Plain),
-                _ if start.get(257..262) == Some(b"ustar") => {
-                    Some(Format::Tar(Tar::default(), Box::new(self.nested())))
-                }
-                _ if !start.contains(&b'\n') && !is_all => None,
-                _ if export::is_csv(start) => whole(Whole::Csv),
-                _ => Some(Format::Plain),
-            },
-        }
-    }
-
-    fn read(&mut self, bytes: &[u8], out: Out) {
-        match &mut self.format {
-            Some(Format::Plain) => out(Part::Text(bytes)),
-            Some(Format::Gzip(gzip)) => {
-                let (decoder, inner) = &mut **gzip;
-                // In small pieces, which bounds the size of the decompressed ones.
-                for piece in bytes.chunks(1 << 14) {
-                    let result = decoder.write_all(piece).and_then(|()| decoder.flush());
-                    inner.push(&std::mem::take(decoder.get_mut()), out);
-                    if result.is_err() {
-                        out(Part::Unreadable(Unreadable::Damaged));
-                        inner.close(out);
-                        self.format = Some(Format::Skipped);
-                        return;
-                    }
-                }
-            }
-            Some(Format::Utf16(is_little, rest)) => {
-                rest.extend_from_slice(bytes);
-                let pairs = rest.chunks_exact(2).map(|pair| match is_little {
-                    true => u16::from_le_bytes([pair[0], pair[1]]),
-                    false => u16::from_be_bytes([pair[0], pair[1]]),
-                });
-                let letters = char::decode_utf16(pairs).map(|letter| letter.unwrap_or('\u{fffd}'));
-                let text: String = letters.filter(|letter| *letter != '\u{feff}').collect();
-                rest.drain(..rest.len() / 2 * 2);
-                out(Part::Text(text.as_bytes()));
-            }
-            Some(Format::Tar(tar, inner)) => tar.read(bytes, &mut |name, bytes| match name {
-                Some(name) => {
-                    inner.close(out);
-                    inner.depth = self.depth + 1;
-                    out(Part::File(name));
-                }
-                None => inner.push(bytes, out),
-            }),
-            Some(Format::Whole(_, whole)) => whole.extend_from_slice(bytes),
-            Some(Format::Skipped) | None => {}
-        }
+    /// Emits buffered text, reports a truncated input, and resets the unpacker.
+    pub(crate) fn close(&mut self, emit: Emit) {
+        let Self {
+            extractor,
+            mut current,
+        } = std::mem::take(self);
+        extractor.finish(&mut PartSink {
+            file: &mut current,
+            emit,
+        });
+        current.decoder.finish(emit);
     }
 }
 
-/// The whole text of a file, with all files of an archive one after the other: the places of lines refer to it.
+/// Decodes the extracted files, and emits them as [`Part`]s.
+struct PartSink<'a> {
+    file: &'a mut CurrentFile,
+    emit: Emit<'a>,
+}
+
+impl Sink for PartSink<'_> {
+    fn start_entry(&mut self, name: &str) {
+        *self.file = CurrentFile::default();
+        (self.emit)(Part::File(name));
+    }
+
+    fn data(&mut self, bytes: &[u8]) -> ControlFlow<()> {
+        self.file.decoder.push(bytes, self.emit)
+    }
+
+    fn end_entry(&mut self, _: Completeness) {
+        self.file.decoder.finish(self.emit);
+        self.file.has_ended = true;
+    }
+
+    fn error(&mut self, error: Error) {
+        self.file.decoder.finish(self.emit);
+        (self.emit)(Part::Unreadable(match error {
+            Error::Truncated if self.file.has_ended => Unreadable::TruncatedArchive,
+            Error::Truncated => Unreadable::Truncated,
+            // This extractor decodes xz, so it never reports it as unsupported.
+            Error::Corrupt | Error::Unsupported(UnsupportedFormat::Xz) => Unreadable::Damaged,
+            Error::Encrypted => Unreadable::Encrypted,
+            Error::UnsupportedZipMethod => Unreadable::ZipMethod,
+            Error::Unsupported(UnsupportedFormat::Bzip2) => Unreadable::Bzip2,
+            Error::Unsupported(UnsupportedFormat::Rar) => Unreadable::Rar,
+            Error::Unsupported(UnsupportedFormat::SevenZip) => Unreadable::SevenZip,
+            Error::Unsupported(UnsupportedFormat::Zstd) => Unreadable::Zstd,
+            Error::TooDeep => Unreadable::TooDeep,
+            Error::TooManyEntries => Unreadable::TooManyEntries,
+        }));
+    }
+}
+
+/// Returns the text of a file, with the entries of an archive concatenated. The offsets of lines
+/// refer to this text.
+///
+/// The text ends early if it exceeds 1 GiB or the available memory.
 pub fn unpack(bytes: &[u8]) -> Vec<u8> {
     let mut text: Vec<u8> = Vec::new();
-    let mut unpacker = Unpacker::default();
-    let mut add = |part: Part| match part {
-        Part::Text(more) => text.extend_from_slice(more),
-        Part::File(_) if text.last().is_some_and(|last| *last != b'\n') => text.push(b'\n'),
-        _ => {}
+    let is_full = std::cell::Cell::new(false);
+    let mut append = |part: Part| {
+        let more: &[u8] = match part {
+            Part::Text(more) => more,
+            Part::File(_) if text.last().is_some_and(|last| *last != b'\n') => b"\n",
+            Part::File(_) | Part::Unreadable(_) => return,
+        };
+        if is_full.get() || export::try_append(&mut text, more, MAX_UNPACKED_SIZE).is_err() {
+            is_full.set(true);
+        }
     };
-    unpacker.push(bytes, &mut add);
-    unpacker.close(&mut add);
+    let mut unpacker = Unpacker::default();
+    for chunk in bytes
+        .chunks(UNPACK_CHUNK_SIZE)
+        .take_while(|_| !is_full.get())
+    {
+        unpacker.push(chunk, &mut append);
+    }
+    unpacker.close(&mut append);
     text
 }

@@ -1,17 +1,17 @@
-//! What people have instead of plain files: archives, exports of log databases, texts of Windows.
+//! Tests of input other than plain files: archives, exports from log databases, and UTF-16.
 mod support;
 
 use etcd_logs::{Language, Reader, unpack};
 use support::{field, quoted, read_named, recording, summary, texts};
 
-/// The files of a recording as text.
+/// Returns the name and text of each file of a recording.
 fn logs() -> Vec<(String, String)> {
     let names = (1..).map(|number| format!("m{number}.log"));
     names.zip(texts(&recording("paused"))).collect()
 }
 
-/// What the files tell, without their names.
-fn story(files: &[(impl AsRef<str>, impl AsRef<[u8]>)]) -> String {
+/// Returns a summary of the analysis of `files`, without file names.
+fn analyze(files: &[(impl AsRef<str>, impl AsRef<[u8]>)]) -> String {
     let mut reader = Reader::default();
     for (name, bytes) in files {
         reader.open(name.as_ref(), Some(1_797_620_000_000));
@@ -20,16 +20,16 @@ fn story(files: &[(impl AsRef<str>, impl AsRef<[u8]>)]) -> String {
         }
     }
     reader.close();
-    let story = summary(&reader.story());
-    let lines = story
+    let summary = summary(&reader.story());
+    let lines = summary
         .lines()
         .map(|line| line.split(" (").next().unwrap_or_default());
     lines.collect::<Vec<_>>().join("\n")
 }
 
-/// A zip archive without compression.
+/// Writes a zip archive without compression or checksums.
 fn zip(files: &[(String, String)]) -> Vec<u8> {
-    let (mut bytes, mut list) = (Vec::new(), Vec::new());
+    let (mut bytes, mut directory) = (Vec::new(), Vec::new());
     for (name, text) in files {
         let size = (text.len() as u32).to_le_bytes();
         let mut entry = [0; 46];
@@ -37,18 +37,19 @@ fn zip(files: &[(String, String)]) -> Vec<u8> {
         entry[20..28].copy_from_slice(&[size, size].concat());
         entry[28] = name.len() as u8;
         entry[42..].copy_from_slice(&(bytes.len() as u32).to_le_bytes());
-        list.extend([&entry, name.as_bytes()].concat());
-        // The header before a file repeats a part of its entry in the list.
+        directory.extend([&entry, name.as_bytes()].concat());
+        // A local header repeats part of the entry in the central directory.
         bytes.extend(b"PK\x03\x04");
         bytes.extend([&entry[6..32], name.as_bytes(), text.as_bytes()].concat());
     }
     let mut end = b"PK\x05\x06\0\0\0\0".to_vec();
     end.extend((files.len() as u16).to_le_bytes().repeat(2));
-    end.extend((list.len() as u32).to_le_bytes());
+    end.extend((directory.len() as u32).to_le_bytes());
     end.extend((bytes.len() as u32).to_le_bytes());
-    [bytes, list, end, vec![0; 2]].concat()
+    [bytes, directory, end, vec![0; 2]].concat()
 }
 
+/// Writes a tar archive whose headers have no checksums.
 fn tar(files: &[(String, String)]) -> Vec<u8> {
     let mut bytes = Vec::new();
     for (name, text) in files {
@@ -67,8 +68,8 @@ fn tar(files: &[(String, String)]) -> Vec<u8> {
 fn reads_archives() {
     let logs = logs();
     for (name, bytes) in [("logs.zip", zip(&logs)), ("must-gather.tar", tar(&logs))] {
-        assert_eq!(story(&[(name, bytes.clone())]), story(&logs), "{name}");
-        // The page shows lines by their place in the whole text.
+        assert_eq!(analyze(&[(name, bytes.clone())]), analyze(&logs), "{name}");
+        // The logs page finds a line by its offset in the concatenated text.
         let all: String = logs.iter().map(|(_, text)| &**text).collect();
         assert!(unpack(&bytes) == all.as_bytes(), "{name}");
     }
@@ -92,29 +93,31 @@ fn reads_the_line_ends_of_any_system() {
         for (_, text) in &mut files {
             *text = text.replace('\n', end) + last;
         }
-        assert_eq!(story(&files), story(&logs()), "{end:?}");
+        assert_eq!(analyze(&files), analyze(&logs()), "{end:?}");
     }
 }
 
 #[test]
-fn reads_what_windows_writes() {
-    let utf16 = |text: &str, big: bool| -> Vec<u8> {
-        match big {
-            true => text.encode_utf16().flat_map(u16::to_be_bytes).collect(),
-            false => text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
-        }
+fn reads_utf16_in_both_byte_orders() {
+    let utf16 = |text: &str, big_endian: bool| -> Vec<u8> {
+        let to_bytes = if big_endian {
+            u16::to_be_bytes
+        } else {
+            u16::to_le_bytes
+        };
+        text.encode_utf16().flat_map(to_bytes).collect()
     };
-    for (mark, big) in [("\u{feff}", false), ("\u{feff}", true), ("", false)] {
+    for (bom, big_endian) in [("\u{feff}", false), ("\u{feff}", true), ("", false)] {
         let logs = logs();
         let files: Vec<_> = logs
             .iter()
-            .map(|(name, text)| (&**name, utf16(&format!("{mark}{text}"), big)))
+            .map(|(name, text)| (&**name, utf16(&format!("{bom}{text}"), big_endian)))
             .collect();
-        assert_eq!(story(&files), story(&logs), "{mark:?} {big}");
+        assert_eq!(analyze(&files), analyze(&logs), "{bom:?} {big_endian}");
     }
 }
 
-/// All members in one file, sorted by time, the newest line first.
+/// Each export has the lines of all members in one file, newest first.
 #[test]
 fn reads_exports_of_log_databases() {
     let logs = logs();
@@ -125,22 +128,23 @@ fn reads_exports_of_log_databases() {
         }
     }
     lines.sort_by_key(|(time, ..)| *time);
-    let each = |form: &dyn Fn(&str, &str, &str) -> String| -> Vec<String> {
+    let format_lines = |format: &dyn Fn(&str, &str, &str) -> String| -> Vec<String> {
         lines
             .iter()
             .rev()
-            .map(|(time, host, line)| form(time, host, line))
+            .map(|(time, host, line)| format(time, host, line))
             .collect()
     };
-    let kibana =
-        each(&|time, host, line| format!("{time},{host},\"{}\"", line.replace('"', "\"\"")));
-    let grafana = each(&|time, host, line| {
+    let kibana = format_lines(&|time, host, line| {
+        format!("{time},{host},\"{}\"", line.replace('"', "\"\""))
+    });
+    let grafana = format_lines(&|time, host, line| {
         format!(
             "{{\n  \"line\": \"{}\",\n  \"timestamp\": \"{time}\",\n  \"labels\": {{\"pod\": \"{host}\"}}\n}}",
             quoted(line)
         )
     });
-    let search = each(&|time, host, line| {
+    let elasticsearch = format_lines(&|time, host, line| {
         format!(
             r#"{{"_index":"logs","_source":{{"@timestamp":"{time}","host":{{"name":"{host}"}},"message":"{}"}}}}"#,
             quoted(line)
@@ -165,37 +169,40 @@ fn reads_exports_of_log_databases() {
         ("Grafana", format!("[{}]", grafana.join(","))),
         (
             "Elasticsearch",
-            format!(r#"{{"took":3,"hits":{{"hits":[{}]}}}}"#, search.join(",")),
+            format!(
+                r#"{{"took":3,"hits":{{"hits":[{}]}}}}"#,
+                elasticsearch.join(",")
+            ),
         ),
         (
             "Loki",
             format!(r#"{{"status":"success","data":{{"result":[{loki}]}}}}"#),
         ),
     ] {
-        assert_eq!(story(&[("export", text)]), story(&logs), "{name}");
+        assert_eq!(analyze(&[("export", text)]), analyze(&logs), "{name}");
     }
 }
 
 #[test]
 fn a_deeply_nested_export_does_not_overflow_the_stack() {
     let nested = "[".repeat(60_000) + &"]".repeat(60_000);
-    assert_eq!(story(&[("export", nested)]), "");
+    assert_eq!(analyze(&[("export", nested)]), "");
 }
 
 #[test]
-fn says_what_to_do_with_other_formats() {
-    for (bytes, words) in [
+fn gives_advice_for_unreadable_files() {
+    for (bytes, advice) in [
         (&b"BZh91AY&SY"[..], "`bunzip2`"),
         (b"LPKSHHRH\0\0\0\0", "`journalctl --file"),
         (b"PK\x03\x04\0\0\0\0 torn", "copy it again"),
         (b"\xfd7zXZ\0\0\x04torn", "copy it again"),
     ] {
-        let story = read_named([("m1", bytes)]).story();
-        assert_eq!(story.other_files, [""; 0]);
-        let (name, problem) = &story.unreadable[0];
+        let analysis = read_named([("m1", bytes)]).story();
+        assert_eq!(analysis.other_files, [""; 0]);
+        let (name, problem) = &analysis.unreadable[0];
         assert_eq!(name, "m1");
         assert!(
-            problem.describe(Language::English).contains(words),
+            problem.describe(Language::English).contains(advice),
             "{problem:?}"
         );
     }

@@ -43,6 +43,30 @@ etcd_text::templates! {
         en: "is damaged, or was cut off while it was copied: copy it again",
         zh: "已损坏，或复制时被截断：请重新复制",
     };
+    const TRUNCATED = {
+        en: "was cut off while it was copied: copy it again",
+        zh: "在复制时被截断：请重新复制",
+    };
+    const TRUNCATED_ARCHIVE = {
+        en: "is the last file read from an archive that was cut off while it was copied, so lines or files might be missing: copy the archive again",
+        zh: "是从压缩包中读到的最后一个文件。该压缩包在复制时被截断，可能缺少部分记录或文件：请重新复制压缩包",
+    };
+    const ZIP_METHOD = {
+        en: "could not be read in full, because the zip archive uses an unsupported compression method: extract it first",
+        zh: "无法完整读取，因为 zip 压缩包使用了不支持的压缩方法：请先解压",
+    };
+    const TOO_DEEP = {
+        en: "has too many levels of nested compression: extract it first",
+        zh: "的压缩嵌套层数过多：请先解压",
+    };
+    const TOO_MANY_ENTRIES = {
+        en: "is where reading stopped, because the archive has too many files: extract the etcd logs from it first",
+        zh: "之后的内容未读取，因为压缩包中的文件过多：请先从中解压出 etcd 日志",
+    };
+    const EXPORT_TOO_LARGE = {
+        en: "is too large to read as a JSON or CSV export: export a shorter time range, or use the plain log files",
+        zh: "作为 JSON 或 CSV 导出文件过大，无法读取：请导出更短的时间范围，或使用纯文本日志",
+    };
 }
 
 impl Unreadable {
@@ -60,6 +84,12 @@ impl Unreadable {
             Self::MixedMembers => MIXED_MEMBERS,
             Self::Encrypted => ENCRYPTED,
             Self::Damaged => DAMAGED,
+            Self::Truncated => TRUNCATED,
+            Self::TruncatedArchive => TRUNCATED_ARCHIVE,
+            Self::ZipMethod => ZIP_METHOD,
+            Self::TooDeep => TOO_DEEP,
+            Self::TooManyEntries => TOO_MANY_ENTRIES,
+            Self::ExportTooLarge => EXPORT_TOO_LARGE,
         };
         template.get(language)
     }
