@@ -1,124 +1,162 @@
-//! Members side by side: where their logs agree, and which one is the newest.
+//! A set of members, and the queries that compare their logs.
+use crate::defect::{InputError, SkippedFile};
+use crate::entry::describe_conf_change;
 use crate::member::Member;
-use raft_core::raftpb::ConfChangeType;
-use raft_core::{Index, Term};
+use raft_core::{Index, NodeId, Term};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The members whose folders were read.
+/// The number of entries shown on each side of an index where a log starts or ends.
+const SHORT_CONTEXT: u64 = 3;
+
+/// The number of entries shown after logs diverge, and at the end of a single member's log.
+const LONG_CONTEXT: u64 = 20;
+
+/// The members whose data directories were read.
 #[derive(Clone, Debug)]
 pub struct Cluster {
-    /// In order of name.
+    /// The members, sorted by name.
     pub members: Vec<Member>,
-    /// Up to which index all logs agree.
+    /// The last index up to which all logs match.
     pub agree: Index,
-    pub(crate) names: BTreeMap<u64, String>,
-    /// Files that were left out, wholly or in part, and why.
-    pub(crate) unread: Vec<Words>,
+    /// The names that the logs assign, including those of members that were not read.
+    pub(crate) member_names: BTreeMap<NodeId, String>,
+    pub(crate) skipped_files: Vec<SkippedFile>,
 }
 
-/// A text in English and in Chinese.
-pub type Words = [String; 2];
+/// How a member's entry at some index compares with the newest log.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum EntryStatus {
+    Missing,
+    Matching,
+    Conflicting,
+}
 
 impl Cluster {
+    /// Checks that the members are distinct and belong to one cluster, then names and sorts them.
     pub(crate) fn new(
         mut members: Vec<Member>,
-        names: BTreeMap<u64, String>,
-        unread: Vec<Words>,
-    ) -> Result<Self, Words> {
-        for at in 1..members.len() {
-            let (first, member) = (&members[0], &members[at]);
-            let name = &member.name;
-            if let Some(same) = members[..at].iter().find(|other| other.id == member.id) {
-                let (other, id) = (&same.name, member.id);
-                return Err([
-                    format!("{other} and {name} are the same member, {id:x}; expected each once"),
-                    format!("{other} 和 {name} 是同一个成员 {id:x}；每个成员只需一份"),
-                ]);
+        member_names: BTreeMap<NodeId, String>,
+        skipped_files: Vec<SkippedFile>,
+    ) -> Result<Self, InputError> {
+        for (position, member) in members.iter().enumerate() {
+            let first = &members[0];
+            if let Some(other) = members[..position]
+                .iter()
+                .find(|other| other.id == member.id)
+            {
+                return Err(InputError::DuplicateMember {
+                    names: [other.name.clone(), member.name.clone()],
+                    id: member.id,
+                });
             }
             if first.cluster != member.cluster {
-                let (other, own, others) = (&first.name, member.cluster, first.cluster);
-                return Err([
-                    format!(
-                        "{other} belongs to cluster {others:x}, {name} to {own:x}; expected one cluster"
-                    ),
-                    format!("{other} 属于集群 {others:x}，{name} 属于 {own:x}；应来自同一个集群"),
-                ]);
+                return Err(InputError::DifferentClusters {
+                    names: [first.name.clone(), member.name.clone()],
+                    cluster_ids: [first.cluster, member.cluster],
+                });
             }
         }
-        // `default` is the name of every member that was given none.
-        let is_unique = |name: &String| names.values().filter(|other| *other == name).count() == 1;
+        // Names can repeat, because etcd calls every unnamed member `default`.
+        let is_unique =
+            |name: &&String| member_names.values().filter(|other| other == name).count() == 1;
         for member in &mut members {
-            if let Some(name) = names.get(&member.id).filter(|name| is_unique(name)) {
+            if let Some(name) = member_names.get(&member.id).filter(is_unique) {
                 member.name.clone_from(name);
             }
         }
         members.sort_by(|a, b| a.name.cmp(&b.name));
-        let common = members.iter().map(|member| member.common(&members[0], 0));
-        let agree = common.min().unwrap_or(0);
+        let prefix_ends = members
+            .iter()
+            .map(|member| member.common_prefix_end(&members[0], 0));
+        let agree = prefix_ends.min().unwrap_or(0);
         Ok(Self {
             members,
             agree,
-            names,
-            unread,
+            member_names,
+            skipped_files,
         })
     }
 
-    /// Term and text of an entry of a member; the text is empty for a new leader's first entry.
-    pub fn entry(&self, member: &Member, index: Index) -> Option<(Term, String)> {
-        let (term, text) = member.entry(index)?;
-        let Some(change) = member.change(index) else {
-            return Some((term, text.to_owned()));
-        };
-        let what = match change.change_type {
-            ConfChangeType::ConfChangeAddNode => "add voter",
-            ConfChangeType::ConfChangeAddLearnerNode => "add learner",
-            ConfChangeType::ConfChangeRemoveNode => "remove",
-            ConfChangeType::ConfChangeUpdateNode => "update",
-        };
-        Some((term, format!("{what} {}", self.name(change.node_id))))
+    /// Returns the name of a member, or its hexadecimal ID if the name is unknown.
+    pub fn name(&self, id: NodeId) -> String {
+        let member = self.members.iter().find(|member| member.id == id);
+        let name = member
+            .map(|member| &member.name)
+            .or_else(|| self.member_names.get(&id));
+        name.cloned().unwrap_or_else(|| format!("{id:x}"))
     }
 
-    /// The indexes that are worth a look: where a log ends or begins, or begins to differ from the newest one. Between them
-    /// logs stay as they are.
-    pub fn shown(&self) -> BTreeSet<Index> {
-        let newest = self.newest();
-        let Some(newest) = newest.first() else {
+    /// Returns the members with the most up-to-date log, comparing the last term and then the last
+    /// index. Their logs are identical.
+    pub fn newest(&self) -> Vec<&Member> {
+        let newest = self.members.iter().rev().max_by_key(|member| member.last());
+        newest.map_or(Vec::new(), |newest| self.members_with_same_log(newest))
+    }
+
+    /// Returns the members whose log is identical to that of `member`, including `member` itself.
+    pub(crate) fn members_with_same_log(&self, member: &Member) -> Vec<&Member> {
+        let last = member.last();
+        let is_same = |other: &&Member| {
+            other.last() == last && self.common_prefix_end(other, member) == last.index
+        };
+        self.members.iter().filter(is_same).collect()
+    }
+
+    /// Returns the last index up to which the logs of two members are known to match.
+    pub(crate) fn common_prefix_end(&self, member: &Member, other: &Member) -> Index {
+        member.common_prefix_end(other, self.agree)
+    }
+
+    /// Returns the term and the description of a member's entry, or `None` if the member does not
+    /// have it. The description of a no-op entry is empty.
+    pub fn entry(&self, member: &Member, index: Index) -> Option<(Term, String)> {
+        let entry = member.entry(index)?;
+        let description = match member.conf_change(index) {
+            Some(change) => describe_conf_change(change.change_type, &self.name(change.node_id)),
+            None => entry.description.to_owned(),
+        };
+        Some((entry.term, description))
+    }
+
+    /// Returns the indexes to show in a side-by-side table: those around each point where a log
+    /// starts, ends, or diverges from the newest log.
+    pub fn notable_indexes(&self) -> BTreeSet<Index> {
+        let Some(&newest) = self.newest().first() else {
             return BTreeSet::new();
         };
-        let common = |member: &Member| member.common(newest, self.agree);
-        let common: Vec<Index> = self.members.iter().map(common).collect();
-        // For each member: no entry, the same one, another one.
-        let state = |index: Index| {
-            let members = self.members.iter().zip(&common);
-            let codes = members.map(|(member, common)| match member.term(index) {
-                None => 0,
-                Some(_) => 1 + u32::from(index > *common),
-            });
-            codes.fold(0, |all, code| all * 3 + code)
+        let prefix_end = |member| self.common_prefix_end(member, newest);
+        let prefix_ends: Vec<Index> = self.members.iter().map(prefix_end).collect();
+        let statuses = |index: Index| {
+            let members = self.members.iter().zip(&prefix_ends);
+            members.map(move |(member, prefix_end)| match member.term(index) {
+                None => EntryStatus::Missing,
+                Some(_) if index <= *prefix_end => EntryStatus::Matching,
+                Some(_) => EntryStatus::Conflicting,
+            })
         };
-        let differs = |mut state: u32| {
-            while state % 3 != 2 && state > 0 {
-                state /= 3;
-            }
-            state > 0
+        let before = if self.members.len() == 1 {
+            LONG_CONTEXT
+        } else {
+            SHORT_CONTEXT
         };
-        let before = if self.members.len() == 1 { 20 } else { 3 };
         let first = self.members.iter().map(Member::first).min().unwrap_or(1);
         let last = self.members.iter().map(|member| member.last().index).max();
-        let last = last.unwrap_or(0);
-        let mut shown = BTreeSet::new();
-        let mut known = state(first);
-        for index in first + 1..=last + 1 {
-            let now = state(index);
-            if now != known {
-                let behind = if differs(now) { 20 } else { 3 };
-                shown.extend(
-                    index.saturating_sub(before).max(first)..(index + behind).min(last + 1),
-                );
+        let end = last.unwrap_or(0) + 1;
+        let mut indexes = BTreeSet::new();
+        let mut previous: Vec<EntryStatus> = statuses(first).collect();
+        for index in first + 1..=end {
+            if !statuses(index).eq(previous.iter().copied()) {
+                previous = statuses(index).collect();
+                let has_conflict = previous.contains(&EntryStatus::Conflicting);
+                let after = if has_conflict {
+                    LONG_CONTEXT
+                } else {
+                    SHORT_CONTEXT
+                };
+                indexes.extend(index.saturating_sub(before).max(first)..(index + after).min(end));
             }
-            known = now;
         }
-        shown.retain(|index| state(*index) > 0);
-        shown
+        indexes.retain(|index| statuses(*index).any(|status| status != EntryStatus::Missing));
+        indexes
     }
 }

@@ -1,20 +1,31 @@
-//! Reads what lies in the data folders of etcd's members: their logs, votes and snapshots; and says how they differ.
+//! Reads the WAL and snapshot files of etcd members, and reports how their Raft logs differ.
 //!
-//! [`Reader`] takes files in any order and gives a [`Cluster`]. Nothing here opens a file, and nothing runs a raft.
+//! A [`Reader`] takes the files in any order and builds a [`Cluster`]. This crate does not open
+//! files itself, and it does not run Raft.
 #![forbid(unsafe_code)]
 
 mod advice;
 mod cluster;
+mod compat;
+mod defect;
 mod entry;
+mod files;
 mod log;
 mod member;
+mod membership;
 mod protobuf;
 mod reader;
 mod records;
+mod report;
 mod script;
-mod unpack;
+mod segment;
+mod snapshot;
+mod templates;
 mod verdict;
 
-pub use cluster::{Cluster, Words};
-pub use member::{Member, Trouble};
+pub use cluster::Cluster;
+#[allow(deprecated)]
+pub use compat::Trouble;
+pub use member::{Corruption, Member};
 pub use reader::Reader;
+pub use templates::Words;

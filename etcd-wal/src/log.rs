@@ -1,90 +1,135 @@
-//! The entries of a log, in little memory: a busy member has millions.
-use raft_core::{Index, Term};
+//! Stores log entries compactly, because a busy member has millions of them.
+use crate::defect::Defect;
+use raft_core::{EntryId, Index, Term};
 
-/// Consecutive entries. One at an existing index replaces that one and all behind it.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Part {
-    first: Index,
-    /// The term of each entry, where its text ends, and the checksum of all that it is.
-    entries: Vec<(Term, u32, u32)>,
-    texts: String,
+/// A log entry, reduced to what is needed to show and compare it.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Entry<'a> {
+    pub term: Term,
+    /// The checksum of the encoded entry.
+    pub checksum: u32,
+    /// The request in readable form. Empty for a no-op entry or a membership change.
+    pub description: &'a str,
 }
 
-impl Part {
-    /// The first index; 0 without entries.
-    pub fn first(&self) -> Index {
-        self.first
+/// The stored form of an [`Entry`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct StoredEntry {
+    term: Term,
+    checksum: u32,
+    /// The offset in [`EntryRun::descriptions`] at which the entry's description ends.
+    description_end: u32,
+}
+
+/// The consecutive entries of one WAL file.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct EntryRun {
+    first_index: Index,
+    entries: Vec<StoredEntry>,
+    /// The descriptions of all entries, concatenated.
+    descriptions: String,
+}
+
+impl EntryRun {
+    /// Returns the first index, or 0 if there are no entries.
+    pub(crate) fn first_index(&self) -> Index {
+        self.first_index
     }
 
-    fn end(&self) -> Index {
-        self.first + self.entries.len() as Index
+    /// Returns the index after the last entry.
+    fn end_index(&self) -> Index {
+        self.first_index + self.entries.len() as Index
     }
 
-    /// Adds an entry; one that leaves a gap, or that begins before the first, begins the part anew.
-    pub fn put(&mut self, index: Index, term: Term, sum: u32, text: &str) {
-        if self.entries.is_empty() || !(self.first..=self.end()).contains(&index) {
-            (*self, self.first) = (Self::default(), index);
+    /// Appends an entry, replacing any entries from its index on. An entry that precedes the run or
+    /// leaves a gap starts a new run.
+    pub(crate) fn push(
+        &mut self,
+        id: EntryId,
+        checksum: u32,
+        description: &str,
+    ) -> Result<(), Defect> {
+        if self.entries.is_empty() || !(self.first_index..=self.end_index()).contains(&id.index) {
+            (*self, self.first_index) = (Self::default(), id.index);
         }
-        self.cut(index);
-        self.texts += text;
-        self.entries.push((term, self.texts.len() as u32, sum));
+        self.truncate_from(id.index);
+        let description_end = u32::try_from(self.descriptions.len() + description.len());
+        let description_end = description_end.map_err(|_| Defect::OutOfMemory)?;
+        let reserved = self.descriptions.try_reserve(description.len());
+        reserved
+            .and(self.entries.try_reserve(1))
+            .map_err(|_| Defect::OutOfMemory)?;
+        self.descriptions += description;
+        self.entries.push(StoredEntry {
+            term: id.term,
+            checksum,
+            description_end,
+        });
+        Ok(())
     }
 
-    /// Gives back memory that was kept for more entries.
-    pub fn shrink(&mut self) {
+    pub(crate) fn shrink_to_fit(&mut self) {
         self.entries.shrink_to_fit();
-        self.texts.shrink_to_fit();
+        self.descriptions.shrink_to_fit();
     }
 
-    fn cut(&mut self, end: Index) {
+    /// Removes the entries from `index` on.
+    fn truncate_from(&mut self, index: Index) {
         self.entries
-            .truncate(end.saturating_sub(self.first) as usize);
-        self.texts
-            .truncate(self.entries.last().map_or(0, |(_, end, _)| *end as usize));
+            .truncate(index.saturating_sub(self.first_index) as usize);
+        let end = self.entries.last().map_or(0, |last| last.description_end);
+        self.descriptions.truncate(end as usize);
     }
 
-    fn get(&self, index: Index) -> Option<(Term, &str, u32)> {
-        let at = usize::try_from(index.checked_sub(self.first)?).ok()?;
-        let (term, end, sum) = *self.entries.get(at)?;
-        let start = at.checked_sub(1).map_or(0, |before| self.entries[before].1);
-        Some((term, &self.texts[start as usize..end as usize], sum))
+    fn get(&self, index: Index) -> Option<Entry<'_>> {
+        let position = usize::try_from(index.checked_sub(self.first_index)?).ok()?;
+        let stored = self.entries.get(position)?;
+        let start = self.entries[..position]
+            .last()
+            .map_or(0, |previous| previous.description_end);
+        Some(Entry {
+            term: stored.term,
+            checksum: stored.checksum,
+            description: &self.descriptions[start as usize..stored.description_end as usize],
+        })
     }
 }
 
-/// The log of a member: one part for each file.
+/// The log of a member, as one run of entries per WAL file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Log(Vec<Part>);
+pub(crate) struct Log(Vec<EntryRun>);
 
 impl Log {
-    /// Adds the entries of the next file; behind a gap the log begins anew, after a snapshot.
-    pub fn add(&mut self, part: Part) {
-        if part.entries.is_empty() {
+    /// Appends the entries of the next file, replacing any that they overlap. A gap means that the
+    /// member received a snapshot, so the earlier entries are discarded.
+    pub(crate) fn append(&mut self, run: EntryRun) {
+        if run.entries.is_empty() {
             return;
         }
-        if self.end() < part.first {
+        if self.end_index() < run.first_index {
             self.0.clear();
         }
         while let Some(last) = self.0.last_mut() {
-            last.cut(part.first);
+            last.truncate_from(run.first_index);
             if !last.entries.is_empty() {
                 break;
             }
             self.0.pop();
         }
-        self.0.push(part);
+        self.0.push(run);
     }
 
-    /// The first index; 0 without entries.
-    pub fn first(&self) -> Index {
-        self.0.first().map_or(0, Part::first)
+    /// Returns the first index, or 0 if there are no entries.
+    pub(crate) fn first_index(&self) -> Index {
+        self.0.first().map_or(0, EntryRun::first_index)
     }
 
-    /// The index behind the last entry; 0 without entries.
-    pub fn end(&self) -> Index {
-        self.0.last().map_or(0, Part::end)
+    /// Returns the index after the last entry, or 0 if there are no entries.
+    pub(crate) fn end_index(&self) -> Index {
+        self.0.last().map_or(0, EntryRun::end_index)
     }
 
-    pub fn get(&self, index: Index) -> Option<(Term, &str, u32)> {
-        self.0.iter().find_map(|part| part.get(index))
+    pub(crate) fn get(&self, index: Index) -> Option<Entry<'_>> {
+        self.0.iter().find_map(|run| run.get(index))
     }
 }

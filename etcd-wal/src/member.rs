@@ -1,318 +1,268 @@
-//! A member as its data folder has it.
-use crate::entry::say;
-use crate::log::{Log, Part};
-use crate::protobuf::fields;
-use crate::records::{self, End};
+//! One member's persisted state, reconstructed from its WAL and snapshot files.
+use crate::defect::Defect;
+use crate::log::{Entry, Log};
+use crate::records::FileEnd;
+use crate::segment::Segment;
+use crate::snapshot::SnapshotFile;
 use raft_core::raftpb::{ConfChange, ConfChangeType};
-use raft_core::{ConfState, EntryId, HardState, Index, Snapshot, Term};
+use raft_core::{ConfState, EntryId, HardState, Index, Term};
 use std::collections::BTreeMap;
-use std::fmt;
-use std::io::Read;
 
-/// A place in a file, and what is wrong there.
+/// The term of the snapshot that `etcdutl snapshot restore` writes. No leader ever has this term.
+const RESTORED_SNAPSHOT_TERM: Term = 1;
+
+/// A position in a WAL from which it cannot be read, and the reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Trouble {
+pub struct Corruption {
+    /// The path of the WAL file, or the member's name if no single file is affected.
     pub file: String,
-    /// Offset, bytes.
+    /// The offset in the file, in bytes.
     pub at: u64,
+    /// The reason, in English.
     pub why: String,
 }
 
-impl fmt::Display for Trouble {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}, byte {}: {}", self.file, self.at, self.why)
-    }
-}
-
-/// What one `.wal` file says.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Segment {
-    pub file: String,
-    /// The number in its name.
-    pub number: u64,
-    /// Member and cluster.
-    pub ids: [u64; 2],
-    sums: [u32; 2],
-    part: Part,
-    state: Option<HardState>,
-    snapshots: Vec<(EntryId, Option<ConfState>)>,
-    changes: Vec<(Index, ConfChange)>,
-    pub names: BTreeMap<u64, String>,
-    end: Option<End>,
-    /// What the last entry says.
-    text: String,
-}
-
-impl Segment {
-    pub fn read(file: &str, number: u64, from: impl Read, with_values: bool) -> Self {
-        let mut segment = Self {
+impl Corruption {
+    fn new(file: &str, offset: u64, defect: &Defect) -> Self {
+        Self {
             file: file.to_owned(),
-            number,
-            ..Self::default()
-        };
-        let (end, sums) = records::read(from, |kind, data| segment.add(kind, data, with_values));
-        segment.part.shrink();
-        (segment.end, segment.sums) = (Some(end), sums);
-        segment
-    }
-
-    fn add(&mut self, kind: u64, data: &[u8], with_values: bool) -> Result<(), String> {
-        let fields = fields(data).ok_or("the record cannot be read")?;
-        match kind {
-            1 => self.ids = [fields.number(1), fields.number(2)],
-            2 => {
-                let (term, index) = (fields.number(2), fields.number(3));
-                self.text.clear();
-                let is_change = fields.number(1) != 0;
-                let effect = say(is_change, fields.bytes(4), with_values, &mut self.text)?;
-                let sum = crc32c::crc32c(data);
-                self.part.put(index, term, sum, &self.text);
-                self.changes.retain(|(other, _)| *other < index);
-                self.changes
-                    .extend(effect.change.map(|change| (index, change)));
-                self.names.extend(effect.name);
-            }
-            3 => {
-                let [term, vote, commit] = [1, 2, 3].map(|number| fields.number(number));
-                self.state = Some(HardState { term, vote, commit });
-            }
-            4 => {}
-            5 => {
-                let (index, term) = (fields.number(1), fields.number(2));
-                let config = fields
-                    .get(3)
-                    .and_then(|config| self::config(config.bytes()));
-                self.snapshots.push((EntryId { term, index }, config));
-            }
-            _ => return Err(format!("a record of type {kind}, expected 1 to 5")),
+            at: offset,
+            why: defect.to_string(),
         }
-        Ok(())
     }
 }
 
-/// A `ConfState`; etcd uses no joint configurations.
-fn config(data: &[u8]) -> Option<ConfState> {
-    let fields = fields(data)?;
-    let ids = |wanted: u64| {
-        let ids = fields.filter(|(number, _)| *number == wanted);
-        ids.map(|(_, id)| id.number()).collect()
-    };
-    Some(ConfState {
-        voters: ids(1),
-        learners: ids(2),
-        ..ConfState::default()
-    })
-}
-
-/// A member: its log, and what else it has to remember.
+/// The log and the other persisted state of one etcd member.
 #[derive(Clone, Debug, Default)]
 pub struct Member {
-    /// From the logs, or that of its folder.
+    /// The name that the logs give the member, or else a name derived from its path.
     pub name: String,
+    /// The member ID.
     pub id: u64,
-    /// The cluster that it belongs to.
+    /// The ID of the cluster that the member belongs to.
     pub cluster: u64,
-    /// Its term, its vote, and up to where it knows the log to be committed.
+    /// The member's last persisted term, vote and commit index.
     pub state: HardState,
-    /// The snapshot that it starts from; index 0 if there is none.
+    /// The last entry covered by the snapshot that etcd starts from. Index 0 means no snapshot.
     pub snapshot: EntryId,
-    /// A record that a crash tore, and that etcd drops.
-    pub torn: Option<Trouble>,
-    /// Where its files are damaged: etcd refuses to start, and all behind is missing here.
-    pub damage: Option<Trouble>,
-    /// Whether the log begins with a snapshot of term 1. No leader has this term: a restored backup begins so.
-    has_backup: bool,
+    /// The last record, if a crash tore it. etcd drops such a record when it starts.
+    pub torn: Option<Corruption>,
+    /// The first corruption, after which no records are read. It prevents etcd from starting,
+    /// unless it is only the end of a truncated archive.
+    pub damage: Option<Corruption>,
+    /// Whether `damage` is only the point where a truncated or corrupt archive ends.
+    pub(crate) is_incomplete_copy: bool,
+    /// Whether the WAL has a snapshot record with [`RESTORED_SNAPSHOT_TERM`].
+    has_restored_snapshot: bool,
     log: Log,
-    configs: BTreeMap<Index, ConfState>,
-    changes: Vec<(Index, ConfChange)>,
+    /// The membership at each index for which a snapshot records it.
+    conf_states: BTreeMap<Index, ConfState>,
+    /// The membership changes in the log, by index.
+    conf_changes: Vec<(Index, ConfChange)>,
 }
 
 impl Member {
-    /// Reads the files in order, as a start of etcd does (`wal.ReadAll`). `saved` are its snapshot files.
-    pub(crate) fn new(name: String, mut segments: Vec<Segment>, saved: &[Snapshot]) -> Self {
-        segments.sort_by_key(|segment| segment.number);
-        // A file beside its packed copy.
-        segments.dedup_by_key(|segment| (segment.number, segment.sums));
+    /// Replays the WAL files in order, like etcd's `wal.ReadAll`, and stops at the first
+    /// corruption.
+    pub(crate) fn new(
+        name: String,
+        mut segments: Vec<Segment>,
+        snapshot_files: &[SnapshotFile],
+    ) -> Self {
+        segments.sort_by_key(|segment| segment.sequence);
+        // A directory can hold both a file and its compressed copy.
+        segments.dedup_by_key(|segment| (segment.sequence, segment.checksums));
         let mut member = Self {
             name,
             ..Self::default()
         };
-        let (mut sum, mut marks) = (None, vec![EntryId::default()]);
-        let last = segments.last().map_or(0, |segment| segment.number);
-        let mut next = segments.first().map_or(0, |segment| segment.number);
-        for segment in segments {
-            let trouble = |at, why: String| {
-                Some(Trouble {
-                    file: segment.file.clone(),
-                    at,
-                    why,
-                })
-            };
-            if segment.number != next {
-                member.damage = trouble(0, format!("file {next:016x} before it is missing"));
+        let mut recorded_snapshots = vec![EntryId::default()];
+        let last_sequence = segments.last().map_or(0, |segment| segment.sequence);
+        let first_sequence = segments.first().map_or(0, |segment| segment.sequence);
+        let mut expected_checksum = None;
+        for (position, segment) in (0..).zip(segments) {
+            let expected_sequence = first_sequence.wrapping_add(position);
+            let corruption = |offset, defect| Some(Corruption::new(&segment.path, offset, defect));
+            let missing_file = Defect::MissingFile(expected_sequence);
+            if segment.sequence != expected_sequence {
+                member.damage = corruption(0, &missing_file);
                 break;
             }
-            if sum.is_some_and(|sum| sum != segment.sums[0]) {
-                member.damage = trouble(
-                    0,
-                    "its checksum does not continue that of the file before it".to_owned(),
-                );
+            if expected_checksum.is_some_and(|checksum| checksum != segment.checksums.first) {
+                member.damage = corruption(0, &Defect::BrokenChecksumChain);
                 break;
             }
-            (next, sum) = (next + 1, Some(segment.sums[1]));
-            if segment.ids != [0; 2] {
-                [member.id, member.cluster] = segment.ids;
+            expected_checksum = Some(segment.checksums.last);
+            match &segment.end {
+                FileEnd::Clean => {}
+                FileEnd::Torn { offset } if segment.sequence == last_sequence => {
+                    member.torn = corruption(*offset, &Defect::TornLastRecord);
+                }
+                FileEnd::Torn { offset } => {
+                    member.damage = corruption(*offset, &Defect::TornRecord)
+                }
+                FileEnd::Corrupt { offset, defect } => member.damage = corruption(*offset, defect),
             }
-            member.state = segment.state.unwrap_or(member.state);
-            let first = segment.part.first();
-            member
-                .changes
-                .retain(|(index, _)| first == 0 || *index < first);
-            member.changes.extend(segment.changes);
-            member.log.add(segment.part);
-            marks.extend(segment.snapshots.iter().map(|(id, _)| *id));
-            let configs = segment.snapshots.into_iter();
-            member
-                .configs
-                .extend(configs.filter_map(|(id, config)| Some((id.index, config?))));
-            match segment.end {
-                Some(End::Torn(at)) if segment.number == last => {
-                    member.torn = trouble(at, "the last record is incomplete".to_owned());
-                }
-                Some(End::Torn(at)) => {
-                    member.damage = trouble(at, "the record is incomplete".to_owned());
-                    break;
-                }
-                Some(End::Damaged(at, why)) => {
-                    member.damage = trouble(at, why);
-                    break;
-                }
-                _ => {}
+            member.is_incomplete_copy = segment.end.is_incomplete_copy();
+            recorded_snapshots.extend(segment.snapshots.iter().map(|record| record.last_entry));
+            member.replay(segment);
+            if member.damage.is_some() {
+                break;
             }
         }
-        member.has_backup = marks.iter().any(|mark| mark.term == 1);
-        member.start_from(&marks, saved);
+        let mut recorded_terms = recorded_snapshots.iter().map(|snapshot| snapshot.term);
+        member.has_restored_snapshot = recorded_terms.any(|term| term == RESTORED_SNAPSHOT_TERM);
+        member.load_snapshot(&recorded_snapshots, snapshot_files);
         member
     }
 
-    /// Finds the snapshot that etcd starts from: the newest that is committed and has a file. Without any of these files, the
-    /// marks in the log are believed.
-    fn start_from(&mut self, marks: &[EntryId], saved: &[Snapshot]) {
-        let configs = saved.iter().map(|snapshot| &snapshot.metadata);
-        self.configs
-            .extend(configs.map(|metadata| (metadata.index, metadata.conf_state.clone())));
-        let is_saved = |mark: &EntryId| saved.iter().any(|snapshot| snapshot.id() == *mark);
-        let counts = |mark: &&EntryId| {
-            mark.index <= self.state.commit
-                && (saved.is_empty() || mark.index == 0 || is_saved(mark))
+    /// Applies the readable records of the next WAL file.
+    fn replay(&mut self, segment: Segment) {
+        if segment.member_id != 0 || segment.cluster_id != 0 {
+            (self.id, self.cluster) = (segment.member_id, segment.cluster_id);
+        }
+        self.state = segment.hard_state.unwrap_or(self.state);
+        let first_index = segment.entries.first_index();
+        self.conf_changes
+            .retain(|(index, _)| first_index == 0 || *index < first_index);
+        self.conf_changes.extend(segment.conf_changes);
+        self.log.append(segment.entries);
+        for record in segment.snapshots {
+            let index = record.last_entry.index;
+            self.conf_states
+                .extend(record.conf_state.map(|conf_state| (index, conf_state)));
+        }
+    }
+
+    /// Selects the snapshot that etcd would start from, and checks that the log continues it.
+    ///
+    /// That is the newest snapshot that is recorded in the WAL, is committed, and has a file. If no
+    /// snapshot files were given at all, the WAL's records are trusted.
+    fn load_snapshot(&mut self, recorded: &[EntryId], files: &[SnapshotFile]) {
+        for file in files {
+            self.conf_states
+                .insert(file.last_entry.index, file.conf_state.clone());
+        }
+        let is_usable = |snapshot: &&EntryId| {
+            let has_file = files.iter().any(|file| file.last_entry == **snapshot);
+            snapshot.index <= self.state.commit
+                && (files.is_empty() || snapshot.index == 0 || has_file)
         };
-        let newest = marks.iter().filter(counts).max_by_key(|mark| mark.index);
+        let newest = recorded
+            .iter()
+            .filter(is_usable)
+            .max_by_key(|snapshot| snapshot.index);
         self.snapshot = newest.copied().unwrap_or_default();
-        let (first, behind) = (self.log.first(), self.snapshot.index + 1);
-        if self.log.end() < behind {
+        let (first_index, after_snapshot) = (self.log.first_index(), self.snapshot.index + 1);
+        if self.log.end_index() < after_snapshot {
             self.log = Log::default();
-        } else if first > behind && self.damage.is_none() {
-            let why = format!(
-                "the entries {behind} to {} are missing: they are neither in a file nor in a snapshot",
-                first - 1
-            );
-            self.damage = Some(Trouble {
-                file: self.name.clone(),
-                at: 0,
-                why,
-            });
+        } else if first_index > after_snapshot && self.damage.is_none() {
+            let defect = Defect::MissingEntries {
+                first: after_snapshot,
+                last: first_index - 1,
+            };
+            self.damage = Some(Corruption::new(&self.name, 0, &defect));
         }
-        if first <= 1 {
-            self.configs.entry(0).or_default();
+        if first_index <= 1 {
+            self.conf_states.entry(0).or_default();
         }
     }
 
-    /// Whether the data come from a backup; `None` if the beginning of the log is gone.
+    /// Returns whether the data was restored from a backup, or `None` if the start of the log is
+    /// no longer available.
     pub(crate) fn is_restored(&self) -> Option<bool> {
-        (self.log.first() == 1).then_some(self.has_backup)
+        (self.log.first_index() == 1).then_some(self.has_restored_snapshot)
     }
 
-    /// Whether one of the two comes from a backup, and the other does not.
-    pub(crate) fn is_restored_beside(&self, other: &Self) -> bool {
+    /// Returns whether one of the two members is known to be restored from a backup and the other
+    /// is known not to be.
+    pub(crate) fn has_different_origin(&self, other: &Self) -> bool {
         let both = self.is_restored().zip(other.is_restored());
         both.is_some_and(|(own, other)| own != other)
     }
 
-    /// The first index of the entries that are left.
+    /// Returns the index of the first available entry, or the index after the snapshot if the log
+    /// is empty.
     pub fn first(&self) -> Index {
-        match self.log.first() {
+        match self.log.first_index() {
             0 => self.snapshot.index + 1,
             first => first,
         }
     }
 
-    /// The last entry, or the snapshot in place of it.
+    /// Returns the term and index of the last entry, or of the snapshot if the log is empty.
     pub fn last(&self) -> EntryId {
-        let index = self.log.end().saturating_sub(1);
-        self.log
-            .get(index)
-            .map_or(self.snapshot, |(term, ..)| EntryId { term, index })
+        let index = self.log.end_index().saturating_sub(1);
+        let last = self.log.get(index);
+        last.map_or(self.snapshot, |Entry { term, .. }| EntryId { term, index })
     }
 
-    /// Term and text of an entry.
-    pub(crate) fn entry(&self, index: Index) -> Option<(Term, &str)> {
-        self.log.get(index).map(|(term, text, _)| (term, text))
+    /// Returns the highest index that the member both has and knows to be committed.
+    pub(crate) fn last_committed_index(&self) -> Index {
+        self.state.commit.min(self.last().index)
     }
 
-    /// The voters and learners after an entry; `None` if the files do not tell.
+    pub(crate) fn entry(&self, index: Index) -> Option<Entry<'_>> {
+        self.log.get(index)
+    }
+
+    /// Returns the voters and learners after the entry at `index` is applied, or `None` if the
+    /// files do not determine them.
     pub fn config(&self, index: Index) -> Option<ConfState> {
-        let (known, config) = self.configs.range(..=index).next_back()?;
-        let mut config = config.clone();
-        for (_, change) in self
-            .changes
-            .iter()
-            .filter(|(at, _)| (known + 1..=index).contains(at))
-        {
-            let all = [&mut config.voters, &mut config.learners];
-            let joins = match change.change_type {
-                ConfChangeType::ConfChangeUpdateNode => continue,
-                ConfChangeType::ConfChangeAddNode => Some(0),
-                ConfChangeType::ConfChangeAddLearnerNode => Some(1),
-                ConfChangeType::ConfChangeRemoveNode => None,
-            };
-            for (list, ids) in all.into_iter().enumerate() {
-                ids.retain(|id| *id != change.node_id);
-                ids.extend((joins == Some(list)).then_some(change.node_id));
+        let (base_index, base) = self.conf_states.range(..=index).next_back()?;
+        let mut config = base.clone();
+        let changes = self.conf_changes.iter();
+        for (_, change) in changes.filter(|(at, _)| (base_index + 1..=index).contains(at)) {
+            if change.change_type != ConfChangeType::ConfChangeUpdateNode {
+                config.voters.retain(|id| *id != change.node_id);
+                config.learners.retain(|id| *id != change.node_id);
+            }
+            match change.change_type {
+                ConfChangeType::ConfChangeAddNode => config.voters.push(change.node_id),
+                ConfChangeType::ConfChangeAddLearnerNode => config.learners.push(change.node_id),
+                ConfChangeType::ConfChangeRemoveNode | ConfChangeType::ConfChangeUpdateNode => {}
             }
         }
         Some(config)
     }
 
-    /// The changes of the members behind an index.
-    pub(crate) fn change(&self, index: Index) -> Option<&ConfChange> {
-        self.changes
-            .iter()
-            .find(|(at, _)| *at == index)
-            .map(|(_, change)| change)
+    /// Returns the membership change at `index`, if that entry is one.
+    pub(crate) fn conf_change(&self, index: Index) -> Option<&ConfChange> {
+        let found = self.conf_changes.iter().find(|(at, _)| *at == index);
+        found.map(|(_, change)| change)
     }
 
-    /// Up to which index both logs are known to be equal; `from` is one. What a snapshot covers was committed; an entry there is
-    /// the same if it was committed, too, or if its term still goes on where the other log begins: a term has one leader.
-    pub(crate) fn common(&self, other: &Self, from: Index) -> Index {
-        let is_covered = |holder: &Self, index: Index, term: Term, by: &Self| {
-            let first = by.first();
-            let begins = by.term(first - 1).or_else(|| by.term(first));
-            index <= holder.state.commit || begins == Some(term)
+    /// Returns the last index up to which the two logs are known to match. The comparison starts
+    /// after `known_match`.
+    ///
+    /// A snapshot covers only committed entries. So an entry that the other member has compacted
+    /// matches if it is committed too. It also matches if the other log starts in the same term,
+    /// because a term has only one leader.
+    pub(crate) fn common_prefix_end(&self, other: &Self, known_match: Index) -> Index {
+        let matches_snapshot = |owner: &Self, index: Index, term: Term, compacted: &Self| {
+            let first = compacted.first();
+            let start_term = compacted.term(first - 1).or_else(|| compacted.term(first));
+            index <= owner.state.commit || start_term == Some(term)
         };
         let differs = |index: &Index| match (self.log.get(*index), other.log.get(*index)) {
-            (Some((term, _, sum)), Some((other, _, also))) => (term, sum) != (other, also),
-            (Some((term, ..)), None) => !is_covered(self, *index, term, other),
-            (None, Some((term, ..))) => !is_covered(other, *index, term, self),
+            (Some(ours), Some(theirs)) => {
+                (ours.term, ours.checksum) != (theirs.term, theirs.checksum)
+            }
+            (Some(ours), None) => !matches_snapshot(self, *index, ours.term, other),
+            (None, Some(theirs)) => !matches_snapshot(other, *index, theirs.term, self),
             (None, None) => false,
         };
-        let from = from.max(self.first().min(other.first()) - 1);
+        let start = known_match.max(self.first().min(other.first()) - 1) + 1;
         let end = self.last().index.min(other.last().index);
-        let different = (from + 1..=end).find(differs);
-        different.map_or(end, |index| index - 1)
+        (start..=end).find(differs).map_or(end, |index| index - 1)
     }
 
+    /// Returns the term at `index`, if the log has that entry or the snapshot ends there.
     pub(crate) fn term(&self, index: Index) -> Option<Term> {
-        let snapshot = Some(self.snapshot.term).filter(|_| index == self.snapshot.index);
-        self.log.get(index).map(|(term, ..)| term).or(snapshot)
+        let snapshot_term = (index == self.snapshot.index).then_some(self.snapshot.term);
+        self.log
+            .get(index)
+            .map(|entry| entry.term)
+            .or(snapshot_term)
     }
 }

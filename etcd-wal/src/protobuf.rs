@@ -1,5 +1,10 @@
-//! The fields of a protobuf message, as far as etcd's records need them.
+//! A minimal protobuf reader for the varint and length-delimited fields in etcd's records.
 
+const WIRE_TYPE_BITS: u32 = 3;
+const VARINT: u64 = 0;
+const LENGTH_DELIMITED: u64 = 2;
+
+/// The value of a field.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Field<'a> {
     Number(u64),
@@ -7,6 +12,7 @@ pub(crate) enum Field<'a> {
 }
 
 impl<'a> Field<'a> {
+    /// Returns the value of a varint field, or 0 for another field.
     pub(crate) fn number(self) -> u64 {
         match self {
             Self::Number(number) => number,
@@ -14,6 +20,7 @@ impl<'a> Field<'a> {
         }
     }
 
+    /// Returns the value of a length-delimited field, or no bytes for another field.
     pub(crate) fn bytes(self) -> &'a [u8] {
         match self {
             Self::Number(_) => &[],
@@ -22,7 +29,7 @@ impl<'a> Field<'a> {
     }
 }
 
-/// The fields that are left of a message, with their numbers, in order.
+/// An iterator over the field numbers and values of a message.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Fields<'a>(&'a [u8]);
 
@@ -31,11 +38,11 @@ impl<'a> Iterator for Fields<'a> {
 
     fn next(&mut self) -> Option<Self::Item> {
         let mut data = self.0;
-        let tag = varint(&mut data)?;
-        let field = match tag & 7 {
-            0 => Field::Number(varint(&mut data)?),
-            2 => {
-                let length = usize::try_from(varint(&mut data)?).ok()?;
+        let tag = take_varint(&mut data)?;
+        let field = match tag & ((1 << WIRE_TYPE_BITS) - 1) {
+            VARINT => Field::Number(take_varint(&mut data)?),
+            LENGTH_DELIMITED => {
+                let length = usize::try_from(take_varint(&mut data)?).ok()?;
                 let (bytes, rest) = data.split_at_checked(length)?;
                 data = rest;
                 Field::Bytes(bytes)
@@ -43,34 +50,47 @@ impl<'a> Iterator for Fields<'a> {
             _ => return None,
         };
         self.0 = data;
-        Some((tag >> 3, field))
+        Some((tag >> WIRE_TYPE_BITS, field))
     }
 }
 
 impl<'a> Fields<'a> {
-    /// The last field with a number.
-    pub(crate) fn get(self, number: u64) -> Option<Field<'a>> {
-        let found = self.filter(|(other, _)| *other == number);
-        found.last().map(|(_, field)| field)
+    /// Returns the fields of `data`, or `None` if it is not a valid message.
+    pub(crate) fn parse(data: &'a [u8]) -> Option<Self> {
+        let mut rest = Self(data);
+        rest.by_ref().for_each(drop);
+        rest.0.is_empty().then_some(Self(data))
     }
 
-    pub(crate) fn number(self, number: u64) -> u64 {
-        self.get(number).map_or(0, Field::number)
+    /// Returns every value of a repeated field.
+    pub(crate) fn repeated(self, field: u64) -> impl Iterator<Item = Field<'a>> {
+        self.filter(move |(number, _)| *number == field)
+            .map(|(_, value)| value)
     }
 
-    pub(crate) fn bytes(self, number: u64) -> &'a [u8] {
-        self.get(number).map_or(&[], Field::bytes)
+    /// Returns the value of a field. If the field occurs several times, the last value counts.
+    pub(crate) fn get(self, field: u64) -> Option<Field<'a>> {
+        self.repeated(field).last()
+    }
+
+    /// Returns the value of a varint field, or 0 if it is missing.
+    pub(crate) fn number(self, field: u64) -> u64 {
+        self.get(field).map_or(0, Field::number)
+    }
+
+    /// Returns the value of a length-delimited field, or no bytes if it is missing.
+    pub(crate) fn bytes(self, field: u64) -> &'a [u8] {
+        self.get(field).map_or(&[], Field::bytes)
+    }
+
+    /// Returns a nested message, or an empty one if it is missing or invalid.
+    pub(crate) fn message(self, field: u64) -> Self {
+        Self::parse(self.bytes(field)).unwrap_or_default()
     }
 }
 
-/// The fields of a message; `None` if this is none.
-pub(crate) fn fields(data: &[u8]) -> Option<Fields<'_>> {
-    let mut rest = Fields(data);
-    rest.by_ref().for_each(drop);
-    rest.0.is_empty().then_some(Fields(data))
-}
-
-fn varint(data: &mut &[u8]) -> Option<u64> {
+/// Removes a varint from the front of `data`, and returns its value.
+fn take_varint(data: &mut &[u8]) -> Option<u64> {
     let mut number = 0;
     for shift in (0..64).step_by(7) {
         let (byte, rest) = data.split_first()?;

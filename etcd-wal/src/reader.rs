@@ -1,174 +1,161 @@
-//! Finds the files of members among others, packed or not.
-use crate::cluster::{Cluster, Words};
-use crate::entry::name_at;
-use crate::member::{Member, Segment};
-use crate::protobuf::fields;
-use crate::unpack;
-use raft_core::Snapshot;
+//! Groups WAL and snapshot files by data directory, and builds the members from them.
+use crate::cluster::Cluster;
+use crate::defect::{InputError, SkipReason, SkippedFile};
+use crate::entry::Detail;
+use crate::files::read_files;
+use crate::member::Member;
+use crate::segment::Segment;
+use crate::snapshot::SnapshotFile;
+use crate::templates::Words;
+use raft_core::NodeId;
 use std::collections::BTreeMap;
-use std::io::{self, Read};
+use std::io::Read;
 
-/// More do not fit into the laboratory.
+/// The most members that the simulator can show.
 const MAX_MEMBERS: usize = 9;
 
-/// What files were read, in any order.
+/// Collects the files of etcd members, in any order, and builds a [`Cluster`] from them.
 #[derive(Debug, Default)]
 pub struct Reader {
-    with_values: bool,
-    /// By the folder that holds `member`, or just files.
-    folders: BTreeMap<String, (Vec<Segment>, Vec<Snapshot>)>,
-    names: BTreeMap<u64, String>,
-    unread: Vec<Words>,
+    detail: Detail,
+    /// The files by the path of their data directory.
+    directories: BTreeMap<String, DataDirectory>,
+    member_names: BTreeMap<NodeId, String>,
+    skipped: Vec<SkippedFile>,
+}
+
+/// The files of a directory that contains `member/`, or that contains the files directly.
+#[derive(Debug, Default)]
+struct DataDirectory {
+    segments: Vec<Segment>,
+    snapshots: Vec<SnapshotFile>,
 }
 
 impl Reader {
-    /// Keys are always kept, the values only `with_values`.
+    /// Creates a reader. Entry descriptions always include keys, and include values only if
+    /// `with_values` is set.
     pub fn new(with_values: bool) -> Self {
         Self {
-            with_values,
+            detail: if with_values {
+                Detail::KeysAndValues
+            } else {
+                Detail::Keys
+            },
             ..Self::default()
         }
     }
 
+    /// Returns whether entry descriptions include values.
     pub fn has_values(&self) -> bool {
-        self.with_values
+        self.detail == Detail::KeysAndValues
     }
 
-    /// Whether no file of a member was found.
+    /// Returns whether no WAL file has been found.
     pub fn is_empty(&self) -> bool {
-        self.folders
-            .values()
-            .all(|(segments, _)| segments.is_empty())
+        let mut directories = self.directories.values();
+        directories.all(|directory| directory.segments.is_empty())
     }
 
-    /// Reads a file of a member, or an archive; others are left alone. `path` tells what it is, and whose. What cannot be read to its
-    /// end is named among the notes.
+    /// Reads a `.wal` file, a `.snap` file or an archive of them, and ignores any other file.
+    ///
+    /// `path` determines the type of the file and the member that it belongs to. A file that cannot
+    /// be read to its end is listed in the cluster's [notes](Cluster::notes).
     pub fn add(&mut self, path: &str, from: &mut dyn Read) {
-        let path = &path.replace('\\', "/");
-        if let Err(why) = unpack::files(path, from, 0, &mut |path, from| self.add_plain(path, from))
-        {
-            self.unread.push([
-                format!(
-                    "{path} cannot be read to its end: {why}. Copy it again, or unpack it first."
-                ),
-                format!("{path} 无法读完（{why}）。请重新复制，或先解压。"),
-            ]);
+        let found = read_files(path, from, self.detail);
+        self.member_names.extend(found.member_names);
+        for segment in found.segments {
+            self.directory(&segment.path, "wal").segments.push(segment);
         }
+        for (path, snapshot) in found.snapshots {
+            self.directory(&path, "snap").snapshots.push(snapshot);
+        }
+        self.skipped.extend(found.skipped);
     }
 
-    fn add_plain(&mut self, path: &str, from: &mut dyn Read) -> io::Result<()> {
-        let (folder, file) = path.rsplit_once('/').unwrap_or(("", path));
-        // What macOS writes beside each file, in archives too.
-        if file.starts_with("._") {
-            return Ok(());
-        }
-        if file.ends_with(".wal") {
-            let number = file
-                .get(..16)
-                .and_then(|hex| u64::from_str_radix(hex, 16).ok());
-            let segment = Segment::read(path, number.unwrap_or(0), from, self.with_values);
-            self.names.extend(segment.names.clone());
-            let folder = self.folders.entry(owner(folder, "wal").to_owned());
-            folder.or_default().0.push(segment);
-        } else if file.ends_with(".snap") {
-            let mut bytes = Vec::new();
-            from.read_to_end(&mut bytes)?;
-            if let Some(snapshot) = snapshot(&bytes) {
-                self.names.extend(names(&snapshot));
-                let folder = self.folders.entry(owner(folder, "snap").to_owned());
-                folder.or_default().1.push(snapshot);
-            }
-        }
-        Ok(())
+    /// Returns the data directory of a file, which etcd stores in `member/{subdirectory}`.
+    fn directory(&mut self, file_path: &str, subdirectory: &str) -> &mut DataDirectory {
+        let (parent, _) = file_path.rsplit_once('/').unwrap_or_default();
+        let path = strip_last_component(strip_last_component(parent, subdirectory), "member");
+        let path = path.trim_end_matches("/.");
+        self.directories.entry(path.to_owned()).or_default()
     }
 
-    /// The members, in order of name.
+    /// Builds the cluster from the files that were added.
     ///
     /// # Errors
-    /// What is missing, or why these members are no cluster.
-    pub fn finish(mut self) -> Result<Cluster, Words> {
+    /// Returns a message if there are no members or too many, if a member occurs twice, or if the
+    /// members belong to different clusters.
+    pub fn finish(self) -> Result<Cluster, Words> {
+        self.build_cluster().map_err(|error| error.text().into())
+    }
+
+    fn build_cluster(mut self) -> Result<Cluster, InputError> {
         let mut members = Vec::new();
-        for (folder, (segments, saved)) in self.folders {
-            // The beginning of a damaged file may not say whose it is.
-            let ids = segments.iter().map(|segment| segment.ids[0]);
-            let known = ids.filter(|id| *id != 0).min().unwrap_or(0);
-            let mut by_id: BTreeMap<u64, Vec<Segment>> = BTreeMap::new();
-            for segment in segments {
-                let id = Some(segment.ids[0]).filter(|id| *id != 0);
-                by_id.entry(id.unwrap_or(known)).or_default().push(segment);
-            }
-            let is_alone = by_id.len() == 1;
-            for (id, segments) in by_id {
+        for (path, directory) in self.directories {
+            let by_member = group_by_member(directory.segments);
+            let has_own_directory = by_member.len() == 1 && !path.is_empty();
+            for (id, segments) in by_member {
+                let first_file = &segments[0].path;
                 if id == 0 {
-                    let file = &segments[0].file;
-                    self.unread.push([
-                        format!("{file} is empty, or damaged in its first bytes: etcd does not start from it."),
-                        format!("{file} 是空的，或开头已损坏：etcd 无法由此启动。"),
-                    ]);
+                    // For an incomplete copy, the archive has been reported instead.
+                    if !segments[0].end.is_incomplete_copy() {
+                        let (path, reason) = (first_file.clone(), SkipReason::NoMetadata);
+                        self.skipped.push(SkippedFile { path, reason });
+                    }
                     continue;
                 }
-                let file = segments[0].file.trim_end_matches(".wal");
-                let path = if is_alone && !folder.is_empty() {
-                    &folder
+                let name = if has_own_directory {
+                    name_from_path(&path, id)
                 } else {
-                    file
+                    name_from_path(first_file.trim_end_matches(".wal"), id)
                 };
-                let name = path.rsplit('/').next().unwrap_or_default();
-                let name = [".zip", ".tgz", ".tar", ".etcd"]
-                    .into_iter()
-                    .fold(name, str::trim_end_matches);
-                let says_nothing =
-                    name.is_empty() || name.starts_with('.') || name.starts_with("0000");
-                let name = if says_nothing {
-                    format!("{id:x}")
-                } else {
-                    name.to_owned()
-                };
-                members.push(Member::new(name, segments, &saved));
+                members.push(Member::new(name, segments, &directory.snapshots));
             }
         }
-        if members.is_empty() {
-            let path = "m1/member/wal/0000000000000000-0000000000000000.wal";
-            return Err(self.unread.pop().unwrap_or([
-                format!("no log of an etcd member; expected files such as {path}"),
-                format!("没有 etcd 成员的日志；需要 {path} 这样的文件"),
-            ]));
+        match members.len() {
+            0 => Err(InputError::NoMembers(self.skipped.pop())),
+            1..=MAX_MEMBERS => Cluster::new(members, self.member_names, self.skipped),
+            found => Err(InputError::TooManyMembers {
+                found,
+                max: MAX_MEMBERS,
+            }),
         }
-        if members.len() > MAX_MEMBERS {
-            let found = members.len();
-            return Err([
-                format!("{found} members, expected at most {MAX_MEMBERS}"),
-                format!("有 {found} 个成员，最多 {MAX_MEMBERS} 个"),
-            ]);
-        }
-        Cluster::new(members, self.names, self.unread)
     }
 }
 
-/// The folder of a member, without `member/wal` or `member/snap`.
-fn owner<'a>(folder: &'a str, kind: &str) -> &'a str {
-    let up = |folder: &'a str, name: &str| match folder.strip_suffix(name) {
-        Some(rest) if rest.is_empty() || rest.ends_with('/') => rest.trim_end_matches('/'),
-        _ => folder,
-    };
-    up(up(folder, kind), "member").trim_end_matches("/.")
+/// Groups the segments of one directory by member ID.
+///
+/// A segment whose start is corrupt has no ID. It goes to the member with the lowest ID, or to the
+/// key 0 if there is no member.
+fn group_by_member(segments: Vec<Segment>) -> BTreeMap<NodeId, Vec<Segment>> {
+    let known_id = |segment: &Segment| Some(segment.member_id).filter(|id| *id != 0);
+    let fallback = segments.iter().filter_map(known_id).min().unwrap_or(0);
+    let mut groups: BTreeMap<NodeId, Vec<Segment>> = BTreeMap::new();
+    for segment in segments {
+        let id = known_id(&segment).unwrap_or(fallback);
+        groups.entry(id).or_default().push(segment);
+    }
+    groups
 }
 
-/// A `.snap` file: a checksum, and the snapshot.
-fn snapshot(file: &[u8]) -> Option<Snapshot> {
-    let file = fields(file)?;
-    let (sum, data) = (file.number(1), file.bytes(2));
-    Snapshot::decode(data)
-        .ok()
-        .filter(|_| u64::from(crc32c::crc32c(data)) == sum)
+/// Derives a member's name from the last component of `path`. Falls back to the hexadecimal `id`
+/// if that component is not descriptive.
+fn name_from_path(path: &str, id: NodeId) -> String {
+    let name = path.rsplit('/').next().unwrap_or_default();
+    let name = [".zip", ".tgz", ".tar", ".etcd"]
+        .into_iter()
+        .fold(name, str::trim_end_matches);
+    if name.is_empty() || name.starts_with('.') || name.starts_with("0000") {
+        format!("{id:x}")
+    } else {
+        name.to_owned()
+    }
 }
 
-/// The names of the members in the old store, which is JSON within JSON.
-fn names(snapshot: &Snapshot) -> BTreeMap<u64, String> {
-    let text = String::from_utf8_lossy(snapshot.data.as_slice()).replace("\\\"", "\"");
-    let members = text.split("\"/0/members/").filter_map(|member| {
-        let (id, rest) = member.split_once("/attributes\"")?;
-        name_at(&format!("/0/members/{id}/attributes"), rest)
-    });
-    members.collect()
+/// Removes the last component of `path` if it equals `name`.
+fn strip_last_component<'a>(path: &'a str, name: &str) -> &'a str {
+    match path.strip_suffix(name) {
+        Some(parent) if parent.is_empty() || parent.ends_with('/') => parent.trim_end_matches('/'),
+        _ => path,
+    }
 }

@@ -1,87 +1,198 @@
-//! The records of one `.wal` file (etcd `wal.decoder`).
-use crate::protobuf::fields;
-use std::io::{BufReader, Read};
+//! Splits one `.wal` file into records and verifies their checksums, like etcd's `wal.decoder`.
+use crate::defect::Defect;
+use crate::protobuf::Fields;
+use etcd_archive::Completeness;
+use std::ops::ControlFlow;
 
-/// Disks write sectors as a whole; one that a crash kept from being written is all zeros.
-const SECTOR: u64 = 512;
+/// A disk writes a sector atomically. A sector that a crash left unwritten is all zeros.
+const SECTOR_SIZE: u64 = 512;
 
-/// How the written part of a file ends.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum End {
-    Whole,
-    /// A crash interrupted the write of the record at this offset; in the last file, etcd drops it.
-    Torn(u64),
-    /// The record at this offset cannot be read, and why.
-    Damaged(u64, String),
+/// The size of the field before each record that encodes its length and padding.
+const LENGTH_FIELD_SIZE: usize = 8;
+
+/// The number of low bits of the length field that hold the length.
+const LENGTH_BITS: u32 = 56;
+
+/// The largest record that is read, in bytes. etcd limits a request to 1.5 MiB by default.
+const MAX_RECORD_SIZE: u64 = 256 << 20;
+
+// The record types of etcd's `wal` package.
+pub(crate) const METADATA_TYPE: u64 = 1;
+pub(crate) const ENTRY_TYPE: u64 = 2;
+pub(crate) const STATE_TYPE: u64 = 3;
+pub(crate) const CRC_TYPE: u64 = 4;
+pub(crate) const SNAPSHOT_TYPE: u64 = 5;
+
+/// How the written part of a file ends. An offset is the start of the affected record, in bytes.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) enum FileEnd {
+    /// The last record is complete.
+    #[default]
+    Clean,
+    /// A crash interrupted the write of a record. etcd drops it if this is the last file.
+    Torn { offset: u64 },
+    /// A record cannot be read.
+    Corrupt { offset: u64, defect: Defect },
 }
 
-/// Reads a file up to its end, and hands out type and data of each record. Returns how it ends, and the checksums with which it
-/// begins and ends.
-pub(crate) fn read(
-    from: impl Read,
-    mut each: impl FnMut(u64, &[u8]) -> Result<(), String>,
-) -> (End, [u32; 2]) {
-    let (mut at, mut sums) = (0, None);
-    let (mut from, mut record) = (BufReader::new(from), Vec::new());
-    let end = loop {
-        let length = match take(&mut from, 8, &mut record) {
-            Ok(0) => break End::Whole,
-            Ok(8) => i64::from_le_bytes(record[..8].try_into().unwrap_or_default()),
-            Ok(_) => break End::Torn(at),
-            Err(why) => break End::Damaged(at, why),
-        };
-        if length == 0 {
-            break End::Whole;
-        }
-        let padding = if length < 0 { (length >> 56) & 7 } else { 0 } as usize;
-        let length = (length & ((1 << 56) - 1)) as usize;
-        match take(&mut from, length + padding, &mut record) {
-            Ok(read) if read == length + padding => {}
-            Ok(_) => break End::Torn(at),
-            Err(why) => break End::Damaged(at, why),
-        }
-        if let Err(why) = check(&record[..length], &mut sums, &mut each) {
-            break match has_empty_sector(&record, at + 8) {
-                true => End::Torn(at),
-                false => End::Damaged(at, why),
-            };
-        }
-        at += 8 + record.len() as u64;
-    };
-    (end, sums.unwrap_or_default())
-}
-
-/// Reads so many bytes, or what there is.
-fn take(from: &mut impl Read, length: usize, bytes: &mut Vec<u8>) -> Result<usize, String> {
-    bytes.clear();
-    let read = from.take(length as u64).read_to_end(bytes);
-    read.map_err(|error| error.to_string())
-}
-
-/// Reads a record and its checksum, which counts the data of all records so far. One of type 4 begins a file with the sum of
-/// those before.
-fn check(
-    record: &[u8],
-    sums: &mut Option<[u32; 2]>,
-    each: &mut impl FnMut(u64, &[u8]) -> Result<(), String>,
-) -> Result<(), String> {
-    let record = fields(record).ok_or("this is no record of a WAL")?;
-    let (kind, crc, data) = (record.number(1), record.number(2), record.bytes(3));
-    let (first, sum) = match *sums {
-        Some([first, last]) => (first, crc32c::crc32c_append(last, data)),
-        None if kind == 4 => (crc as u32, crc as u32),
-        None => (0, crc32c::crc32c(data)),
-    };
-    if sum != crc as u32 {
-        return Err(format!("the checksum is {sum:08x}, expected {crc:08x}"));
+impl FileEnd {
+    /// Returns whether only this copy of the file is known to be defective, not the original.
+    pub(crate) fn is_incomplete_copy(&self) -> bool {
+        matches!(
+            self,
+            Self::Corrupt {
+                defect: Defect::IncompleteCopy,
+                ..
+            }
+        )
     }
-    *sums = Some([first, sum]);
-    each(kind, data)
 }
 
-/// Whether a sector of a record at an offset was never written (etcd `isTornEntry`).
-fn has_empty_sector(record: &[u8], at: u64) -> bool {
-    let (first, rest) = record.split_at(record.len().min((SECTOR - at % SECTOR) as usize));
-    let mut sectors = rest.chunks(SECTOR as usize).chain([first]);
+/// The running checksum at the start and at the end of a file. It continues from file to file.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Checksums {
+    pub first: u32,
+    pub last: u32,
+}
+
+/// The callback that receives the type and the data of each valid record.
+type OnRecord<'a> = &'a mut dyn FnMut(u64, &[u8]) -> Result<(), Defect>;
+
+/// Decodes the records of a file that arrives in chunks.
+#[derive(Debug, Default)]
+pub(crate) struct RecordDecoder {
+    /// The file offset of the current record's length field.
+    offset: u64,
+    /// The size of the current record, once its length field has been read.
+    size: Option<RecordSize>,
+    /// The bytes that have arrived of the current length field or record.
+    received: u64,
+    /// Those bytes, if they span several chunks. An oversized record is not kept.
+    buffer: Vec<u8>,
+    checksums: Option<Checksums>,
+    end: Option<FileEnd>,
+}
+
+/// The size of a record, in bytes.
+#[derive(Clone, Copy, Debug)]
+struct RecordSize {
+    unpadded: u64,
+    padded: u64,
+}
+
+impl RecordSize {
+    /// Decodes a length field, like etcd's `decodeFrameSize`.
+    fn decode(field: i64) -> Self {
+        let padding = if field < 0 {
+            (field >> LENGTH_BITS) & 7
+        } else {
+            0
+        };
+        let unpadded = field & ((1 << LENGTH_BITS) - 1);
+        Self {
+            unpadded: unpadded as u64,
+            padded: (unpadded + padding) as u64,
+        }
+    }
+}
+
+impl RecordDecoder {
+    /// Decodes the next chunk. Returns `Break` once the written part of the file has ended.
+    pub(crate) fn push(&mut self, mut bytes: &[u8], on_record: OnRecord) -> ControlFlow<()> {
+        while self.end.is_none() {
+            let needed = self
+                .size
+                .map_or(LENGTH_FIELD_SIZE as u64, |size| size.padded);
+            let available = (needed - self.received).min(bytes.len() as u64);
+            let (part, rest) = bytes.split_at(available as usize);
+            bytes = rest;
+            self.received += available;
+            if available < needed && needed <= MAX_RECORD_SIZE {
+                self.buffer.extend_from_slice(part);
+            }
+            if self.received < needed {
+                return ControlFlow::Continue(());
+            }
+            let mut buffer = std::mem::take(&mut self.buffer);
+            let complete = if buffer.is_empty() { part } else { &buffer };
+            match self.size.take() {
+                None => self.read_length_field(complete),
+                Some(size) => self.read_record(complete, size, on_record),
+            }
+            buffer.clear();
+            (self.buffer, self.received) = (buffer, 0);
+        }
+        ControlFlow::Break(())
+    }
+
+    /// Ends the file. `completeness` says whether an archive around it delivered all of it.
+    pub(crate) fn finish(self, completeness: Completeness) -> (FileEnd, Checksums) {
+        let offset = self.offset;
+        let end = self.end.unwrap_or(match completeness {
+            Completeness::Incomplete => FileEnd::Corrupt {
+                offset,
+                defect: Defect::IncompleteCopy,
+            },
+            Completeness::Complete if self.size.is_some() || self.received > 0 => {
+                FileEnd::Torn { offset }
+            }
+            Completeness::Complete => FileEnd::Clean,
+        });
+        (end, self.checksums.unwrap_or_default())
+    }
+
+    fn read_length_field(&mut self, field: &[u8]) {
+        match i64::from_le_bytes(field.try_into().unwrap_or_default()) {
+            // etcd preallocates the file, so zeros follow the last record.
+            0 => self.end = Some(FileEnd::Clean),
+            field => self.size = Some(RecordSize::decode(field)),
+        }
+    }
+
+    /// Passes on a record, which includes its padding, or ends the file if the record is invalid.
+    fn read_record(&mut self, record: &[u8], size: RecordSize, on_record: OnRecord) {
+        let offset = self.offset;
+        let record_offset = offset + LENGTH_FIELD_SIZE as u64;
+        self.offset = record_offset + size.padded;
+        if size.padded > MAX_RECORD_SIZE {
+            let defect = Defect::RecordTooLarge;
+            self.end = Some(FileEnd::Corrupt { offset, defect });
+        } else if let Err(defect) = self.verify(&record[..size.unpadded as usize], on_record) {
+            self.end = Some(if has_zeroed_sector(record, record_offset) {
+                FileEnd::Torn { offset }
+            } else {
+                FileEnd::Corrupt { offset, defect }
+            });
+        }
+    }
+
+    /// Parses a `walpb.Record`, verifies its checksum, and passes it on.
+    ///
+    /// The checksum covers the data of all records so far. A CRC record at the start of a file
+    /// supplies the checksum of the earlier files.
+    fn verify(&mut self, record: &[u8], on_record: OnRecord) -> Result<(), Defect> {
+        let record = Fields::parse(record).ok_or(Defect::NotARecord)?;
+        let (record_type, expected, data) = (record.number(1), record.number(2), record.bytes(3));
+        let (first, actual) = match self.checksums {
+            Some(Checksums { first, last }) => (first, crc32c::crc32c_append(last, data)),
+            None if record_type == CRC_TYPE => (expected as u32, expected as u32),
+            None => (0, crc32c::crc32c(data)),
+        };
+        if actual != expected as u32 {
+            return Err(Defect::ChecksumMismatch { actual, expected });
+        }
+        self.checksums = Some(Checksums {
+            first,
+            last: actual,
+        });
+        on_record(record_type, data)
+    }
+}
+
+/// Returns whether a sector of the record at `offset` was never written, like etcd's `isTornEntry`.
+fn has_zeroed_sector(record: &[u8], offset: u64) -> bool {
+    let first_length = (SECTOR_SIZE - offset % SECTOR_SIZE) as usize;
+    let (first, rest) = record.split_at(record.len().min(first_length));
+    let mut sectors = rest.chunks(SECTOR_SIZE as usize).chain([first]);
     sectors.any(|sector| !sector.is_empty() && sector.iter().all(|byte| *byte == 0))
 }

@@ -1,15 +1,24 @@
-//! Data folders of clusters that etcd 3.4 ran, without the zeros at the end of their files. In `split`, the leader got three
-//! writes after the others had died; then these two went on without it. In `members`, m4 joined as a learner and became a voter,
-//! m1 was removed, and the leader was alone at the end. In `forced`, m1 was started with `--force-new-cluster` after a split.
+//! Tests against data directories recorded from real clusters, with the trailing zeros of the WAL
+//! files removed.
 //!
-//! Of etcd 3.5, only the logs: in `backup`, m1 was restored from a backup of the cluster that m2 still belongs to. In `learner`, m4
-//! is one. In `removal`, m1 was alone when it was told to remove m2. In `alone`, m2 was started with `--force-new-cluster`.
+//! From etcd 3.4:
+//! - `split`: the leader received three writes after the others had crashed. The other two then
+//!   continued without it.
+//! - `members`: m4 joined as a learner and was promoted, m1 was removed, and the leader was the
+//!   last member running.
+//! - `forced`: m1 was started with `--force-new-cluster` after a split.
+//!
+//! From etcd 3.5, without snapshot files:
+//! - `backup`: m1 was restored from a backup of the cluster that m2 still belongs to.
+//! - `learner`: m4 is a learner.
+//! - `removal`: m1 was the only member running when it was asked to remove m2.
+//! - `alone`: m2 was started with `--force-new-cluster`.
+use etcd_archive::builders::gzip;
 use etcd_wal::{Cluster, Reader};
-use flate2::Compression;
-use flate2::write::GzEncoder;
 use raft_core::Index;
 use std::fs;
 use std::path::{Path, PathBuf};
+use walkdir::WalkDir;
 
 const WAL: &str = "member/wal/0000000000000000-0000000000000000.wal";
 
@@ -19,26 +28,21 @@ fn recording(name: &str) -> PathBuf {
         .join(name)
 }
 
-/// All files of a recording, with their paths.
+/// Returns the relative path and the content of every file of a recording.
 fn files(name: &str) -> Vec<(String, Vec<u8>)> {
     let root = recording(name);
-    let (mut folders, mut files) = (vec![root.clone()], Vec::new());
-    while let Some(folder) = folders.pop() {
-        for entry in fs::read_dir(folder).expect("a folder").flatten() {
-            match entry.path() {
-                path if path.is_dir() => folders.push(path),
-                path => {
-                    let name = path
-                        .strip_prefix(&root)
-                        .expect("it is below")
-                        .to_string_lossy()
-                        .into_owned();
-                    files.push((name, fs::read(path).expect("a file")));
-                }
-            }
-        }
-    }
-    files
+    let entries = WalkDir::new(&root).into_iter();
+    let paths = entries.map(|entry| entry.expect("the recording is readable").into_path());
+    let read = |path: PathBuf| {
+        let relative = path
+            .strip_prefix(&root)
+            .expect("the file is in the recording");
+        (
+            relative.to_string_lossy().into_owned(),
+            fs::read(&path).expect("the file is readable"),
+        )
+    };
+    paths.filter(|path| path.is_file()).map(read).collect()
 }
 
 fn read(files: &[(String, Vec<u8>)]) -> Cluster {
@@ -46,10 +50,11 @@ fn read(files: &[(String, Vec<u8>)]) -> Cluster {
     for (path, bytes) in files {
         reader.add(path, &mut &bytes[..]);
     }
-    reader.finish().expect("they are members")
+    reader.finish().expect("the files form a cluster")
 }
 
-fn texts(cluster: &Cluster, member: usize, from: Index) -> Vec<String> {
+/// Returns the term and description of each entry of a member, starting at the index `from`.
+fn entries(cluster: &Cluster, member: usize, from: Index) -> Vec<String> {
     let member = &cluster.members[member];
     let entries = (from..=member.last().index).filter_map(|index| cluster.entry(member, index));
     entries
@@ -57,8 +62,8 @@ fn texts(cluster: &Cluster, member: usize, from: Index) -> Vec<String> {
         .collect()
 }
 
-/// The files with one of m1 changed.
-fn changed(change: impl Fn(&mut Vec<u8>)) -> Cluster {
+/// Reads the recording `split` after applying `change` to m1's WAL.
+fn read_modified(change: impl Fn(&mut Vec<u8>)) -> Cluster {
     let mut files = files("split");
     let wal = files
         .iter_mut()
@@ -68,7 +73,7 @@ fn changed(change: impl Fn(&mut Vec<u8>)) -> Cluster {
 }
 
 #[test]
-fn the_lost_writes_of_a_leader_that_was_alone_are_named() {
+fn reports_the_lost_writes_of_an_isolated_leader() {
     let cluster = read(&files("split"));
     assert_eq!(
         cluster.headline()[0],
@@ -76,7 +81,7 @@ fn the_lost_writes_of_a_leader_that_was_alone_are_named() {
     );
     assert_eq!(cluster.agree, 22);
     assert_eq!(
-        texts(&cluster, 0, 22),
+        entries(&cluster, 0, 22),
         [
             "2 put fruit=pear",
             "2 put lost2=x",
@@ -85,7 +90,7 @@ fn the_lost_writes_of_a_leader_that_was_alone_are_named() {
         ]
     );
     assert_eq!(
-        texts(&cluster, 1, 22),
+        entries(&cluster, 1, 22),
         [
             "2 put fruit=pear",
             "3 ",
@@ -96,7 +101,7 @@ fn the_lost_writes_of_a_leader_that_was_alone_are_named() {
         ]
     );
     let [m1, m2, _] = &cluster.members[..] else {
-        panic!("three members")
+        panic!("expected three members")
     };
     assert_eq!(
         (m1.state.term, m1.state.commit, m1.snapshot.index),
@@ -109,7 +114,7 @@ fn the_lost_writes_of_a_leader_that_was_alone_are_named() {
 }
 
 #[test]
-fn changed_members_are_known_by_name() {
+fn describes_membership_changes_with_member_names() {
     let cluster = read(&files("members"));
     assert_eq!(
         cluster.headline()[0],
@@ -132,7 +137,7 @@ fn changed_members_are_known_by_name() {
         "{notes:?}"
     );
     assert_eq!(
-        texts(&cluster, 0, 14),
+        entries(&cluster, 0, 14),
         [
             "2 add learner m4",
             "2 name m4",
@@ -142,7 +147,7 @@ fn changed_members_are_known_by_name() {
     );
     let (m1, m3) = (&cluster.members[0], &cluster.members[2]);
     let voters = |index| {
-        let config = m3.config(index).expect("it is known");
+        let config = m3.config(index).expect("the membership is known");
         (
             config.voters.len(),
             config.learners.len(),
@@ -155,9 +160,9 @@ fn changed_members_are_known_by_name() {
     );
 }
 
-/// Both logs have a term 3, of two leaders.
+/// Both logs have entries of term 3, but from different leaders.
 #[test]
-fn members_of_two_clusters_are_not_to_be_started_together() {
+fn advises_against_starting_forked_members_together() {
     let cluster = read(&files("forced"));
     assert_eq!(cluster.agree, 9);
     let headline = &cluster.headline()[0];
@@ -176,14 +181,15 @@ fn members_of_two_clusters_are_not_to_be_started_together() {
     );
 }
 
+/// Returns the English notes, one per line.
 fn notes(cluster: &Cluster) -> String {
     let notes = cluster.notes().into_iter().map(|[en, _]| en);
     notes.collect::<Vec<_>>().join("\n")
 }
 
-/// Their logs do not contradict each other, but m1 would get twice what the backup holds.
+/// The logs do not conflict, but m1 would apply the entries in its backup a second time.
 #[test]
-fn a_restored_member_does_not_belong_to_the_old_ones() {
+fn a_restored_member_does_not_belong_with_the_original_members() {
     let cluster = read(&files("backup"));
     assert_eq!(
         cluster.headline()[0],
@@ -192,25 +198,26 @@ fn a_restored_member_does_not_belong_to_the_old_ones() {
     assert!(notes(&cluster).contains("Do not start them together."));
 }
 
-/// etcd drops what a member does not know to be committed, and does not start from a learner.
+/// `--force-new-cluster` discards entries that are not known to be committed, and does not work on
+/// a learner.
 #[test]
-fn what_a_forced_new_cluster_costs_is_named() {
+fn reports_the_entries_that_force_new_cluster_would_lose() {
     let notes = notes(&read(&files("learner")));
     let advice = "keep m3. With --force-new-cluster it may lose the entries from 17 on (first: put with=learner),";
     assert!(notes.contains(advice), "{notes}");
 }
 
 #[test]
-fn a_removal_that_was_not_committed_removes_nobody() {
+fn an_uncommitted_removal_has_no_effect() {
     let cluster = read(&files("removal"));
     let last = cluster.members[0].last().index;
-    assert_eq!(texts(&cluster, 0, last), ["2 remove m2"]);
+    assert_eq!(entries(&cluster, 0, last), ["2 remove m2"]);
     let notes = notes(&cluster);
     assert!(!notes.contains("removed"), "{notes}");
 }
 
 #[test]
-fn the_only_member_that_is_left_starts_alone() {
+fn advises_starting_the_only_remaining_member_alone() {
     let notes = notes(&read(&files("alone")));
     let advice = "m1 was removed from the cluster: do not start it again.";
     assert!(notes.starts_with(advice), "{notes}");
@@ -220,9 +227,9 @@ fn the_only_member_that_is_left_starts_alone() {
     );
 }
 
-/// m3 may have had the last entry before its file was damaged.
+/// m3 might have had the last entry before its file was corrupted.
 #[test]
-fn damage_does_not_make_an_entry_uncommitted() {
+fn corruption_does_not_make_an_entry_uncommitted() {
     let mut files = files("split");
     files.retain(|(path, _)| path.ends_with(".wal"));
     let (_, wal) = files
@@ -230,28 +237,25 @@ fn damage_does_not_make_an_entry_uncommitted() {
         .find(|(path, _)| path.starts_with("m3"))
         .expect("m3 has a log");
     let at = wal.windows(4).position(|bytes| bytes == b"plum");
-    wal[at.expect("it is there")] = b'P';
+    wal[at.expect("the WAL contains the text")] = b'P';
     let notes = notes(&read(&files));
     assert!(notes.contains("m3 is damaged"), "{notes}");
     assert!(!notes.contains("not committed"), "{notes}");
 }
 
 #[test]
-fn packed_folders_and_single_files_are_read() {
+fn reads_archived_directories_and_single_files() {
     let plain = read(&files("split")).script();
-    let mut archive = tar::Builder::new(GzEncoder::new(Vec::new(), Compression::fast()));
+    let mut archive = tar::Builder::new(Vec::new());
     archive
         .append_dir_all(".", recording("split"))
-        .expect("it can be packed");
-    let packed = archive
-        .into_inner()
-        .and_then(GzEncoder::finish)
-        .expect("it can be packed");
-    let zip = fs::read(recording("split.zip")).expect("a file");
-    for (name, bytes) in [("all.tar (1).gz", &packed), ("all.zip", &zip)] {
+        .expect("the recording is readable");
+    let tar_gz = gzip(&archive.into_inner().expect("writing to memory succeeds"));
+    let zip = fs::read(recording("split.zip")).expect("the file is readable");
+    for (name, bytes) in [("all.tar (1).gz", &tar_gz), ("all.zip", &zip)] {
         assert_eq!(read(&[(name.to_owned(), bytes.clone())]).script(), plain);
-        let cut = read(&[(name.to_owned(), bytes[..bytes.len() * 3 / 4].to_vec())]);
-        assert!(notes(&cut).starts_with(&format!("{name} cannot be read to its end")));
+        let truncated = read(&[(name.to_owned(), bytes[..bytes.len() * 3 / 4].to_vec())]);
+        assert!(notes(&truncated).starts_with(&format!("{name} cannot be read to its end")));
     }
     let single = files("split")
         .into_iter()
@@ -263,27 +267,30 @@ fn packed_folders_and_single_files_are_read() {
 }
 
 #[test]
-fn copies_and_files_of_a_mac_are_no_damage() {
+fn ignores_duplicate_files_and_macos_metadata() {
     let mut all = [files("split"), files("split")].concat();
     all.push(("m1/member/wal/._0.wal".to_owned(), b"Mac OS X".to_vec()));
     assert_eq!(notes(&read(&all)), notes(&read(&files("split"))));
 }
 
 #[test]
-fn a_file_without_a_beginning_is_named_and_the_others_are_shown() {
-    for cluster in [changed(Vec::clear), changed(|wal| wal[9..30].fill(b'x'))] {
+fn reports_a_file_without_metadata_and_reads_the_other_members() {
+    for cluster in [
+        read_modified(Vec::clear),
+        read_modified(|wal| wal[9..30].fill(b'x')),
+    ] {
         assert_eq!(cluster.headline()[0], "m2 and m3 have the same log.");
         assert!(notes(&cluster).starts_with(&format!("m1/{WAL} is empty, or damaged")));
     }
 }
 
-/// As a crash leaves it: cut short, or with a sector that was never written.
+/// A crash leaves the file either truncated or with an unwritten sector.
 #[test]
 fn a_torn_last_record_is_dropped() {
-    let whole = texts(&changed(|_| {}), 0, 17);
+    let intact = entries(&read_modified(|_| {}), 0, 17);
     for torn in [
-        changed(|wal| wal.truncate(wal.len() - 40)),
-        changed(|wal| {
+        read_modified(|wal| wal.truncate(wal.len() - 40)),
+        read_modified(|wal| {
             let last = wal.len() - 8;
             let from = last - last % 512;
             assert!(
@@ -294,30 +301,37 @@ fn a_torn_last_record_is_dropped() {
         }),
     ] {
         let m1 = &torn.members[0];
-        let place = m1.torn.as_ref().expect("it is seen");
-        assert!(place.file.ends_with(WAL) && m1.damage.is_none(), "{place}");
-        let left = texts(&torn, 0, 17);
-        assert!(whole.starts_with(&left), "{left:?}");
+        let corruption = m1.torn.as_ref().expect("the defect is detected");
+        assert!(
+            corruption.file.ends_with(WAL) && m1.damage.is_none(),
+            "{corruption}"
+        );
+        let remaining = entries(&torn, 0, 17);
+        assert!(intact.starts_with(&remaining), "{remaining:?}");
     }
 }
 
 #[test]
-fn damage_is_named_and_what_came_before_is_shown() {
-    let damaged = changed(|wal| {
+fn reports_corruption_and_keeps_the_earlier_entries() {
+    let damaged = read_modified(|wal| {
         let at = wal
             .windows(5)
             .position(|bytes| bytes == b"lost2")
-            .expect("it is there");
+            .expect("the WAL contains the text");
         wal[at] = b'L';
     });
     let m1 = &damaged.members[0];
-    let place = m1.damage.as_ref().expect("it is seen").to_string();
+    let corruption = m1
+        .damage
+        .as_ref()
+        .expect("the defect is detected")
+        .to_string();
     assert!(
-        place.starts_with(&format!("m1/{WAL}, byte ")) && place.contains("checksum"),
-        "{place}"
+        corruption.starts_with(&format!("m1/{WAL}, byte ")) && corruption.contains("checksum"),
+        "{corruption}"
     );
     assert_eq!(
-        texts(&damaged, 0, 21),
+        entries(&damaged, 0, 21),
         ["2 delete color1", "2 put fruit=pear"]
     );
     let [headline, notes] = [damaged.headline()[0].clone(), damaged.notes()[0][0].clone()];
@@ -332,21 +346,22 @@ fn damage_is_named_and_what_came_before_is_shown() {
 }
 
 #[test]
-fn other_files_and_other_clusters_are_refused() {
-    let refused = |files: &[(&str, &[u8])]| {
+fn rejects_input_that_does_not_form_one_cluster() {
+    let error = |files: &[(&str, &[u8])]| {
         let mut reader = Reader::new(false);
         for (path, mut bytes) in files.iter().copied() {
             reader.add(path, &mut bytes);
         }
-        reader.finish().expect_err("they are no cluster")[0].clone()
+        reader
+            .finish()
+            .expect_err("the files do not form a cluster")[0]
+            .clone()
     };
-    assert!(refused(&[("notes.txt", b"x")]).starts_with("no log of an etcd member"));
-    assert!(refused(&[("m1.tar.xz", b"\xfd7zXZ")]).contains("only gz, tar and zip"));
+    assert!(error(&[("notes.txt", b"x")]).starts_with("no log of an etcd member"));
+    assert!(error(&[("m1.tar.xz", b"\xfd7zXZ")]).contains("only gz, tar and zip"));
     let [split, members] = ["split", "members"]
-        .map(|name| fs::read(recording(name).join("m1").join(WAL)).expect("a file"));
+        .map(|name| fs::read(recording(name).join("m1").join(WAL)).expect("the file is readable"));
     let paths = [format!("a/{WAL}"), format!("b/{WAL}")];
-    assert!(
-        refused(&[(&paths[0], &split), (&paths[1], &members)]).contains("expected one cluster")
-    );
-    assert!(refused(&[(&paths[0], &split), (&paths[1], &split)]).contains("are the same member"));
+    assert!(error(&[(&paths[0], &split), (&paths[1], &members)]).contains("expected one cluster"));
+    assert!(error(&[(&paths[0], &split), (&paths[1], &split)]).contains("are the same member"));
 }

@@ -1,0 +1,44 @@
+//! Assembles the headline and the notes about a cluster, in the order in which they are shown.
+use crate::cluster::Cluster;
+use crate::templates::{self, Words};
+
+impl Cluster {
+    /// Says which log is the newest, and how each other log differs from it.
+    pub fn headline(&self) -> Words {
+        self.verdict()
+            .map(|verdict| verdict.text())
+            .unwrap_or_default()
+            .into()
+    }
+
+    /// Returns one note for each file that is corrupt, torn or unreadable.
+    pub fn file_problems(&self) -> Vec<Words> {
+        let mut notes: Vec<_> = self.skipped_files.iter().map(|file| file.text()).collect();
+        for member in &self.members {
+            notes.extend(
+                member
+                    .damage
+                    .iter()
+                    .map(|at| templates::corrupt_wal(member, at)),
+            );
+            notes.extend(member.torn.iter().map(|at| templates::torn_wal(member, at)));
+        }
+        notes.into_iter().map(Words::from).collect()
+    }
+
+    /// Returns all notes: file problems, uncommitted entries, removed and missing members, and
+    /// recovery advice.
+    pub fn notes(&self) -> Vec<Words> {
+        let removed = self.removed_members();
+        let mut absent: Vec<String> = self.absent().into_iter().map(|id| self.name(id)).collect();
+        absent.sort_unstable();
+        let notes = [
+            self.uncommitted_tail().map(|tail| tail.text()),
+            (!removed.is_empty()).then(|| templates::removed_members(&removed)),
+            (!absent.is_empty()).then(|| templates::absent_members(&absent)),
+            self.advice().map(|advice| advice.text(self)),
+        ];
+        let notes = notes.into_iter().flatten().map(Words::from);
+        self.file_problems().into_iter().chain(notes).collect()
+    }
+}
