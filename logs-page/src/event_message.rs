@@ -1,198 +1,151 @@
-//! Describes events in a sentence each.
-use crate::words::{Words, fill};
+//! Chooses the one-sentence message that describes a log event.
+use crate::templates;
 use etcd_logs::{Answer, Event, EventKind, Failure, Language, Role, Story, duration};
-use std::fmt::Display;
+use etcd_text::{Args, Localized};
 
-/// Describes an event; `None` if it is not worth showing. Names of members are between `**`.
-pub(crate) fn sentence(story: &Story, event: &Event, language: Language) -> Option<String> {
-    let member = |id: u64| {
-        let known = story.members.iter().find(|member| member.id == id);
-        format!(
-            "**{}**",
-            known.map_or(format!("{id:x}"), |known| known.label())
+/// A template and its arguments, apart from the member that logged the event.
+type Message = (Localized, Args);
+
+/// Describes an event, with member names between `**`. Returns `None` if it is not worth showing.
+pub(crate) fn event_text(analysis: &Story, event: &Event, language: Language) -> Option<String> {
+    let (template, args) = message(analysis, event)?;
+    let author = author_id(analysis, event).map_or("?".to_owned(), |id| bold_name(analysis, id));
+    Some(template.format(language, &args.text("member", author)))
+}
+
+fn message(analysis: &Story, event: &Event) -> Option<Message> {
+    let args = Args::new();
+    let peer = |id| Args::new().text("peer", bold_name(analysis, id));
+    let took = |micros| {
+        Args::new().localized(
+            "duration",
+            Localized::from_fn(|language| duration(micros, language)),
         )
     };
-    let own_id = event.member.map(|own| story.members[own].id);
-    let own = own_id.map_or("?".to_owned(), member);
-    let text = |words: Words, values: &[&dyn Display]| {
-        let values = [&[&own as &dyn Display], values].concat();
-        Some(fill(words[language as usize], &values))
-    };
-    match event.kind {
-        EventKind::ProcessStarted => text(["{} starts.", "{} 启动。"], &[]),
-        EventKind::StopRequested => text(["{} was asked to end.", "{} 收到了结束信号。"], &[]),
-        EventKind::ProcessFailed(failure) => text(failure_text(failure), &[]),
-        EventKind::ElectionStarted { times: 1, .. } => {
-            text(["{} hears no leader.", "{} 收不到领导者的消息。"], &[])
+    let author = author_id(analysis, event);
+    Some(match event.kind {
+        EventKind::ProcessStarted => (templates::PROCESS_STARTED, args),
+        EventKind::StopRequested => (templates::STOP_REQUESTED, args),
+        EventKind::ProcessFailed(failure) => (failure_template(failure), args),
+        EventKind::ElectionStarted { times: 1, .. } => (templates::ELECTION_STARTED, args),
+        EventKind::ElectionStarted { times, .. } => {
+            (templates::ELECTIONS_STARTED, args.text("count", times))
         }
-        EventKind::ElectionStarted { times, .. } => text(
-            [
-                "{} hears no leader, {} times.",
-                "{} 收不到领导者的消息，共 {} 次。",
-            ],
-            &[&times],
-        ),
-        EventKind::RoleChanged { role, term } => match role {
-            Role::Leader => match count_votes(story, event, term) {
-                (1, _) => text(["{} leads term {}.", "{} 成为任期 {} 的领导者。"], &[&term]),
-                (votes, voters) => text(
-                    [
-                        "{} leads term {} with {} of {} votes.",
-                        "{} 成为任期 {} 的领导者，得到 {}/{} 票。",
-                    ],
-                    &[&term, &votes, &voters],
-                ),
-            },
-            Role::Candidate => text(["{} stands for term {}.", "{} 参选任期 {}。"], &[&term]),
-            Role::PreCandidate => text(
-                ["{} asks who would vote for it.", "{} 询问谁会投票给它。"],
-                &[],
-            ),
-            Role::Follower => None,
-        },
+        EventKind::RoleChanged { role, term } => role_message(analysis, event, role, term)?,
         EventKind::VoteAnswered {
             to,
-            answer: Answer::Ignored,
+            pre,
+            answer,
             term,
             ..
-        } if is_leader(story, event, term) => text(
-            ["{} ignores {}: it leads.", "{} 不理会 {}：它自己是领导者。"],
-            &[&member(to)],
-        ),
-        EventKind::VoteAnswered {
-            to, pre, answer, ..
-        } => text(answer_text(answer, pre), &[&member(to)]),
-        EventKind::HigherTerm { from, term, .. } => text(
-            ["{} hears of term {} from {}.", "{} 得知任期 {}，来自 {}。"],
-            &[&term, &member(from)],
-        ),
+        } => {
+            let template = match answer {
+                Answer::Granted if pre => templates::PRE_VOTE_GRANTED,
+                Answer::Granted => templates::VOTE_GRANTED,
+                Answer::Refused if pre => templates::PRE_VOTE_REJECTED,
+                Answer::Refused => templates::VOTE_REJECTED,
+                Answer::Ignored if is_author_leader(analysis, event, term) => {
+                    templates::LEADER_IGNORED_VOTE_REQUEST
+                }
+                Answer::Ignored => templates::VOTE_REQUEST_IGNORED,
+            };
+            (template, peer(to))
+        }
+        EventKind::HigherTerm { from, term, .. } => {
+            (templates::HIGHER_TERM, peer(from).text("term", term))
+        }
         EventKind::LeaderChanged {
             leader,
             previous,
             term,
         } => match (leader, previous) {
-            (Some(_), _) if leader == own_id => None,
-            (Some(leader @ 1..), _) => text(
-                ["{} follows {} in term {}.", "{} 跟随 {}，任期 {}。"],
-                &[&member(leader), &term],
-            ),
-            (_, None) => None,
-            _ if previous == own_id => text(["{} no longer leads.", "{} 不再是领导者。"], &[]),
-            (_, Some(previous)) => text(
-                ["{} no longer follows {}.", "{} 不再跟随 {}。"],
-                &[&member(previous)],
-            ),
+            (Some(_), _) if leader == author => return None,
+            (Some(leader @ 1..), _) => (templates::FOLLOWS_LEADER, peer(leader).text("term", term)),
+            (_, None) => return None,
+            _ if previous == author => (templates::LOST_LEADERSHIP, args),
+            (_, Some(previous)) => (templates::LOST_LEADER, peer(previous)),
         },
-        EventKind::SteppedDown => text(
-            [
-                "{} hears from no majority, and gives up leading.",
-                "{} 收不到多数派的消息，放弃领导权。",
-            ],
-            &[],
-        ),
-        EventKind::HandOverStarted { to, .. } => {
-            text(["{} hands over to {}.", "{} 移交给 {}。"], &[&member(to)])
+        EventKind::SteppedDown => (templates::STEPPED_DOWN, args),
+        EventKind::HandOverStarted { to, .. } => (templates::TRANSFER_STARTED, peer(to)),
+        EventKind::HandOverFailed => (templates::TRANSFER_FAILED, args),
+        EventKind::Truncated { index } => (templates::LOG_TRUNCATED, args.text("index", index)),
+        EventKind::SnapshotRestored { index, .. } => {
+            (templates::SNAPSHOT_RESTORED, args.text("index", index))
         }
-        EventKind::HandOverFailed => text(["{} could not hand over.", "{} 未能移交。"], &[]),
-        EventKind::Truncated { index } => text(
-            [
-                "{} drops its entries from {} on: the leader has others.",
-                "{} 丢弃从 {} 起的条目：领导者的条目不同。",
-            ],
-            &[&index],
-        ),
-        EventKind::SnapshotRestored { index, .. } => text(
-            [
-                "{} starts over from a snapshot up to entry {}.",
-                "{} 从截至条目 {} 的快照重新开始。",
-            ],
-            &[&index],
-        ),
-        EventKind::SnapshotStarted { to, .. } => text(
-            ["{} sends {} a snapshot.", "{} 向 {} 发送快照。"],
-            &[&member(to)],
-        ),
-        EventKind::LateHeartbeat { silence, .. } => text(
-            [
-                "{} sends a heartbeat late: none for {}.",
-                "{} 的心跳迟了：{} 没有发送。",
-            ],
-            &[&duration(silence, language)],
-        ),
-        EventKind::SlowSync { took } => text(
-            [
-                "The disk of {} took {} for one sync.",
-                "{} 的磁盘一次同步用了 {}。",
-            ],
-            &[&duration(took, language)],
-        ),
-        EventKind::StreamLost { peer, .. } => text(
-            ["{} lost its connection to {}.", "{} 与 {} 的连接中断。"],
-            &[&member(peer)],
-        ),
-        EventKind::PeerRemoved { peer } => {
-            text(["{} removes {}.", "{} 移除 {}。"], &[&member(peer)])
-        }
-        EventKind::Removed => text(["{} was removed, and ends.", "{} 被移除，随即退出。"], &[]),
-        EventKind::NoSpace => text(["The database of {} is full.", "{} 的数据库已满。"], &[]),
-        EventKind::Defragmented { took } => text(
-            [
-                "{} defragmented its database for {}.",
-                "{} 整理碎片用了 {}。",
-            ],
-            &[&duration(took, language)],
-        ),
-        _ => None,
-    }
+        EventKind::SnapshotStarted { to, .. } => (templates::SNAPSHOT_SENT, peer(to)),
+        EventKind::LateHeartbeat { silence, .. } => (templates::LATE_HEARTBEAT, took(silence)),
+        EventKind::SlowSync { took: micros } => (templates::SLOW_SYNC, took(micros)),
+        EventKind::StreamLost { peer: id, .. } => (templates::CONNECTION_LOST, peer(id)),
+        EventKind::PeerRemoved { peer: id } => (templates::PEER_REMOVED, peer(id)),
+        EventKind::Removed => (templates::REMOVED, args),
+        EventKind::NoSpace => (templates::DATABASE_FULL, args),
+        EventKind::Defragmented { took: micros } => (templates::DEFRAGMENTED, took(micros)),
+        _ => return None,
+    })
 }
 
-fn failure_text(failure: Failure) -> Words {
+/// Returns the message for a member that takes on `role` in `term`, or `None` for a follower.
+fn role_message(analysis: &Story, event: &Event, role: Role, term: u64) -> Option<Message> {
+    let args = Args::new().text("term", term);
+    Some(match role {
+        Role::Leader => match votes_received(analysis, event, term) {
+            0 => (templates::BECAME_LEADER, args),
+            received => {
+                let voters = analysis
+                    .members
+                    .iter()
+                    .filter(|member| !member.foreign)
+                    .count();
+                // The leader also voted for itself.
+                (
+                    templates::BECAME_LEADER_WITH_VOTES,
+                    args.text("votes", received + 1).text("voters", voters),
+                )
+            }
+        },
+        Role::Candidate => (templates::BECAME_CANDIDATE, args),
+        Role::PreCandidate => (templates::BECAME_PRE_CANDIDATE, args),
+        Role::Follower => return None,
+    })
+}
+
+fn failure_template(failure: Failure) -> Localized {
     match failure {
-        Failure::Damaged => ["{} ends: its log is damaged.", "{} 退出：日志已损坏。"],
-        Failure::DiskFull => ["{} ends: its disk is full.", "{} 退出：磁盘已满。"],
-        Failure::Membership => [
-            "{} ends: the cluster has other members than it was told.",
-            "{} 退出：集群成员与配置不符。",
-        ],
-        Failure::OutOfMemory => [
-            "The kernel kills {}: out of memory.",
-            "内核终止了 {}：内存不足。",
-        ],
-        Failure::AddressInUse => [
-            "A second process of {} ends: its address is in use.",
-            "{} 的第二个进程退出：地址已被占用。",
-        ],
-        Failure::Other => ["{} ends by itself.", "{} 自行退出。"],
+        Failure::Damaged => templates::EXIT_CORRUPT_LOG,
+        Failure::DiskFull => templates::EXIT_DISK_FULL,
+        Failure::Membership => templates::EXIT_MEMBERSHIP_MISMATCH,
+        Failure::OutOfMemory => templates::EXIT_OUT_OF_MEMORY,
+        Failure::AddressInUse => templates::EXIT_ADDRESS_IN_USE,
+        Failure::Other => templates::EXIT_OTHER,
     }
 }
 
-fn answer_text(answer: Answer, pre: bool) -> Words {
-    match (answer, pre) {
-        (Answer::Granted, false) => ["{} votes for {}.", "{} 投票给 {}。"],
-        (Answer::Granted, true) => ["{} would vote for {}.", "{} 愿意投票给 {}。"],
-        (Answer::Refused, false) => ["{} does not vote for {}.", "{} 不投票给 {}。"],
-        (Answer::Refused, true) => ["{} would not vote for {}.", "{} 不愿投票给 {}。"],
-        (Answer::Ignored, _) => [
-            "{} ignores {}: it heard a leader just now.",
-            "{} 不理会 {}：刚刚收到过领导者的消息。",
-        ],
+/// Returns the ID of the member that logged the event, if it is known.
+fn author_id(analysis: &Story, event: &Event) -> Option<u64> {
+    event.member.map(|member| analysis.members[member].id)
+}
+
+/// Returns a member's name, or its hexadecimal ID if it is unknown, between `**`.
+fn bold_name(analysis: &Story, id: u64) -> String {
+    match analysis.members.iter().find(|member| member.id == id) {
+        Some(member) => format!("**{}**", member.label()),
+        None => format!("**{id:x}**"),
     }
 }
 
-/// Whether the member that wrote a line had been elected in this term.
-fn is_leader(story: &Story, event: &Event, term: u64) -> bool {
-    let lead = story.leaders.binary_search_by_key(&term, |lead| lead.term);
-    lead.is_ok_and(|lead| Some(story.leaders[lead].leader) == event.member)
+/// Returns whether the member that logged the event was the leader in `term`.
+fn is_author_leader(analysis: &Story, event: &Event, term: u64) -> bool {
+    let found = analysis
+        .leaders
+        .binary_search_by_key(&term, |leadership| leadership.term);
+    found.is_ok_and(|index| Some(analysis.leaders[index].leader) == event.member)
 }
 
-/// The votes that a new leader got, including its own, and the number of voters.
-fn count_votes(story: &Story, event: &Event, term: u64) -> (usize, usize) {
-    let granted = story.votes.iter().filter(|vote| {
-        let is_granted = vote
-            .answer
-            .is_some_and(|(_, answer)| answer == Answer::Granted);
+/// Counts the votes that other members granted in `term` to the member that logged the event.
+fn votes_received(analysis: &Story, event: &Event, term: u64) -> usize {
+    let granted = analysis.votes.iter().filter(|vote| {
+        let is_granted = matches!(vote.answer, Some((_, Answer::Granted)));
         !vote.pre && vote.term == term && Some(vote.candidate) == event.member && is_granted
     });
-    let voters = story.members.iter().filter(|member| !member.foreign);
-    (granted.count() + 1, voters.count())
+    granted.count()
 }

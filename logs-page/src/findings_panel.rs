@@ -1,183 +1,234 @@
-//! The column next to the picture: the findings, and the events around the cursor.
-use crate::lesson::lesson;
-use crate::markup::{escape, rich};
+//! Renders the panel next to the diagram: notices, findings, and the events around the cursor.
+use crate::event_message::event_text;
+use crate::lesson::lesson_for;
+use crate::link::script_link;
+use crate::markup::{escape, to_html};
 use crate::page::Page;
-use crate::sentence::sentence;
-use crate::words::{self, fill};
+use crate::templates;
 use etcd_logs::{Finding, Member, Place};
+use etcd_text::{Args, Localized};
 use std::ops::Range;
 
-/// Events listed before the one at the cursor, and in total.
-const EVENTS_BEFORE: usize = 3;
+/// The number of events that are shown before the one at the cursor.
+const EVENTS_BEFORE_CURSOR: usize = 3;
+
+/// The total number of events that are shown.
 const EVENTS_SHOWN: usize = 14;
 
+/// The most members or files that a notice names.
 const MAX_NAMES: usize = 5;
 
 impl Page {
-    pub(crate) fn column(&self) -> String {
-        let list = |title, harmless: bool| {
-            let all = self.story.findings.iter().enumerate();
-            let drawn: String = all
-                .filter(|(_, finding)| finding.kind.is_harmless() == harmless)
-                .map(|(at, finding)| self.finding(at, finding))
-                .collect();
-            (!drawn.is_empty()).then(|| format!("<h2>{}</h2>{drawn}", self.text(title)))
-        };
-        let nothing = self.text(match self.story.leaders.is_empty() {
-            true => words::NO_LEADER_NAMED,
-            false => words::NOTHING_WRONG,
+    pub(crate) fn render_findings_panel(&self) -> String {
+        let analysis = &self.analysis;
+        let problems =
+            self.render_findings(templates::PROBLEMS, |finding| !finding.kind.is_harmless());
+        let problems = problems.unwrap_or_else(|| {
+            let text = if analysis.leaders.is_empty() {
+                templates::NO_LEADER_NAMED
+            } else {
+                templates::NOTHING_WRONG
+            };
+            format!("<p class=\"say\">{}</p>", self.text(text))
         });
-        let wrong = list(words::WRONG, false).unwrap_or(format!("<p class=\"say\">{nothing}</p>"));
-        let harmless = list(words::HARMLESS, true).unwrap_or_default();
-        let unread = Some(self.progress.unread).filter(|lines| *lines > 0);
-        let unread = unread.map(|lines| lines.to_string());
+        let harmless =
+            self.render_findings(templates::HARMLESS, |finding| finding.kind.is_harmless());
+        let unread_lines = (self.progress.unread > 0).then(|| self.progress.unread.to_string());
         format!(
-            "<section class=\"column scrolls\"><div class=\"logs-findings\" data-name=\"findings\">{}{}{}{}{wrong}{harmless}</div>{}</section>",
-            self.names(words::MISSING, self.story.missing_logs().map(Member::label)),
-            self.names(words::OTHER_FILE, self.story.other_files.iter().cloned()),
-            self.problems(),
-            self.names(words::UNREAD, unread),
-            self.events()
+            "<section class=\"column scrolls\"><div class=\"logs-findings\" data-name=\"findings\">{}{}{}{}{problems}{}</div>{}</section>",
+            self.render_notice(
+                templates::MISSING_LOGS,
+                analysis.missing_logs().map(Member::label)
+            ),
+            self.render_notice(
+                templates::FILES_WITHOUT_ETCD,
+                analysis.other_files.iter().cloned()
+            ),
+            self.render_unreadable_files(),
+            self.render_notice(templates::UNREAD_LINES, unread_lines),
+            harmless.unwrap_or_default(),
+            self.render_events()
         )
     }
 
-    /// Files that cannot be read, and what to do.
-    pub(crate) fn problems(&self) -> String {
-        let problems = self.story.unreadable.iter().take(MAX_NAMES);
-        let notes = problems.map(|(name, problem)| {
-            let note = format!("**{name}** {}", problem.say(self.view.language));
-            format!("<p class=\"note logs-names\">{}</p>", rich(&note))
+    /// Renders a notice with advice for each of the first few files that cannot be read.
+    pub(crate) fn render_unreadable_files(&self) -> String {
+        let files = self.analysis.unreadable.iter().take(MAX_NAMES);
+        let notices = files.map(|(name, problem)| {
+            let notice = format!("**{name}** {}", problem.describe(self.view.language));
+            format!("<p class=\"note logs-notice\">{}</p>", to_html(&notice))
         });
-        notes.collect()
+        notices.collect()
     }
 
-    /// A note about some names or numbers; empty without any.
-    fn names(&self, note: words::Words, names: impl IntoIterator<Item = String>) -> String {
-        let names: Vec<String> = names.into_iter().collect();
-        if names.is_empty() {
+    /// Renders a notice that lists `items`, or nothing if there are none.
+    fn render_notice(
+        &self,
+        template: Localized,
+        items: impl IntoIterator<Item = String>,
+    ) -> String {
+        let items: Vec<String> = items.into_iter().collect();
+        if items.is_empty() {
             return String::new();
         }
-        let shown = names[..names.len().min(MAX_NAMES)].join(", ");
-        let list = match names.len().saturating_sub(MAX_NAMES) {
-            0 => shown,
-            more => fill(self.text(words::AND_MORE), &[&shown, &more]),
-        };
-        let note = fill(self.text(note), &[&list]);
-        format!("<p class=\"note logs-names\">{}</p>", escape(&note))
+        let list = self.join_first(&items, MAX_NAMES, ", ");
+        let notice = self.format(template, Args::new().text("list", list));
+        format!("<p class=\"note logs-notice\">{}</p>", escape(&notice))
     }
 
-    fn finding(&self, at: usize, finding: &Finding) -> String {
-        let explanation = self.story.say(finding, self.view.language);
-        let open = self.view.finding == Some(at);
-        let head = format!(
-            "<h3 class=\"logs-head\"><button type=\"button\" data-act=\"finding\" data-first=\"{at}\" aria-expanded=\"{open}\">{}<small>{}</small></button></h3>",
-            rich(&explanation.headline),
-            self.when(finding)
-        );
-        if !open {
-            return format!("<article class=\"logs-finding\">{head}</article>");
+    /// Joins the first `max` items, and says how many more there are.
+    pub(crate) fn join_first(&self, items: &[String], max: usize, separator: &str) -> String {
+        let list = items[..items.len().min(max)].join(separator);
+        match items.len().saturating_sub(max) {
+            0 => list,
+            more => self.format(
+                templates::AND_MORE,
+                Args::new().text("list", list).text("count", more),
+            ),
         }
-        let replay = self.story.scenario(finding).map_or(String::new(), |script| {
+    }
+
+    /// Renders the findings that `is_included` selects under a heading. Returns `None` if there are
+    /// none.
+    fn render_findings(
+        &self,
+        heading: Localized,
+        is_included: fn(&Finding) -> bool,
+    ) -> Option<String> {
+        let findings = self.analysis.findings.iter().enumerate();
+        let html: String = findings
+            .filter(|(_, finding)| is_included(finding))
+            .map(|(index, finding)| self.render_finding(index, finding))
+            .collect();
+        (!html.is_empty()).then(|| format!("<h2>{}</h2>{html}", self.text(heading)))
+    }
+
+    /// Renders the headline of a finding, and its details if it is open.
+    fn render_finding(&self, index: usize, finding: &Finding) -> String {
+        let explanation = self.analysis.say(finding, self.view.language);
+        let is_open = self.view.open_finding == Some(index);
+        let heading = format!(
+            "<h3 class=\"logs-head\"><button type=\"button\" data-act=\"finding\" data-first=\"{index}\" aria-expanded=\"{is_open}\">{}<small>{}</small></button></h3>",
+            to_html(&explanation.headline),
+            self.format_occurrences(finding)
+        );
+        if !is_open {
+            return format!("<article class=\"logs-finding\">{heading}</article>");
+        }
+        let replay = self.analysis.scenario(finding).map_or(String::new(), |script| {
             format!(
                 "<a class=\"button\" data-name=\"replay\" href=\"./?autoplay=true{}\" target=\"_blank\" rel=\"noopener\">{}</a>",
-                crate::link::link(&script),
-                self.text(words::REPLAY)
+                script_link(&script),
+                self.text(templates::REPLAY)
             )
         });
-        let lesson = lesson(finding.kind).map_or(String::new(), |lesson| {
+        let lesson = lesson_for(finding.kind).map_or(String::new(), |lesson| {
             format!(
                 "<p class=\"note\">{} <a data-name=\"lesson\" href=\"./?lesson={}\" target=\"_blank\" rel=\"noopener\">{}</a></p>",
                 self.text(lesson.summary),
-                lesson.folder,
-                fill(self.text(words::LESSON), &[&lesson.minutes])
+                lesson.directory,
+                self.format(templates::LESSON, Args::new().text("minutes", lesson.minutes))
             )
         });
-        let copy = match finding.kind.is_harmless() {
-            true => String::new(),
-            false => format!(
+        let copy = if finding.kind.is_harmless() {
+            String::new()
+        } else {
+            format!(
                 "<button type=\"button\" class=\"button go\" data-copy=\"{}\" data-done=\"{}\">{}</button>",
-                escape(&self.report(finding, &explanation)),
-                self.text(words::COPIED),
-                self.text(words::COPY)
-            ),
+                escape(&self.plain_text_report(finding, &explanation)),
+                self.text(templates::COPIED),
+                self.text(templates::COPY_REPORT)
+            )
         };
-        let proofs = finding.lines.iter().enumerate();
-        let proofs: String = proofs
-            .map(|(line, place)| self.proof(line, *place))
-            .collect();
         format!(
-            "<article class=\"logs-finding is-open\" data-name=\"finding\">{head}<p class=\"why\">{} {}</p>\
+            "<article class=\"logs-finding is-open\" data-name=\"finding\">{heading}<p class=\"why\">{} {}</p>\
              <p class=\"try\"><b>{}</b> {}</p>\
              <div class=\"deeds\">{copy}{replay}</div>{lesson}\
-             <details><summary>{}</summary><p class=\"note\">{}</p></details>\
-             <details data-name=\"proof\"><summary>{} ({})</summary>{proofs}</details></article>",
-            rich(&explanation.why),
-            rich(&explanation.sure),
-            self.text(words::REMEDY),
-            rich(&explanation.remedy),
-            self.text(words::UNLIKE),
-            rich(&explanation.unlike),
-            self.text(words::PROOF),
-            finding.lines.len()
+             <details><summary>{}</summary><p class=\"note\">{}</p></details>{}</article>",
+            to_html(&explanation.why),
+            to_html(&explanation.sure),
+            self.text(templates::REMEDY),
+            to_html(&explanation.remedy),
+            self.text(templates::ALTERNATIVES),
+            to_html(&explanation.unlike),
+            self.render_evidence(finding)
         )
     }
 
-    fn proof(&self, line: usize, place: Place) -> String {
+    /// Renders the lines that support a finding, as buttons that move the cursor to them.
+    fn render_evidence(&self, finding: &Finding) -> String {
+        let buttons = finding.lines.iter().enumerate().map(|(index, location)| {
+            format!(
+                "<button type=\"button\" class=\"logs-evidence\" data-act=\"proof\" data-first=\"{index}\">{}</button>",
+                self.render_quote(*location)
+            )
+        });
         format!(
-            "<button type=\"button\" class=\"logs-proof\" data-act=\"proof\" data-first=\"{line}\">{}</button>",
-            self.quote(place)
+            "<details data-name=\"proof\"><summary>{} ({})</summary>{}</details>",
+            self.text(templates::EVIDENCE),
+            finding.lines.len(),
+            buttons.collect::<String>()
         )
     }
 
-    /// The position of a line, and its text once it is available.
-    fn quote(&self, place: Place) -> String {
-        let text = self.line(place).map_or(String::new(), escape);
-        format!("<code>{}<br>{text}</code>", self.place(place))
+    /// Renders the file name and number of a line, and its text once that is loaded.
+    fn render_quote(&self, location: Place) -> String {
+        let file_and_line = self.analysis.place(location);
+        let file = file_and_line.rsplit_once(':').map_or("", |(file, _)| file);
+        let label = self.format(
+            templates::LINE,
+            Args::new().text("file", file).text("line", location.line),
+        );
+        let text = self.line_text(location).map_or(String::new(), escape);
+        format!("<code>{}<br>{text}</code>", escape(&label))
     }
 
-    fn events(&self) -> String {
+    fn render_events(&self) -> String {
         let events: String = self
             .visible_events()
-            .map(|at| self.event_item(at))
+            .filter_map(|index| self.render_event(index))
             .collect();
         format!(
             "<details class=\"logs-events\"><summary>{}</summary><ol data-name=\"events\">{events}</ol></details>",
-            self.text(words::WROTE)
+            self.text(templates::EVENTS)
         )
     }
 
+    /// Returns the indexes of the listed events around the cursor.
     fn visible_events(&self) -> Range<usize> {
-        let first = self.view.cursor.saturating_sub(EVENTS_BEFORE);
-        first..(first + EVENTS_SHOWN).min(self.listed.len())
+        let first = self.view.cursor.saturating_sub(EVENTS_BEFORE_CURSOR);
+        first..(first + EVENTS_SHOWN).min(self.listed_events.len())
     }
 
-    /// The lines of events without a sentence: for these the line itself is shown.
-    pub(crate) fn unexplained(&self) -> impl Iterator<Item = Place> {
-        let events = self.visible_events().filter_map(|at| self.event(at));
+    /// Returns the lines of the visible events that have no description, and so are quoted instead.
+    pub(crate) fn lines_without_description(&self) -> impl Iterator<Item = Place> {
+        let events = self
+            .visible_events()
+            .filter_map(|index| self.listed_event(index));
         events
-            .filter(|event| sentence(&self.story, event, self.view.language).is_none())
+            .filter(|event| event_text(&self.analysis, event, self.view.language).is_none())
             .map(|event| event.place)
     }
 
-    fn event_item(&self, at: usize) -> String {
-        let Some(event) = self.event(at) else {
-            return String::new();
+    /// Renders one listed event. Its line is quoted if it is at the cursor or has no description.
+    fn render_event(&self, index: usize) -> Option<String> {
+        let event = self.listed_event(index)?;
+        let is_current = index == self.view.cursor;
+        let description = event_text(&self.analysis, event, self.view.language);
+        let description = description.map_or(String::new(), |text| to_html(&text));
+        let quote = if is_current || description.is_empty() {
+            self.render_quote(event.place)
+        } else {
+            String::new()
         };
-        let is_here = at == self.view.cursor;
-        let sentence = sentence(&self.story, event, self.view.language);
-        let sentence = sentence.map_or(String::new(), |sentence| rich(&sentence));
-        let quote = match is_here || sentence.is_empty() {
-            true => self.quote(event.place),
-            false => String::new(),
+        let aria_current = if is_current {
+            " aria-current=\"true\""
+        } else {
+            ""
         };
-        format!(
-            "<li><button type=\"button\" class=\"logs-event\" data-act=\"event\" data-first=\"{at}\"{}><time>{}</time><span>{sentence}{quote}</span></button></li>",
-            if is_here {
-                " aria-current=\"true\""
-            } else {
-                ""
-            },
-            &self.view.zone.exact(event.at.0)[3..]
-        )
+        Some(format!(
+            "<li><button type=\"button\" class=\"logs-event\" data-act=\"event\" data-first=\"{index}\"{aria_current}><time>{}</time><span>{description}{quote}</span></button></li>",
+            self.view.zone.clock_without_hour(event.at.0)
+        ))
     }
 }

@@ -1,9 +1,16 @@
-//! The page about the logs of an etcd cluster: draws the story as markup, and handles the user's actions.
+//! The etcd logs page: renders an analysis as HTML, and handles the user's actions.
 //!
-//! Nothing here depends on a browser. `main.rs` is the worker's module, and `static/logs.js` shows the markup.
+//! Nothing here depends on a browser. `main.rs` is the worker's WebAssembly module, and
+//! `static/logs.js` displays the HTML.
 #![forbid(unsafe_code)]
 
-mod column;
+mod action;
+mod compat;
+mod controls;
+mod diagram;
+mod event_message;
+mod findings_panel;
+mod geometry;
 mod labels;
 mod lanes;
 mod lesson;
@@ -12,10 +19,10 @@ mod markup;
 mod members;
 mod page;
 mod report;
-mod sentence;
 mod start;
+mod templates;
 mod time;
+mod totals;
 mod view;
-mod words;
 
 pub use page::Page;

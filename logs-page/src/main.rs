@@ -1,4 +1,5 @@
-//! The interface of the page's worker. It reads the files and draws the page, so that the page itself only shows the markup.
+//! The WebAssembly module that `static/logs-worker.js` calls. It reads the files and renders the
+//! page in a worker, so the main thread only displays the HTML.
 mod source;
 
 use etcd_logs::{Place, Reader};
@@ -7,9 +8,13 @@ use source::Source;
 use std::io::BufReader;
 use wasm_bindgen::prelude::wasm_bindgen;
 
+/// The number of bytes that are requested from a file of a data directory at a time. Each request
+/// costs the browser milliseconds, however small it is.
+const READ_SIZE: usize = 4 << 20;
+
 fn main() {}
 
-/// The text of a packed file.
+/// Returns the text of a compressed file, an archive or an export.
 #[wasm_bindgen]
 pub fn unpack(bytes: &[u8]) -> Vec<u8> {
     etcd_logs::unpack(bytes)
@@ -24,66 +29,70 @@ extern "C" {
     fn timezone_offset(this: &Date) -> f64;
 }
 
-/// The reader of the files, and the page about them.
+/// The file readers and the page that shows their results.
 #[wasm_bindgen]
 pub struct Logs {
     reader: Reader,
-    members: etcd_wal::Reader,
+    /// The name of the open log file.
+    file_name: String,
+    wal_reader: etcd_wal::Reader,
     page: Page,
 }
 
 #[wasm_bindgen]
 impl Logs {
-    /// Creates a page without files, in the language of a BCP 47 tag.
+    /// Creates a page without files. `language` is a BCP 47 tag.
     #[wasm_bindgen(constructor)]
     pub fn new(language: &str) -> Self {
         let utc_offset = |millis: i64| -Date::new(millis as f64).timezone_offset() as i64;
         Self {
             reader: Reader::default(),
-            members: etcd_wal::Reader::default(),
+            file_name: String::new(),
+            wal_reader: etcd_wal::Reader::default(),
             page: Page::new(language, utc_offset),
         }
     }
 
-    /// Begins to read files with this total size.
+    /// Starts reading log files with a total size of `bytes`.
     pub fn begin(&mut self, bytes: f64) {
         self.reader = Reader::default();
         self.page.start_reading(bytes as u64);
     }
 
-    /// Opens the next file. `modified` is when it was last written, in milliseconds since 1970.
+    /// Opens the next log file. `modified` is its modification time in milliseconds since 1970.
     pub fn open(&mut self, name: &str, modified: f64) {
+        name.clone_into(&mut self.file_name);
         self.reader.open(name, Some(modified as i64));
     }
 
-    /// Reads a chunk of the file.
+    /// Reads the next chunk of the open log file.
     pub fn push(&mut self, bytes: &[u8]) {
         self.reader.push(bytes);
-        self.page.progress = self.reader.progress();
+        self.page
+            .show_progress(&self.file_name, self.reader.progress());
     }
 
-    /// Ends reading, and shows the story.
+    /// Finishes reading log files, and shows the analysis.
     pub fn finish(&mut self) {
         self.reader.close();
         self.page
-            .show_story(self.reader.story(), self.reader.progress());
+            .show_analysis(self.reader.story(), self.reader.progress());
     }
 
-    /// Begins to read data folders; with the values of keys, or without.
+    /// Starts reading data directories. Entries show their values only if `with_values` is set.
     pub fn begin_members(&mut self, with_values: bool) {
-        self.members = etcd_wal::Reader::new(with_values);
+        self.wal_reader = etcd_wal::Reader::new(with_values);
     }
 
-    /// Reads a file of a data folder; others are left alone.
+    /// Reads a file or an archive from a data directory, and ignores any other file.
     pub fn add(&mut self, name: &str, source: &Source) {
-        // Each read costs the browser milliseconds, however small it is.
-        let mut source = BufReader::with_capacity(4 << 20, source);
-        self.members.add(name, &mut source);
+        let mut source = BufReader::with_capacity(READ_SIZE, source);
+        self.wal_reader.add(name, &mut source);
     }
 
-    /// Shows the members; returns whether there are any.
+    /// Shows the comparison of data directories if any WAL file was found, and returns whether so.
     pub fn finish_members(&mut self) -> bool {
-        let reader = std::mem::take(&mut self.members);
+        let reader = std::mem::take(&mut self.wal_reader);
         let found = !reader.is_empty();
         if found {
             self.page.show_members(reader);
@@ -91,40 +100,43 @@ impl Logs {
         found
     }
 
-    /// Performs an action; the meaning of the numbers depends on its name.
+    /// Performs an action. The meaning of the numbers depends on `name`.
     pub fn act(&mut self, name: &str, first: f64, second: f64) {
         self.page.act(name, first, second);
     }
 
-    /// Draws the page as markup.
+    /// Renders the page as HTML.
     pub fn draw(&self) -> String {
         self.page.draw()
     }
 
-    /// The lines on the page whose text is missing: for each the number of the file, the offset in its text, the number of the opened
-    /// file that holds it, and whether that has to be unpacked.
-    pub fn wanted(&self) -> Vec<f64> {
+    /// Returns four numbers for each line whose text the page needs: the file's number in the
+    /// analysis, the line's byte offset, the number of the input file that contains it, and 1 if
+    /// that input has to go through [`unpack`] first.
+    #[wasm_bindgen(js_name = wanted)]
+    pub fn missing_lines(&self) -> Vec<f64> {
         let lines = self.page.missing_lines().into_iter();
         lines
-            .flat_map(|place| {
-                let (source, is_packed) = self.reader.source(place.file);
+            .flat_map(|location| {
+                let (source, needs_unpacking) = self.reader.source(location.file);
                 [
-                    f64::from(place.file),
-                    place.offset as f64,
+                    f64::from(location.file),
+                    location.offset as f64,
                     f64::from(source),
-                    f64::from(u8::from(is_packed)),
+                    f64::from(u8::from(needs_unpacking)),
                 ]
             })
             .collect()
     }
 
-    /// Supplies the text of such a line.
-    pub fn line(&mut self, file: u32, offset: f64, text: &str) {
-        let place = Place {
+    /// Supplies the text of a line that `missing_lines` asked for.
+    #[wasm_bindgen(js_name = line)]
+    pub fn set_line(&mut self, file: u32, offset: f64, text: &str) {
+        let location = Place {
             file,
             line: 0,
             offset: offset as u64,
         };
-        self.page.set_line(place, text);
+        self.page.set_line(location, text);
     }
 }

@@ -1,34 +1,36 @@
-//! Texts as markup. Text from files must never become an element.
+//! Converts text to HTML. Text from the user's files must never become an element.
 
-/// Escapes a text for use in elements and attributes.
+/// Escapes text for use in elements and attributes.
 pub(crate) fn escape(text: &str) -> String {
-    let mut safe = String::with_capacity(text.len());
-    for letter in text.chars() {
-        match letter {
-            '&' => safe.push_str("&amp;"),
-            '<' => safe.push_str("&lt;"),
-            '>' => safe.push_str("&gt;"),
-            '"' => safe.push_str("&quot;"),
-            _ => safe.push(letter),
+    let mut escaped = String::with_capacity(text.len());
+    for character in text.chars() {
+        match character {
+            '&' => escaped.push_str("&amp;"),
+            '<' => escaped.push_str("&lt;"),
+            '>' => escaped.push_str("&gt;"),
+            '"' => escaped.push_str("&quot;"),
+            _ => escaped.push(character),
         }
     }
-    safe
+    escaped
 }
 
-/// Converts `**names**` to bold and `` `commands` `` to code.
-pub(crate) fn rich(sentence: &str) -> String {
-    let bold = wrap(&escape(sentence), "**", "b");
-    wrap(&bold, "`", "code")
+/// Escapes text, and converts `**names**` to bold and `` `commands` `` to code.
+pub(crate) fn to_html(sentence: &str) -> String {
+    let bold = wrap_delimited(&escape(sentence), "**", "b");
+    wrap_delimited(&bold, "`", "code")
 }
 
-/// Removes these marks, for use in attributes.
-pub(crate) fn plain(sentence: &str) -> String {
+/// Escapes text and removes its `**` and `` ` `` delimiters, for use where elements are not
+/// allowed.
+pub(crate) fn to_plain_html(sentence: &str) -> String {
     escape(&sentence.replace("**", "").replace('`', ""))
 }
 
-fn wrap(text: &str, mark: &str, element: &str) -> String {
+/// Replaces each pair of `delimiter`s with an `element` around the text between them.
+fn wrap_delimited(text: &str, delimiter: &str, element: &str) -> String {
     let mut result = String::new();
-    for (at, part) in text.split(mark).enumerate() {
+    for (at, part) in text.split(delimiter).enumerate() {
         match at % 2 {
             0 => result.push_str(part),
             _ => result += &format!("<{element}>{part}</{element}>"),

@@ -1,156 +1,171 @@
-//! The page about data folders: who has the newest log, the laboratory that starts from these logs, and what a link would tell.
+//! Renders the comparison of data directories: the verdict, an embedded simulator that starts from
+//! the members' logs, and tables of their entries and state.
+use crate::link::script_link;
 use crate::markup::escape;
-use crate::page::{Page, Stage};
-use crate::words::{self, fill};
+use crate::page::{Page, Screen};
+use crate::templates;
+use etcd_text::Args;
 use etcd_wal::{Cluster, Member, Reader, Words};
 
-/// What was read from data folders.
-#[derive(Default)]
-pub(crate) struct Members {
-    /// The members, or why they are none.
-    pub read: Option<Result<Cluster, Words>>,
-    pub with_values: bool,
+/// The result of reading data directories.
+pub(crate) struct Comparison {
+    /// The cluster, or the reason why the files do not form one.
+    cluster: Result<Cluster, Words>,
+    /// Whether the entries show values as well as keys.
+    has_values: bool,
 }
 
 impl Page {
-    /// Shows members in place of logs.
+    /// Shows the comparison of the data directories that `reader` has read.
     pub fn show_members(&mut self, reader: Reader) {
-        self.stage = Stage::Start;
-        self.members = Members {
-            with_values: reader.has_values(),
-            read: Some(reader.finish()),
-        };
+        self.screen = Screen::Comparison(Box::new(Comparison {
+            has_values: reader.has_values(),
+            cluster: reader.finish(),
+        }));
     }
 
-    pub(crate) fn members(&self, read: &Result<Cluster, Words>) -> String {
-        let say = |words: &Words| escape(&words[self.view.language as usize]);
-        let cluster = match read {
+    pub(crate) fn render_comparison(&self, comparison: &Comparison) -> String {
+        let localize = |text: &Words| escape(&text[self.view.language as usize]);
+        let other_files_button = format!(
+            "<button type=\"button\" class=\"button\" data-act=\"home\" data-name=\"other-files\">{}</button>",
+            self.text(templates::OTHER_FILES)
+        );
+        let cluster = match &comparison.cluster {
             Ok(cluster) => cluster,
             Err(reason) => {
                 return format!(
-                    "<div class=\"logs-start\"><p class=\"problem\" role=\"alert\">{}</p>{}</div>",
-                    say(reason),
-                    self.other_files()
+                    "<div class=\"logs-start\"><p class=\"problem\" role=\"alert\">{}</p>{other_files_button}</div>",
+                    localize(reason)
                 );
             }
         };
-        let notes = cluster.notes();
+        let notes = cluster.notes().into_iter();
         let notes: String = notes
-            .iter()
-            .map(|note| format!("<p>{}</p>", say(note)))
+            .map(|note| format!("<p>{}</p>", localize(&note)))
             .collect();
-        let name = |(node, member): (usize, &Member)| format!("n{node} = {}", escape(&member.name));
-        let names: Vec<String> = (1..).zip(&cluster.members).map(name).collect();
-        let invitation = fill(self.text(words::IN_THE_PICTURE), &[&names.join(", ")]);
-        let link = crate::link::link(&cluster.script());
-        let tells = match self.members.with_values {
-            true => words::LINK_WITH_VALUES,
-            false => words::LINK_WITHOUT_VALUES,
+        let names =
+            nodes(cluster).map(|(node, member)| format!("{node} = {}", escape(&member.name)));
+        let names = Args::new().text("names", names.collect::<Vec<_>>().join(", "));
+        let link = script_link(&cluster.script());
+        let has_values = comparison.has_values;
+        let privacy = if has_values {
+            templates::LINK_WITH_VALUES
+        } else {
+            templates::LINK_WITHOUT_VALUES
         };
-        let with_values = self.members.with_values;
         format!(
-            "<div class=\"logs-members\"><h1 class=\"big-title\">{}</h1>{notes}<p class=\"note\">{invitation}</p>\
+            "<div class=\"logs-members\"><h1 class=\"big-title\">{}</h1>{notes}<p class=\"note\">{}</p>\
              <raft-glass link=\"{link}\" locale=\"{}\" controls=\"full\"></raft-glass>\
              <p class=\"note\">{}</p>\
              <div class=\"deeds\"><button type=\"button\" class=\"button go\" data-name=\"copy-link\" data-copy=\"./{link}\" data-done=\"{}\">{}</button>\
-             <button type=\"button\" class=\"button\" data-act=\"values\" data-first=\"{}\" aria-pressed=\"{with_values}\">{}</button>{}</div>{}{}</div>",
-            say(&cluster.headline()),
-            ["en", "zh"][self.view.language as usize],
-            self.text(tells),
-            self.text(words::COPIED),
-            self.text(words::COPY_LINK),
-            u8::from(!with_values),
-            self.text(words::WITH_VALUES),
-            self.other_files(),
-            self.entries(cluster),
-            self.states(cluster)
+             <button type=\"button\" class=\"button\" data-act=\"values\" data-first=\"{}\" aria-pressed=\"{has_values}\">{}</button>{other_files_button}</div>{}{}</div>",
+            localize(&cluster.headline()),
+            self.format(templates::NODE_NAMES, names),
+            self.text(templates::EMBED_LOCALE),
+            self.text(privacy),
+            self.text(templates::COPIED),
+            self.text(templates::COPY_LINK),
+            u8::from(!has_values),
+            self.text(templates::WITH_VALUES),
+            self.render_entry_table(cluster),
+            self.render_state_table(cluster)
         )
     }
 
-    fn other_files(&self) -> String {
-        let text = self.text(words::OTHER_FILES);
-        format!(
-            "<button type=\"button\" class=\"button\" data-act=\"home\" data-name=\"other-files\">{text}</button>"
-        )
-    }
-
-    /// What each member has to remember.
-    fn states(&self, cluster: &Cluster) -> String {
-        let row = |(node, member): (usize, &Member)| {
-            let vote = Some(member.state.vote).filter(|vote| *vote != 0);
-            let vote = vote.map_or("–".to_owned(), |vote| escape(&cluster.name(vote)));
-            let (first, last) = (member.first().to_string(), member.last().index.to_string());
-            let [term, commit, snapshot] = [
-                member.state.term,
-                member.state.commit,
-                member.snapshot.index,
-            ]
-            .map(|number| number.to_string());
-            let entries = fill(self.text(words::FROM_TO), &[&first, &last]);
-            let name = escape(&member.name);
-            [
-                name,
-                format!("n{node}"),
-                term,
+    /// Renders the persisted state of each member: term, vote, commit index, snapshot and log
+    /// range.
+    fn render_state_table(&self, cluster: &Cluster) -> String {
+        let headings = [
+            templates::COLUMN_MEMBER,
+            templates::COLUMN_NODE,
+            templates::COLUMN_TERM,
+            templates::COLUMN_VOTE,
+            templates::COLUMN_COMMIT,
+            templates::COLUMN_SNAPSHOT,
+            templates::COLUMN_ENTRIES,
+        ];
+        let rows = nodes(cluster).map(|(node, member)| {
+            let vote = match member.state.vote {
+                0 => "–".to_owned(),
+                id => escape(&cluster.name(id)),
+            };
+            let range = Args::new()
+                .text("first", member.first())
+                .text("last", member.last().index);
+            vec![
+                escape(&member.name),
+                node,
+                member.state.term.to_string(),
                 vote,
-                commit,
-                snapshot,
-                entries,
+                member.state.commit.to_string(),
+                member.snapshot.index.to_string(),
+                self.format(templates::INDEX_RANGE, range),
             ]
-            .to_vec()
-        };
-        let heads = words::STATES.map(|name| self.text(name).to_owned());
-        table(&heads, (1..).zip(&cluster.members).map(row))
+        });
+        render_table(&headings.map(|heading| self.text(heading).to_owned()), rows)
     }
 
-    /// The entries where logs end, begin or differ, side by side.
-    fn entries(&self, cluster: &Cluster) -> String {
-        let mut heads = vec![self.text(words::INDEX).to_owned()];
-        // The picture above knows them by their numbers.
-        let heading = |(node, member): (usize, &Member)| match format!("n{node}") {
-            node if node == member.name => node,
-            node => format!("{} ({node})", escape(&member.name)),
-        };
-        heads.extend((1..).zip(&cluster.members).map(heading));
-        let lost = cluster
+    /// Renders the entries side by side around the points where logs start, end or diverge. Entries
+    /// that a member would have to truncate are struck through.
+    fn render_entry_table(&self, cluster: &Cluster) -> String {
+        let mut headings = vec![self.text(templates::COLUMN_INDEX).to_owned()];
+        headings.extend(nodes(cluster).map(|(node, member)| {
+            if node == member.name {
+                node
+            } else {
+                format!("{} ({node})", escape(&member.name))
+            }
+        }));
+        let lost_from: Vec<_> = cluster
             .members
             .iter()
-            .map(|member| cluster.lost_from(member));
-        let lost: Vec<_> = lost.collect();
-        let mut before = None;
+            .map(|member| cluster.lost_from(member))
+            .collect();
+        let mut previous_index = None;
         let mut rows = Vec::new();
-        for index in cluster.shown() {
-            if before.is_some_and(|before| before + 1 < index) {
-                rows.push(vec!["…".to_owned(); heads.len()]);
+        for index in cluster.notable_indexes() {
+            if previous_index.is_some_and(|previous| previous + 1 < index) {
+                rows.push(vec!["…".to_owned(); headings.len()]);
             }
-            before = Some(index);
-            let entry = |(member, lost): (&Member, &Option<u64>)| {
-                let Some((term, text)) = cluster.entry(member, index) else {
-                    return String::new();
-                };
-                let text = if text.is_empty() { "∅" } else { &text };
-                let text = escape(&format!("{term} {text}"));
-                match lost.is_some_and(|lost| index >= lost) {
-                    true => format!("<del>{text}</del>"),
-                    false => text,
-                }
-            };
-            let entries = cluster.members.iter().zip(&lost).map(entry);
-            rows.push([index.to_string()].into_iter().chain(entries).collect());
+            previous_index = Some(index);
+            let cells = cluster
+                .members
+                .iter()
+                .zip(&lost_from)
+                .map(|(member, lost_from)| {
+                    let Some((term, text)) = cluster.entry(member, index) else {
+                        return String::new();
+                    };
+                    let text = if text.is_empty() { "∅" } else { &text };
+                    let cell = escape(&format!("{term} {text}"));
+                    if lost_from.is_some_and(|first_lost| index >= first_lost) {
+                        format!("<del>{cell}</del>")
+                    } else {
+                        cell
+                    }
+                });
+            rows.push([index.to_string()].into_iter().chain(cells).collect());
         }
-        table(&heads, rows.into_iter())
+        render_table(&headings, rows.into_iter())
     }
 }
 
-/// Cells are markup.
-fn table(heads: &[String], rows: impl Iterator<Item = Vec<String>>) -> String {
-    let cells = |tag: &str, cells: &[String]| -> String {
-        let cells = cells.iter().map(|cell| format!("<{tag}>{}</{tag}>", cell));
+/// Returns each member with the name of its node in the simulator, such as `n1`.
+fn nodes(cluster: &Cluster) -> impl Iterator<Item = (String, &Member)> {
+    (1_usize..)
+        .map(|number| format!("n{number}"))
+        .zip(&cluster.members)
+}
+
+/// Renders a table. The headings and cells are HTML.
+fn render_table(headings: &[String], rows: impl Iterator<Item = Vec<String>>) -> String {
+    let render_row = |tag: &str, cells: &[String]| {
+        let cells = cells.iter().map(|cell| format!("<{tag}>{cell}</{tag}>"));
         format!("<tr>{}</tr>", cells.collect::<String>())
     };
-    let rows: String = rows.map(|row| cells("td", &row)).collect();
+    let rows: String = rows.map(|row| render_row("td", &row)).collect();
     format!(
         "<div class=\"logs-table\"><table>{}{rows}</table></div>",
-        cells("th", heads)
+        render_row("th", headings)
     )
 }

@@ -1,347 +1,239 @@
-//! The page as a whole: its state, and what is around the picture and the findings.
-use crate::markup::{escape, plain, rich};
-use crate::members::Members;
-use crate::sentence::sentence;
-use crate::time::{UtcOffset, Zone};
+//! The state of the page, how it is loaded, and the top-level rendering.
+use crate::event_message::event_text;
+use crate::members::Comparison;
+use crate::templates;
+use crate::time::UtcOffset;
 use crate::view::View;
-use crate::words::{self, Words, fill};
-use etcd_logs::{
-    Event, EventKind, Kind, Language, LogEnd, Place, Progress, Span, Story, Time, duration,
-};
+use etcd_logs::{Event, EventKind, Language, LogEnd, Place, Progress, Span, Story, Time};
+use etcd_text::{Args, Localized};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What the page shows.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Stage {
-    /// Ways to provide files.
+/// A quoted log line is truncated to this many characters.
+const MAX_LINE_CHARS: usize = 400;
+
+/// A shorter member ID is not annotated with a name, because it could be part of other text.
+const MIN_ANNOTATED_ID_LENGTH: usize = 12;
+
+/// The screen that the page shows.
+pub(crate) enum Screen {
+    /// The introduction and the ways to provide files.
     Start,
-    /// The progress of reading files with this total size.
-    Reading(u64),
-    /// The story.
-    Loaded,
+    /// The progress of reading log files.
+    Reading {
+        total_bytes: u64,
+        /// The name of the file that the latest chunk came from.
+        current_file: String,
+    },
+    /// The analysis of log files.
+    Analysis,
+    /// The comparison of data directories.
+    Comparison(Box<Comparison>),
 }
 
+/// The state of the etcd logs page.
 pub struct Page {
+    /// How much of the log files has been read.
     pub progress: Progress,
-    pub(crate) stage: Stage,
-    pub(crate) story: Story,
-    /// The spans of each member, in order of time.
+    pub(crate) screen: Screen,
+    pub(crate) analysis: Story,
+    /// The role spans of each member, in chronological order.
     pub(crate) spans: Vec<Vec<Span>>,
-    /// The last log entry of each member, at each time when a line shows it.
+    /// For each member, its last Raft log entry at each time when a line reports it.
     pub(crate) log_ends: Vec<Vec<(Time, LogEnd)>>,
-    /// The events that are shown: indexes into those of the story.
-    pub(crate) listed: Vec<u32>,
+    /// The events that the cursor can visit, as indexes into the events of the analysis.
+    pub(crate) listed_events: Vec<u32>,
     pub(crate) view: View,
     pub(crate) utc_offset: UtcOffset,
-    lines: BTreeMap<(u32, u64), String>,
-    pub(crate) members: Members,
+    /// The text of the lines that have been loaded, by file number and byte offset.
+    line_texts: BTreeMap<(u32, u64), String>,
 }
 
 impl Page {
-    /// Creates a page without files, in the language of a BCP 47 tag. `utc_offset` returns the minutes by which local time is ahead
-    /// of UTC at a time in milliseconds since 1970.
+    /// Creates a page without files. `language` is a BCP 47 tag. `utc_offset` returns the minutes
+    /// by which local time is ahead of UTC at a time in milliseconds since 1970.
     pub fn new(language: &str, utc_offset: fn(i64) -> i64) -> Self {
-        let language = match language.starts_with("zh") {
-            true => Language::Chinese,
-            false => Language::English,
+        let language = if language.starts_with("zh") {
+            Language::Chinese
+        } else {
+            Language::English
         };
         Self {
             progress: Progress::default(),
-            stage: Stage::Start,
-            story: Story::default(),
+            screen: Screen::Start,
+            analysis: Story::default(),
             spans: Vec::new(),
             log_ends: Vec::new(),
-            listed: Vec::new(),
-            view: View {
-                language,
-                zone: Zone(None),
-                size: (0.0, 0.0),
-                letter: 13.5,
-                from: 0,
-                until: 1,
-                cursor: 0,
-                finding: None,
-            },
+            listed_events: Vec::new(),
+            view: View::new(language),
             utc_offset,
-            lines: BTreeMap::new(),
-            members: Members::default(),
+            line_texts: BTreeMap::new(),
         }
     }
 
-    /// Shows the progress of reading files with this total size.
+    /// Shows the progress bar for reading files with a total size of `bytes`.
     pub fn start_reading(&mut self, bytes: u64) {
-        self.stage = Stage::Reading(bytes);
-        self.members = Members::default();
+        self.screen = Screen::Reading {
+            total_bytes: bytes,
+            current_file: String::new(),
+        };
         self.progress = Progress::default();
     }
 
-    /// Shows a story, beginning with its worst finding.
-    pub fn show_story(&mut self, story: Story, progress: Progress) {
+    /// Updates the progress bar after a chunk of the file called `file_name` has been read.
+    pub fn show_progress(&mut self, file_name: &str, progress: Progress) {
         self.progress = progress;
-        self.lines.clear();
-        self.spans = vec![Vec::new(); story.members.len()];
-        for span in &story.spans {
+        if let Screen::Reading { current_file, .. } = &mut self.screen {
+            file_name.clone_into(current_file);
+        }
+    }
+
+    /// Shows an analysis, with its most severe finding open.
+    pub fn show_analysis(&mut self, mut analysis: Story, progress: Progress) {
+        // If the user stopped reading, the current file ended early although it is not truncated.
+        if let Screen::Reading {
+            total_bytes,
+            current_file,
+        } = &self.screen
+            && progress.bytes < *total_bytes
+        {
+            analysis.unreadable.pop_if(|(name, problem)| {
+                problem.is_truncation() && name.starts_with(current_file.as_str())
+            });
+        }
+        self.progress = progress;
+        self.line_texts.clear();
+        self.spans = vec![Vec::new(); analysis.members.len()];
+        for span in &analysis.spans {
             self.spans[span.member].push(span.clone());
         }
-        self.log_ends = vec![Vec::new(); story.members.len()];
-        for event in &story.events {
-            if let (
-                Some(member),
-                EventKind::RaftStarted { last, .. }
-                | EventKind::VoteRequested { last, .. }
-                | EventKind::VoteAnswered { last, .. },
-            ) = (event.member, &event.kind)
-            {
-                self.log_ends[member].push((event.at, *last));
-            }
-        }
-        let findings = story.findings.iter();
-        let proofs: BTreeSet<Place> = findings.flat_map(|finding| finding.lines.clone()).collect();
-        // A connection has two streams, and a leader several followers: repeated sentences are shown once.
-        let mut previous = None;
-        self.listed.clear();
-        for (at, event) in story.events.iter().enumerate() {
-            let sentence = sentence(&story, event, Language::English);
-            let is_new = sentence.is_some() && sentence != previous;
-            if is_new || proofs.contains(&event.place) {
-                self.listed.push(at as u32);
-            }
-            previous = sentence;
-        }
-        self.stage = match self.listed.is_empty() {
-            true => Stage::Start,
-            false => Stage::Loaded,
+        self.log_ends = log_ends_by_member(&analysis);
+        self.listed_events = events_to_list(&analysis);
+        self.screen = if self.listed_events.is_empty() {
+            Screen::Start
+        } else {
+            Screen::Analysis
         };
-        self.story = story;
+        self.analysis = analysis;
         self.view.cursor = 0;
-        self.view.finding = (!self.story.findings.is_empty()).then_some(0);
+        self.view.open_finding = (!self.analysis.findings.is_empty()).then_some(0);
         self.show_all();
-        self.go_to_proof(0);
+        self.go_to_evidence(0);
     }
 
+    /// Supplies the text of a line that [`missing_lines`](Self::missing_lines) asked for.
     pub fn set_line(&mut self, place: Place, text: &str) {
-        let text: String = text.chars().take(400).collect();
-        let text = self.name_ids(text);
-        self.lines.insert((place.file, place.offset), text);
+        let text = self.annotate_member_ids(text.chars().take(MAX_LINE_CHARS).collect());
+        self.line_texts.insert((place.file, place.offset), text);
     }
 
-    /// Adds the name of a member after its id, which etcd prints in hexadecimal, and in decimal among the voters.
-    fn name_ids(&self, mut text: String) -> String {
-        for member in &self.story.members {
+    /// Inserts a member's name after each occurrence of its ID. etcd prints IDs in hexadecimal, but
+    /// in decimal in lists of voters.
+    fn annotate_member_ids(&self, mut text: String) -> String {
+        for member in &self.analysis.members {
             let Some(name) = &member.name else { continue };
             let ids = [format!("{:x}", member.id), member.id.to_string()];
-            // Ids of real members are long; a short one would be found in other words.
-            for id in ids.iter().filter(|id| id.len() >= 12) {
+            for id in ids.iter().filter(|id| id.len() >= MIN_ANNOTATED_ID_LENGTH) {
                 text = text.replace(id, &format!("{id} ({name})"));
             }
         }
         text
     }
 
-    /// Lines on the page whose text is missing.
+    /// Returns the locations of the lines that the page quotes but whose text is not loaded yet.
     pub fn missing_lines(&self) -> Vec<Place> {
-        if self.stage != Stage::Loaded {
+        if !matches!(self.screen, Screen::Analysis) {
             return Vec::new();
         }
-        let finding = self.view.finding.and_then(|at| self.story.findings.get(at));
-        let proofs = finding.map_or(Vec::new(), |finding| finding.lines.clone());
-        let here = self.event(self.view.cursor).map(|event| event.place);
-        let shown = here.into_iter().chain(proofs).chain(self.unexplained());
-        shown.filter(|place| self.line(*place).is_none()).collect()
+        let at_cursor = self.listed_event(self.view.cursor).map(|event| event.place);
+        let evidence = self
+            .open_finding()
+            .into_iter()
+            .flat_map(|finding| finding.lines.clone());
+        let quoted = at_cursor
+            .into_iter()
+            .chain(evidence)
+            .chain(self.lines_without_description());
+        quoted
+            .filter(|location| self.line_text(*location).is_none())
+            .collect()
     }
 
-    pub(crate) fn line(&self, place: Place) -> Option<&str> {
-        self.lines
-            .get(&(place.file, place.offset))
+    /// Returns the text of a line, if it has been loaded.
+    pub(crate) fn line_text(&self, location: Place) -> Option<&str> {
+        self.line_texts
+            .get(&(location.file, location.offset))
             .map(String::as_str)
     }
 
-    /// An event, by its index in `listed`.
-    pub(crate) fn event(&self, index: usize) -> Option<&Event> {
-        self.listed
-            .get(index)
-            .map(|event| &self.story.events[*event as usize])
+    /// Returns the event at `index` in [`listed_events`](Self::listed_events).
+    pub(crate) fn listed_event(&self, index: usize) -> Option<&Event> {
+        Some(&self.analysis.events[*self.listed_events.get(index)? as usize])
     }
 
-    /// `m1.log, line 101`
-    pub(crate) fn place(&self, place: Place) -> String {
-        let name = self.story.place(place);
-        let name = name.rsplit_once(':').map_or("", |(name, _)| name);
-        escape(&fill(self.text(words::LINE), &[&name, &place.line]))
+    /// Returns the end of a period in microseconds. An open period lasts until the logs end.
+    pub(crate) fn end_time(&self, until: Option<Time>) -> i64 {
+        until.unwrap_or(self.analysis.end).0
     }
 
-    pub(crate) fn text(&self, words: Words) -> &'static str {
-        words[self.view.language as usize]
+    /// Returns a text without placeholders in the page's language.
+    pub(crate) fn text(&self, template: Localized) -> &'static str {
+        template.get(self.view.language)
     }
 
-    /// Draws the page as markup.
+    /// Fills in a template in the page's language. The result is not HTML-escaped.
+    pub(crate) fn format(&self, template: Localized, args: Args) -> String {
+        template.format(self.view.language, &args)
+    }
+
+    /// Renders the page as HTML.
     pub fn draw(&self) -> String {
-        let body = match self.stage {
-            Stage::Start if let Some(read) = &self.members.read => self.members(read),
-            Stage::Start => self.start(),
-            Stage::Reading(bytes) => self.reading(bytes),
-            Stage::Loaded => format!(
+        let body = match &self.screen {
+            Screen::Start => self.render_start(),
+            Screen::Reading { total_bytes, .. } => self.render_progress(*total_bytes),
+            Screen::Comparison(comparison) => self.render_comparison(comparison),
+            Screen::Analysis => format!(
                 "<div class=\"bench\"><section class=\"sheet\">{}{}{}</section>{}</div>{}",
-                self.totals(),
-                self.lanes(),
-                self.legend(),
-                self.column(),
-                self.footer()
+                self.render_totals(),
+                self.render_diagram(),
+                self.render_legend(),
+                self.render_findings_panel(),
+                self.render_footer()
             ),
         };
-        let tag = match self.view.language {
-            Language::English => "en",
-            Language::Chinese => "zh-Hans",
-        };
-        format!("<div lang=\"{tag}\">{}{body}</div>", self.header())
-    }
-
-    fn header(&self) -> String {
-        let is_loaded = self.stage == Stage::Loaded;
-        let zone = &self.view.zone;
-        let (from, until) = (self.story.start.0, self.story.end.0);
-        let (date, last) = (zone.date(from), zone.date(until));
-        let begins = format!("{date} {}", zone.clock(from));
-        let ends = match date == last {
-            true => zone.clock(until),
-            false => format!("{last} {}", zone.clock(until)),
-        };
-        let files = match self.story.files.len() {
-            1 => fill(self.text(words::FILE), &[&begins, &ends]),
-            count => fill(self.text(words::FILES), &[&count, &begins, &ends]),
-        };
-        let name = match is_loaded {
-            true => format!(
-                "<h1 class=\"name\">{}<small> · {files}</small></h1>",
-                self.text(words::CLUSTER)
-            ),
-            false => String::new(),
-        };
-        let zone_button = |value: u8, text: &str| {
-            let pressed = zone.0.is_some() == (value == 1);
-            format!(
-                "<button type=\"button\" data-act=\"zone\" data-first=\"{value}\" aria-pressed=\"{pressed}\">{text}</button>"
-            )
-        };
-        let tools = match is_loaded {
-            true => format!(
-                "<div class=\"segment\" role=\"group\" aria-label=\"{}\">{}{}</div>\
-                 <button type=\"button\" class=\"top\" data-act=\"home\" data-name=\"other-files\">{}</button>",
-                self.text(words::ZONE),
-                zone_button(0, "UTC"),
-                zone_button(1, self.text(words::LOCAL)),
-                self.text(words::OTHER_FILES)
-            ),
-            false => String::new(),
-        };
-        format!(
-            "<header class=\"header\"><a class=\"logo\" href=\"./\" aria-label=\"{}\">{LOGO}<span aria-hidden=\"true\">Raftglass</span></a>{name}\
-             <nav>{tools}<a class=\"top learn\" href=\"./\">{}</a>\
-             <button type=\"button\" class=\"top\" data-act=\"language\">{}</button></nav></header>",
-            self.text(words::HOME),
-            self.text(words::LEARN),
-            self.text(words::LANGUAGE)
-        )
-    }
-
-    /// The most important numbers.
-    fn totals(&self) -> String {
-        let story = &self.story;
-        let members = story.members.iter().filter(|member| !member.foreign);
-        // A leader from the very beginning was elected before.
-        let elections = story.leaders.iter().filter(|lead| lead.from > story.start);
-        let gaps = story.gaps.iter();
-        let gaps = gaps.filter(|gap| !gap.kept_out && gap.cause != Kind::EverybodyStopped);
-        let leaderless: i64 = gaps
-            .map(|gap| gap.until.unwrap_or(story.end).0 - gap.from.0)
-            .sum();
-        let last = story.leaders.last().filter(|lead| lead.until.is_none());
-        let shutdown = story.gaps.iter().rfind(|gap| gap.until.is_none());
-        let shutdown = shutdown.filter(|gap| gap.cause == Kind::EverybodyStopped);
-        let is_unknown = story.leaders.is_empty() && story.gaps.is_empty();
-        // Without all logs, the others may have had a leader when a member had none.
-        let is_partial =
-            story.missing_logs().next().is_some() && story.gaps.iter().any(|gap| gap.kept_out);
-        let leaderless = match is_unknown || (is_partial && leaderless == 0) {
-            true => self.text(words::UNKNOWN).to_owned(),
-            false => duration(leaderless, self.view.language),
-        };
-        let total = |value: &str, name: &str| format!("<div><dd>{value}</dd><dt>{name}</dt></div>");
-        // The logs name the last leader, but not when it stopped leading.
-        let is_open = story.leaders.last().is_some_and(|lead| !lead.ended);
-        let at_the_end = match (last, shutdown) {
-            (Some(lead), _) => total(
-                &escape(&story.members[lead.leader].label()),
-                &fill(self.text(words::LEADS_NOW), &[&lead.term]),
-            ),
-            (None, Some(gap)) => total(
-                &self.view.zone.clock(gap.from.0),
-                self.text(words::ALL_STOPPED),
-            ),
-            _ if is_unknown || is_open => {
-                total(self.text(words::UNKNOWN), self.text(words::NOBODY_NOW))
-            }
-            _ => total(self.text(words::NOBODY), self.text(words::NOBODY_NOW)),
-        };
-        let count = |count: usize, one, many| {
-            let name = if count == 1 { one } else { many };
-            total(&count.to_string(), self.text(name))
-        };
-        format!(
-            "<dl class=\"sums\">{}{}{}{at_the_end}</dl>",
-            count(members.count(), words::MEMBER, words::MEMBERS),
-            count(elections.count(), words::ELECTION, words::ELECTIONS),
-            total(&leaderless, self.text(words::LEADERLESS)),
-        )
-    }
-
-    fn footer(&self) -> String {
-        let button = |(act, first): (&str, &str), name: &str, label, path: &str, off: bool| {
-            let label = self.text(label);
-            format!(
-                "<button type=\"button\" class=\"control\" data-act=\"{act}\" data-first=\"{first}\" data-name=\"{name}\" \
-                 aria-label=\"{label}\" title=\"{label}\"{}><svg width=\"20\" height=\"20\" aria-hidden=\"true\">\
-                 <path class=\"control__line\" d=\"{path}\"/></svg></button>",
-                if off { " disabled" } else { "" }
-            )
-        };
-        let (cursor, count) = (self.view.cursor, self.listed.len());
-        let (is_first, is_last) = (cursor == 0, cursor + 1 >= count);
-        format!(
-            "<footer class=\"logs-foot\"><div class=\"transport\">{}{}\
-             <p class=\"when\"><b data-name=\"now\">{}</b>{}</p></div>\
-             <div class=\"transport\">{}{}<button type=\"button\" class=\"top\" data-act=\"whole\">{}</button></div>\
-             <p class=\"logs-now\">{}</p><p class=\"note\">{}</p></footer>",
-            button(("step", "-1"), "back", words::BACK, LEFT, is_first),
-            button(("step", "1"), "forward", words::FORWARD, RIGHT, is_last),
-            self.view.zone.exact(self.now()),
-            fill(self.text(words::POSITION), &[&(cursor + 1), &count]),
-            button(("zoom", "0.5"), "zoom-out", words::ZOOM_OUT, MINUS, false),
-            button(("zoom", "2"), "zoom-in", words::ZOOM_IN, PLUS, false),
-            self.text(words::WHOLE),
-            rich(&self.cursor_sentence()),
-            self.text(words::PRIVATE)
-        )
-    }
-
-    /// The event at the cursor in one line, for screen readers.
-    pub(crate) fn cursor_text(&self) -> String {
-        let time = self.view.zone.exact(self.now());
-        format!("{time} {}", plain(&self.cursor_sentence()))
-    }
-
-    fn cursor_sentence(&self) -> String {
-        let event = self.event(self.view.cursor);
-        let sentence = event.and_then(|event| sentence(&self.story, event, self.view.language));
-        sentence.unwrap_or_default()
+        let tag = self.text(templates::LANGUAGE_TAG);
+        format!("<div lang=\"{tag}\">{}{body}</div>", self.render_header())
     }
 }
 
-// The paths of the icons in the footer.
-const LEFT: &str = "M13 4 7 10l6 6";
-const RIGHT: &str = "m7 4 6 6-6 6";
-const MINUS: &str = "M4 10h12";
-const PLUS: &str = "M4 10h12M10 4v12";
+/// Collects, for each member, the last Raft log entries that its lines report.
+fn log_ends_by_member(analysis: &Story) -> Vec<Vec<(Time, LogEnd)>> {
+    let mut log_ends = vec![Vec::new(); analysis.members.len()];
+    for event in &analysis.events {
+        if let Some(member) = event.member
+            && let EventKind::RaftStarted { last, .. }
+            | EventKind::VoteRequested { last, .. }
+            | EventKind::VoteAnswered { last, .. } = &event.kind
+        {
+            log_ends[member].push((event.at, *last));
+        }
+    }
+    log_ends
+}
 
-const LOGO: &str = "<svg width=\"20\" height=\"20\" aria-hidden=\"true\"><circle cx=\"10\" cy=\"4\" r=\"3\" fill=\"currentColor\"/>\
-    <circle cx=\"4\" cy=\"15\" r=\"3\"/><circle cx=\"16\" cy=\"15\" r=\"3\"/><path d=\"M8.6 6.6 5.3 12.4M11.4 6.6l3.3 5.8\"/></svg>";
+/// Returns the indexes of the events that have a description or are evidence for a finding.
+fn events_to_list(analysis: &Story) -> Vec<u32> {
+    let findings = analysis.findings.iter();
+    let evidence: BTreeSet<Place> = findings.flat_map(|finding| finding.lines.clone()).collect();
+    let mut listed = Vec::new();
+    // A description is listed once even if it repeats, for example for both streams of a
+    // connection.
+    let mut previous = None;
+    for (index, event) in (0..).zip(&analysis.events) {
+        let text = event_text(analysis, event, Language::English);
+        if (text.is_some() && text != previous) || evidence.contains(&event.place) {
+            listed.push(index);
+        }
+        previous = text;
+    }
+    listed
+}

@@ -1,75 +1,110 @@
-//! When a finding happened, and the finding as plain text for a chat.
+//! Formats the times at which a finding occurred, and the finding as plain text to paste in a chat.
 use crate::page::Page;
-use crate::words::{self, fill};
+use crate::templates;
 use etcd_logs::{Explanation, Finding, Kind, Time, duration};
+use etcd_text::Args;
 
-/// Shorter times are given as a moment, in microseconds.
-const MOMENT: i64 = 100_000;
+/// A shorter period, in microseconds, is shown without its end time.
+const MIN_PERIOD_WITH_END: i64 = 100_000;
 
-/// Occurrences that are listed.
-const MAX_TIMES: usize = 3;
+/// The most occurrences of a finding that are listed.
+const MAX_OCCURRENCES: usize = 3;
+
+/// One occurrence of a finding.
+struct Period {
+    from: Time,
+    /// `None` if the period lasts until the logs end.
+    until: Option<Time>,
+    cause: Kind,
+    /// Whether the whole cluster had no leader during the period.
+    is_leaderless: bool,
+}
 
 impl Page {
-    /// `15:49:45.1–15:49:47.8 UTC, 2.7 s without a leader`, for each time that it happened.
-    pub(crate) fn when(&self, finding: &Finding) -> String {
-        let gaps = self.story.gaps.iter().filter(|gap| finding.includes(gap));
-        let mut times: Vec<String> = gaps
-            .map(|gap| self.period(gap.from, gap.until, gap.cause, !gap.kept_out))
+    /// Lists the occurrences of a finding, each like `15:49:45.1–15:49:47.8 UTC, 2.7 s without a
+    /// leader`.
+    pub(crate) fn format_occurrences(&self, finding: &Finding) -> String {
+        let gaps = self
+            .analysis
+            .gaps
+            .iter()
+            .filter(|gap| finding.includes(gap));
+        let mut periods: Vec<Period> = gaps
+            .map(|gap| Period {
+                from: gap.from,
+                until: gap.until,
+                cause: gap.cause,
+                is_leaderless: !gap.kept_out,
+            })
             .collect();
-        if times.is_empty() {
-            times.push(self.period(finding.from, finding.until, finding.kind, false));
+        if periods.is_empty() {
+            periods.push(Period {
+                from: finding.from,
+                until: finding.until,
+                cause: finding.kind,
+                is_leaderless: false,
+            });
         }
-        let more = times.len().saturating_sub(MAX_TIMES);
-        times.truncate(MAX_TIMES);
-        let text = times.join("; ");
-        match more {
-            0 => text,
-            more => fill(self.text(words::AND_MORE), &[&text, &more]),
-        }
+        let texts: Vec<String> = periods
+            .iter()
+            .map(|period| self.format_period(period))
+            .collect();
+        self.join_first(&texts, MAX_OCCURRENCES, "; ")
     }
 
-    fn period(&self, from: Time, until: Option<Time>, kind: Kind, leaderless: bool) -> String {
-        let (from, until) = (from.0, until.map(|until| until.0));
+    fn format_period(&self, period: &Period) -> String {
         let zone = self.view.zone;
-        let is_one_day = zone.date(self.story.start.0) == zone.date(self.story.end.0);
-        let clock = |at| match is_one_day {
-            true => zone.tenths(at),
-            false => format!("{} {}", zone.date(at), zone.tenths(at)),
+        let is_one_day = zone.date(self.analysis.start.0) == zone.date(self.analysis.end.0);
+        let format_time = |at| {
+            if is_one_day {
+                zone.clock_tenths(at)
+            } else {
+                format!("{} {}", zone.date(at), zone.clock_tenths(at))
+            }
         };
-        let (start, name) = (clock(from), zone.name(from));
-        let Some(until) = until else {
-            let start = format!("{start} {name}");
-            return match kind {
+        let from = period.from.0;
+        let (start, zone_name) = (format_time(from), zone.name(from));
+        let Some(Time(until)) = period.until else {
+            let start = format!("{start} {zone_name}");
+            return match period.cause {
                 Kind::EverybodyStopped => start,
-                _ => fill(self.text(words::SINCE), &[&start]),
+                _ => self.format(templates::SINCE, Args::new().text("time", start)),
             };
         };
-        let length = duration(until - from, self.view.language);
-        let length = match leaderless {
-            true => fill(self.text(words::LEADERLESS_FOR), &[&length]),
-            false => length,
-        };
+        let mut length = duration(until - from, self.view.language);
+        if period.is_leaderless {
+            length = self.format(
+                templates::LEADERLESS_FOR,
+                Args::new().text("duration", length),
+            );
+        }
         match until - from {
-            ..=0 => format!("{start} {name}"),
-            1..MOMENT => format!("{start} {name}, {length}"),
-            _ => format!("{start}–{} {name}, {length}", clock(until)),
+            ..=0 => format!("{start} {zone_name}"),
+            1..MIN_PERIOD_WITH_END => format!("{start} {zone_name}, {length}"),
+            _ => format!("{start}–{} {zone_name}, {length}", format_time(until)),
         }
     }
 
-    /// What, when, who, why, how sure, and what to do.
-    pub(crate) fn report(&self, finding: &Finding, explanation: &Explanation) -> String {
+    /// Returns the text that the copy button copies: the headline, time, member, cause, certainty
+    /// and remedy.
+    pub(crate) fn plain_text_report(&self, finding: &Finding, explanation: &Explanation) -> String {
         let date = self.view.zone.date(finding.from.0);
-        let member = finding.member.map(|member| &self.story.members[member]);
-        let lines = [
-            (words::WHEN, format!("{date}, {}", self.when(finding))),
-            (words::WHO, member.map_or(String::new(), |it| it.label())),
-            (words::WHY, explanation.why.clone()),
-            (words::SURE, explanation.sure.clone()),
-            (words::REMEDY, explanation.remedy.clone()),
+        let member = finding
+            .member
+            .map(|member| self.analysis.members[member].label());
+        let rows = [
+            (
+                templates::WHEN,
+                format!("{date}, {}", self.format_occurrences(finding)),
+            ),
+            (templates::WHO, member.unwrap_or_default()),
+            (templates::WHY, explanation.why.clone()),
+            (templates::CERTAINTY, explanation.sure.clone()),
+            (templates::REMEDY, explanation.remedy.clone()),
         ];
         let mut text = format!("etcd: {}\n", explanation.headline);
-        for (name, line) in lines.iter().filter(|(_, line)| !line.is_empty()) {
-            text += &format!("{}: {line}\n", self.text(*name));
+        for (label, value) in rows.iter().filter(|(_, value)| !value.is_empty()) {
+            text += &format!("{}: {value}\n", self.text(*label));
         }
         text.replace("**", "")
     }

@@ -1,12 +1,13 @@
-//! Files of the browser, read piece by piece: data folders are larger than what a page may keep.
+//! Reads a browser file in chunks, because a data directory can exceed the page's memory.
 use std::io::{self, Read};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen]
 extern "C" {
-    /// An object that fills the array with the next bytes of its file and returns how many these are.
+    /// A file reader that `static/logs-worker.js` provides.
     pub type Source;
+    /// Fills `bytes` with the next bytes of the file, and returns their number.
     #[wasm_bindgen(method, catch)]
     fn read(this: &Source, bytes: &mut [u8]) -> Result<u32, JsValue>;
 }

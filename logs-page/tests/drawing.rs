@@ -1,25 +1,26 @@
-//! Draws recordings of real clusters after various actions.
+//! Tests that render recordings of real clusters after various actions.
 use etcd_logs::Reader;
 use raftglass_logs::Page;
 use std::path::Path;
 
 const RECORDINGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../etcd-logs/tests/recordings");
 
-fn page(folder: &Path) -> Page {
+/// Returns a page that shows the recording in `directory`, with a measured diagram.
+fn page(directory: &Path) -> Page {
     let mut reader = Reader::default();
-    let entries = std::fs::read_dir(folder).expect("the folder exists");
+    let entries = std::fs::read_dir(directory).expect("the directory exists");
     for file in entries.flatten().map(|entry| entry.path()) {
         reader.open(&file.to_string_lossy(), Some(1_797_600_000_000));
-        reader.push(&std::fs::read(&file).expect("it can be read"));
+        reader.push(&std::fs::read(&file).expect("the file is readable"));
     }
     reader.close();
     let mut page = Page::new("en", |_| 60);
-    page.show_story(reader.story(), reader.progress());
+    page.show_analysis(reader.story(), reader.progress());
     page.act("size", 900.0, 500.0);
     page
 }
 
-/// Whether each element has a start tag and an end tag.
+/// Returns whether the start tags and end tags of the common elements are balanced.
 fn is_well_formed(markup: &str) -> bool {
     [
         "div", "svg", "text", "button", "article", "details", "li", "a",
@@ -33,9 +34,9 @@ fn is_well_formed(markup: &str) -> bool {
 
 #[test]
 fn draws_every_recording_in_every_view() {
-    let folders = std::fs::read_dir(RECORDINGS).expect("the recordings exist");
-    for folder in folders.flatten().map(|entry| entry.path()) {
-        let mut page = page(&folder);
+    let directories = std::fs::read_dir(RECORDINGS).expect("the recordings exist");
+    for directory in directories.flatten().map(|entry| entry.path()) {
+        let mut page = page(&directory);
         for (name, first, second) in [
             ("whole", 0.0, 0.0),
             ("finding", 1.0, 0.0),
@@ -56,7 +57,7 @@ fn draws_every_recording_in_every_view() {
         ] {
             page.act(name, first, second);
             let markup = page.draw();
-            assert!(is_well_formed(&markup), "{folder:?}, {name}: {markup}");
+            assert!(is_well_formed(&markup), "{directory:?}, {name}: {markup}");
         }
     }
 }
@@ -90,10 +91,16 @@ fn a_click_on_a_gap_opens_its_finding() {
     let open = "aria-expanded=\"true\"><b>m2</b> ";
     assert!(page.draw().contains(&format!("{open}was running")));
     let markup = page.draw();
-    // The gap after m3, the third one.
-    let gap = markup.split("class=\"logs-gap").nth(3).expect("a gap");
+    // The third gap follows the leadership of m3.
+    let gap = markup
+        .split("class=\"logs-gap")
+        .nth(3)
+        .expect("there are three gaps");
     let x = gap.split("x=\"").nth(1).and_then(|x| x.split('"').next());
-    let x: f64 = x.expect("a position").parse().expect("a number");
+    let x: f64 = x
+        .expect("the gap has an x attribute")
+        .parse()
+        .expect("x is a number");
     page.act("point", x + 5.0, 0.0);
     assert!(page.draw().contains(&format!("{open}came back")));
     page.act("gap", x + 5.0, 0.0);
@@ -102,23 +109,23 @@ fn a_click_on_a_gap_opens_its_finding() {
 }
 
 #[test]
-fn a_leader_without_followers_only_thinks_that_it_leads() {
+fn labels_a_leader_without_followers_as_stale() {
     let mut page = page(&Path::new(RECORDINGS).join("partition-5-old"));
     page.act("event", 20.0, 0.0);
     assert!(page.draw().contains("\">thinks it leads</text>"));
 }
 
 #[test]
-fn names_members_after_their_ids_and_missing_logs() {
-    let folder = Path::new(RECORDINGS).join("paused");
+fn adds_names_to_member_ids_and_lists_missing_logs() {
+    let directory = Path::new(RECORDINGS).join("paused");
     let mut reader = Reader::default();
     reader.open("m1.log", None);
-    reader.push(&std::fs::read(folder.join("m1.log.gz")).expect("it can be read"));
+    reader.push(&std::fs::read(directory.join("m1.log.gz")).expect("the file is readable"));
     reader.close();
-    let story = reader.story();
-    let id = format!("{:x}", story.members[0].id);
+    let analysis = reader.story();
+    let id = format!("{:x}", analysis.members[0].id);
     let mut page = Page::new("en", |_| 60);
-    page.show_story(story, reader.progress());
+    page.show_analysis(analysis, reader.progress());
     assert!(page.draw().contains("Missing logs: m2, m3"));
     let line = page.missing_lines()[0];
     page.set_line(line, &format!("{id} became leader"));
@@ -132,6 +139,32 @@ fn reports_files_without_lines_of_etcd() {
     reader.push(b"milk\nbread\n");
     reader.close();
     let mut page = Page::new("zh-CN", |_| 0);
-    page.show_story(reader.story(), reader.progress());
+    page.show_analysis(reader.story(), reader.progress());
     assert!(page.draw().contains("2 行中没有 etcd 成员的记录"));
+}
+
+/// Reads two files that each hold half of a compressed log, and returns the markup.
+/// `missing_bytes` is the size of the announced input that is never read.
+fn draw_truncated_files(missing_bytes: u64) -> String {
+    let path = Path::new(RECORDINGS).join("paused/m1.log.gz");
+    let bytes = std::fs::read(path).expect("the file is readable");
+    let half = &bytes[..bytes.len() / 2];
+    let (mut reader, mut page) = (Reader::default(), Page::new("en", |_| 0));
+    page.start_reading(2 * half.len() as u64 + missing_bytes);
+    for name in ["a.gz", "b.gz"] {
+        reader.open(name, None);
+        reader.push(half);
+        page.show_progress(name, reader.progress());
+    }
+    reader.close();
+    page.show_analysis(reader.story(), reader.progress());
+    page.draw()
+}
+
+#[test]
+fn reports_a_truncated_file_unless_the_user_stopped_reading_it() {
+    let is_reported = |markup: &str, name| markup.contains(&format!("<b>{name}</b> was cut off"));
+    let (finished, stopped) = (draw_truncated_files(0), draw_truncated_files(1));
+    assert!(is_reported(&finished, "a.gz") && is_reported(&finished, "b.gz"));
+    assert!(is_reported(&stopped, "a.gz") && !is_reported(&stopped, "b.gz"));
 }

@@ -1,0 +1,20 @@
+//! Deprecated aliases for renamed public items.
+use crate::Page;
+use etcd_logs::{Progress, Story};
+
+impl Page {
+    /// The former name of [`show_analysis`](Self::show_analysis).
+    #[deprecated(note = "renamed to `show_analysis`")]
+    pub fn show_story(&mut self, analysis: Story, progress: Progress) {
+        self.show_analysis(analysis, progress);
+    }
+}
+
+#[cfg(test)]
+#[allow(deprecated)]
+mod tests {
+    #[test]
+    fn old_names_still_work() {
+        crate::Page::new("en", |_| 0).show_story(Default::default(), Default::default());
+    }
+}
