@@ -308,7 +308,8 @@ impl<'a> CsvReader<'a> {
         }
     }
 
-    /// Reads the first record, and returns the column names. Only the first chunk of a name is kept.
+    /// Reads the first record, and returns the column names. Only the first chunk of a name is
+    /// kept.
     fn read_header(&mut self) -> Vec<Vec<u8>> {
         let (mut names, mut is_field_start) = (Vec::new(), true);
         while let Some((chunk, boundary)) = self.next_chunk() {
