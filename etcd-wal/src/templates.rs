@@ -68,12 +68,12 @@ etcd_text::templates! {
     };
 
     const CHOOSE_ONE_LOG = {
-        en: "Do not start them together. Decide which log to keep, start that member alone, and add the others as new ones, with empty folders.",
-        zh: "不要一起启动它们。先决定保留哪个日志，单独启动该成员，再把其他成员作为新成员加入，数据目录须为空。",
+        en: "Do not start them together. First back up the data directory of every member. Then choose one log, start that member alone, and add the others as new members, each with a new data directory. Keep their old directories, because they might hold the only copy of some writes.",
+        zh: "不要一起启动它们。先备份每个成员的数据目录。然后选定一个日志，单独启动该成员，再把其他成员作为新成员加入，各自使用新的数据目录。请保留它们原有的目录，因为某些写入可能只存在于其中。",
     };
     const START_ONLY_VOTER = {
-        en: "{member} is the only member that is left: start it alone, and add others as new ones, with empty folders.",
-        zh: "{member} 是仅剩的成员：请单独启动它，再把其他成员作为新成员加入，数据目录须为空。",
+        en: "First back up the data directory of every member. {member} is the only member that is left: start it alone, and add others as new members, each with a new data directory. Keep their old directories, because they might hold the only copy of some writes.",
+        zh: "先备份每个成员的数据目录。{member} 是仅剩的成员：请单独启动它，再把其他成员作为新成员加入，各自使用新的数据目录。请保留它们原有的目录，因为某些写入可能只存在于其中。",
     };
     const RESTART_ALL = {
         en: "If most of the members still start, start them all: they agree by themselves. To recover from a single one, keep {candidates}.",

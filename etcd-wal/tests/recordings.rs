@@ -365,3 +365,39 @@ fn rejects_input_that_does_not_form_one_cluster() {
     assert!(error(&[(&paths[0], &split), (&paths[1], &members)]).contains("expected one cluster"));
     assert!(error(&[(&paths[0], &split), (&paths[1], &split)]).contains("are the same member"));
 }
+
+/// WAL files never show that a healthy majority is running, so no advice may discard a directory.
+#[test]
+fn advice_to_replace_members_starts_with_a_backup_and_keeps_their_data() {
+    for name in ["alone", "backup", "forced"] {
+        let notes = read(&files(name)).notes();
+        let [en, zh] = notes.last().expect("there is advice");
+        for (text, [backup, start, keep, empty]) in [
+            (
+                en,
+                [
+                    "back up the data directory of every member",
+                    " alone",
+                    "Keep their old",
+                    "empty",
+                ],
+            ),
+            (
+                zh,
+                [
+                    "备份每个成员的数据目录",
+                    "单独启动",
+                    "保留它们原有的",
+                    "为空",
+                ],
+            ),
+        ] {
+            let (before_start, _) = text.split_once(start).expect("one member starts alone");
+            assert!(before_start.contains(backup), "{name}: {text}");
+            assert!(
+                text.contains(keep) && !text.contains(empty),
+                "{name}: {text}"
+            );
+        }
+    }
+}
