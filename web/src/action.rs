@@ -3,7 +3,7 @@
 //! Actions are grouped by topic. The store has one reducer per group, which matches it
 //! exhaustively, so a forgotten case does not compile.
 
-use crate::i18n::Locale;
+use crate::i18n::{Key, Locale};
 use crate::store::client::RequestEdit;
 use crate::store::lesson::LessonFiles;
 use crate::store::options::Options;
@@ -279,7 +279,7 @@ pub(crate) enum View {
     /// A measured pane has a new size.
     Resized(MeasuredPane, Size),
     /// Shows the informational notice with this locale key, to report the result of an effect.
-    Notify(&'static str),
+    Notify(Key),
     /// Several files were dropped or chosen, but only the named one was opened.
     OnlyOpened(String),
     /// An asset that an action needed could not be fetched.

@@ -16,7 +16,7 @@ use crate::effects::speaker::{SpeakerRequest, SpeakerWindow};
 use crate::effects::{
     self,
     dropped::Dropped,
-    keys::{self, KeyScope},
+    key_events::{self, KeyScope},
 };
 use crate::frame_turns::FrameTurn;
 use crate::host::api::{self, ApiError, Call};
@@ -185,7 +185,7 @@ impl Component for App {
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
         if first {
-            self.keys = keys::release_focus(&self.root);
+            self.keys = key_events::release_focus(&self.root);
             let link = ctx.link().clone();
             let dispatch = move |action: Action| {
                 let app = link.get_component();
@@ -201,7 +201,7 @@ impl Component for App {
             } else {
                 KeyScope::Embed
             };
-            let listeners = keys::listen(&self.root, scope, dispatch);
+            let listeners = key_events::listen(&self.root, scope, dispatch);
             self.keys.extend(listeners);
             self.autosave.save_on_page_hide(ctx.link());
             self.host_events.report(&self.store);

@@ -7,7 +7,6 @@ pub(crate) mod focus;
 pub(crate) mod handlers;
 pub(crate) mod header;
 pub(crate) mod host;
-pub(crate) mod keys;
 pub(crate) mod measured;
 pub(crate) mod memo;
 pub(crate) mod menu;
@@ -27,6 +26,7 @@ pub(crate) mod script;
 pub(crate) mod segmented_control;
 pub(crate) mod settings;
 pub(crate) mod share;
+pub(crate) mod shortcuts;
 pub(crate) mod story;
 pub(crate) mod trace;
 

@@ -1,7 +1,7 @@
 //! The crash report. After a panic the last render stays on screen, below a card with a report that
 //! the user can copy.
 use crate::action::{Action, Command, Select, Time, View};
-use crate::i18n::Locale;
+use crate::i18n::{Locale, keys};
 use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::panic::PanicHookInfo;
@@ -114,8 +114,8 @@ fn show_card(app: &MountedApp, report: &str) -> Option<()> {
     let _ = card.set_attribute("role", "alert");
     let _ = area.set_attribute("readonly", "");
     let _ = area.set_attribute("aria-label", "Report");
-    let title = element("strong", "", &app.locale.text("app.failed"))?;
-    let text = element("p", "", &app.locale.text("app.failed_text"))?;
+    let title = element("strong", "", &app.locale.get(keys::APP_FAILED))?;
+    let text = element("p", "", &app.locale.get(keys::APP_FAILED_TEXT))?;
     card.append_child(&title).ok()?;
     card.append_child(&text).ok()?;
     card.append_child(&area).ok()?;

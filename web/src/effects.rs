@@ -6,7 +6,7 @@
 pub(crate) mod dropped;
 pub(crate) mod files;
 pub(crate) mod image;
-pub(crate) mod keys;
+pub(crate) mod key_events;
 pub(crate) mod lesson_progress;
 pub(crate) mod lessons;
 pub(crate) mod prefs;

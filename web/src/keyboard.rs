@@ -2,6 +2,7 @@
 use crate::action::{
     Action, Client, Command, Direction, Panel, Run, Select, Shortcut, Study, Time, View, Zoom,
 };
+use crate::i18n::{Key, keys};
 use crate::store::Store;
 use crate::store::presentation::Presentation;
 use cluster::input::{Input, NetworkInput};
@@ -33,14 +34,14 @@ pub(crate) struct Binding {
     /// The keys as `KeyboardEvent.key` values, or as combinations such as `Ctrl+z`.
     keys: &'static [&'static str],
     /// The locale key of the description.
-    pub label_key: &'static str,
+    pub label_key: Key,
     action: Action,
 }
 
 /// The bindings under one heading of the shortcuts panel.
 pub(crate) struct BindingGroup {
     /// The locale key of the heading.
-    pub heading_key: &'static str,
+    pub heading_key: Key,
     pub bindings: Vec<Binding>,
 }
 
@@ -66,11 +67,7 @@ impl Binding {
     }
 }
 
-fn bind(
-    label_key: &'static str,
-    keys: &'static [&'static str],
-    action: impl Into<Action>,
-) -> Binding {
+fn bind(label_key: Key, keys: &'static [&'static str], action: impl Into<Action>) -> Binding {
     let action = action.into();
     Binding {
         keys,
@@ -88,74 +85,82 @@ pub(crate) fn groups() -> [BindingGroup; 4] {
         bindings,
     };
     [
-        group("keys.time", time_bindings()),
-        group("keys.nodes", node_bindings()),
-        group("keys.messages", message_bindings()),
-        group("keys.page", app_bindings()),
+        group(keys::KEYS_TIME, time_bindings()),
+        group(keys::KEYS_NODES, node_bindings()),
+        group(keys::KEYS_MESSAGES, message_bindings()),
+        group(keys::KEYS_PAGE, app_bindings()),
     ]
 }
 
 fn time_bindings() -> Vec<Binding> {
     vec![
-        bind("keys.step", &["ArrowRight"], Time::Step),
-        bind("keys.remote", &["PageDown"], Time::Clicker(Direction::Next)),
+        bind(keys::KEYS_STEP, &["ArrowRight"], Time::Step),
         bind(
-            "keys.remote_back",
+            keys::KEYS_REMOTE,
+            &["PageDown"],
+            Time::Clicker(Direction::Next),
+        ),
+        bind(
+            keys::KEYS_REMOTE_BACK,
             &["PageUp"],
             Time::Clicker(Direction::Previous),
         ),
-        bind("keys.back", &["ArrowLeft"], Time::Back),
-        bind("keys.play", &[" "], Time::TogglePlay),
-        bind("keys.undo", &["Ctrl+z"], Run::Undo),
-        bind("keys.redo", &["Ctrl+y", "Ctrl+Shift+z"], Run::Redo),
-        bind("keys.part", &["a"], Run::Fork),
-        bind("keys.next", &["]"], Time::NextMatch),
-        bind("keys.prev", &["["], Time::PrevMatch),
-        bind("keys.home", &["Home"], Time::Home),
-        bind("keys.end", &["End"], Time::End),
-        bind("keys.faster", &["+", "="], Time::Faster),
-        bind("keys.slower", &["-", "_"], Time::Slower),
-        bind("keys.time_big", &["z"], View::ToggleTallTimeline),
-        bind("keys.zoom_in", &[">"], View::ZoomTimeline(Zoom::In)),
-        bind("keys.zoom_out", &["<"], View::ZoomTimeline(Zoom::Out)),
+        bind(keys::KEYS_BACK, &["ArrowLeft"], Time::Back),
+        bind(keys::KEYS_PLAY, &[" "], Time::TogglePlay),
+        bind(keys::KEYS_UNDO, &["Ctrl+z"], Run::Undo),
+        bind(keys::KEYS_REDO, &["Ctrl+y", "Ctrl+Shift+z"], Run::Redo),
+        bind(keys::KEYS_PART, &["a"], Run::Fork),
+        bind(keys::KEYS_NEXT, &["]"], Time::NextMatch),
+        bind(keys::KEYS_PREV, &["["], Time::PrevMatch),
+        bind(keys::KEYS_HOME, &["Home"], Time::Home),
+        bind(keys::KEYS_END, &["End"], Time::End),
+        bind(keys::KEYS_FASTER, &["+", "="], Time::Faster),
+        bind(keys::KEYS_SLOWER, &["-", "_"], Time::Slower),
+        bind(keys::KEYS_TIME_BIG, &["z"], View::ToggleTallTimeline),
+        bind(keys::KEYS_ZOOM_IN, &[">"], View::ZoomTimeline(Zoom::In)),
+        bind(keys::KEYS_ZOOM_OUT, &["<"], View::ZoomTimeline(Zoom::Out)),
     ]
 }
 
 fn node_bindings() -> Vec<Binding> {
     vec![
-        bind("keys.select", &DIGITS, Select::Digit(0)),
-        bind("keys.propose", &["p"], Client::ProposeDraft),
-        bind("keys.value", &["i"], View::FocusProposal),
-        bind("keys.crash", &["c"], Command::OnSelected(Shortcut::Crash)),
+        bind(keys::KEYS_SELECT, &DIGITS, Select::Digit(0)),
+        bind(keys::KEYS_PROPOSE, &["p"], Client::ProposeDraft),
+        bind(keys::KEYS_VALUE, &["i"], View::FocusProposal),
         bind(
-            "keys.restart",
+            keys::KEYS_CRASH,
+            &["c"],
+            Command::OnSelected(Shortcut::Crash),
+        ),
+        bind(
+            keys::KEYS_RESTART,
             &["r"],
             Command::OnSelected(Shortcut::Restart),
         ),
         bind(
-            "keys.time_out",
+            keys::KEYS_TIME_OUT,
             &["t"],
             Command::OnSelected(Shortcut::Campaign),
         ),
         bind(
-            "keys.isolate",
+            keys::KEYS_ISOLATE,
             &["x"],
             Command::OnSelected(Shortcut::Isolate),
         ),
-        bind("keys.heal", &["h"], Input::Network(NetworkInput::Heal)),
+        bind(keys::KEYS_HEAL, &["h"], Input::Network(NetworkInput::Heal)),
     ]
 }
 
 fn message_bindings() -> Vec<Binding> {
     vec![
-        bind("keys.message", &["m"], Select::NextMessage),
+        bind(keys::KEYS_MESSAGE, &["m"], Select::NextMessage),
         bind(
-            "keys.deliver",
+            keys::KEYS_DELIVER,
             &["d"],
             Command::OnSelected(Shortcut::Deliver),
         ),
         bind(
-            "keys.drop",
+            keys::KEYS_DROP,
             &["Delete", "Backspace"],
             Command::OnSelected(Shortcut::Drop),
         ),
@@ -164,30 +169,30 @@ fn message_bindings() -> Vec<Binding> {
 
 fn app_bindings() -> Vec<Binding> {
     vec![
-        bind("keys.legend", &["l"], View::Open(Panel::Legend)),
-        bind("keys.logs_only", &["f"], View::TogglePresentation),
-        bind("keys.black", &["b", "."], View::ToggleBlackScreen),
-        bind("keys.big", &["g"], View::ToggleLargeText),
-        bind("keys.present", &["v"], View::Open(Panel::Present)),
-        bind("keys.share", &["u"], View::Open(Panel::Share)),
-        bind("keys.compare", &["w"], View::Open(Panel::Compare)),
-        bind("keys.settings", &["s"], View::Open(Panel::Settings)),
-        bind("keys.network", &["n"], View::Open(Panel::Network)),
-        bind("keys.requests", &["q"], View::Open(Panel::Requests)),
-        bind("keys.lessons", &["e"], View::Open(Panel::Library)),
+        bind(keys::KEYS_LEGEND, &["l"], View::Open(Panel::Legend)),
+        bind(keys::KEYS_LOGS_ONLY, &["f"], View::TogglePresentation),
+        bind(keys::KEYS_BLACK, &["b", "."], View::ToggleBlackScreen),
+        bind(keys::KEYS_BIG, &["g"], View::ToggleLargeText),
+        bind(keys::KEYS_PRESENT, &["v"], View::Open(Panel::Present)),
+        bind(keys::KEYS_SHARE, &["u"], View::Open(Panel::Share)),
+        bind(keys::KEYS_COMPARE, &["w"], View::Open(Panel::Compare)),
+        bind(keys::KEYS_SETTINGS, &["s"], View::Open(Panel::Settings)),
+        bind(keys::KEYS_NETWORK, &["n"], View::Open(Panel::Network)),
+        bind(keys::KEYS_REQUESTS, &["q"], View::Open(Panel::Requests)),
+        bind(keys::KEYS_LESSONS, &["e"], View::Open(Panel::Library)),
         bind(
-            "keys.card_next",
+            keys::KEYS_CARD_NEXT,
             &["j", "Enter"],
             Study::TurnCard(Direction::Next),
         ),
         bind(
-            "keys.card_back",
+            keys::KEYS_CARD_BACK,
             &["k"],
             Study::TurnCard(Direction::Previous),
         ),
-        bind("keys.script", &["o"], View::Open(Panel::Script)),
-        bind("keys.keys", &["?"], View::Open(Panel::Keys)),
-        bind("keys.leave", &["Escape"], View::Escape),
+        bind(keys::KEYS_SCRIPT, &["o"], View::Open(Panel::Script)),
+        bind(keys::KEYS_KEYS, &["?"], View::Open(Panel::Keys)),
+        bind(keys::KEYS_LEAVE, &["Escape"], View::Escape),
     ]
 }
 

@@ -41,7 +41,7 @@ mod url;
 pub(crate) mod view;
 
 use crate::action::{Action, Run, Study, Time};
-use crate::i18n::Locale;
+use crate::i18n::{Key, Locale, keys};
 use client::ClientState;
 use effect::Effect;
 use embedding::Start;
@@ -194,28 +194,28 @@ impl Store {
     }
 
     /// Returns the text for `key` in the current language.
-    pub(crate) fn text(&self, key: &str) -> String {
-        self.locale().text(key).into_owned()
+    pub(crate) fn text(&self, key: Key) -> String {
+        self.locale().get(key).into_owned()
     }
 
     /// Returns the text for `key` in the current language, with its placeholders filled in.
-    pub(crate) fn fill(&self, key: &str, args: &[(&str, String)]) -> String {
-        self.locale().fill(key, args)
+    pub(crate) fn fill(&self, key: Key, args: &[(&str, String)]) -> String {
+        self.locale().format(key, args)
     }
 
     /// Shows an informational notice. Always returns `true`.
-    fn notify(&mut self, key: &'static str, args: notice::Args) -> bool {
+    fn notify(&mut self, key: Key, args: notice::Args) -> bool {
         self.view.notices.show(NoticeText::info(key, args))
     }
 
     /// Shows a notice that is also reported to the host page. Always returns `true`.
-    fn notify_error(&mut self, kind: NoticeKind, key: &'static str, args: notice::Args) -> bool {
+    fn notify_error(&mut self, kind: NoticeKind, key: Key, args: notice::Args) -> bool {
         self.view.notices.show(NoticeText::new(kind, key, args))
     }
 
     /// Returns whether the user may send inputs to the simulator.
     pub(crate) fn accepts_input(&self) -> bool {
-        self.lab().is_open() && !self.view.embed.readonly
+        self.lab().is_interactive() && !self.view.embed.readonly
     }
 
     /// Applies an action and leaves its effects in the queue.
@@ -308,7 +308,7 @@ impl Store {
                 };
                 self.notify_error(
                     NoticeKind::InvalidOption,
-                    "option.start",
+                    keys::OPTION_START,
                     vec![("value", value)],
                 );
             }

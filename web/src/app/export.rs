@@ -3,19 +3,17 @@
 use super::{App, Msg};
 use crate::action::{Export, View};
 use crate::effects::{self, files, image};
+use crate::i18n::{Key, keys};
 use crate::view_model::{share, text};
 use web_sys::Element;
 use yew::Context;
 
-/// The locale key of the notice for a run that does not fit in a link.
-const TOO_LONG: &str = "notice.too_long";
-
 impl App {
     /// Performs an export. On failure, returns the locale key of the notice to show.
-    pub(super) fn export(&self, ctx: &Context<Self>, export: Export) -> Result<(), &'static str> {
+    pub(super) fn export(&self, ctx: &Context<Self>, export: Export) -> Result<(), Key> {
         let store = &self.store;
-        let root: Element = self.root.cast().ok_or("notice.no_picture")?;
-        let svg = || image::svg(&root, &text::caption(store)).ok_or("notice.no_picture");
+        let root: Element = self.root.cast().ok_or(keys::NOTICE_NO_PICTURE)?;
+        let svg = || image::svg(&root, &text::caption(store)).ok_or(keys::NOTICE_NO_PICTURE);
         let download = |name, text: &str| files::download_text(&root, name, "text/plain", text);
         let url = |end: &str| store.view.app_url.clone() + end;
         match export {
@@ -34,13 +32,17 @@ impl App {
                 let text = store.study.lesson_progress.serialize();
                 download("raftglass-learned.txt", &text);
             }
-            Export::ResultLink => self.copy(ctx, url(store.result_link().ok_or(TOO_LONG)?)),
+            Export::ResultLink => {
+                self.copy(ctx, url(store.result_link().ok_or(keys::NOTICE_TOO_LONG)?))
+            }
             Export::OpenFullApp => {
-                effects::open_window(&url(&store.share_query().or(Err(TOO_LONG))?))
+                effects::open_window(&url(&store.share_query().or(Err(keys::NOTICE_TOO_LONG))?))
             }
             Export::Share(shared) => {
                 let mut texts = share::snippets(store).into_iter().flatten();
-                let (_, text) = texts.find(|(form, _)| *form == shared).ok_or(TOO_LONG)?;
+                let (_, text) = texts
+                    .find(|(form, _)| *form == shared)
+                    .ok_or(keys::NOTICE_TOO_LONG)?;
                 self.copy(ctx, text);
             }
         }
@@ -52,9 +54,9 @@ impl App {
         let root = self.root.cast();
         ctx.link().send_future(async move {
             let key = if files::copy(root, text).await {
-                "notice.copied"
+                keys::NOTICE_COPIED
             } else {
-                "notice.not_copied"
+                keys::NOTICE_NOT_COPIED
             };
             Msg::Dispatch(View::Notify(key).into())
         });

@@ -16,7 +16,7 @@ use crate::components::{
     client, header, legend, logs, node, notices, playback_controls, ring, story, timeline_pane,
 };
 use crate::effects::{self, dropped::Dropped};
-use crate::i18n::{Locale, args};
+use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
 use crate::store::embedding::{Controls, Pane};
 use crate::store::prefs::Depth;
@@ -70,12 +70,12 @@ pub(crate) fn render(
     let (drop, drag_over) = drop_handlers(&dropped);
     html! {
         <div ref={root} class={layout.classes()} ondrop={drop} ondragover={drag_over} data-theme={prefs.theme.as_str()} lang={prefs.locale.lang()}
-            role="group" aria-label={store.text("app.label")} tabindex="-1">
+            role="group" aria-label={store.text(keys::APP_LABEL)} tabindex="-1">
             <Measured pane={MeasuredPane::Page} class="measured-page" dispatch={dispatch.clone()} />
             { layout.content() }
             <p class="hidden" role="status" aria-live="polite" data-name="live">{ layout.live_region_text() }</p>
             if store.view.presentation.black_screen {
-                <button type="button" class="black-screen" data-name="black-screen" aria-label={store.text("present.white")}
+                <button type="button" class="black-screen" data-name="black-screen" aria-label={store.text(keys::PRESENT_WHITE)}
                     onclick={on_click(dispatch, View::ToggleBlackScreen)}></button>
             }
         </div>
@@ -184,20 +184,20 @@ impl Layout<'_> {
         let controls = self.store.view.embed.controls;
         let open_full_app = Button::new(
             "open-whole",
-            self.store.text("time.whole"),
+            self.store.text(keys::TIME_WHOLE),
             "↗",
             Export::OpenFullApp,
         );
         let can_propose =
             controls == Controls::Full && self.store.accepts_input() && self.shows(Pane::Client);
         let value = can_propose.then(|| self.store.suggested_proposal());
-        let propose = value.map(|value| self.locale.fill("welcome.propose", args![value]));
+        let propose = value.map(|value| self.locale.format(keys::WELCOME_PROPOSE, args![value]));
         html! {
             <>
                 { self.notices() }
                 { header::disabled_rules_warning(view_model::settings::disabled_rules_warning(self.store).as_deref(), self.locale) }
                 <div class="bench">
-                    if let Some(ring) = self.ring() { <section class="network-pane" aria-label={self.store.text("app.network")}>{ ring }</section> }
+                    if let Some(ring) = self.ring() { <section class="network-pane" aria-label={self.store.text(keys::APP_NETWORK)}>{ ring }</section> }
                     if self.shows(Pane::Logs) { { self.logs() } }
                     if let Some(card) = &self.card {
                         <LessonCard ..self.shared(card) />
@@ -246,7 +246,7 @@ impl Layout<'_> {
         let small = self.store.view.is_small();
         let first = self.store.is_first_visit();
         html! {
-            <section class="sheet" aria-label={self.store.text("app.logs")}>
+            <section class="sheet" aria-label={self.store.text(keys::APP_LOGS)}>
                 if !(in_lesson || small && first) {
                     <div class="sheet-bar">
                         if !small { { self.node() } }
@@ -259,9 +259,9 @@ impl Layout<'_> {
                 <div class="marks-line">
                     { memo(self.logs.legend.clone(), legend::line) }
                     if !in_lesson {
-                        { segmented_control("depth", self.store.text("depth.label"), &view_choices, self.dispatch) }
+                        { segmented_control("depth", self.store.text(keys::DEPTH_LABEL), &view_choices, self.dispatch) }
                         <button type="button" class="legend-button" data-name="all-marks" onclick={on_click(self.dispatch, View::Open(Panel::Legend))}>
-                            <u>{ self.store.text("marks.all") }</u><kbd aria-hidden="true">{ "L" }</kbd>
+                            <u>{ self.store.text(keys::MARKS_ALL) }</u><kbd aria-hidden="true">{ "L" }</kbd>
                         </button>
                     }
                 </div>
@@ -290,7 +290,7 @@ impl Layout<'_> {
     fn side_column(&self) -> Html {
         let inner = match (self.panel(), &self.card) {
             (Some(panel), _) => {
-                html! { <div key="panel" class="scrolls" tabindex="0" role="group" aria-label={self.store.text("app.panel")}>{ panel }</div> }
+                html! { <div key="panel" class="scrolls" tabindex="0" role="group" aria-label={self.store.text(keys::APP_PANEL)}>{ panel }</div> }
             }
             (None, Some(card)) => html! { <LessonCard ..self.shared(card) /> },
             (None, None) => self.story(),
@@ -304,7 +304,7 @@ impl Layout<'_> {
             return story::welcome(&self.props(vm));
         }
         html! {
-            <div key="story" class="story scrolls" tabindex="0" role="group" aria-label={self.store.text("story.title")}>
+            <div key="story" class="story scrolls" tabindex="0" role="group" aria-label={self.store.text(keys::STORY_TITLE)}>
                 { memo(self.shared(&self.story), story::story) }
                 { self.output() }
                 if self.store.view.is_small() { { self.node() } }
@@ -319,7 +319,7 @@ impl Layout<'_> {
     /// Renders the footer with the playback controls and the timeline.
     fn footer(&self) -> Html {
         html! {
-            <footer class="time" aria-label={self.store.text("app.time")}>
+            <footer class="time" aria-label={self.store.text(keys::APP_TIME)}>
                 { self.playback_controls() }
                 { self.timeline() }
             </footer>

@@ -9,6 +9,7 @@ use crate::effects::speaker::{SpeakerRequest, SpeakerWindow};
 use crate::effects::{self, image};
 use crate::host::api::{ApiError, Output};
 use crate::host::events;
+use crate::i18n::keys;
 use crate::store::effect::Effect;
 use crate::view_model::speaker::{self, SpeakerVm};
 use wasm_bindgen::JsValue;
@@ -160,7 +161,7 @@ impl App {
             }
         };
         if !is_open {
-            self.send(View::Notify("notice.no_window"));
+            self.send(View::Notify(keys::NOTICE_NO_WINDOW));
         }
     }
 

@@ -18,7 +18,7 @@ pub(crate) struct Button {
     pub name: &'static str,
     pub text: String,
     /// The keyboard shortcut, or empty.
-    pub key: &'static str,
+    pub shortcut: &'static str,
     pub action: Action,
     /// Whether this is the primary button. Each screen has one.
     pub is_primary: bool,
@@ -28,13 +28,13 @@ impl Button {
     pub(crate) fn new(
         name: &'static str,
         text: impl Into<std::borrow::Cow<'static, str>>,
-        key: &'static str,
+        shortcut: &'static str,
         action: impl Into<Action>,
     ) -> Self {
         Button {
             name,
             text: text.into().into_owned(),
-            key,
+            shortcut,
             action: action.into(),
             is_primary: false,
         }
@@ -49,17 +49,17 @@ impl Button {
         html! {
             <button type="button" class={classes!("button", self.is_primary.then_some("go"))} data-name={self.name} {onclick}>
                 { self.text }
-                { shortcut_hint(self.key) }
+                { shortcut_hint(self.shortcut) }
             </button>
         }
     }
 }
 
 /// Renders a keyboard shortcut, or an arrow if the button leads to another panel or page.
-pub(crate) fn shortcut_hint(key: &'static str) -> Html {
-    match key {
+pub(crate) fn shortcut_hint(shortcut: &'static str) -> Html {
+    match shortcut {
         "" => html! {},
-        "›" | "↗" => html! { <span aria-hidden="true">{ key }</span> },
-        _ => html! { <kbd aria-hidden="true">{ key }</kbd> },
+        "›" | "↗" => html! { <span aria-hidden="true">{ shortcut }</span> },
+        _ => html! { <kbd aria-hidden="true">{ shortcut }</kbd> },
     }
 }

@@ -1,4 +1,5 @@
 //! The invariants and their violations.
+use crate::i18n::keys;
 use crate::view_model::checks::ChecksVm;
 use yew::prelude::*;
 
@@ -8,14 +9,14 @@ type Props = super::props::Props<ChecksVm>;
 pub(crate) fn checks(props: &Props) -> Html {
     let vm = &*props.vm;
     html! {
-        <section class="checks" aria-label={props.text("checks.label")} data-broken={vm.violations.len().to_string()}>
+        <section class="checks" aria-label={props.text(keys::CHECKS_LABEL)} data-broken={vm.violations.len().to_string()}>
             if vm.violations.is_empty() && vm.checked.is_empty() {
-                <p class="note">{ props.text("checks.none") }</p>
+                <p class="note">{ props.text(keys::CHECKS_NONE) }</p>
             } else if vm.violations.is_empty() {
                 <ul>{ for vm.checked.iter().map(|check| html! { <li>{ check.clone() }</li> }) }</ul>
             } else {
                 <ul class="broken">{ for vm.violations.iter().map(|violation| html! {
-                    <li><strong>{ props.text("checks.broken") }</strong>{ " " }{ violation.clone() }</li>
+                    <li><strong>{ props.text(keys::CHECKS_BROKEN) }</strong>{ " " }{ violation.clone() }</li>
                 }) }</ul>
             }
         </section>

@@ -4,6 +4,7 @@ use super::button::Button;
 use super::focus::focus_page;
 use super::handlers::input_value;
 use crate::action::{Action, Client};
+use crate::i18n::keys;
 use crate::view_model::client::{ClientVm, OutcomeVm};
 use yew::prelude::*;
 
@@ -14,7 +15,7 @@ type Props = super::props::Props<ClientVm>;
 pub(crate) fn client(props: &Props) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     if !vm.accepts_input {
-        return html! { <p class="note" data-name="client-closed">{ props.text("client.closed") }</p> };
+        return html! { <p class="note" data-name="client-closed">{ props.text(keys::CLIENT_CLOSED) }</p> };
     }
     let oninput = dispatch.reform(|event: InputEvent| Client::Draft(input_value(&event)).into());
     let onsubmit = dispatch.reform(|event: SubmitEvent| {
@@ -34,9 +35,9 @@ pub(crate) fn client(props: &Props) -> Html {
             if let Some(outcome) = &vm.last_write_outcome {
                 { self::outcome(outcome) }
             }
-            <form class="client" aria-label={props.text("client.label")} {onsubmit}>
+            <form class="client" aria-label={props.text(keys::CLIENT_LABEL)} {onsubmit}>
             <input class="value" data-name="value" autocomplete="off" spellcheck="false" size="8"
-                aria-label={props.text("client.value")} title={props.text("client.hint")} placeholder={vm.suggestion.clone()}
+                aria-label={props.text(keys::CLIENT_VALUE)} title={props.text(keys::CLIENT_HINT)} placeholder={vm.suggestion.clone()}
                 value={vm.draft.clone()} {oninput} {onkeydown} />
             { button.render(dispatch) }
             </form>

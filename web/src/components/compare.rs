@@ -2,7 +2,7 @@
 use super::button::{Button, on_click};
 use super::picker::{Picker, picker};
 use crate::action::Run;
-use crate::i18n::{Locale, args};
+use crate::i18n::{Key, Locale, args, keys};
 use crate::view_model::compare::mini_log::{MAX_COLUMNS, MiniCellVm, MiniLogVm};
 use crate::view_model::compare::{BranchVm, CompareVm, StrategyResultVm};
 use crate::view_model::style::hue_class;
@@ -15,29 +15,29 @@ pub(crate) fn panel(props: &Props) -> Html {
     let vm = &*props.vm;
     let body = html! {
         <>
-            <h3>{ props.text("compare.strategies") }</h3>
-            <p class="note">{ props.text("compare.strategies_help") }</p>
-            <div class="deeds">{ Button::new("compare-strategies", props.text("compare.run"), "", Run::CompareStrategies).render(&props.dispatch) }</div>
+            <h3>{ props.text(keys::COMPARE_STRATEGIES) }</h3>
+            <p class="note">{ props.text(keys::COMPARE_STRATEGIES_HELP) }</p>
+            <div class="deeds">{ Button::new("compare-strategies", props.text(keys::COMPARE_RUN), "", Run::CompareStrategies).render(&props.dispatch) }</div>
             if !vm.repairs.is_empty() {
                 { strategy_table(vm, props.locale) }
             }
-            <h3>{ props.text("compare.branches") }</h3>
+            <h3>{ props.text(keys::COMPARE_BRANCHES) }</h3>
             if vm.branches.len() < 2 {
-                <p class="note">{ props.text("compare.no_branches") }</p>
+                <p class="note">{ props.text(keys::COMPARE_NO_BRANCHES) }</p>
             } else {
-                { picker(Picker::new("compare-branch", props.text("compare.beside"), &vm.branches, &props.dispatch)) }
+                { picker(Picker::new("compare-branch", props.text(keys::COMPARE_BESIDE), &vm.branches, &props.dispatch)) }
             }
             if let Some(branch) = &vm.branch {
                 { self::branch(branch, props) }
             }
         </>
     };
-    props.panel("compare", "compare-dialog", "compare.title", body)
+    props.panel("compare", "compare-dialog", keys::COMPARE_TITLE, body)
 }
 
 /// Renders a table of the rejections, appends and time that each probe strategy needs.
 fn strategy_table(vm: &CompareVm, locale: Locale) -> Html {
-    let text = |key: &str| locale.text(key).into_owned();
+    let text = |key: Key| locale.get(key).into_owned();
     let row = |repair: &StrategyResultVm| {
         html! {
             <tr key={repair.name.clone()}>
@@ -54,10 +54,10 @@ fn strategy_table(vm: &CompareVm, locale: Locale) -> Html {
     html! {
         <table class="repairs" data-name="repairs">
             <thead><tr>
-                <th scope="col">{ text("toolbar.probe") }</th>
-                <th scope="col">{ text("compare.rejections") }</th>
+                <th scope="col">{ text(keys::TOOLBAR_PROBE) }</th>
+                <th scope="col">{ text(keys::COMPARE_REJECTIONS) }</th>
                 <th scope="col">{ "MsgApp" }</th>
-                <th scope="col">{ text("compare.time") }</th>
+                <th scope="col">{ text(keys::COMPARE_TIME) }</th>
             </tr></thead>
             <tbody>{ for vm.repairs.iter().map(row) }</tbody>
         </table>
@@ -70,14 +70,14 @@ fn branch(vm: &BranchVm, props: &Props) -> Html {
         <>
             <p data-name="parts">{ vm.divergence.clone() }</p>
             if let Some(action) = vm.seek.clone() {
-                <div class="deeds"><button type="button" class="button" onclick={on_click(&props.dispatch, action.clone())}>{ props.text("compare.go") }</button></div>
+                <div class="deeds"><button type="button" class="button" onclick={on_click(&props.dispatch, action.clone())}>{ props.text(keys::COMPARE_GO) }</button></div>
             }
-            <p class="note">{ props.locale.fill("compare.columns", args![first = vm.window.first, last = vm.window.last]) }</p>
+            <p class="note">{ props.locale.format(keys::COMPARE_COLUMNS, args![first = vm.window.first, last = vm.window.last]) }</p>
             <table class="branch-comparison">
                 <thead><tr>
-                    <th scope="col"><span class="hidden">{ props.text("progress.node") }</span></th>
-                    <th scope="col">{ props.text("compare.here") }{ " " }<span class="note">{ vm.current_time.clone() }</span></th>
-                    <th scope="col">{ props.text("compare.there") }{ " " }<span class="note">{ vm.other_run_time.clone() }</span></th>
+                    <th scope="col"><span class="hidden">{ props.text(keys::PROGRESS_NODE) }</span></th>
+                    <th scope="col">{ props.text(keys::COMPARE_HERE) }{ " " }<span class="note">{ vm.current_time.clone() }</span></th>
+                    <th scope="col">{ props.text(keys::COMPARE_THERE) }{ " " }<span class="note">{ vm.other_run_time.clone() }</span></th>
                 </tr></thead>
                 <tbody>{ for vm.rows.iter().map(|row| html! {
                     <tr key={row.node.clone()} class={row.differs.then_some("differs")}>

@@ -3,14 +3,14 @@
 use super::button::on_click;
 use super::props::Props;
 use crate::action::{Panel, Run, Study, View};
-use crate::i18n::Locale;
+use crate::i18n::{Key, Locale, keys};
 use crate::view_model::header::HeaderVm;
 use yew::prelude::*;
 
 /// Renders the header.
 pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
     let Props { vm, dispatch, .. } = props;
-    let panel_button = |name: &'static str, key: &str, panel: Panel| {
+    let panel_button = |name: &'static str, key: Key, panel: Panel| {
         let is_open = vm.open_panel == Some(panel);
         let class = classes!("top", is_open.then_some("is-on"));
         let onclick = on_click(dispatch, View::Open(panel));
@@ -18,8 +18,8 @@ pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
     };
     html! {
         <header class="header">
-            <button type="button" class="logo" data-name="home-page" title={props.text("header.fresh")} onclick={on_click(dispatch, Run::Reset)}>
-                { logo() }<span>{ props.text("app.name") }</span>
+            <button type="button" class="logo" data-name="home-page" title={props.text(keys::HEADER_FRESH)} onclick={on_click(dispatch, Run::Reset)}>
+                { logo() }<span>{ props.text(keys::APP_NAME) }</span>
             </button>
             <h1 class="name" data-name="name">{ vm.title.clone() }
                 if !vm.subtitle.is_empty() {
@@ -27,18 +27,18 @@ pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
                 }
             </h1>
             { disabled_rules_warning(vm.disabled_rules_warning.as_deref(), props.locale) }
-            <nav aria-label={props.text("header.label")}>
+            <nav aria-label={props.text(keys::HEADER_LABEL)}>
                 if vm.in_lesson {
-                    <button type="button" class="top" data-name="leave-lesson" onclick={on_click(dispatch, Study::Leave)}>{ props.text("lesson.leave") }</button>
-                    <button type="button" class="top" data-name="present" onclick={on_click(dispatch, View::TogglePresentation)}>{ props.text("header.present") }</button>
+                    <button type="button" class="top" data-name="leave-lesson" onclick={on_click(dispatch, Study::Leave)}>{ props.text(keys::LESSON_LEAVE) }</button>
+                    <button type="button" class="top" data-name="present" onclick={on_click(dispatch, View::TogglePresentation)}>{ props.text(keys::HEADER_PRESENT) }</button>
                 } else {
-                    { panel_button("learn", "header.learn", Panel::Library) }
-                    { panel_button("open", "header.open", Panel::Script) }
-                    { panel_button("share", "header.share", Panel::Share) }
-                    <button type="button" class="top" data-name="present" onclick={on_click(dispatch, View::TogglePresentation)}>{ props.text("header.present") }</button>
+                    { panel_button("learn", keys::HEADER_LEARN, Panel::Library) }
+                    { panel_button("open", keys::HEADER_OPEN, Panel::Script) }
+                    { panel_button("share", keys::HEADER_SHARE, Panel::Share) }
+                    <button type="button" class="top" data-name="present" onclick={on_click(dispatch, View::TogglePresentation)}>{ props.text(keys::HEADER_PRESENT) }</button>
                 }
                 <button type="button" class={classes!("top", "dots", (vm.open_panel == Some(Panel::Menu)).then_some("is-on"))} data-name="menu"
-                    aria-label={props.text("menu.title")} aria-pressed={(vm.open_panel == Some(Panel::Menu)).to_string()}
+                    aria-label={props.text(keys::MENU_TITLE)} aria-pressed={(vm.open_panel == Some(Panel::Menu)).to_string()}
                     onclick={on_click(dispatch, View::Open(Panel::Menu))}>{ "⋯" }</button>
             </nav>
         </header>
@@ -47,7 +47,7 @@ pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
 
 /// Renders the warning that lists the disabled Raft rules, if there is one.
 pub(crate) fn disabled_rules_warning(warning: Option<&str>, locale: Locale) -> Html {
-    let title = locale.text("settings.modified_title").into_owned();
+    let title = locale.get(keys::SETTINGS_MODIFIED_TITLE).into_owned();
     warning.map_or_else(
         || html! {},
         |warning| html! { <strong class="modified" data-name="modified" {title}>{ warning }</strong> },

@@ -4,7 +4,7 @@ use super::button::on_click;
 use super::node::fields;
 use super::props::Props;
 use crate::action::{Action, View};
-use crate::i18n::{Locale, args};
+use crate::i18n::{Key, Locale, args, keys};
 use crate::view_model::node::{DiskVm, HostVm, RecordVm, RowVm, StageProgress, StageVm};
 use yew::prelude::*;
 
@@ -17,17 +17,17 @@ pub(crate) fn host(props: &Props<HostVm>) -> Html {
             if vm.accepts_input && !vm.stages.is_empty() {
                 { crash_mode_switch(vm.crash_mode, locale, dispatch) }
             }
-            { message_queue("node.outbox", &vm.outbox, locale) }
-            { message_queue("node.inbox", &vm.inbox, locale) }
+            { message_queue(keys::NODE_OUTBOX, &vm.outbox, locale) }
+            { message_queue(keys::NODE_INBOX, &vm.inbox, locale) }
             { disk(&vm.disk, locale) }
-            <h3>{ props.text("node.kv") }<span class="note">{ vm.applied.clone() }</span></h3>
+            <h3>{ props.text(keys::NODE_KV) }<span class="note">{ vm.applied.clone() }</span></h3>
             if vm.pairs.is_empty() {
-                <p class="note">{ props.text("node.kv_empty") }</p>
+                <p class="note">{ props.text(keys::NODE_KV_EMPTY) }</p>
             } else {
                 <p class="pairs">{ for vm.pairs.iter().map(|pair| html! { <code>{ format!("{}={}", pair.name, pair.value) }</code> }) }</p>
             }
             if vm.more_pairs > 0 {
-                <p class="note">{ locale.fill("node.more_pairs", args![count = vm.more_pairs]) }</p>
+                <p class="note">{ locale.format(keys::NODE_MORE_PAIRS, args![count = vm.more_pairs]) }</p>
             }
             { fields(&vm.state) }
         </div>
@@ -39,7 +39,7 @@ pub(crate) fn host(props: &Props<HostVm>) -> Html {
 fn crash_mode_switch(crash: bool, locale: Locale, dispatch: &Callback<Action>) -> Html {
     let onchange = dispatch.reform(move |_: Event| Action::View(View::SetCrashMode { on: !crash }));
     html! {
-        <label class="setting-switch"><input type="checkbox" data-name="mode-crash" checked={crash} {onchange} /><span>{ locale.text("node.mode_crash").into_owned() }</span></label>
+        <label class="setting-switch"><input type="checkbox" data-name="mode-crash" checked={crash} {onchange} /><span>{ locale.get(keys::NODE_MODE_CRASH).into_owned() }</span></label>
     }
 }
 
@@ -75,15 +75,15 @@ fn stage(stage: &StageVm, dispatch: &Callback<Action>) -> Html {
     }
 }
 
-/// Renders a list of waiting messages under the heading with locale key `title`, unless it is
+/// Renders a list of waiting messages under the heading `title`, unless it is
 /// empty.
-fn message_queue(title: &str, messages: &[String], locale: Locale) -> Html {
+fn message_queue(title: Key, messages: &[String], locale: Locale) -> Html {
     if messages.is_empty() {
         return html! {};
     }
     html! {
         <>
-            <h3>{ locale.text(title).into_owned() }</h3>
+            <h3>{ locale.get(title).into_owned() }</h3>
             <p class="pairs">{ for messages.iter().map(|message| html! { <span>{ message.clone() }</span> }) }</p>
         </>
     }
@@ -91,13 +91,13 @@ fn message_queue(title: &str, messages: &[String], locale: Locale) -> Html {
 
 /// Renders the WAL records with a line at the fsync boundary, and the snapshot files.
 fn disk(vm: &DiskVm, locale: Locale) -> Html {
-    let text = |key: &str| locale.text(key).into_owned();
+    let text = |key: Key| locale.get(key).into_owned();
     let boundary = vm.records.iter().position(|record| !record.synced);
     let record = |(at, record): (usize, &RecordVm)| {
         html! {
             <>
                 if boundary == Some(at) {
-                    <li class="fsync-line">{ text("node.fsync_line") }</li>
+                    <li class="fsync-line">{ text(keys::NODE_FSYNC_LINE) }</li>
                 }
                 <li class={classes!("record", (!record.synced).then_some("is-unsynced"))}>
                     <b>{ record.name.clone() }</b><span>{ record.term.clone() }</span><code>{ record.value.clone() }</code>
@@ -107,10 +107,10 @@ fn disk(vm: &DiskVm, locale: Locale) -> Html {
     };
     html! {
         <>
-            <h3>{ text("node.disk") }</h3>
-            <ol class="records" data-name="wal" aria-label={text("node.records")}>
+            <h3>{ text(keys::NODE_DISK) }</h3>
+            <ol class="records" data-name="wal" aria-label={text(keys::NODE_RECORDS)}>
                 if vm.earlier > 0 {
-                    <li class="note">{ locale.fill("node.earlier", args![count = vm.earlier]) }</li>
+                    <li class="note">{ locale.format(keys::NODE_EARLIER, args![count = vm.earlier]) }</li>
                 }
                 { for vm.records.iter().enumerate().map(record) }
             </ol>

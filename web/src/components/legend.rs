@@ -3,6 +3,7 @@ use super::badge::{Badge, badge};
 use super::hatches::hatch_fill;
 use super::message_layer::marker_svg;
 use super::props::Props;
+use crate::i18n::keys;
 use crate::view_model::legend::{LegendItems, LegendSymbol};
 use crate::view_model::logs::{MessageMarkerVm, MessageStyle, Size, TagVm};
 use crate::view_model::style::RoleStyle;
@@ -29,8 +30,8 @@ pub(crate) fn line(items: &Rc<LegendItems>) -> Html {
 /// Renders the panel that explains every symbol.
 pub(crate) fn panel(props: &Props<LegendItems>) -> Html {
     html! {
-        <section class="panel" data-name="marks-dialog" aria-label={props.text("marks.title")}>
-            { props.panel_header(props.text("marks.title")) }
+        <section class="panel" data-name="marks-dialog" aria-label={props.text(keys::MARKS_TITLE)}>
+            { props.panel_header(props.text(keys::MARKS_TITLE)) }
             <ul class="legend all">{ for props.vm.iter().map(item) }</ul>
         </section>
     }

@@ -3,6 +3,7 @@ use super::button::Button;
 use super::focus::use_focused_heading;
 use super::handlers::{filter_map_event, input_value};
 use crate::action::{Action, Direction, Export, Study};
+use crate::i18n::{Key, keys};
 use crate::view_model::lesson::{Block, CardVm, GoalDoneVm, GoalVm, Inline, OptionVm, QuestionVm};
 use yew::prelude::*;
 
@@ -64,7 +65,7 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
                 }
                 if !vm.left_out.is_empty() || vm.sources.is_some() {
                     <details class="left-out">
-                        <summary>{ props.text(if vm.left_out.is_empty() { "lesson.to_read" } else { "lesson.left_out" }) }</summary>
+                        <summary>{ props.text(if vm.left_out.is_empty() { keys::LESSON_TO_READ } else { keys::LESSON_LEFT_OUT }) }</summary>
                         { blocks(&vm.left_out) }
                         { for vm.sources.iter().map(|sources| html! { <p class="note">{ sources.clone() }</p> }) }
                     </details>
@@ -72,10 +73,10 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
             </div>
             <div class="card-actions">
                 if vm.can_go_back {
-                    { Button::new("card-back", props.text("lesson.back"), "", Study::TurnCard(Direction::Previous)).render(dispatch) }
+                    { Button::new("card-back", props.text(keys::LESSON_BACK), "", Study::TurnCard(Direction::Previous)).render(dispatch) }
                 }
                 if vm.can_show_solution {
-                    <button type="button" class="button" data-name="solution" onclick={on_single_click(dispatch, Study::ShowSolution)}>{ props.text("lesson.show") }</button>
+                    <button type="button" class="button" data-name="solution" onclick={on_single_click(dispatch, Study::ShowSolution)}>{ props.text(keys::LESSON_SHOW) }</button>
                 }
                 if let Some(next) = &vm.next {
                     { Button::new("card-next", next.clone(), "Enter", Study::TurnCard(Direction::Next)).primary(true).render(dispatch) }
@@ -150,7 +151,7 @@ fn question(vm: &QuestionVm, props: &CardProps) -> Html {
                 <label class="setting-text"><span>{ prompt.clone() }</span>
                     <input data-name="answer" inputmode="numeric" autocomplete="off" size="4" value={vm.given.clone()} {onchange} />
                     // Clicking the button blurs the field, and the field's change event submits it.
-                    <button type="button" class="button" data-name="send">{ props.locale.text("lesson.send") }</button>
+                    <button type="button" class="button" data-name="send">{ props.locale.get(keys::LESSON_SEND) }</button>
                 </label>
             }
             { for options.map(option) }
@@ -170,7 +171,7 @@ fn on_single_click(dispatch: &Callback<Action>, study: Study) -> Callback<MouseE
 
 /// Renders a task with its hints, its status and, once it is solved, the closing text.
 fn goal(vm: &GoalVm, props: &CardProps) -> Html {
-    let button = |name, key: &str, action: Action| Button::new(name, props.text(key), "", action);
+    let button = |name, key: Key, action: Action| Button::new(name, props.text(key), "", action);
     html! {
         <div class="goal" data-name="goal">
             if let Some(count) = &vm.count {
@@ -188,10 +189,10 @@ fn goal(vm: &GoalVm, props: &CardProps) -> Html {
                     <p><strong>{ title.clone() }</strong></p>
                     { blocks(text) }
                     if let Some(link) = &vm.link {
-                        <p>{ props.text("lesson.hand_in") }</p>
+                        <p>{ props.text(keys::LESSON_HAND_IN) }</p>
                         <div class="deeds">
-                            <a class="button" data-name="result-link" href={link.clone()} target="_blank">{ props.text("lesson.open_result") }</a>
-                            { button("copy-result", "lesson.copy_result", Export::ResultLink.into()).primary(true).render(&props.dispatch) }
+                            <a class="button" data-name="result-link" href={link.clone()} target="_blank">{ props.text(keys::LESSON_OPEN_RESULT) }</a>
+                            { button("copy-result", keys::LESSON_COPY_RESULT, Export::ResultLink.into()).primary(true).render(&props.dispatch) }
                         </div>
                     }
                 </div>

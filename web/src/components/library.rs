@@ -5,6 +5,7 @@ use super::handlers::on_files_picked;
 use super::props::Props;
 use crate::action::{Action, Export, Panel, Run, Study, View};
 use crate::effects::dropped::DroppedFile;
+use crate::i18n::{Key, keys};
 use crate::view_model::library::thumbnail::RowVm;
 use crate::view_model::library::{ItemVm, LibraryVm, PathVm, RunVm};
 use crate::view_model::style::{RoleStyle, hue_class};
@@ -14,49 +15,49 @@ use yew::prelude::*;
 /// lesson directory that the user picks.
 pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile>>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
-    let button = |name, key: &str, action: Action| {
+    let button = |name, key: Key, action: Action| {
         Button::new(name, props.text(key), "", action).render(dispatch)
     };
     let focus_target = NodeRef::default();
     let panel = html! {
-        <div ref={focus_target.clone()} tabindex="-1" class="library scrolls" data-name="library" role="region" aria-label={props.text("library.title")}>
+        <div ref={focus_target.clone()} tabindex="-1" class="library scrolls" data-name="library" role="region" aria-label={props.text(keys::LIBRARY_TITLE)}>
             <div class="course">
                 <section class="hero">
-                    <span class="only-narrow">{ Button::new("close", props.text("app.close"), "Esc", View::Close).render(dispatch) }</span>
+                    <span class="only-narrow">{ Button::new("close", props.text(keys::APP_CLOSE), "Esc", View::Close).render(dispatch) }</span>
                     <h2 class="big-title">{ vm.headline.clone() }</h2>
                     <p>{ vm.watch.clone() }</p>
                     { Button::new("start-lesson", vm.start_label.clone(), "", Study::OpenPath { path: vm.start_path.to_owned(), step: None }).primary(true).render(dispatch) }
                 </section>
                 <div class="paths">{ for vm.paths.iter().map(|item| path(item, dispatch)) }</div>
-                <h3>{ props.text("library.more") }</h3>
+                <h3>{ props.text(keys::LIBRARY_MORE) }</h3>
                 <ul class="item-list more">{ for vm.lessons.iter().map(|item| item_button(item, Study::Open(item.id.clone()).into(), dispatch)) }</ul>
             </div>
             <div class="others">
                 if !vm.runs.is_empty() {
-                    <h3>{ props.text("library.runs") }</h3>
+                    <h3>{ props.text(keys::LIBRARY_RUNS) }</h3>
                     <ul class="runs">{ for vm.runs.iter().map(|run| saved_run(run, dispatch)) }</ul>
                 }
-                <h3>{ props.text("library.challenges") }</h3>
+                <h3>{ props.text(keys::LIBRARY_CHALLENGES) }</h3>
                 <ul class="item-list">{ for vm.challenges.iter().map(|item| item_button(item, Study::Open(item.id.clone()).into(), dispatch)) }</ul>
-                <h3>{ props.text("library.scenarios") }</h3>
+                <h3>{ props.text(keys::LIBRARY_SCENARIOS) }</h3>
                 <div class="topics">{ for vm.topics.iter().map(|topic| html! {
                     <details class="topic" key={topic.title.clone()}>
                         <summary><b>{ topic.title.clone() }</b><span>{ topic.scenarios.len() }</span></summary>
                         <ul class="item-list">{ for topic.scenarios.iter().map(|item| item_button(item, Run::LoadScenario(item.id.clone()).into(), dispatch)) }</ul>
                     </details>
                 }) }</div>
-                <h3>{ props.text("library.own") }</h3>
-                <p class="note">{ props.text("library.own_help") }</p>
+                <h3>{ props.text(keys::LIBRARY_OWN) }</h3>
+                <p class="note">{ props.text(keys::LIBRARY_OWN_HELP) }</p>
                 <div class="deeds">
-                    <label class="button file">{ props.text("library.folder") }
+                    <label class="button file">{ props.text(keys::LIBRARY_FOLDER) }
                         <input type="file" class="hidden" data-name="lesson-folder" webkitdirectory=true multiple=true onchange={on_files_picked(files)} />
                     </label>
-                    { button("library-script", "library.open_script", View::Open(Panel::Script).into()) }
+                    { button("library-script", keys::LIBRARY_OPEN_SCRIPT, View::Open(Panel::Script).into()) }
                 </div>
                 if vm.has_saved_data {
-                    <p class="note">{ props.text("library.learned") }</p>
+                    <p class="note">{ props.text(keys::LIBRARY_LEARNED) }</p>
                     <div class="deeds">
-                        { button("export-learned", "library.export", Export::LessonProgress.into()) }
+                        { button("export-learned", keys::LIBRARY_EXPORT, Export::LessonProgress.into()) }
                         { Button::new("forget-learned", vm.delete_label.clone(), "", Study::DeleteProgress).render(dispatch) }
                     </div>
                 }

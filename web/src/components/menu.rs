@@ -7,7 +7,7 @@ use super::picker::{Picker, picker};
 use super::props::Props;
 use super::segmented_control::segmented_control;
 use crate::action::{Action, Panel, Run, View};
-use crate::i18n::Locale;
+use crate::i18n::{Key, Locale, keys};
 use crate::view_model::menu::MenuVm;
 use yew::prelude::*;
 
@@ -15,19 +15,13 @@ use yew::prelude::*;
 struct PanelLink {
     /// The `data-name` attribute.
     name: &'static str,
-    /// The locale key of the label.
-    label: &'static str,
+    label: Key,
     shortcut: &'static str,
     panel: Panel,
 }
 
 impl PanelLink {
-    const fn new(
-        name: &'static str,
-        label: &'static str,
-        shortcut: &'static str,
-        panel: Panel,
-    ) -> Self {
+    const fn new(name: &'static str, label: Key, shortcut: &'static str, panel: Panel) -> Self {
         Self {
             name,
             label,
@@ -39,21 +33,21 @@ impl PanelLink {
 
 /// The links that a wider page shows elsewhere.
 const NARROW_PAGE_LINKS: [PanelLink; 3] = [
-    PanelLink::new("library-open", "header.learn", "E", Panel::Library),
-    PanelLink::new("sharing", "header.share", "U", Panel::Share),
-    PanelLink::new("pacing", "time.pace", "", Panel::Playback),
+    PanelLink::new("library-open", keys::HEADER_LEARN, "E", Panel::Library),
+    PanelLink::new("sharing", keys::HEADER_SHARE, "U", Panel::Share),
+    PanelLink::new("pacing", keys::TIME_PACE, "", Panel::Playback),
 ];
 
 /// The links to the less common panels.
 const PANEL_LINKS: [PanelLink; 8] = [
-    PanelLink::new("settings", "menu.settings", "S", Panel::Settings),
-    PanelLink::new("compare", "menu.compare", "W", Panel::Compare),
-    PanelLink::new("requests", "menu.requests", "Q", Panel::Requests),
-    PanelLink::new("links", "menu.network", "N", Panel::Network),
-    PanelLink::new("script", "menu.script", "O", Panel::Script),
-    PanelLink::new("presenting", "menu.present", "V", Panel::Present),
-    PanelLink::new("marks-all", "menu.marks", "L", Panel::Legend),
-    PanelLink::new("keys", "menu.keys", "?", Panel::Keys),
+    PanelLink::new("settings", keys::MENU_SETTINGS, "S", Panel::Settings),
+    PanelLink::new("compare", keys::MENU_COMPARE, "W", Panel::Compare),
+    PanelLink::new("requests", keys::MENU_REQUESTS, "Q", Panel::Requests),
+    PanelLink::new("links", keys::MENU_NETWORK, "N", Panel::Network),
+    PanelLink::new("script", keys::MENU_SCRIPT, "O", Panel::Script),
+    PanelLink::new("presenting", keys::MENU_PRESENT, "V", Panel::Present),
+    PanelLink::new("marks-all", keys::MENU_MARKS, "L", Panel::Legend),
+    PanelLink::new("keys", keys::MENU_KEYS, "?", Panel::Keys),
 ];
 
 /// Renders the menu panel.
@@ -70,21 +64,26 @@ pub(crate) fn menu(props: &Props<MenuVm>) -> Html {
     let nodes = Picker {
         title: vm.nodes_fixed.clone(),
         disabled: vm.nodes_fixed.is_some(),
-        ..Picker::new("nodes", props.text("menu.nodes_label"), &vm.nodes, dispatch)
+        ..Picker::new(
+            "nodes",
+            props.text(keys::MENU_NODES_LABEL),
+            &vm.nodes,
+            dispatch,
+        )
     };
     html! {
-        <section class="panel menu" data-name="menu-dialog" aria-label={props.text("menu.title")}>
-            { props.panel_header(props.text("menu.title")) }
-            <h3>{ props.text("menu.run") }</h3>
+        <section class="panel menu" data-name="menu-dialog" aria-label={props.text(keys::MENU_TITLE)}>
+            { props.panel_header(props.text(keys::MENU_TITLE)) }
+            <h3>{ props.text(keys::MENU_RUN) }</h3>
             { picker(nodes) }
             { seed(vm.seed, props.locale, dispatch) }
-            { picker(Picker::new("probe", props.text("menu.probe"), &vm.probes, dispatch)) }
-            <div class="deeds">{ Button::new("fresh", props.text("menu.fresh"), "", Run::Reset).render(dispatch) }</div>
-            <h3>{ props.text("menu.look") }</h3>
-            if !vm.view_choices.is_empty() { { segmented_control("depth", props.text("depth.label"), &vm.view_choices, dispatch) } }
-            { picker(Picker::new("theme", props.text("menu.theme"), &vm.themes, dispatch)) }
-            { segmented_control("locale", props.text("menu.locale"), &vm.locales, dispatch) }
-            <h3>{ props.text("menu.more") }</h3>
+            { picker(Picker::new("probe", props.text(keys::MENU_PROBE), &vm.probes, dispatch)) }
+            <div class="deeds">{ Button::new("fresh", props.text(keys::MENU_FRESH), "", Run::Reset).render(dispatch) }</div>
+            <h3>{ props.text(keys::MENU_LOOK) }</h3>
+            if !vm.view_choices.is_empty() { { segmented_control("depth", props.text(keys::DEPTH_LABEL), &vm.view_choices, dispatch) } }
+            { picker(Picker::new("theme", props.text(keys::MENU_THEME), &vm.themes, dispatch)) }
+            { segmented_control("locale", props.text(keys::MENU_LOCALE), &vm.locales, dispatch) }
+            <h3>{ props.text(keys::MENU_MORE) }</h3>
             <ul class="item-list">{ for narrow.chain(&PANEL_LINKS).map(panel) }</ul>
         </section>
     }
@@ -95,8 +94,8 @@ fn seed(seed: u64, locale: Locale, dispatch: &Callback<Action>) -> Html {
     let onchange =
         dispatch.reform(move |event| Run::SeedText(take_input_value(&event, &current)).into());
     html! {
-        <label class="picker" title={locale.text("menu.seed_title").into_owned()}>
-            <span class="picker-label">{ locale.text("menu.seed").into_owned() }</span>
+        <label class="picker" title={locale.get(keys::MENU_SEED_TITLE).into_owned()}>
+            <span class="picker-label">{ locale.get(keys::MENU_SEED).into_owned() }</span>
             <input data-name="seed" inputmode="numeric" autocomplete="off" spellcheck="false" size="6" value={seed.to_string()} {onchange} />
         </label>
     }

@@ -2,7 +2,7 @@
 use super::button::on_click;
 use super::node::{action_button, fields};
 use crate::action::Select;
-use crate::i18n::args;
+use crate::i18n::{args, keys};
 use crate::view_model::message::{InspectorVm, MessagesVm};
 use yew::prelude::*;
 
@@ -12,9 +12,9 @@ type Props = super::props::Props<MessagesVm>;
 pub(crate) fn panel(props: &Props) -> Html {
     let vm = &*props.vm;
     html! {
-        <section class="messages" aria-label={props.text("messages.label")}>
+        <section class="messages" aria-label={props.text(keys::MESSAGES_LABEL)}>
             if vm.list.is_empty() {
-                <p class="note">{ props.text("messages.none") }</p>
+                <p class="note">{ props.text(keys::MESSAGES_NONE) }</p>
             }
             <ul class="message-list">
                 { for vm.list.iter().map(|message| {
@@ -26,7 +26,7 @@ pub(crate) fn panel(props: &Props) -> Html {
                                 aria-pressed={message.selected.to_string()} {onclick}>
                                 { message.label.clone() }
                                 if message.held {
-                                    <span class="note">{ " ‖ " }{ props.text("messages.held") }</span>
+                                    <span class="note">{ " ‖ " }{ props.text(keys::MESSAGES_HELD) }</span>
                                 }
                             </button>
                         </li>
@@ -34,12 +34,12 @@ pub(crate) fn panel(props: &Props) -> Html {
                 }) }
             </ul>
             if vm.more > 0 {
-                <p class="note">{ props.locale.fill("messages.more", args![count = vm.more]) }</p>
+                <p class="note">{ props.locale.format(keys::MESSAGES_MORE, args![count = vm.more]) }</p>
             }
             if let Some(message) = &vm.selected {
                 { inspector(message, props) }
             } else if vm.selected_is_gone {
-                <p class="note">{ props.text("messages.gone") }</p>
+                <p class="note">{ props.text(keys::MESSAGES_GONE) }</p>
             }
         </section>
     }
@@ -51,7 +51,7 @@ fn inspector(vm: &InspectorVm, props: &Props) -> Html {
             <p class="inspector-title">{ vm.label.clone() }</p>
             <div class="deeds">{ for vm.actions.iter().map(|action| action_button(action, &props.dispatch)) }</div>
             { fields(&vm.fields) }
-            <p class="note">{ props.text("messages.sent") }{ " " }{ vm.sent.clone() }{ " · " }{ props.text("messages.due") }{ " " }{ vm.due.clone() }</p>
+            <p class="note">{ props.text(keys::MESSAGES_SENT) }{ " " }{ vm.sent.clone() }{ " · " }{ props.text(keys::MESSAGES_DUE) }{ " " }{ vm.due.clone() }</p>
             <code class="message-text">{ vm.text.clone() }</code>
         </div>
     }

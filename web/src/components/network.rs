@@ -2,6 +2,7 @@
 use super::button::{Button, on_click};
 use super::settings;
 use crate::action::Command;
+use crate::i18n::keys;
 use crate::view_model::network::{FaultVm, LinkVm, NetworkVm};
 use yew::prelude::*;
 
@@ -16,14 +17,19 @@ pub(crate) fn panel(props: &Props) -> Html {
                 { faults(props) }
                 { partition(props) }
                 { links(props) }
-                <h3>{ props.text("network.all_links") }</h3>
+                <h3>{ props.text(keys::NETWORK_ALL_LINKS) }</h3>
                 { for vm.settings.iter().map(|row| settings::row(row, &props.dispatch)) }
             } else {
-                <p class="note">{ props.text("client.closed") }</p>
+                <p class="note">{ props.text(keys::CLIENT_CLOSED) }</p>
             }
         </>
     };
-    props.panel("network-dialog", "network-dialog", "network.title", body)
+    props.panel(
+        "network-dialog",
+        "network-dialog",
+        keys::NETWORK_TITLE,
+        body,
+    )
 }
 
 /// Renders the list of faults, with buttons that repair them.
@@ -34,7 +40,7 @@ fn faults(props: &Props) -> Html {
                 <span>{ fault.text.clone() }</span>
                 if let Some(action) = fault.repair.clone() {
                     <button type="button" class="button small" onclick={on_click(&props.dispatch, action.clone())}>
-                        { props.text("network.mend") }
+                        { props.text(keys::NETWORK_MEND) }
                     </button>
                 }
             </li>
@@ -42,12 +48,12 @@ fn faults(props: &Props) -> Html {
     };
     html! {
         <>
-            <h3>{ props.text("network.faults") }</h3>
+            <h3>{ props.text(keys::NETWORK_FAULTS) }</h3>
             if props.vm.faults.is_empty() {
-                <p class="note">{ props.text("network.no_faults") }</p>
+                <p class="note">{ props.text(keys::NETWORK_NO_FAULTS) }</p>
             } else {
                 <ul class="faults">{ for props.vm.faults.iter().map(fault) }</ul>
-                { Button::new("heal-all", props.text("network.heal"), "H", Command::Heal).primary(true).render(&props.dispatch) }
+                { Button::new("heal-all", props.text(keys::NETWORK_HEAL), "H", Command::Heal).primary(true).render(&props.dispatch) }
             }
         </>
     }
@@ -58,9 +64,9 @@ fn partition(props: &Props) -> Html {
     let divide = on_click(&props.dispatch, Command::Partition);
     html! {
         <>
-            <h3>{ props.text("network.partition") }</h3>
-            <p class="note">{ props.text("network.partition_help") }</p>
-            <div class="sides" role="group" aria-label={props.text("network.partition")}>
+            <h3>{ props.text(keys::NETWORK_PARTITION) }</h3>
+            <p class="note">{ props.text(keys::NETWORK_PARTITION_HELP) }</p>
+            <div class="sides" role="group" aria-label={props.text(keys::NETWORK_PARTITION)}>
                 { for props.vm.sides.iter().map(|side| html! {
                     <button type="button" class={classes!("pick", "side-pick", format!("side-{}", side.side))} key={side.node.clone()}
                         data-name={format!("side-{}", side.node)} title={side.title.clone()}
@@ -69,7 +75,7 @@ fn partition(props: &Props) -> Html {
                     </button>
                 }) }
             </div>
-            <button type="button" class={classes!("button", props.vm.faults.is_empty().then_some("go"))} data-name="divide" onclick={divide}>{ props.text("network.divide") }{ " " }<code>{ props.vm.partition_text.clone() }</code></button>
+            <button type="button" class={classes!("button", props.vm.faults.is_empty().then_some("go"))} data-name="divide" onclick={divide}>{ props.text(keys::NETWORK_DIVIDE) }{ " " }<code>{ props.vm.partition_text.clone() }</code></button>
         </>
     }
 }
@@ -79,11 +85,11 @@ fn links(props: &Props) -> Html {
     let vm = &*props.vm;
     html! {
         <>
-            <h3>{ props.text("network.links") }</h3>
-            <p class="note">{ props.text("network.links_help") }</p>
-            <div class="scroll-x" tabindex="0" role="group" aria-label={props.text("network.links")}>
+            <h3>{ props.text(keys::NETWORK_LINKS) }</h3>
+            <p class="note">{ props.text(keys::NETWORK_LINKS_HELP) }</p>
+            <div class="scroll-x" tabindex="0" role="group" aria-label={props.text(keys::NETWORK_LINKS)}>
             <table class="links-table">
-                <thead><tr><th scope="col">{ props.text("network.from_to") }</th>{ for vm.rows.iter().map(|row| html! { <th scope="col">{ row.from.clone() }</th> }) }</tr></thead>
+                <thead><tr><th scope="col">{ props.text(keys::NETWORK_FROM_TO) }</th>{ for vm.rows.iter().map(|row| html! { <th scope="col">{ row.from.clone() }</th> }) }</tr></thead>
                 <tbody>{ for vm.rows.iter().map(|row| html! {
                     <tr key={row.from.clone()}>
                         <th scope="row">{ row.from.clone() }</th>
@@ -99,9 +105,9 @@ fn links(props: &Props) -> Html {
 /// Renders the buttons that cut and hold one directed link.
 fn link(vm: &LinkVm, props: &Props) -> Html {
     let hold_title = if vm.held {
-        props.text("network.release")
+        props.text(keys::NETWORK_RELEASE)
     } else {
-        props.text("network.hold")
+        props.text(keys::NETWORK_HOLD)
     };
     html! {
         <span class="link-actions">

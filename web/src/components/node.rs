@@ -4,6 +4,7 @@ use super::button::{Button, on_click, shortcut_hint};
 use super::handlers::input_value;
 use super::props::Props;
 use crate::action::{Action, Command, Panel, View};
+use crate::i18n::keys;
 use crate::view_model::labels::Field;
 use crate::view_model::node::{ActionVm, NodePanelVm, NodeVm};
 use yew::prelude::*;
@@ -12,12 +13,12 @@ use yew::prelude::*;
 pub(crate) fn node(props: &Props<NodeVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     html! {
-        <section class="node" aria-label={props.text("node.label")}>
+        <section class="node" aria-label={props.text(keys::NODE_LABEL)}>
             if let Some((name, state)) = &vm.title {
                 <p class="selection-title" data-name="node-title"><b>{ name.clone() }</b>{ " " }{ state.clone() }</p>
                 { for vm.actions.iter().map(|vm| action_button(vm, dispatch)) }
                 if vm.has_more {
-                    { Button::new("more", props.text("node.more"), "›", View::Open(Panel::Node)).render(dispatch) }
+                    { Button::new("more", props.text(keys::NODE_MORE), "›", View::Open(Panel::Node)).render(dispatch) }
                 }
             } else {
                 <p class="selection-title" data-name="first-help">{ vm.help.clone() }</p>
@@ -32,7 +33,7 @@ pub(crate) fn action_button(vm: &ActionVm, dispatch: &Callback<Action>) -> Html 
     html! {
         <button type="button" class="button" data-name={vm.name} title={vm.title.clone()} {onclick}>
             { vm.label.clone() }
-            { shortcut_hint(vm.key) }
+            { shortcut_hint(vm.shortcut) }
         </button>
     }
 }
@@ -46,12 +47,12 @@ pub(crate) fn panel(props: &Props<NodePanelVm>) -> Html {
             { props.panel_header(vm.name.clone()) }
             <div class="deeds">
                 { for vm.machine.iter().map(|action| action_button(action, dispatch)) }
-                { Button::new("network", props.text("network.open"), "›", View::Open(Panel::Network)).render(dispatch) }
+                { Button::new("network", props.text(keys::NETWORK_OPEN), "›", View::Open(Panel::Network)).render(dispatch) }
             </div>
-            <h3>{ props.text("node.members") }</h3>
+            <h3>{ props.text(keys::NODE_MEMBERS) }</h3>
             <p class="note">{ vm.membership.clone() }</p>
             <div class="deeds">{ for vm.members.iter().map(|action| action_button(action, dispatch)) }</div>
-            <label class="setting-text"><span>{ props.text("node.changes") }</span>
+            <label class="setting-text"><span>{ props.text(keys::NODE_CHANGES) }</span>
                 <input data-name="changes" autocomplete="off" spellcheck="false" size="8" placeholder="v4 r3" onchange={changes} />
             </label>
         </section>

@@ -1,6 +1,7 @@
 //! The notices. They have their own row, so that they never cover the diagram.
 use super::button::on_click;
 use crate::action::View;
+use crate::i18n::keys;
 use crate::view_model::notices::NoticeVm;
 use yew::prelude::*;
 
@@ -9,7 +10,7 @@ type Props = super::props::Props<Vec<NoticeVm>>;
 /// Renders the notices, each with a button that dismisses it.
 pub(crate) fn notices(props: &Props) -> Html {
     html! {
-        <div class="notices" role="status" aria-label={props.text("notice.label")}>
+        <div class="notices" role="status" aria-label={props.text(keys::NOTICE_LABEL)}>
             { for props.vm.iter().map(|notice| self::notice(notice, props)) }
         </div>
     }
@@ -24,7 +25,7 @@ fn notice(notice: &NoticeVm, props: &Props) -> Html {
             if let Some((label, action)) = &notice.offer {
                 <button type="button" class="button" data-name="offer" onclick={on_click(&props.dispatch, action.clone())}>{ label.clone() }</button>
             }
-            <button type="button" class="button dismiss" aria-label={props.text("notice.dismiss")} onclick={dismiss}>{ "×" }</button>
+            <button type="button" class="button dismiss" aria-label={props.text(keys::NOTICE_DISMISS)} onclick={dismiss}>{ "×" }</button>
         </div>
     }
 }

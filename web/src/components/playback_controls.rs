@@ -4,18 +4,14 @@ use super::button::{Button, on_click};
 use super::picker::{Picker, picker};
 use super::props::Props;
 use crate::action::{Panel, Time, View};
+use crate::i18n::{Key, keys};
 use crate::view_model::playback_controls::{PlaybackControlsVm, PlaybackPanelVm};
 use yew::prelude::*;
 
 /// Renders the back, play and step buttons, and the clock.
 pub(crate) fn playback_controls(props: &Props<PlaybackControlsVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
-    let control = |name: &'static str,
-                   key: &str,
-                   class,
-                   icon: Html,
-                   action: Time,
-                   enabled: bool| {
+    let control = |name: &'static str, key: Key, class, icon: Html, action: Time, enabled: bool| {
         html! {
             <button type="button" class={classes!("control", class)} data-name={name} aria-label={props.text(key)} title={props.text(key)} disabled={!enabled}
                 onclick={on_click(dispatch, action)}><svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">{ icon }</svg></button>
@@ -24,19 +20,19 @@ pub(crate) fn playback_controls(props: &Props<PlaybackControlsVm>) -> Html {
     let line = |path: &'static str| html! { <path class="control__line" d={path} /> };
     let (play, icon) = if vm.playing {
         (
-            "time.pause",
+            keys::TIME_PAUSE,
             html! { <path d="M4 2.5h3v11H4zM9 2.5h3v11H9z" /> },
         )
     } else {
-        ("time.play", html! { <path d="M4.5 2v12l9-6z" /> })
+        (keys::TIME_PLAY, html! { <path d="M4.5 2v12l9-6z" /> })
     };
     html! {
-        <div class="transport" role="group" aria-label={props.text("time.label")}>
-            { control("back", "time.back", None, line("M11 2 4 8l7 6"), Time::Back, vm.can_go_back) }
+        <div class="transport" role="group" aria-label={props.text(keys::TIME_LABEL)}>
+            { control("back", keys::TIME_BACK, None, line("M11 2 4 8l7 6"), Time::Back, vm.can_go_back) }
             { control("play", play, Some("play"), icon, Time::TogglePlay, true) }
-            { control("step", "time.step", vm.step_is_primary.then_some("go"), line("m5 2 7 6-7 6"), Time::Step, true) }
+            { control("step", keys::TIME_STEP, vm.step_is_primary.then_some("go"), line("m5 2 7 6-7 6"), Time::Step, true) }
             if vm.shows_clock {
-                <button type="button" class="when" data-name="pace" title={props.text("time.pace")} onclick={on_click(dispatch, View::Open(Panel::Playback))}>
+                <button type="button" class="when" data-name="pace" title={props.text(keys::TIME_PACE)} onclick={on_click(dispatch, View::Open(Panel::Playback))}>
                     <b data-name="now">{ vm.time.clone() }</b>
                     <span data-name="position">{ vm.position.clone() }<i aria-hidden="true">{ " ▾" }</i></span>
                 </button>
@@ -48,23 +44,23 @@ pub(crate) fn playback_controls(props: &Props<PlaybackControlsVm>) -> Html {
 /// Renders the playback panel: speed, step size, event filter and branches.
 pub(crate) fn playback_panel(props: &Props<PlaybackPanelVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
-    let seek_button = |name, key: &str, hint, action: Time| {
+    let seek_button = |name, key: Key, hint, action: Time| {
         Button::new(name, props.text(key), hint, action).render(dispatch)
     };
     html! {
-        <section class="panel pace" data-name="pace-dialog" aria-label={props.text("time.pace")}>
-            { props.panel_header(props.text("time.pace")) }
-            { picker(Picker::new("speed", props.text("time.speed"), &vm.speeds, dispatch)) }
-            { picker(Picker::new("stop", props.text("stop.label"), &vm.stops, dispatch)) }
-            { picker(Picker { title: Some(props.text("sought.help")), ..Picker::new("sought", props.text("sought.label"), &vm.event_filter, dispatch) }) }
+        <section class="panel pace" data-name="pace-dialog" aria-label={props.text(keys::TIME_PACE)}>
+            { props.panel_header(props.text(keys::TIME_PACE)) }
+            { picker(Picker::new("speed", props.text(keys::TIME_SPEED), &vm.speeds, dispatch)) }
+            { picker(Picker::new("stop", props.text(keys::STOP_LABEL), &vm.stops, dispatch)) }
+            { picker(Picker { title: Some(props.text(keys::SOUGHT_HELP)), ..Picker::new("sought", props.text(keys::SOUGHT_LABEL), &vm.event_filter, dispatch) }) }
             <div class="deeds">
-                { seek_button("prev", "time.prev", "[", Time::PrevMatch) }
-                { seek_button("next", "time.next", "]", Time::NextMatch) }
-                { seek_button("home", "time.home", "Home", Time::Home) }
-                { seek_button("end", "time.end", "End", Time::End) }
+                { seek_button("prev", keys::TIME_PREV, "[", Time::PrevMatch) }
+                { seek_button("next", keys::TIME_NEXT, "]", Time::NextMatch) }
+                { seek_button("home", keys::TIME_HOME, "Home", Time::Home) }
+                { seek_button("end", keys::TIME_END, "End", Time::End) }
             </div>
             if !vm.branches.is_empty() {
-                { picker(Picker { placeholder: Some(props.text("time.branch_pick")), ..Picker::new("branch", props.text("time.branches"), &vm.branches, dispatch) }) }
+                { picker(Picker { placeholder: Some(props.text(keys::TIME_BRANCH_PICK)), ..Picker::new("branch", props.text(keys::TIME_BRANCHES), &vm.branches, dispatch) }) }
             }
         </section>
     }

@@ -1,6 +1,7 @@
 //! The presentation panel: display modes, the speaker window and exports.
 use super::button::{on_click, shortcut_hint};
 use crate::action::{Action, Export, Panel, Run, View};
+use crate::i18n::keys;
 use yew::prelude::*;
 
 /// The state of the display modes that the panel toggles.
@@ -15,12 +16,12 @@ type Props = super::props::Props<PresentationVm>;
 
 /// Renders the presentation panel.
 pub(crate) fn panel(props: &Props) -> Html {
-    let button = |name: &'static str, label, key, pressed: Option<bool>, action: Action| {
+    let button = |name: &'static str, label, shortcut, pressed: Option<bool>, action: Action| {
         let onclick = on_click(&props.dispatch, action);
         html! {
             <button type="button" class="button" data-name={name} aria-pressed={pressed.map(|on| on.to_string())} {onclick}>
                 { props.text(label) }
-                { shortcut_hint(key) }
+                { shortcut_hint(shortcut) }
             </button>
         }
     };
@@ -31,26 +32,26 @@ pub(crate) fn panel(props: &Props) -> Html {
     } = *props.vm;
     let body = html! {
         <>
-            <p class="note">{ props.text("present.help") }</p>
-            <h3>{ props.text("present.show") }</h3>
+            <p class="note">{ props.text(keys::PRESENT_HELP) }</p>
+            <h3>{ props.text(keys::PRESENT_SHOW) }</h3>
             <div class="deeds">
-                { button("logs-only", "present.logs_only", "F", Some(is_presenting), Action::View(View::TogglePresentation)) }
-                { button("time-big", "present.time_big", "Z", Some(is_timeline_tall), Action::View(View::ToggleTallTimeline)) }
-                { button("big", "present.big", "G", Some(has_large_text), Action::View(View::ToggleLargeText)) }
-                { button("black", "present.black", "B", None, Action::View(View::ToggleBlackScreen)) }
-                { button("speaker", "present.speaker", "", None, Action::View(View::OpenSpeakerWindow)) }
+                { button("logs-only", keys::PRESENT_LOGS_ONLY, "F", Some(is_presenting), Action::View(View::TogglePresentation)) }
+                { button("time-big", keys::PRESENT_TIME_BIG, "Z", Some(is_timeline_tall), Action::View(View::ToggleTallTimeline)) }
+                { button("big", keys::PRESENT_BIG, "G", Some(has_large_text), Action::View(View::ToggleLargeText)) }
+                { button("black", keys::PRESENT_BLACK, "B", None, Action::View(View::ToggleBlackScreen)) }
+                { button("speaker", keys::PRESENT_SPEAKER, "", None, Action::View(View::OpenSpeakerWindow)) }
             </div>
-            <h3>{ props.text("present.take") }</h3>
+            <h3>{ props.text(keys::PRESENT_TAKE) }</h3>
             <div class="deeds">
-                { button("export-svg", "present.svg", "", None, Action::Export(Export::Svg)) }
-                { button("export-png", "present.png", "", None, Action::Export(Export::Png)) }
-                { button("export-text", "present.text", "", None, Action::Export(Export::Text)) }
-                { button("share", "present.share", "U", None, Action::View(View::Open(Panel::Share))) }
+                { button("export-svg", keys::PRESENT_SVG, "", None, Action::Export(Export::Svg)) }
+                { button("export-png", keys::PRESENT_PNG, "", None, Action::Export(Export::Png)) }
+                { button("export-text", keys::PRESENT_TEXT, "", None, Action::Export(Export::Text)) }
+                { button("share", keys::PRESENT_SHARE, "U", None, Action::View(View::Open(Panel::Share))) }
             </div>
-            <h3>{ props.text("present.work") }</h3>
-            <p class="note">{ props.text("present.work_help") }</p>
-            <div class="deeds">{ button("fresh", "present.fresh", "", None, Action::Run(Run::Reset)) }</div>
+            <h3>{ props.text(keys::PRESENT_WORK) }</h3>
+            <p class="note">{ props.text(keys::PRESENT_WORK_HELP) }</p>
+            <div class="deeds">{ button("fresh", keys::PRESENT_FRESH, "", None, Action::Run(Run::Reset)) }</div>
         </>
     };
-    props.panel("present", "present-dialog", "present.title", body)
+    props.panel("present", "present-dialog", keys::PRESENT_TITLE, body)
 }

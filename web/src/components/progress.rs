@@ -2,7 +2,7 @@
 use super::button::on_click;
 use super::node::fields;
 use super::px::SMALL_TEXT_BASELINE;
-use crate::i18n::{Locale, args};
+use crate::i18n::{Key, Locale, args, keys};
 use crate::tenths::Tenths;
 use crate::view_model::progress::{DetailVm, ProgressVm, RowVm, TRANSITIONS};
 use yew::prelude::*;
@@ -16,22 +16,22 @@ pub(crate) fn panel(props: &Props) -> Html {
 
 fn leader(vm: &ProgressVm, props: &Props) -> Html {
     let locale = props.locale;
-    let text = |key: &str| locale.text(key).into_owned();
+    let text = |key: Key| locale.get(key).into_owned();
     html! {
         <section class="progress" key={vm.title.clone()} aria-label={vm.title.clone()}>
             <p class="note" data-name="rejections">
-                { locale.fill("progress.rejections", args![count = vm.rejections]) }{ " · " }
-                { locale.fill("progress.strategy", args![strategy = vm.strategy]) }
+                { locale.format(keys::PROGRESS_REJECTIONS, args![count = vm.rejections]) }{ " · " }
+                { locale.format(keys::PROGRESS_STRATEGY, args![strategy = vm.strategy]) }
             </p>
             <table>
                 <thead>
                     <tr>
-                        <th scope="col"><span class="hidden">{ text("progress.node") }</span></th>
-                        <th scope="col">{ text("progress.state") }</th>
+                        <th scope="col"><span class="hidden">{ text(keys::PROGRESS_NODE) }</span></th>
+                        <th scope="col">{ text(keys::PROGRESS_STATE) }</th>
                         <th scope="col">{ "Match" }</th>
                         <th scope="col">{ "Next" }</th>
-                        <th scope="col">{ text("progress.inflights") }</th>
-                        <th scope="col" title={text("progress.rejected")}>{ text("progress.rejected_short") }</th>
+                        <th scope="col">{ text(keys::PROGRESS_INFLIGHTS) }</th>
+                        <th scope="col" title={text(keys::PROGRESS_REJECTED)}>{ text(keys::PROGRESS_REJECTED_SHORT) }</th>
                     </tr>
                 </thead>
                 <tbody>{ for vm.rows.iter().map(|row| self::row(row, props)) }</tbody>
@@ -48,7 +48,7 @@ fn row(row: &RowVm, props: &Props) -> Html {
     let title = row
         .paused
         .clone()
-        .or_else(|| (!row.active).then(|| locale.text("progress.inactive").into_owned()));
+        .or_else(|| (!row.active).then(|| locale.get(keys::PROGRESS_INACTIVE).into_owned()));
     html! {
         <>
         <tr key={row.node.clone()} data-node={row.node.clone()} title={title}>
@@ -84,7 +84,7 @@ fn details(vm: &DetailVm, locale: Locale) -> Html {
             { state_diagram(vm, locale) }
             <p>{ vm.cause.clone() }</p>
             <p class="sending">{ vm.sending.clone() }</p>
-            <div class="slots" role="group" aria-label={locale.text("progress.inflights").into_owned()}>
+            <div class="slots" role="group" aria-label={locale.get(keys::PROGRESS_INFLIGHTS).into_owned()}>
                 { for vm.slots.iter().map(|slot| html! { <span class="slot used">{ *slot }</span> }) }
                 { for (0..vm.free).map(|_| html! { <span class="slot" aria-hidden="true"></span> }) }
                 if vm.more > 0 {
@@ -117,7 +117,7 @@ const STATE_CENTRES: [(i32, i32); 3] = [(44, 18), (196, 18), (120, 66)];
 /// transition.
 fn state_diagram(vm: &DetailVm, locale: Locale) -> Html {
     html! {
-        <svg class="states" viewBox="0 0 240 84" role="img" aria-label={locale.text("progress.graph").into_owned()}>
+        <svg class="states" viewBox="0 0 240 84" role="img" aria-label={locale.get(keys::PROGRESS_GRAPH).into_owned()}>
             { for TRANSITIONS.map(|(from, to)| html! {
                 <path class={classes!("state-transition", (vm.last_transition == Some((from, to))).then_some("last"))} d={arrow(STATE_CENTRES[from], STATE_CENTRES[to])} />
             }) }

@@ -2,7 +2,7 @@
 use super::button::Button;
 use super::focus::with_focus;
 use crate::action::{Action, View};
-use crate::i18n::Locale;
+use crate::i18n::{Key, Locale, keys};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -16,8 +16,8 @@ pub(crate) struct Props<T: PartialEq> {
 
 impl<T: PartialEq> Props<T> {
     /// Returns the translation of `key`.
-    pub(crate) fn text(&self, key: &str) -> String {
-        self.locale.text(key).into_owned()
+    pub(crate) fn text(&self, key: Key) -> String {
+        self.locale.get(key).into_owned()
     }
 
     /// Returns props for a child view model, with the same language and callback.
@@ -34,13 +34,12 @@ impl<T: PartialEq> Props<T> {
         panel_header(title, self.locale, &self.dispatch)
     }
 
-    /// Renders a panel that takes the focus while it is open. `name` is its `data-name` attribute
-    /// and `title` is a locale key.
+    /// Renders a panel that takes the focus while it is open. `name` is its `data-name` attribute.
     pub(crate) fn panel(
         &self,
         class: &'static str,
         name: &'static str,
-        title: &str,
+        title: Key,
         body: Html,
     ) -> Html {
         let title = self.text(title);
@@ -58,6 +57,6 @@ impl<T: PartialEq> Props<T> {
 /// Renders a panel header. It is not generic, so that the WebAssembly module contains its code only
 /// once.
 fn panel_header(title: String, locale: Locale, dispatch: &Callback<Action>) -> Html {
-    let close = Button::new("close", locale.text("app.close"), "Esc", View::Close);
+    let close = Button::new("close", locale.get(keys::APP_CLOSE), "Esc", View::Close);
     html! { <div class="panel-head"><h2>{ title }</h2>{ close.render(dispatch) }</div> }
 }

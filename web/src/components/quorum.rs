@@ -1,5 +1,5 @@
 //! The quorum panel, which shows how close each election or commit is to a majority.
-use crate::i18n::{Locale, args};
+use crate::i18n::{Locale, args, keys};
 use crate::view_model::quorum::{MajorityVm, MemberVm, MeterVm, QuorumVm, Response};
 use yew::prelude::*;
 
@@ -7,7 +7,7 @@ type Props = super::props::Props<QuorumVm>;
 
 /// Renders the quorum panel.
 pub(crate) fn panel(props: &Props) -> Html {
-    let title = props.text("quorum.label");
+    let title = props.text(keys::QUORUM_LABEL);
     let vm = &*props.vm;
     html! {
         <section class="quorum" data-name="quorum" aria-label={title.clone()}>
@@ -27,7 +27,7 @@ fn meter(vm: &MeterVm, locale: Locale) -> Html {
             { for vm.majorities.iter().map(|majority| self::majority(majority, locale)) }
             if !vm.learners.is_empty() {
                 <p class="majority learners">
-                    <span class="majority-label">{ locale.text("quorum.outside").into_owned() }</span>
+                    <span class="majority-label">{ locale.get(keys::QUORUM_OUTSIDE).into_owned() }</span>
                     { for vm.learners.iter().map(member) }
                 </p>
             }
@@ -40,7 +40,7 @@ fn majority(vm: &MajorityVm, locale: Locale) -> Html {
     html! {
         <p class="majority">
             <span class={classes!("count", (vm.have >= vm.needed).then_some("enough"))}>
-                { locale.fill("quorum.count", args![have = vm.have, all = vm.members.len(), needed = vm.needed]) }
+                { locale.format(keys::QUORUM_COUNT, args![have = vm.have, all = vm.members.len(), needed = vm.needed]) }
             </span>
             if !vm.label.is_empty() {
                 <span class="majority-label">{ vm.label.clone() }</span>

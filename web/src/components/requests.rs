@@ -3,6 +3,7 @@ use super::focus::focus_page;
 use super::handlers::input_value;
 use super::picker::{Picker, picker};
 use crate::action::{Action, Client};
+use crate::i18n::{Key, keys};
 use crate::store::client::RequestEdit;
 use crate::view_model::requests::{RequestVm, RequestsVm, Status};
 use yew::prelude::*;
@@ -17,12 +18,12 @@ pub(crate) fn panel(props: &Props) -> Html {
             if vm.accepts_input {
                 { form(props) }
             } else {
-                <p class="note">{ props.text("client.closed") }</p>
+                <p class="note">{ props.text(keys::CLIENT_CLOSED) }</p>
             }
             { list(props) }
         </>
     };
-    props.panel("requests", "requests-dialog", "requests.title", body)
+    props.panel("requests", "requests-dialog", keys::REQUESTS_TITLE, body)
 }
 
 /// Renders the recent requests and their outcomes.
@@ -31,7 +32,7 @@ pub(crate) fn list(props: &Props) -> Html {
     html! {
         <>
             if vm.list.is_empty() {
-                <p class="note">{ props.text("requests.none") }</p>
+                <p class="note">{ props.text(keys::REQUESTS_NONE) }</p>
             }
             <ol class="request-list">{ for vm.list.iter().map(row) }</ol>
             if let Some(count) = &vm.unchecked_note {
@@ -43,7 +44,7 @@ pub(crate) fn list(props: &Props) -> Html {
 
 fn form(props: &Props) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
-    let field = |name: &'static str, label: &str, value: &str, edit: fn(String) -> RequestEdit| {
+    let field = |name: &'static str, label: Key, value: &str, edit: fn(String) -> RequestEdit| {
         let oninput = dispatch
             .reform(move |event: InputEvent| Client::Edit(edit(input_value(&event))).into());
         html! {
@@ -63,21 +64,21 @@ fn form(props: &Props) -> Html {
         Action::Client(Client::SendRequest)
     });
     html! {
-        <form class="request-form" aria-label={props.text("requests.title")} {onsubmit}>
-            { picker(Picker::new("operation", props.text("requests.operation"), &vm.operations, dispatch)) }
-            { field("request-key", "requests.key", &vm.key, RequestEdit::Key) }
+        <form class="request-form" aria-label={props.text(keys::REQUESTS_TITLE)} {onsubmit}>
+            { picker(Picker::new("operation", props.text(keys::REQUESTS_OPERATION), &vm.operations, dispatch)) }
+            { field("request-key", keys::REQUESTS_KEY, &vm.key, RequestEdit::Key) }
             if let Some(value) = &vm.expected {
-                { field("request-expected", "requests.expected", value, RequestEdit::Expected) }
+                { field("request-expected", keys::REQUESTS_EXPECTED, value, RequestEdit::Expected) }
             }
             if let Some(value) = &vm.value {
-                { field("request-value", "requests.value", value, RequestEdit::Value) }
+                { field("request-value", keys::REQUESTS_VALUE, value, RequestEdit::Value) }
             }
             if !vm.modes.is_empty() {
-                { picker(Picker::new("read-mode", props.text("requests.read"), &vm.modes, dispatch)) }
+                { picker(Picker::new("read-mode", props.text(keys::REQUESTS_READ), &vm.modes, dispatch)) }
                 <p class="note">{ vm.guarantee.clone() }</p>
             }
-            { picker(Picker::new("request-via", props.text("client.via"), &vm.via, dispatch)) }
-            <button type="submit" class="button go" data-name="ask">{ props.text("requests.ask") }{ " " }<code>{ vm.request_text.clone() }</code></button>
+            { picker(Picker::new("request-via", props.text(keys::CLIENT_VIA), &vm.via, dispatch)) }
+            <button type="submit" class="button go" data-name="ask">{ props.text(keys::REQUESTS_ASK) }{ " " }<code>{ vm.request_text.clone() }</code></button>
         </form>
     }
 }

@@ -5,6 +5,7 @@ use super::handlers::on_files_picked;
 use super::props::Props;
 use crate::action::{Action, Export, Run};
 use crate::effects::dropped::DroppedFile;
+use crate::i18n::keys;
 use crate::view_model::script::{OutputVm, ScriptPanelVm};
 use yew::prelude::*;
 
@@ -18,10 +19,10 @@ pub(crate) fn panel(props: &Props<ScriptPanelVm>, files: &Callback<Vec<DroppedFi
     let onchange = on_files_picked(files);
     let area = NodeRef::default();
     let panel = html! {
-        <section class="panel script-dialog" data-name="script-dialog" aria-label={props.text("script.title")}>
-            { props.panel_header(props.text("script.title")) }
-            <p class="note">{ props.text("script.help") }</p>
-            <textarea ref={area.clone()} class="script-text" data-name="script-text" aria-label={props.text("script.text")} rows="12" spellcheck="false"
+        <section class="panel script-dialog" data-name="script-dialog" aria-label={props.text(keys::SCRIPT_TITLE)}>
+            { props.panel_header(props.text(keys::SCRIPT_TITLE)) }
+            <p class="note">{ props.text(keys::SCRIPT_HELP) }</p>
+            <textarea ref={area.clone()} class="script-text" data-name="script-text" aria-label={props.text(keys::SCRIPT_TEXT)} rows="12" spellcheck="false"
                 aria-invalid={vm.problem.is_some().to_string()} value={vm.text.clone()} {oninput} />
             if let Some(problem) = &vm.problem {
                 <div class="problem" role="alert" data-name="problem">
@@ -32,11 +33,11 @@ pub(crate) fn panel(props: &Props<ScriptPanelVm>, files: &Callback<Vec<DroppedFi
                 </div>
             }
             <div class="deeds">
-                { Button::new("open-script", props.text("script.open"), "", Run::OpenScript).primary(true).render(&props.dispatch) }
-                { Button::new("take-script", props.text("script.take"), "", Run::CopyRunToScript).render(&props.dispatch) }
-                { Button::new("save-script", props.text("script.save"), "", Export::Script).render(&props.dispatch) }
-                <label class="button file">{ props.text("script.file") }<input type="file" class="hidden" accept=".txt,.raft,.jsonl,.log,.gz,text/plain" {onchange} /></label>
-                <a class="button" data-name="open-logs" href="logs.html">{ props.text("welcome.logs") }</a>
+                { Button::new("open-script", props.text(keys::SCRIPT_OPEN), "", Run::OpenScript).primary(true).render(&props.dispatch) }
+                { Button::new("take-script", props.text(keys::SCRIPT_TAKE), "", Run::CopyRunToScript).render(&props.dispatch) }
+                { Button::new("save-script", props.text(keys::SCRIPT_SAVE), "", Export::Script).render(&props.dispatch) }
+                <label class="button file">{ props.text(keys::SCRIPT_FILE) }<input type="file" class="hidden" accept=".txt,.raft,.jsonl,.log,.gz,text/plain" {onchange} /></label>
+                <a class="button" data-name="open-logs" href="logs.html">{ props.text(keys::WELCOME_LOGS) }</a>
             </div>
         </section>
     };
@@ -47,21 +48,21 @@ pub(crate) fn panel(props: &Props<ScriptPanelVm>, files: &Callback<Vec<DroppedFi
 pub(crate) fn output(props: &Props<OutputVm>) -> Html {
     let vm = &*props.vm;
     html! {
-        <section class="script-output" aria-label={props.text("script.output")}>
-            <h2>{ props.text("script.output") }{ " " }<span class="place">{ vm.location.clone() }</span></h2>
+        <section class="script-output" aria-label={props.text(keys::SCRIPT_OUTPUT)}>
+            <h2>{ props.text(keys::SCRIPT_OUTPUT) }{ " " }<span class="place">{ vm.location.clone() }</span></h2>
             if vm.command.is_empty() {
-                <p class="note">{ props.text("script.waiting") }</p>
+                <p class="note">{ props.text(keys::SCRIPT_WAITING) }</p>
             }
             <code class="command">{ vm.command.clone() }</code>
             if let Some(actual) = &vm.actual {
                 <p class={if vm.expected.is_none() { "verdict good" } else { "verdict bad" }} data-name="verdict">
-                    { props.text(if vm.expected.is_none() { "script.matches" } else { "script.differs" }) }
+                    { props.text(if vm.expected.is_none() { keys::SCRIPT_MATCHES } else { keys::SCRIPT_DIFFERS }) }
                 </p>
-                <pre class="command-output" tabindex="0" aria-label={props.text("script.ours")}>{ actual.clone() }</pre>
+                <pre class="command-output" tabindex="0" aria-label={props.text(keys::SCRIPT_OURS)}>{ actual.clone() }</pre>
             }
             if let Some(expected) = &vm.expected {
-                <h3>{ props.text("script.expected") }</h3>
-                <pre class="command-output" tabindex="0" aria-label={props.text("script.expected")}>{ expected.clone() }</pre>
+                <h3>{ props.text(keys::SCRIPT_EXPECTED) }</h3>
+                <pre class="command-output" tabindex="0" aria-label={props.text(keys::SCRIPT_EXPECTED)}>{ expected.clone() }</pre>
             }
         </section>
     }

@@ -3,6 +3,7 @@ use super::button::on_click;
 use super::handlers::take_input_value;
 use super::picker::{Picker, picker};
 use crate::action::{Action, Command};
+use crate::i18n::keys;
 use crate::view_model::settings::{Control, GroupVm, RowVm};
 use yew::prelude::*;
 
@@ -12,11 +13,11 @@ type Props = super::props::Props<Vec<GroupVm>>;
 pub(crate) fn panel(props: &Props) -> Html {
     let body = html! {
         <>
-            <p class="note">{ props.text(if props.vm.is_empty() { "settings.closed" } else { "settings.help" }) }</p>
+            <p class="note">{ props.text(if props.vm.is_empty() { keys::SETTINGS_CLOSED } else { keys::SETTINGS_HELP }) }</p>
             { for props.vm.iter().map(|group| self::group(group, &props.dispatch)) }
         </>
     };
-    props.panel("settings", "settings-dialog", "settings.title", body)
+    props.panel("settings", "settings-dialog", keys::SETTINGS_TITLE, body)
 }
 
 fn group(vm: &GroupVm, dispatch: &Callback<Action>) -> Html {

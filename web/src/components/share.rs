@@ -1,6 +1,7 @@
 //! The panel for sharing the current position.
 use super::button::{Button, on_click};
 use crate::action::Export;
+use crate::i18n::keys;
 use crate::view_model::share::{QrCodeVm, RowVm, ShareVm};
 use yew::prelude::*;
 
@@ -16,31 +17,31 @@ pub(crate) fn panel(props: &Props) -> Html {
             <p class="note" data-name="share-note">{ vm.note.clone() }</p>
             { for vm.rows.iter().map(|row| self::row(row, props)) }
             if let Some(code) = &vm.code {
-                { self::qr_code(code, &props.text("share.code")) }
+                { self::qr_code(code, &props.text(keys::SHARE_CODE)) }
             }
-            <h3>{ props.text("present.take") }</h3>
+            <h3>{ props.text(keys::PRESENT_TAKE) }</h3>
             <div class="deeds">
-                { export_button("share-svg", "present.svg", Export::Svg) }
-                { export_button("share-png", "present.png", Export::Png) }
-                { export_button("share-text", "present.text", Export::Text) }
-                { export_button("share-script", "share.script", Export::Run) }
+                { export_button("share-svg", keys::PRESENT_SVG, Export::Svg) }
+                { export_button("share-png", keys::PRESENT_PNG, Export::Png) }
+                { export_button("share-text", keys::PRESENT_TEXT, Export::Text) }
+                { export_button("share-script", keys::SHARE_SCRIPT, Export::Run) }
             </div>
         </>
     };
-    props.panel("share", "share-dialog", "share.title", body)
+    props.panel("share", "share-dialog", keys::SHARE_TITLE, body)
 }
 
 fn row(row: &RowVm, props: &Props) -> Html {
     let copy = on_click(&props.dispatch, row.export);
     let label = row.label.clone();
-    let copy_label = format!("{}: {label}", props.locale.text("share.copy"));
+    let copy_label = format!("{}: {label}", props.locale.get(keys::SHARE_COPY));
     html! {
         <div class="share-row">
             <label><span>{ label }</span>
                 <textarea readonly=true rows="2" spellcheck="false" data-name={format!("share-{}", row.name)} value={row.text.clone()} />
             </label>
             <button type="button" class="button" data-name={format!("copy-{}", row.name)} aria-label={copy_label} onclick={copy}>
-                { props.text("share.copy") }
+                { props.text(keys::SHARE_COPY) }
             </button>
         </div>
     }

@@ -6,7 +6,7 @@ use super::node::fields;
 use super::props::Props;
 use super::rich_text::rich_text;
 use crate::action::{Action, Client, Command, Panel, Run, Study, View};
-use crate::i18n::Locale;
+use crate::i18n::{Key, Locale, keys};
 use crate::view_model::prose::Piece;
 use crate::view_model::sections::SectionVm;
 use crate::view_model::source::SourceVm;
@@ -18,8 +18,8 @@ use yew::prelude::*;
 pub(crate) fn story(props: &Props<StoryVm>) -> Html {
     let vm = &*props.vm;
     html! {
-        <section class={classes!("narration", vm.is_violation.then_some("is-bad"))} aria-label={props.text("story.title")}>
-            <h2>{ props.text("story.title") }</h2>
+        <section class={classes!("narration", vm.is_violation.then_some("is-bad"))} aria-label={props.text(keys::STORY_TITLE)}>
+            <h2>{ props.text(keys::STORY_TITLE) }</h2>
             <p class="say" data-name="headline">{ rich_text(&vm.headline) }</p>
             if !vm.explanation.is_empty() {
                 <p class="why" data-name="why">{ rich_text(&vm.explanation) }</p>
@@ -29,7 +29,7 @@ pub(crate) fn story(props: &Props<StoryVm>) -> Html {
             }
             if let Some(repeats) = &vm.next_input_note {
                 <p class="next-input"><span>{ repeats.clone() }</span>
-                    { Button::new("part", props.locale.text("story.part"), "A", Run::Fork).render(&props.dispatch) }
+                    { Button::new("part", props.locale.get(keys::STORY_PART), "A", Run::Fork).render(&props.dispatch) }
                 </p>
             }
             if !vm.past.is_empty() {
@@ -47,27 +47,27 @@ pub(crate) fn welcome(props: &Props<WelcomeVm>) -> Html {
     let start_button = |name: &'static str,
                         title: String,
                         details: String,
-                        key: &str,
+                        shortcut: &'static str,
                         action: Action| {
-        let class = classes!("way", (!key.is_empty()).then_some("go"));
+        let class = classes!("way", (!shortcut.is_empty()).then_some("go"));
         html! {
             <button type="button" {class} data-name={name} onclick={on_click(dispatch, action)}>
                 <span><b>{ title }</b>{ details }</span>
-                if key.is_empty() { <i aria-hidden="true">{ "›" }</i> } else { <kbd aria-hidden="true">{ key }</kbd> }
+                if shortcut.is_empty() { <i aria-hidden="true">{ "›" }</i> } else { <kbd aria-hidden="true">{ shortcut }</kbd> }
             </button>
         }
     };
     html! {
         <section class="welcome" data-name="welcome" aria-label={vm.title.clone()}>
             <h2 class="big-title">{ vm.title.clone() }</h2>
-            <p>{ props.text("welcome.text") }</p>
-            { start_button("begin-propose", vm.propose.clone(), props.text("welcome.propose_more"), "P", Client::ProposeDraft.into()) }
+            <p>{ props.text(keys::WELCOME_TEXT) }</p>
+            { start_button("begin-propose", vm.propose.clone(), props.text(keys::WELCOME_PROPOSE_MORE), "P", Client::ProposeDraft.into()) }
             { start_button("begin-learn", vm.lesson.label.clone(), vm.lesson.details.clone(), "", Study::OpenPath { path: vm.lesson.path.to_owned(), step: None }.into()) }
             if let Some(run) = &vm.run {
-                { start_button("begin-run", props.text("welcome.run"), run.title.clone(), "", Run::Reopen(run.name.clone()).into()) }
+                { start_button("begin-run", props.text(keys::WELCOME_RUN), run.title.clone(), "", Run::Reopen(run.name.clone()).into()) }
             }
             <a class="way" data-name="begin-logs" href="logs.html">
-                <span><b>{ props.text("welcome.logs") }</b>{ props.text("welcome.logs_more") }</span><i aria-hidden="true">{ "›" }</i>
+                <span><b>{ props.text(keys::WELCOME_LOGS) }</b>{ props.text(keys::WELCOME_LOGS_MORE) }</span><i aria-hidden="true">{ "›" }</i>
             </a>
         </section>
     }
@@ -75,13 +75,13 @@ pub(crate) fn welcome(props: &Props<WelcomeVm>) -> Html {
 
 /// Renders a line that lists the network faults, with a button that heals them.
 pub(crate) fn faults(faults: &str, locale: Locale, dispatch: &Callback<Action>) -> Html {
-    let text = |key: &str| locale.text(key).into_owned();
+    let text = |key: Key| locale.get(key).into_owned();
     html! {
         <div class="collapsible faults-line">
             <button type="button" class="collapsible__header" data-name="cuts" onclick={on_click(dispatch, View::Open(Panel::Network))}>
-                <i aria-hidden="true">{ "›" }</i><b>{ text("app.network") }</b><span>{ faults }</span>
+                <i aria-hidden="true">{ "›" }</i><b>{ text(keys::APP_NETWORK) }</b><span>{ faults }</span>
             </button>
-            { Button::new("heal", text("deed.heal"), "H", Command::Heal).render(dispatch) }
+            { Button::new("heal", text(keys::DEED_HEAL), "H", Command::Heal).render(dispatch) }
         </div>
     }
 }

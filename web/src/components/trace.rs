@@ -1,5 +1,6 @@
 //! The panel for a trace that another Raft implementation recorded.
 use super::button::on_click;
+use crate::i18n::keys;
 use crate::view_model::trace::{FindingVm, TraceVm};
 use yew::prelude::*;
 
@@ -9,8 +10,8 @@ type Props = super::props::Props<TraceVm>;
 pub(crate) fn panel(props: &Props) -> Html {
     let vm = &*props.vm;
     html! {
-        <section class="trace" aria-label={props.text("trace.title")} data-name="trace">
-            <h2>{ props.text("trace.title") }{ " " }<span class="place" data-name="trace-place">{ vm.location.clone() }</span></h2>
+        <section class="trace" aria-label={props.text(keys::TRACE_TITLE)} data-name="trace">
+            <h2>{ props.text(keys::TRACE_TITLE) }{ " " }<span class="place" data-name="trace-place">{ vm.location.clone() }</span></h2>
             <p class={if vm.is_clean { "verdict good" } else { "verdict bad" }} data-name="trace-verdict">{ vm.verdict.clone() }</p>
             if !vm.is_clean {
                 <ol class="findings">{ for vm.findings.iter().map(|finding| self::finding(finding, props)) }</ol>
@@ -20,10 +21,10 @@ pub(crate) fn panel(props: &Props) -> Html {
             }
             { for vm.left_out.iter().map(|text| html! { <p class="note">{ text.clone() }</p> }) }
             if vm.records.is_empty() {
-                <p class="note">{ props.text("trace.waiting") }</p>
+                <p class="note">{ props.text(keys::TRACE_WAITING) }</p>
             } else {
-                <h3>{ props.text("trace.records") }</h3>
-                <ol class="problem-lines" tabindex="0" aria-label={props.text("trace.records")}>{ for vm.records.iter().map(|(line, text)| html! {
+                <h3>{ props.text(keys::TRACE_RECORDS) }</h3>
+                <ol class="problem-lines" tabindex="0" aria-label={props.text(keys::TRACE_RECORDS)}>{ for vm.records.iter().map(|(line, text)| html! {
                     <li><span class="line-number">{ *line }</span><code>{ text.clone() }</code></li>
                 }) }</ol>
             }

@@ -3,7 +3,7 @@
 //! Styles are inlined, so the image needs neither the app's style sheets nor its fonts and looks
 //! the same in any viewer.
 use crate::tenths::Tenths;
-use cluster::observe::visible;
+use cluster::observe::escape_control_chars;
 use wasm_bindgen::{JsCast, closure::Closure};
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageElement, Window};
 
@@ -99,7 +99,7 @@ pub(crate) fn svg(root: &Element, lines: &[String]) -> Option<SvgImage> {
             .ok()?;
         // XML has no `&nbsp;` entity and does not allow control characters.
         let html = copy.outer_html().replace("&nbsp;", "&#160;");
-        text.push_str(&visible(html.into()));
+        text.push_str(&escape_control_chars(html.into()));
         text.push('\n');
     }
     text.push_str(&label_elements(

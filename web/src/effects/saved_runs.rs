@@ -103,7 +103,7 @@ fn names(storage: &Storage) -> Vec<String> {
     let keys = (0..count).filter_map(|at| storage.key(at).ok().flatten());
     let names = keys.filter_map(|key| key.strip_prefix(KEY_PREFIX).map(str::to_owned));
     let mut names: Vec<String> = names.collect();
-    cluster::arrange(&mut names, |name| Reverse((name.len(), name.clone())));
+    cluster::insertion_sort_by_key(&mut names, |name| Reverse((name.len(), name.clone())));
     names
 }
 

@@ -236,7 +236,7 @@ fn input(store: &mut Store, text: &str) -> Result<(), ApiError> {
     }
     store.pause();
     let (before, branches) = (store.cursor(), store.run.timeline.branches().len());
-    let (timeline, done) = script::act(store.run.timeline.clone(), text);
+    let (timeline, done) = script::play_commands(store.run.timeline.clone(), text);
     store.run.timeline = timeline;
     store.after_input(before, branches);
     done.map_err(|errors| ApiError::new("input-wrong", &errors[0]))

@@ -143,7 +143,7 @@ impl ReportedState {
         let newest_notice = store.view.notices.list().last();
         Self {
             cursor: store.cursor(),
-            answers: cluster::gather(
+            answers: cluster::collect_by_insert(
                 answers.map(|answer| (answer.card.to_owned(), answer.given.to_owned())),
             ),
             lesson: lesson.map(|lesson| lesson.id.clone()),

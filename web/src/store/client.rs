@@ -4,6 +4,7 @@ use super::commands::rejection_notice;
 use super::selection::current_leader;
 use super::{Store, replace};
 use crate::action::Client;
+use crate::i18n::keys;
 use cluster::input::{Input, NodeInput, ReadMode, Refusal, Request};
 use raft_core::StateType;
 
@@ -24,16 +25,6 @@ pub(crate) enum Operation {
 
 impl Operation {
     pub(crate) const ALL: [Self; 4] = [Self::Put, Self::Get, Self::Cas, Self::Delete];
-
-    /// Returns the name used in HTML attributes and locale keys.
-    pub(crate) fn as_str(self) -> &'static str {
-        match self {
-            Self::Put => "put",
-            Self::Get => "get",
-            Self::Cas => "cas",
-            Self::Delete => "delete",
-        }
-    }
 }
 
 /// A change to one field of the [`RequestDraft`].
@@ -155,7 +146,7 @@ impl Store {
     /// Sends text such as `x=1` as a put request. Text without `=` is a key with an empty value.
     pub(super) fn propose(&mut self, via: Option<u64>, text: String) -> bool {
         let Some(node) = via.or_else(|| self.default_via()) else {
-            return self.notify("notice.nobody_up", Vec::new());
+            return self.notify(keys::NOTICE_NOBODY_UP, Vec::new());
         };
         let text = text.trim();
         if text.is_empty() {
@@ -192,7 +183,7 @@ impl Store {
     /// Sends the drafted request to the chosen node, or to the default one.
     pub(super) fn send_request(&mut self) -> bool {
         let Some(node) = self.client.request.via.or_else(|| self.default_via()) else {
-            return self.notify("notice.nobody_up", Vec::new());
+            return self.notify(keys::NOTICE_NOBODY_UP, Vec::new());
         };
         let request = self.client.request.request();
         self.apply_input(Input::Node(node, NodeInput::Ask { request }))

@@ -4,7 +4,7 @@ use super::Store;
 use super::history::Cursor;
 use super::notice::{self, NoticeText};
 use crate::action::{Command, Shortcut};
-use crate::i18n::args;
+use crate::i18n::{args, keys};
 use cluster::input::{Input, MessageId, MessageInput, NetworkInput, NodeInput, Refusal};
 use raft_core::raftpb::conf_changes_from_str;
 use raft_core::{ConfChangeType, ConfChangeV2, StateType};
@@ -24,12 +24,12 @@ impl Store {
     /// Parses membership changes such as `v4 r3` and proposes them together.
     pub(super) fn change_membership(&mut self, text: &str) -> bool {
         let Some(node) = self.default_via() else {
-            return self.notify("notice.nobody_up", Vec::new());
+            return self.notify(keys::NOTICE_NOBODY_UP, Vec::new());
         };
         let changes = conf_changes_from_str(text).unwrap_or_default();
         if changes.is_empty() {
             let text = notice::excerpt(text);
-            return self.notify("notice.changes", vec![("text", text)]);
+            return self.notify(keys::NOTICE_CHANGES, vec![("text", text)]);
         }
         for change in &changes {
             let (node, kind) = (change.node_id, change.change_type);
@@ -69,9 +69,9 @@ impl Store {
         match (input, verb) {
             (Some(input), _) => self.apply_input(input),
             (None, Shortcut::Deliver | Shortcut::Drop) => {
-                self.notify("notice.select_message", Vec::new())
+                self.notify(keys::NOTICE_SELECT_MESSAGE, Vec::new())
             }
-            (None, _) => self.notify("notice.select_node", Vec::new()),
+            (None, _) => self.notify(keys::NOTICE_SELECT_NODE, Vec::new()),
         }
     }
 
@@ -114,7 +114,7 @@ impl Store {
         };
         let cuts = self.lab().cuts();
         let mut restored: Vec<_> = cuts.into_iter().filter(should_restore).collect();
-        cluster::arrange(&mut restored, |(from, _)| *from == node);
+        cluster::insertion_sort_by_key(&mut restored, |(from, _)| *from == node);
         let uncut = |(from, to)| Input::Network(NetworkInput::Uncut { from, to });
         self.try_apply_inputs(restored.into_iter().map(uncut))
     }
@@ -125,7 +125,7 @@ impl Store {
     /// old branch is kept.
     pub(super) fn try_apply_inputs(&mut self, inputs: impl IntoIterator<Item = Input>) -> bool {
         if self.view.embed.readonly {
-            self.notify("refusal.readonly", Vec::new());
+            self.notify(keys::REFUSAL_READONLY, Vec::new());
             return false;
         }
         // While a step is animated, the diagram lags behind. Finish the step first, because the
@@ -172,18 +172,18 @@ impl Store {
         match (after == *lab, input) {
             (false, _) => Ok(()),
             (true, Input::Network(NetworkInput::Heal)) => {
-                Err(NoticeText::info("notice.nothing_cut", Vec::new()))
+                Err(NoticeText::info(keys::NOTICE_NOTHING_CUT, Vec::new()))
             }
             (true, Input::Node(node, NodeInput::Campaign)) => Err(self.campaign_rejection(*node)),
-            (true, _) => Err(NoticeText::info("notice.no_effect", Vec::new())),
+            (true, _) => Err(NoticeText::info(keys::NOTICE_NO_EFFECT, Vec::new())),
         }
     }
 
     /// Returns the notice that explains why the node cannot start an election.
     fn campaign_rejection(&self, node: u64) -> NoticeText {
         let key = match self.node(node).map(|view| view.role) {
-            Some(StateType::Leader) => "notice.leads_already",
-            _ => "notice.may_not_stand",
+            Some(StateType::Leader) => keys::NOTICE_LEADS_ALREADY,
+            _ => keys::NOTICE_MAY_NOT_STAND,
         };
         NoticeText::info(key, vec![("node", node.to_string())])
     }
@@ -197,7 +197,7 @@ impl Store {
         self.view.notices.expire();
         // In presentation mode the notice would cover the logs.
         if self.run.timeline.branches().len() > branches && !self.view.presentation.presenting {
-            self.notify("notice.forked", Vec::new());
+            self.notify(keys::NOTICE_FORKED, Vec::new());
         }
         self.show_position();
         self.revision += 1;
@@ -208,44 +208,45 @@ impl Store {
 pub(crate) fn rejection_notice(refusal: &Refusal) -> NoticeText {
     let node_arg = |node: &u64| vec![("node", node.to_string())];
     let (key, args) = match refusal {
-        Refusal::UnknownNode { node } => ("refusal.unknown_node", node_arg(node)),
-        Refusal::NodeDown { node } => ("refusal.node_down", node_arg(node)),
-        Refusal::NodeUp { node } => ("refusal.node_up", node_arg(node)),
-        Refusal::UnknownMessage { .. } => ("refusal.unknown_message", Vec::new()),
-        Refusal::NothingToDo { node } => ("refusal.nothing_to_do", node_arg(node)),
-        Refusal::EmptyProposal => ("refusal.empty_proposal", Vec::new()),
-        Refusal::ProposalTooLong { bytes, limit } => {
-            ("refusal.proposal_too_long", args![bytes, limit].to_vec())
-        }
-        Refusal::NothingScheduled => ("refusal.nothing_scheduled", Vec::new()),
-        Refusal::RunIsFull { limit } => ("refusal.run_is_full", args![limit].to_vec()),
-        Refusal::NothingToSet => ("refusal.nothing_to_set", Vec::new()),
-        Refusal::NotYet => ("refusal.not_yet", Vec::new()),
-        Refusal::ScriptRuns => ("refusal.script_runs", Vec::new()),
-        Refusal::TraceIsOver => ("refusal.trace_is_over", Vec::new()),
-        Refusal::NoSuchLink { from, to } => ("refusal.no_such_link", args![from, to].to_vec()),
-        Refusal::NodePaused { node } => ("machine.refused_paused", node_arg(node)),
-        Refusal::NotPaused { node } => ("machine.refused_not_paused", node_arg(node)),
-        Refusal::DiskStalled { node } => ("machine.refused_stalled", node_arg(node)),
+        Refusal::UnknownNode { node } => (keys::REFUSAL_UNKNOWN_NODE, node_arg(node)),
+        Refusal::NodeDown { node } => (keys::REFUSAL_NODE_DOWN, node_arg(node)),
+        Refusal::NodeUp { node } => (keys::REFUSAL_NODE_UP, node_arg(node)),
+        Refusal::UnknownMessage { .. } => (keys::REFUSAL_UNKNOWN_MESSAGE, Vec::new()),
+        Refusal::NothingToDo { node } => (keys::REFUSAL_NOTHING_TO_DO, node_arg(node)),
+        Refusal::EmptyProposal => (keys::REFUSAL_EMPTY_PROPOSAL, Vec::new()),
+        Refusal::ProposalTooLong { bytes, limit } => (
+            keys::REFUSAL_PROPOSAL_TOO_LONG,
+            args![bytes, limit].to_vec(),
+        ),
+        Refusal::NothingScheduled => (keys::REFUSAL_NOTHING_SCHEDULED, Vec::new()),
+        Refusal::RunIsFull { limit } => (keys::REFUSAL_RUN_IS_FULL, args![limit].to_vec()),
+        Refusal::NothingToSet => (keys::REFUSAL_NOTHING_TO_SET, Vec::new()),
+        Refusal::NotYet => (keys::REFUSAL_NOT_YET, Vec::new()),
+        Refusal::ScriptRuns => (keys::REFUSAL_SCRIPT_RUNS, Vec::new()),
+        Refusal::TraceIsOver => (keys::REFUSAL_TRACE_IS_OVER, Vec::new()),
+        Refusal::NoSuchLink { from, to } => (keys::REFUSAL_NO_SUCH_LINK, args![from, to].to_vec()),
+        Refusal::NodePaused { node } => (keys::MACHINE_REFUSED_PAUSED, node_arg(node)),
+        Refusal::NotPaused { node } => (keys::MACHINE_REFUSED_NOT_PAUSED, node_arg(node)),
+        Refusal::DiskStalled { node } => (keys::MACHINE_REFUSED_STALLED, node_arg(node)),
         Refusal::NothingToSnapshot { node, index } => {
-            ("machine.refused_snapshot", args![node, index].to_vec())
+            (keys::MACHINE_REFUSED_SNAPSHOT, args![node, index].to_vec())
         }
-        Refusal::TooManyNodes { limit } => ("machine.refused_nodes", args![limit].to_vec()),
+        Refusal::TooManyNodes { limit } => (keys::MACHINE_REFUSED_NODES, args![limit].to_vec()),
         Refusal::NoSuchMember { node, limit } => {
-            ("machine.refused_member", args![node, limit].to_vec())
+            (keys::MACHINE_REFUSED_MEMBER, args![node, limit].to_vec())
         }
-        Refusal::BadSetting(error) => ("machine.refused_setting", args![error].to_vec()),
-        Refusal::MessageHeld { .. } => ("refusal.message_held", Vec::new()),
-        Refusal::MessageNotHeld { .. } => ("refusal.message_not_held", Vec::new()),
-        Refusal::ClockOff => ("refusal.clock_off", Vec::new()),
-        Refusal::EmptyGroup => ("refusal.empty_group", Vec::new()),
-        Refusal::NodeInTwoGroups { node } => ("refusal.node_in_two_groups", node_arg(node)),
+        Refusal::BadSetting(error) => (keys::MACHINE_REFUSED_SETTING, args![error].to_vec()),
+        Refusal::MessageHeld { .. } => (keys::REFUSAL_MESSAGE_HELD, Vec::new()),
+        Refusal::MessageNotHeld { .. } => (keys::REFUSAL_MESSAGE_NOT_HELD, Vec::new()),
+        Refusal::ClockOff => (keys::REFUSAL_CLOCK_OFF, Vec::new()),
+        Refusal::EmptyGroup => (keys::REFUSAL_EMPTY_GROUP, Vec::new()),
+        Refusal::NodeInTwoGroups { node } => (keys::REFUSAL_NODE_IN_TWO_GROUPS, node_arg(node)),
         Refusal::OutOfRange {
             name,
             value,
             allowed: (low, high),
         } => (
-            "refusal.out_of_range",
+            keys::REFUSAL_OUT_OF_RANGE,
             args![name, value, low, high].to_vec(),
         ),
         Refusal::NoRange {
@@ -253,11 +254,11 @@ pub(crate) fn rejection_notice(refusal: &Refusal) -> NoticeText {
             range: (from, to),
             allowed: (low, high),
         } => (
-            "refusal.no_range",
+            keys::REFUSAL_NO_RANGE,
             args![name, from, to, low, high].to_vec(),
         ),
-        Refusal::BadKey => ("refusal.bad_key", Vec::new()),
-        Refusal::NoLease => ("refusal.no_lease", Vec::new()),
+        Refusal::BadKey => (keys::REFUSAL_BAD_KEY, Vec::new()),
+        Refusal::NoLease => (keys::REFUSAL_NO_LEASE, Vec::new()),
     };
     NoticeText::info(key, args)
 }

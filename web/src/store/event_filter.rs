@@ -1,26 +1,33 @@
 //! The event filter, which selects the events that a search stops at and the timeline shows.
 use super::Store;
+use crate::i18n::{Key, keys};
 use raft_core::MessageType;
 use timeline::{Direction, Kind, Stop};
 
 /// Every filter with the locale key of its name, in the order that the picker lists them.
-pub(crate) const EVENT_FILTERS: &[(Kind, &str)] = &[
-    (Kind::Election, "sought.election"),
-    (Kind::Commit, "sought.commit"),
-    (Kind::Rejection, "sought.rejection"),
-    (Kind::Truncation, "sought.truncation"),
-    (Kind::Snapshot, "sought.snapshot"),
-    (Kind::Membership, "sought.membership"),
-    (Kind::Client, "sought.client"),
-    (Kind::Crash, "sought.crash"),
-    (Kind::Restart, "sought.restart"),
-    (Kind::Fault, "sought.fault"),
-    (Kind::Violation, "sought.violation"),
-    (Kind::Message(MessageType::MsgApp), "sought.app"),
-    (Kind::Message(MessageType::MsgAppResp), "sought.app_resp"),
-    (Kind::Message(MessageType::MsgVote), "sought.vote"),
-    (Kind::Message(MessageType::MsgSnap), "sought.snap"),
-    (Kind::Message(MessageType::MsgHeartbeat), "sought.heartbeat"),
+pub(crate) const EVENT_FILTERS: &[(Kind, Key)] = &[
+    (Kind::Election, keys::SOUGHT_ELECTION),
+    (Kind::Commit, keys::SOUGHT_COMMIT),
+    (Kind::Rejection, keys::SOUGHT_REJECTION),
+    (Kind::Truncation, keys::SOUGHT_TRUNCATION),
+    (Kind::Snapshot, keys::SOUGHT_SNAPSHOT),
+    (Kind::Membership, keys::SOUGHT_MEMBERSHIP),
+    (Kind::Client, keys::SOUGHT_CLIENT),
+    (Kind::Crash, keys::SOUGHT_CRASH),
+    (Kind::Restart, keys::SOUGHT_RESTART),
+    (Kind::Fault, keys::SOUGHT_FAULT),
+    (Kind::Violation, keys::SOUGHT_VIOLATION),
+    (Kind::Message(MessageType::MsgApp), keys::SOUGHT_APP),
+    (
+        Kind::Message(MessageType::MsgAppResp),
+        keys::SOUGHT_APP_RESP,
+    ),
+    (Kind::Message(MessageType::MsgVote), keys::SOUGHT_VOTE),
+    (Kind::Message(MessageType::MsgSnap), keys::SOUGHT_SNAP),
+    (
+        Kind::Message(MessageType::MsgHeartbeat),
+        keys::SOUGHT_HEARTBEAT,
+    ),
 ];
 
 impl Store {
@@ -43,10 +50,10 @@ impl Store {
             return true;
         }
         let filter = EVENT_FILTERS.iter().find(|(other, _)| *other == kind);
-        let name = filter.map_or_else(String::new, |(_, key)| self.text(key));
+        let name = filter.map_or_else(String::new, |(_, key)| self.text(*key));
         let key = match direction {
-            Direction::Next => "notice.none_ahead",
-            Direction::Previous => "notice.none_before",
+            Direction::Next => keys::NOTICE_NONE_AHEAD,
+            Direction::Previous => keys::NOTICE_NONE_BEFORE,
         };
         self.notify(key, vec![("what", name)])
     }
@@ -67,7 +74,7 @@ mod tests {
         for _ in 0..3 {
             store.reduce(Time::NextMatch);
             found.push(store.position());
-            let mark = store.run.timeline.mark_at(store.position());
+            let mark = store.run.timeline.summary_at(store.position());
             assert!(mark.kinds.intersects(Kinds::CRASH));
         }
         assert!(found.windows(2).all(|pair| pair[0] < pair[1]), "{found:?}");

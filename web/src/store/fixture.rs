@@ -4,6 +4,7 @@ use super::lesson::LessonFiles;
 use super::options::Options;
 use super::prefs::{Motion, Prefs};
 use crate::action::{Action, Run};
+use crate::i18n::Key;
 use course::lesson::Kind;
 
 impl Store {
@@ -43,7 +44,7 @@ impl Store {
     }
 
     /// Returns the locale keys of the visible notices, oldest first.
-    pub(crate) fn notice_keys(&self) -> Vec<&'static str> {
+    pub(crate) fn notice_keys(&self) -> Vec<Key> {
         let notices = self.view.notices.list().iter();
         notices.map(|notice| notice.key).collect()
     }

@@ -5,6 +5,7 @@ mod tests;
 use super::Store;
 use super::lesson::Lesson;
 use super::run::RunState;
+use crate::i18n::keys;
 use std::sync::Arc;
 
 /// Maximum number of replaced runs that are kept for undo.
@@ -62,7 +63,7 @@ impl Store {
     /// Returns the current branch and position.
     pub(crate) fn cursor(&self) -> Cursor {
         Cursor {
-            branch: self.run.timeline.line().clone(),
+            branch: self.run.timeline.branch_name().clone(),
             position: self.position(),
         }
     }
@@ -108,7 +109,7 @@ impl Store {
                 self.history.after.push(current);
                 true
             }
-            None => self.notify("notice.nothing_to_undo", Vec::new()),
+            None => self.notify(keys::NOTICE_NOTHING_TO_UNDO, Vec::new()),
         }
     }
 
@@ -135,7 +136,7 @@ impl Store {
                 self.history.before.push(current);
                 true
             }
-            None => self.notify("notice.nothing_to_redo", Vec::new()),
+            None => self.notify(keys::NOTICE_NOTHING_TO_REDO, Vec::new()),
         }
     }
 
@@ -143,8 +144,8 @@ impl Store {
     pub(super) fn fork(&mut self) -> bool {
         self.pause();
         let before = self.cursor();
-        if !self.run.timeline.part() {
-            return self.notify("notice.no_future", Vec::new());
+        if !self.run.timeline.branch_off() {
+            return self.notify(keys::NOTICE_NO_FUTURE, Vec::new());
         }
         self.record_undo(before);
         self.on_timeline_changed();
@@ -183,9 +184,9 @@ impl Store {
         // A command at the end of a branch extended that branch, so cut it off. A command at an
         // earlier position started a new branch, so switching back is enough.
         if entry.before.branch == entry.after.branch
-            || *self.run.timeline.line() != entry.before.branch
+            || *self.run.timeline.branch_name() != entry.before.branch
         {
-            self.run.timeline.part();
+            self.run.timeline.branch_off();
         }
         self.run.proposal_count = entry.proposal_count;
         self.on_timeline_changed();
@@ -204,7 +205,7 @@ impl Store {
         let cursor = self.cursor();
         if let Some(next) = next.filter(|next| next.branch == cursor.branch) {
             self.run.timeline.seek(next.position.max(cursor.position));
-            self.run.timeline.part();
+            self.run.timeline.branch_off();
             self.run.timeline.seek(cursor.position);
         }
         self.on_timeline_changed();
@@ -216,7 +217,7 @@ impl Store {
         let timeline = &mut self.run.timeline;
         let mut branches = timeline.branches().iter();
         let branch = branches.position(|branch| branch.name == cursor.branch);
-        if let Some(branch) = branch.filter(|_| *timeline.line() != cursor.branch) {
+        if let Some(branch) = branch.filter(|_| *timeline.branch_name() != cursor.branch) {
             timeline.switch(branch);
         }
         timeline.seek(cursor.position);

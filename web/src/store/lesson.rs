@@ -12,8 +12,8 @@ use super::path::PathPosition;
 use crate::i18n::Locale;
 use course::challenge::count_actions;
 use course::earlier;
-use course::lesson::{self, Card, GOAL, Kind, Place, Text};
-use script::{self, AnswerKind, Ask, Datum, Goal};
+use course::lesson::{self, Card, CardAnchor, GOAL, Kind, Text};
+use script::{self, AnswerKind, Datum, Goal, Question};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -48,12 +48,12 @@ pub(crate) struct Lesson {
     /// language is available.
     requested_tag: Option<&'static str>,
     /// The name and position of each card, in order. Never empty.
-    pub anchors: Vec<Place>,
+    pub anchors: Vec<CardAnchor>,
     /// The path step that opened this lesson, if any.
     pub path_position: Option<PathPosition>,
     /// Whether the path step selects only some of the lesson's cards.
     pub is_excerpt: bool,
-    questions: Vec<Ask>,
+    questions: Vec<Question>,
     goal: Option<Goal>,
     /// The branch that the cards are anchored to.
     branch: Arc<str>,
@@ -104,7 +104,7 @@ impl Lesson {
     }
 
     /// Returns the name and position of the current card.
-    pub(crate) fn anchor(&self) -> &Place {
+    pub(crate) fn anchor(&self) -> &CardAnchor {
         &self.anchors[self.card_index.min(self.anchors.len() - 1)]
     }
 
@@ -173,7 +173,7 @@ impl Lesson {
     }
 
     /// Returns the question on the current card, if it has one.
-    pub(crate) fn question(&self) -> Option<&Ask> {
+    pub(crate) fn question(&self) -> Option<&Question> {
         let name = &self.anchor().name;
         self.questions
             .iter()
@@ -267,6 +267,6 @@ impl Lesson {
         locale: Locale,
     ) -> Option<String> {
         let goal = self.goal.as_ref().filter(|_| self.is_on_goal_card())?;
-        lesson::missing(goal, self.card(locale)?, timeline)
+        lesson::unmet_condition_text(goal, self.card(locale)?, timeline)
     }
 }

@@ -2,6 +2,7 @@
 //! option is invalid.
 
 use crate::action::Action;
+use crate::i18n::Key;
 
 /// Maximum number of visible notices. The oldest one without an offer is removed first.
 const MAX_SHOWN: usize = 2;
@@ -48,17 +49,17 @@ pub(crate) enum NoticeKind {
 pub(crate) struct NoticeText {
     pub kind: NoticeKind,
     /// The locale key of the text.
-    pub key: &'static str,
+    pub key: Key,
     pub args: Args,
 }
 
 impl NoticeText {
-    pub(crate) fn new(kind: NoticeKind, key: &'static str, args: Args) -> Self {
+    pub(crate) fn new(kind: NoticeKind, key: Key, args: Args) -> Self {
         NoticeText { kind, key, args }
     }
 
     /// Creates a text of the kind [`NoticeKind::Info`].
-    pub(crate) fn info(key: &'static str, args: Args) -> Self {
+    pub(crate) fn info(key: Key, args: Args) -> Self {
         Self::new(NoticeKind::Info, key, args)
     }
 }
@@ -67,12 +68,12 @@ impl NoticeText {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Offer {
     /// The locale key of the button's label.
-    pub label_key: &'static str,
+    pub label_key: Key,
     pub action: Action,
 }
 
 impl Offer {
-    pub(crate) fn new(label_key: &'static str, action: impl Into<Action>) -> Self {
+    pub(crate) fn new(label_key: Key, action: impl Into<Action>) -> Self {
         let action = action.into();
         Offer { label_key, action }
     }
@@ -85,7 +86,7 @@ pub(crate) struct Notice {
     /// Unique within one app instance, and increasing.
     pub id: u32,
     pub kind: NoticeKind,
-    pub key: &'static str,
+    pub key: Key,
     pub args: Args,
     /// Additional texts that are shown in the same notice.
     pub extra_texts: Vec<NoticeText>,
@@ -115,7 +116,7 @@ impl Notices {
     }
 
     /// Shows an informational notice with a button, and removes earlier offers.
-    pub(crate) fn show_offer(&mut self, key: &'static str, args: Args, offer: Offer) {
+    pub(crate) fn show_offer(&mut self, key: Key, args: Args, offer: Offer) {
         self.remove_offers();
         self.push(NoticeText::info(key, args), Some(offer));
     }

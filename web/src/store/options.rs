@@ -8,7 +8,7 @@ use super::path;
 use super::playback::Speed;
 use super::prefs::{self, Depth, Prefs, Theme};
 use super::setup::{self, NODE_COUNTS};
-use crate::i18n::Locale;
+use crate::i18n::{Key, Locale, keys};
 use course::link::Link;
 use raft_core::ProbeStrategy;
 use script::library::{DEFAULT_NODES, DEFAULT_SEED};
@@ -118,16 +118,18 @@ impl Options {
                     .ok()
                     .filter(|nodes| NODE_COUNTS.contains(nodes));
                 let used = DEFAULT_NODES.to_string();
-                self.nodes = nodes.ok_or_else(|| invalid("option.nodes", &used))?;
+                self.nodes = nodes.ok_or_else(|| invalid(keys::OPTION_NODES, &used))?;
             }
             "seed" => {
                 let used = DEFAULT_SEED.to_string();
-                self.seed = value.parse().map_err(|_| invalid("option.seed", &used))?;
+                self.seed = value
+                    .parse()
+                    .map_err(|_| invalid(keys::OPTION_SEED, &used))?;
             }
             "scenario" if setup::is_built_in_scenario(value) => {
                 self.scenario = Some(value.to_owned())
             }
-            "scenario" => return Err(invalid("option.scenario", setup::DEFAULT_SCENARIO)),
+            "scenario" => return Err(invalid(keys::OPTION_SCENARIO, setup::DEFAULT_SCENARIO)),
             "probe" => {
                 let used = self.probe.to_string();
                 let known = "decrement, last-index, term-hint";
@@ -151,7 +153,7 @@ impl Options {
             }
             "speed" => {
                 let exponent = parse_number(value).and_then(speed_exponent);
-                let invalid = || invalid("option.speed", &Speed::default().label());
+                let invalid = || invalid(keys::OPTION_SPEED, &Speed::default().label());
                 self.speed = Some(Speed::new(exponent.ok_or_else(invalid)?));
             }
             "lesson" => self.lesson = Some(value.to_owned()),
@@ -166,7 +168,7 @@ impl Options {
             "link" => self.link = Some(parse_link(value)?),
             "mark" => self.start = (!value.is_empty()).then(|| Start::Mark(value.to_owned())),
             "step" => {
-                let step = value.parse().map_err(|_| invalid("option.step", "0"))?;
+                let step = value.parse().map_err(|_| invalid(keys::OPTION_STEP, "0"))?;
                 self.start = Some(Start::Step(step));
             }
             "panes" => self.set_panes(value)?,
@@ -226,7 +228,7 @@ impl Options {
 fn parse_link(value: &str) -> Result<Link, NoticeText> {
     Link::parse(value).map_err(|error| {
         let args = vec![("why", error.to_string())];
-        NoticeText::new(NoticeKind::InvalidLink, "notice.link", args)
+        NoticeText::new(NoticeKind::InvalidLink, keys::NOTICE_LINK, args)
     })
 }
 
@@ -244,9 +246,9 @@ fn parse_bool(name: &str, value: &str) -> Result<bool, NoticeText> {
 /// LMSs and search engines add their own URL parameters.
 fn misspelling_notice(name: &str) -> Option<NoticeText> {
     let has_similar_length = |known: &&str| known.len().abs_diff(name.len()) <= 1;
-    let meant = script::similar(name, NAMES.into_iter().filter(has_similar_length))?;
+    let meant = script::closest_match(name, NAMES.into_iter().filter(has_similar_length))?;
     Some(option_error(
-        "option.unknown",
+        keys::OPTION_UNKNOWN,
         vec![("name", name.to_owned()), ("meant", meant)],
     ))
 }
@@ -268,7 +270,7 @@ fn speed_exponent(speed: f64) -> Option<i8> {
     (speed > 0.0 && bounds.contains(&exponent)).then_some(exponent as i8)
 }
 
-fn option_error(key: &'static str, args: Args) -> NoticeText {
+fn option_error(key: Key, args: Args) -> NoticeText {
     NoticeText::new(NoticeKind::InvalidOption, key, args)
 }
 
@@ -291,7 +293,7 @@ fn locale_tags() -> String {
 fn invalid_choice(name: &str, value: &str, used: &str, known: &str) -> NoticeText {
     let mut args = notice_args(name, value, used);
     args.push(("known", known.to_owned()));
-    option_error("option.choice", args)
+    option_error(keys::OPTION_CHOICE, args)
 }
 
 /// Truncates a value for quoting, and adds an ellipsis if it was longer.

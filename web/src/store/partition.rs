@@ -1,5 +1,6 @@
 //! The partition editor, in which the user assigns each node to a side.
 use super::Store;
+use crate::i18n::keys;
 use cluster::input::{Input, NetworkInput};
 use std::collections::BTreeMap;
 
@@ -52,7 +53,7 @@ impl Store {
             .sides
             .groups(nodes.iter().map(|node| node.id));
         if groups.len() < 2 {
-            return self.notify("notice.one_side", Vec::new());
+            return self.notify(keys::NOTICE_ONE_SIDE, Vec::new());
         }
         self.apply_input(Input::Network(NetworkInput::Partition { groups }))
     }

@@ -242,9 +242,8 @@ impl Store {
             ahead.seek(timeline.len());
             let quiet_at = (0..MAX_EVENTS_UNTIL_QUIET).find_map(|_| {
                 let here = ahead.position();
-                let description = story::tell(ahead.lab(), ahead.events(), self.depth());
-                (description.headline.starts_with("told.quiet") || !ahead.step_until(Stop::Event))
-                    .then_some(here)
+                let description = story::describe_step(ahead.lab(), ahead.events(), self.depth());
+                (description.is_quiet() || !ahead.step_until(Stop::Event)).then_some(here)
             });
             quiet_at.unwrap_or(timeline.len())
         });

@@ -7,7 +7,7 @@ use super::prefs::Motion;
 use super::{Store, replace};
 use crate::action::Time;
 use cluster::event::{Event, LabEvent};
-use story::News;
+use story::NotableHeadline;
 use timeline::{Direction, Kind, Stop};
 
 /// The ratio of virtual time to real time, stored as a power-of-two exponent.
@@ -110,7 +110,7 @@ pub(crate) struct Playback {
     /// Virtual time since the last step of an etcd test script.
     script_ms: f64,
     /// The last headline that playback held.
-    held_headline: Option<News>,
+    held_headline: Option<NotableHeadline>,
     /// The real time for which playback still holds that headline.
     hold_remaining_ms: f64,
 }
@@ -248,14 +248,14 @@ impl Store {
     }
 
     /// Returns the narration of the current step.
-    pub(crate) fn describe_step(&self) -> story::Told {
+    pub(crate) fn describe_step(&self) -> story::StepDescription {
         let timeline = &self.run.timeline;
-        story::tell(timeline.lab(), timeline.events(), self.depth())
+        story::describe_step(timeline.lab(), timeline.events(), self.depth())
     }
 
     /// Returns the current step's headline if it is worth stopping for.
-    pub(crate) fn notable_headline(&self) -> Option<News> {
-        self.describe_step().news()
+    pub(crate) fn notable_headline(&self) -> Option<NotableHeadline> {
+        self.describe_step().notable_headline()
     }
 
     /// Holds playback briefly if the headline is new, so that the user can read it. Returns whether
@@ -278,7 +278,7 @@ impl Store {
     /// of real time.
     pub(super) fn play_until(&mut self, position: usize, limit_ms: f64) {
         let start = self.run.timeline.position();
-        let span = self.run.timeline.mark_at(position).at_ms as f64 - self.now_ms();
+        let span = self.run.timeline.summary_at(position).at_ms as f64 - self.now_ms();
         self.playback.target = Some(PlayTarget {
             position,
             factor: self.playback.speed.factor().max(span / limit_ms),
@@ -331,7 +331,7 @@ impl Store {
     fn next_step_ms(&self) -> Option<f64> {
         let position = self.run.timeline.position();
         let at = if position < self.run.timeline.len() {
-            Some(self.run.timeline.mark_at(position + 1).at_ms)
+            Some(self.run.timeline.summary_at(position + 1).at_ms)
         } else {
             self.run.timeline.lab().peek()
         };

@@ -1,6 +1,6 @@
 //! User preferences. They persist between visits and are not part of a run.
 use crate::i18n::Locale;
-pub(crate) use story::words::Depth;
+pub(crate) use story::format::Depth;
 use timeline::Stop;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -1,4 +1,5 @@
 //! Tracks why a leader's Progress for a follower changed state, as inferred from the events.
+use crate::i18n::{Key, keys};
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use raft_core::{MessageType, ProgressState, StateType};
 use std::collections::BTreeMap;
@@ -11,7 +12,7 @@ pub(crate) struct ProgressChange {
     pub from: ProgressState,
     pub to: ProgressState,
     /// The locale key of the explanation.
-    pub cause_key: &'static str,
+    pub cause_key: Key,
 }
 
 /// The state changes for each `(leader, follower)` pair, ordered by position.
@@ -64,31 +65,31 @@ fn explain_change(
     follower: u64,
     from: ProgressState,
     to: ProgressState,
-) -> &'static str {
+) -> Key {
     let reported = events.iter().find_map(|event| match event {
         Event::Node(NodeEvent::RoleChanged {
             node,
             to: StateType::Leader,
             ..
-        }) if *node == leader => Some("cause.elected"),
+        }) if *node == leader => Some(keys::CAUSE_ELECTED),
         Event::Log(LogEvent::RejectHandled {
             leader: at,
             follower: peer,
             stale: false,
             ..
-        }) if (*at, *peer) == (leader, follower) => Some("cause.rejected"),
+        }) if (*at, *peer) == (leader, follower) => Some(keys::CAUSE_REJECTED),
         Event::Node(NodeEvent::SnapshotReported {
             node,
             peer,
             arrived,
         }) if (*node, *peer) == (leader, follower) => Some(match arrived {
-            true => "cause.snapshot_arrived",
-            false => "cause.snapshot_failed",
+            true => keys::CAUSE_SNAPSHOT_ARRIVED,
+            false => keys::CAUSE_SNAPSHOT_FAILED,
         }),
         Event::Node(NodeEvent::UnreachableReported { node, peer })
             if (*node, *peer) == (leader, follower) =>
         {
-            Some("cause.unreachable")
+            Some(keys::CAUSE_UNREACHABLE)
         }
         _ => None,
     });
@@ -97,9 +98,9 @@ fn explain_change(
             if message.kind == MessageType::MsgAppResp && message.from == follower && message.to == leader && !message.reject)
     });
     reported.unwrap_or(match (from, to) {
-        (_, ProgressState::Snapshot) => "cause.compacted",
-        (ProgressState::Snapshot, _) if is_acknowledged => "cause.snapshot_applied",
-        _ if is_acknowledged => "cause.acknowledged",
-        _ => "cause.other",
+        (_, ProgressState::Snapshot) => keys::CAUSE_COMPACTED,
+        (ProgressState::Snapshot, _) if is_acknowledged => keys::CAUSE_SNAPSHOT_APPLIED,
+        _ if is_acknowledged => keys::CAUSE_ACKNOWLEDGED,
+        _ => keys::CAUSE_OTHER,
     })
 }

@@ -1,8 +1,8 @@
 //! Keeps the events and headlines of the last few steps, because the simulator keeps only those of
 //! the current step.
 use cluster::event::Event;
-use story::Told;
-use story::words::Depth;
+use story::StepDescription;
+use story::format::Depth;
 use timeline::{Stop, Timeline};
 
 /// Maximum length of each list in [`RecentSteps`].
@@ -13,20 +13,20 @@ const MAX_STEPS: usize = 24;
 pub(crate) struct RecentSteps {
     pub events: Vec<(usize, Vec<Event>)>,
     /// Only the important headlines, which stay available however many other steps follow.
-    pub headlines: Vec<(usize, Told)>,
+    pub headlines: Vec<(usize, StepDescription)>,
 }
 
 impl RecentSteps {
     /// Records the step that led to the timeline's current position.
     pub(crate) fn record(&mut self, timeline: &Timeline, depth: Depth) {
         let (position, events) = (timeline.position(), timeline.events());
-        let description = (Stop::Interesting.at(&timeline.mark_at(position)))
-            .then(|| story::tell(timeline.lab(), events, depth));
+        let description = (Stop::Interesting.matches(&timeline.summary_at(position)))
+            .then(|| story::describe_step(timeline.lab(), events, depth));
         record_at(&mut self.events, position, Some(events.to_vec()));
         record_at(
             &mut self.headlines,
             position,
-            description.filter(Told::matters),
+            description.filter(StepDescription::belongs_in_history),
         );
     }
 }

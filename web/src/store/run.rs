@@ -84,7 +84,7 @@ impl RunState {
         let timeline = setup.start().unwrap_or_else(|_| {
             setup.source = Source::BuiltIn(DEFAULT_SCENARIO.to_owned());
             setup.nodes = DEFAULT_NODES;
-            script::fresh(DEFAULT_NODES, setup.seed, setup.probe)
+            script::fresh_cluster(DEFAULT_NODES, setup.seed, setup.probe)
                 .expect("the default scenario runs with 3 nodes and any seed")
         });
         Self::new(setup, timeline)

@@ -14,6 +14,7 @@ use super::run::RunState;
 use super::setup::{NODE_COUNTS, Setup, Source, is_built_in_scenario};
 use super::thumbnail;
 use crate::action::{Run, Study};
+use crate::i18n::keys;
 use course::lesson::Kind;
 use script::{self, OpenOptions};
 use std::fmt::Write;
@@ -187,10 +188,10 @@ impl Store {
                 Source::BuiltIn(id) => Run::LoadScenario(id.clone()),
                 Source::Custom(_) => Run::Reset,
             };
-            let restart = Offer::new("notice.anew", restart);
+            let restart = Offer::new(keys::NOTICE_ANEW, restart);
             self.view
                 .notices
-                .show_offer("notice.restored", Vec::new(), restart);
+                .show_offer(keys::NOTICE_RESTORED, Vec::new(), restart);
         }
         true
     }
@@ -202,7 +203,7 @@ impl Store {
             SavedText::parse(&run.text).is_some_and(|saved| self.restore(&saved))
         });
         if !opened {
-            return self.notify("notice.not_kept", Vec::new());
+            return self.notify(keys::NOTICE_NOT_KEPT, Vec::new());
         }
         self.run.replaces = Some(name.to_owned());
         self.view.panel = None;
@@ -348,7 +349,7 @@ impl<'a> SavedText<'a> {
         }
         let run = script::play(self.script, &OpenOptions::default()).ok()?;
         let mut timeline = run.timeline;
-        timeline.reach(position);
+        timeline.play_to(position);
         Some(timeline)
     }
 }

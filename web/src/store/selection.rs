@@ -2,6 +2,7 @@
 use super::partition::Sides;
 use super::{Store, replace};
 use crate::action::{Hover, Select};
+use crate::i18n::keys;
 use cluster::view::NodeView;
 use raft_core::StateType;
 
@@ -94,7 +95,7 @@ impl Store {
         let after = self.selection.message.unwrap_or(0);
         let next = ids.clone().filter(|id| *id > after).min().or(ids.min());
         if next.is_none() {
-            return self.notify("notice.no_message", Vec::new());
+            return self.notify(keys::NOTICE_NO_MESSAGE, Vec::new());
         }
         replace(&mut self.selection.message, next)
     }

@@ -1,5 +1,10 @@
 //! The settings of the running cluster: their current values and the inputs that change them.
+mod info;
+
+pub(crate) use info::SettingInfo;
+
 use super::{Store, notice};
+use crate::i18n::{Key, keys};
 use cluster::ClusterConfig;
 use cluster::input::{Input, LinkSettings, Setting};
 use cluster::view::LinkView;
@@ -10,17 +15,15 @@ type Range = (u64, u64);
 
 /// A titled group of controls in the settings panel.
 pub(crate) struct SettingGroup {
-    /// The locale key of the title.
-    pub title: &'static str,
-    /// The locale key of a note about the group.
-    pub note: Option<&'static str>,
+    pub title: Key,
+    /// A note about the group.
+    pub note: Option<Key>,
     pub controls: Vec<SettingControl>,
 }
 
 /// The control for one setting.
 pub(crate) struct SettingControl {
-    /// The stable name used in HTML attributes and locale keys.
-    pub name: &'static str,
+    pub info: SettingInfo,
     pub kind: ControlKind,
 }
 
@@ -40,8 +43,7 @@ pub(crate) enum ControlKind {
 pub(crate) struct Field {
     /// The current value. Empty if the links have different values or if there is no limit.
     pub text: String,
-    /// The locale key of the unit.
-    pub unit: &'static str,
+    pub unit: Key,
     format: FieldFormat,
     /// Builds the setting that applies a new value.
     to_setting: Box<dyn Fn(Range) -> Setting>,
@@ -58,18 +60,18 @@ enum FieldFormat {
 }
 
 /// Creates a checkbox.
-fn switch(name: &'static str, on: bool, to_setting: fn(bool) -> Setting) -> SettingControl {
+fn switch(info: SettingInfo, on: bool, to_setting: fn(bool) -> Setting) -> SettingControl {
     let kind = ControlKind::Switch {
         on,
         toggle: to_setting(!on),
     };
-    SettingControl { name, kind }
+    SettingControl { info, kind }
 }
 
 /// Creates a text field.
 fn field(
-    name: &'static str,
-    unit: &'static str,
+    info: SettingInfo,
+    unit: Key,
     format: FieldFormat,
     value: Option<Range>,
     to_setting: impl Fn(Range) -> Setting + 'static,
@@ -86,41 +88,41 @@ fn field(
         format,
         to_setting,
     });
-    SettingControl { name, kind }
+    SettingControl { info, kind }
 }
 
 /// Creates a text field that accepts a range or a single number.
 fn range(
-    name: &'static str,
-    unit: &'static str,
+    info: SettingInfo,
+    unit: Key,
     value: Option<Range>,
     to_setting: impl Fn(Range) -> Setting + 'static,
 ) -> SettingControl {
-    field(name, unit, FieldFormat::Range, value, to_setting)
+    field(info, unit, FieldFormat::Range, value, to_setting)
 }
 
 /// Creates a text field that accepts a single number.
 fn number(
-    name: &'static str,
-    unit: &'static str,
+    info: SettingInfo,
+    unit: Key,
     value: impl Into<Option<u64>>,
     to_setting: impl Fn(u64) -> Setting + 'static,
 ) -> SettingControl {
     let value = value.into().map(|value| (value, value));
-    field(name, unit, FieldFormat::Number, value, move |(value, _)| {
+    field(info, unit, FieldFormat::Number, value, move |(value, _)| {
         to_setting(value)
     })
 }
 
 /// Creates a text field for a limit, which is empty if the value is [`NO_LIMIT`].
 fn limit(
-    name: &'static str,
-    unit: &'static str,
+    info: SettingInfo,
+    unit: Key,
     value: u64,
     to_setting: fn(u64) -> Setting,
 ) -> SettingControl {
     let value = (value != NO_LIMIT).then_some((value, value));
-    field(name, unit, FieldFormat::Limit, value, move |(value, _)| {
+    field(info, unit, FieldFormat::Limit, value, move |(value, _)| {
         to_setting(value)
     })
 }
@@ -140,23 +142,35 @@ fn set_all_links(change: impl FnOnce(&mut LinkSettings)) -> Setting {
 
 fn raft_controls(config: &ClusterConfig) -> Vec<SettingControl> {
     vec![
-        switch("pre_vote", config.pre_vote, Setting::PreVote),
-        switch("check_quorum", config.check_quorum, Setting::CheckQuorum),
-        switch("lease_reads", config.lease_reads, Setting::LeaseReads),
-        switch("async_writes", config.async_writes, Setting::AsyncWrites),
+        switch(SettingInfo::PRE_VOTE, config.pre_vote, Setting::PreVote),
+        switch(
+            SettingInfo::CHECK_QUORUM,
+            config.check_quorum,
+            Setting::CheckQuorum,
+        ),
+        switch(
+            SettingInfo::LEASE_READS,
+            config.lease_reads,
+            Setting::LeaseReads,
+        ),
+        switch(
+            SettingInfo::ASYNC_WRITES,
+            config.async_writes,
+            Setting::AsyncWrites,
+        ),
         SettingControl {
-            name: "probe",
+            info: SettingInfo::PROBE,
             kind: ControlKind::Probe,
         },
         number(
-            "max_inflight_msgs",
-            "unit.messages",
+            SettingInfo::MAX_INFLIGHT_MSGS,
+            keys::UNIT_MESSAGES,
             config.max_inflight_msgs as u64,
             |count| Setting::MaxInflightMsgs(saturate(count, usize::MAX)),
         ),
         limit(
-            "max_size_per_msg",
-            "unit.bytes",
+            SettingInfo::MAX_SIZE_PER_MSG,
+            keys::UNIT_BYTES,
             config.max_size_per_msg,
             Setting::MaxSizePerMsg,
         ),
@@ -168,22 +182,33 @@ fn host_controls(config: &ClusterConfig) -> Vec<SettingControl> {
     // These settings apply to all nodes.
     let node = None;
     vec![
-        number("tick", "unit.ms", config.tick_ms, move |ms| Setting::Tick {
-            node,
-            ms,
-        }),
-        range("fsync", "unit.ms", Some(config.fsync_ms), move |ms| {
-            Setting::Fsync { node, ms }
-        }),
-        number("snapshot_every", "unit.entries", every, move |every| {
-            Setting::Snapshots { every, keep }
-        }),
-        number("snapshot_keep", "unit.entries", keep, move |keep| {
-            Setting::Snapshots { every, keep }
-        }),
         number(
-            "supervisor",
-            "unit.ms",
+            SettingInfo::TICK,
+            keys::UNIT_MS,
+            config.tick_ms,
+            move |ms| Setting::Tick { node, ms },
+        ),
+        range(
+            SettingInfo::FSYNC,
+            keys::UNIT_MS,
+            Some(config.fsync_ms),
+            move |ms| Setting::Fsync { node, ms },
+        ),
+        number(
+            SettingInfo::SNAPSHOT_EVERY,
+            keys::UNIT_ENTRIES,
+            every,
+            move |every| Setting::Snapshots { every, keep },
+        ),
+        number(
+            SettingInfo::SNAPSHOT_KEEP,
+            keys::UNIT_ENTRIES,
+            keep,
+            move |keep| Setting::Snapshots { every, keep },
+        ),
+        number(
+            SettingInfo::SUPERVISOR,
+            keys::UNIT_MS,
             config.supervisor_ms,
             Setting::Supervisor,
         ),
@@ -193,16 +218,22 @@ fn host_controls(config: &ClusterConfig) -> Vec<SettingControl> {
 fn network_controls(link: LinkSettings) -> Vec<SettingControl> {
     let (loss, duplication) = (link.loss.map(u64::from), link.duplication.map(u64::from));
     vec![
-        range("delay", "unit.ms", link.delay_ms, |ms| {
+        range(SettingInfo::DELAY, keys::UNIT_MS, link.delay_ms, |ms| {
             set_all_links(|all| all.delay_ms = Some(ms))
         }),
-        number("loss", "unit.thousandths", loss, |permille| {
-            set_all_links(|all| all.loss = Some(saturate(permille, u16::MAX)))
-        }),
-        number("duplication", "unit.thousandths", duplication, |permille| {
-            set_all_links(|all| all.duplication = Some(saturate(permille, u16::MAX)))
-        }),
-        switch("reorder", link.reorder.unwrap_or(false), |on| {
+        number(
+            SettingInfo::LOSS,
+            keys::UNIT_THOUSANDTHS,
+            loss,
+            |permille| set_all_links(|all| all.loss = Some(saturate(permille, u16::MAX))),
+        ),
+        number(
+            SettingInfo::DUPLICATION,
+            keys::UNIT_THOUSANDTHS,
+            duplication,
+            |permille| set_all_links(|all| all.duplication = Some(saturate(permille, u16::MAX))),
+        ),
+        switch(SettingInfo::REORDER, link.reorder.unwrap_or(false), |on| {
             set_all_links(|all| all.reorder = Some(on))
         }),
     ]
@@ -210,18 +241,24 @@ fn network_controls(link: LinkSettings) -> Vec<SettingControl> {
 
 fn client_controls(timeout_ms: u64, retries: u32) -> Vec<SettingControl> {
     vec![
-        number("timeout", "unit.ms", timeout_ms, move |timeout_ms| {
-            Setting::Client {
+        number(
+            SettingInfo::TIMEOUT,
+            keys::UNIT_MS,
+            timeout_ms,
+            move |timeout_ms| Setting::Client {
                 timeout_ms,
                 retries,
-            }
-        }),
-        number("retries", "unit.times", u64::from(retries), move |count| {
-            Setting::Client {
+            },
+        ),
+        number(
+            SettingInfo::RETRIES,
+            keys::UNIT_TIMES,
+            u64::from(retries),
+            move |count| Setting::Client {
                 timeout_ms,
                 retries: saturate(count, u32::MAX),
-            }
-        }),
+            },
+        ),
     ]
 }
 
@@ -240,12 +277,12 @@ impl Store {
             note,
             controls,
         };
-        let differ = shared.is_none().then_some("settings.links_differ");
+        let differ = shared.is_none().then_some(keys::SETTINGS_LINKS_DIFFER);
         Some([
-            group("settings.raft", None, raft),
-            group("settings.host", None, host),
-            group("settings.network", differ, network),
-            group("settings.client", None, client),
+            group(keys::SETTINGS_RAFT, None, raft),
+            group(keys::SETTINGS_HOST, None, host),
+            group(keys::SETTINGS_NETWORK, differ, network),
+            group(keys::SETTINGS_CLIENT, None, client),
         ])
     }
 
@@ -253,10 +290,10 @@ impl Store {
     pub(super) fn set_from_text(&mut self, name: &str, text: &str) -> bool {
         let text = text.trim();
         let Some(groups) = self.settings() else {
-            return self.notify("refusal.script_runs", Vec::new());
+            return self.notify(keys::REFUSAL_SCRIPT_RUNS, Vec::new());
         };
         let mut controls = groups.into_iter().flat_map(|group| group.controls);
-        let control = controls.find(|control| control.name == name);
+        let control = controls.find(|control| control.info.name == name);
         let Some(ControlKind::Field(field)) = control.map(|control| control.kind) else {
             return false;
         };
@@ -276,9 +313,9 @@ impl Store {
             return self.apply_input(Input::Set((field.to_setting)(value)));
         }
         let key = if is_range {
-            "settings.bad_range"
+            keys::SETTINGS_BAD_RANGE
         } else {
-            "settings.bad_number"
+            keys::SETTINGS_BAD_NUMBER
         };
         let shown = notice::excerpt(text);
         self.notify(key, vec![("text", shown)])
@@ -312,7 +349,7 @@ mod tests {
         let controls = groups.into_iter().flat_map(|group| group.controls);
         controls
             .filter_map(|control| match control.kind {
-                ControlKind::Field(field) => Some((control.name, field.text)),
+                ControlKind::Field(field) => Some((control.info.name, field.text)),
                 _ => None,
             })
             .collect()
@@ -360,8 +397,8 @@ mod tests {
                 });
                 assert_eq!(store.position(), position, "{name} {typed}");
                 let notice = store.view.notices.list().last().expect("a notice is shown");
-                let bad = ["settings.bad_number", "settings.bad_range"];
-                assert!(bad.contains(&notice.key), "{}", notice.key);
+                let bad = [keys::SETTINGS_BAD_NUMBER, keys::SETTINGS_BAD_RANGE];
+                assert!(bad.contains(&notice.key), "{:?}", notice.key);
             }
         }
     }

@@ -9,6 +9,7 @@ use super::notice::{self, NoticeKind, Offer};
 use super::run::RunState;
 use super::scripts;
 use crate::action::{FileError, FileErrorKind, Panel, Run};
+use crate::i18n::keys;
 use crate::tenths::Tenths;
 use course::challenge;
 use course::link::Link;
@@ -205,7 +206,7 @@ impl Store {
             }
             Run::LoadScenario(id) => self.notify_error(
                 NoticeKind::UnknownScenario,
-                "notice.unknown_scenario",
+                keys::NOTICE_UNKNOWN_SCENARIO,
                 vec![("id", id)],
             ),
             Run::SetNodes(nodes) => self.restart(&|setup| {
@@ -237,7 +238,7 @@ impl Store {
             Run::SourceMissing(url) => {
                 self.finish_fetch();
                 let args = vec![("address", url)];
-                self.notify_error(NoticeKind::MissingSource, "notice.no_source", args)
+                self.notify_error(NoticeKind::MissingSource, keys::NOTICE_NO_SOURCE, args)
             }
             Run::CompareStrategies => self.compare_strategies(),
             Run::CompareBranch(branch) => self.compare_branch(branch),
@@ -250,11 +251,11 @@ impl Store {
         self.view.panel = None;
         self.finish_fetch();
         let key = match error.kind {
-            FileErrorKind::TooLarge => "notice.file_long",
-            FileErrorKind::NotText => "notice.file",
-            FileErrorKind::LegacyEncoding => "notice.file_encoding",
-            FileErrorKind::EtcdWal => "notice.file_etcd",
-            FileErrorKind::NoFile => "notice.file_none",
+            FileErrorKind::TooLarge => keys::NOTICE_FILE_LONG,
+            FileErrorKind::NotText => keys::NOTICE_FILE,
+            FileErrorKind::LegacyEncoding => keys::NOTICE_FILE_ENCODING,
+            FileErrorKind::EtcdWal => keys::NOTICE_FILE_ETCD,
+            FileErrorKind::NoFile => keys::NOTICE_FILE_NONE,
         };
         let limit = (MAX_TRACE_BYTES >> 20).to_string();
         self.notify_error(
@@ -285,7 +286,7 @@ impl Store {
             self.run.is_user_script = is_dropped;
         }
         if is_dropped && self.serialize_run().is_none() {
-            self.notify("notice.too_long_to_keep", Vec::new());
+            self.notify(keys::NOTICE_TOO_LONG_TO_KEEP, Vec::new());
         }
         if !open_now || self.view.script.error.is_some() {
             self.view.show_panel(Panel::Script);
@@ -302,7 +303,7 @@ impl Store {
         };
         let (size, limit) = (text.len(), size_limit(text));
         let args = vec![("size", megabytes(size)), ("limit", megabytes(limit))];
-        size > limit && self.notify("notice.too_big", args)
+        size > limit && self.notify(keys::NOTICE_TOO_BIG, args)
     }
 
     /// Opens the run in a link at the link's position. Shows notices if the run diverges, comes
@@ -325,14 +326,14 @@ impl Store {
                 divergence = divergence.or_else(|| opened.notes.divergence.clone());
                 let end = timeline.len();
                 self.replace_run(opened, timeline);
-                self.run.timeline.reach(link.position.unwrap_or(end));
+                self.run.timeline.play_to(link.position.unwrap_or(end));
                 self.select_leader();
                 self.show_position();
             }
             Err(error) => {
                 self.notify_error(
                     NoticeKind::InvalidLink,
-                    "notice.link",
+                    keys::NOTICE_LINK,
                     vec![("why", error.to_string())],
                 );
                 return;
@@ -340,19 +341,19 @@ impl Store {
         }
         if let Some(error) = divergence {
             let args = vec![("why", error.to_string())];
-            self.notify("notice.link_departs", args);
+            self.notify(keys::NOTICE_LINK_DEPARTS, args);
         }
         if !link.is_current_engine() {
             let engine = link.engine.chars().take(MAX_ENGINE_CHARS).collect();
             self.notify_error(
                 NoticeKind::LinkFromOtherEngine,
-                "notice.link_engine",
+                keys::NOTICE_LINK_ENGINE,
                 vec![("engine", engine)],
             );
         }
-        if let Some(id) = challenge::named(link) {
+        if let Some(id) = challenge::challenge_id(link) {
             let id = id.chars().take(MAX_CHALLENGE_ID_CHARS).collect();
-            self.notify("notice.link_result", vec![("id", id)]);
+            self.notify(keys::NOTICE_LINK_RESULT, vec![("id", id)]);
         }
     }
 
@@ -364,7 +365,7 @@ impl Store {
                 let shown = notice::excerpt(text);
                 self.notify_error(
                     NoticeKind::InvalidOption,
-                    "option.seed",
+                    keys::OPTION_SEED,
                     vec![("value", shown), ("used", self.run.setup.seed.to_string())],
                 )
             }
@@ -380,7 +381,7 @@ impl Store {
             Ok(timeline) => self.replace_run(setup, timeline),
             Err(error) => self.notify_error(
                 NoticeKind::StartFailed,
-                "notice.cannot_start",
+                keys::NOTICE_CANNOT_START,
                 vec![("why", error.to_string())],
             ),
         }
@@ -393,10 +394,10 @@ impl Store {
         let had_user_moved = self.run.has_user_moved && is_free_run;
         self.switch_run(RunState::new(setup, timeline));
         if had_user_moved {
-            let undo = Offer::new("notice.undo", Run::Undo);
+            let undo = Offer::new(keys::NOTICE_UNDO, Run::Undo);
             self.view
                 .notices
-                .show_offer("notice.new_run", Vec::new(), undo);
+                .show_offer(keys::NOTICE_NEW_RUN, Vec::new(), undo);
         }
         true
     }
@@ -431,7 +432,7 @@ impl Store {
 
     /// Returns the run as a script. For an etcd test script or a trace, returns the original text.
     pub(crate) fn run_text(&self) -> String {
-        if self.lab().is_open() {
+        if self.lab().is_interactive() {
             script::write(&self.run.timeline)
         } else {
             self.run.setup.notes.text.clone()

@@ -1,7 +1,7 @@
 //! Tests how actions change the store.
 use super::*;
 use crate::action::{Client, Command, Direction, Panel, Run, Select, Shortcut, View};
-use crate::i18n::Locale;
+use crate::i18n::{Locale, keys};
 use crate::store::client::RequestEdit;
 use crate::store::playback::Speed;
 use cluster::input::{Input, MessageId, MessageInput, NetworkInput, NodeInput};
@@ -69,12 +69,15 @@ fn rejected_inputs_show_a_notice_and_keep_the_draft() {
     store.reduce(Client::ProposeDraft);
     assert_eq!(
         store.notice_keys(),
-        ["refusal.empty_proposal", "refusal.proposal_too_long"],
+        [
+            keys::REFUSAL_EMPTY_PROPOSAL,
+            keys::REFUSAL_PROPOSAL_TOO_LONG
+        ],
         "the latest two notices are shown"
     );
     let notice = &store.view.notices.list()[1];
     assert_eq!(
-        Locale::EN.fill(notice.key, &notice.args),
+        Locale::EN.format(notice.key, &notice.args),
         "The value has 10240 bytes; at most 1024 are taken."
     );
     assert_eq!(
@@ -114,7 +117,7 @@ fn a_rejection_notice_disappears_when_the_next_input_succeeds() {
     store.reduce(Input::Node(2, NodeInput::Restart));
     assert_eq!(
         store.notice_keys(),
-        ["refusal.node_up"],
+        [keys::REFUSAL_NODE_UP],
         "notices with the same key are merged"
     );
     store.reduce(Input::Node(1, NodeInput::Crash));
@@ -137,7 +140,7 @@ fn a_command_at_an_earlier_position_keeps_the_old_branch() {
     store.reduce(Time::Seek(store.run.setup.start_position));
     store.reduce(Input::Node(1, NodeInput::Crash));
     assert_eq!(store.run.timeline.branches().len(), 1);
-    assert!(store.notice_keys().contains(&"notice.forked"));
+    assert!(store.notice_keys().contains(&keys::NOTICE_FORKED));
     store.reduce(Run::SwitchBranch(0));
     assert_eq!(store.run.timeline.len(), end);
 }
@@ -224,7 +227,7 @@ fn escape_closes_one_thing_at_a_time() {
     }
     assert_eq!(
         store.notice_keys(),
-        ["notice.select_node", "notice.select_message"]
+        [keys::NOTICE_SELECT_NODE, keys::NOTICE_SELECT_MESSAGE]
     );
 }
 
@@ -234,10 +237,14 @@ fn a_search_that_finds_nothing_shows_a_notice() {
     run_until(&mut store, Time::NextMatch, |store| {
         !store.view.notices.list().is_empty()
     });
-    assert_eq!(store.notice_keys(), ["notice.nothing_found"]);
+    assert_eq!(store.notice_keys(), [keys::NOTICE_NOTHING_FOUND]);
     store.open_script_text("cluster nodes=1 seed=3 clock=off\n");
     store.reduce(Time::Step);
-    assert!(store.notice_keys().contains(&"refusal.nothing_scheduled"));
+    assert!(
+        store
+            .notice_keys()
+            .contains(&keys::REFUSAL_NOTHING_SCHEDULED)
+    );
 }
 
 #[test]
@@ -304,7 +311,7 @@ fn only_existing_nodes_can_become_members() {
     let mut store = Store::fresh();
     let position = store.position();
     store.reduce(Command::ChangeMembership("r2 v5".to_owned()));
-    assert_eq!(store.notice_keys(), ["refusal.unknown_node"]);
+    assert_eq!(store.notice_keys(), [keys::REFUSAL_UNKNOWN_NODE]);
     assert_eq!(store.position(), position);
 }
 
@@ -386,13 +393,13 @@ fn a_notice_expires_at_the_next_step_and_an_offer_one_step_later() {
     let mut store = Store::fresh();
     store.reduce(Time::Seek(store.run.setup.start_position - 1));
     store.reduce(Client::ProposeDraft);
-    assert_eq!(store.notice_keys(), ["notice.forked"]);
+    assert_eq!(store.notice_keys(), [keys::NOTICE_FORKED]);
     store.reduce(Time::Clicker(Direction::Next));
     assert!(store.notice_keys().is_empty());
-    store.reduce(View::Notify("notice.copied"));
+    store.reduce(View::Notify(keys::NOTICE_COPIED));
     store.reduce(Run::LoadScenario("partition".to_owned()));
-    for keys in [&["notice.new_run"][..], &["notice.new_run"], &[]] {
-        assert_eq!(store.notice_keys(), keys);
+    for expected in [&[keys::NOTICE_NEW_RUN][..], &[keys::NOTICE_NEW_RUN], &[]] {
+        assert_eq!(store.notice_keys(), expected);
         store.reduce(Time::Clicker(Direction::Next));
     }
     store.reduce(Run::LoadScenario("election".to_owned()));
@@ -406,10 +413,10 @@ fn a_notice_expires_at_the_next_step_and_an_offer_one_step_later() {
 #[test]
 fn option_errors_survive_opening_a_run() {
     let mut store = Store::with_options(&[("nodes", "300")]);
-    let keys = store.notice_keys();
-    assert_eq!(keys.len(), 1);
+    let shown = store.notice_keys();
+    assert_eq!(shown.len(), 1);
     store.reduce(Run::LoadScenario("partition".to_owned()));
-    assert_eq!(store.notice_keys(), keys);
+    assert_eq!(store.notice_keys(), shown);
 }
 
 #[test]

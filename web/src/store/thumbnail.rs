@@ -42,7 +42,7 @@ fn row(lab: &Lab, node: &NodeView) -> String {
         let base = if is_persisted { b'0' } else { b'a' - 1 };
         char::from(base + (term % 10) as u8)
     };
-    let cells = lab.cells(node.id, first..=node.log.last).into_iter();
+    let cells = lab.entries(node.id, first..=node.log.last).into_iter();
     let cells = cells.map(|cell| encode_entry(cell.term, cell.durability == Durability::Stored));
     std::iter::once(role)
         .chain(snapshot.then_some('['))

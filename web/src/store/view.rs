@@ -9,6 +9,7 @@ use super::setup::{DEFAULT_SCENARIO, ScriptDraft, Source};
 use super::sizes::Sizes;
 use super::{Store, replace, toggle};
 use crate::action::{Panel, View};
+use crate::i18n::keys;
 use crate::store::effect::Effect;
 
 /// Below this width in CSS pixels, the app uses a single column.
@@ -238,10 +239,10 @@ impl Store {
             View::Notify(key) => self.notify(key, Vec::new()),
             View::AssetFetchFailed => self.notify_error(
                 NoticeKind::AssetFetchFailed,
-                "notice.not_fetched",
+                keys::NOTICE_NOT_FETCHED,
                 Vec::new(),
             ),
-            View::OnlyOpened(name) => self.notify("notice.only_opened", vec![("name", name)]),
+            View::OnlyOpened(name) => self.notify(keys::NOTICE_ONLY_OPENED, vec![("name", name)]),
         }
     }
 

@@ -1,6 +1,7 @@
 //! Opens everything that earlier releases made. `released/README.md` describes the files.
 #![cfg(not(target_arch = "wasm32"))]
 use crate::action::Study;
+use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::catalogue::{CHALLENGES, LESSONS, LessonLocation};
 use crate::store::effect::Effect;
@@ -8,7 +9,7 @@ use crate::store::lesson::LessonFiles;
 use crate::store::lesson_progress::LessonProgress;
 use crate::store::options::Options;
 use crate::store::prefs::{Motion, Prefs};
-use course::challenge::{Challenge, named};
+use course::challenge::{Challenge, challenge_id};
 use course::lesson::{self, Kind};
 use course::link::Link;
 use script::{OpenOptions, Predicate};
@@ -191,10 +192,10 @@ fn open_with_progress(query: &str, progress: LessonProgress) -> Result<Store, St
     let mut store = store.with_saved_state(progress, None);
     fetch(&mut store);
     let notices = store.view.notices.list().iter();
-    let mut complaints = notices.filter(|notice| notice.key != "notice.earlier_lesson");
+    let mut complaints = notices.filter(|notice| notice.key != keys::NOTICE_EARLIER_LESSON);
     match complaints.next() {
         None => Ok(store),
-        Some(notice) => Err(format!("{query}: {} {:?}", notice.key, notice.args)),
+        Some(notice) => Err(format!("{query}: {:?} {:?}", notice.key, notice.args)),
     }
 }
 
@@ -281,7 +282,7 @@ fn link(text: &str, expected: &str) -> Checked {
 /// The result of a challenge counts, with as many inputs as then.
 fn result(text: &str, inputs: &str) -> Checked {
     let link = Link::parse(text).map_err(|error| error.to_string())?;
-    let id = named(&link).ok_or("it names no challenge")?;
+    let id = challenge_id(&link).ok_or("it names no challenge")?;
     let script = read(&root().join("challenges").join(id).join("challenge.raft"));
     let challenge = Challenge::read(id, &script).map_err(|errors| errors[0].to_string())?;
     let verdict = challenge.judge(&link).map_err(|error| error.to_string())?;

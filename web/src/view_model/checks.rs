@@ -1,5 +1,6 @@
 //! The safety properties of the paper's Figure 3, which are checked after every input.
 use crate::store::Store;
+use ::story::invariant_key;
 use cluster::event::Violation;
 
 /// The results of the invariant checks.
@@ -11,28 +12,28 @@ pub(crate) struct ChecksVm {
     pub checked: Vec<String>,
 }
 
-/// Returns the locale key of an invariant's name.
-fn invariant_key(name: &str) -> String {
-    format!("check.{name}")
+/// Returns the translated name of an invariant, or `name` itself if there is no translation.
+fn invariant_label(store: &Store, name: &str) -> String {
+    invariant_key(name).map_or_else(|| name.to_owned(), |key| store.text(key))
 }
 
 /// Returns the checked invariants and their violations at the current position.
 pub(crate) fn checks(store: &Store) -> ChecksVm {
     let lab = store.lab();
-    let name = |invariant| store.text(&invariant_key(invariant));
+    let name = |invariant| invariant_label(store, invariant);
     let violations = lab
         .violations()
         .iter()
         .map(|each| describe_violation(store, each));
     ChecksVm {
         violations: violations.collect(),
-        checked: lab.checked().into_iter().map(name).collect(),
+        checked: lab.checked_invariants().into_iter().map(name).collect(),
     }
 }
 
 /// Returns the name of the violated invariant, followed by the evidence.
 pub(crate) fn describe_violation(store: &Store, violation: &Violation) -> String {
-    let name = store.text(&invariant_key(violation.invariant));
+    let name = invariant_label(store, violation.invariant);
     format!("{name}: {}", violation.evidence)
 }
 
@@ -41,15 +42,16 @@ mod tests {
     use super::*;
     use crate::i18n::Locale;
     use cluster::invariants::TABLE;
-    use trace::recording::CHECKED;
+    use trace::recording::CHECKED_INVARIANTS;
 
     #[test]
     fn every_invariant_has_a_name_in_every_language() {
         for locale in Locale::all() {
             let names = TABLE.iter().map(|invariant| invariant.name);
-            for name in names.chain(CHECKED) {
-                let key = invariant_key(name);
-                assert_ne!(locale.text(&key), key, "{} lacks {key}", locale.tag());
+            for name in names.chain(CHECKED_INVARIANTS) {
+                let key = invariant_key(name).expect("every invariant has a key");
+                // A language that lacks a text shows its key instead.
+                assert_ne!(locale.get(key), key.as_str(), "{}", locale.tag());
             }
         }
     }

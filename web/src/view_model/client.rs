@@ -2,7 +2,7 @@
 use super::labels::{self, Choice};
 use super::style::Tone;
 use crate::action::{Action, Client};
-use crate::i18n::args;
+use crate::i18n::{args, keys};
 use crate::store::Store;
 use crate::store::client::RequestEdit;
 use cluster::input::Request;
@@ -45,11 +45,11 @@ fn last_write_outcome(store: &Store) -> Option<OutcomeVm> {
     let outcome = last.ending.as_ref().map(|ending| &ending.outcome);
     let waiting = open.iter().filter(is_write).count();
     let (key, tone) = match outcome {
-        None if waiting > 1 => ("client.many_wait", Tone::Neutral),
-        None => ("client.waits", Tone::Neutral),
-        Some(RequestOutcome::Answered { .. }) => ("client.confirmed", Tone::Good),
-        Some(RequestOutcome::Failed) => ("client.refused", Tone::Bad),
-        Some(RequestOutcome::Unknown { .. }) => ("client.no_answer", Tone::Bad),
+        None if waiting > 1 => (keys::CLIENT_MANY_WAIT, Tone::Neutral),
+        None => (keys::CLIENT_WAITS, Tone::Neutral),
+        Some(RequestOutcome::Answered { .. }) => (keys::CLIENT_CONFIRMED, Tone::Good),
+        Some(RequestOutcome::Failed) => (keys::CLIENT_REFUSED, Tone::Bad),
+        Some(RequestOutcome::Unknown { .. }) => (keys::CLIENT_NO_ANSWER, Tone::Bad),
     };
     let value: String = last
         .request
@@ -72,8 +72,8 @@ const MAX_FINISHED_REQUESTS: usize = 8;
 /// Builds the proposal field.
 pub(crate) fn client(store: &Store) -> ClientVm {
     let button = match store.default_via() {
-        Some(node) => store.fill("client.propose_to", args![node = labels::node(node)]),
-        None => store.text("client.propose"),
+        Some(node) => store.fill(keys::CLIENT_PROPOSE_TO, args![node = labels::node(node)]),
+        None => store.text(keys::CLIENT_PROPOSE),
     };
     ClientVm {
         draft: store.client.draft.clone(),
@@ -90,9 +90,9 @@ pub(crate) fn target_node_choices(store: &Store) -> Vec<Choice> {
         .default_via()
         .map_or_else(|| "–".to_owned(), labels::node);
     let key = if store.leader().is_some() {
-        "client.via_leader"
+        keys::CLIENT_VIA_LEADER
     } else {
-        "client.via_any"
+        keys::CLIENT_VIA_ANY
     };
     let automatic = Choice {
         label: store.fill(key, args![node = default]),

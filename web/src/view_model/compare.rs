@@ -5,7 +5,7 @@ pub(crate) mod mini_log;
 use super::labels::{self, Choice, time};
 use super::narration;
 use crate::action::{Action, Run, Time};
-use crate::i18n::{Locale, args};
+use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
 use crate::view_model::menu::branch_name;
 use cluster::view::NodeView;
@@ -69,7 +69,7 @@ pub(crate) fn compare(store: &Store) -> CompareVm {
     let compared = comparison.branch.as_ref();
     let selected_branch = compared.map(|branch| branch.index);
     let none = Choice {
-        label: store.text("compare.none"),
+        label: store.text(keys::COMPARE_NONE),
         selected: selected_branch.is_none(),
         action: Action::Run(Run::CompareBranch(None)),
     };
@@ -82,10 +82,12 @@ pub(crate) fn compare(store: &Store) -> CompareVm {
     let repairs = comparison.repairs.iter();
     let max_rejections = repairs.clone().map(|repair| repair.rejections).max();
     let repairs = repairs.map(|repair| StrategyResultVm {
-        name: store.text(::story::probe_key(repair.probe)),
+        name: store.text(::story::probe_strategy_key(repair.probe)),
         rejections: repair.rejections,
         appends: repair.appends,
-        time: repair.ms.map_or_else(|| store.text("compare.never"), time),
+        time: repair
+            .ms
+            .map_or_else(|| store.text(keys::COMPARE_NEVER), time),
         bar_percent: repair.rejections * 100 / max_rejections.unwrap_or(1).max(1),
     });
     CompareVm {
@@ -114,18 +116,20 @@ fn compare_with_branch(store: &Store, branch: &Timeline) -> BranchVm {
             logs: mini_log::mini_logs([(current, Some(&node)), (other_run, other)], window),
         });
     }
-    let first = diff::runs(&store.run.timeline, branch);
+    let first = diff::first_difference(&store.run.timeline, branch);
     let sentence = |events: &[cluster::event::Event]| {
-        let sentence = narration::step(locale, events).into_iter().next();
+        let sentence = narration::describe_events(locale, events)
+            .into_iter()
+            .next();
         sentence.map_or_else(|| "–".to_owned(), |sentence| sentence.text)
     };
     let divergence = match &first {
-        None => store.text("compare.same"),
+        None => store.text(keys::COMPARE_SAME),
         Some(first) => {
-            let event = store.run.timeline.mark_at(first.position).ordinal;
+            let event = store.run.timeline.summary_at(first.position).ordinal;
             let (current, other_run) = (sentence(&first.left), sentence(&first.right));
             store.fill(
-                "compare.parts",
+                keys::COMPARE_PARTS,
                 args![event, here = current, there = other_run],
             )
         }
@@ -146,9 +150,9 @@ fn describe_node(locale: Locale, node: &NodeView) -> String {
         "{} · t{} · {} {} · {} {}",
         labels::role(locale, node),
         node.term,
-        locale.text("compare.last"),
+        locale.get(keys::COMPARE_LAST),
         node.log.last,
-        locale.text("text.committed"),
+        locale.get(keys::TEXT_COMMITTED),
         node.log.committed,
     )
 }

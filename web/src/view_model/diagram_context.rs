@@ -1,12 +1,12 @@
 //! The input of the diagrams: the state of the simulator at one position, and the UI state.
 use crate::action::Hover;
-use crate::i18n::Locale;
+use crate::i18n::{Key, Locale};
 use crate::store::Store;
 use crate::store::prefs::{Depth, Theme};
 use crate::view_model::highlights::LessonHighlights;
-use ::story::latest;
+use ::story::running_nodes_by_term;
 use cluster::event::{Event, LogEvent};
-use cluster::view::{CellView, MessageView, NodeView, ProgressView};
+use cluster::view::{EntryView, MessageView, NodeView, ProgressView};
 use raft_core::{Index, NodeId, StateType, Term};
 use std::ops::RangeInclusive;
 use timeline::lab::Lab;
@@ -14,7 +14,7 @@ use timeline::lab::Lab;
 /// A source of log entries. The diagrams read only the few entries that they show.
 pub(crate) trait EntrySource {
     /// Returns the entries of a node's log within `range`, in order.
-    fn cells(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<CellView>;
+    fn cells(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<EntryView>;
 
     /// Returns the highest index that is committed anywhere in the cluster.
     fn committed(&self) -> Index {
@@ -28,8 +28,8 @@ pub(crate) trait EntrySource {
 }
 
 impl EntrySource for Lab {
-    fn cells(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<CellView> {
-        Lab::cells(self, node, range)
+    fn cells(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<EntryView> {
+        Lab::entries(self, node, range)
     }
 
     fn committed(&self) -> Index {
@@ -37,7 +37,7 @@ impl EntrySource for Lab {
     }
 
     fn committed_term(&self, index: Index) -> Option<Term> {
-        self.chosen(index).map(|(term, _)| term)
+        self.committed_entry(index).map(|(term, _)| term)
     }
 }
 
@@ -100,13 +100,13 @@ impl<'a> DiagramContext<'a> {
     }
 
     /// Returns the translation of `key`.
-    pub(crate) fn text(&self, key: &str) -> String {
-        self.locale.text(key).into_owned()
+    pub(crate) fn text(&self, key: Key) -> String {
+        self.locale.get(key).into_owned()
     }
 
     /// Returns the translation of `key` with its placeholders filled in.
-    pub(crate) fn fill(&self, key: &str, args: &[(&str, String)]) -> String {
-        self.locale.fill(key, args)
+    pub(crate) fn fill(&self, key: Key, args: &[(&str, String)]) -> String {
+        self.locale.format(key, args)
     }
 
     /// Returns whether the etcd view is selected rather than the Paper view.
@@ -130,7 +130,7 @@ impl<'a> DiagramContext<'a> {
 
     /// Returns the running leaders, highest term first. This includes stale leaders.
     pub(crate) fn leaders(&self) -> Vec<&NodeView> {
-        latest(&self.nodes, |role| role == StateType::Leader)
+        running_nodes_by_term(&self.nodes, |role| role == StateType::Leader)
     }
 
     /// Returns a leader's `Progress` for a follower.

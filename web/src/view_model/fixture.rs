@@ -5,7 +5,7 @@ use crate::store::prefs::Depth;
 use crate::store::selection::current_leader;
 use cluster::event::Event;
 use cluster::input::{Input, NodeInput};
-use cluster::view::{CellView, Durability};
+use cluster::view::{Durability, EntryView};
 use raft_core::{Index, NodeId, ProbeStrategy};
 use script::{self, OpenOptions, library};
 use std::cell::Cell;
@@ -22,7 +22,7 @@ pub(crate) fn diagram_context(run: &Timeline) -> DiagramContext<'_> {
         entries: lab,
         events: run.events(),
         display_ms: lab.now_ms() as f64,
-        read_only: !lab.is_open(),
+        read_only: !lab.is_interactive(),
         selected: None,
         selected_message: None,
         hovered: None,
@@ -36,7 +36,7 @@ pub(crate) fn diagram_context(run: &Timeline) -> DiagramContext<'_> {
 
 /// Returns a cluster that has just elected a leader.
 pub(crate) fn elected_cluster(nodes: u64) -> Timeline {
-    script::fresh(nodes, 7, ProbeStrategy::TermHint).expect("the opening scenario runs")
+    script::fresh_cluster(nodes, 7, ProbeStrategy::TermHint).expect("the opening scenario runs")
 }
 
 /// Returns the cluster of the paper's Figure 7, just after n1 is elected.
@@ -98,23 +98,23 @@ pub(crate) fn long_logs() -> LongLogs {
 }
 
 impl EntrySource for LongLogs {
-    fn cells(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<CellView> {
+    fn cells(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<EntryView> {
         let from = (*range.start()).max(1);
         let to = (*range.end()).min(LONG_LOG_LAST_INDEX);
-        let cells: Vec<CellView> = (from..=to).map(|index| long_cell(node, index)).collect();
+        let cells: Vec<EntryView> = (from..=to).map(|index| long_cell(node, index)).collect();
         self.entries_read.set(self.entries_read.get() + cells.len());
         cells
     }
 }
 
 /// Returns an entry of the fake logs. n2 differs from the other nodes from index 60,000 on.
-fn long_cell(node: NodeId, index: Index) -> CellView {
+fn long_cell(node: NodeId, index: Index) -> EntryView {
     let term = match index {
         60_000.. if node == 2 => 3,
         60_000.. => 4 + index / 80_000,
         _ => index / 25_000 + 1,
     };
-    CellView {
+    EntryView {
         index,
         term,
         durability: Durability::Stored,

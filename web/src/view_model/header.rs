@@ -1,7 +1,7 @@
 //! The page header, which names the open lesson or scenario.
 
 use crate::action::Panel;
-use crate::i18n::{Locale, args};
+use crate::i18n::{self, Locale, args, keys};
 use crate::store::Store;
 use crate::store::setup::{DEFAULT_SCENARIO, Source};
 use crate::store::{catalogue, path};
@@ -30,9 +30,9 @@ pub(crate) fn header(store: &Store) -> HeaderVm {
         subtitle: match (number, lesson.map(|lesson| lesson.kind)) {
             (Some(_), _) if position.is_some() => position.unwrap_or_default(),
             (Some(number), Some(course::lesson::Kind::Lesson)) => {
-                store.fill("header.lesson", args![number])
+                store.fill(keys::HEADER_LESSON, args![number])
             }
-            (Some(_), Some(_)) => store.text("header.challenge"),
+            (Some(_), Some(_)) => store.text(keys::HEADER_CHALLENGE),
             _ => String::new(),
         },
         disabled_rules_warning: super::settings::disabled_rules_warning(store),
@@ -44,7 +44,7 @@ pub(crate) fn header(store: &Store) -> HeaderVm {
 /// Returns the name of a learning path and the current step, such as `Raft in an hour 2/8`.
 fn path_progress(locale: Locale, position: &path::PathPosition) -> String {
     let named = path::names().find(|name| *name == position.path);
-    let name = named.map(|name| locale.text(&format!("path.{name}")));
+    let name = named.map(|name| i18n::path_title(locale, name));
     let count = path::steps(&position.path).map_or(0, |steps| steps.len());
     format!(
         "{} {}/{count}",
@@ -61,7 +61,7 @@ pub(crate) fn title(store: &Store) -> String {
         return text.title.clone();
     }
     match &store.run.setup.source {
-        Source::Custom(_) if store.lab().recording().is_some() => store.text("scenario.trace"),
+        Source::Custom(_) if store.lab().recording().is_some() => store.text(keys::SCENARIO_TRACE),
         source => run_name(locale, source, store.lab().nodes().len()),
     }
 }
@@ -70,11 +70,11 @@ pub(crate) fn title(store: &Store) -> String {
 pub(crate) fn run_name(locale: Locale, source: &Source, nodes: usize) -> String {
     match source {
         Source::BuiltIn(id) if id == DEFAULT_SCENARIO => {
-            let names = locale.text("header.clusters");
+            let names = locale.get(keys::HEADER_CLUSTERS);
             let name = names.split('|').nth(nodes.saturating_sub(1));
             name.unwrap_or_default().to_owned()
         }
-        Source::BuiltIn(id) => locale.text(&format!("scenario.{id}")).into_owned(),
-        Source::Custom(_) => locale.text("scenario.own").into_owned(),
+        Source::BuiltIn(id) => i18n::scenario_title(locale, id),
+        Source::Custom(_) => locale.get(keys::SCENARIO_OWN).into_owned(),
     }
 }

@@ -1,9 +1,9 @@
 //! Labels and types that several view models share.
 use crate::action::Action;
-use crate::i18n::{Locale, args};
-pub(crate) use ::story::words::{
-    Depth, Field, entries, message, node, node_or_none, nodes, progress_state, range, stage, time,
-    with_messages,
+use crate::i18n::{Locale, args, keys};
+pub(crate) use ::story::format::{
+    Depth, Field, entries, message, node, node_or_none, nodes, progress_state, range,
+    rename_message_types, stage, time,
 };
 use cluster::view::NodeView;
 use raft_core::StateType;
@@ -19,7 +19,10 @@ pub(crate) struct Choice {
 /// Describes the votes that a candidate has, such as `1 of 5 votes`.
 pub(crate) fn votes(locale: Locale, view: &NodeView) -> String {
     let have = view.votes.iter().filter(|(_, granted)| *granted).count();
-    locale.fill("fold.votes", args![have, all = view.config.voters.len()])
+    locale.format(
+        keys::FOLD_VOTES,
+        args![have, all = view.config.voters.len()],
+    )
 }
 
 /// Returns whether a node is not a voter in its own configuration. A node without a configuration
@@ -34,13 +37,13 @@ fn is_non_member(view: &NodeView) -> bool {
 /// down.
 pub(crate) fn role(locale: Locale, view: &NodeView) -> String {
     let key = match view.role {
-        _ if !view.up => "role.down",
-        StateType::Follower if view.is_learner => "role.learner",
-        StateType::Follower if is_non_member(view) => "role.outside",
-        StateType::Follower => "role.follower",
-        StateType::Candidate => "role.candidate",
-        StateType::Leader => "role.leader",
-        StateType::PreCandidate => "role.pre_candidate",
+        _ if !view.up => keys::ROLE_DOWN,
+        StateType::Follower if view.is_learner => keys::ROLE_LEARNER,
+        StateType::Follower if is_non_member(view) => keys::ROLE_OUTSIDE,
+        StateType::Follower => keys::ROLE_FOLLOWER,
+        StateType::Candidate => keys::ROLE_CANDIDATE,
+        StateType::Leader => keys::ROLE_LEADER,
+        StateType::PreCandidate => keys::ROLE_PRE_CANDIDATE,
     };
-    locale.text(key).into_owned()
+    locale.get(key).into_owned()
 }

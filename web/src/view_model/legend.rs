@@ -4,6 +4,7 @@
 use super::diagram_context::DiagramContext;
 use super::labels;
 use super::logs::{Durability, LaneVm, MessageLayerVm, MessageStyle, PrefixKind};
+use crate::i18n::{Key, keys};
 use crate::store::prefs::Depth;
 use std::rc::Rc;
 
@@ -56,86 +57,110 @@ pub(crate) enum LegendSymbol {
 }
 
 /// Every symbol, with the locale key of its text and the least detailed view that shows it.
-const SYMBOLS: [(LegendSymbol, &str, Depth); 27] = [
-    (LegendSymbol::Entry, "picture.legend.entry", Depth::Paper),
-    (LegendSymbol::NoOp, "picture.legend.empty", Depth::Paper),
-    (LegendSymbol::Stored, "picture.legend.stored", Depth::Paper),
+const SYMBOLS: [(LegendSymbol, Key, Depth); 27] = [
+    (
+        LegendSymbol::Entry,
+        keys::PICTURE_LEGEND_ENTRY,
+        Depth::Paper,
+    ),
+    (LegendSymbol::NoOp, keys::PICTURE_LEGEND_EMPTY, Depth::Paper),
+    (
+        LegendSymbol::Stored,
+        keys::PICTURE_LEGEND_STORED,
+        Depth::Paper,
+    ),
     (
         LegendSymbol::Written,
-        "picture.legend.written",
+        keys::PICTURE_LEGEND_WRITTEN,
         Depth::Paper,
     ),
     (
         LegendSymbol::Unstable,
-        "picture.legend.unstable",
+        keys::PICTURE_LEGEND_UNSTABLE,
         Depth::Paper,
     ),
     (
         LegendSymbol::Committed,
-        "picture.legend.committed",
+        keys::PICTURE_LEGEND_COMMITTED,
         Depth::Paper,
     ),
     (
         LegendSymbol::CommittedElsewhere,
-        "picture.legend.unknown",
+        keys::PICTURE_LEGEND_UNKNOWN,
         Depth::Paper,
     ),
     (
         LegendSymbol::Applied,
-        "picture.legend.applied",
+        keys::PICTURE_LEGEND_APPLIED,
         Depth::Paper,
     ),
-    (LegendSymbol::Changed, "picture.legend.lit", Depth::Paper),
-    (LegendSymbol::Match, "picture.legend.match", Depth::Etcd),
-    (LegendSymbol::Next, "picture.legend.next", Depth::Etcd),
-    (LegendSymbol::Paused, "picture.legend.paused", Depth::Etcd),
+    (
+        LegendSymbol::Changed,
+        keys::PICTURE_LEGEND_LIT,
+        Depth::Paper,
+    ),
+    (LegendSymbol::Match, keys::PICTURE_LEGEND_MATCH, Depth::Etcd),
+    (LegendSymbol::Next, keys::PICTURE_LEGEND_NEXT, Depth::Etcd),
+    (
+        LegendSymbol::Paused,
+        keys::PICTURE_LEGEND_PAUSED,
+        Depth::Etcd,
+    ),
     (
         LegendSymbol::Rejected,
-        "picture.legend.next_back",
+        keys::PICTURE_LEGEND_NEXT_BACK,
         Depth::Paper,
     ),
     (
         LegendSymbol::RemovedEntry,
-        "picture.legend.ghost",
+        keys::PICTURE_LEGEND_GHOST,
         Depth::Paper,
     ),
     (
         LegendSymbol::Snapshot,
-        "picture.legend.snapshot",
+        keys::PICTURE_LEGEND_SNAPSHOT,
         Depth::Etcd,
     ),
-    (LegendSymbol::Leader, "picture.legend.leader", Depth::Paper),
+    (
+        LegendSymbol::Leader,
+        keys::PICTURE_LEGEND_LEADER,
+        Depth::Paper,
+    ),
     (
         LegendSymbol::Candidate,
-        "picture.legend.candidate",
+        keys::PICTURE_LEGEND_CANDIDATE,
         Depth::Paper,
     ),
     (
         LegendSymbol::Follower,
-        "picture.legend.follower",
+        keys::PICTURE_LEGEND_FOLLOWER,
         Depth::Paper,
     ),
-    (LegendSymbol::Down, "picture.legend.down", Depth::Paper),
-    (LegendSymbol::Append, "marks.app", Depth::Paper),
-    (LegendSymbol::Response, "marks.reply", Depth::Paper),
+    (LegendSymbol::Down, keys::PICTURE_LEGEND_DOWN, Depth::Paper),
+    (LegendSymbol::Append, keys::MARKS_APP, Depth::Paper),
+    (LegendSymbol::Response, keys::MARKS_REPLY, Depth::Paper),
     (
         LegendSymbol::RejectResponse,
-        "picture.legend.rejected",
+        keys::PICTURE_LEGEND_REJECTED,
         Depth::Paper,
     ),
-    (LegendSymbol::Vote, "picture.legend.vote", Depth::Paper),
+    (LegendSymbol::Vote, keys::PICTURE_LEGEND_VOTE, Depth::Paper),
     (
         LegendSymbol::Heartbeat,
-        "picture.legend.heartbeat",
+        keys::PICTURE_LEGEND_HEARTBEAT,
         Depth::Paper,
     ),
     (
         LegendSymbol::Lost,
-        "picture.legend.lost_message",
+        keys::PICTURE_LEGEND_LOST_MESSAGE,
         Depth::Paper,
     ),
-    (LegendSymbol::QuorumDots, "marks.disks", Depth::Paper),
-    (LegendSymbol::Outbox, "picture.legend.outbox", Depth::Etcd),
+    (LegendSymbol::QuorumDots, keys::MARKS_DISKS, Depth::Paper),
+    (
+        LegendSymbol::Outbox,
+        keys::PICTURE_LEGEND_OUTBOX,
+        Depth::Etcd,
+    ),
 ];
 
 /// Symbols with their explanations.
@@ -148,8 +173,8 @@ pub(crate) fn all(context: &DiagramContext) -> LegendItems {
         .filter(|(_, _, depth)| *depth == Depth::Paper || context.is_etcd_view());
     visible
         .map(|(symbol, key, _)| {
-            let text = context.locale.text(key);
-            (*symbol, labels::with_messages(context.depth, &text))
+            let text = context.locale.get(*key);
+            (*symbol, labels::rename_message_types(context.depth, &text))
         })
         .collect()
 }
@@ -169,11 +194,11 @@ struct LineItem {
     /// If not all visible symbols fit, those with a higher priority are shown.
     priority: u8,
     /// The locale key of the short explanation.
-    key: &'static str,
+    key: Key,
 }
 
 impl LineItem {
-    const fn new(symbol: LegendSymbol, priority: u8, key: &'static str) -> Self {
+    const fn new(symbol: LegendSymbol, priority: u8, key: Key) -> Self {
         Self {
             symbol,
             priority,
@@ -184,20 +209,20 @@ impl LineItem {
 
 /// The items of the legend line, in the order of an entry's life cycle.
 const LINE_ITEMS: [LineItem; 14] = [
-    LineItem::new(LegendSymbol::Unstable, 8, "marks.unstable"),
-    LineItem::new(LegendSymbol::Written, 8, "marks.written"),
-    LineItem::new(LegendSymbol::Stored, 1, "marks.stored"),
-    LineItem::new(LegendSymbol::Append, 8, "marks.app"),
-    LineItem::new(LegendSymbol::Response, 7, "marks.reply"),
-    LineItem::new(LegendSymbol::QuorumDots, 7, "marks.disks"),
-    LineItem::new(LegendSymbol::Committed, 6, "marks.committed"),
-    LineItem::new(LegendSymbol::CommittedElsewhere, 7, "marks.unknown"),
-    LineItem::new(LegendSymbol::Applied, 5, "marks.applied"),
-    LineItem::new(LegendSymbol::Match, 3, "marks.match"),
-    LineItem::new(LegendSymbol::Next, 4, "marks.next"),
-    LineItem::new(LegendSymbol::RemovedEntry, 7, "marks.lost"),
-    LineItem::new(LegendSymbol::Rejected, 9, "marks.refused"),
-    LineItem::new(LegendSymbol::NoOp, 0, "marks.empty"),
+    LineItem::new(LegendSymbol::Unstable, 8, keys::MARKS_UNSTABLE),
+    LineItem::new(LegendSymbol::Written, 8, keys::MARKS_WRITTEN),
+    LineItem::new(LegendSymbol::Stored, 1, keys::MARKS_STORED),
+    LineItem::new(LegendSymbol::Append, 8, keys::MARKS_APP),
+    LineItem::new(LegendSymbol::Response, 7, keys::MARKS_REPLY),
+    LineItem::new(LegendSymbol::QuorumDots, 7, keys::MARKS_DISKS),
+    LineItem::new(LegendSymbol::Committed, 6, keys::MARKS_COMMITTED),
+    LineItem::new(LegendSymbol::CommittedElsewhere, 7, keys::MARKS_UNKNOWN),
+    LineItem::new(LegendSymbol::Applied, 5, keys::MARKS_APPLIED),
+    LineItem::new(LegendSymbol::Match, 3, keys::MARKS_MATCH),
+    LineItem::new(LegendSymbol::Next, 4, keys::MARKS_NEXT),
+    LineItem::new(LegendSymbol::RemovedEntry, 7, keys::MARKS_LOST),
+    LineItem::new(LegendSymbol::Rejected, 9, keys::MARKS_REFUSED),
+    LineItem::new(LegendSymbol::NoOp, 0, keys::MARKS_EMPTY),
 ];
 
 /// Returns the most important visible symbols that fit in `width` pixels.

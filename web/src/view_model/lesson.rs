@@ -1,13 +1,13 @@
 //! The current card of a lesson, and the result of an exam.
 use super::labels;
-use crate::i18n::{Locale, args};
+use crate::i18n::{self, Locale, args, keys};
 use crate::store::lesson::Lesson;
 use crate::store::setup::is_built_in_scenario;
 use crate::store::{Store, catalogue};
 use course::lesson::Kind;
 pub(crate) use course::lesson::{Block, Inline};
 use course::lesson::{Card, Text};
-use script::{AnswerKind, Ask, Datum};
+use script::{AnswerKind, Datum, Question};
 
 /// The current card of a lesson or challenge.
 #[derive(Clone, Debug, PartialEq)]
@@ -137,12 +137,12 @@ pub(crate) fn card(store: &Store) -> Option<CardVm> {
             status: goal_status(store, lesson),
             done: lesson.goal_result.as_ref().map(|_| {
                 let key = if lesson.solution_shown {
-                    "lesson.shown"
+                    keys::LESSON_SHOWN
                 } else {
-                    "lesson.reached"
+                    keys::LESSON_REACHED
                 };
                 GoalDoneVm {
-                    heading: locale.text(key).into_owned(),
+                    heading: locale.get(key).into_owned(),
                     text: card.done.clone(),
                 }
             }),
@@ -150,7 +150,7 @@ pub(crate) fn card(store: &Store) -> Option<CardVm> {
             forbidden: lesson
                 .forbidden_input
                 .as_ref()
-                .map(|command| locale.fill("lesson.forbidden", args![command])),
+                .map(|command| locale.format(keys::LESSON_FORBIDDEN, args![command])),
             link: lesson
                 .goal_result
                 .as_ref()
@@ -163,11 +163,11 @@ pub(crate) fn card(store: &Store) -> Option<CardVm> {
                 .collect(),
             hint_label: (lesson.hints_shown < card.hints.len()).then(|| {
                 let key = if lesson.hints_shown == 0 {
-                    "lesson.hint"
+                    keys::LESSON_HINT
                 } else {
-                    "lesson.more_hints"
+                    keys::LESSON_MORE_HINTS
                 };
-                locale.text(key).into_owned()
+                locale.get(key).into_owned()
             }),
         }),
         can_go_back: lesson.card_index > 0,
@@ -176,8 +176,8 @@ pub(crate) fn card(store: &Store) -> Option<CardVm> {
         left_out: card.left_out.clone(),
         exam: is_last.then(|| exam_result(locale, lesson, text)).flatten(),
         sources: (is_last && !lesson.is_excerpt).then(|| {
-            locale.fill(
-                "lesson.sources",
+            locale.format(
+                keys::LESSON_SOURCES,
                 args![
                     paper = format_citations(locale, &text.meta.paper),
                     functions = text.meta.functions
@@ -229,17 +229,17 @@ fn plain_text(blocks: &[Block]) -> String {
 fn format_citations(locale: Locale, sources: &str) -> String {
     let (paper, dissertation) = sources.split_once("diss. ").unwrap_or((sources, ""));
     let parts = [
-        ("lesson.paper", paper.trim_end_matches(", ")),
-        ("lesson.dissertation", dissertation),
+        (keys::LESSON_PAPER, paper.trim_end_matches(", ")),
+        (keys::LESSON_DISSERTATION, dissertation),
     ];
     let parts = parts.into_iter().filter(|(_, at)| !at.is_empty());
     let parts: Vec<String> = parts
         .map(|(key, at)| {
-            let at = at.replace("Figure", &locale.text("lesson.figure"));
-            locale.fill(key, args![at])
+            let at = at.replace("Figure", &locale.get(keys::LESSON_FIGURE));
+            locale.format(key, args![at])
         })
         .collect();
-    parts.join(&locale.text("lesson.and"))
+    parts.join(&locale.get(keys::LESSON_AND))
 }
 
 /// Returns the result of an exam, or `None` for any other lesson. An exam is a lesson whose
@@ -262,9 +262,9 @@ fn exam_result(locale: Locale, lesson: &Lesson, text: &Text) -> Option<ExamVm> {
     let (right, all) = (questions.len() - wrong.len(), questions.len());
     (all > 0).then(|| ExamVm {
         count: if wrong.is_empty() {
-            locale.fill("lesson.exam_all", args![all])
+            locale.format(keys::LESSON_EXAM_ALL, args![all])
         } else {
-            locale.fill("lesson.exam", args![right, all])
+            locale.format(keys::LESSON_EXAM, args![right, all])
         },
         wrong,
     })
@@ -280,7 +280,7 @@ fn next_label(store: &Store, lesson: &Lesson) -> String {
             .next()
             .unwrap_or(what);
         match file.trim_end_matches(".raft") {
-            id if is_built_in_scenario(id) => store.text(&format!("scenario.{id}")),
+            id if is_built_in_scenario(id) => i18n::scenario_title(locale, id),
             name => catalogue::title(name, locale).unwrap_or(name).to_owned(),
         }
     };
@@ -290,9 +290,9 @@ fn next_label(store: &Store, lesson: &Lesson) -> String {
         None => lesson.next_lesson_id().map(title),
     };
     match after {
-        Some(title) => locale.fill("lesson.next_lesson", args![title]),
-        None if lesson.is_on_last_card() => locale.text("lesson.to_library").into_owned(),
-        None => locale.text("lesson.next").into_owned(),
+        Some(title) => locale.format(keys::LESSON_NEXT_LESSON, args![title]),
+        None if lesson.is_on_last_card() => locale.get(keys::LESSON_TO_LIBRARY).into_owned(),
+        None => locale.get(keys::LESSON_NEXT).into_owned(),
     }
 }
 
@@ -313,13 +313,13 @@ fn goal_status(store: &Store, lesson: &Lesson) -> Option<String> {
         "▶"
     };
     if lesson.inputs_used(timeline) == 0 {
-        return is_paused.then(|| locale.fill("lesson.your_turn", args![play]));
+        return is_paused.then(|| locale.format(keys::LESSON_YOUR_TURN, args![play]));
     }
     let missing = lesson.describe_unmet_goal(timeline, locale)?;
     Some(if is_paused {
-        locale.fill("lesson.missing_paused", args![missing, play])
+        locale.format(keys::LESSON_MISSING_PAUSED, args![missing, play])
     } else {
-        locale.fill("lesson.missing", args![missing])
+        locale.format(keys::LESSON_MISSING, args![missing])
     })
 }
 
@@ -328,8 +328,8 @@ fn progress_text(store: &Store, lesson: &Lesson, (at, count): (usize, usize)) ->
     let locale = store.view.prefs.locale;
     let minutes = catalogue::minutes(&lesson.id).unwrap_or(0) as usize;
     match minutes * (count - at) / count {
-        0 => locale.fill("lesson.step", args![at, all = count]),
-        left => locale.fill("lesson.step_left", args![at, all = count, left]),
+        0 => locale.format(keys::LESSON_STEP, args![at, all = count]),
+        left => locale.format(keys::LESSON_STEP_LEFT, args![at, all = count, left]),
     }
 }
 
@@ -346,10 +346,10 @@ fn card_title(store: &Store, lesson: &Lesson, card: &Card) -> String {
     let given_shown = given_node.map_or_else(|| given.to_owned(), labels::node);
     match (question.is_right(given), &question.kind, &question.right) {
         (true, ..) if lesson.is_answer_revealed() => card.title.clone(),
-        (true, ..) => locale.text("lesson.right").into_owned(),
-        (_, AnswerKind::Choice(_), _) | (.., None) => locale.text("lesson.not_so").into_owned(),
-        (.., Some(right)) => locale.fill(
-            "lesson.wrong",
+        (true, ..) => locale.get(keys::LESSON_RIGHT).into_owned(),
+        (_, AnswerKind::Choice(_), _) | (.., None) => locale.get(keys::LESSON_NOT_SO).into_owned(),
+        (.., Some(right)) => locale.format(
+            keys::LESSON_WRONG,
             args![right = datum_text(right), given = given_shown],
         ),
     }
@@ -361,9 +361,11 @@ fn input_count_text(store: &Store, lesson: &Lesson) -> Option<String> {
     let par = lesson.solution_inputs;
     match (&lesson.goal_result, lesson.kind) {
         (_, Kind::Lesson) => None,
-        (Some(reached), _) => Some(locale.fill("lesson.took", args![inputs = reached.inputs, par])),
-        (None, _) => Some(locale.fill(
-            "lesson.so_far",
+        (Some(reached), _) => {
+            Some(locale.format(keys::LESSON_TOOK, args![inputs = reached.inputs, par]))
+        }
+        (None, _) => Some(locale.format(
+            keys::LESSON_SO_FAR,
             args![inputs = lesson.inputs_used(&store.run.timeline), par],
         )),
     }
@@ -379,7 +381,7 @@ fn focused_lane(store: &Store, lesson: &Lesson) -> Option<u32> {
     u32::try_from(position).ok()
 }
 
-fn question_vm(store: &Store, lesson: &Lesson, question: &Ask, card: &Card) -> QuestionVm {
+fn question_vm(store: &Store, lesson: &Lesson, question: &Question, card: &Card) -> QuestionVm {
     let locale = store.view.prefs.locale;
     let given = lesson.given_answer().unwrap_or_default();
     let option = |label: String, answer: String| OptionVm {
@@ -415,15 +417,15 @@ fn question_vm(store: &Store, lesson: &Lesson, question: &Ask, card: &Card) -> Q
     });
     let answer = right_answer(lesson, card).filter(|_| options.is_empty() && explanation.is_some());
     QuestionVm {
-        answer: answer.map(|answer| locale.fill("present.answer", args![answer])),
+        answer: answer.map(|answer| locale.format(keys::PRESENT_ANSWER, args![answer])),
         input_prompt: match question.kind {
-            AnswerKind::Number => Some(locale.text("lesson.number").into_owned()),
-            AnswerKind::Index => Some(locale.text("lesson.index").into_owned()),
+            AnswerKind::Number => Some(locale.get(keys::LESSON_NUMBER).into_owned()),
+            AnswerKind::Index => Some(locale.get(keys::LESSON_INDEX).into_owned()),
             _ => None,
         },
         options,
         given: given.to_owned(),
-        given_label: locale.text("lesson.you").into_owned(),
+        given_label: locale.get(keys::LESSON_YOU).into_owned(),
         explanation,
     }
 }

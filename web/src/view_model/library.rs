@@ -1,7 +1,7 @@
 //! The library: lessons, challenges, scenarios by topic, and saved runs.
 pub(crate) mod thumbnail;
 
-use crate::i18n::{Locale, args};
+use crate::i18n::{self, Key, Locale, args, keys};
 use crate::store::catalogue::{CHALLENGES, CatalogueEntry, LESSONS};
 use crate::store::lesson_progress::LessonRecord;
 use crate::store::saved_run::{SavedRun, SavedText};
@@ -9,18 +9,18 @@ use crate::store::setup::{Source, is_built_in_scenario};
 use crate::store::{Store, path};
 use crate::view_model::header;
 
-/// The locale key of each topic, with the ids of its scenarios.
-const TOPICS: [(&str, &[&str]); 9] = [
+/// The title of each topic, with the ids of its scenarios.
+const TOPICS: [(Key, &[&str]); 9] = [
     (
-        "library.elections",
+        keys::LIBRARY_ELECTIONS,
         &["first-light", "election", "split-vote"],
     ),
     (
-        "library.replication",
+        keys::LIBRARY_REPLICATION,
         &["life-of-an-entry", "inflights", "figure-7", "figure-8"],
     ),
     (
-        "library.storage",
+        keys::LIBRARY_STORAGE,
         &[
             "lost-tail",
             "crash-at",
@@ -32,11 +32,11 @@ const TOPICS: [(&str, &[&str]); 9] = [
         ],
     ),
     (
-        "library.snapshots",
+        keys::LIBRARY_SNAPSHOTS,
         &["compaction", "follower-into-snapshot"],
     ),
     (
-        "library.faults",
+        keys::LIBRARY_FAULTS,
         &[
             "two-leaders",
             "partition",
@@ -47,7 +47,7 @@ const TOPICS: [(&str, &[&str]); 9] = [
         ],
     ),
     (
-        "library.clients",
+        keys::LIBRARY_CLIENTS,
         &[
             "stale-leader",
             "stale-read",
@@ -57,15 +57,15 @@ const TOPICS: [(&str, &[&str]); 9] = [
         ],
     ),
     (
-        "library.members",
+        keys::LIBRARY_MEMBERS,
         &["membership", "joint-auto-leave", "demotion"],
     ),
     (
-        "library.handover",
+        keys::LIBRARY_HANDOVER,
         &["transfer", "transfer-lagging", "forget-leader"],
     ),
     (
-        "library.incidents",
+        keys::LIBRARY_INCIDENTS,
         &[
             "half-a-switch",
             "three-of-four",
@@ -183,9 +183,11 @@ pub(crate) fn saved_run(store: &Store, run: &SavedRun) -> RunVm {
     };
     let nodes = value("nodes").and_then(|nodes| nodes.parse().ok());
     let age = run.age_minutes.map(|minutes| match minutes {
-        ..MINUTES_PER_HOUR => ("library.minutes_ago", minutes),
-        MINUTES_PER_HOUR..DAYS_FROM_MINUTES => ("library.hours_ago", minutes / MINUTES_PER_HOUR),
-        _ => ("library.days_ago", minutes / MINUTES_PER_DAY),
+        ..MINUTES_PER_HOUR => (keys::LIBRARY_MINUTES_AGO, minutes),
+        MINUTES_PER_HOUR..DAYS_FROM_MINUTES => {
+            (keys::LIBRARY_HOURS_AGO, minutes / MINUTES_PER_HOUR)
+        }
+        _ => (keys::LIBRARY_DAYS_AGO, minutes / MINUTES_PER_DAY),
     });
     RunVm {
         name: run.name.clone(),
@@ -203,20 +205,20 @@ pub(crate) fn library(store: &Store) -> LibraryVm {
     let count = LESSONS.iter().filter(done).count();
     let (title, watch) = next.map_or(("", ""), |entry| title_and_watch(store.locale(), entry));
     let minutes = next.map_or(0, |entry| entry.minutes);
-    let topic = |(key, ids): &(&str, &[&str])| TopicVm {
-        title: store.text(key),
+    let topic = |(key, ids): &(Key, &[&str])| TopicVm {
+        title: store.text(*key),
         scenarios: ids.iter().map(|id| scenario_item(store, id)).collect(),
     };
     let headline = match count {
-        0 => store.fill("library.first", args![title]),
-        1 => store.fill("library.one_done", args![title]),
-        _ if count == LESSONS.len() => store.text("library.all_done"),
-        _ => store.fill("library.some_done", args![count, title]),
+        0 => store.fill(keys::LIBRARY_FIRST, args![title]),
+        1 => store.fill(keys::LIBRARY_ONE_DONE, args![title]),
+        _ if count == LESSONS.len() => store.text(keys::LIBRARY_ALL_DONE),
+        _ => store.fill(keys::LIBRARY_SOME_DONE, args![count, title]),
     };
     let delete_key = if store.study.is_confirming_delete {
-        "library.forget_sure"
+        keys::LIBRARY_FORGET_SURE
     } else {
-        "library.forget"
+        keys::LIBRARY_FORGET
     };
     let paths: Vec<PathVm> = path::names()
         .zip(PATH_THUMBNAILS)
@@ -232,9 +234,9 @@ pub(crate) fn library(store: &Store) -> LibraryVm {
         watch: watch.to_owned(),
         start_path: path,
         start_label: if store.study.lesson_progress.is_empty() {
-            store.fill("library.start", args![minutes])
+            store.fill(keys::LIBRARY_START, args![minutes])
         } else {
-            store.fill("library.continue", args![minutes])
+            store.fill(keys::LIBRARY_CONTINUE, args![minutes])
         },
         lessons: others.map(|entry| lesson_item(store, entry)).collect(),
         paths,
@@ -266,8 +268,8 @@ fn path(store: &Store, name: &'static str, thumbnail: &str) -> PathVm {
     });
     PathVm {
         name,
-        title: store.text(&format!("path.{name}")),
-        description: store.text(&format!("path.{name}_about")),
+        title: i18n::path_title(store.locale(), name),
+        description: i18n::path_description(store.locale(), name),
         thumbnail: thumbnail::parse(thumbnail),
         steps: steps.collect(),
     }
@@ -296,14 +298,14 @@ fn lesson_item(store: &Store, entry: &CatalogueEntry) -> ItemVm {
         Some(LessonRecord {
             fewest_inputs: Some(inputs),
             ..
-        }) if is_challenge => store.fill("library.reached", args![inputs]),
+        }) if is_challenge => store.fill(keys::LIBRARY_REACHED, args![inputs]),
         _ if done => watch.to_owned(),
         Some(LessonRecord {
             furthest_card: at @ 1..,
             card_count: all,
             ..
-        }) => store.fill("lesson.step", args![at, all]),
-        _ => store.fill("lesson.minutes", args![minutes]),
+        }) => store.fill(keys::LESSON_STEP, args![at, all]),
+        _ => store.fill(keys::LESSON_MINUTES, args![minutes]),
     };
     ItemVm {
         id: (*id).to_owned(),
@@ -316,8 +318,8 @@ fn lesson_item(store: &Store, entry: &CatalogueEntry) -> ItemVm {
 fn scenario_item(store: &Store, id: &str) -> ItemVm {
     ItemVm {
         id: id.to_owned(),
-        title: store.text(&format!("scenario.{id}")),
-        note: store.text(&format!("watch.{id}")),
+        title: i18n::scenario_title(store.locale(), id),
+        note: i18n::scenario_hint(store.locale(), id),
         done: store.run.setup.source == Source::BuiltIn(id.to_owned()),
     }
 }
@@ -383,8 +385,28 @@ mod tests {
         assert_eq!(listed.len(), all.len());
         for id in listed {
             for locale in Locale::all() {
-                let key = format!("watch.{id}");
-                assert_ne!(locale.text(&key), key);
+                for key in [format!("scenario.{id}"), format!("watch.{id}")] {
+                    assert!(
+                        locale.lookup(&key).is_some(),
+                        "{} lacks {key}",
+                        locale.tag()
+                    );
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn every_path_has_a_title_and_a_description_in_every_language() {
+        for name in path::names() {
+            for locale in Locale::all() {
+                for key in [format!("path.{name}"), format!("path.{name}_about")] {
+                    assert!(
+                        locale.lookup(&key).is_some(),
+                        "{} lacks {key}",
+                        locale.tag()
+                    );
+                }
             }
         }
     }

@@ -27,6 +27,7 @@ pub(crate) use vm::{
 use super::diagram_context::DiagramContext;
 use super::legend;
 use super::ring::partition_sides;
+use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::sizes::Size as PaneSize;
 use cluster::view::NodeView;
@@ -116,13 +117,13 @@ pub(crate) fn from_context(context: &DiagramContext, size: PaneSize) -> LogsVm {
         )),
         divider: divider.map(|row| DividerVm {
             row,
-            label: context.text("picture.logs.cut"),
+            label: context.text(keys::PICTURE_LOGS_CUT),
         }),
         scrolls: geometry.total_height(count) > size.height as i32 * 100 / geometry.zoom,
         table: Rc::new(screen_reader::table(context.locale, &lanes)),
         ruler: Rc::new(lane::ruler(context, &columns)),
         lanes,
-        label: context.text("picture.logs.label"),
+        label: context.text(keys::PICTURE_LOGS_LABEL),
         messages,
         timing: AnimationTiming::default(),
         geometry,

@@ -2,7 +2,7 @@
 
 use super::labels::Choice;
 use crate::action::{Action, Run, View};
-use crate::i18n::{Locale, args};
+use crate::i18n::{Key, Locale, args, keys};
 use crate::store::Store;
 use crate::store::prefs::{Depth, Theme};
 use crate::store::setup::{DEFAULT_SCENARIO, NODE_COUNTS, Source};
@@ -30,7 +30,7 @@ pub(crate) fn menu(store: &Store) -> MenuVm {
     MenuVm {
         nodes: node_count_choices(store),
         nodes_fixed: (store.run.setup.source != Source::BuiltIn(DEFAULT_SCENARIO.to_owned()))
-            .then(|| locale.text("menu.nodes_fixed").into_owned()),
+            .then(|| locale.get(keys::MENU_NODES_FIXED).into_owned()),
         seed: store.run.setup.seed,
         probes: probe_choices(store, |probe| Run::SetProbe(probe).into()),
         view_choices: if store.view.is_small() {
@@ -40,7 +40,7 @@ pub(crate) fn menu(store: &Store) -> MenuVm {
         },
         themes: Theme::ALL
             .map(|theme| Choice {
-                label: locale.text(theme_key(theme)).into_owned(),
+                label: locale.get(theme_key(theme)).into_owned(),
                 selected: theme == prefs.theme,
                 action: Action::View(View::Theme(theme)),
             })
@@ -63,8 +63,8 @@ pub(crate) fn view_choices(store: &Store) -> Vec<Choice> {
         action: View::Depth(depth).into(),
     };
     vec![
-        choice(Depth::Paper, "depth.paper"),
-        choice(Depth::Etcd, "depth.etcd"),
+        choice(Depth::Paper, keys::DEPTH_PAPER),
+        choice(Depth::Etcd, keys::DEPTH_ETCD),
     ]
 }
 
@@ -72,9 +72,9 @@ fn node_count_choices(store: &Store) -> Vec<Choice> {
     let current = store.lab().nodes().len() as u64;
     let count = |nodes: u64| {
         let key = if nodes == 1 {
-            "menu.one_node"
+            keys::MENU_ONE_NODE
         } else {
-            "menu.nodes"
+            keys::MENU_NODES
         };
         Choice {
             label: store.fill(key, args![count = nodes]),
@@ -88,7 +88,7 @@ fn node_count_choices(store: &Store) -> Vec<Choice> {
 /// Returns a choice for each probe strategy. `choose` creates the action that selects one.
 pub(crate) fn probe_choices(store: &Store, choose: fn(ProbeStrategy) -> Action) -> Vec<Choice> {
     let choice = |probe| Choice {
-        label: store.text(::story::probe_key(probe)),
+        label: store.text(::story::probe_strategy_key(probe)),
         selected: probe == store.lab().probe(),
         action: choose(probe),
     };
@@ -108,18 +108,21 @@ pub(crate) fn branch_choices(store: &Store) -> Vec<Choice> {
 
 /// Names a branch after the event at which it forks and after its first input.
 pub(crate) fn branch_name(store: &Store, branch: &Branch) -> String {
-    let at = store.run.timeline.mark_at(branch.at).ordinal;
+    let at = store.run.timeline.summary_at(branch.at).ordinal;
     match branch.first_action() {
-        Some(input) => store.fill("time.branch", args![at, deed = script::command_text(input)]),
-        None => store.fill("time.branch_quiet", args![at]),
+        Some(input) => store.fill(
+            keys::TIME_BRANCH,
+            args![at, deed = script::command_text(input)],
+        ),
+        None => store.fill(keys::TIME_BRANCH_QUIET, args![at]),
     }
 }
 
-fn theme_key(theme: Theme) -> &'static str {
+fn theme_key(theme: Theme) -> Key {
     match theme {
-        Theme::Auto => "theme.auto",
-        Theme::Light => "theme.light",
-        Theme::Dark => "theme.dark",
-        Theme::Projector => "theme.projector",
+        Theme::Auto => keys::THEME_AUTO,
+        Theme::Light => keys::THEME_LIGHT,
+        Theme::Dark => keys::THEME_DARK,
+        Theme::Projector => keys::THEME_PROJECTOR,
     }
 }

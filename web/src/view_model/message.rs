@@ -3,6 +3,7 @@ use super::labels::{self, Field, node, time};
 use super::narration::message_fields;
 use super::node::ActionVm;
 use crate::action::Action;
+use crate::i18n::{Key, keys};
 use crate::store::Store;
 use cluster::input::{Input, MessageInput};
 use cluster::view::MessageView;
@@ -53,7 +54,7 @@ pub(crate) struct InspectorVm {
 /// Builds the list of messages in flight.
 pub(crate) fn messages(store: &Store) -> MessagesVm {
     let mut in_flight = store.lab().messages();
-    cluster::arrange(&mut in_flight, |message| message.id);
+    cluster::insertion_sort_by_key(&mut in_flight, |message| message.id);
     let is_selected = |message: &&MessageView| store.selection.message == Some(message.id.0);
     let selected = in_flight.iter().find(is_selected);
     let listed = in_flight.iter().take(MAX_LISTED).map(|message| MessageVm {
@@ -96,30 +97,30 @@ pub(super) struct MessageActions {
 /// Returns the actions that can be applied to a message.
 pub(super) fn actions(store: &Store, view: &MessageView) -> MessageActions {
     use MessageInput::{Delay, Deliver, Drop, Duplicate, Hold, Release};
-    let action = |name, label: &str, key, input| ActionVm {
+    let action = |name, label: Key, shortcut, input| ActionVm {
         name,
         label: store.text(label),
         title: None,
-        key,
+        shortcut,
         action: Action::from(Input::Message(view.id, input)),
     };
     let mut primary = vec![
-        action("deliver", "messages.deliver", "D", Deliver),
-        action("drop", "messages.drop", "⌫", Drop),
+        action("deliver", keys::MESSAGES_DELIVER, "D", Deliver),
+        action("drop", keys::MESSAGES_DROP, "⌫", Drop),
     ];
     let mut secondary = Vec::new();
     if view.held {
-        primary.push(action("release", "messages.release", "", Release));
+        primary.push(action("release", keys::MESSAGES_RELEASE, "", Release));
     } else {
-        primary.push(action("hold", "messages.hold", "", Hold));
+        primary.push(action("hold", keys::MESSAGES_HOLD, "", Hold));
         secondary.push(action(
             "delay",
-            "messages.delay",
+            keys::MESSAGES_DELAY,
             "",
             Delay { ms: DELAY_MS },
         ));
     }
-    secondary.push(action("duplicate", "messages.duplicate", "", Duplicate));
+    secondary.push(action("duplicate", keys::MESSAGES_DUPLICATE, "", Duplicate));
     MessageActions { primary, secondary }
 }
 

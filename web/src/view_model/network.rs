@@ -4,7 +4,7 @@ use super::labels;
 use super::ring::partition_sides;
 use super::settings::RowVm;
 use crate::action::{Action, Select};
-use crate::i18n::{Locale, args};
+use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
 use cluster::input::{Input, LinkSettings, MessageInput, NetworkInput};
 use cluster::view::{LinkView, NetworkFault};
@@ -83,7 +83,7 @@ pub(crate) fn network(store: &Store) -> NetworkVm {
             side_letter(store.selection.sides.side_of(*id)),
         );
         SideVm {
-            title: store.fill("network.side", args![node, side]),
+            title: store.fill(keys::NETWORK_SIDE, args![node, side]),
             node,
             side,
             action: Action::Select(Select::CycleSide(*id)),
@@ -130,10 +130,10 @@ fn link_rows(locale: Locale, ids: &[u64], links: &[LinkView]) -> Vec<LinkRowVm> 
 fn link_vm(locale: Locale, link: &LinkView) -> LinkVm {
     let (from, to) = (link.from, link.to);
     let (symbol, key) = match link {
-        LinkView { cut: true, .. } => ("✕", "network.link_cut"),
-        LinkView { held: true, .. } => ("‖", "network.link_held"),
-        LinkView { loss: 1.., .. } => ("%", "network.link_lossy"),
-        _ => ("→", "network.link_whole"),
+        LinkView { cut: true, .. } => ("✕", keys::NETWORK_LINK_CUT),
+        LinkView { held: true, .. } => ("‖", keys::NETWORK_LINK_HELD),
+        LinkView { loss: 1.., .. } => ("%", keys::NETWORK_LINK_LOSSY),
+        _ => ("→", keys::NETWORK_LINK_WHOLE),
     };
     let ((low, high), loss) = (link.delay_ms, link.loss);
     let mut args = args![low, high, loss].to_vec();
@@ -141,7 +141,7 @@ fn link_vm(locale: Locale, link: &LinkView) -> LinkVm {
     LinkVm {
         name: format!("{from}-{to}"),
         symbol,
-        title: locale.fill(key, &args),
+        title: locale.format(key, &args),
         cut: toggle_cut(from, to, link.cut),
         hold: Input::Network(NetworkInput::HoldLink {
             from,
@@ -166,11 +166,11 @@ pub(crate) fn toggle_cut(from: u64, to: u64, is_cut: bool) -> Action {
 fn fault_vm(locale: Locale, fault: &NetworkFault) -> FaultVm {
     match *fault {
         NetworkFault::Cut { from, to } => FaultVm {
-            text: locale.fill("network.fault_cut", &link_args(from, to)),
+            text: locale.format(keys::NETWORK_FAULT_CUT, &link_args(from, to)),
             repair: Some(Input::Network(NetworkInput::Uncut { from, to }).into()),
         },
         NetworkFault::LinkHeld { from, to } => FaultVm {
-            text: locale.fill("network.fault_held", &link_args(from, to)),
+            text: locale.format(keys::NETWORK_FAULT_HELD, &link_args(from, to)),
             repair: Some(
                 Input::Network(NetworkInput::HoldLink {
                     from,
@@ -181,7 +181,7 @@ fn fault_vm(locale: Locale, fault: &NetworkFault) -> FaultVm {
             ),
         },
         NetworkFault::MessageHeld { message } => FaultVm {
-            text: locale.fill("network.fault_message", args![message = message.0]),
+            text: locale.format(keys::NETWORK_FAULT_MESSAGE, args![message = message.0]),
             repair: Some(Input::Message(message, MessageInput::Release).into()),
         },
         NetworkFault::Rules { link, settings } => FaultVm {
@@ -203,27 +203,27 @@ fn describe_link_settings(
     settings: &LinkSettings,
 ) -> String {
     let name = match link {
-        Some((from, to)) => locale.fill("network.one_link", &link_args(from, to)),
-        None => locale.text("network.all_links").into_owned(),
+        Some((from, to)) => locale.format(keys::NETWORK_ONE_LINK, &link_args(from, to)),
+        None => locale.get(keys::NETWORK_ALL_LINKS).into_owned(),
     };
     let (low, high) = settings.delay_ms.unwrap_or_default();
     let delay = if low == high {
-        locale.fill("network.rule_fixed_delay", args![ms = low])
+        locale.format(keys::NETWORK_RULE_FIXED_DELAY, args![ms = low])
     } else {
-        locale.fill("network.rule_delay", args![low, high])
+        locale.format(keys::NETWORK_RULE_DELAY, args![low, high])
     };
     let mut parts = vec![delay];
     let mut add = |key, count: Option<u16>| {
         if let Some(count) = count.filter(|count| *count > 0) {
-            parts.push(locale.fill(key, args![count]));
+            parts.push(locale.format(key, args![count]));
         }
     };
-    add("network.rule_loss", settings.loss);
-    add("network.rule_duplication", settings.duplication);
+    add(keys::NETWORK_RULE_LOSS, settings.loss);
+    add(keys::NETWORK_RULE_DUPLICATION, settings.duplication);
     if settings.reorder == Some(true) {
-        parts.push(locale.text("network.rule_reorder").into_owned());
+        parts.push(locale.get(keys::NETWORK_RULE_REORDER).into_owned());
     }
-    format!("{name}: {}", parts.join(&locale.text("word.list")))
+    format!("{name}: {}", parts.join(&locale.get(keys::WORD_LIST)))
 }
 
 /// Returns the faults in the network. All cut links are combined into one fault.
@@ -237,7 +237,7 @@ fn faults(store: &Store) -> Vec<FaultVm> {
         [link] => Some(fault_vm(locale, link)),
         _ => describe_cuts(store).map(|links| FaultVm {
             text: describe_partition(store)
-                .unwrap_or_else(|| store.fill("cuts.links", args![links])),
+                .unwrap_or_else(|| store.fill(keys::CUTS_LINKS, args![links])),
             repair: None,
         }),
     };
@@ -260,7 +260,7 @@ fn describe_cuts(store: &Store) -> Option<String> {
     let mut parts = Vec::new();
     if !isolated.is_empty() && nodes.len() > 1 && !cuts.is_empty() {
         let nodes = labels::nodes(locale, &isolated);
-        parts.push(locale.fill("cuts.isolated", args![nodes]));
+        parts.push(locale.format(keys::CUTS_ISOLATED, args![nodes]));
     }
     for (from, to) in cuts {
         if !isolated.contains(&from) && !isolated.contains(&to) {
@@ -285,7 +285,7 @@ fn describe_partition(store: &Store) -> Option<String> {
             context.node_names(first),
             context.node_names(second)
         );
-        store.fill("cuts.split", args![sides])
+        store.fill(keys::CUTS_SPLIT, args![sides])
     })
 }
 

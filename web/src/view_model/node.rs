@@ -1,5 +1,6 @@
 //! The selected node: its state, the possible actions, its host, disk and data.
 mod actions;
+mod buttons;
 mod disk;
 mod stages;
 
@@ -9,7 +10,7 @@ pub(crate) use stages::{RowVm, StageProgress, StageVm};
 
 use super::labels::{self, Field, node_or_none};
 use super::message;
-use crate::i18n::{Locale, args};
+use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
 use cluster::view::{MessageView, NodeView};
 use raft_core::StateType;
@@ -69,9 +70,9 @@ pub(crate) struct HostVm {
 /// Builds the action bar for the selected message or, if there is none, for the selected node.
 pub(crate) fn node(store: &Store) -> NodeVm {
     let help = if store.is_first_visit() {
-        "welcome.network"
+        keys::WELCOME_NETWORK
     } else {
-        "node.none"
+        keys::NODE_NONE
     };
     let no_selection = NodeVm {
         title: None,
@@ -107,9 +108,9 @@ pub(crate) fn node(store: &Store) -> NodeVm {
 /// Explains that a node has panicked, is down or is paused. The text is empty if it is running.
 fn inactivity_reason(locale: Locale, view: &NodeView) -> String {
     match &view.host.panic {
-        Some(reason) => locale.fill("node.panicked", args![reason]),
-        None if !view.up => locale.text("node.is_down").into_owned(),
-        None if view.paused => locale.text("node.is_paused").into_owned(),
+        Some(reason) => locale.format(keys::NODE_PANICKED, args![reason]),
+        None if !view.up => locale.get(keys::NODE_IS_DOWN).into_owned(),
+        None if view.paused => locale.get(keys::NODE_IS_PAUSED).into_owned(),
         None => String::new(),
     }
 }
@@ -146,7 +147,7 @@ pub(crate) fn host(store: &Store) -> Option<HostVm> {
             .take(MAX_PAIRS)
             .map(|(key, value)| Field::new(key.as_ref(), value))
             .collect(),
-        applied: store.fill("node.after", args![index = view.log.machine]),
+        applied: store.fill(keys::NODE_AFTER, args![index = view.log.machine]),
         more_pairs: view.kv.len().saturating_sub(MAX_PAIRS),
         state: raft_fields(store.locale(), &view),
     })
@@ -169,7 +170,7 @@ fn raft_fields(locale: Locale, view: &NodeView) -> Vec<Field> {
     }
     let (term, vote, commit) = view.host.synced_hard_state;
     let disk = format!("{term} / {} / {commit}", node_or_none(vote));
-    fields.push(Field::new(locale.text("field.hard_state"), disk));
+    fields.push(Field::new(locale.get(keys::FIELD_HARD_STATE), disk));
     let unstable = if view.log.unstable_offset > view.log.last {
         "–".to_owned()
     } else {

@@ -1,7 +1,7 @@
 //! The playback controls, and the panel for speed and step size.
 use super::labels::{Choice, time};
 use crate::action::{Action, Time, View};
-use crate::i18n::args;
+use crate::i18n::{Key, args, keys};
 use crate::store::Store;
 use crate::store::event_filter::EVENT_FILTERS;
 use crate::store::playback::Speed;
@@ -49,8 +49,8 @@ pub(crate) fn playback_controls(store: &Store, options: ControlOptions) -> Playb
     let timeline = &store.run.timeline;
     let position = timeline.position();
     let (key, shown) = match store.view.prefs.stop {
-        StopAt::Input => ("time.input", position),
-        _ => ("time.event", timeline.mark_at(position).ordinal),
+        StopAt::Input => (keys::TIME_INPUT, position),
+        _ => (keys::TIME_EVENT, timeline.summary_at(position).ordinal),
     };
     PlaybackControlsVm {
         playing: store.playback.playing,
@@ -89,26 +89,26 @@ pub(crate) fn playback_panel(store: &Store) -> PlaybackPanelVm {
 }
 
 fn event_filter(store: &Store) -> Vec<Choice> {
-    let choice = |kind: Option<Kind>, key: &str| Choice {
+    let choice = |kind: Option<Kind>, key: Key| Choice {
         label: store.text(key),
         selected: store.playback.event_filter == kind,
         action: Action::Time(Time::SetEventFilter(kind)),
     };
-    let all = std::iter::once(choice(None, "sought.all"));
+    let all = std::iter::once(choice(None, keys::SOUGHT_ALL));
     let kinds = EVENT_FILTERS
         .iter()
-        .map(|(kind, key)| choice(Some(*kind), key));
+        .map(|(kind, key)| choice(Some(*kind), *key));
     all.chain(kinds).collect()
 }
 
-fn stop_key(stop: StopAt) -> &'static str {
+fn stop_key(stop: StopAt) -> Key {
     match stop {
-        StopAt::Headline => "stop.news",
-        StopAt::Event => "stop.event",
-        StopAt::Message => "stop.message",
-        StopAt::Stage => "stop.stage",
-        StopAt::Input => "stop.input",
-        StopAt::Command => "stop.command",
+        StopAt::Headline => keys::STOP_NEWS,
+        StopAt::Event => keys::STOP_EVENT,
+        StopAt::Message => keys::STOP_MESSAGE,
+        StopAt::Stage => keys::STOP_STAGE,
+        StopAt::Input => keys::STOP_INPUT,
+        StopAt::Command => keys::STOP_COMMAND,
     }
 }
 

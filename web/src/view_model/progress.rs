@@ -1,10 +1,10 @@
 //! The Progress panel, which shows each leader's view of its followers (etcd's `tracker.Progress`).
 use super::labels::{self, Field};
 use crate::action::{Action, Select};
-use crate::i18n::args;
+use crate::i18n::{Key, args, keys};
 use crate::store::Store;
 use crate::store::prefs::Depth;
-use ::story::latest;
+use ::story::running_nodes_by_term;
 use cluster::view::{NodeView, ProgressView};
 use raft_core::{ProgressState, StateType};
 
@@ -92,7 +92,7 @@ pub(crate) fn progress(store: &Store) -> Vec<ProgressVm> {
         return Vec::new();
     }
     let nodes = store.lab().nodes();
-    let mut leaders = latest(&nodes, |role| role == StateType::Leader);
+    let mut leaders = running_nodes_by_term(&nodes, |role| role == StateType::Leader);
     let selected = leaders
         .iter()
         .position(|node| store.selection.node == Some(node.id));
@@ -106,10 +106,10 @@ fn panel(store: &Store, node: &NodeView) -> ProgressVm {
     let probe = store.lab().probe();
     let rows = followers(node).map(|row| follower_row(store, node.id, row));
     ProgressVm {
-        title: store.fill("progress.title", args![leader = labels::node(node.id)]),
+        title: store.fill(keys::PROGRESS_TITLE, args![leader = labels::node(node.id)]),
         rejections: followers(node).map(|row| row.rejections).sum(),
         rows: rows.collect(),
-        strategy: store.text(::story::probe_key(probe)),
+        strategy: store.text(::story::probe_strategy_key(probe)),
     }
 }
 
@@ -142,9 +142,9 @@ fn detail(store: &Store, leader: u64, row: &ProgressView) -> DetailVm {
     let used = window.slots.len() as u64;
     let drawn = window.limit.min(MAX_SLOTS).max(used.min(MAX_SLOTS));
     let active = if row.recent_active {
-        "word.yes"
+        keys::WORD_YES
     } else {
-        "word.no"
+        keys::WORD_NO
     };
     let inflights = args![used, limit = window.limit, bytes = window.bytes];
     let fields = vec![
@@ -153,13 +153,13 @@ fn detail(store: &Store, leader: u64, row: &ProgressView) -> DetailVm {
         Field::new("sentCommit", row.sent_commit),
         Field::new("PendingSnapshot", row.pending_snapshot),
         Field::new("RecentActive", store.text(active)),
-        Field::new("Inflights", store.fill("progress.window", inflights)),
+        Field::new("Inflights", store.fill(keys::PROGRESS_WINDOW, inflights)),
     ];
     DetailVm {
         states: STATES.map(labels::progress_state),
         current: labels::progress_state(row.state),
         last_transition,
-        cause: store.text(change.map_or("progress.cause_unseen", |change| change.cause_key)),
+        cause: store.text(change.map_or(keys::PROGRESS_CAUSE_UNSEEN, |change| change.cause_key)),
         slots: window.slots[..used.min(MAX_SLOTS) as usize].to_vec(),
         free: drawn.saturating_sub(used),
         more: window.limit.max(used).saturating_sub(drawn),
@@ -170,12 +170,12 @@ fn detail(store: &Store, leader: u64, row: &ProgressView) -> DetailVm {
 
 /// Returns the locale key that says that the leader is sending to a follower, or why it has paused
 /// (etcd's `Progress.IsPaused`).
-fn sending_key(row: &ProgressView) -> &'static str {
+fn sending_key(row: &ProgressView) -> Key {
     match row.state {
-        _ if !row.paused => "progress.sends",
-        ProgressState::Probe => "paused.probe",
-        ProgressState::Replicate => "paused.replicate",
-        ProgressState::Snapshot => "paused.snapshot",
+        _ if !row.paused => keys::PROGRESS_SENDS,
+        ProgressState::Probe => keys::PAUSED_PROBE,
+        ProgressState::Replicate => keys::PAUSED_REPLICATE,
+        ProgressState::Snapshot => keys::PAUSED_SNAPSHOT,
     }
 }
 
@@ -197,7 +197,7 @@ mod tests {
             assert!(detail.current == row.state && detail.states.contains(&row.state));
             seen.push(detail.cause);
         }
-        let expected = store.text("cause.acknowledged");
+        let expected = store.text(keys::CAUSE_ACKNOWLEDGED);
         assert!(seen.contains(&expected), "never: {expected}");
         assert_eq!(progress(&store)[0].rejections, 4);
     }

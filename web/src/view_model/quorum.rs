@@ -2,9 +2,9 @@
 //! members are needed and how many agree. Joint consensus needs two majorities.
 use super::diagram_context::DiagramContext;
 use super::labels;
-use crate::i18n::{Locale, args};
+use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
-use ::story::latest;
+use ::story::running_nodes_by_term;
 use cluster::view::NodeView;
 use raft_core::{ConfState, Index, NodeId, StateType};
 use timeline::lab::Lab;
@@ -71,7 +71,7 @@ pub(crate) fn quorum(store: &Store) -> QuorumVm {
     let locale = store.locale();
     let lab = store.lab();
     let nodes = lab.nodes();
-    let leaders_and_candidates = latest(&nodes, |role| role != StateType::Follower);
+    let leaders_and_candidates = running_nodes_by_term(&nodes, |role| role != StateType::Follower);
     let running = nodes.iter().find(|node| node.up);
     let node = leaders_and_candidates
         .first()
@@ -98,14 +98,14 @@ fn describe_config(locale: Locale, config: &ConfState) -> String {
     let needed = majority_size(config.voters.len());
     let mut text = if config.voters_outgoing.is_empty() {
         let all = config.voters.len();
-        locale.fill("quorum.config", args![voters, needed, all])
+        locale.format(keys::QUORUM_CONFIG, args![voters, needed, all])
     } else {
         let outgoing = labels::nodes(locale, &config.voters_outgoing);
-        locale.fill("quorum.joint", args![voters, outgoing])
+        locale.format(keys::QUORUM_JOINT, args![voters, outgoing])
     };
     if !config.learners.is_empty() {
         let learners = labels::nodes(locale, &config.learners);
-        text.push_str(&locale.fill("quorum.learners", args![learners]));
+        text.push_str(&locale.format(keys::QUORUM_LEARNERS, args![learners]));
     }
     text
 }
@@ -116,20 +116,20 @@ fn describe_pending_change(locale: Locale, lab: &Lab, node: &NodeView) -> Option
     let config = &node.config;
     if !config.voters_outgoing.is_empty() {
         let key = if config.auto_leave {
-            "quorum.leaves_alone"
+            keys::QUORUM_LEAVES_ALONE
         } else {
-            "quorum.leaves_when_told"
+            keys::QUORUM_LEAVES_WHEN_TOLD
         };
-        let mut text = locale.text(key).into_owned();
+        let mut text = locale.get(key).into_owned();
         if !config.learners_next.is_empty() {
             let learners = labels::nodes(locale, &config.learners_next);
-            text.push_str(&locale.fill("quorum.learners_next", args![learners]));
+            text.push_str(&locale.format(keys::QUORUM_LEARNERS_NEXT, args![learners]));
         }
         return Some(text);
     }
-    let unapplied = lab.cells(node.id, node.log.applied + 1..=node.log.last);
+    let unapplied = lab.entries(node.id, node.log.applied + 1..=node.log.last);
     let change = unapplied.iter().find(|cell| cell.conf_change)?;
-    Some(locale.fill("quorum.pending", args![index = change.index]))
+    Some(locale.format(keys::QUORUM_PENDING, args![index = change.index]))
 }
 
 fn majority_size(voters: usize) -> usize {
@@ -157,8 +157,11 @@ fn majorities(
     let all = match &config.voters_outgoing[..] {
         [] => vec![majority(String::new(), &config.voters)],
         outgoing => vec![
-            majority(locale.text("quorum.incoming").into_owned(), &config.voters),
-            majority(locale.text("quorum.outgoing").into_owned(), outgoing),
+            majority(
+                locale.get(keys::QUORUM_INCOMING).into_owned(),
+                &config.voters,
+            ),
+            majority(locale.get(keys::QUORUM_OUTGOING).into_owned(), outgoing),
         ],
     };
     let learners = config.learners.iter().chain(&config.learners_next);
@@ -174,7 +177,7 @@ fn commit_meter(locale: Locale, lab: &Lab, leader: &NodeView) -> MeterVm {
         let matched = DiagramContext::progress_of(leader, id).map_or(0, |row| row.matched);
         let node = labels::node(id);
         MemberVm {
-            title: locale.fill("quorum.match_title", args![node, matched]),
+            title: locale.format(keys::QUORUM_MATCH_TITLE, args![node, matched]),
             node,
             value: matched.to_string(),
             response: if matched >= index {
@@ -189,15 +192,15 @@ fn commit_meter(locale: Locale, lab: &Lab, leader: &NodeView) -> MeterVm {
         .iter()
         .all(|majority| majority.have >= majority.needed);
     let status = if !is_pending {
-        locale.fill("quorum.all_committed", args![index])
+        locale.format(keys::QUORUM_ALL_COMMITTED, args![index])
     } else if has_majority && is_from_older_term(lab, leader, index) {
-        locale.fill("quorum.older_term", args![index, term = leader.term])
+        locale.format(keys::QUORUM_OLDER_TERM, args![index, term = leader.term])
     } else {
-        locale.fill("quorum.waits", args![index])
+        locale.format(keys::QUORUM_WAITS, args![index])
     };
     MeterVm {
-        title: locale.fill(
-            "quorum.commit",
+        title: locale.format(
+            keys::QUORUM_COMMIT,
             args![node = labels::node(leader.id), term = leader.term, index],
         ),
         majorities,
@@ -210,7 +213,7 @@ fn commit_meter(locale: Locale, lab: &Lab, leader: &NodeView) -> MeterVm {
 /// Returns whether an entry is from an earlier term than the leader's. Such an entry is only
 /// committed together with an entry of the current term (paper, section 5.4.2).
 fn is_from_older_term(lab: &Lab, leader: &NodeView, index: Index) -> bool {
-    lab.cells(leader.id, index..=index)
+    lab.entries(leader.id, index..=index)
         .first()
         .is_some_and(|cell| cell.term < leader.term)
 }
@@ -220,13 +223,13 @@ fn vote_meter(locale: Locale, candidate: &NodeView) -> MeterVm {
     let member = |id: NodeId| {
         let vote = candidate.votes.iter().find(|(voter, _)| *voter == id);
         let (response, key) = match vote {
-            Some((_, true)) => (Response::Yes, "quorum.granted"),
-            Some((_, false)) => (Response::No, "quorum.rejected"),
-            None => (Response::Pending, "quorum.silent"),
+            Some((_, true)) => (Response::Yes, keys::QUORUM_GRANTED),
+            Some((_, false)) => (Response::No, keys::QUORUM_REJECTED),
+            None => (Response::Pending, keys::QUORUM_SILENT),
         };
         let node = labels::node(id);
         MemberVm {
-            title: locale.fill(key, args![node]),
+            title: locale.format(key, args![node]),
             node,
             value: String::new(),
             response,
@@ -237,19 +240,19 @@ fn vote_meter(locale: Locale, candidate: &NodeView) -> MeterVm {
         .iter()
         .all(|majority| majority.have >= majority.needed);
     let key = if candidate.role == StateType::PreCandidate {
-        "quorum.pre_vote"
+        keys::QUORUM_PRE_VOTE
     } else {
-        "quorum.vote"
+        keys::QUORUM_VOTE
     };
     let status = if reached {
-        "quorum.won"
+        keys::QUORUM_WON
     } else {
-        "quorum.more_votes"
+        keys::QUORUM_MORE_VOTES
     };
     let node = labels::node(candidate.id);
     MeterVm {
-        title: locale.fill(key, args![node, term = candidate.term]),
-        status: locale.text(status).into_owned(),
+        title: locale.format(key, args![node, term = candidate.term]),
+        status: locale.get(status).into_owned(),
         majorities,
         learners,
         reached,

@@ -3,12 +3,12 @@
 use super::client;
 use super::labels::{self, Choice};
 use crate::action::{Action, Client};
-use crate::i18n::args;
+use crate::i18n::{Key, args, keys};
 use crate::store::Store;
 use crate::store::client::{Operation, RequestEdit};
 use cluster::event::UnknownReason;
 use cluster::input::ReadMode;
-use cluster::observe::visible;
+use cluster::observe::escape_control_chars;
 use cluster::view::{RequestOutcome, RequestView};
 use timeline::lab::Lab;
 
@@ -72,13 +72,15 @@ pub(crate) fn requests(store: &Store) -> RequestsVm {
     let lab = store.lab();
     let mut list = lab.finished_requests(MAX_LISTED);
     list.extend(lab.open_requests());
-    cluster::arrange(&mut list, |request| request.id);
+    cluster::insertion_sort_by_key(&mut list, |request| request.id);
     list.reverse();
     list.truncate(MAX_LISTED);
     let writes = matches!(operation, Operation::Put | Operation::Cas);
-    let guarantee = format!("requests.promise_{}", mode_key_suffix(draft.mode));
     let (modes, guarantee) = match operation {
-        Operation::Get => (read_mode_choices(store), store.text(&guarantee)),
+        Operation::Get => (
+            read_mode_choices(store),
+            store.text(guarantee_key(draft.mode)),
+        ),
         _ => Default::default(),
     };
     RequestsVm {
@@ -94,13 +96,13 @@ pub(crate) fn requests(store: &Store) -> RequestsVm {
         list: list.iter().map(|request| row(store, request)).collect(),
         unchecked_note: Some(lab.unchecked_answers())
             .filter(|count| *count > 0)
-            .map(|count| store.fill("requests.not_judged", args![count])),
+            .map(|count| store.fill(keys::REQUESTS_NOT_JUDGED, args![count])),
     }
 }
 
 fn operation_choices(store: &Store) -> Vec<Choice> {
     let choice = |operation: Operation| Choice {
-        label: store.text(&format!("requests.{}", operation.as_str())),
+        label: store.text(operation_key(operation)),
         selected: operation == store.client.request.operation,
         action: Client::Edit(RequestEdit::Operation(operation)).into(),
     };
@@ -110,18 +112,38 @@ fn operation_choices(store: &Store) -> Vec<Choice> {
 fn read_mode_choices(store: &Store) -> Vec<Choice> {
     [ReadMode::Index, ReadMode::Lease, ReadMode::Local]
         .map(|mode| Choice {
-            label: store.text(&format!("requests.read_{}", mode_key_suffix(mode))),
+            label: store.text(read_mode_key(mode)),
             selected: mode == store.client.request.mode,
             action: Action::Client(Client::Edit(RequestEdit::Mode(mode))),
         })
         .to_vec()
 }
 
-fn mode_key_suffix(mode: ReadMode) -> &'static str {
+/// Returns the key of an operation's label.
+fn operation_key(operation: Operation) -> Key {
+    match operation {
+        Operation::Put => keys::REQUESTS_PUT,
+        Operation::Get => keys::REQUESTS_GET,
+        Operation::Cas => keys::REQUESTS_CAS,
+        Operation::Delete => keys::REQUESTS_DELETE,
+    }
+}
+
+/// Returns the key of a read mode's label.
+fn read_mode_key(mode: ReadMode) -> Key {
     match mode {
-        ReadMode::Index => "index",
-        ReadMode::Lease => "lease",
-        ReadMode::Local => "local",
+        ReadMode::Index => keys::REQUESTS_READ_INDEX,
+        ReadMode::Lease => keys::REQUESTS_READ_LEASE,
+        ReadMode::Local => keys::REQUESTS_READ_LOCAL,
+    }
+}
+
+/// Returns the key of the text that says what a read mode guarantees.
+fn guarantee_key(mode: ReadMode) -> Key {
+    match mode {
+        ReadMode::Index => keys::REQUESTS_PROMISE_INDEX,
+        ReadMode::Lease => keys::REQUESTS_PROMISE_LEASE,
+        ReadMode::Local => keys::REQUESTS_PROMISE_LOCAL,
     }
 }
 
@@ -139,10 +161,10 @@ fn row(store: &Store, request: &RequestView) -> RequestVm {
     let (status, outcome) = status_and_outcome(store, request);
     let mut timing = Vec::new();
     if ms > 0 {
-        timing.push(store.fill("requests.took", args![ms]));
+        timing.push(store.fill(keys::REQUESTS_TOOK, args![ms]));
     }
     if request.attempts > 1 {
-        timing.push(store.fill("requests.attempts", args![count = request.attempts]));
+        timing.push(store.fill(keys::REQUESTS_ATTEMPTS, args![count = request.attempts]));
     }
     RequestVm {
         id: request.id.0,
@@ -155,31 +177,31 @@ fn row(store: &Store, request: &RequestView) -> RequestVm {
 
 fn status_and_outcome(store: &Store, request: &RequestView) -> (Status, String) {
     if contradicts_history(store.lab(), request) {
-        return (Status::Stale, store.text("requests.broken"));
+        return (Status::Stale, store.text(keys::REQUESTS_BROKEN));
     }
     let outcome = request.ending.as_ref().map(|ending| &ending.outcome);
     match outcome {
-        None => (Status::Pending, store.text("requests.open")),
+        None => (Status::Pending, store.text(keys::REQUESTS_OPEN)),
         Some(RequestOutcome::Answered {
             reply,
             index,
             stale,
         }) => {
             let Some(stale) = stale else {
-                let outcome = store.fill("requests.answered", args![reply, index]);
+                let outcome = store.fill(keys::REQUESTS_ANSWERED, args![reply, index]);
                 return (Status::Answered, outcome);
             };
-            let none = store.text("requests.no_value");
-            let newest = stale.newest.clone().map(visible);
+            let none = store.text(keys::REQUESTS_NO_VALUE);
+            let newest = stale.newest.clone().map(escape_control_chars);
             let newest = newest.as_deref().unwrap_or(&none).to_owned();
             let args = args![reply, index, newest, committed = stale.committed];
-            (Status::Stale, store.fill("requests.stale", args))
+            (Status::Stale, store.fill(keys::REQUESTS_STALE, args))
         }
-        Some(RequestOutcome::Failed) => (Status::Failed, store.text("requests.failed")),
+        Some(RequestOutcome::Failed) => (Status::Failed, store.text(keys::REQUESTS_FAILED)),
         Some(RequestOutcome::Unknown { reason }) => {
             let key = match reason {
-                UnknownReason::TimedOut => "requests.timed_out",
-                UnknownReason::Crashed => "requests.node_died",
+                UnknownReason::TimedOut => keys::REQUESTS_TIMED_OUT,
+                UnknownReason::Crashed => keys::REQUESTS_NODE_DIED,
             };
             (Status::Unknown, store.text(key))
         }
@@ -231,7 +253,7 @@ mod tests {
         store.reduce(Client::SendRequest);
         assert!(requests(&store).list.is_empty());
         assert_eq!(requests(&store).key, "a=b");
-        assert_eq!(store.notice_keys(), ["refusal.bad_key"]);
+        assert_eq!(store.notice_keys(), [keys::REFUSAL_BAD_KEY]);
     }
 
     #[test]

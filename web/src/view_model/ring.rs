@@ -12,7 +12,7 @@ use super::logs::{
 };
 use super::style::{Hue, RoleStyle, hue};
 use crate::action::Action;
-use crate::i18n::args;
+use crate::i18n::{args, keys};
 use crate::store::Store;
 use crate::store::embedding::Pane;
 use crate::store::sizes::Size;
@@ -158,7 +158,7 @@ pub(crate) fn from_context(context: &DiagramContext, size: Size) -> RingVm {
         nodes: nodes.collect(),
         messages: Rc::default(),
         timing: AnimationTiming::default(),
-        label: context.text("picture.ring.label"),
+        label: context.text(keys::PICTURE_RING_LABEL),
     }
 }
 
@@ -217,11 +217,11 @@ fn node_vm(
         role: RoleStyle::new(node.up, node.role),
         hue: hue(node.term),
         name: format!("n{}", node.id),
-        term: context.fill("picture.head.term", args![term]),
+        term: context.fill(keys::PICTURE_HEAD_TERM, args![term]),
         timer: context.election_timer_percent(node),
         selected: context.selected == Some(node.id),
         hovered: matches!(context.hovered, Some(crate::action::Hover::Node(id)) if id == node.id),
-        title: context.fill("picture.ring.node", args![node = node.id, role, term]),
+        title: context.fill(keys::PICTURE_RING_NODE, args![node = node.id, role, term]),
     }
 }
 
@@ -257,9 +257,9 @@ fn direction(
     let (from, to) = (context.nodes[a].id, context.nodes[b].id);
     let cut = context.cuts.contains(&(from, to));
     let key = if cut {
-        "picture.ring.restore"
+        keys::PICTURE_RING_RESTORE
     } else {
-        "picture.ring.cut"
+        keys::PICTURE_RING_CUT
     };
     Some(DirectionVm {
         toggle: super::network::toggle_cut(from, to, cut),

@@ -1,6 +1,6 @@
 //! The output of the running script next to etcd's expected output, and the panel that opens a
 //! script.
-use crate::i18n::args;
+use crate::i18n::{args, keys};
 use crate::store::Store;
 use crate::store::setup::{DEFAULT_SCENARIO, ScriptDraft, Source};
 use ::script::{Caption, ScriptError};
@@ -46,7 +46,7 @@ pub(crate) struct SourceLineVm {
 
 /// Returns the most recent command of the script or scenario that is playing.
 pub(crate) fn output(store: &Store) -> Option<OutputVm> {
-    if store.lab().is_open() {
+    if store.lab().is_interactive() {
         return scenario_output(store);
     }
     if !store.lab().is_script() {
@@ -60,7 +60,7 @@ pub(crate) fn output(store: &Store) -> Option<OutputVm> {
                 text,
                 caption,
             }) => {
-                output.location = store.fill("script.line", args![line = line]);
+                output.location = store.fill(keys::SCRIPT_LINE, args![line = line]);
                 output.command = text.to_string();
                 output.caption = caption.to_string();
                 output.actual = None;
@@ -112,7 +112,7 @@ fn scenario_output(store: &Store) -> Option<OutputVm> {
     let caption = setup.notes.caption_at(position);
     Some(OutputVm {
         location: if line > 0 {
-            store.fill("script.line", args![line = line])
+            store.fill(keys::SCRIPT_LINE, args![line = line])
         } else {
             String::new()
         },
@@ -141,9 +141,9 @@ pub(crate) fn panel(store: &Store) -> ScriptPanelVm {
 fn describe_error(store: &Store, error: &ScriptError) -> String {
     let (line, column) = (error.line(), error.column().unwrap_or(0));
     let key = match (line, column) {
-        (0, _) => "script.problem",
-        (_, 0) => "script.problem_line",
-        _ => "script.problem_column",
+        (0, _) => keys::SCRIPT_PROBLEM,
+        (_, 0) => keys::SCRIPT_PROBLEM_LINE,
+        _ => keys::SCRIPT_PROBLEM_COLUMN,
     };
     let args = args![line, column, message = error.reason()];
     store.fill(key, args)

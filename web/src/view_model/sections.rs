@@ -5,11 +5,11 @@ use super::labels::{self, progress_state};
 use super::narration;
 use super::progress::followers;
 use super::style::Tone;
-use crate::i18n::args;
+use crate::i18n::{Key, args, keys};
 use crate::store::Store;
 use crate::store::prefs::Depth;
 use crate::store::view::Section;
-use ::story::latest;
+use ::story::running_nodes_by_term;
 use cluster::view::{Durability, HostStage, NodeView, RequestOutcome, RequestView};
 use raft_core::StateType;
 use timeline::lab::Lab;
@@ -41,23 +41,23 @@ pub(crate) fn sections(store: &Store) -> Vec<SectionVm> {
     if let Some(source) = source_summary(store) {
         sections.push(new_section(
             Section::Source,
-            store.text("fold.source"),
+            store.text(keys::FOLD_SOURCE),
             source,
         ));
     }
-    let leaders_and_candidates = latest(&nodes, |role| role != StateType::Follower);
+    let leaders_and_candidates = running_nodes_by_term(&nodes, |role| role != StateType::Follower);
     for node in &leaders_and_candidates {
         let title = match leaders_and_candidates.len() {
-            1 => store.text("fold.majority"),
-            _ => store.fill("fold.majority_of", args![node = labels::node(node.id)]),
+            1 => store.text(keys::FOLD_MAJORITY),
+            _ => store.fill(keys::FOLD_MAJORITY_OF, args![node = labels::node(node.id)]),
         };
         let summary = quorum_summary(store, lab, node);
         sections.push(new_section(Section::Quorum, title, summary));
     }
     if store.depth() == Depth::Etcd {
-        let leaders = latest(&nodes, |role| role == StateType::Leader);
+        let leaders = running_nodes_by_term(&nodes, |role| role == StateType::Leader);
         for leader in leaders.iter().filter(|leader| leader.progress.len() > 1) {
-            let title = store.fill("fold.beliefs", args![node = labels::node(leader.id)]);
+            let title = store.fill(keys::FOLD_BELIEFS, args![node = labels::node(leader.id)]);
             let summary = progress_summary(leader);
             sections.push(new_section(Section::Progress, title, summary));
         }
@@ -65,7 +65,7 @@ pub(crate) fn sections(store: &Store) -> Vec<SectionVm> {
             .iter()
             .find(|node| store.selection.node == Some(node.id));
         if let Some(node) = selected.or(leaders_and_candidates.first().copied()) {
-            let title = store.fill("fold.inside", args![node = labels::node(node.id)]);
+            let title = store.fill(keys::FOLD_INSIDE, args![node = labels::node(node.id)]);
             let summary = store.text(next_stage_key(node));
             sections.push(new_section(Section::Host, title, summary));
         }
@@ -74,10 +74,10 @@ pub(crate) fn sections(store: &Store) -> Vec<SectionVm> {
     if in_flight > 0
         && (store.selection.message.is_some() || store.view.is_expanded(Section::Messages))
     {
-        let summary = store.fill("fold.flying", args![count = in_flight]);
+        let summary = store.fill(keys::FOLD_FLYING, args![count = in_flight]);
         sections.push(new_section(
             Section::Messages,
-            store.text("fold.messages"),
+            store.text(keys::FOLD_MESSAGES),
             summary,
         ));
     }
@@ -86,19 +86,21 @@ pub(crate) fn sections(store: &Store) -> Vec<SectionVm> {
         let summary = clients_summary(store, &open);
         sections.push(new_section(
             Section::Clients,
-            store.text("fold.clients"),
+            store.text(keys::FOLD_CLIENTS),
             summary,
         ));
     }
-    let is_doubtful = lab.recording().is_some_and(|trace| trace.is_doubtful());
-    let (key, count, tone) = match (lab.violations().len(), lab.checked().len()) {
-        (0, _) if is_doubtful => ("fold.doubtful", 0, Tone::Neutral),
-        (0, 0) => ("fold.not_checked", 0, Tone::Neutral),
-        (0, checked) => ("fold.all_hold", checked, Tone::Good),
-        (violations, _) => ("fold.broken", violations, Tone::Bad),
+    let is_doubtful = lab
+        .recording()
+        .is_some_and(|trace| trace.has_likely_typos());
+    let (key, count, tone) = match (lab.violations().len(), lab.checked_invariants().len()) {
+        (0, _) if is_doubtful => (keys::FOLD_DOUBTFUL, 0, Tone::Neutral),
+        (0, 0) => (keys::FOLD_NOT_CHECKED, 0, Tone::Neutral),
+        (0, checked) => (keys::FOLD_ALL_HOLD, checked, Tone::Good),
+        (violations, _) => (keys::FOLD_BROKEN, violations, Tone::Bad),
     };
     let summary = store.fill(key, args![count]);
-    let checks = new_section(Section::Checks, store.text("fold.rules"), summary);
+    let checks = new_section(Section::Checks, store.text(keys::FOLD_RULES), summary);
     sections.push(SectionVm { tone, ..checks });
     sections
 }
@@ -107,11 +109,13 @@ pub(crate) fn sections(store: &Store) -> Vec<SectionVm> {
 /// and `None` means that the step has no narration.
 fn source_summary(store: &Store) -> Option<String> {
     let events = store.run.timeline.events();
-    let first = narration::step(store.locale(), events).into_iter().next()?;
+    let first = narration::describe_events(store.locale(), events)
+        .into_iter()
+        .next()?;
     let section = first.source.map_or("", |source| source.section);
     Some(match section {
         "" => String::new(),
-        _ => store.fill("fold.section", args![section]),
+        _ => store.fill(keys::FOLD_SECTION, args![section]),
     })
 }
 
@@ -123,16 +127,16 @@ fn quorum_summary(store: &Store, lab: &Lab, node: &NodeView) -> String {
     }
     let log = &node.log;
     if log.last == log.committed {
-        return store.fill("fold.all_committed", args![index = log.last]);
+        return store.fill(keys::FOLD_ALL_COMMITTED, args![index = log.last]);
     }
     let index = log.committed + 1;
-    let entry = |id| lab.cells(id, index..=index).pop();
+    let entry = |id| lab.entries(id, index..=index).pop();
     let stored = entry(node.id).map(|cell| (cell.term, Durability::Stored));
     let has_stored = |voter: &&u64| {
         entry(**voter).is_some_and(|cell| Some((cell.term, cell.durability)) == stored)
     };
     let have = node.config.voters.iter().filter(has_stored).count();
-    store.fill("fold.disks", args![index, have, all])
+    store.fill(keys::FOLD_DISKS, args![index, have, all])
 }
 
 /// Counts the followers in each Progress state, for example `2 Replicate · 1 Probe`.
@@ -152,19 +156,21 @@ fn progress_summary(leader: &NodeView) -> String {
 }
 
 /// Returns the locale key that describes the next stage of a node's host, or why it is stopped.
-fn next_stage_key(node: &NodeView) -> &'static str {
+fn next_stage_key(node: &NodeView) -> Key {
     match node.host.stage {
-        _ if !node.up => "fold.down",
-        _ if node.paused => "fold.paused",
-        _ if node.host.disk_stalled => "fold.stalled",
-        None => "fold.idle",
-        Some(HostStage::TakeReady) => "fold.ready",
-        Some(HostStage::WalSave) => "fold.write",
-        Some(HostStage::WalSync) => "fold.fsync",
-        Some(HostStage::Send) => "fold.send",
-        Some(HostStage::Apply) => "fold.apply",
-        Some(HostStage::StorageAppend | HostStage::Advance | HostStage::Respond) => "fold.finish",
-        Some(_) => "fold.snapshot",
+        _ if !node.up => keys::FOLD_DOWN,
+        _ if node.paused => keys::FOLD_PAUSED,
+        _ if node.host.disk_stalled => keys::FOLD_STALLED,
+        None => keys::FOLD_IDLE,
+        Some(HostStage::TakeReady) => keys::FOLD_READY,
+        Some(HostStage::WalSave) => keys::FOLD_WRITE,
+        Some(HostStage::WalSync) => keys::FOLD_FSYNC,
+        Some(HostStage::Send) => keys::FOLD_SEND,
+        Some(HostStage::Apply) => keys::FOLD_APPLY,
+        Some(HostStage::StorageAppend | HostStage::Advance | HostStage::Respond) => {
+            keys::FOLD_FINISH
+        }
+        Some(_) => keys::FOLD_SNAPSHOT,
     }
 }
 
@@ -172,11 +178,11 @@ fn next_stage_key(node: &NodeView) -> &'static str {
 fn clients_summary(store: &Store, open: &[RequestView]) -> String {
     match open {
         [] => match unanswered_count(store) {
-            0 => store.text("fold.answered"),
-            count => store.fill("fold.unanswered", args![count]),
+            0 => store.text(keys::FOLD_ANSWERED),
+            count => store.fill(keys::FOLD_UNANSWERED, args![count]),
         },
-        [one] => store.fill("fold.one_waits", args![request = one.request]),
-        _ => store.fill("fold.waiting", args![count = open.len()]),
+        [one] => store.fill(keys::FOLD_ONE_WAITS, args![request = one.request]),
+        _ => store.fill(keys::FOLD_WAITING, args![count = open.len()]),
     }
 }
 

@@ -2,9 +2,9 @@
 use super::labels::Choice;
 use super::menu::probe_choices;
 use crate::action::{Action, Run};
-use crate::i18n::args;
+use crate::i18n::{Key, args, keys};
 use crate::store::Store;
-use crate::store::settings::{ControlKind, SettingControl};
+use crate::store::settings::{ControlKind, SettingControl, SettingInfo};
 use cluster::input::{Input, Setting};
 use cluster::rule::Rule;
 
@@ -48,7 +48,7 @@ pub(crate) enum Control {
 
 /// Builds the groups of settings. There are none while an etcd test script is playing.
 pub(crate) fn settings(store: &Store) -> Vec<GroupVm> {
-    let group = |title: &str, note: Option<&str>, rows| GroupVm {
+    let group = |title: Key, note: Option<Key>, rows| GroupVm {
         title: store.text(title),
         note: note.map(|note| store.text(note)),
         rows,
@@ -65,8 +65,8 @@ pub(crate) fn settings(store: &Store) -> Vec<GroupVm> {
     if !groups.is_empty() {
         let rules = store.lab().rules();
         let rows = Rule::ALL.map(|rule| rule_row(store, rule, rules.holds(rule)));
-        let note = Some("settings.rules_note");
-        groups.push(group("settings.rules", note, rows.to_vec()));
+        let note = Some(keys::SETTINGS_RULES_NOTE);
+        groups.push(group(keys::SETTINGS_RULES, note, rows.to_vec()));
     }
     groups
 }
@@ -74,12 +74,12 @@ pub(crate) fn settings(store: &Store) -> Vec<GroupVm> {
 /// Returns a warning that lists the disabled rules, or `None` if Raft is unmodified.
 pub(crate) fn disabled_rules_warning(store: &Store) -> Option<String> {
     let disabled: Vec<&str> = store.lab().rules().off().map(Rule::name).collect();
-    let rules = disabled.join(&store.text("word.list"));
-    (!disabled.is_empty()).then(|| store.fill("settings.modified", args![rules]))
+    let rules = disabled.join(&store.text(keys::WORD_LIST));
+    (!disabled.is_empty()).then(|| store.fill(keys::SETTINGS_MODIFIED, args![rules]))
 }
 
 fn row(store: &Store, setting: SettingControl) -> RowVm {
-    let name = setting.name;
+    let info = setting.info;
     let control = match setting.kind {
         ControlKind::Switch { on, toggle } => Control::Switch {
             on,
@@ -91,17 +91,19 @@ fn row(store: &Store, setting: SettingControl) -> RowVm {
         ControlKind::Field(field) => Control::Text {
             value: field.text,
             unit: store.text(field.unit),
-            placeholder: match name {
-                "max_size_per_msg" => store.text("settings.no_limit"),
-                "delay" | "loss" | "duplication" => store.text("settings.differ"),
+            placeholder: match info {
+                SettingInfo::MAX_SIZE_PER_MSG => store.text(keys::SETTINGS_NO_LIMIT),
+                SettingInfo::DELAY | SettingInfo::LOSS | SettingInfo::DUPLICATION => {
+                    store.text(keys::SETTINGS_DIFFER)
+                }
                 _ => String::new(),
             },
         },
     };
     RowVm {
-        name,
-        label: store.text(&format!("setting.{name}")),
-        help: store.text(&format!("setting_help.{name}")),
+        name: info.name,
+        label: store.text(info.label),
+        help: store.text(info.help),
         control,
         example: None,
     }
@@ -113,13 +115,13 @@ fn rule_row(store: &Store, rule: Rule, on: bool) -> RowVm {
     RowVm {
         name,
         label: name.to_owned(),
-        help: locale.text(&format!("rule.{name}")).into_owned(),
+        help: ::story::rule_key(rule).map_or_else(String::new, |key| store.text(key)),
         control: Control::Switch {
             on,
             action: Action::from(Input::Set(Setting::Rule { rule, on: !on })),
         },
         example: Some((
-            locale.text("settings.shown").into_owned(),
+            locale.get(keys::SETTINGS_SHOWN).into_owned(),
             Run::OpenSource(script).into(),
         )),
     }
@@ -143,9 +145,10 @@ mod tests {
             store.view.prefs.locale = locale;
             for row in rows(&store) {
                 for text in [&row.label, &row.help] {
-                    let raw = ["setting.", "setting_help.", "rule."];
+                    assert!(!text.is_empty(), "{} lacks a text", row.name);
+                    // A language that lacks a text shows its key instead.
                     assert!(
-                        !raw.iter().any(|key| text.starts_with(key)),
+                        !Locale::EN.texts().contains_key(text),
                         "{} lacks {text}",
                         locale.tag()
                     );

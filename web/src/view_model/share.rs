@@ -1,7 +1,7 @@
 //! The share panel, which offers the current position as a link, an iframe, a `<raft-glass>`
 //! element and a QR code.
 use crate::action::{Export, ShareFormat};
-use crate::i18n::args;
+use crate::i18n::{args, keys};
 use crate::store::Store;
 use qrcodegen::{QrCode, QrCodeEcc};
 use std::fmt::Write as _;
@@ -97,7 +97,7 @@ pub(crate) fn share(store: &Store) -> ShareVm {
     let Some(texts) = snippets(store) else {
         return ShareVm {
             rows: Vec::new(),
-            note: store.text("notice.too_long"),
+            note: store.text(keys::NOTICE_TOO_LONG),
             code: None,
         };
     };
@@ -105,14 +105,14 @@ pub(crate) fn share(store: &Store) -> ShareVm {
     let has_disks =
         |lab: &Lab| matches!(lab, Lab::Cluster(cluster) if !cluster.config().disks.is_empty());
     let key = match store.study.lesson {
-        Some(_) => "share.holds_lesson",
-        None if has_disks(store.lab()) => "share.holds_logs",
-        None => "share.holds_run",
+        Some(_) => keys::SHARE_HOLDS_LESSON,
+        None if has_disks(store.lab()) => keys::SHARE_HOLDS_LOGS,
+        None => keys::SHARE_HOLDS_RUN,
     };
     let label = |shared: ShareFormat| match shared {
-        ShareFormat::Link => ("link", "share.link"),
-        ShareFormat::Iframe => ("frame", "share.frame"),
-        ShareFormat::Element => ("tag", "share.tag"),
+        ShareFormat::Link => ("link", keys::SHARE_LINK),
+        ShareFormat::Iframe => ("frame", keys::SHARE_FRAME),
+        ShareFormat::Element => ("tag", keys::SHARE_TAG),
     };
     ShareVm {
         note: store.fill(key, args![count = url.chars().count()]),

@@ -43,4 +43,4 @@ pub(crate) fn source(name: &str) -> Option<SourceVm> {
 }
 
 #[cfg(test)]
-pub(crate) mod tests;
+mod tests;

@@ -1,7 +1,7 @@
 //! The content of the speaker window: what just happened, the notes, and what comes next.
 use super::labels::time;
 use super::script;
-use crate::i18n::args;
+use crate::i18n::{Key, args, keys};
 use crate::store::Store;
 use course::lesson::Block;
 use timeline::Stop;
@@ -38,22 +38,22 @@ pub(crate) struct SpeakerVm {
 }
 
 /// The name of each button, with the locale key of its label.
-const BUTTONS: [(&str, &str); 6] = [
-    ("back", "time.back"),
-    ("play", "time.play"),
-    ("step", "time.step"),
-    ("next", "time.next"),
-    ("home", "time.home"),
-    ("black", "present.black"),
+const BUTTONS: [(&str, Key); 6] = [
+    ("back", keys::TIME_BACK),
+    ("play", keys::TIME_PLAY),
+    ("step", keys::TIME_STEP),
+    ("next", keys::TIME_NEXT),
+    ("home", keys::TIME_HOME),
+    ("black", keys::PRESENT_BLACK),
 ];
 /// The buttons during a lesson, where the card controls come first.
-const LESSON_BUTTONS: [(&str, &str); 6] = [
-    ("remote-back", "present.card_back"),
-    ("remote", "present.card_next"),
-    ("back", "time.back"),
-    ("play", "time.play"),
-    ("step", "time.step"),
-    ("black", "present.black"),
+const LESSON_BUTTONS: [(&str, Key); 6] = [
+    ("remote-back", keys::PRESENT_CARD_BACK),
+    ("remote", keys::PRESENT_CARD_NEXT),
+    ("back", keys::TIME_BACK),
+    ("play", keys::TIME_PLAY),
+    ("step", keys::TIME_STEP),
+    ("black", keys::PRESENT_BLACK),
 ];
 
 /// Builds the content of the speaker window, except for the diagram.
@@ -66,22 +66,22 @@ pub(crate) fn speaker(store: &Store) -> SpeakerVm {
     });
     let notes = notes.filter(|notes| !notes.is_empty());
     SpeakerVm {
-        title: store.text("present.speaker_title"),
+        title: store.text(keys::PRESENT_SPEAKER_TITLE),
         lang: store.locale().lang(),
         place: super::text::position_text(store),
         now: super::story::headline(store),
-        notes_title: store.text("present.notes"),
-        notes: notes.unwrap_or_else(|| store.text("present.no_notes")),
-        next_title: store.text("present.next"),
+        notes_title: store.text(keys::PRESENT_NOTES),
+        notes: notes.unwrap_or_else(|| store.text(keys::PRESENT_NO_NOTES)),
+        next_title: store.text(keys::PRESENT_NEXT),
         next: upcoming(store),
-        clock_title: store.text("present.clock"),
+        clock_title: store.text(keys::PRESENT_CLOCK),
         buttons: match store.study.lesson {
             Some(_) => LESSON_BUTTONS,
             None => BUTTONS,
         }
         .map(|(name, key)| (name, store.text(key)))
         .to_vec(),
-        lost: store.text("present.lost"),
+        lost: store.text(keys::PRESENT_LOST),
         picture: String::new(),
     }
 }
@@ -91,7 +91,7 @@ fn lesson_notes(store: &Store) -> Option<String> {
     let (lesson, locale) = (store.study.lesson.as_ref()?, store.locale());
     let card = lesson.card(locale)?;
     let answer = super::lesson::right_answer(lesson, card);
-    let answer = answer.map(|answer| locale.fill("present.answer", args![answer]));
+    let answer = answer.map(|answer| locale.format(keys::PRESENT_ANSWER, args![answer]));
     let notes = card.notes.iter().map(Block::text);
     let lines = std::iter::once(card.title.clone())
         .chain(answer)
@@ -113,10 +113,13 @@ fn upcoming(store: &Store) -> Vec<(String, String)> {
         if events.len() == MAX_EVENTS || !ahead.step_until(Stop::Event) {
             break;
         }
-        let description = story::tell(ahead.lab(), ahead.events(), store.depth());
-        if description.news().is_some() && description.news() != last {
-            events.push((time(ahead.lab().now_ms()), description.text(locale)));
-            last = description.news();
+        let description = story::describe_step(ahead.lab(), ahead.events(), store.depth());
+        if description.notable_headline().is_some() && description.notable_headline() != last {
+            events.push((
+                time(ahead.lab().now_ms()),
+                description.headline_text(locale),
+            ));
+            last = description.notable_headline();
         }
     }
     events
@@ -154,7 +157,10 @@ mod tests {
         store.view.prefs.stop = crate::store::prefs::StopAt::Headline;
         for (_, sentence) in shown.next {
             store.reduce(Time::Step);
-            assert_eq!(store.describe_step().text(store.locale()), sentence);
+            assert_eq!(
+                store.describe_step().headline_text(store.locale()),
+                sentence
+            );
         }
     }
 

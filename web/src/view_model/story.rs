@@ -8,25 +8,25 @@ use super::labels::{self, Field, time};
 use super::library;
 use super::source::{self, SourceVm};
 use crate::action::{Action, Time};
-use crate::i18n::args;
+use crate::i18n::{Sentence, args, keys};
 use crate::store::prefs::Depth;
 use crate::store::{Store, catalogue};
 use ::script::library::DEFAULT_NODES;
-use ::story::narration::{self, DETAIL, Sentence};
-use ::story::prose::{Piece, Prose};
+use ::story::narration::{self, DETAIL_THRESHOLD, EventDescription};
+use ::story::rich_text::{Piece, RichText};
 
 /// Number of earlier steps that are listed.
 const MAX_PAST: usize = 3;
-/// Sentences up to this weight are never listed among the other events of a step.
+/// Events up to this weight are never listed among the other events of a step.
 const MAX_TRIVIAL_WEIGHT: u8 = 5;
 
 /// The narration of the last step.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct StoryVm {
-    pub headline: Prose,
-    pub explanation: Prose,
+    pub headline: RichText,
+    pub explanation: RichText,
     /// A suggestion for what to try next.
-    pub next: Prose,
+    pub next: RichText,
     /// Whether the suggestion is to step forward.
     pub suggests_step: bool,
     /// A note about the next recorded input, which playback will repeat.
@@ -65,12 +65,15 @@ pub(crate) struct LessonOfferVm {
 pub(crate) fn welcome(store: &Store) -> Option<WelcomeVm> {
     let locale = store.view.prefs.locale;
     let title = match store.run.setup.nodes {
-        DEFAULT_NODES => "welcome.title",
-        _ => "welcome.title_any",
+        DEFAULT_NODES => keys::WELCOME_TITLE,
+        _ => keys::WELCOME_TITLE_ANY,
     };
     store.is_first_visit().then(|| WelcomeVm {
-        title: locale.text(title).into_owned(),
-        propose: locale.fill("welcome.propose", args![value = store.suggested_proposal()]),
+        title: locale.get(title).into_owned(),
+        propose: locale.format(
+            keys::WELCOME_PROPOSE,
+            args![value = store.suggested_proposal()],
+        ),
         lesson: next_lesson(store),
         run: store
             .saved_runs
@@ -92,16 +95,16 @@ fn next_lesson(store: &Store) -> LessonOfferVm {
         .map(|record| (record.furthest_card, record.card_count));
     let (text, details) = match progress {
         Some((at, count)) if at < count => (
-            locale.fill("welcome.go_on", args![title]),
-            locale.fill("lesson.step", args![at, all = count]),
+            locale.format(keys::WELCOME_GO_ON, args![title]),
+            locale.format(keys::LESSON_STEP, args![at, all = count]),
         ),
         _ if store.study.lesson_progress.is_empty() => (
-            locale.text("welcome.learn").into_owned(),
-            locale.fill("welcome.learn_more", args![minutes]),
+            locale.get(keys::WELCOME_LEARN).into_owned(),
+            locale.format(keys::WELCOME_LEARN_MORE, args![minutes]),
         ),
         _ => (
-            locale.fill("welcome.next", args![title]),
-            locale.fill("lesson.minutes", args![minutes]),
+            locale.format(keys::WELCOME_NEXT, args![title]),
+            locale.format(keys::LESSON_MINUTES, args![minutes]),
         ),
     };
     LessonOfferVm {
@@ -139,36 +142,36 @@ pub(crate) fn story(store: &Store) -> StoryVm {
     let (mut description, locale) = (store.describe_step(), store.view.prefs.locale);
     let is_at_end = store.run.timeline.position() == store.run.timeline.len();
     if store.can_start_tour() {
-        (description.forward, description.next) = (true, Some("told.from_start_next"));
+        (description.suggests_step, description.suggestion) = (true, Some(Sentence::FromStartNext));
     } else if store.next_tour_stop().is_some() {
-        (description.forward, description.next) = (true, Some("told.on_next"));
-    } else if description.forward
+        (description.suggests_step, description.suggestion) = (true, Some(Sentence::OnNext));
+    } else if description.suggests_step
         && is_at_end
         && !store.run.has_user_input
         && store.run.timeline.lab().peek().is_none()
     {
-        (description.forward, description.next) = (false, None);
+        (description.suggests_step, description.suggestion) = (false, None);
     }
-    let text = |key: &str| description.prose(locale, key);
-    let starts_time = |key: &&str| ["told.play_next", "told.crash_led_next"].contains(key);
+    let render = |sentence| description.render(locale, sentence);
+    let starts_time = |sentence| matches!(sentence, Sentence::PlayNext | Sentence::CrashLedNext);
     let is_running = store.playback.playing;
     let next = description
-        .next
-        .filter(|key| !is_running || !starts_time(key));
+        .suggestion
+        .filter(|sentence| !is_running || !starts_time(*sentence));
     // A scenario's caption replaces the generated explanation, unless an invariant is violated.
-    let explanation = match super::script::caption(store).filter(|_| !description.bad) {
+    let explanation = match super::script::caption(store).filter(|_| !description.is_violation) {
         Some(caption) => vec![Piece::Plain(caption)],
-        None => description.reasons(locale),
+        None => description.render_reasons(locale),
     };
     StoryVm {
-        headline: text(description.headline),
+        headline: render(description.headline),
         explanation,
-        next: next.map(text).unwrap_or_default(),
-        suggests_step: description.forward,
+        next: next.map(render).unwrap_or_default(),
+        suggests_step: description.suggests_step,
         next_input_note: store
             .next_recorded_input()
-            .map(|input| locale.fill("story.repeats", args![deed = input])),
-        is_violation: description.bad,
+            .map(|input| locale.format(keys::STORY_REPEATS, args![deed = input])),
+        is_violation: description.is_violation,
         facts: facts(store),
         // Earlier steps are hidden while a section is open, because it needs the space.
         past: match store.view.open_sections[..] {
@@ -180,28 +183,29 @@ pub(crate) fn story(store: &Store) -> StoryVm {
 
 /// Returns the headline as plain text, for the speaker window and for exports.
 pub(crate) fn headline(store: &Store) -> String {
-    store.describe_step().text(store.view.prefs.locale)
+    store.describe_step().headline_text(store.view.prefs.locale)
 }
 
 fn facts(store: &Store) -> FactsVm {
     let locale = store.view.prefs.locale;
     let is_etcd_view = store.depth() == Depth::Etcd;
-    let mut sentences = narration::step(locale, store.run.timeline.events()).into_iter();
-    let Some(first) = sentences.next() else {
+    let mut events = narration::describe_events(locale, store.run.timeline.events()).into_iter();
+    let Some(first) = events.next() else {
         return FactsVm::default();
     };
-    let is_relevant = |sentence: &Sentence| {
-        sentence.weight > MAX_TRIVIAL_WEIGHT && (is_etcd_view || sentence.weight >= DETAIL)
+    let is_relevant = |event: &EventDescription| {
+        event.weight > MAX_TRIVIAL_WEIGHT && (is_etcd_view || event.weight >= DETAIL_THRESHOLD)
     };
     let (section, function) = first
         .source
         .map_or(("", ""), |source| (source.section, source.function));
     FactsVm {
-        section: (!section.is_empty()).then(|| locale.fill("explain.section", args![section])),
+        section: (!section.is_empty())
+            .then(|| locale.format(keys::EXPLAIN_SECTION, args![section])),
         source: source::source(function).filter(|_| is_etcd_view),
         others: std::iter::once(first.text)
-            .chain(sentences.filter(is_relevant).map(|other| other.text))
-            .map(|text| labels::with_messages(store.depth(), &text))
+            .chain(events.filter(is_relevant).map(|other| other.text))
+            .map(|text| labels::rename_message_types(store.depth(), &text))
             .collect(),
         fields: first.fields,
     }
@@ -210,19 +214,19 @@ fn facts(store: &Store) -> FactsVm {
 /// Returns the earlier headlines, newest first. Of consecutive headlines of the same kind, only the
 /// last is kept.
 fn recent_steps(store: &Store) -> Vec<RecentStepVm> {
-    let mut later_headline = "";
+    let mut later_headline = None;
     let steps = store.run.recent.headlines.iter().rev();
     steps
         .filter(|(position, _)| *position < store.position())
         .filter(|(_, description)| {
-            std::mem::replace(&mut later_headline, description.headline) != description.headline
+            later_headline.replace(description.headline) != Some(description.headline)
         })
         .take(MAX_PAST)
         .map(|(position, description)| {
-            let at = time(store.run.timeline.mark_at(*position).at_ms);
+            let at = time(store.run.timeline.summary_at(*position).at_ms);
             RecentStepVm {
                 time: at.trim_end_matches(" s").to_owned(),
-                text: description.text(store.locale()),
+                text: description.headline_text(store.locale()),
                 action: Action::Time(Time::Seek(*position)),
             }
         })

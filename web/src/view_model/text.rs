@@ -1,6 +1,6 @@
 //! The current state as plain text, for an email, a bug report or a note.
 use super::{labels, story};
-use crate::i18n::args;
+use crate::i18n::{args, keys};
 use crate::store::Store;
 use cluster::view::{Durability, NodeView};
 use raft_core::Index;
@@ -34,9 +34,9 @@ pub(crate) fn describe_state(store: &Store) -> String {
             labels::role(store.locale(), node),
             node.term,
             format_log(store, node),
-            store.text("text.committed"),
+            store.text(keys::TEXT_COMMITTED),
             node.log.committed,
-            store.text("text.applied"),
+            store.text(keys::TEXT_APPLIED),
             node.log.machine,
         ));
         for progress in super::progress::followers(node).filter(|_| node.up) {
@@ -56,16 +56,16 @@ pub(crate) fn describe_state(store: &Store) -> String {
 /// Returns the name of the run, its seed and its position.
 fn heading(store: &Store) -> String {
     let (name, seed) = (super::header::title(store), store.run.setup.seed);
-    let label = store.text("menu.seed");
+    let label = store.text(keys::MENU_SEED);
     format!("{name} · {label} {seed} · {}", position_text(store))
 }
 
 /// Returns the position, such as `event 12 of 40`, and the virtual time.
 pub(crate) fn position_text(store: &Store) -> String {
     let timeline = &store.run.timeline;
-    let ordinal = |position| timeline.mark_at(position).ordinal;
+    let ordinal = |position| timeline.summary_at(position).ordinal;
     let (position, len) = (ordinal(timeline.position()), ordinal(timeline.len()));
-    let event = store.fill("time.position", args![position, len]);
+    let event = store.fill(keys::TIME_POSITION, args![position, len]);
     format!("{event} · {}", labels::time(timeline.lab().now_ms()))
 }
 
@@ -82,7 +82,7 @@ fn format_log(store: &Store, node: &NodeView) -> String {
     if first > node.log.first {
         parts.push(format!("+{}", first - node.log.first));
     }
-    parts.extend(lab.cells(node.id, first..=last).iter().map(|cell| {
+    parts.extend(lab.entries(node.id, first..=last).iter().map(|cell| {
         let suffix = match cell.durability {
             Durability::Stored => "",
             Durability::Written | Durability::Unstable => "~",

@@ -9,7 +9,7 @@ mod tests;
 pub(crate) mod tracks;
 
 use super::style::{Hue, RoleStyle};
-use crate::i18n::{Locale, args};
+use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
 use axis::Axis;
 use std::rc::Rc;
@@ -154,8 +154,8 @@ pub(crate) fn from_timeline(
     options: TimelineOptions,
 ) -> TimelineVm {
     let axis = Axis::new(timeline, size, options);
-    let summary = timeline.mark_at(timeline.position());
-    let all = timeline.mark_at(timeline.len()).ordinal;
+    let summary = timeline.summary_at(timeline.position());
+    let all = timeline.summary_at(timeline.len()).ordinal;
     let value = args![event = summary.ordinal, all, ms = summary.at_ms];
     let hidden_after = options.visible_to.filter(|last| *last < timeline.len());
     TimelineVm {
@@ -163,8 +163,8 @@ pub(crate) fn from_timeline(
         position: timeline.position(),
         end: hidden_after.unwrap_or(timeline.len()),
         hidden_from_x: hidden_after.map(|last| axis.x(last)),
-        value: locale.fill("picture.strip.value", value),
-        label: locale.text("picture.strip.label").into_owned(),
+        value: locale.format(keys::PICTURE_STRIP_VALUE, value),
+        label: locale.get(keys::PICTURE_STRIP_LABEL).into_owned(),
         drawing: Rc::new(drawing::draw(timeline, &axis, size, locale, options)),
     }
 }

@@ -1,7 +1,7 @@
 //! The trace panel: the position in a recorded trace, and the violations found in the whole trace.
 use super::checks;
 use crate::action::{Action, Time};
-use crate::i18n::args;
+use crate::i18n::{args, keys};
 use crate::store::Store;
 
 /// Maximum number of findings, and of skipped lines, that are listed.
@@ -51,18 +51,18 @@ pub(crate) fn trace(store: &Store) -> Option<TraceVm> {
     let findings = recording.findings();
     let more_text = |all: usize, shown: usize| {
         if all > shown {
-            store.fill("trace.more", args![count = all - shown])
+            store.fill(keys::TRACE_MORE, args![count = all - shown])
         } else {
             String::new()
         }
     };
     let verdict = match findings.len() {
-        0 if recording.is_doubtful() => store.text("trace.doubtful"),
-        0 => store.text("trace.sound"),
-        1 => store.text("trace.one_finding"),
-        count => store.fill("trace.findings", args![count]),
+        0 if recording.has_likely_typos() => store.text(keys::TRACE_DOUBTFUL),
+        0 => store.text(keys::TRACE_SOUND),
+        1 => store.text(keys::TRACE_ONE_FINDING),
+        count => store.fill(keys::TRACE_FINDINGS, args![count]),
     };
-    let location = |line: usize| store.fill("script.line", args![line]);
+    let location = |line: usize| store.fill(keys::SCRIPT_LINE, args![line]);
     let listed = findings.iter().take(MAX_FINDINGS).map(|finding| FindingVm {
         location: location(finding.line),
         text: checks::describe_violation(store, &finding.violation),
@@ -71,7 +71,7 @@ pub(crate) fn trace(store: &Store) -> Option<TraceVm> {
     });
     Some(TraceVm {
         location: store.fill(
-            "trace.place",
+            keys::TRACE_PLACE,
             args![step = position, steps = recording.steps()],
         ),
         more_records: more_text(records.len(), MAX_RECORDS),
@@ -81,11 +81,11 @@ pub(crate) fn trace(store: &Store) -> Option<TraceVm> {
             .map(|(line, text)| (*line, text.chars().take(MAX_CHARS).collect()))
             .collect(),
         verdict,
-        is_clean: findings.is_empty() && !recording.is_doubtful(),
+        is_clean: findings.is_empty() && !recording.has_likely_typos(),
         findings: listed.collect(),
         more: more_text(findings.len(), MAX_FINDINGS),
         left_out: recording
-            .remarks()
+            .warnings()
             .iter()
             .take(MAX_FINDINGS)
             .map(|remark| format!("{}: {}", location(remark.line()), remark.reason()))

@@ -4,8 +4,8 @@ use super::Layout;
 use crate::action::Panel;
 use crate::components::memo::memo;
 use crate::components::{
-    checks, compare, host, keys, legend, library, menu, messages, network, node, playback_controls,
-    present, progress, quorum, requests, script, settings, share, story, trace,
+    checks, compare, host, legend, library, menu, messages, network, node, playback_controls,
+    present, progress, quorum, requests, script, settings, share, shortcuts, story, trace,
 };
 use crate::effects::dropped::{Dropped, DroppedFile};
 use crate::store::view::Section;
@@ -35,7 +35,7 @@ impl Layout<'_> {
             Panel::Legend => {
                 legend::panel(&self.props(vm::legend::all(&DiagramContext::from_store(store))))
             }
-            Panel::Keys => memo(self.props(()), keys::panel),
+            Panel::Keys => memo(self.props(()), shortcuts::panel),
             Panel::Script => script::panel(&self.props(vm::script::panel(store)), &self.files()),
             Panel::Settings => memo(self.props(vm::settings::settings(store)), settings::panel),
             Panel::Requests => memo(self.props(vm::requests::requests(store)), requests::panel),

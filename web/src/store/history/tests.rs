@@ -1,5 +1,6 @@
 //! Tests that every command can be undone and redone, in any order.
 use crate::action::{Action, Client, Command, Run, Select, Shortcut, Time};
+use crate::i18n::keys;
 use crate::store::Store;
 use cluster::input::{Input, NetworkInput, NodeInput};
 use raft_core::StateType;
@@ -110,7 +111,7 @@ fn running_to_a_stage_in_the_past_does_not_repeat_the_crash() {
     });
     let node = store.node(leader).expect("the node exists");
     assert!(node.up && node.host.wal_synced == node.log.last);
-    assert!(!store.notice_keys().contains(&"notice.stage_far"));
+    assert!(!store.notice_keys().contains(&keys::NOTICE_STAGE_FAR));
 }
 
 #[test]
@@ -153,10 +154,10 @@ fn an_input_without_effect_is_rejected_with_a_reason() {
     let leader = store.leader().expect("the default scenario has a leader");
     let len = store.run.timeline.len();
     for (input, key) in [
-        (Input::Network(NetworkInput::Heal), "notice.nothing_cut"),
+        (Input::Network(NetworkInput::Heal), keys::NOTICE_NOTHING_CUT),
         (
             Input::Node(leader, NodeInput::Campaign),
-            "notice.leads_already",
+            keys::NOTICE_LEADS_ALREADY,
         ),
     ] {
         store.reduce(input);

@@ -1,5 +1,6 @@
 //! Moves between the cards of a lesson, and from the last card to the next lesson.
 use crate::action::{Direction, Panel, Study};
+use crate::i18n::keys;
 use crate::store::path::PathPosition;
 use crate::store::playback::MAX_CARD_ANIMATION_MS;
 use crate::store::{PendingStart, Store};
@@ -42,7 +43,7 @@ impl Store {
         ) {
             (Direction::Next, Some(pending_card), _) => self.show_card(pending_card),
             (Direction::Next, None, _) if lesson.has_open_question() => {
-                self.notify("notice.answer_first", Vec::new())
+                self.notify(keys::NOTICE_ANSWER_FIRST, Vec::new())
             }
             (Direction::Next, None, _) if lesson.is_on_last_card() => self.open_next_lesson(),
             (Direction::Next, None, _) => self.play_to_card(lesson.card_index + 1),
@@ -93,7 +94,7 @@ impl Store {
             let may_deviate = lesson.is_on_goal_card() || lesson.anchor().name == LEAVES_OUT;
             let has_moved =
                 lesson.pending_card.is_none() && timeline.position() != lesson.anchor().position;
-            !may_deviate && (*timeline.line() != lesson.branch || has_moved)
+            !may_deviate && (*timeline.branch_name() != lesson.branch || has_moved)
         });
         let index = lesson.map(|lesson| lesson.card_index);
         index.is_some_and(|index| self.show_card(index))
@@ -106,7 +107,8 @@ impl Store {
         };
         let anchor = &lesson.anchors[index];
         let timeline = &self.run.timeline;
-        let is_ahead = *timeline.line() == lesson.branch && timeline.position() < anchor.position;
+        let is_ahead =
+            *timeline.branch_name() == lesson.branch && timeline.position() < anchor.position;
         if self.playback.has_reduced_motion() || !is_ahead || anchor.name == LEAVES_OUT {
             return self.show_card(index);
         }
@@ -169,7 +171,7 @@ impl Store {
         if name == LEAVES_OUT && self.run.timeline.position() >= position {
             return true;
         }
-        if *self.run.timeline.line() != branch {
+        if *self.run.timeline.branch_name() != branch {
             let branches = self.run.timeline.branches();
             let branch_index = branches.iter().position(|other| other.name == branch);
             if let Some(branch_index) = branch_index {

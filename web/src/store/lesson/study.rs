@@ -2,6 +2,7 @@
 //! hints.
 use super::{GoalResult, Lesson, LessonFiles};
 use crate::action::Study;
+use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::catalogue::{self, LessonLocation};
 use crate::store::effect::Effect;
@@ -14,7 +15,7 @@ use crate::store::setup::{Setup, Source};
 use course::challenge::{self, count_actions};
 use course::earlier;
 use course::lesson::{self, Kind, LEAVES_OUT};
-use script::{self, AnswerKind, Ask};
+use script::{self, AnswerKind, Question};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -46,7 +47,7 @@ impl Store {
                 self.finish_fetch();
                 self.notify_error(
                     NoticeKind::MissingLesson,
-                    "notice.no_lesson",
+                    keys::NOTICE_NO_LESSON,
                     vec![("id", id)],
                 )
             }
@@ -83,7 +84,7 @@ impl Store {
             if lesson::run(&seeded).is_ok() {
                 files.script = seeded;
             } else {
-                self.notify("notice.no_seed", vec![("seed", seed.to_string())]);
+                self.notify(keys::NOTICE_NO_SEED, vec![("seed", seed.to_string())]);
             }
         }
         let record = self.study.lesson_progress.get(&files.id);
@@ -140,7 +141,7 @@ impl Store {
                 ("now", now),
                 ("other", other.id.to_owned()),
             ];
-            let notice = NoticeText::info("notice.earlier_lesson", args);
+            let notice = NoticeText::info(keys::NOTICE_EARLIER_LESSON, args);
             self.view.notices.show_combined(vec![notice]);
         }
         Some(lesson)
@@ -192,19 +193,21 @@ impl Store {
         let count = self.study.lesson.as_ref().map(Lesson::card_count);
         if count == Some(earlier_count) {
             self.show_card(card - 1);
-            let first = Offer::new("notice.from_start", Study::FirstCard);
+            let first = Offer::new(keys::NOTICE_FROM_START, Study::FirstCard);
             let args = vec![("card", card.to_string())];
-            self.view.notices.show_offer("notice.goes_on", args, first);
+            self.view
+                .notices
+                .show_offer(keys::NOTICE_GOES_ON, args, first);
         }
     }
 
     /// Closes the lesson but keeps its run, and offers to return in a notice.
     fn leave_lesson(&mut self) -> bool {
         self.study.left_lesson = self.study.lesson.take();
-        let back = Offer::new("notice.return", Study::Return);
+        let back = Offer::new(keys::NOTICE_RETURN, Study::Return);
         self.view
             .notices
-            .show_offer("notice.left_lesson", Vec::new(), back);
+            .show_offer(keys::NOTICE_LEFT_LESSON, Vec::new(), back);
         self.study.left_lesson.is_some()
     }
 
@@ -234,7 +237,7 @@ impl Store {
         if let Err(why) = self.try_start_lesson(files) {
             self.notify_error(
                 NoticeKind::InvalidLesson,
-                "notice.lesson",
+                keys::NOTICE_LESSON,
                 vec![("id", files.id.clone()), ("why", why)],
             );
         }
@@ -250,7 +253,7 @@ impl Store {
             texts.insert(tag.clone(), Rc::new(text));
         }
         let solution = lesson::run(&files.script).map_err(|errors| errors[0].to_string())?;
-        let mut anchors = lesson::places(&solution);
+        let mut anchors = lesson::card_anchors(&solution);
         anchors.retain(|anchor| {
             anchor.name != LEAVES_OUT || texts.values().any(|text| text.card(LEAVES_OUT).is_some())
         });
@@ -263,7 +266,7 @@ impl Store {
         };
         setup.uses_script_seed = true;
         let timeline = setup.start().map_err(|error| error.to_string())?;
-        let (branch, inputs) = (timeline.line().clone(), timeline.inputs().clone());
+        let (branch, inputs) = (timeline.branch_name().clone(), timeline.inputs().clone());
         let goal = solution.goals.into_iter().next();
         let end = solution.timeline.len();
         let solution_inputs = goal.as_ref().map_or(0, |goal| {
@@ -299,7 +302,7 @@ impl Store {
         if let Some(Err(name)) = step.map(|step| lesson.retain_cards(&step.cards)) {
             self.notify_error(
                 NoticeKind::InvalidOption,
-                "option.start",
+                keys::OPTION_START,
                 vec![("value", name)],
             );
         }
@@ -316,10 +319,10 @@ impl Store {
             return false;
         };
         let is_number =
-            |question: &Ask| matches!(question.kind, AnswerKind::Number | AnswerKind::Index);
+            |question: &Question| matches!(question.kind, AnswerKind::Number | AnswerKind::Index);
         if lesson.question().is_some_and(is_number) && given.parse::<u64>().is_err() {
             let text = notice::excerpt(given);
-            return self.notify("settings.bad_number", vec![("text", text)]);
+            return self.notify(keys::SETTINGS_BAD_NUMBER, vec![("text", text)]);
         }
         let name = lesson.anchor().name.clone();
         let right = lesson.record_answer(&name, given);
@@ -439,7 +442,7 @@ impl Store {
         let count = count_actions(timeline, from, position);
         let link = (lesson.kind == Kind::Challenge && !lesson.solution_shown)
             .then(|| {
-                challenge::result(&lesson.id, script::write(timeline), position)
+                challenge::result_link(&lesson.id, script::write(timeline), position)
                     .encode()
                     .ok()
             })

@@ -1,6 +1,7 @@
 //! Tests the cards, answers, goals and results of lessons and challenges.
 use super::*;
 use crate::action::{Client, Direction, Select, Study, Time, View};
+use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::effect::Effect;
 use crate::store::options::Options;
@@ -253,7 +254,7 @@ fn a_solved_challenge_gives_a_valid_result_link() {
             .last()
             .expect("a notice is shown")
             .key,
-        "notice.link_result"
+        keys::NOTICE_LINK_RESULT
     );
     let before = other.run.timeline.position();
     other.reduce(Time::Step);

@@ -1,6 +1,7 @@
 //! Tests which options are accepted and how invalid ones are reported.
 use super::*;
 use crate::action::Run;
+use crate::i18n::keys;
 use crate::store::Store;
 use crate::view_model;
 
@@ -13,24 +14,24 @@ fn notices(name: &str, value: &str) -> Vec<String> {
 #[test]
 fn bad_options_keep_their_defaults_and_show_a_notice() {
     for (name, value, key) in [
-        ("nodes", "300", "option.nodes"),
-        ("nodes", "-1", "option.nodes"),
-        ("nodes", "3.5", "option.nodes"),
-        ("seed", "abc", "option.seed"),
-        ("scenario", "<img src=x>", "option.scenario"),
-        ("probe", "guess", "option.choice"),
-        ("theme", "pink", "option.choice"),
-        ("locale", "tlh", "option.choice"),
-        ("depth", "deep", "option.choice"),
-        ("speed", "1000", "option.speed"),
-        ("speed", "-1", "option.speed"),
-        ("nodez", "3", "option.unknown"),
-        ("step", "-1", "option.step"),
-        ("mark", "nowhere", "option.start"),
-        ("panes", "logs pictures", "option.choice"),
-        ("controls", "some", "option.choice"),
-        ("readonly", "perhaps", "option.choice"),
-        ("autoplay", "never", "option.choice"),
+        ("nodes", "300", keys::OPTION_NODES),
+        ("nodes", "-1", keys::OPTION_NODES),
+        ("nodes", "3.5", keys::OPTION_NODES),
+        ("seed", "abc", keys::OPTION_SEED),
+        ("scenario", "<img src=x>", keys::OPTION_SCENARIO),
+        ("probe", "guess", keys::OPTION_CHOICE),
+        ("theme", "pink", keys::OPTION_CHOICE),
+        ("locale", "tlh", keys::OPTION_CHOICE),
+        ("depth", "deep", keys::OPTION_CHOICE),
+        ("speed", "1000", keys::OPTION_SPEED),
+        ("speed", "-1", keys::OPTION_SPEED),
+        ("nodez", "3", keys::OPTION_UNKNOWN),
+        ("step", "-1", keys::OPTION_STEP),
+        ("mark", "nowhere", keys::OPTION_START),
+        ("panes", "logs pictures", keys::OPTION_CHOICE),
+        ("controls", "some", keys::OPTION_CHOICE),
+        ("readonly", "perhaps", keys::OPTION_CHOICE),
+        ("autoplay", "never", keys::OPTION_CHOICE),
     ] {
         let store = Store::with_options(&[(name, value)]);
         assert_eq!(store.notice_keys(), [key], "{name}={value}");
@@ -65,7 +66,7 @@ fn a_legacy_lesson_number_shows_a_notice() {
     store.reduce(Run::Reset);
     let notice = &store.view.notices.list()[0];
     assert_eq!(
-        Locale::EN.fill(notice.key, &notice.args),
+        Locale::EN.format(notice.key, &notice.args),
         "lesson=11 opens what is now lesson 14. For today's lesson 11 write lesson=11-snapshots-and-compaction."
     );
     for clear in [
@@ -145,8 +146,11 @@ fn a_link_whose_run_diverges_opens_with_a_notice() {
             Store::with_options(&[("link", &link.encode().expect("the run fits in a link"))]);
         let nodes = store.lab().nodes();
         assert_eq!((nodes.len(), nodes[0].log.last), (1, 2), "{rest}");
-        let keys = store.notice_keys();
-        assert_eq!(keys.is_empty(), runs, "{rest}: {keys:?}");
-        assert!(runs || keys == ["notice.link_departs"], "{rest}: {keys:?}");
+        let shown = store.notice_keys();
+        assert_eq!(shown.is_empty(), runs, "{rest}: {shown:?}");
+        assert!(
+            runs || shown == [keys::NOTICE_LINK_DEPARTS],
+            "{rest}: {shown:?}"
+        );
     }
 }

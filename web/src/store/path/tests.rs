@@ -1,6 +1,7 @@
 //! Tests built-in paths, paths given in a URL, and moving along a path.
 use super::*;
 use crate::action::{Direction, Time, View};
+use crate::i18n::keys;
 use crate::store::effect::Effect;
 use crate::store::lesson::LessonFiles;
 use course::lesson::Kind;
@@ -116,7 +117,7 @@ fn a_path_lists_lessons_cards_and_urls() {
         assert_eq!(steps(line), Err(part.to_owned()), "{line}");
     }
     let store = Store::with_options(&[("path", "01,nonsense")]);
-    assert_eq!(store.notice_keys(), ["option.choice"]);
+    assert_eq!(store.notice_keys(), [keys::OPTION_CHOICE]);
 }
 
 #[test]
@@ -235,6 +236,6 @@ fn a_missing_step_is_reported_and_then_skipped() {
     let mut store = opened(&[("path", "01:start,nothing.raft,02:start")]);
     store.reduce(Time::Clicker(Direction::Next));
     store.reduce(Run::SourceMissing("nothing.raft".to_owned()));
-    assert_eq!(store.notice_keys(), ["notice.no_source"]);
+    assert_eq!(store.notice_keys(), [keys::NOTICE_NO_SOURCE]);
     assert_eq!(press(&mut store, Direction::Next), "02/start");
 }

@@ -1,5 +1,6 @@
 //! Stepping forward and back by each step size, seeking, and the presentation clicker.
 use super::{MAX_EVENTS_PER_STEP, MAX_STEP_ANIMATION_MS, has_output};
+use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::commands::rejection_notice;
 use crate::store::prefs::StopAt;
@@ -192,7 +193,7 @@ impl Store {
         }
         self.show_position();
         let args = vec![("node", node.to_string())];
-        self.notify("notice.stage_far", args)
+        self.notify(keys::NOTICE_STAGE_FAR, args)
     }
 
     /// Handles a presentation clicker button. It turns cards in a lesson, and otherwise follows the
@@ -225,13 +226,13 @@ impl Store {
         }
         let lab = self.run.timeline.lab();
         let key = if lab.is_script() {
-            "notice.script_ended"
+            keys::NOTICE_SCRIPT_ENDED
         } else if lab.recording().is_some() {
-            "notice.trace_ended"
+            keys::NOTICE_TRACE_ENDED
         } else if lab.peek().is_none() {
-            "refusal.nothing_scheduled"
+            keys::REFUSAL_NOTHING_SCHEDULED
         } else {
-            "notice.nothing_found"
+            keys::NOTICE_NOTHING_FOUND
         };
         self.notify(key, Vec::new());
     }
@@ -253,7 +254,7 @@ impl Store {
         // Only the first part of a long trace is played when it is opened.
         let steps = timeline.lab().recording().map(Recording::steps);
         match steps {
-            Some(steps) if position > timeline.len() => timeline.reach(position.min(steps)),
+            Some(steps) if position > timeline.len() => timeline.play_to(position.min(steps)),
             _ => timeline.seek(position),
         }
         self.show_position();

@@ -1,6 +1,7 @@
 //! Tests saving a run and restoring it after a reload.
 use super::*;
 use crate::action::{Client, Direction, Time, View};
+use crate::i18n::keys;
 use crate::store::lesson::{Lesson, LessonFiles};
 use cluster::input::{Input, NodeInput};
 
@@ -73,7 +74,7 @@ fn a_long_run_is_saved_and_shared() {
 #[test]
 fn a_trace_that_is_too_long_to_save_shows_a_notice() {
     let event = r#"{"node":1,"term":1,"what":"term"}"#;
-    for (length, notices) in [(10, &[][..]), (5 << 20, &["notice.too_long_to_keep"])] {
+    for (length, notices) in [(10, &[][..]), (5 << 20, &[keys::NOTICE_TOO_LONG_TO_KEEP])] {
         let mut store = Store::fresh();
         let trace = format!("{event}\n# {}", "-".repeat(length));
         store.reduce(Run::ScriptLoaded {

@@ -2,6 +2,7 @@
 //! scripts.
 use super::*;
 use crate::action::{Time, View};
+use crate::i18n::keys;
 
 #[test]
 fn the_number_of_nodes_is_clamped() {
@@ -28,7 +29,7 @@ fn the_seed_determines_the_run() {
 fn a_non_numeric_seed_is_rejected() {
     let mut store = Store::fresh();
     store.reduce(Run::SeedText("five".to_owned()));
-    assert_eq!(store.notice_keys(), ["option.seed"]);
+    assert_eq!(store.notice_keys(), [keys::OPTION_SEED]);
 }
 
 #[test]
@@ -114,6 +115,6 @@ fn an_oversized_script_is_rejected_with_a_notice() {
         text: "#".repeat(3_000_000),
         open_now: false,
     });
-    assert_eq!(store.notice_keys(), ["notice.too_big"]);
+    assert_eq!(store.notice_keys(), [keys::NOTICE_TOO_BIG]);
     assert_eq!((store.view.panel, &*store.view.script.text), (None, ""));
 }

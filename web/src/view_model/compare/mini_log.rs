@@ -1,6 +1,6 @@
 //! Miniature logs of one node in two runs, on the same columns and with their differences.
 use crate::view_model::style::{Hue, hue};
-use cluster::view::{CellView, Durability, NodeView};
+use cluster::view::{Durability, EntryView, NodeView};
 use timeline::lab::Lab;
 
 /// Maximum number of columns. Longer logs show only their last entries.
@@ -50,7 +50,7 @@ pub(crate) fn mini_logs(
     window: IndexWindow,
 ) -> [MiniLogVm; 2] {
     let logs = runs.map(|(lab, node)| match node {
-        Some(node) => lab.cells(node.id, window.first..=window.last),
+        Some(node) => lab.entries(node.id, window.first..=window.last),
         None => Vec::new(),
     });
     [(0, 1), (1, 0)].map(|(run, other)| {
@@ -63,7 +63,7 @@ pub(crate) fn mini_logs(
     })
 }
 
-fn cell_vm(cell: &CellView, other: &[CellView], window: IndexWindow) -> MiniCellVm {
+fn cell_vm(cell: &EntryView, other: &[EntryView], window: IndexWindow) -> MiniCellVm {
     let same = other.iter().any(|other_cell| {
         (other_cell.index, other_cell.term, &other_cell.text) == (cell.index, cell.term, &cell.text)
     });

@@ -4,7 +4,7 @@
 
 use super::columns::Columns;
 use super::{QuorumCount, QuorumDotsVm};
-use crate::i18n::args;
+use crate::i18n::{args, keys};
 use crate::view_model::diagram_context::DiagramContext;
 use cluster::view::{Durability, NodeView};
 use raft_core::{Index, NodeId, StateType};
@@ -45,7 +45,7 @@ pub(super) fn quorum_dots(
         let QuorumCount { have, needed } = rows[0];
         QuorumDotsVm {
             x: columns.centre(index),
-            title: context.fill("picture.dots", args![index, have, needed]),
+            title: context.fill(keys::PICTURE_DOTS, args![index, have, needed]),
             rows,
         }
     });

@@ -8,13 +8,13 @@ use super::{
 };
 use super::{dots, progress, screen_reader, step_effects};
 use crate::action::Hover;
-use crate::i18n::args;
+use crate::i18n::{args, keys};
 use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::highlights::LessonHighlight;
 use crate::view_model::labels;
 use crate::view_model::style::{RoleStyle, hue, text_width};
 use cluster::event::{Event, MachineEvent, NodeEvent};
-use cluster::view::{CellView, NodeView};
+use cluster::view::{EntryView, NodeView};
 use raft_core::{Index, StateType};
 
 /// The font size of the ruler and of the small labels in a lane.
@@ -46,7 +46,7 @@ pub(super) fn ruler(context: &DiagramContext, columns: &Columns) -> RulerVm {
     });
     let sections = columns.folded().map(|span| {
         let count = span.last - span.first + 1;
-        let text = context.fill("picture.logs.fold", args![count]);
+        let text = context.fill(keys::PICTURE_LOGS_FOLD, args![count]);
         FoldLabelVm {
             x: span.x + span.width / 2,
             text,
@@ -97,7 +97,7 @@ pub(super) fn lane(
     let cells = columns
         .expanded()
         .flat_map(|span| context.entries.cells(node.id, span.first..=span.last));
-    let cells: Vec<CellView> = cells.collect();
+    let cells: Vec<EntryView> = cells.collect();
     LaneVm {
         id: node.id,
         head: head(context, node, geometry),
@@ -161,16 +161,16 @@ fn is_removed(context: &DiagramContext, node: &NodeView) -> bool {
 fn head(context: &DiagramContext, node: &NodeView, geometry: &Geometry) -> HeadVm {
     let locale = context.locale;
     let role = RoleStyle::new(node.up, node.role);
-    let term = context.fill("picture.head.term", args![term = node.term]);
+    let term = context.fill(keys::PICTURE_HEAD_TERM, args![term = node.term]);
     let detail = match role {
-        _ if !node.up && is_removed(context, node) => context.text("picture.head.outside"),
-        _ if node.up && node.host.disk_stalled => context.text("picture.head.stalled"),
+        _ if !node.up && is_removed(context, node) => context.text(keys::PICTURE_HEAD_OUTSIDE),
+        _ if node.up && node.host.disk_stalled => context.text(keys::PICTURE_HEAD_STALLED),
         RoleStyle::Candidate | RoleStyle::PreCandidate => labels::votes(locale, node),
         RoleStyle::Follower if node.lead == 0 && voted_for_active_node(context, node) => {
-            context.fill("picture.head.voted", args![vote = node.vote])
+            context.fill(keys::PICTURE_HEAD_VOTED, args![vote = node.vote])
         }
         _ if node.isolated && node.up && !geometry.is_narrow() => {
-            context.fill("picture.head.isolated", args![term])
+            context.fill(keys::PICTURE_HEAD_ISOLATED, args![term])
         }
         _ => term,
     };
@@ -197,7 +197,7 @@ fn head(context: &DiagramContext, node: &NodeView, geometry: &Geometry) -> HeadV
             Event::Node(NodeEvent::TermChanged { node, .. }) => Some(*node),
             _ => None,
         }),
-        title: context.fill("picture.head.title", args![node = node.id]),
+        title: context.fill(keys::PICTURE_HEAD_TITLE, args![node = node.id]),
     }
 }
 
@@ -209,8 +209,8 @@ fn snapshot(context: &DiagramContext, node: &NodeView, columns: &Columns) -> Opt
     }
     let (x, width) = (GUTTER, columns.right(index) - GUTTER);
     let args = args![index, term];
-    let title = context.fill("picture.logs.snapshot", args);
-    let short = context.fill("picture.logs.snapshot_short", args);
+    let title = context.fill(keys::PICTURE_LOGS_SNAPSHOT, args);
+    let short = context.fill(keys::PICTURE_LOGS_SNAPSHOT_SHORT, args);
     let room = width - CELL_GAP - SNAPSHOT_PADDING;
     let text = [title.clone(), short]
         .into_iter()
@@ -231,8 +231,8 @@ fn outbox(context: &DiagramContext, node: &NodeView, columns: &Columns) -> Optio
         return None;
     }
     let count = queued.len();
-    let text = context.fill("picture.ring.waiting", args![count]);
-    let mut title = context.fill("picture.ring.outbox", args![node = node.id, count]);
+    let text = context.fill(keys::PICTURE_RING_WAITING, args![count]);
+    let mut title = context.fill(keys::PICTURE_RING_OUTBOX, args![node = node.id, count]);
     for message in queued.iter().take(MAX_OUTBOX_LINES) {
         title.push_str(&format!("\n{}", message.text));
     }
@@ -280,7 +280,7 @@ fn fold(
         width,
         runs,
         text: fold_label(last - first + 1, width),
-        title: context.fill("picture.logs.fold_title", args![first, last]),
+        title: context.fill(keys::PICTURE_LOGS_FOLD_TITLE, args![first, last]),
     })
 }
 
@@ -316,7 +316,7 @@ fn last_index_of_term(
 }
 
 /// Returns the value of an entry as the diagrams show it, which is `∅` for a no-op entry.
-pub(super) fn display_value(cell: &CellView) -> &str {
+pub(super) fn display_value(cell: &EntryView) -> &str {
     match (&*cell.text, cell.conf_change) {
         ("", true) => "conf",
         ("", false) => "∅",
@@ -325,7 +325,7 @@ pub(super) fn display_value(cell: &CellView) -> &str {
 }
 
 /// Returns as much of an entry's value as fits in a cell.
-pub(super) fn truncated_value(cell: &CellView, columns: &Columns, geometry: &Geometry) -> String {
+pub(super) fn truncated_value(cell: &EntryView, columns: &Columns, geometry: &Geometry) -> String {
     let value = display_value(cell).lines().next().unwrap_or_default();
     let room = (geometry.value_width(columns.column_width) / geometry.char_width()).max(0) as usize;
     match value.chars().count() {
@@ -339,13 +339,13 @@ pub(super) fn truncated_value(cell: &CellView, columns: &Columns, geometry: &Geo
 fn cell_vm(
     context: &DiagramContext,
     node: &NodeView,
-    cell: &CellView,
+    cell: &EntryView,
     columns: &Columns,
     geometry: &Geometry,
 ) -> CellVm {
     let value = match (cell.text.is_empty(), cell.conf_change) {
-        (_, true) => context.fill("picture.cell.conf", args![text = cell.text]),
-        (true, false) => context.text("picture.cell.empty"),
+        (_, true) => context.fill(keys::PICTURE_CELL_CONF, args![text = cell.text]),
+        (true, false) => context.text(keys::PICTURE_CELL_EMPTY),
         (false, false) => cell.text.to_string(),
     };
     CellVm {
@@ -357,7 +357,7 @@ fn cell_vm(
         durability: cell.durability,
         highlighted: step_effects::cell_changed(context, node.id, cell.index),
         title: context.fill(
-            "picture.cell.title",
+            keys::PICTURE_CELL_TITLE,
             args![
                 node = node.id,
                 index = cell.index,
@@ -390,10 +390,15 @@ fn prefix_bars(context: &DiagramContext, node: &NodeView, columns: &Columns) -> 
             CommittedElsewhere,
             node.log.committed,
             actual,
-            "picture.rail.unknown",
+            keys::PICTURE_RAIL_UNKNOWN,
         );
     }
-    add(Committed, 0, node.log.committed, "picture.rail.committed");
-    add(Applied, 0, node.log.machine, "picture.rail.applied");
+    add(
+        Committed,
+        0,
+        node.log.committed,
+        keys::PICTURE_RAIL_COMMITTED,
+    );
+    add(Applied, 0, node.log.machine, keys::PICTURE_RAIL_APPLIED);
     bars
 }

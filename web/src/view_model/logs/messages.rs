@@ -12,7 +12,7 @@ use super::lane::display_value;
 use super::{
     ConnectorVm, MessageLayerVm, MessageMarkerVm, MessageStyle, Point, RejectHintVm, Size, TagVm,
 };
-use crate::i18n::args;
+use crate::i18n::{Key, args, keys};
 use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::ring::partition_sides;
 use crate::view_model::style::{hue, text_width};
@@ -514,10 +514,10 @@ impl MessageLayout<'_> {
     /// Returns the text of a tag next to a disc.
     fn disc_tag_text(&self, placed: &PlacedMessage) -> String {
         match placed.message.kind {
-            MessageType::MsgReadIndex => self.context.text("picture.flight.read"),
+            MessageType::MsgReadIndex => self.context.text(keys::PICTURE_FLIGHT_READ),
             MessageType::MsgReadIndexResp => "✓".to_owned(),
             MessageType::MsgTransferLeader | MessageType::MsgTimeoutNow => {
-                self.context.text("picture.flight.lead")
+                self.context.text(keys::PICTURE_FLIGHT_LEAD)
             }
             _ => {
                 let sign = match (placed.is_response, placed.message.reject) {
@@ -526,9 +526,9 @@ impl MessageLayout<'_> {
                     (true, false) => " ✓",
                 };
                 let key = if self.geometry.is_narrow() {
-                    "picture.flight.vote_short"
+                    keys::PICTURE_FLIGHT_VOTE_SHORT
                 } else {
-                    "picture.flight.vote"
+                    keys::PICTURE_FLIGHT_VOTE
                 };
                 let candidate = self.nodes[placed.peer_row].id;
                 self.context.fill(key, args![node = candidate, sign])
@@ -542,7 +542,7 @@ impl MessageLayout<'_> {
         let locale = self.context.locale;
         let mut title = crate::view_model::message::label(self.context.depth, message);
         if let Some(reason) = placed.lost {
-            title = format!("{title}: {}", locale.text(loss_key(reason)));
+            title = format!("{title}: {}", locale.get(loss_key(reason)));
         }
         MessageMarkerVm {
             id: message.id.0,
@@ -616,12 +616,12 @@ fn bracket_path(Point { x, y: start }: Point, y: i32, distance: i32) -> String {
     )
 }
 
-fn loss_key(reason: LossReason) -> &'static str {
+fn loss_key(reason: LossReason) -> Key {
     match reason {
-        LossReason::Cut => "picture.lost.cut",
-        LossReason::Down | LossReason::QueueFull => "picture.lost.down",
-        LossReason::Dropped => "picture.lost.dropped",
-        LossReason::Chance => "picture.lost.chance",
-        LossReason::Unrecorded => "picture.lost.untold",
+        LossReason::Cut => keys::PICTURE_LOST_CUT,
+        LossReason::Down | LossReason::QueueFull => keys::PICTURE_LOST_DOWN,
+        LossReason::Dropped => keys::PICTURE_LOST_DROPPED,
+        LossReason::Chance => keys::PICTURE_LOST_CHANCE,
+        LossReason::Unrecorded => keys::PICTURE_LOST_UNTOLD,
     }
 }

@@ -3,7 +3,7 @@
 
 use super::columns::Columns;
 use super::{CaretLabelVm, Geometry, ProgressCaretsVm, ProgressChipVm, TextAnchor};
-use crate::i18n::args;
+use crate::i18n::{Key, args, keys};
 use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::labels::progress_state;
 use crate::view_model::style::hue;
@@ -60,10 +60,10 @@ matches!(event, LogEvent::ProgressChanged { leader: id, before, after, .. }
 /// Explains why a leader has paused sending to a follower.
 fn pause_reason(context: &DiagramContext, progress: &ProgressView) -> String {
     let key = match progress.state {
-        ProgressState::Probe => "picture.paused.probe",
-        ProgressState::Replicate if progress.inflights.full => "picture.paused.full",
-        ProgressState::Replicate => "picture.paused.replicate",
-        ProgressState::Snapshot => "picture.paused.snapshot",
+        ProgressState::Probe => keys::PICTURE_PAUSED_PROBE,
+        ProgressState::Replicate if progress.inflights.full => keys::PICTURE_PAUSED_FULL,
+        ProgressState::Replicate => keys::PICTURE_PAUSED_REPLICATE,
+        ProgressState::Snapshot => keys::PICTURE_PAUSED_SNAPSHOT,
     };
     let (limit, index) = (progress.inflights.limit, progress.pending_snapshot);
     context.fill(key, args![limit, index])
@@ -76,7 +76,7 @@ pub(super) fn progress_text(
     progress: &ProgressView,
 ) -> String {
     let mut text = context.fill(
-        "picture.belief.title",
+        keys::PICTURE_BELIEF_TITLE,
         args![
             leader = leader.id,
             follower = progress.follower,
@@ -87,11 +87,11 @@ pub(super) fn progress_text(
     );
     if progress.state == ProgressState::Replicate {
         let (count, limit) = (progress.inflights.slots.len(), progress.inflights.limit);
-        text.push_str(&context.fill("picture.belief.inflights", args![count, limit]));
+        text.push_str(&context.fill(keys::PICTURE_BELIEF_INFLIGHTS, args![count, limit]));
     }
     if progress.paused {
         let cause = pause_reason(context, progress);
-        text.push_str(&context.fill("picture.belief.paused", args![cause]));
+        text.push_str(&context.fill(keys::PICTURE_BELIEF_PAUSED, args![cause]));
     }
     text
 }
@@ -131,7 +131,7 @@ fn caret_labels(
     (matched, next): (i32, i32),
 ) -> Vec<CaretLabelVm> {
     let y = geometry.caret_y();
-    let label = |key: &str, x: i32, y: i32, anchor| CaretLabelVm {
+    let label = |key: Key, x: i32, y: i32, anchor| CaretLabelVm {
         x,
         y,
         anchor,
@@ -141,13 +141,13 @@ fn caret_labels(
     if geometry.always_labels_carets() && !is_close && matched > MIN_CENTRED_LABEL_X {
         return vec![
             label(
-                "picture.caret.match",
+                keys::PICTURE_CARET_MATCH,
                 matched,
                 y - LABEL_ABOVE,
                 TextAnchor::Middle,
             ),
             label(
-                "picture.caret.next",
+                keys::PICTURE_CARET_NEXT,
                 next,
                 y - LABEL_ABOVE,
                 TextAnchor::Middle,
@@ -157,26 +157,26 @@ fn caret_labels(
     let is_at_edge = next + LABEL_WIDTH > geometry.width;
     vec![
         label(
-            "picture.caret.match",
+            keys::PICTURE_CARET_MATCH,
             matched - LABEL_BESIDE,
             y,
             TextAnchor::End,
         ),
         match (is_at_edge, is_close) {
             (true, true) => label(
-                "picture.caret.next",
+                keys::PICTURE_CARET_NEXT,
                 geometry.width - EDGE_MARGIN,
                 y - LABEL_ABOVE_AT_EDGE,
                 TextAnchor::End,
             ),
             (true, false) => label(
-                "picture.caret.next",
+                keys::PICTURE_CARET_NEXT,
                 next - LABEL_BESIDE,
                 y,
                 TextAnchor::End,
             ),
             (false, _) => label(
-                "picture.caret.next",
+                keys::PICTURE_CARET_NEXT,
                 next + LABEL_BESIDE,
                 y,
                 TextAnchor::Start,

@@ -1,18 +1,18 @@
 //! Describes the logs as text, for screen readers.
 use super::{LaneVm, TableVm, lane, progress};
-use crate::i18n::{Locale, args};
+use crate::i18n::{Key, Locale, args, keys};
 use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::labels;
-use cluster::view::{CellView, Durability, LogView, NodeView};
+use cluster::view::{Durability, EntryView, LogView, NodeView};
 use raft_core::Index;
 use std::rc::Rc;
 
 /// Returns the locale key that describes an entry's durability.
-pub(super) fn durability_key(durability: Durability) -> &'static str {
+pub(super) fn durability_key(durability: Durability) -> Key {
     match durability {
-        Durability::Unstable => "picture.cell.unstable",
-        Durability::Written => "picture.cell.written",
-        Durability::Stored => "picture.cell.stored",
+        Durability::Unstable => keys::PICTURE_CELL_UNSTABLE,
+        Durability::Written => keys::PICTURE_CELL_WRITTEN,
+        Durability::Stored => keys::PICTURE_CELL_STORED,
     }
 }
 
@@ -23,15 +23,15 @@ pub(super) fn summary(context: &DiagramContext, node: &NodeView) -> String {
     let (committed, applied) = (node.log.committed, node.log.machine);
     let (term, node) = (node.term, node.id);
     let args = args![node, role, term, log, committed, applied];
-    context.fill("picture.lane.sentence", args)
+    context.fill(keys::PICTURE_LANE_SENTENCE, args)
 }
 
 fn describe_range(context: &DiagramContext, log: &LogView) -> String {
     if log.last < log.first && log.snapshot.0 == 0 {
-        return context.text("picture.lane.empty");
+        return context.text(keys::PICTURE_LANE_EMPTY);
     }
     let first = if log.snapshot.0 > 0 { 1 } else { log.first };
-    context.fill("picture.lane.extent", args![first, last = log.last])
+    context.fill(keys::PICTURE_LANE_EXTENT, args![first, last = log.last])
 }
 
 /// Returns a node's row in the table: name, role, term and vote, entries, commit and applied
@@ -39,11 +39,11 @@ fn describe_range(context: &DiagramContext, log: &LogView) -> String {
 pub(super) fn table_row(
     context: &DiagramContext,
     node: &NodeView,
-    cells: &[CellView],
+    cells: &[EntryView],
 ) -> Vec<String> {
     let vote = match node.vote {
-        0 => context.fill("picture.head.no_vote", args![term = node.term]),
-        vote => context.fill("picture.head.vote", args![term = node.term, vote]),
+        0 => context.fill(keys::PICTURE_HEAD_NO_VOTE, args![term = node.term]),
+        vote => context.fill(keys::PICTURE_HEAD_VOTE, args![term = node.term, vote]),
     };
     let progress_texts = context.leaders().into_iter().filter_map(|leader| {
         let progress =
@@ -56,7 +56,7 @@ pub(super) fn table_row(
         vote,
         describe_entries(context, node, cells),
         context.fill(
-            "picture.lane.prefixes",
+            keys::PICTURE_LANE_PREFIXES,
             args![committed = node.log.committed, applied = node.log.machine],
         ),
         progress_texts.collect::<Vec<_>>().join(" "),
@@ -64,24 +64,24 @@ pub(super) fn table_row(
 }
 
 /// Lists a node's snapshot, its visible `cells` and the folded ranges between them.
-fn describe_entries(context: &DiagramContext, node: &NodeView, cells: &[CellView]) -> String {
+fn describe_entries(context: &DiagramContext, node: &NodeView, cells: &[EntryView]) -> String {
     let mut parts = Vec::new();
     if node.log.snapshot.0 > 0 {
         let (index, term) = node.log.snapshot;
-        parts.push(context.fill("picture.logs.snapshot", args![index, term]));
+        parts.push(context.fill(keys::PICTURE_LOGS_SNAPSHOT, args![index, term]));
     }
     let mut expected: Index = node.log.first;
     for cell in cells {
         if cell.index > expected {
             parts.push(context.fill(
-                "picture.logs.fold_title",
+                keys::PICTURE_LOGS_FOLD_TITLE,
                 args![first = expected, last = cell.index - 1],
             ));
         }
         let value = lane::display_value(cell);
         let state = context.text(durability_key(cell.durability));
         parts.push(context.fill(
-            "picture.lane.entry",
+            keys::PICTURE_LANE_ENTRY,
             args![index = cell.index, term = cell.term, value, state],
         ));
         expected = cell.index + 1;
@@ -91,17 +91,17 @@ fn describe_entries(context: &DiagramContext, node: &NodeView, cells: &[CellView
 
 /// Builds the table that presents all logs to a screen reader.
 pub(super) fn table(locale: Locale, lanes: &[Rc<LaneVm>]) -> TableVm {
-    const COLUMNS: [&str; 6] = [
-        "picture.logs.columns.node",
-        "picture.logs.columns.role",
-        "picture.logs.columns.term",
-        "picture.logs.columns.entries",
-        "picture.logs.columns.prefixes",
-        "picture.logs.columns.beliefs",
+    const COLUMNS: [Key; 6] = [
+        keys::PICTURE_LOGS_COLUMNS_NODE,
+        keys::PICTURE_LOGS_COLUMNS_ROLE,
+        keys::PICTURE_LOGS_COLUMNS_TERM,
+        keys::PICTURE_LOGS_COLUMNS_ENTRIES,
+        keys::PICTURE_LOGS_COLUMNS_PREFIXES,
+        keys::PICTURE_LOGS_COLUMNS_BELIEFS,
     ];
     TableVm {
-        caption: locale.text("picture.logs.caption").into_owned(),
-        columns: COLUMNS.map(|key| locale.text(key).into_owned()).to_vec(),
+        caption: locale.get(keys::PICTURE_LOGS_CAPTION).into_owned(),
+        columns: COLUMNS.map(|key| locale.get(key).into_owned()).to_vec(),
         rows: lanes.iter().map(|lane| lane.table_row.clone()).collect(),
     }
 }

@@ -3,7 +3,7 @@
 use super::columns::Columns;
 use super::lane::truncated_value;
 use super::{ArcVm, Extent, Geometry, RejectionVm, RemovedEntriesVm, RemovedEntryVm, SearchVm};
-use crate::i18n::args;
+use crate::i18n::{args, keys};
 use crate::view_model::diagram_context::DiagramContext;
 use crate::view_model::style::hue;
 use cluster::event::{Event, LogEvent, NodeEvent};
@@ -67,8 +67,8 @@ fn column_extent(columns: &Columns, index: Index) -> Extent {
 /// at the index.
 fn describe_mismatch(context: &DiagramContext, own: Option<u64>, leader: u64) -> String {
     match own {
-        Some(own) => context.fill("picture.reject.term", args![own, leader]),
-        None => context.text("picture.reject.missing"),
+        Some(own) => context.fill(keys::PICTURE_REJECT_TERM, args![own, leader]),
+        None => context.text(keys::PICTURE_REJECT_MISSING),
     }
 }
 
@@ -172,7 +172,7 @@ pub(super) fn search(
             Some(SearchVm {
                 from: column_extent(columns, *hint),
                 to: column_extent(columns, *search),
-                text: context.fill("picture.reject.search", args![leader, term = hint_term]),
+                text: context.fill(keys::PICTURE_REJECT_SEARCH, args![leader, term = hint_term]),
             })
         }
         _ => None,

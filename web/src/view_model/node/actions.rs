@@ -1,6 +1,7 @@
 //! The actions on a node: common faults, less common operations, and membership changes.
+use super::buttons::{self, ButtonInfo};
 use crate::action::{Action, Client, Command, Shortcut};
-use crate::i18n::args;
+use crate::i18n::{args, keys};
 use crate::store::Store;
 use crate::view_model::labels;
 use cluster::input::{Input, NodeInput};
@@ -16,7 +17,7 @@ pub(crate) struct ActionVm {
     /// A tooltip if the label needs an explanation.
     pub title: Option<String>,
     /// The keyboard shortcut, or empty.
-    pub key: &'static str,
+    pub shortcut: &'static str,
     pub action: Action,
 }
 
@@ -27,50 +28,40 @@ struct ActionBuilder<'a> {
 }
 
 impl ActionBuilder<'_> {
-    /// Returns a button whose label and tooltip are looked up by `name`.
-    fn action(&self, name: &'static str, key: &'static str, action: Action) -> ActionVm {
-        let locale = self.store.locale();
-        let id = name.replace('-', "_");
-        let tooltip = locale.text(&format!("deed_title.{id}")).into_owned();
+    /// Returns a button that dispatches `action`.
+    fn action(&self, button: &ButtonInfo, action: Action) -> ActionVm {
+        let tooltip = button.tooltip.map(|key| self.store.text(key));
         ActionVm {
-            name,
-            label: locale.text(&format!("deed.{id}")).into_owned(),
-            title: (!tooltip.is_empty()).then_some(tooltip),
-            key,
+            name: button.name,
+            label: self.store.text(button.label),
+            title: tooltip.filter(|tooltip| !tooltip.is_empty()),
+            shortcut: button.shortcut,
             action,
         }
     }
 
-    fn input(&self, name: &'static str, input: NodeInput) -> ActionVm {
-        self.input_with_shortcut(name, "", input)
-    }
-
-    fn input_with_shortcut(
-        &self,
-        name: &'static str,
-        key: &'static str,
-        input: NodeInput,
-    ) -> ActionVm {
-        self.action(name, key, Input::Node(self.node, input).into())
+    /// Returns a button that applies `input` to the node.
+    fn input(&self, button: &ButtonInfo, input: NodeInput) -> ActionVm {
+        self.action(button, Input::Node(self.node, input).into())
     }
 
     /// Returns a button that proposes a membership change through the leader.
-    fn change(&self, name: &'static str, changes: Vec<ConfChangeSingle>) -> ActionVm {
+    fn change(&self, button: &ButtonInfo, changes: Vec<ConfChangeSingle>) -> ActionVm {
         let change = ConfChangeV2 {
             changes,
             ..ConfChangeV2::default()
         };
         let node = self.store.default_via().unwrap_or(self.node);
         let input = Input::Node(node, NodeInput::ProposeConfChange { change });
-        self.action(name, "", input.into())
+        self.action(button, input.into())
     }
 
-    fn single_change(&self, name: &'static str, change_type: ConfChangeType) -> ActionVm {
+    fn single_change(&self, button: &ButtonInfo, change_type: ConfChangeType) -> ActionVm {
         let change = ConfChangeSingle {
             change_type,
             node_id: self.node,
         };
-        self.change(name, vec![change])
+        self.change(button, vec![change])
     }
 }
 
@@ -82,23 +73,23 @@ pub(super) fn primary(store: &Store, view: &NodeView) -> Vec<ActionVm> {
         return Vec::new();
     }
     if !view.up {
-        return vec![builder.input_with_shortcut("restart", "R", NodeInput::Restart)];
+        return vec![builder.input(&buttons::RESTART, NodeInput::Restart)];
     }
-    let mut actions = vec![builder.input_with_shortcut("crash", "C", NodeInput::Crash)];
+    let mut actions = vec![builder.input(&buttons::CRASH, NodeInput::Crash)];
     if view.paused {
-        actions.push(builder.input("resume", NodeInput::Resume));
+        actions.push(builder.input(&buttons::RESUME, NodeInput::Resume));
     }
     let has_peers = store.lab().nodes().len() > 1;
     if has_peers {
-        let name = if view.isolated {
-            "reconnect"
+        let button = if view.isolated {
+            &buttons::RECONNECT
         } else {
-            "isolate"
+            &buttons::ISOLATE
         };
-        actions.push(builder.action(name, "X", Command::OnSelected(Shortcut::Isolate).into()));
+        actions.push(builder.action(button, Command::OnSelected(Shortcut::Isolate).into()));
     }
     if view.role != StateType::Leader {
-        actions.push(builder.input_with_shortcut("time-out", "T", NodeInput::Campaign));
+        actions.push(builder.input(&buttons::TIME_OUT, NodeInput::Campaign));
     }
     actions
 }
@@ -113,25 +104,29 @@ pub(super) fn secondary(store: &Store, view: &NodeView) -> Vec<ActionVm> {
     };
     let mut actions = Vec::new();
     if view.up {
-        actions.push(builder.action("propose-here", "", Action::Client(propose)));
+        actions.push(builder.action(&buttons::PROPOSE_HERE, Action::Client(propose)));
         if !view.paused {
-            actions.push(builder.input("pause", NodeInput::Pause));
+            actions.push(builder.input(&buttons::PAUSE, NodeInput::Pause));
         }
         let on = !view.host.disk_stalled;
-        let name = if on { "stall-disk" } else { "resume-disk" };
-        actions.push(builder.input(name, NodeInput::StallDisk { on }));
-        actions.push(builder.input("take-snapshot", NodeInput::TakeSnapshot));
-        actions.push(builder.input("tick", NodeInput::Tick));
+        let button = if on {
+            &buttons::STALL_DISK
+        } else {
+            &buttons::RESUME_DISK
+        };
+        actions.push(builder.input(button, NodeInput::StallDisk { on }));
+        actions.push(builder.input(&buttons::TAKE_SNAPSHOT, NodeInput::TakeSnapshot));
+        actions.push(builder.input(&buttons::TICK, NodeInput::Tick));
         if view.role == StateType::Follower && view.lead != 0 {
-            actions.push(builder.input("forget-leader", NodeInput::ForgetLeader));
+            actions.push(builder.input(&buttons::FORGET_LEADER, NodeInput::ForgetLeader));
         }
         let leader = store.leader().filter(|leader| *leader != node);
         if let Some(leader) = leader {
             let input = Input::Node(leader, NodeInput::TransferLeader { to: node });
-            actions.push(builder.action("transfer-here", "", input.into()));
+            actions.push(builder.action(&buttons::TRANSFER_HERE, input.into()));
         }
     } else {
-        actions.push(builder.input("lose-disk", NodeInput::LoseDisk));
+        actions.push(builder.input(&buttons::LOSE_DISK, NodeInput::LoseDisk));
     }
     actions
 }
@@ -148,19 +143,25 @@ pub(super) fn membership_changes(store: &Store, view: &NodeView) -> Vec<ActionVm
     let is_learner = config.learners.contains(&view.id);
     let mut actions = Vec::new();
     if !is_voter {
-        actions.push(builder.single_change("make-voter", ConfChangeType::ConfChangeAddNode));
+        actions
+            .push(builder.single_change(&buttons::MAKE_VOTER, ConfChangeType::ConfChangeAddNode));
     }
     if !is_learner {
-        actions
-            .push(builder.single_change("make-learner", ConfChangeType::ConfChangeAddLearnerNode));
+        actions.push(builder.single_change(
+            &buttons::MAKE_LEARNER,
+            ConfChangeType::ConfChangeAddLearnerNode,
+        ));
     }
     if is_voter || is_learner {
-        actions.push(builder.single_change("remove-member", ConfChangeType::ConfChangeRemoveNode));
+        actions.push(builder.single_change(
+            &buttons::REMOVE_MEMBER,
+            ConfChangeType::ConfChangeRemoveNode,
+        ));
     }
     if !config.voters_outgoing.is_empty() {
-        actions.push(builder.change("leave-joint", Vec::new()));
+        actions.push(builder.change(&buttons::LEAVE_JOINT, Vec::new()));
     }
-    actions.push(builder.action("add-machine", "", Input::AddNode.into()));
+    actions.push(builder.action(&buttons::ADD_MACHINE, Input::AddNode.into()));
     actions
 }
 
@@ -169,13 +170,13 @@ pub(super) fn describe_membership(store: &Store, view: &NodeView) -> String {
     let leader = store.leader().and_then(|id| store.node(id));
     let config = &leader.as_ref().unwrap_or(view).config;
     let key = if config.voters.contains(&view.id) {
-        "node.is_voter"
+        keys::NODE_IS_VOTER
     } else if config.learners.contains(&view.id) {
-        "node.is_learner"
+        keys::NODE_IS_LEARNER
     } else if config.voters_outgoing.contains(&view.id) {
-        "node.is_outgoing"
+        keys::NODE_IS_OUTGOING
     } else {
-        "node.is_no_member"
+        keys::NODE_IS_NO_MEMBER
     };
     store.fill(key, args![node = labels::node(view.id)])
 }

@@ -1,5 +1,5 @@
 //! The disk of a node: the records of its WAL with the fsync boundary, and its snapshot files.
-use crate::i18n::args;
+use crate::i18n::{args, keys};
 use crate::store::Store;
 use crate::view_model::labels;
 use cluster::view::{NodeView, WalRecordView};
@@ -41,23 +41,23 @@ pub(super) fn disk(store: &Store, view: &NodeView) -> DiskVm {
     let records = host.wal_records.iter().skip(earlier);
     let snapshots = host.snapshots.iter().map(|file| {
         let args = args![index = file.index, term = file.term, bytes = file.bytes];
-        store.fill("node.snapshot", args)
+        store.fill(keys::NODE_SNAPSHOT, args)
     });
     DiskVm {
         records: records
             .map(|wal_record| record(store, view, wal_record))
             .collect(),
         earlier,
-        torn: host.wal_torn.then(|| store.text("node.wal_torn")),
+        torn: host.wal_torn.then(|| store.text(keys::NODE_WAL_TORN)),
         snapshots: snapshots.collect(),
     }
 }
 
 fn record(store: &Store, view: &NodeView, (record, synced): &(WalRecordView, bool)) -> RecordVm {
-    let term_label = |term: u64| store.fill("picture.head.term", args![term]);
+    let term_label = |term: u64| store.fill(keys::PICTURE_HEAD_TERM, args![term]);
     let (name, term, value) = match record {
         WalRecordView::Entry { index, term } => {
-            let cells = store.lab().cells(view.id, *index..=*index);
+            let cells = store.lab().entries(view.id, *index..=*index);
             let cell = cells.into_iter().find(|cell| cell.term == *term);
             let value = cell.map_or_else(String::new, |cell| {
                 if cell.text.is_empty() {
@@ -73,15 +73,15 @@ fn record(store: &Store, view: &NodeView, (record, synced): &(WalRecordView, boo
             )
         }
         WalRecordView::HardState { term, vote, commit } => (
-            store.text("node.record_state"),
+            store.text(keys::NODE_RECORD_STATE),
             store.fill(
-                "node.record_vote",
+                keys::NODE_RECORD_VOTE,
                 args![term, vote = labels::node_or_none(*vote)],
             ),
-            store.fill("node.record_commit", args![commit]),
+            store.fill(keys::NODE_RECORD_COMMIT, args![commit]),
         ),
         WalRecordView::Snapshot { index, term } => (
-            store.text("node.record_snapshot"),
+            store.text(keys::NODE_RECORD_SNAPSHOT),
             term_label(*term),
             format!("≤ {index}"),
         ),

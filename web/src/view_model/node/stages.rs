@@ -1,6 +1,6 @@
 //! The stages of a node's host: the main loop, and the storage threads of asynchronous writes.
 use crate::action::{Action, Time};
-use crate::i18n::args;
+use crate::i18n::{args, keys};
 use crate::store::Store;
 use crate::view_model::labels;
 use cluster::input::{Input, NodeInput};
@@ -85,8 +85,8 @@ fn runs_on_storage_thread(stage: HostStage) -> bool {
 
 fn thread_row(store: &Store, view: &NodeView, thread: &ThreadView) -> RowVm {
     let key = match thread.thread {
-        HostThread::Append => "node.thread_append",
-        HostThread::Apply => "node.thread_apply",
+        HostThread::Append => keys::NODE_THREAD_APPEND,
+        HostThread::Apply => keys::NODE_THREAD_APPLY,
     };
     let waiting: Vec<String> = thread
         .queue
@@ -99,8 +99,8 @@ fn thread_row(store: &Store, view: &NodeView, thread: &ThreadView) -> RowVm {
         queue: if waiting.is_empty() {
             String::new()
         } else {
-            let list = waiting.join(&store.text("word.list"));
-            store.fill("node.thread_queue", args![list])
+            let list = waiting.join(&store.text(keys::WORD_LIST));
+            store.fill(keys::NODE_THREAD_QUEUE, args![list])
         },
         stages: thread
             .stages
@@ -128,10 +128,10 @@ fn stage_vm(
     let node = labels::node(view.id);
     let (key, action) = if store.view.crash_mode {
         let input = Input::Node(view.id, NodeInput::CrashAfter { stage });
-        ("node.stage_crash", Action::from(input))
+        (keys::NODE_STAGE_CRASH, Action::from(input))
     } else {
         (
-            "node.stage_run",
+            keys::NODE_STAGE_RUN,
             Action::Time(Time::RunToStage {
                 node: view.id,
                 stage,

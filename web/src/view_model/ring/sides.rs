@@ -2,7 +2,7 @@
 //! the same side.
 use super::layout::RingLayout;
 use super::{Point, SideVm};
-use crate::i18n::args;
+use crate::i18n::{args, keys};
 use crate::view_model::diagram_context::DiagramContext;
 use raft_core::NodeId;
 
@@ -21,7 +21,7 @@ pub(super) fn sides(context: &DiagramContext, layout: &RingLayout) -> Vec<SideVm
             // because a zero-length path gets round caps only then.
             outline: polyline(group.iter().map(at)) + "Z",
             width: layout.radius * 2.0 + 2.0 * SIDE_PADDING,
-            title: context.fill("picture.ring.side", args),
+            title: context.fill(keys::PICTURE_RING_SIDE, args),
         }
     };
     groups.iter().enumerate().map(side).collect()

@@ -1,7 +1,7 @@
 //! Keeps `static/functions.json` in sync with the raft-core functions that the narration names.
 use super::*;
 use crate::test_support::for_each_method;
-pub(crate) use crate::test_support::sources;
+use crate::test_support::sources;
 use expect_test::expect_file;
 use std::path::Path;
 

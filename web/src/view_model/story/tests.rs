@@ -4,7 +4,7 @@ mod every_step;
 use super::*;
 use crate::action::{Client, Command, Run, Select, Shortcut};
 use crate::i18n::Locale;
-use ::story::prose;
+use ::story::rich_text;
 use cluster::input::{Input, MessageInput, NetworkInput, NodeInput};
 use expect_test::{Expect, expect};
 
@@ -18,7 +18,8 @@ fn sentences(store: &Store) -> String {
 
 /// Joins the headline, the explanation and the suggestion.
 fn text(story: &StoryVm) -> String {
-    let parts = [&story.headline, &story.explanation, &story.next].map(|part| prose::plain(part));
+    let parts =
+        [&story.headline, &story.explanation, &story.next].map(|part| rich_text::plain(part));
     parts
         .into_iter()
         .filter(|part| !part.is_empty())

@@ -61,10 +61,10 @@ impl Axis {
         options: TimelineOptions,
     ) -> Self {
         let min_event = MIN_EVENT_WIDTH << options.zoom.clamp(0, MAX_ZOOM);
-        let summaries = timeline.marks();
+        let summaries = timeline.summaries();
         let all = summaries.last().ordinal;
-        let current = timeline.mark_at(timeline.position()).ordinal;
-        let has_requests = options.tall && timeline.chronicle().asked().next().is_some();
+        let current = timeline.summary_at(timeline.position()).ordinal;
+        let has_requests = options.tall && timeline.chronicle().requests().next().is_some();
         let left = match height {
             ..MIN_HEIGHT_FOR_NAMES => MARGIN,
             _ if has_requests => NAME_WIDTH_WITH_CLIENT,

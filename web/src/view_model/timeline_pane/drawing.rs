@@ -2,7 +2,7 @@
 use super::axis::{Axis, MIN_HEIGHT_FOR_NAMES};
 use super::requests::{self, ClientLane};
 use super::{BandVm, ClientLaneVm, DrawingVm, LaneVm, MessageLabelVm, PathVm, TimelineOptions};
-use crate::i18n::{Locale, args};
+use crate::i18n::{Locale, args, keys};
 use crate::view_model::style::{RoleStyle, hue};
 use raft_core::{MessageType, NodeId, StateType};
 use std::fmt::Write;
@@ -74,7 +74,7 @@ pub(super) fn draw(
         message_labels,
         requests: client.map_or_else(Vec::new, |lane| requests::paths(chronicle, axis, lane)),
         client_lane: client.map(|lane| ClientLaneVm {
-            name: locale.text("time.client").into_owned(),
+            name: locale.get(keys::TIME_CLIENT).into_owned(),
             y: lane.y,
         }),
         markers: match event_filter.and_then(Kind::kinds) {
@@ -107,7 +107,7 @@ struct LaneLayout {
 impl LaneLayout {
     fn new(chronicle: &Chronicle, bottom: i32, tall: bool) -> Self {
         let ids: Vec<NodeId> = chronicle.nodes().collect();
-        let has_requests = tall && chronicle.asked().next().is_some();
+        let has_requests = tall && chronicle.requests().next().is_some();
         let lanes = ids.len() as i32 + i32::from(has_requests);
         let pitch = ((bottom - TOP_MARGIN) / lanes.max(1)).clamp(MIN_PITCH, MAX_PITCH);
         let client = TOP_MARGIN + ids.len() as i32 * pitch + pitch / 2;
@@ -198,7 +198,7 @@ fn visible_messages(
         shown = shown.into_iter().skip(stride - 1).step_by(stride).collect();
     }
     let omission_note = (shown.len() < all)
-        .then(|| locale.fill("picture.strip.thinned", args![shown = shown.len(), all]));
+        .then(|| locale.format(keys::PICTURE_STRIP_THINNED, args![shown = shown.len(), all]));
     (shown, omission_note)
 }
 
@@ -335,7 +335,7 @@ fn markers(timeline: &Timeline, axis: &Axis, rows: &LaneLayout) -> Vec<PathVm> {
     let (from, to) = axis.position_range();
     let mut paths = Vec::new();
     let mut drawn = DrawnMarkers::default();
-    for (at, summary) in timeline.marks().range(from..to + 1).enumerate() {
+    for (at, summary) in timeline.summaries().range(from..to + 1).enumerate() {
         let x = axis.x(from + at);
         let y = rows.y(summary.node).unwrap_or(TOP_MARGIN);
         for style in MARKER_STYLES {
@@ -357,7 +357,7 @@ fn filtered_markers(
     let (from, to) = axis.position_range();
     let (mut matches, mut violations) = (String::new(), String::new());
     let mut drawn = DrawnMarkers::default();
-    for (at, summary) in timeline.marks().range(from..to + 1).enumerate() {
+    for (at, summary) in timeline.summaries().range(from..to + 1).enumerate() {
         let x = axis.x(from + at);
         let y = rows.y(summary.node).unwrap_or(TOP_MARGIN);
         if summary.kinds.intersects(kinds) && drawn.insert("match", x, y) {
@@ -444,7 +444,7 @@ fn draw_vertical_line(path: &mut String, x: i32, _: i32) {
 /// Returns a band for each period of leadership in the whole run.
 fn overview_bands(timeline: &Timeline, axis: &Axis) -> Vec<BandVm> {
     let chronicle = timeline.chronicle();
-    let summaries = timeline.marks();
+    let summaries = timeline.summaries();
     let end = timeline.len();
     let x = |position: usize| axis.overview_x(summaries.at(position.min(end)).ordinal);
     let mut bands = Vec::new();

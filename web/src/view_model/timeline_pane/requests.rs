@@ -36,7 +36,7 @@ pub(super) fn paths(chronicle: &Chronicle, axis: &Axis, lane: ClientLane) -> Vec
     let mut stale = PathVm::empty("timeline-request is-stale");
     let mut failed = PathVm::empty("timeline-request is-failed");
     let mut unknown = PathVm::empty("timeline-request is-unknown");
-    for span in chronicle.asked().filter(is_visible).take(MAX_REQUESTS) {
+    for span in chronicle.requests().filter(is_visible).take(MAX_REQUESTS) {
         let x1 = axis.x(span.from.max(from));
         let x2 = axis
             .x(span.end.map_or(to, |(end, _)| end.min(to)))

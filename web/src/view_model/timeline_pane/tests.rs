@@ -62,7 +62,10 @@ fn a_click_at_the_cursor_selects_the_current_position() {
             vm.cursor
         );
         let found = axis.position(f64::from(vm.cursor), 20.0);
-        let (expected, actual) = (run.mark_at(target).ordinal, run.mark_at(found).ordinal);
+        let (expected, actual) = (
+            run.summary_at(target).ordinal,
+            run.summary_at(found).ordinal,
+        );
         assert!(
             expected.abs_diff(actual) <= 1,
             "event {actual} instead of {expected}"
@@ -76,8 +79,8 @@ fn a_click_outside_the_axis_selects_its_ends() {
     let axis = timeline_of(&run).drawing.axis.clone();
     assert_eq!(axis.position(-50.0, 10.0), 0);
     assert_eq!(
-        run.mark_at(axis.position(5_000.0, 10.0)).ordinal,
-        run.mark_at(run.len()).ordinal
+        run.summary_at(axis.position(5_000.0, 10.0)).ordinal,
+        run.summary_at(run.len()).ordinal
     );
 }
 
@@ -94,7 +97,10 @@ fn ten_thousand_steps_need_few_paths_and_have_an_overview() {
     let top = axis.overview_top.expect("an overview");
     let middle = f64::from((axis.left + axis.right) / 2);
     let found = axis.position(middle, f64::from(top) + 2.0);
-    let (event, all) = (run.mark_at(found).ordinal, run.mark_at(run.len()).ordinal);
+    let (event, all) = (
+        run.summary_at(found).ordinal,
+        run.summary_at(run.len()).ordinal,
+    );
     assert!(
         event.abs_diff(all / 2) < 10,
         "the overview spans the whole run"
@@ -143,7 +149,7 @@ fn a_tall_timeline_shows_requests_and_the_events_that_match_the_filter() {
 fn the_slider_has_a_readable_value() {
     let run = elected_cluster(3);
     let vm = timeline_of(&run);
-    let event = run.mark_at(run.len()).ordinal;
+    let event = run.summary_at(run.len()).ordinal;
     let start = format!("event {event} of {event}");
     assert!(vm.value.starts_with(&start), "{}", vm.value);
 }

@@ -3,6 +3,7 @@
 use super::TimelineOptions;
 use super::axis::Axis;
 use crate::action::{Action, Run};
+use crate::i18n::keys;
 use crate::store::Store;
 use crate::view_model::menu::branch_name;
 use timeline::Branch;
@@ -76,7 +77,7 @@ pub(crate) fn tracks(store: &Store, width: f64) -> Option<TracksVm> {
         width: width as i32,
         height: height(store),
         list: list.collect(),
-        label: store.text("time.branches"),
+        label: store.text(keys::TIME_BRANCHES),
     })
 }
 

@@ -1,6 +1,6 @@
 //! Tests where the tour of a scenario stops.
 use crate::action::{Direction, Time, View};
-use crate::i18n::Locale;
+use crate::i18n::{Locale, Sentence};
 use crate::store::Store;
 use crate::store::prefs::{Depth, StopAt};
 use crate::view_model;
@@ -82,5 +82,5 @@ fn figure_7_steps_by_headline_after_the_depth_changes() {
     store.view.prefs.stop = StopAt::default();
     store.reduce(View::Depth(Depth::Etcd));
     store.repeat(35, Time::Clicker(Direction::Next));
-    assert_eq!(store.describe_step().headline, "told.quiet");
+    assert_eq!(store.describe_step().headline, Sentence::Quiet);
 }

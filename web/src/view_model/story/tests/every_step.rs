@@ -101,7 +101,7 @@ fn the_headline_is_the_most_important_change() {
             before = after;
             let Some(word) = expected else { continue };
             let story = story(&store);
-            let headline = prose::plain(&story.headline);
+            let headline = rich_text::plain(&story.headline);
             checked += 1;
             // A violated invariant outranks everything.
             if !story.is_violation && !headline.contains(word) {

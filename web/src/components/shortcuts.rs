@@ -1,5 +1,5 @@
 //! The panel with all keyboard shortcuts.
-use crate::i18n::Locale;
+use crate::i18n::{Locale, keys};
 use crate::keyboard::{Binding, BindingGroup, groups};
 use yew::prelude::*;
 
@@ -9,11 +9,11 @@ type Props = super::props::Props<()>;
 pub(crate) fn panel(props: &Props) -> Html {
     let body = html! {
         <>
-            <p class="note">{ props.text("keys.help") }</p>
+            <p class="note">{ props.text(keys::KEYS_HELP) }</p>
             <div class="key-groups">
             { for groups().iter().map(|BindingGroup { heading_key, bindings }| html! {
                 <div class="key-group">
-                    <h3>{ props.text(heading_key) }</h3>
+                    <h3>{ props.text(*heading_key) }</h3>
                     <dl class="key-list">
                         { for bindings.iter().map(|binding| row(binding, props.locale)) }
                     </dl>
@@ -22,14 +22,14 @@ pub(crate) fn panel(props: &Props) -> Html {
             </div>
         </>
     };
-    props.panel("keys", "keys-dialog", "keys.title", body)
+    props.panel("keys", "keys-dialog", keys::KEYS_TITLE, body)
 }
 
 fn row(binding: &Binding, locale: Locale) -> Html {
     html! {
         <div class="key-row">
             <dt>{ for binding.key_labels().map(|key| html! { <kbd>{ key }</kbd> }) }</dt>
-            <dd>{ locale.text(binding.label_key).into_owned() }</dd>
+            <dd>{ locale.get(binding.label_key).into_owned() }</dd>
         </div>
     }
 }
