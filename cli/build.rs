@@ -6,13 +6,14 @@ use std::{env, fs};
 use walkdir::WalkDir;
 
 /// The files and directories that the web app is built from.
-const SOURCES: [&str; 12] = [
+const SOURCES: [&str; 13] = [
     "index.html",
     "static",
     "lessons",
     "raft-core/src",
     "sim",
     "web",
+    "etcd-archive/src",
     "etcd-logs/src",
     "etcd-text/src",
     "etcd-wal/src",

@@ -14,7 +14,7 @@ fn logs(path: impl Fn(&str) -> String) -> Vec<File> {
 
 /// Returns the English message for each unreadable file, as the CLI prints it.
 fn problems(reader: &Reader) -> Vec<String> {
-    let problems = reader.story().unreadable.into_iter();
+    let problems = reader.analysis().unreadable.into_iter();
     problems
         .map(|(name, problem)| format!("{name} {}", problem.describe(Language::English)))
         .collect()
@@ -27,14 +27,14 @@ fn assert_reads_like(archive: &[u8], files: &[File]) {
     let plain = read_named(files.iter().map(|(path, text)| (format!("a/{path}"), text)));
     let evidence = |reader: &Reader| -> Vec<(u32, u32)> {
         let lines = reader
-            .story()
+            .analysis()
             .findings
             .into_iter()
             .flat_map(|finding| finding.lines);
         lines.map(|line| (line.file, line.line)).collect()
     };
     assert_eq!(problems(&reader), [""; 0]);
-    assert_eq!(reader.story().files, plain.story().files);
+    assert_eq!(reader.analysis().files, plain.analysis().files);
     assert!(!evidence(&plain).is_empty());
     assert_eq!(evidence(&reader), evidence(&plain));
 }

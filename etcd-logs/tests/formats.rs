@@ -20,7 +20,7 @@ fn analyze(files: &[(impl AsRef<str>, impl AsRef<[u8]>)]) -> String {
         }
     }
     reader.close();
-    let summary = summary(&reader.story());
+    let summary = summary(&reader.analysis());
     let lines = summary
         .lines()
         .map(|line| line.split(" (").next().unwrap_or_default());
@@ -75,7 +75,7 @@ fn reads_archives() {
     }
     let reader = read_named([("logs.zip", zip(&logs))]);
     assert_eq!(
-        reader.story().files,
+        reader.analysis().files,
         ["logs.zip/m1.log", "logs.zip/m2.log", "logs.zip/m3.log"]
     );
     assert_eq!(reader.source(2), (0, true));
@@ -197,7 +197,7 @@ fn gives_advice_for_unreadable_files() {
         (b"PK\x03\x04\0\0\0\0 torn", "copy it again"),
         (b"\xfd7zXZ\0\0\x04torn", "copy it again"),
     ] {
-        let analysis = read_named([("m1", bytes)]).story();
+        let analysis = read_named([("m1", bytes)]).analysis();
         assert_eq!(analysis.other_files, [""; 0]);
         let (name, problem) = &analysis.unreadable[0];
         assert_eq!(name, "m1");

@@ -3,7 +3,7 @@
 use crate::geometry::{BOTTOM_MARGIN, Geometry, RIGHT_MARGIN, TOP_MARGIN};
 use crate::page::Page;
 use crate::templates;
-use etcd_logs::{Answer, Gap, Kind, duration};
+use etcd_logs::{FindingKind, Gap, VoteOutcome, duration};
 use std::fmt::Write;
 
 /// A click this far from a gap still hits it.
@@ -96,7 +96,7 @@ impl Page {
             let is_selected = self
                 .open_finding()
                 .is_some_and(|finding| finding.includes(gap));
-            let is_shutdown = gap.cause == Kind::EverybodyStopped;
+            let is_shutdown = gap.cause == FindingKind::EverybodyStopped;
             let modifier = match width {
                 _ if is_shutdown => " is-shutdown",
                 ..THIN_GAP_WIDTH => " is-thin",
@@ -146,7 +146,7 @@ impl Page {
             }
             *last_x = x;
             let class = match answer {
-                Answer::Granted => "logs-vote",
+                VoteOutcome::Granted => "logs-vote",
                 _ => "logs-vote is-rejected",
             };
             let (from, to) = (geometry.y(vote.voter), geometry.y(vote.candidate));

@@ -1,19 +1,19 @@
 //! Chooses the one-sentence message that describes a log event.
 use crate::templates;
-use etcd_logs::{Answer, Event, EventKind, Failure, Language, Role, Story, duration};
+use etcd_logs::{Analysis, Event, EventKind, Failure, Language, Role, VoteOutcome, duration};
 use etcd_text::{Args, Localized};
 
 /// A template and its arguments, apart from the member that logged the event.
 type Message = (Localized, Args);
 
 /// Describes an event, with member names between `**`. Returns `None` if it is not worth showing.
-pub(crate) fn event_text(analysis: &Story, event: &Event, language: Language) -> Option<String> {
+pub(crate) fn event_text(analysis: &Analysis, event: &Event, language: Language) -> Option<String> {
     let (template, args) = message(analysis, event)?;
     let author = author_id(analysis, event).map_or("?".to_owned(), |id| bold_name(analysis, id));
     Some(template.format(language, &args.text("member", author)))
 }
 
-fn message(analysis: &Story, event: &Event) -> Option<Message> {
+fn message(analysis: &Analysis, event: &Event) -> Option<Message> {
     let args = Args::new();
     let peer = |id| Args::new().text("peer", bold_name(analysis, id));
     let took = |micros| {
@@ -40,14 +40,14 @@ fn message(analysis: &Story, event: &Event) -> Option<Message> {
             ..
         } => {
             let template = match answer {
-                Answer::Granted if pre => templates::PRE_VOTE_GRANTED,
-                Answer::Granted => templates::VOTE_GRANTED,
-                Answer::Refused if pre => templates::PRE_VOTE_REJECTED,
-                Answer::Refused => templates::VOTE_REJECTED,
-                Answer::Ignored if is_author_leader(analysis, event, term) => {
+                VoteOutcome::Granted if pre => templates::PRE_VOTE_GRANTED,
+                VoteOutcome::Granted => templates::VOTE_GRANTED,
+                VoteOutcome::Refused if pre => templates::PRE_VOTE_REJECTED,
+                VoteOutcome::Refused => templates::VOTE_REJECTED,
+                VoteOutcome::Ignored if is_author_leader(analysis, event, term) => {
                     templates::LEADER_IGNORED_VOTE_REQUEST
                 }
-                Answer::Ignored => templates::VOTE_REQUEST_IGNORED,
+                VoteOutcome::Ignored => templates::VOTE_REQUEST_IGNORED,
             };
             (template, peer(to))
         }
@@ -85,7 +85,7 @@ fn message(analysis: &Story, event: &Event) -> Option<Message> {
 }
 
 /// Returns the message for a member that takes on `role` in `term`, or `None` for a follower.
-fn role_message(analysis: &Story, event: &Event, role: Role, term: u64) -> Option<Message> {
+fn role_message(analysis: &Analysis, event: &Event, role: Role, term: u64) -> Option<Message> {
     let args = Args::new().text("term", term);
     Some(match role {
         Role::Leader => match votes_received(analysis, event, term) {
@@ -121,12 +121,12 @@ fn failure_template(failure: Failure) -> Localized {
 }
 
 /// Returns the ID of the member that logged the event, if it is known.
-fn author_id(analysis: &Story, event: &Event) -> Option<u64> {
+fn author_id(analysis: &Analysis, event: &Event) -> Option<u64> {
     event.member.map(|member| analysis.members[member].id)
 }
 
 /// Returns a member's name, or its hexadecimal ID if it is unknown, between `**`.
-fn bold_name(analysis: &Story, id: u64) -> String {
+fn bold_name(analysis: &Analysis, id: u64) -> String {
     match analysis.members.iter().find(|member| member.id == id) {
         Some(member) => format!("**{}**", member.label()),
         None => format!("**{id:x}**"),
@@ -134,7 +134,7 @@ fn bold_name(analysis: &Story, id: u64) -> String {
 }
 
 /// Returns whether the member that logged the event was the leader in `term`.
-fn is_author_leader(analysis: &Story, event: &Event, term: u64) -> bool {
+fn is_author_leader(analysis: &Analysis, event: &Event, term: u64) -> bool {
     let found = analysis
         .leaders
         .binary_search_by_key(&term, |leadership| leadership.term);
@@ -142,9 +142,9 @@ fn is_author_leader(analysis: &Story, event: &Event, term: u64) -> bool {
 }
 
 /// Counts the votes that other members granted in `term` to the member that logged the event.
-fn votes_received(analysis: &Story, event: &Event, term: u64) -> usize {
+fn votes_received(analysis: &Analysis, event: &Event, term: u64) -> usize {
     let granted = analysis.votes.iter().filter(|vote| {
-        let is_granted = matches!(vote.answer, Some((_, Answer::Granted)));
+        let is_granted = matches!(vote.answer, Some((_, VoteOutcome::Granted)));
         !vote.pre && vote.term == term && Some(vote.candidate) == event.member && is_granted
     });
     granted.count()

@@ -5,7 +5,7 @@ use crate::link::script_link;
 use crate::markup::{escape, to_html};
 use crate::page::Page;
 use crate::templates;
-use etcd_logs::{Finding, Member, Place};
+use etcd_logs::{Finding, LineLocation, Member};
 use etcd_text::{Args, Localized};
 use std::ops::Range;
 
@@ -105,7 +105,7 @@ impl Page {
 
     /// Renders the headline of a finding, and its details if it is open.
     fn render_finding(&self, index: usize, finding: &Finding) -> String {
-        let explanation = self.analysis.say(finding, self.view.language);
+        let explanation = self.analysis.explain(finding, self.view.language);
         let is_open = self.view.open_finding == Some(index);
         let heading = format!(
             "<h3 class=\"logs-head\"><button type=\"button\" data-act=\"finding\" data-first=\"{index}\" aria-expanded=\"{is_open}\">{}<small>{}</small></button></h3>",
@@ -172,8 +172,8 @@ impl Page {
     }
 
     /// Renders the file name and number of a line, and its text once that is loaded.
-    fn render_quote(&self, location: Place) -> String {
-        let file_and_line = self.analysis.place(location);
+    fn render_quote(&self, location: LineLocation) -> String {
+        let file_and_line = self.analysis.format_location(location);
         let file = file_and_line.rsplit_once(':').map_or("", |(file, _)| file);
         let label = self.format(
             templates::LINE,
@@ -201,7 +201,7 @@ impl Page {
     }
 
     /// Returns the lines of the visible events that have no description, and so are quoted instead.
-    pub(crate) fn lines_without_description(&self) -> impl Iterator<Item = Place> {
+    pub(crate) fn lines_without_description(&self) -> impl Iterator<Item = LineLocation> {
         let events = self
             .visible_events()
             .filter_map(|index| self.listed_event(index));

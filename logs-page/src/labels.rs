@@ -3,7 +3,7 @@ use crate::geometry::{Geometry, LABEL_X};
 use crate::markup::{escape, to_plain_html};
 use crate::page::Page;
 use crate::templates;
-use etcd_logs::{Answer, Role, Time};
+use etcd_logs::{Role, Time, VoteOutcome};
 use etcd_text::Args;
 use std::fmt::Write;
 
@@ -97,7 +97,7 @@ impl Page {
     /// Renders the legend. It lists rejected votes only if there are any.
     pub(crate) fn render_legend(&self) -> String {
         let mut answers = self.analysis.votes.iter().filter_map(|vote| vote.answer);
-        let has_rejection = answers.any(|(_, answer)| answer != Answer::Granted);
+        let has_rejection = answers.any(|(_, answer)| answer != VoteOutcome::Granted);
         let items = [
             Some((
                 r#"<rect class="logs-leader term-0" y="3" width="24" height="10" rx="3"/>"#,

@@ -1,6 +1,6 @@
 //! Maps each kind of finding to the lesson that explains its background.
 use crate::templates;
-use etcd_logs::Kind;
+use etcd_logs::FindingKind;
 use etcd_text::Localized;
 
 /// A link to a built-in lesson.
@@ -14,30 +14,36 @@ pub(crate) struct Lesson {
 }
 
 /// Returns the lesson for a kind of finding, or `None` if the finding does not involve Raft.
-pub(crate) fn lesson_for(kind: Kind) -> Option<Lesson> {
+pub(crate) fn lesson_for(kind: FindingKind) -> Option<Lesson> {
     let (directory, minutes, summary) = match kind {
-        Kind::NoLeaderYet | Kind::NeverReachable | Kind::Killed | Kind::OutOfMemory => {
-            ("02-an-election", 8, templates::LESSON_ELECTION)
-        }
-        Kind::SlowDisk => ("05-the-ready-loop", 9, templates::LESSON_READY_LOOP),
-        Kind::FarBehind => (
+        FindingKind::NoLeaderYet
+        | FindingKind::NeverReachable
+        | FindingKind::Killed
+        | FindingKind::OutOfMemory => ("02-an-election", 8, templates::LESSON_ELECTION),
+        FindingKind::SlowDisk => ("05-the-ready-loop", 9, templates::LESSON_READY_LOOP),
+        FindingKind::FarBehind => (
             "11-snapshots-and-compaction",
             10,
             templates::LESSON_SNAPSHOTS,
         ),
-        Kind::DamagedLog | Kind::DiskFull => {
+        FindingKind::DamagedLog | FindingKind::DiskFull => {
             ("12-restart-from-the-wal", 9, templates::LESSON_RESTART)
         }
-        Kind::DisruptiveMember => (
+        FindingKind::DisruptiveMember => (
             "15-a-node-that-comes-back",
             9,
             templates::LESSON_RETURNING_NODE,
         ),
-        Kind::WrongCluster | Kind::Removed => {
+        FindingKind::WrongCluster | FindingKind::Removed => {
             ("22-changing-the-members", 11, templates::LESSON_MEMBERSHIP)
         }
-        Kind::HandedOver | Kind::Stopped => ("23-handing-over", 8, templates::LESSON_TRANSFER),
-        Kind::Failed | Kind::SpaceExceeded | Kind::Certificates | Kind::ClocksDiffer => {
+        FindingKind::HandedOver | FindingKind::Stopped => {
+            ("23-handing-over", 8, templates::LESSON_TRANSFER)
+        }
+        FindingKind::Failed
+        | FindingKind::SpaceExceeded
+        | FindingKind::Certificates
+        | FindingKind::ClocksDiffer => {
             return None;
         }
         _ => (
@@ -60,14 +66,14 @@ mod tests {
     #[test]
     fn lessons_exist_and_take_as_long_as_announced() {
         for kind in [
-            Kind::Killed,
-            Kind::SlowDisk,
-            Kind::FarBehind,
-            Kind::DamagedLog,
-            Kind::DisruptiveMember,
-            Kind::Removed,
-            Kind::Stopped,
-            Kind::Network,
+            FindingKind::Killed,
+            FindingKind::SlowDisk,
+            FindingKind::FarBehind,
+            FindingKind::DamagedLog,
+            FindingKind::DisruptiveMember,
+            FindingKind::Removed,
+            FindingKind::Stopped,
+            FindingKind::Network,
         ] {
             let lesson = lesson_for(kind).expect("the finding has a lesson");
             let lessons = concat!(env!("CARGO_MANIFEST_DIR"), "/../lessons");

@@ -2,7 +2,7 @@
 //! page in a worker, so the main thread only displays the HTML.
 mod source;
 
-use etcd_logs::{Place, Reader};
+use etcd_logs::{LineLocation, Reader};
 use raftglass_logs::Page;
 use source::Source;
 use std::io::BufReader;
@@ -76,7 +76,7 @@ impl Logs {
     pub fn finish(&mut self) {
         self.reader.close();
         self.page
-            .show_analysis(self.reader.story(), self.reader.progress());
+            .show_analysis(self.reader.analysis(), self.reader.progress());
     }
 
     /// Starts reading data directories. Entries show their values only if `with_values` is set.
@@ -132,7 +132,7 @@ impl Logs {
     /// Supplies the text of a line that `missing_lines` asked for.
     #[wasm_bindgen(js_name = line)]
     pub fn set_line(&mut self, file: u32, offset: f64, text: &str) {
-        let location = Place {
+        let location = LineLocation {
             file,
             line: 0,
             offset: offset as u64,

@@ -4,7 +4,9 @@ use crate::members::Comparison;
 use crate::templates;
 use crate::time::UtcOffset;
 use crate::view::View;
-use etcd_logs::{Event, EventKind, Language, LogEnd, Place, Progress, Span, Story, Time};
+use etcd_logs::{
+    Analysis, Event, EventKind, Language, LineLocation, LogEnd, ReadProgress, Span, Time,
+};
 use etcd_text::{Args, Localized};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -33,9 +35,9 @@ pub(crate) enum Screen {
 /// The state of the etcd logs page.
 pub struct Page {
     /// How much of the log files has been read.
-    pub progress: Progress,
+    pub progress: ReadProgress,
     pub(crate) screen: Screen,
-    pub(crate) analysis: Story,
+    pub(crate) analysis: Analysis,
     /// The role spans of each member, in chronological order.
     pub(crate) spans: Vec<Vec<Span>>,
     /// For each member, its last Raft log entry at each time when a line reports it.
@@ -58,9 +60,9 @@ impl Page {
             Language::English
         };
         Self {
-            progress: Progress::default(),
+            progress: ReadProgress::default(),
             screen: Screen::Start,
-            analysis: Story::default(),
+            analysis: Analysis::default(),
             spans: Vec::new(),
             log_ends: Vec::new(),
             listed_events: Vec::new(),
@@ -76,11 +78,11 @@ impl Page {
             total_bytes: bytes,
             current_file: String::new(),
         };
-        self.progress = Progress::default();
+        self.progress = ReadProgress::default();
     }
 
     /// Updates the progress bar after a chunk of the file called `file_name` has been read.
-    pub fn show_progress(&mut self, file_name: &str, progress: Progress) {
+    pub fn show_progress(&mut self, file_name: &str, progress: ReadProgress) {
         self.progress = progress;
         if let Screen::Reading { current_file, .. } = &mut self.screen {
             file_name.clone_into(current_file);
@@ -88,7 +90,7 @@ impl Page {
     }
 
     /// Shows an analysis, with its most severe finding open.
-    pub fn show_analysis(&mut self, mut analysis: Story, progress: Progress) {
+    pub fn show_analysis(&mut self, mut analysis: Analysis, progress: ReadProgress) {
         // If the user stopped reading, the current file ended early although it is not truncated.
         if let Screen::Reading {
             total_bytes,
@@ -121,7 +123,7 @@ impl Page {
     }
 
     /// Supplies the text of a line that [`missing_lines`](Self::missing_lines) asked for.
-    pub fn set_line(&mut self, place: Place, text: &str) {
+    pub fn set_line(&mut self, place: LineLocation, text: &str) {
         let text = self.annotate_member_ids(text.chars().take(MAX_LINE_CHARS).collect());
         self.line_texts.insert((place.file, place.offset), text);
     }
@@ -140,7 +142,7 @@ impl Page {
     }
 
     /// Returns the locations of the lines that the page quotes but whose text is not loaded yet.
-    pub fn missing_lines(&self) -> Vec<Place> {
+    pub fn missing_lines(&self) -> Vec<LineLocation> {
         if !matches!(self.screen, Screen::Analysis) {
             return Vec::new();
         }
@@ -159,7 +161,7 @@ impl Page {
     }
 
     /// Returns the text of a line, if it has been loaded.
-    pub(crate) fn line_text(&self, location: Place) -> Option<&str> {
+    pub(crate) fn line_text(&self, location: LineLocation) -> Option<&str> {
         self.line_texts
             .get(&(location.file, location.offset))
             .map(String::as_str)
@@ -206,7 +208,7 @@ impl Page {
 }
 
 /// Collects, for each member, the last Raft log entries that its lines report.
-fn log_ends_by_member(analysis: &Story) -> Vec<Vec<(Time, LogEnd)>> {
+fn log_ends_by_member(analysis: &Analysis) -> Vec<Vec<(Time, LogEnd)>> {
     let mut log_ends = vec![Vec::new(); analysis.members.len()];
     for event in &analysis.events {
         if let Some(member) = event.member
@@ -221,9 +223,10 @@ fn log_ends_by_member(analysis: &Story) -> Vec<Vec<(Time, LogEnd)>> {
 }
 
 /// Returns the indexes of the events that have a description or are evidence for a finding.
-fn events_to_list(analysis: &Story) -> Vec<u32> {
+fn events_to_list(analysis: &Analysis) -> Vec<u32> {
     let findings = analysis.findings.iter();
-    let evidence: BTreeSet<Place> = findings.flat_map(|finding| finding.lines.clone()).collect();
+    let evidence: BTreeSet<LineLocation> =
+        findings.flat_map(|finding| finding.lines.clone()).collect();
     let mut listed = Vec::new();
     // A description is listed once even if it repeats, for example for both streams of a
     // connection.

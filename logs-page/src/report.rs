@@ -1,7 +1,7 @@
 //! Formats the times at which a finding occurred, and the finding as plain text to paste in a chat.
 use crate::page::Page;
 use crate::templates;
-use etcd_logs::{Explanation, Finding, Kind, Time, duration};
+use etcd_logs::{Explanation, Finding, FindingKind, Time, duration};
 use etcd_text::Args;
 
 /// A shorter period, in microseconds, is shown without its end time.
@@ -15,7 +15,7 @@ struct Period {
     from: Time,
     /// `None` if the period lasts until the logs end.
     until: Option<Time>,
-    cause: Kind,
+    cause: FindingKind,
     /// Whether the whole cluster had no leader during the period.
     is_leaderless: bool,
 }
@@ -67,7 +67,7 @@ impl Page {
         let Some(Time(until)) = period.until else {
             let start = format!("{start} {zone_name}");
             return match period.cause {
-                Kind::EverybodyStopped => start,
+                FindingKind::EverybodyStopped => start,
                 _ => self.format(templates::SINCE, Args::new().text("time", start)),
             };
         };

@@ -2,7 +2,7 @@
 use crate::markup::escape;
 use crate::page::Page;
 use crate::templates;
-use etcd_logs::{Kind, duration};
+use etcd_logs::{FindingKind, duration};
 use etcd_text::Args;
 
 impl Page {
@@ -41,7 +41,7 @@ impl Page {
     fn leaderless_time(&self) -> Option<i64> {
         let gaps = || self.analysis.gaps.iter();
         let total: i64 = gaps()
-            .filter(|gap| !gap.kept_out && gap.cause != Kind::EverybodyStopped)
+            .filter(|gap| !gap.kept_out && gap.cause != FindingKind::EverybodyStopped)
             .map(|gap| self.end_time(gap.until) - gap.from.0)
             .sum();
         // If one member had no leader and other logs are missing, the rest might have had one.
@@ -61,7 +61,7 @@ impl Page {
             return render_total(&name, &self.format(templates::FINAL_LEADER_AND_TERM, args));
         }
         let open_gap = analysis.gaps.iter().rfind(|gap| gap.until.is_none());
-        if let Some(shutdown) = open_gap.filter(|gap| gap.cause == Kind::EverybodyStopped) {
+        if let Some(shutdown) = open_gap.filter(|gap| gap.cause == FindingKind::EverybodyStopped) {
             let time = self.view.zone.clock(shutdown.from.0);
             return render_total(&time, self.text(templates::ALL_STOPPED));
         }

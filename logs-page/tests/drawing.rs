@@ -15,7 +15,7 @@ fn page(directory: &Path) -> Page {
     }
     reader.close();
     let mut page = Page::new("en", |_| 60);
-    page.show_analysis(reader.story(), reader.progress());
+    page.show_analysis(reader.analysis(), reader.progress());
     page.act("size", 900.0, 500.0);
     page
 }
@@ -122,7 +122,7 @@ fn adds_names_to_member_ids_and_lists_missing_logs() {
     reader.open("m1.log", None);
     reader.push(&std::fs::read(directory.join("m1.log.gz")).expect("the file is readable"));
     reader.close();
-    let analysis = reader.story();
+    let analysis = reader.analysis();
     let id = format!("{:x}", analysis.members[0].id);
     let mut page = Page::new("en", |_| 60);
     page.show_analysis(analysis, reader.progress());
@@ -139,7 +139,7 @@ fn reports_files_without_lines_of_etcd() {
     reader.push(b"milk\nbread\n");
     reader.close();
     let mut page = Page::new("zh-CN", |_| 0);
-    page.show_analysis(reader.story(), reader.progress());
+    page.show_analysis(reader.analysis(), reader.progress());
     assert!(page.draw().contains("2 行中没有 etcd 成员的记录"));
 }
 
@@ -157,7 +157,7 @@ fn draw_truncated_files(missing_bytes: u64) -> String {
         page.show_progress(name, reader.progress());
     }
     reader.close();
-    page.show_analysis(reader.story(), reader.progress());
+    page.show_analysis(reader.analysis(), reader.progress());
     page.draw()
 }
 

@@ -18,7 +18,7 @@ use crate::page::{self, Profile, files_in, root, target_dir};
 pub(crate) const PORT: u16 = 8080;
 
 /// The files and directories that the web app is built from.
-const SOURCES: [&str; 12] = [
+const SOURCES: [&str; 13] = [
     "Cargo.toml",
     "index.html",
     "static",
@@ -27,6 +27,7 @@ const SOURCES: [&str; 12] = [
     "raft-core/src",
     "sim",
     "web",
+    "etcd-archive/src",
     "etcd-logs/src",
     "etcd-text/src",
     "etcd-wal/src",

@@ -49,7 +49,7 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
         .finish()
         .map_err(|[reason, _]| CliError::Failed(reason))?;
     if options.format != Format::Text {
-        for [trouble, _] in cluster.troubles() {
+        for [trouble, _] in cluster.file_problems() {
             eprintln!("{trouble}");
         }
     }
@@ -131,7 +131,7 @@ fn entry_table(cluster: &Cluster) -> String {
     let mut rows = vec![vec!["index".to_owned()]];
     rows[0].extend(members.iter().map(|member| member.name.clone()));
     let mut before = None;
-    for index in cluster.shown() {
+    for index in cluster.notable_indexes() {
         if before.is_some_and(|before| before + 1 < index) {
             rows.push(vec!["…".to_owned(); members.len() + 1]);
         }

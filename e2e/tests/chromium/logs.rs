@@ -73,7 +73,7 @@ async fn typed_lines_are_read_after_a_pause() -> Result {
     let page = &app.page;
     let line = "2026-03-04 05:06:07.891234 I | raft: a1 became leader at term 7";
     page.fill("[data-name=paste]", line).await?;
-    page.wait_for_text(".sums", "term 7").await?;
+    page.wait_for_text(".logs-totals", "term 7").await?;
     app.finish().await
 }
 
@@ -94,7 +94,7 @@ async fn lines_of_a_utf16_file_are_shown() -> Result {
         input.dispatchEvent(new Event('change', { bubbles: true }));",
     )
     .await?;
-    page.wait_for_text(".sums", "term 7").await?;
+    page.wait_for_text(".logs-totals", "term 7").await?;
     page.click(".logs-events summary").await?;
     page.wait_for_text("[data-name=events]", "a1 became leader at term 7")
         .await?;
