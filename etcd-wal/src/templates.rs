@@ -76,12 +76,12 @@ etcd_text::templates! {
         zh: "先备份每个成员的数据目录。{member} 是仅剩的成员：请单独启动它，再把其他成员作为新成员加入，各自使用新的数据目录。请保留它们原有的目录，因为某些写入可能只存在于其中。",
     };
     const RESTART_ALL = {
-        en: "If most of the members still start, start them all: they agree by themselves. To recover from a single one, keep {candidates}.",
-        zh: "如果多数成员还能启动，就全部启动：它们会自行达成一致。若只能从一个成员恢复，请保留 {candidates}。",
+        en: "If most of the members still start, start them all: they agree by themselves. To recover from a single one, first back up the data directory of every member, then use {candidates}.",
+        zh: "如果多数成员还能启动，就全部启动：它们会自行达成一致。若只能从一个成员恢复，请先备份每个成员的数据目录，再使用 {candidates}。",
     };
     const RESTART_REMAINING = {
-        en: "If most of the members still start, start all that were not removed: they agree by themselves. To recover from a single one, keep {candidates}.",
-        zh: "如果多数成员还能启动，就启动所有未被移除的成员：它们会自行达成一致。若只能从一个成员恢复，请保留 {candidates}。",
+        en: "If most of the members still start, start all that were not removed: they agree by themselves. To recover from a single one, first back up the data directory of every member, then use {candidates}.",
+        zh: "如果多数成员还能启动，就启动所有未被移除的成员：它们会自行达成一致。若只能从一个成员恢复，请先备份每个成员的数据目录，再使用 {candidates}。",
     };
     const POSSIBLE_LOSS = {
         en: "With --force-new-cluster it may lose the entries from {index} on[ (first: {request})], although clients may have been told that they are done: copy its whole folder first, look afterwards, and write again what is missing.",

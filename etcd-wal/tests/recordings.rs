@@ -203,7 +203,7 @@ fn a_restored_member_does_not_belong_with_the_original_members() {
 #[test]
 fn reports_the_entries_that_force_new_cluster_would_lose() {
     let notes = notes(&read(&files("learner")));
-    let advice = "keep m3. With --force-new-cluster it may lose the entries from 17 on (first: put with=learner),";
+    let advice = "then use m3. With --force-new-cluster it may lose the entries from 17 on (first: put with=learner),";
     assert!(notes.contains(advice), "{notes}");
 }
 
@@ -399,5 +399,20 @@ fn advice_to_replace_members_starts_with_a_backup_and_keeps_their_data() {
                 "{name}: {text}"
             );
         }
+    }
+}
+
+/// Recovering from one member discards the entries that only the others have.
+#[test]
+fn advice_to_recover_from_one_member_starts_with_a_backup() {
+    for name in ["split", "removal"] {
+        let notes = read(&files(name)).notes();
+        let advice = notes.iter().find(|[en, _]| en.contains("To recover"));
+        let [en, zh] = advice.expect("there is advice");
+        assert!(
+            en.contains("first back up the data directory"),
+            "{name}: {en}"
+        );
+        assert!(zh.contains("先备份每个成员的数据目录"), "{name}: {zh}");
     }
 }
