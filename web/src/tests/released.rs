@@ -1,4 +1,5 @@
-//! Opens everything that earlier releases made. `released/README.md` describes the files.
+//! Checks that scripts, links and stored data from earlier releases still open.
+//! `released/README.md` describes the files.
 #![cfg(not(target_arch = "wasm32"))]
 use crate::action::Study;
 use crate::i18n::keys;
@@ -17,9 +18,10 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use timeline::Timeline;
 
-type Checked = Result<(), String>;
+/// The result of one check. The error describes the problem.
+type CheckResult = Result<(), String>;
 
-fn root() -> PathBuf {
+fn repository_root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("..")
 }
 
@@ -27,9 +29,9 @@ fn read(path: &Path) -> String {
     std::fs::read_to_string(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
-/// The names in a folder, in order; none if there is no such folder.
-fn names(folder: &Path) -> Vec<String> {
-    let entries = std::fs::read_dir(folder).into_iter().flatten().flatten();
+/// Returns the sorted names of the entries in a directory, or nothing if it is not a directory.
+fn file_names(directory: &Path) -> Vec<String> {
+    let entries = std::fs::read_dir(directory).into_iter().flatten().flatten();
     let names = entries.map(|entry| entry.file_name().to_string_lossy().into_owned());
     let mut names: Vec<String> = names.collect();
     names.sort();
@@ -37,48 +39,60 @@ fn names(folder: &Path) -> Vec<String> {
 }
 
 #[test]
-fn what_earlier_releases_made_still_works() {
-    let folder = root().join("released");
+fn data_from_earlier_releases_still_opens() {
+    let releases = repository_root().join("released");
     let mut problems = Vec::new();
-    for release in names(&folder) {
-        let folder = folder.join(&release);
-        if !folder.is_dir() {
+    for release in file_names(&releases) {
+        let directory = releases.join(&release);
+        if !directory.is_dir() {
             continue;
         }
-        let expected = Expected(read(&folder.join("expected.txt")));
-        let mut note = |place: String, checked: Checked| {
-            problems.extend(checked.err().map(|why| format!("{release}/{place}: {why}")));
+        let expected = Expectations(read(&directory.join("expected.txt")));
+        let mut record = |location: String, result: CheckResult| {
+            problems.extend(
+                result
+                    .err()
+                    .map(|problem| format!("{release}/{location}: {problem}")),
+            );
         };
-        for name in names(&folder) {
-            let path = folder.join(&name);
+        for name in file_names(&directory) {
+            let path = directory.join(&name);
             match &*name {
-                "expected.txt" => note(name, expected.names_only_files_in(&folder)),
-                "learned.txt" => note(name, progress(&read(&path), &expected)),
-                "addresses.txt" => lines(&name, &read(&path), address, &mut note),
-                "cards.txt" => lines(&name, &read(&path), cards, &mut note),
-                "links.txt" => lines(&name, &read(&path), link, &mut note),
-                "results.txt" => lines(&name, &read(&path), result, &mut note),
-                "paths.txt" => lines(&name, &read(&path), path_cards, &mut note),
+                "expected.txt" => record(name, expected.check_files_exist(&directory)),
+                "learned.txt" => record(name, check_progress(&read(&path), &expected)),
+                "addresses.txt" => check_lines(&name, &read(&path), check_query, &mut record),
+                "cards.txt" => check_lines(&name, &read(&path), check_card_names, &mut record),
+                "links.txt" => check_lines(&name, &read(&path), check_link, &mut record),
+                "results.txt" => {
+                    check_lines(&name, &read(&path), check_challenge_result, &mut record)
+                }
+                "paths.txt" => check_lines(&name, &read(&path), check_path_cards, &mut record),
                 // The tests of the CLI compare these files.
                 "json" => {}
                 _ => {
-                    for file in names(&path) {
-                        let place = format!("{name}/{file}");
+                    for file in file_names(&path) {
+                        let location = format!("{name}/{file}");
                         let path = path.join(&file);
-                        let checked = match &*name {
-                            "scripts" | "traces" => script(&read(&path)).and_then(|timeline| {
-                                expected.check(&place, |condition| holds(condition, &timeline))
-                            }),
-                            "runs" => run(&read(&path)).and_then(|store| {
-                                expected.check(&place, |state| shows(&store, state))
-                            }),
-                            "progress" => {
-                                expected.check(&place, |line| resumes_path(&read(&path), line))
+                        let result = match &*name {
+                            "scripts" | "traces" => {
+                                play_script(&read(&path)).and_then(|timeline| {
+                                    expected.check(&location, |condition| {
+                                        check_condition(condition, &timeline)
+                                    })
+                                })
                             }
-                            "lessons" => folder_of_lesson(&path),
-                            _ => Err("released/README.md does not know this folder".to_owned()),
+                            "runs" => resume_run(&read(&path)).and_then(|store| {
+                                expected.check(&location, |state| check_shown(&store, state))
+                            }),
+                            "progress" => expected
+                                .check(&location, |line| check_path_resumes(&read(&path), line)),
+                            "lessons" => check_lesson_directory(&path),
+                            _ => {
+                                Err("released/README.md does not describe this directory"
+                                    .to_owned())
+                            }
                         };
-                        note(place, checked);
+                        record(location, result);
                     }
                 }
             }
@@ -87,35 +101,40 @@ fn what_earlier_releases_made_still_works() {
     assert!(problems.is_empty(), "\n{}", problems.join("\n"));
 }
 
-/// What has to come out of the files that cannot say it themselves: lines of a file and a condition.
-struct Expected(String);
+/// The contents of a release's `expected.txt`. Each line has a file name, a space and an expected
+/// result.
+struct Expectations(String);
 
-impl Expected {
-    fn of<'a>(&'a self, file: &'a str) -> impl Iterator<Item = &'a str> {
+impl Expectations {
+    /// Returns the expected results of `file`.
+    fn lines_for<'a>(&'a self, file: &'a str) -> impl Iterator<Item = &'a str> {
         let lines = self.0.lines().filter_map(|line| line.split_once(' '));
         lines.filter_map(move |(name, text)| (name == file).then_some(text.trim()))
     }
 
-    fn check(&self, file: &str, check: impl Fn(&str) -> Checked) -> Checked {
-        let mut conditions = self.of(file).peekable();
+    /// Runs `check` on each expected result of `file`. Fails if there is none.
+    fn check(&self, file: &str, check: impl Fn(&str) -> CheckResult) -> CheckResult {
+        let mut conditions = self.lines_for(file).peekable();
         if conditions.peek().is_none() {
-            return Err("expected.txt does not say what has to come out".to_owned());
+            return Err("expected.txt has no line for this file".to_owned());
         }
         conditions.try_for_each(check)
     }
 
-    fn names_only_files_in(&self, folder: &Path) -> Checked {
-        let named = self.0.lines().filter_map(|line| line.split(' ').next());
-        let missing = named.into_iter().find(|name| !folder.join(name).exists());
+    /// Checks that every file that has an expected result exists in `directory`.
+    fn check_files_exist(&self, directory: &Path) -> CheckResult {
+        let mut named = self.0.lines().filter_map(|line| line.split(' ').next());
+        let missing = named.find(|name| !directory.join(name).exists());
         missing.map_or(Ok(()), |name| Err(format!("there is no {name}")))
     }
 }
 
-fn require(is_so: bool, problem: String) -> Checked {
-    is_so.then_some(()).ok_or(problem)
+fn require(condition: bool, problem: String) -> CheckResult {
+    condition.then_some(()).ok_or(problem)
 }
 
-fn holds(condition: &str, timeline: &Timeline) -> Checked {
+/// Checks that a condition in the script language holds at the current position.
+fn check_condition(condition: &str, timeline: &Timeline) -> CheckResult {
     let predicate = Predicate::parse(condition).map_err(|error| error.to_string())?;
     let (lab, marks) = (timeline.lab(), timeline.names());
     let readings = predicate.readings(lab, marks);
@@ -123,39 +142,40 @@ fn holds(condition: &str, timeline: &Timeline) -> Checked {
     require(predicate.holds(lab, marks), problem)
 }
 
-/// Checks each line: what was made, a space, and what has to come out.
-fn lines(
+/// Runs `check` on each line, which has an input, a space and the expected result. Passes each
+/// result to `record` with its file and line number.
+fn check_lines(
     file: &str,
     text: &str,
-    check: fn(&str, &str) -> Checked,
-    note: &mut impl FnMut(String, Checked),
+    check: fn(&str, &str) -> CheckResult,
+    record: &mut impl FnMut(String, CheckResult),
 ) {
-    for (at, line) in text.lines().enumerate() {
-        let checked = match line.split_once(' ') {
-            Some((made, expected)) => check(made, expected.trim()),
-            None => Err("expected a space, and what has to come out".to_owned()),
+    for (index, line) in text.lines().enumerate() {
+        let result = match line.split_once(' ') {
+            Some((input, expected)) => check(input, expected.trim()),
+            None => Err("expected a space and the expected result".to_owned()),
         };
-        note(format!("{file}:{}", at + 1), checked);
+        record(format!("{file}:{}", index + 1), result);
     }
 }
 
 /// Reads the files of a lesson or a challenge.
-fn lesson_files(id: &str, kind: Kind, folder: &Path) -> LessonFiles {
-    let texts = names(folder).into_iter().filter_map(|name| {
+fn lesson_files(id: &str, kind: Kind, directory: &Path) -> LessonFiles {
+    let texts = file_names(directory).into_iter().filter_map(|name| {
         let tag = name.strip_suffix(".md")?.to_owned();
-        Some((tag, read(&folder.join(name))))
+        Some((tag, read(&directory.join(name))))
     });
     LessonFiles {
         id: id.to_owned(),
         kind,
-        script: read(&folder.join(kind.script())),
+        script: read(&directory.join(kind.script())),
         texts: texts.collect(),
         is_built_in: true,
     }
 }
 
-/// Fetches the lesson that the page asked for.
-fn fetch(store: &mut Store) {
+/// Fetches the lessons that the store has requested.
+fn fetch_pending_lessons(store: &mut Store) {
     let effects = store.take_effects();
     fetch_lessons(store, effects);
 }
@@ -170,45 +190,46 @@ fn fetch_lessons(store: &mut Store, effects: Vec<Effect>) {
             ..
         }) = effect
         {
-            let files = lesson_files(id, kind, &root().join(parent).join(id));
+            let files = lesson_files(id, kind, &repository_root().join(parent).join(id));
             store.reduce(Study::Start(Box::new(files)));
         }
     }
 }
 
-/// Opens the page with a query. Only a number that means another lesson today may be remarked on.
+/// Opens the web app with a query string. Fails on any notice except the one about renumbered
+/// lessons.
 fn open(query: &str) -> Result<Store, String> {
     open_with_progress(query, LessonProgress::default())
 }
 
-/// Opens the page with a query, for a visitor with stored progress.
+/// Like [`open`], for a visitor with stored progress.
 fn open_with_progress(query: &str, progress: LessonProgress) -> Result<Store, String> {
-    let words = query.trim_start_matches('?').split('&');
-    let entries = words.map(|word| {
-        let (name, value) = word.split_once('=').unwrap_or((word, ""));
+    let parameters = query.trim_start_matches('?').split('&');
+    let entries = parameters.map(|parameter| {
+        let (name, value) = parameter.split_once('=').unwrap_or((parameter, ""));
         (name.to_owned(), value.replace('+', " "))
     });
     let store = Store::new(Options::parse(entries), Prefs::default(), Motion::Reduced);
     let mut store = store.with_saved_state(progress, None);
-    fetch(&mut store);
+    fetch_pending_lessons(&mut store);
     let notices = store.view.notices.list().iter();
-    let mut complaints = notices.filter(|notice| notice.key != keys::NOTICE_EARLIER_LESSON);
-    match complaints.next() {
+    let mut unexpected = notices.filter(|notice| notice.key != keys::NOTICE_EARLIER_LESSON);
+    match unexpected.next() {
         None => Ok(store),
         Some(notice) => Err(format!("{query}: {:?} {:?}", notice.key, notice.args)),
     }
 }
 
-/// A query opens the card of a lesson, `LESSON/CARD`, or a run in which a condition holds.
-fn address(query: &str, expected: &str) -> Checked {
-    shows(&open(query)?, expected)
+/// Checks that a query string opens `expected`, in the format of [`check_shown`].
+fn check_query(query: &str, expected: &str) -> CheckResult {
+    check_shown(&open(query)?, expected)
 }
 
 /// Checks that the page shows `expected`: a card as `LESSON/CARD`, or a run in which a condition
 /// holds.
-fn shows(store: &Store, expected: &str) -> Checked {
+fn check_shown(store: &Store, expected: &str) -> CheckResult {
     if !expected.contains('/') {
-        return holds(expected, &store.run.timeline);
+        return check_condition(expected, &store.run.timeline);
     }
     let lesson = store.study.lesson.as_ref().ok_or("no lesson is open")?;
     let opened = format!("{}/{}", lesson.id, lesson.anchor().name);
@@ -217,7 +238,7 @@ fn shows(store: &Store, expected: &str) -> Checked {
 
 /// Checks that a path still shows its cards in order. `expected` has a `LESSON/CARD,CARD,…` for
 /// each step. The path may have gained steps and cards.
-fn path_cards(query: &str, expected: &str) -> Checked {
+fn check_path_cards(query: &str, expected: &str) -> CheckResult {
     let mut store = open(query)?;
     let path = store
         .study
@@ -249,73 +270,90 @@ fn path_cards(query: &str, expected: &str) -> Checked {
 
 /// Checks that stored progress is kept in full and resumes a path. `expected` is the query of the
 /// path and the lesson that it opens.
-fn resumes_path(stored: &str, expected: &str) -> Checked {
+fn check_path_resumes(stored: &str, expected: &str) -> CheckResult {
     let (query, expected) = expected.split_once(' ').ok_or("expected QUERY LESSON")?;
     let progress = LessonProgress::parse(stored);
-    require(progress.serialize() == stored, "it is not kept".to_owned())?;
+    require(
+        progress.serialize() == stored,
+        "the progress is not written back unchanged".to_owned(),
+    )?;
     let store = open_with_progress(query, progress)?;
     let opened = store.study.lesson.ok_or("no lesson is open")?.id;
     require(opened == expected, format!("{opened} is not {expected}"))
 }
 
-/// A lesson has its cards, those with another name today as `THEN=TODAY`.
-fn cards(id: &str, names: &str) -> Checked {
+/// Checks that a lesson still has the cards in `names`. A renamed card is listed as
+/// `FORMER=CURRENT`.
+fn check_card_names(id: &str, names: &str) -> CheckResult {
     let store = open(&format!("?lesson={id}"))?;
-    let lesson = store.study.lesson.as_ref().ok_or("it does not open")?;
-    let leads_astray = |word: &&str| {
-        let (then, today) = word.split_once('=').unwrap_or((word, word));
-        let found = lesson.find_card(then).map(|at| &lesson.anchors[at]);
-        found.is_none_or(|place| place.name != today)
+    let lesson = store
+        .study
+        .lesson
+        .as_ref()
+        .ok_or("the lesson does not open")?;
+    let is_misdirected = |item: &&str| {
+        let (former, current) = item.split_once('=').unwrap_or((item, item));
+        let found = lesson.find_card(former).map(|index| &lesson.anchors[index]);
+        found.is_none_or(|anchor| anchor.name != current)
     };
-    match names.split(' ').find(leads_astray) {
+    match names.split(' ').find(is_misdirected) {
         None => Ok(()),
-        Some(word) => Err(format!("{id} has no card {word}")),
+        Some(item) => Err(format!("{id} has no card {item}")),
     }
 }
 
-fn link(text: &str, expected: &str) -> Checked {
+/// Checks that a link opens a run in which the condition `expected` holds.
+fn check_link(text: &str, expected: &str) -> CheckResult {
     let link = Link::parse(text).map_err(|error| error.to_string())?;
     let run = link.open().map_err(|errors| errors[0].to_string())?;
-    holds(expected, &run.timeline)
+    check_condition(expected, &run.timeline)
 }
 
-/// The result of a challenge counts, with as many inputs as then.
-fn result(text: &str, inputs: &str) -> Checked {
+/// Checks that a result link still solves its challenge, with the same number of inputs.
+fn check_challenge_result(text: &str, inputs: &str) -> CheckResult {
     let link = Link::parse(text).map_err(|error| error.to_string())?;
-    let id = challenge_id(&link).ok_or("it names no challenge")?;
-    let script = read(&root().join("challenges").join(id).join("challenge.raft"));
+    let id = challenge_id(&link).ok_or("the link names no challenge")?;
+    let script = read(
+        &repository_root()
+            .join("challenges")
+            .join(id)
+            .join("challenge.raft"),
+    );
     let challenge = Challenge::read(id, &script).map_err(|errors| errors[0].to_string())?;
     let verdict = challenge.judge(&link).map_err(|error| error.to_string())?;
-    match verdict.reached.is_some() && verdict.inputs.to_string() == inputs {
-        true => Ok(()),
-        false => Err(format!("{id}: {verdict:?}, expected {inputs} inputs")),
-    }
+    let is_accepted = verdict.reached.is_some() && verdict.inputs.to_string() == inputs;
+    require(
+        is_accepted,
+        format!("{id}: {verdict:?}, expected {inputs} inputs"),
+    )
 }
 
-fn script(text: &str) -> Result<Timeline, String> {
+/// Plays a script or a trace to its end.
+fn play_script(text: &str) -> Result<Timeline, String> {
     let run = script::play(text, &OpenOptions::default());
     let mut timeline = run.map_err(|errors| errors[0].to_string())?.timeline;
     while timeline.lab().recording().is_some() && timeline.step() {}
     Ok(timeline)
 }
 
-/// A saved run goes on. That of a tab has the address of its page in front.
-fn run(text: &str) -> Result<Store, String> {
-    let (address, rest) = text.split_once('\n').unwrap_or_default();
-    let text = if address.contains("://") { rest } else { text };
+/// Resumes a saved run. If the run was saved for one tab, its first line is the page's URL.
+fn resume_run(text: &str) -> Result<Store, String> {
+    let (url, rest) = text.split_once('\n').unwrap_or_default();
+    let text = if url.contains("://") { rest } else { text };
     let mut store = Store::new(Options::default(), Prefs::default(), Motion::Reduced);
     if !store.resume(text) {
-        return Err("it cannot be read".to_owned());
+        return Err("the saved run cannot be read".to_owned());
     }
-    fetch(&mut store);
+    fetch_pending_lessons(&mut store);
     Ok(store)
 }
 
-fn folder_of_lesson(folder: &Path) -> Checked {
+/// Checks that the lesson or challenge in `directory` has no problems.
+fn check_lesson_directory(directory: &Path) -> CheckResult {
     let kinds = [Kind::Lesson, Kind::Challenge].into_iter();
-    let mut kinds = kinds.filter(|kind| folder.join(kind.script()).exists());
+    let mut kinds = kinds.filter(|kind| directory.join(kind.script()).exists());
     let kind = kinds.next().ok_or("there is no script")?;
-    let files = lesson_files("", kind, folder);
+    let files = lesson_files("", kind, directory);
     let texts = files.texts.into_iter();
     let texts: Vec<_> = texts.map(|(tag, text)| (tag + ".md", text)).collect();
     let report = lesson::check(kind, &files.script, &texts);
@@ -325,8 +363,9 @@ fn folder_of_lesson(folder: &Path) -> Checked {
     }
 }
 
-/// The stored progress finishes the expected lessons and challenges, and is written back without a loss.
-fn progress(text: &str, expected: &Expected) -> Checked {
+/// Checks that stored progress is written back without loss, and that exactly the expected lessons
+/// and challenges are finished.
+fn check_progress(text: &str, expected: &Expectations) -> CheckResult {
     let progress = LessonProgress::parse(text);
     let written = progress.serialize();
     for line in text.lines() {
@@ -337,9 +376,12 @@ fn progress(text: &str, expected: &Expected) -> Checked {
     let is_finished = |id: &&str| progress.get(id).is_some_and(|record| record.is_finished());
     let finished: BTreeSet<&str> = all.filter(is_finished).collect();
     let expected: BTreeSet<&str> = expected
-        .of("learned.txt")
+        .lines_for("learned.txt")
         .flat_map(|ids| ids.split(' '))
         .collect();
     let differing = &finished ^ &expected;
-    require(differing.is_empty(), format!("these differ: {differing:?}"))
+    require(
+        differing.is_empty(),
+        format!("finished lessons differ from expected.txt: {differing:?}"),
+    )
 }
