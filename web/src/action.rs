@@ -15,7 +15,7 @@ use crate::store::view::Section;
 use cluster::input::Input;
 use cluster::view::HostStage;
 use raft_core::ProbeStrategy;
-use timeline::Kind;
+use timeline::EventFilter;
 
 pub(crate) use timeline::Direction;
 
@@ -60,7 +60,7 @@ pub(crate) enum Time {
     /// Sets which events `NextMatch` and `PrevMatch` search for and the timeline shows. With
     /// `None`, the timeline shows all events and the search stops at any notable one, such as a
     /// role change, commit, rejection or crash.
-    SetEventFilter(Option<Kind>),
+    SetEventFilter(Option<EventFilter>),
     Faster,
     Slower,
     SetSpeed(Speed),

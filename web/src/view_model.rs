@@ -36,4 +36,4 @@ pub(crate) mod trace;
 #[cfg(test)]
 pub(crate) mod fixture;
 
-pub(crate) use ::story::{narration, prose};
+pub(crate) use ::story::{narration, rich_text};

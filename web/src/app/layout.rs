@@ -26,7 +26,7 @@ use crate::view_model::lesson::{self, CardVm};
 use crate::view_model::logs::LogsVm;
 use crate::view_model::menu;
 use crate::view_model::playback_controls::ControlOptions;
-use crate::view_model::prose::plain;
+use crate::view_model::rich_text::plain;
 use crate::view_model::script;
 use crate::view_model::story::{StoryVm, welcome};
 use crate::view_model::{self, timeline_pane::tracks};

@@ -7,7 +7,7 @@ use super::props::Props;
 use super::rich_text::rich_text;
 use crate::action::{Action, Client, Command, Panel, Run, Study, View};
 use crate::i18n::{Key, Locale, keys};
-use crate::view_model::prose::Piece;
+use crate::view_model::rich_text::Segment;
 use crate::view_model::sections::SectionVm;
 use crate::view_model::source::SourceVm;
 use crate::view_model::story::{FactsVm, StoryVm, WelcomeVm};
@@ -25,7 +25,7 @@ pub(crate) fn story(props: &Props<StoryVm>) -> Html {
                 <p class="why" data-name="why">{ rich_text(&vm.explanation) }</p>
             }
             if !vm.next.is_empty() {
-                <p class={classes!("try", vm.next.iter().any(|segment| matches!(segment, Piece::Key(_))).then_some("has-shortcut"))} data-name="try">{ rich_text(&vm.next) }</p>
+                <p class={classes!("try", vm.next.iter().any(|segment| matches!(segment, Segment::Key(_))).then_some("has-shortcut"))} data-name="try">{ rich_text(&vm.next) }</p>
             }
             if let Some(repeats) = &vm.next_input_note {
                 <p class="next-input"><span>{ repeats.clone() }</span>

@@ -5,7 +5,7 @@ use crate::store::lesson::LessonFiles;
 use crate::store::setup::MAX_TRACE_BYTES;
 use course::lesson::{Kind, language};
 use js_sys::{Array, Promise, Reflect};
-use script::NoText;
+use script::DecodeError;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{
@@ -136,7 +136,7 @@ async fn read_text(file: &File) -> Result<String, FileError> {
     let bytes = JsFuture::from(file.array_buffer()).await;
     match bytes.map(|bytes| script::decode(js_sys::Uint8Array::new(&bytes).to_vec())) {
         Ok(Ok(text)) => Ok(text),
-        Ok(Err(NoText::OldEncoding)) => Err(file_error(FileErrorKind::LegacyEncoding, file)),
+        Ok(Err(DecodeError::OldEncoding)) => Err(file_error(FileErrorKind::LegacyEncoding, file)),
         _ => Err(file_error(FileErrorKind::NotText, file)),
     }
 }

@@ -3,7 +3,7 @@ use crate::i18n::Locale;
 use crate::store::catalogue::{self, LessonLocation};
 use crate::store::lesson::LessonFiles;
 use crate::store::setup::is_built_in_scenario;
-use course::earlier;
+use course::legacy_names;
 use course::lesson::Kind;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
@@ -93,8 +93,8 @@ fn relocated_url(url: &str, base: &str) -> Option<String> {
     let (name, file) = rest.split_once('/').unwrap_or((rest, ""));
     match directory {
         "lessons" | "challenges" => {
-            let earlier = earlier::lesson(name).and_then(|lesson| lesson.lessons().next());
-            let id = catalogue::locate(earlier.unwrap_or(name))?.id;
+            let successor = legacy_names::lesson(name).and_then(|lesson| lesson.lessons().next());
+            let id = catalogue::locate(successor.unwrap_or(name))?.id;
             Some(format!("{base}{directory}/{id}/{file}"))
         }
         "scenarios" => is_built_in_scenario(name.strip_suffix(".raft")?)

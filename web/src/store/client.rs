@@ -5,7 +5,7 @@ use super::selection::current_leader;
 use super::{Store, replace};
 use crate::action::Client;
 use crate::i18n::keys;
-use cluster::input::{Input, NodeInput, ReadMode, Refusal, Request};
+use cluster::input::{Input, InputError, NodeInput, ReadMode, Request};
 use raft_core::StateType;
 
 /// Maximum length of a key or value field. It exceeds the simulator's limit so that the user can
@@ -153,7 +153,7 @@ impl Store {
             return self
                 .view
                 .notices
-                .show(rejection_notice(&Refusal::EmptyProposal));
+                .show(rejection_notice(&InputError::EmptyProposal));
         }
         let (key, value) = text.split_once('=').unwrap_or((text, ""));
         let request = Request::Put {

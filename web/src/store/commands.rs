@@ -5,7 +5,7 @@ use super::history::Cursor;
 use super::notice::{self, NoticeText};
 use crate::action::{Command, Shortcut};
 use crate::i18n::{args, keys};
-use cluster::input::{Input, MessageId, MessageInput, NetworkInput, NodeInput, Refusal};
+use cluster::input::{Input, InputError, MessageId, MessageInput, NetworkInput, NodeInput};
 use raft_core::raftpb::conf_changes_from_str;
 use raft_core::{ConfChangeType, ConfChangeV2, StateType};
 
@@ -37,7 +37,7 @@ impl Store {
                 return self
                     .view
                     .notices
-                    .show(rejection_notice(&Refusal::UnknownNode { node }));
+                    .show(rejection_notice(&InputError::UnknownNode { node }));
             }
         }
         let change = ConfChangeV2 {
@@ -140,7 +140,7 @@ impl Store {
             self.run
                 .timeline
                 .push(input)
-                .map_err(|refusal| rejection_notice(&refusal))
+                .map_err(|error| rejection_notice(&error))
         });
         match result {
             Ok(()) => {
@@ -205,43 +205,45 @@ impl Store {
 }
 
 /// Returns the notice that explains why the simulator rejected an input.
-pub(crate) fn rejection_notice(refusal: &Refusal) -> NoticeText {
+pub(crate) fn rejection_notice(error: &InputError) -> NoticeText {
     let node_arg = |node: &u64| vec![("node", node.to_string())];
-    let (key, args) = match refusal {
-        Refusal::UnknownNode { node } => (keys::REFUSAL_UNKNOWN_NODE, node_arg(node)),
-        Refusal::NodeDown { node } => (keys::REFUSAL_NODE_DOWN, node_arg(node)),
-        Refusal::NodeUp { node } => (keys::REFUSAL_NODE_UP, node_arg(node)),
-        Refusal::UnknownMessage { .. } => (keys::REFUSAL_UNKNOWN_MESSAGE, Vec::new()),
-        Refusal::NothingToDo { node } => (keys::REFUSAL_NOTHING_TO_DO, node_arg(node)),
-        Refusal::EmptyProposal => (keys::REFUSAL_EMPTY_PROPOSAL, Vec::new()),
-        Refusal::ProposalTooLong { bytes, limit } => (
+    let (key, args) = match error {
+        InputError::UnknownNode { node } => (keys::REFUSAL_UNKNOWN_NODE, node_arg(node)),
+        InputError::NodeDown { node } => (keys::REFUSAL_NODE_DOWN, node_arg(node)),
+        InputError::NodeUp { node } => (keys::REFUSAL_NODE_UP, node_arg(node)),
+        InputError::UnknownMessage { .. } => (keys::REFUSAL_UNKNOWN_MESSAGE, Vec::new()),
+        InputError::NothingToDo { node } => (keys::REFUSAL_NOTHING_TO_DO, node_arg(node)),
+        InputError::EmptyProposal => (keys::REFUSAL_EMPTY_PROPOSAL, Vec::new()),
+        InputError::ProposalTooLong { bytes, limit } => (
             keys::REFUSAL_PROPOSAL_TOO_LONG,
             args![bytes, limit].to_vec(),
         ),
-        Refusal::NothingScheduled => (keys::REFUSAL_NOTHING_SCHEDULED, Vec::new()),
-        Refusal::RunIsFull { limit } => (keys::REFUSAL_RUN_IS_FULL, args![limit].to_vec()),
-        Refusal::NothingToSet => (keys::REFUSAL_NOTHING_TO_SET, Vec::new()),
-        Refusal::NotYet => (keys::REFUSAL_NOT_YET, Vec::new()),
-        Refusal::ScriptRuns => (keys::REFUSAL_SCRIPT_RUNS, Vec::new()),
-        Refusal::TraceIsOver => (keys::REFUSAL_TRACE_IS_OVER, Vec::new()),
-        Refusal::NoSuchLink { from, to } => (keys::REFUSAL_NO_SUCH_LINK, args![from, to].to_vec()),
-        Refusal::NodePaused { node } => (keys::MACHINE_REFUSED_PAUSED, node_arg(node)),
-        Refusal::NotPaused { node } => (keys::MACHINE_REFUSED_NOT_PAUSED, node_arg(node)),
-        Refusal::DiskStalled { node } => (keys::MACHINE_REFUSED_STALLED, node_arg(node)),
-        Refusal::NothingToSnapshot { node, index } => {
+        InputError::NothingScheduled => (keys::REFUSAL_NOTHING_SCHEDULED, Vec::new()),
+        InputError::RunIsFull { limit } => (keys::REFUSAL_RUN_IS_FULL, args![limit].to_vec()),
+        InputError::NothingToSet => (keys::REFUSAL_NOTHING_TO_SET, Vec::new()),
+        InputError::NotYet => (keys::REFUSAL_NOT_YET, Vec::new()),
+        InputError::ScriptRuns => (keys::REFUSAL_SCRIPT_RUNS, Vec::new()),
+        InputError::TraceIsOver => (keys::REFUSAL_TRACE_IS_OVER, Vec::new()),
+        InputError::NoSuchLink { from, to } => {
+            (keys::REFUSAL_NO_SUCH_LINK, args![from, to].to_vec())
+        }
+        InputError::NodePaused { node } => (keys::MACHINE_REFUSED_PAUSED, node_arg(node)),
+        InputError::NotPaused { node } => (keys::MACHINE_REFUSED_NOT_PAUSED, node_arg(node)),
+        InputError::DiskStalled { node } => (keys::MACHINE_REFUSED_STALLED, node_arg(node)),
+        InputError::NothingToSnapshot { node, index } => {
             (keys::MACHINE_REFUSED_SNAPSHOT, args![node, index].to_vec())
         }
-        Refusal::TooManyNodes { limit } => (keys::MACHINE_REFUSED_NODES, args![limit].to_vec()),
-        Refusal::NoSuchMember { node, limit } => {
+        InputError::TooManyNodes { limit } => (keys::MACHINE_REFUSED_NODES, args![limit].to_vec()),
+        InputError::NoSuchMember { node, limit } => {
             (keys::MACHINE_REFUSED_MEMBER, args![node, limit].to_vec())
         }
-        Refusal::BadSetting(error) => (keys::MACHINE_REFUSED_SETTING, args![error].to_vec()),
-        Refusal::MessageHeld { .. } => (keys::REFUSAL_MESSAGE_HELD, Vec::new()),
-        Refusal::MessageNotHeld { .. } => (keys::REFUSAL_MESSAGE_NOT_HELD, Vec::new()),
-        Refusal::ClockOff => (keys::REFUSAL_CLOCK_OFF, Vec::new()),
-        Refusal::EmptyGroup => (keys::REFUSAL_EMPTY_GROUP, Vec::new()),
-        Refusal::NodeInTwoGroups { node } => (keys::REFUSAL_NODE_IN_TWO_GROUPS, node_arg(node)),
-        Refusal::OutOfRange {
+        InputError::BadSetting(error) => (keys::MACHINE_REFUSED_SETTING, args![error].to_vec()),
+        InputError::MessageHeld { .. } => (keys::REFUSAL_MESSAGE_HELD, Vec::new()),
+        InputError::MessageNotHeld { .. } => (keys::REFUSAL_MESSAGE_NOT_HELD, Vec::new()),
+        InputError::ClockOff => (keys::REFUSAL_CLOCK_OFF, Vec::new()),
+        InputError::EmptyGroup => (keys::REFUSAL_EMPTY_GROUP, Vec::new()),
+        InputError::NodeInTwoGroups { node } => (keys::REFUSAL_NODE_IN_TWO_GROUPS, node_arg(node)),
+        InputError::OutOfRange {
             name,
             value,
             allowed: (low, high),
@@ -249,7 +251,7 @@ pub(crate) fn rejection_notice(refusal: &Refusal) -> NoticeText {
             keys::REFUSAL_OUT_OF_RANGE,
             args![name, value, low, high].to_vec(),
         ),
-        Refusal::NoRange {
+        InputError::NoRange {
             name,
             range: (from, to),
             allowed: (low, high),
@@ -257,8 +259,8 @@ pub(crate) fn rejection_notice(refusal: &Refusal) -> NoticeText {
             keys::REFUSAL_NO_RANGE,
             args![name, from, to, low, high].to_vec(),
         ),
-        Refusal::BadKey => (keys::REFUSAL_BAD_KEY, Vec::new()),
-        Refusal::NoLease => (keys::REFUSAL_NO_LEASE, Vec::new()),
+        InputError::BadKey => (keys::REFUSAL_BAD_KEY, Vec::new()),
+        InputError::NoLease => (keys::REFUSAL_NO_LEASE, Vec::new()),
     };
     NoticeText::info(key, args)
 }

@@ -11,7 +11,7 @@ use super::catalogue;
 use super::path::PathPosition;
 use crate::i18n::Locale;
 use course::challenge::count_actions;
-use course::earlier;
+use course::legacy_names;
 use course::lesson::{self, Card, CardAnchor, GOAL, Kind, Text};
 use script::{self, AnswerKind, Datum, Goal, Question};
 use std::collections::{BTreeMap, BTreeSet};
@@ -111,7 +111,7 @@ impl Lesson {
     /// Returns the index of the card with this name or former name.
     pub(crate) fn find_card(&self, name: &str) -> Option<usize> {
         let named = |name| self.anchors.iter().position(|anchor| anchor.name == name);
-        named(name).or_else(|| named(earlier::card(&self.id, name)?))
+        named(name).or_else(|| named(legacy_names::card(&self.id, name)?))
     }
 
     /// Keeps only the cards in the given inclusive ranges, such as `start..committed`. Keeps all

@@ -3,7 +3,7 @@
 //! For each lesson and challenge it records the furthest card, which questions were answered
 //! correctly on the first try, and how many inputs it took to reach the goal.
 
-use course::earlier;
+use course::legacy_names;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The first line of the stored text, which names the format and its version.
@@ -125,8 +125,8 @@ impl LessonProgress {
         for stored in text.lines().filter(|line| !["", HEADER].contains(line)) {
             let parsed = parse_record(stored);
             if let Some((id, record)) = &parsed {
-                let earlier = earlier::lesson(id).filter(|_| record.is_finished());
-                let successors = earlier.into_iter().flat_map(|earlier| earlier.lessons());
+                let legacy = legacy_names::lesson(id).filter(|_| record.is_finished());
+                let successors = legacy.into_iter().flat_map(|legacy| legacy.lessons());
                 for id in successors.map(str::to_owned).chain([(*id).to_owned()]) {
                     progress.records.entry(id).or_default().merge(record);
                 }

@@ -8,7 +8,7 @@ use super::{Store, replace};
 use crate::action::Time;
 use cluster::event::{Event, LabEvent};
 use story::NotableHeadline;
-use timeline::{Direction, Kind, Stop};
+use timeline::{Direction, EventFilter, Stop};
 
 /// The ratio of virtual time to real time, stored as a power-of-two exponent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -104,7 +104,7 @@ pub(crate) struct Playback {
     /// The target of the last action if that was a seek. Messages are not animated on a seek.
     pub seek_target: Option<usize>,
     /// The kind of event that a search stops at. `None` means any notable event.
-    pub event_filter: Option<Kind>,
+    pub event_filter: Option<EventFilter>,
     /// Set while a step or card change is being animated.
     target: Option<PlayTarget>,
     /// Virtual time since the last step of an etcd test script.
@@ -154,7 +154,7 @@ impl Store {
             Time::End => self.seek(usize::MAX),
             Time::NextMatch => self.seek_match(Direction::Next),
             Time::PrevMatch => self.seek_match(Direction::Previous),
-            Time::SetEventFilter(kind) => replace(&mut self.playback.event_filter, kind),
+            Time::SetEventFilter(filter) => replace(&mut self.playback.event_filter, filter),
             Time::Faster => self.set_speed(Speed::new(exponent + 1)),
             Time::Slower => self.set_speed(Speed::new(exponent - 1)),
             Time::SetSpeed(speed) => self.set_speed(speed),

@@ -42,10 +42,11 @@ fn row(lab: &Lab, node: &NodeView) -> String {
         let base = if is_persisted { b'0' } else { b'a' - 1 };
         char::from(base + (term % 10) as u8)
     };
-    let cells = lab.entries(node.id, first..=node.log.last).into_iter();
-    let cells = cells.map(|cell| encode_entry(cell.term, cell.durability == Durability::Stored));
+    let entries = lab.entries(node.id, first..=node.log.last).into_iter();
+    let entries =
+        entries.map(|entry| encode_entry(entry.term, entry.durability == Durability::Stored));
     std::iter::once(role)
         .chain(snapshot.then_some('['))
-        .chain(cells)
+        .chain(entries)
         .collect()
 }

@@ -14,7 +14,7 @@ use timeline::lab::Lab;
 /// A source of log entries. The diagrams read only the few entries that they show.
 pub(crate) trait EntrySource {
     /// Returns the entries of a node's log within `range`, in order.
-    fn cells(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<EntryView>;
+    fn in_range(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<EntryView>;
 
     /// Returns the highest index that is committed anywhere in the cluster.
     fn committed(&self) -> Index {
@@ -28,7 +28,7 @@ pub(crate) trait EntrySource {
 }
 
 impl EntrySource for Lab {
-    fn cells(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<EntryView> {
+    fn in_range(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<EntryView> {
         Lab::entries(self, node, range)
     }
 
@@ -173,6 +173,6 @@ impl<'a> DiagramContext<'a> {
 
     /// Returns the term of a node's entry at `index`, if it has one.
     pub(crate) fn term_at(&self, node: NodeId, index: Index) -> Option<u64> {
-        Some(self.entries.cells(node, index..=index).first()?.term)
+        Some(self.entries.in_range(node, index..=index).first()?.term)
     }
 }

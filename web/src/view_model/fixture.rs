@@ -98,17 +98,18 @@ pub(crate) fn long_logs() -> LongLogs {
 }
 
 impl EntrySource for LongLogs {
-    fn cells(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<EntryView> {
+    fn in_range(&self, node: NodeId, range: RangeInclusive<Index>) -> Vec<EntryView> {
         let from = (*range.start()).max(1);
         let to = (*range.end()).min(LONG_LOG_LAST_INDEX);
-        let cells: Vec<EntryView> = (from..=to).map(|index| long_cell(node, index)).collect();
-        self.entries_read.set(self.entries_read.get() + cells.len());
-        cells
+        let entries: Vec<EntryView> = (from..=to).map(|index| long_entry(node, index)).collect();
+        self.entries_read
+            .set(self.entries_read.get() + entries.len());
+        entries
     }
 }
 
 /// Returns an entry of the fake logs. n2 differs from the other nodes from index 60,000 on.
-fn long_cell(node: NodeId, index: Index) -> EntryView {
+fn long_entry(node: NodeId, index: Index) -> EntryView {
     let term = match index {
         60_000.. if node == 2 => 3,
         60_000.. => 4 + index / 80_000,
@@ -130,7 +131,7 @@ pub(crate) fn long_logs_context(logs: &LongLogs) -> DiagramContext<'_> {
     for node in &mut context.nodes {
         let log = &mut node.log;
         (log.last, log.unstable_offset) = (LONG_LOG_LAST_INDEX, LONG_LOG_LAST_INDEX + 1);
-        log.last_term = long_cell(node.id, LONG_LOG_LAST_INDEX).term;
+        log.last_term = long_entry(node.id, LONG_LOG_LAST_INDEX).term;
         (log.committed, log.applying, log.applied) = (59_990, 59_980, 59_980);
         for progress in &mut node.progress {
             (progress.matched, progress.next) =

@@ -196,8 +196,9 @@ pub(crate) fn announcement(store: &Store, card: &CardVm, headline: String) -> St
         .question
         .as_ref()
         .and_then(|question| question.explanation.as_ref());
-    let place = store.study.lesson.as_ref().map(Lesson::anchor);
-    let is_at_card_start = place.is_some_and(|at| at.position == store.run.timeline.position());
+    let anchor = store.study.lesson.as_ref().map(Lesson::anchor);
+    let is_at_card_start =
+        anchor.is_some_and(|anchor| anchor.position == store.run.timeline.position());
     match (&card.goal, explanation) {
         _ if card.is_turning => String::new(),
         (_, Some(explanation)) => format!("{}. {}", card.title, plain_text(explanation)),
@@ -245,17 +246,19 @@ fn format_citations(locale: Locale, sources: &str) -> String {
 /// Returns the result of an exam, or `None` for any other lesson. An exam is a lesson whose
 /// explanations link to the cards that teach the answers.
 fn exam_result(locale: Locale, lesson: &Lesson, text: &Text) -> Option<ExamVm> {
-    let questions = lesson.anchors.iter().filter_map(|place| {
-        let card = text.card(&place.name)?;
+    let questions = lesson.anchors.iter().filter_map(|anchor| {
+        let card = text.card(&anchor.name)?;
         let link = card
             .answers
             .iter()
             .find_map(|answer| answer.text.iter().find_map(Block::link))?;
-        Some((place, card, link))
+        Some((anchor, card, link))
     });
     let questions: Vec<_> = questions.collect();
     let is_wrong = |name: &str| !lesson.answered_right(name);
-    let wrong = questions.iter().filter(|(place, ..)| is_wrong(&place.name));
+    let wrong = questions
+        .iter()
+        .filter(|(anchor, ..)| is_wrong(&anchor.name));
     let wrong: Vec<_> = wrong
         .map(|(_, card, link)| (card.title.clone(), (*link).clone()))
         .collect();

@@ -143,8 +143,8 @@ fn longest_value_chars(context: &DiagramContext) -> usize {
         return 0;
     }
     let nodes = context.nodes.iter();
-    let cells = nodes.flat_map(|node| context.entries.cells(node.id, 1..=node.log.last));
-    let chars = cells.map(|cell| lane::display_value(&cell).chars().count());
+    let entries = nodes.flat_map(|node| context.entries.in_range(node.id, 1..=node.log.last));
+    let chars = entries.map(|entry| lane::display_value(&entry).chars().count());
     chars.max().unwrap_or(0)
 }
 

@@ -6,7 +6,7 @@ use crate::store::Store;
 use crate::store::event_filter::EVENT_FILTERS;
 use crate::store::playback::Speed;
 use crate::store::prefs::StopAt;
-use timeline::Kind;
+use timeline::EventFilter;
 
 /// The state of the playback controls.
 #[derive(Clone, Debug, PartialEq)]
@@ -89,16 +89,16 @@ pub(crate) fn playback_panel(store: &Store) -> PlaybackPanelVm {
 }
 
 fn event_filter(store: &Store) -> Vec<Choice> {
-    let choice = |kind: Option<Kind>, key: Key| Choice {
+    let choice = |filter: Option<EventFilter>, key: Key| Choice {
         label: store.text(key),
-        selected: store.playback.event_filter == kind,
-        action: Action::Time(Time::SetEventFilter(kind)),
+        selected: store.playback.event_filter == filter,
+        action: Action::Time(Time::SetEventFilter(filter)),
     };
     let all = std::iter::once(choice(None, keys::SOUGHT_ALL));
-    let kinds = EVENT_FILTERS
+    let filters = EVENT_FILTERS
         .iter()
-        .map(|(kind, key)| choice(Some(*kind), *key));
-    all.chain(kinds).collect()
+        .map(|(filter, key)| choice(Some(*filter), *key));
+    all.chain(filters).collect()
 }
 
 fn stop_key(stop: StopAt) -> Key {

@@ -13,7 +13,7 @@ use crate::store::prefs::Depth;
 use crate::store::{Store, catalogue};
 use ::script::library::DEFAULT_NODES;
 use ::story::narration::{self, DETAIL_THRESHOLD, EventDescription};
-use ::story::rich_text::{Piece, RichText};
+use ::story::rich_text::{RichText, Segment};
 
 /// Number of earlier steps that are listed.
 const MAX_PAST: usize = 3;
@@ -160,7 +160,7 @@ pub(crate) fn story(store: &Store) -> StoryVm {
         .filter(|sentence| !is_running || !starts_time(*sentence));
     // A scenario's caption replaces the generated explanation, unless an invariant is violated.
     let explanation = match super::script::caption(store).filter(|_| !description.is_violation) {
-        Some(caption) => vec![Piece::Plain(caption)],
+        Some(caption) => vec![Segment::Plain(caption)],
         None => description.render_reasons(locale),
     };
     StoryVm {

@@ -13,7 +13,7 @@ use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
 use axis::Axis;
 use std::rc::Rc;
-use timeline::{Kind, Timeline};
+use timeline::{EventFilter, Timeline};
 
 /// The content of the timeline.
 #[derive(Clone, Debug, PartialEq)]
@@ -139,7 +139,7 @@ pub(crate) struct TimelineOptions {
     /// The zoom level. Each level doubles the scale.
     pub zoom: i8,
     /// The kind of event to show; `None` shows all.
-    pub event_filter: Option<Kind>,
+    pub event_filter: Option<EventFilter>,
     /// Whether the timeline is enlarged, which adds the lane of client requests.
     pub tall: bool,
     /// The last visible position; `None` shows the whole run.

@@ -13,7 +13,7 @@ use crate::store::path::PathPosition;
 use crate::store::playback::MAX_CARD_ANIMATION_MS;
 use crate::store::setup::{Setup, Source};
 use course::challenge::{self, count_actions};
-use course::earlier;
+use course::legacy_names;
 use course::lesson::{self, Kind, LEAVES_OUT};
 use script::{self, AnswerKind, Question};
 use std::collections::{BTreeMap, BTreeSet};
@@ -118,18 +118,18 @@ impl Store {
     /// Returns `None` if `id` is not a former name or number. A number combined with a card that
     /// the former lesson did not have refers to the current numbering, so that also returns `None`.
     fn resolve_legacy_lesson(&mut self, id: &str) -> Option<&'static str> {
-        let earlier = earlier::lesson(id)?;
+        let legacy = legacy_names::lesson(id)?;
         let pending = self.pending.as_mut();
         let start = pending.and_then(|pending| pending.start.as_mut());
-        let mut cards = earlier.cards();
+        let mut cards = legacy.cards();
         let card = match &start {
             None => cards.next(),
             Some(Start::Mark(name)) => cards.find(|(_, card)| card == name),
             Some(Start::Step(number)) => number.checked_sub(1).and_then(|at| cards.nth(at)),
         };
-        let is_number = id != earlier.name;
+        let is_number = id != legacy.name;
         let Some((lesson, card)) = card else {
-            return earlier.lessons().next().filter(|_| !is_number);
+            return legacy.lessons().next().filter(|_| !is_number);
         };
         if let Some(start) = start {
             *start = Start::Mark(card.to_owned());

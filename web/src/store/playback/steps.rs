@@ -5,7 +5,7 @@ use crate::store::Store;
 use crate::store::commands::rejection_notice;
 use crate::store::prefs::StopAt;
 use cluster::event::{Event, NodeEvent};
-use cluster::input::{Input, Refusal};
+use cluster::input::{Input, InputError};
 use cluster::view::HostStage;
 use timeline::{Direction, INPUT_LIMIT, Stop};
 use trace::recording::Recording;
@@ -221,7 +221,9 @@ impl Store {
         if self.run.timeline.position() >= INPUT_LIMIT {
             self.view
                 .notices
-                .show(rejection_notice(&Refusal::RunIsFull { limit: INPUT_LIMIT }));
+                .show(rejection_notice(&InputError::RunIsFull {
+                    limit: INPUT_LIMIT,
+                }));
             return;
         }
         let lab = self.run.timeline.lab();

@@ -22,7 +22,7 @@ pub(super) fn quorum_dots(
     let majorities = majorities.into_iter().filter(|voters| !voters.is_empty());
     let rows = |index: Index| -> Vec<QuorumCount> {
         // The leader knows that its own write is durable before its Match reflects that.
-        let own = context.entries.cells(node.id, index..=index);
+        let own = context.entries.in_range(node.id, index..=index);
         let is_stored = own.iter().any(|cell| cell.durability == Durability::Stored);
         let has_persisted = |voter: &&NodeId| match DiagramContext::progress_of(node, **voter) {
             _ if **voter == node.id => is_stored,

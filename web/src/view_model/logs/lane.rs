@@ -94,10 +94,10 @@ pub(super) fn lane(
     columns: &Columns,
     geometry: &Geometry,
 ) -> LaneVm {
-    let cells = columns
+    let entries = columns
         .expanded()
-        .flat_map(|span| context.entries.cells(node.id, span.first..=span.last));
-    let cells: Vec<EntryView> = cells.collect();
+        .flat_map(|span| context.entries.in_range(node.id, span.first..=span.last));
+    let entries: Vec<EntryView> = entries.collect();
     LaneVm {
         id: node.id,
         head: head(context, node, geometry),
@@ -123,9 +123,9 @@ pub(super) fn lane(
             .folded()
             .filter_map(|span| fold(context, node, span, columns))
             .collect(),
-        cells: cells
+        cells: entries
             .iter()
-            .map(|cell| cell_vm(context, node, cell, columns, geometry))
+            .map(|entry| cell_vm(context, node, entry, columns, geometry))
             .collect(),
         prefix_bars: prefix_bars(context, node, columns),
         dots: dots::quorum_dots(context, node, columns),
@@ -136,7 +136,7 @@ pub(super) fn lane(
         search: step_effects::search(context, node, columns),
         removed: step_effects::removed_entries(context, node, columns, geometry),
         summary: screen_reader::summary(context, node),
-        table_row: std::rc::Rc::new(screen_reader::table_row(context, node, &cells)),
+        table_row: std::rc::Rc::new(screen_reader::table_row(context, node, &entries)),
     }
 }
 

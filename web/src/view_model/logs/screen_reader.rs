@@ -39,7 +39,7 @@ fn describe_range(context: &DiagramContext, log: &LogView) -> String {
 pub(super) fn table_row(
     context: &DiagramContext,
     node: &NodeView,
-    cells: &[EntryView],
+    entries: &[EntryView],
 ) -> Vec<String> {
     let vote = match node.vote {
         0 => context.fill(keys::PICTURE_HEAD_NO_VOTE, args![term = node.term]),
@@ -54,7 +54,7 @@ pub(super) fn table_row(
         format!("n{}", node.id),
         labels::role(context.locale, node),
         vote,
-        describe_entries(context, node, cells),
+        describe_entries(context, node, entries),
         context.fill(
             keys::PICTURE_LANE_PREFIXES,
             args![committed = node.log.committed, applied = node.log.machine],
@@ -63,28 +63,28 @@ pub(super) fn table_row(
     ]
 }
 
-/// Lists a node's snapshot, its visible `cells` and the folded ranges between them.
-fn describe_entries(context: &DiagramContext, node: &NodeView, cells: &[EntryView]) -> String {
+/// Lists a node's snapshot, its visible `entries` and the folded ranges between them.
+fn describe_entries(context: &DiagramContext, node: &NodeView, entries: &[EntryView]) -> String {
     let mut parts = Vec::new();
     if node.log.snapshot.0 > 0 {
         let (index, term) = node.log.snapshot;
         parts.push(context.fill(keys::PICTURE_LOGS_SNAPSHOT, args![index, term]));
     }
     let mut expected: Index = node.log.first;
-    for cell in cells {
-        if cell.index > expected {
+    for entry in entries {
+        if entry.index > expected {
             parts.push(context.fill(
                 keys::PICTURE_LOGS_FOLD_TITLE,
-                args![first = expected, last = cell.index - 1],
+                args![first = expected, last = entry.index - 1],
             ));
         }
-        let value = lane::display_value(cell);
-        let state = context.text(durability_key(cell.durability));
+        let value = lane::display_value(entry);
+        let state = context.text(durability_key(entry.durability));
         parts.push(context.fill(
             keys::PICTURE_LANE_ENTRY,
-            args![index = cell.index, term = cell.term, value, state],
+            args![index = entry.index, term = entry.term, value, state],
         ));
-        expected = cell.index + 1;
+        expected = entry.index + 1;
     }
     parts.join("; ")
 }

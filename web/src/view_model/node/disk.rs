@@ -57,13 +57,13 @@ fn record(store: &Store, view: &NodeView, (record, synced): &(WalRecordView, boo
     let term_label = |term: u64| store.fill(keys::PICTURE_HEAD_TERM, args![term]);
     let (name, term, value) = match record {
         WalRecordView::Entry { index, term } => {
-            let cells = store.lab().entries(view.id, *index..=*index);
-            let cell = cells.into_iter().find(|cell| cell.term == *term);
-            let value = cell.map_or_else(String::new, |cell| {
-                if cell.text.is_empty() {
+            let entries = store.lab().entries(view.id, *index..=*index);
+            let entry = entries.into_iter().find(|entry| entry.term == *term);
+            let value = entry.map_or_else(String::new, |entry| {
+                if entry.text.is_empty() {
                     "∅".to_owned()
                 } else {
-                    cell.text.chars().take(MAX_VALUE_CHARS).collect()
+                    entry.text.chars().take(MAX_VALUE_CHARS).collect()
                 }
             });
             (

@@ -1,6 +1,6 @@
 //! The axis of the timeline: the window of visible events, and the x coordinate of each position.
 use super::TimelineOptions;
-use timeline::{Marks, Timeline};
+use timeline::{StepSummaries, Timeline};
 
 /// The space for the names of the nodes.
 const NAME_WIDTH: i32 = 26;
@@ -154,7 +154,7 @@ fn window(current: usize, all: usize, capacity: usize) -> (usize, usize) {
 const OVERVIEW_STOPS: usize = 400;
 
 /// Returns the positions of evenly spaced events across the whole run.
-fn overview_stops(summaries: &Marks, all: usize) -> Vec<usize> {
+fn overview_stops(summaries: &StepSummaries, all: usize) -> Vec<usize> {
     let event = |stop: usize| all * stop / OVERVIEW_STOPS;
     (0..=OVERVIEW_STOPS)
         .map(|stop| summaries.partition_point(|summary| summary.ordinal < event(stop)))

@@ -6,7 +6,7 @@ use crate::i18n::{Locale, args, keys};
 use crate::view_model::style::{RoleStyle, hue};
 use raft_core::{MessageType, NodeId, StateType};
 use std::fmt::Write;
-use timeline::{Chronicle, Fate, Flight, Kind, Kinds, Timeline};
+use timeline::{Chronicle, EventFilter, EventKinds, Flight, MessageOutcome, Timeline};
 
 /// Maximum number of messages to draw. Above it, heartbeats are omitted first, then responses that
 /// are not rejections, and then the rest is sampled.
@@ -77,7 +77,7 @@ pub(super) fn draw(
             name: locale.get(keys::TIME_CLIENT).into_owned(),
             y: lane.y,
         }),
-        markers: match event_filter.and_then(Kind::kinds) {
+        markers: match event_filter.and_then(EventFilter::kinds) {
             Some(kinds) => filtered_markers(timeline, axis, &rows, kinds),
             None if event_filter.is_some() => Vec::new(),
             None => markers(timeline, axis, &rows),
@@ -172,7 +172,7 @@ fn visible_messages(
     chronicle: &Chronicle,
     axis: &Axis,
     locale: Locale,
-    event_filter: Option<Kind>,
+    event_filter: Option<EventFilter>,
 ) -> (Vec<Flight>, Option<String>) {
     let (from, to) = axis.position_range();
     let flights = chronicle.flights();
@@ -182,7 +182,7 @@ fn visible_messages(
         .saturating_sub(MAX_PENDING);
     let is_visible = |flight: &Flight| {
         flight.end.is_none_or(|(end, _)| end >= from)
-            && event_filter.is_none_or(|kind| matches_filter(kind, flight))
+            && event_filter.is_none_or(|filter| matches_filter(filter, flight))
     };
     let mut shown: Vec<Flight> = flights.range(begin..end_index).filter(is_visible).collect();
     let is_not_heartbeat = |flight: &Flight| !is_heartbeat(flight.kind);
@@ -241,7 +241,7 @@ fn message_lines(
 }
 
 fn is_lost(flight: &Flight) -> bool {
-    matches!(flight.end, Some((_, Fate::Lost(_))))
+    matches!(flight.end, Some((_, MessageOutcome::Lost(_))))
 }
 
 /// Returns the right edge of a label, including the gap after it.
@@ -256,23 +256,26 @@ fn are_apart(a: &MessageLabelVm, b: &MessageLabelVm) -> bool {
 
 /// Returns whether a message is of the type that the filter selects, or can lead to the events that
 /// it selects.
-fn matches_filter(kind: Kind, flight: &Flight) -> bool {
+fn matches_filter(filter: EventFilter, flight: &Flight) -> bool {
     use MessageType as M;
-    match kind {
-        Kind::Message(only) => flight.kind == only,
-        Kind::Election => matches!(
+    match filter {
+        EventFilter::Message(only) => flight.kind == only,
+        EventFilter::Election => matches!(
             flight.kind,
             M::MsgVote | M::MsgVoteResp | M::MsgPreVote | M::MsgPreVoteResp | M::MsgTimeoutNow
         ),
-        Kind::Commit | Kind::Client => {
+        EventFilter::Commit | EventFilter::Client => {
             matches!(flight.kind, M::MsgApp | M::MsgProp)
                 || flight.kind == M::MsgAppResp && !flight.reject
         }
-        Kind::Rejection => flight.reject,
-        Kind::Truncation => flight.kind == M::MsgApp || flight.reject,
-        Kind::Snapshot => flight.kind == M::MsgSnap,
-        Kind::Fault => is_lost(flight),
-        Kind::Membership | Kind::Crash | Kind::Restart | Kind::Violation => false,
+        EventFilter::Rejection => flight.reject,
+        EventFilter::Truncation => flight.kind == M::MsgApp || flight.reject,
+        EventFilter::Snapshot => flight.kind == M::MsgSnap,
+        EventFilter::Fault => is_lost(flight),
+        EventFilter::Membership
+        | EventFilter::Crash
+        | EventFilter::Restart
+        | EventFilter::Violation => false,
     }
 }
 
@@ -352,7 +355,7 @@ fn filtered_markers(
     timeline: &Timeline,
     axis: &Axis,
     rows: &LaneLayout,
-    kinds: Kinds,
+    kinds: EventKinds,
 ) -> Vec<PathVm> {
     let (from, to) = axis.position_range();
     let (mut matches, mut violations) = (String::new(), String::new());
@@ -363,7 +366,7 @@ fn filtered_markers(
         if summary.kinds.intersects(kinds) && drawn.insert("match", x, y) {
             draw_tick(&mut matches, x, y, rows.pitch - TICK_INSET);
         }
-        if summary.kinds.intersects(Kinds::VIOLATION) {
+        if summary.kinds.intersects(EventKinds::VIOLATION) {
             draw_vertical_line(&mut violations, x, y);
         }
     }
@@ -400,7 +403,7 @@ impl DrawnMarkers {
 
 /// How steps with certain kinds of events are drawn.
 struct MarkerStyle {
-    kinds: Kinds,
+    kinds: EventKinds,
     class: &'static str,
     /// Appends the shape at x and y to the path data.
     draw: fn(&mut String, i32, i32),
@@ -408,17 +411,17 @@ struct MarkerStyle {
 
 const MARKER_STYLES: &[MarkerStyle] = &[
     MarkerStyle {
-        kinds: Kinds::CRASH,
+        kinds: EventKinds::CRASH,
         class: "timeline-marker timeline-marker--crash",
         draw: draw_cross,
     },
     MarkerStyle {
-        kinds: Kinds::RESTART,
+        kinds: EventKinds::RESTART,
         class: "timeline-marker timeline-marker--restart",
         draw: draw_circle,
     },
     MarkerStyle {
-        kinds: Kinds::VIOLATION,
+        kinds: EventKinds::VIOLATION,
         class: "timeline-marker timeline-marker--violation",
         draw: draw_vertical_line,
     },

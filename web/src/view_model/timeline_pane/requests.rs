@@ -3,7 +3,7 @@
 use super::PathVm;
 use super::axis::Axis;
 use std::fmt::Write;
-use timeline::{Chronicle, RequestFate, RequestSpan};
+use timeline::{Chronicle, RequestResult, RequestSpan};
 
 /// Number of rows for simultaneous requests.
 const ROWS: i32 = 3;
@@ -48,19 +48,19 @@ pub(super) fn paths(chronicle: &Chronicle, axis: &Axis, lane: ClientLane) -> Vec
         let outcome = end.map(|(_, outcome)| outcome);
         let path = match outcome {
             None => &mut pending.data,
-            Some(RequestFate::Answered) => &mut answered.data,
-            Some(RequestFate::Stale) => &mut stale.data,
-            Some(RequestFate::Failed) => &mut failed.data,
-            Some(RequestFate::Unknown) => &mut unknown.data,
+            Some(RequestResult::Answered) => &mut answered.data,
+            Some(RequestResult::Stale) => &mut stale.data,
+            Some(RequestResult::Failed) => &mut failed.data,
+            Some(RequestResult::Unknown) => &mut unknown.data,
         };
         // A bar starts with a tick, and ends with a tick on success or a cross on failure.
         let _ = write!(path, "M{x1} {y}H{x2}M{x1} {}v4", y - 2);
         let _ = match outcome {
-            Some(RequestFate::Answered) => write!(path, "M{x2} {}v6", y - 3),
-            Some(RequestFate::Stale | RequestFate::Failed) => {
+            Some(RequestResult::Answered) => write!(path, "M{x2} {}v6", y - 3),
+            Some(RequestResult::Stale | RequestResult::Failed) => {
                 write!(path, "M{} {}l6 6m0 -6l-6 6", x2 - 3, y - 3)
             }
-            Some(RequestFate::Unknown) | None => Ok(()),
+            Some(RequestResult::Unknown) | None => Ok(()),
         };
     }
     [pending, answered, stale, failed, unknown]

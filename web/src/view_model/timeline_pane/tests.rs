@@ -135,7 +135,7 @@ fn a_tall_timeline_shows_requests_and_the_events_that_match_the_filter() {
     let source = script::library::source("stale-read").expect("it is built in");
     let run = script::open(source, &script::OpenOptions::default()).expect("it runs");
     let options = TimelineOptions {
-        event_filter: Some(Kind::Client),
+        event_filter: Some(EventFilter::Client),
         tall: true,
         ..TimelineOptions::default()
     };
