@@ -2,7 +2,8 @@
 //! render them.
 //!
 //! ```text
-//! DOM event, clock, key -> Action -> Store::reduce -> Timeline -> view_model::* -> components -> Html
+//! DOM event, clock, key -> Action -> Store::reduce -> Timeline -> view_model::*
+//!     -> components -> Html
 //! ```
 //!
 //! `components` use neither the simulator nor `raft_core`. Only `app`, `host`, `clock`, `effects`
