@@ -25,7 +25,6 @@ mod verdict;
 
 pub use cluster::Cluster;
 #[allow(deprecated)]
-pub use compat::Trouble;
+pub use compat::{Trouble, Words};
 pub use member::{Corruption, Member};
 pub use reader::Reader;
-pub use templates::Words;

@@ -6,7 +6,7 @@ use crate::files::read_files;
 use crate::member::Member;
 use crate::segment::Segment;
 use crate::snapshot::SnapshotFile;
-use crate::templates::Words;
+use etcd_text::Localized;
 use raft_core::NodeId;
 use std::collections::BTreeMap;
 use std::io::Read;
@@ -85,8 +85,8 @@ impl Reader {
     /// # Errors
     /// Returns a message if there are no members or too many, if a member occurs twice, or if the
     /// members belong to different clusters.
-    pub fn finish(self) -> Result<Cluster, Words> {
-        self.build_cluster().map_err(|error| error.text().into())
+    pub fn into_cluster(self) -> Result<Cluster, Localized<String>> {
+        self.build_cluster().map_err(|error| error.text())
     }
 
     fn build_cluster(mut self) -> Result<Cluster, InputError> {

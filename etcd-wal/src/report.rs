@@ -1,18 +1,18 @@
-//! Assembles the headline and the notes about a cluster, in the order in which they are shown.
+//! Assembles the summary and the detailed notes about a cluster, in the order in which they are shown.
 use crate::cluster::Cluster;
-use crate::templates::{self, Words};
+use crate::templates;
+use etcd_text::Localized;
 
 impl Cluster {
     /// Says which log is the newest, and how each other log differs from it.
-    pub fn headline(&self) -> Words {
+    pub fn summary(&self) -> Localized<String> {
         self.verdict()
             .map(|verdict| verdict.text())
             .unwrap_or_default()
-            .into()
     }
 
     /// Returns one note for each file that is corrupt, torn or unreadable.
-    pub fn file_problems(&self) -> Vec<Words> {
+    pub fn file_problems(&self) -> Vec<Localized<String>> {
         let mut notes: Vec<_> = self.skipped_files.iter().map(|file| file.text()).collect();
         for member in &self.members {
             notes.extend(
@@ -23,12 +23,12 @@ impl Cluster {
             );
             notes.extend(member.torn.iter().map(|at| templates::torn_wal(member, at)));
         }
-        notes.into_iter().map(Words::from).collect()
+        notes
     }
 
     /// Returns all notes: file problems, uncommitted entries, removed and missing members, and
     /// recovery advice.
-    pub fn notes(&self) -> Vec<Words> {
+    pub fn details(&self) -> Vec<Localized<String>> {
         let removed = self.removed_members();
         let mut absent: Vec<String> = self.absent().into_iter().map(|id| self.name(id)).collect();
         absent.sort_unstable();
@@ -38,7 +38,7 @@ impl Cluster {
             (!absent.is_empty()).then(|| templates::absent_members(&absent)),
             self.advice().map(|advice| advice.text(self)),
         ];
-        let notes = notes.into_iter().flatten().map(Words::from);
+        let notes = notes.into_iter().flatten();
         self.file_problems().into_iter().chain(notes).collect()
     }
 }

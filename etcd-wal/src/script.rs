@@ -2,6 +2,7 @@
 use crate::cluster::Cluster;
 use crate::log::Entry;
 use crate::member::Member;
+use etcd_text::Localized;
 use raft_core::raftpb::{ConfChangeSingle, conf_changes_to_string};
 use raft_core::{Index, NodeId};
 use std::fmt::Write;
@@ -41,7 +42,7 @@ impl Cluster {
         for (member, snapshot_index) in self.members.iter().zip(&snapshot_indexes) {
             disks += &disk_command(member, *snapshot_index, &snapshot_indexes, &mut nodes);
         }
-        let [en, zh] = self.headline();
+        let Localized { en, zh } = self.summary();
         let names: Vec<_> = (1..)
             .zip(&nodes.0)
             .map(|(node, id)| format!("n{node} = {}", self.name(*id)))

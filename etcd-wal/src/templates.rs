@@ -8,9 +8,6 @@ use etcd_archive::Error;
 use etcd_text::{Args, Language, Localized};
 use std::fmt;
 
-/// A text in English (index 0) and Chinese (index 1).
-pub type Words = [String; 2];
-
 type Text = Localized<String>;
 
 etcd_text::templates! {

@@ -1,6 +1,7 @@
 //! Tests of reading data directories from archives, including truncated and huge ones.
 use etcd_archive::builders::{File, TarFormat, ZipOptions, gzip, tar, zip};
-use etcd_wal::{Cluster, Reader, Words};
+use etcd_text::Localized;
+use etcd_wal::{Cluster, Reader};
 use std::io::{self, Read};
 
 const WAL: &str = "member/wal/0000000000000000-0000000000000000.wal";
@@ -18,16 +19,19 @@ fn wal_files(directory: &str) -> Vec<File> {
     ["m1", "m2", "m3"].map(file).to_vec()
 }
 
-fn read(name: &str, mut bytes: &[u8]) -> Result<Cluster, Words> {
+fn read(name: &str, mut bytes: &[u8]) -> Result<Cluster, Localized<String>> {
     let mut reader = Reader::new(true);
     reader.add(name, &mut bytes);
-    reader.finish()
+    reader.into_cluster()
 }
 
 /// Returns the English error, or else the English notes about unreadable files.
-fn problems(result: Result<Cluster, Words>) -> String {
+fn problems(result: Result<Cluster, Localized<String>>) -> String {
     let problems = result.map_or_else(|error| vec![error], |cluster| cluster.file_problems());
-    let english: Vec<String> = problems.into_iter().map(|[en, _]| en).collect();
+    let english: Vec<String> = problems
+        .into_iter()
+        .map(|Localized { en, .. }| en)
+        .collect();
     english.join("\n")
 }
 
@@ -102,7 +106,11 @@ fn truncation_does_not_make_an_entry_uncommitted() {
     let last_header = archive.len() - 1024 - 3584;
     for length in (last_header + 1024..last_header + 3200).step_by(8) {
         let cluster = read("all", &archive[..length]).expect("it is a cluster");
-        let notes = cluster.notes().concat().concat();
+        let notes = cluster
+            .details()
+            .into_iter()
+            .map(|note| note.en + &note.zh)
+            .collect::<String>();
         assert!(!notes.contains("not committed"), "{length} bytes: {notes}");
         assert!(
             notes.contains("The WAL of m3 is incomplete"),
@@ -142,7 +150,7 @@ fn refuses_a_huge_snapshot_file_or_record() {
     for (path, start) in [("a.snap", &[][..]), (path, &huge_record)] {
         let mut reader = Reader::new(false);
         reader.add(path, &mut start.chain(io::repeat(1).take(size)));
-        let problems = problems(reader.finish());
+        let problems = problems(reader.into_cluster());
         assert!(problems.contains("too large"), "{problems}");
     }
 }

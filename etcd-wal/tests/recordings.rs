@@ -14,6 +14,7 @@
 //! - `removal`: m1 was the only member running when it was asked to remove m2.
 //! - `alone`: m2 was started with `--force-new-cluster`.
 use etcd_archive::builders::gzip;
+use etcd_text::Localized;
 use etcd_wal::{Cluster, Reader};
 use raft_core::Index;
 use std::fs;
@@ -50,7 +51,7 @@ fn read(files: &[(String, Vec<u8>)]) -> Cluster {
     for (path, bytes) in files {
         reader.add(path, &mut &bytes[..]);
     }
-    reader.finish().expect("the files form a cluster")
+    reader.into_cluster().expect("the files form a cluster")
 }
 
 /// Returns the term and description of each entry of a member, starting at the index `from`.
@@ -76,7 +77,7 @@ fn read_modified(change: impl Fn(&mut Vec<u8>)) -> Cluster {
 fn reports_the_lost_writes_of_an_isolated_leader() {
     let cluster = read(&files("split"));
     assert_eq!(
-        cluster.headline()[0],
+        cluster.summary().en,
         "m2 and m3 have the newest log. m1 has three entries that nobody else has; they were never committed."
     );
     assert_eq!(cluster.agree, 22);
@@ -117,13 +118,13 @@ fn reports_the_lost_writes_of_an_isolated_leader() {
 fn describes_membership_changes_with_member_names() {
     let cluster = read(&files("members"));
     assert_eq!(
-        cluster.headline()[0],
+        cluster.summary().en,
         "m3 has the newest log. m1 lacks its last 15 entries. m2 and m4 lack its last two entries."
     );
     let notes = cluster
-        .notes()
+        .details()
         .into_iter()
-        .map(|[en, _]| en)
+        .map(|Localized { en, .. }| en)
         .collect::<Vec<_>>();
     assert!(
         notes
@@ -165,25 +166,25 @@ fn describes_membership_changes_with_member_names() {
 fn advises_against_starting_forked_members_together() {
     let cluster = read(&files("forced"));
     assert_eq!(cluster.agree, 9);
-    let headline = &cluster.headline()[0];
+    let headline = &cluster.summary().en;
     assert!(
         headline.starts_with(
             "m1 has the newest log. m2 has other entries from 10 on, although they were committed"
         ),
         "{headline}"
     );
-    let notes = cluster.notes();
+    let notes = cluster.details();
     assert!(
         notes
             .iter()
-            .any(|[en, _]| en.starts_with("Do not start them together.")),
+            .any(|Localized { en, .. }| en.starts_with("Do not start them together.")),
         "{notes:?}"
     );
 }
 
 /// Returns the English notes, one per line.
 fn notes(cluster: &Cluster) -> String {
-    let notes = cluster.notes().into_iter().map(|[en, _]| en);
+    let notes = cluster.details().into_iter().map(|Localized { en, .. }| en);
     notes.collect::<Vec<_>>().join("\n")
 }
 
@@ -192,7 +193,7 @@ fn notes(cluster: &Cluster) -> String {
 fn a_restored_member_does_not_belong_with_the_original_members() {
     let cluster = read(&files("backup"));
     assert_eq!(
-        cluster.headline()[0],
+        cluster.summary().en,
         "m2 has the newest log. The data of m1 come from a backup, those of m2 do not: they do not belong together."
     );
     assert!(notes(&cluster).contains("Do not start them together."));
@@ -263,7 +264,7 @@ fn reads_archived_directories_and_single_files() {
     let single: Vec<_> = single
         .map(|(path, bytes)| (format!("{}.wal", &path[..2]), bytes))
         .collect();
-    assert_eq!(read(&single).headline(), read(&files("split")).headline());
+    assert_eq!(read(&single).summary(), read(&files("split")).summary());
 }
 
 #[test]
@@ -279,7 +280,7 @@ fn reports_a_file_without_metadata_and_reads_the_other_members() {
         read_modified(Vec::clear),
         read_modified(|wal| wal[9..30].fill(b'x')),
     ] {
-        assert_eq!(cluster.headline()[0], "m2 and m3 have the same log.");
+        assert_eq!(cluster.summary().en, "m2 and m3 have the same log.");
         assert!(notes(&cluster).starts_with(&format!("m1/{WAL} is empty, or damaged")));
     }
 }
@@ -334,7 +335,10 @@ fn reports_corruption_and_keeps_the_earlier_entries() {
         entries(&damaged, 0, 21),
         ["2 delete color1", "2 put fruit=pear"]
     );
-    let [headline, notes] = [damaged.headline()[0].clone(), damaged.notes()[0][0].clone()];
+    let [headline, notes] = [
+        damaged.summary().en.clone(),
+        damaged.details()[0].en.clone(),
+    ];
     assert!(
         headline.starts_with("m2 and m3 have the newest log."),
         "{headline}"
@@ -353,8 +357,9 @@ fn rejects_input_that_does_not_form_one_cluster() {
             reader.add(path, &mut bytes);
         }
         reader
-            .finish()
-            .expect_err("the files do not form a cluster")[0]
+            .into_cluster()
+            .expect_err("the files do not form a cluster")
+            .en
             .clone()
     };
     assert!(error(&[("notes.txt", b"x")]).starts_with("no log of an etcd member"));
@@ -370,8 +375,8 @@ fn rejects_input_that_does_not_form_one_cluster() {
 #[test]
 fn advice_to_replace_members_starts_with_a_backup_and_keeps_their_data() {
     for name in ["alone", "backup", "forced"] {
-        let notes = read(&files(name)).notes();
-        let [en, zh] = notes.last().expect("there is advice");
+        let notes = read(&files(name)).details();
+        let Localized { en, zh } = notes.last().expect("there is advice");
         for (text, [backup, start, keep, empty]) in [
             (
                 en,
@@ -406,9 +411,11 @@ fn advice_to_replace_members_starts_with_a_backup_and_keeps_their_data() {
 #[test]
 fn advice_to_recover_from_one_member_starts_with_a_backup() {
     for name in ["split", "removal"] {
-        let notes = read(&files(name)).notes();
-        let advice = notes.iter().find(|[en, _]| en.contains("To recover"));
-        let [en, zh] = advice.expect("there is advice");
+        let notes = read(&files(name)).details();
+        let advice = notes
+            .iter()
+            .find(|Localized { en, .. }| en.contains("To recover"));
+        let Localized { en, zh } = advice.expect("there is advice");
         assert!(
             en.contains("first back up the data directory"),
             "{name}: {en}"

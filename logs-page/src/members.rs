@@ -4,13 +4,13 @@ use crate::link::script_link;
 use crate::markup::escape;
 use crate::page::{Page, Screen};
 use crate::templates;
-use etcd_text::Args;
-use etcd_wal::{Cluster, Member, Reader, Words};
+use etcd_text::{Args, Localized};
+use etcd_wal::{Cluster, Member, Reader};
 
 /// The result of reading data directories.
 pub(crate) struct Comparison {
     /// The cluster, or the reason why the files do not form one.
-    cluster: Result<Cluster, Words>,
+    cluster: Result<Cluster, Localized<String>>,
     /// Whether the entries show values as well as keys.
     has_values: bool,
 }
@@ -20,12 +20,12 @@ impl Page {
     pub fn show_members(&mut self, reader: Reader) {
         self.screen = Screen::Comparison(Box::new(Comparison {
             has_values: reader.has_values(),
-            cluster: reader.finish(),
+            cluster: reader.into_cluster(),
         }));
     }
 
     pub(crate) fn render_comparison(&self, comparison: &Comparison) -> String {
-        let localize = |text: &Words| escape(&text[self.view.language as usize]);
+        let localize = |text: &Localized<String>| escape(text.get(self.view.language));
         let other_files_button = format!(
             "<button type=\"button\" class=\"button\" data-act=\"home\" data-name=\"other-files\">{}</button>",
             self.text(templates::OTHER_FILES)
@@ -39,7 +39,7 @@ impl Page {
                 );
             }
         };
-        let notes = cluster.notes().into_iter();
+        let notes = cluster.details().into_iter();
         let notes: String = notes
             .map(|note| format!("<p>{}</p>", localize(&note)))
             .collect();
@@ -59,7 +59,7 @@ impl Page {
              <p class=\"note\">{}</p>\
              <div class=\"deeds\"><button type=\"button\" class=\"button go\" data-name=\"copy-link\" data-copy=\"./{link}\" data-done=\"{}\">{}</button>\
              <button type=\"button\" class=\"button\" data-act=\"values\" data-first=\"{}\" aria-pressed=\"{has_values}\">{}</button>{other_files_button}</div>{}{}</div>",
-            localize(&cluster.headline()),
+            localize(&cluster.summary()),
             self.format(templates::NODE_NAMES, names),
             self.text(templates::EMBED_LOCALE),
             self.text(privacy),

@@ -46,11 +46,11 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
         }
     }
     let cluster = reader
-        .finish()
-        .map_err(|[reason, _]| CliError::Failed(reason))?;
+        .into_cluster()
+        .map_err(|reason| CliError::Failed(reason.en))?;
     if options.format != Format::Text {
-        for [trouble, _] in cluster.file_problems() {
-            eprintln!("{trouble}");
+        for problem in cluster.file_problems() {
+            eprintln!("{}", problem.en);
         }
     }
     let printed = match options.format {
@@ -88,9 +88,9 @@ fn json(cluster: &Cluster) -> Value {
 
 /// Returns the verdict and its notes, followed by the tables of states and of entries.
 fn text(cluster: &Cluster) -> String {
-    let mut text = format!("{}\n", cluster.headline()[0]);
-    for [note, _] in cluster.notes() {
-        let _ = writeln!(text, "{note}");
+    let mut text = format!("{}\n", cluster.summary().en);
+    for note in cluster.details() {
+        let _ = writeln!(text, "{}", note.en);
     }
     let _ = writeln!(text, "\n{}", state_table(cluster));
     if cluster.members.len() > 1 {
