@@ -360,7 +360,6 @@ fn rejects_input_that_does_not_form_one_cluster() {
             .into_cluster()
             .expect_err("the files do not form a cluster")
             .en
-            .clone()
     };
     assert!(error(&[("notes.txt", b"x")]).starts_with("no log of an etcd member"));
     assert!(error(&[("m1.tar.xz", b"\xfd7zXZ")]).contains("only gz, tar and zip"));

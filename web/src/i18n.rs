@@ -39,9 +39,6 @@ mod tests {
     /// Tests of the library check that each of those has its texts.
     const DERIVED_GROUPS: [&str; 3] = ["scenario", "watch", "path"];
 
-    /// Keys that are in the locale files although nothing shows their texts.
-    const OBSOLETE_KEYS: [&str; 2] = ["requests.last", "requests.opens"];
-
     /// Returns every key of a language with the placeholders of its text.
     fn placeholders_by_key(locale: Locale) -> Vec<(String, BTreeSet<String>)> {
         let texts = locale.texts().iter();
@@ -105,7 +102,7 @@ mod tests {
             .keys()
             .filter(|key| !is_used(key))
             .collect();
-        assert_eq!(unused, OBSOLETE_KEYS, "these keys are never used");
+        assert!(unused.is_empty(), "never used: {unused:?}");
     }
 
     #[test]

@@ -112,7 +112,7 @@ pub(crate) fn branch_name(store: &Store, branch: &Branch) -> String {
     match branch.first_action() {
         Some(input) => store.fill(
             keys::TIME_BRANCH,
-            args![at, deed = script::command_text(input)],
+            args![at, input = script::command_text(input)],
         ),
         None => store.fill(keys::TIME_BRANCH_QUIET, args![at]),
     }

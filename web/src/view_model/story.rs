@@ -170,7 +170,7 @@ pub(crate) fn story(store: &Store) -> StoryVm {
         suggests_step: description.suggests_step,
         next_input_note: store
             .next_recorded_input()
-            .map(|input| locale.format(keys::STORY_REPEATS, args![deed = input])),
+            .map(|input| locale.format(keys::STORY_REPEATS, args![input])),
         is_violation: description.is_violation,
         facts: facts(store),
         // Earlier steps are hidden while a section is open, because it needs the space.
