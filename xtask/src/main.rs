@@ -15,6 +15,8 @@ mod report;
 mod serve;
 mod single_file;
 mod suite;
+#[cfg(test)]
+mod tidy;
 
 use std::{env, process::ExitCode};
 
