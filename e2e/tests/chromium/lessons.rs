@@ -248,7 +248,10 @@ async fn a_question_for_an_index_is_answered_by_clicking_an_entry() -> Result {
     app.click_css(".lane__log--clickable .cell:last-child .cell__box")
         .await?;
     app.until(|view| view.has("lesson-verdict")).await?;
-    assert!(app.page.count(".highlight--incorrect").await? > 0 && app.page.count(".highlight--correct").await? > 0);
+    assert!(
+        app.page.count(".highlight--incorrect").await? > 0
+            && app.page.count(".highlight--correct").await? > 0
+    );
     app.expect_accessible().await?;
     app.finish().await
 }

@@ -66,8 +66,7 @@ async fn every_panel_can_be_opened_on_a_phone() -> Result {
 
 #[tokio::test]
 async fn an_entry_is_animated_to_its_index_but_not_when_stepping_back() -> Result {
-    const COPIES: &str =
-        "[...document.querySelectorAll('.message-marker')].filter((it) => it.textContent.includes('x=1'))";
+    const COPIES: &str = "[...document.querySelectorAll('.message-marker')].filter((it) => it.textContent.includes('x=1'))";
     let app = App::open(Size::DESKTOP, "?").await?;
     let page = &app.page;
     page.emulate_media(&[("prefers-reduced-motion", "no-preference")])
