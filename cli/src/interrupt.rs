@@ -1,5 +1,6 @@
 //! Handles interrupts. The first one stops a command after its current runs, and the second one
 //! exits immediately.
+use crate::outcome::Outcome;
 use std::io::{self, IsTerminal};
 use std::process;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -10,7 +11,7 @@ static INTERRUPTED: AtomicBool = AtomicBool::new(false);
 pub(crate) fn install_handler() {
     let handler = || {
         if INTERRUPTED.swap(true, Ordering::Relaxed) {
-            process::exit(130);
+            process::exit(Outcome::Interrupted as i32);
         }
         // The terminal has printed ^C after the progress bar.
         let begin = if io::stderr().is_terminal() { "\n" } else { "" };

@@ -2,8 +2,7 @@
 //! render them.
 //!
 //! ```text
-//! DOM event, clock, key -> Action -> Store::reduce -> Timeline -> view_model::*
-//!     -> components -> Html
+//! DOM event or clock -> Action -> Store::reduce -> Timeline -> view_model -> components -> Html
 //! ```
 //!
 //! `components` use neither the simulator nor `raft_core`. Only `app`, `host`, `clock`, `effects`
