@@ -57,10 +57,7 @@ mod tests {
             Trouble { file, at: 8, why }.to_string(),
             "a.wal, byte 8: torn"
         );
-        let [en, zh] = Reader::new(false)
-            .finish()
-            .err()
-            .expect("there are no files");
+        let [en, zh] = Reader::new(false).finish().expect_err("there are no files");
         assert!(en.is_ascii() && !zh.is_ascii(), "{en} {zh}");
         let _ = (
             Cluster::headline,

@@ -1,4 +1,5 @@
-//! Assembles the summary and the detailed notes about a cluster, in the order in which they are shown.
+//! Assembles the summary and the detailed notes about a cluster, in the order in which they are
+//! shown.
 use crate::cluster::Cluster;
 use crate::templates;
 use etcd_text::Localized;

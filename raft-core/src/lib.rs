@@ -274,7 +274,7 @@ pub mod raftpb;
 mod raw_node;
 mod read_only;
 mod ready;
-#[cfg_attr(not(feature = "laboratory"), allow(dead_code))]
+#[cfg_attr(not(feature = "laboratory"), allow(dead_code, unreachable_pub))]
 mod rules;
 mod status;
 mod storage;
