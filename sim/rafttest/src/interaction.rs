@@ -66,7 +66,7 @@ impl Interaction {
         }
     }
 
-    /// Sets the probe strategy of all nodes.
+    /// Sets the probe strategy of nodes that are added or restarted from now on.
     pub fn with_probe(mut self, strategy: ProbeStrategy) -> Self {
         self.env.probe = strategy;
         self
@@ -136,6 +136,7 @@ impl Interaction {
         &[]
     }
 
+    /// Sets the probe strategy of all existing and future nodes, and records a `ProbeSet` event.
     fn set_probe(&mut self, strategy: ProbeStrategy) {
         self.env.probe = strategy;
         for node in &mut self.env.nodes {
@@ -147,7 +148,8 @@ impl Interaction {
             .push(Event::Lab(LabEvent::ProbeSet { strategy }));
     }
 
-    /// Runs one step: starts the next command or resumes the current one.
+    /// Advances the virtual time and runs one step, which starts the next command or resumes the
+    /// current one. A fatal error or a panic of a node is stored in `failure` and ends the script.
     fn step(&mut self) {
         self.env.now_ms += STEP_MS;
         let script = self.script.clone();
@@ -171,19 +173,19 @@ impl Interaction {
         };
         match result {
             Ok(Some(running)) => self.running = Some(running),
-            Ok(None) => self.finish(None),
-            Err(CommandError::Printed(text)) => self.finish(Some(&text)),
+            Ok(None) => self.finish_command(None),
+            Err(CommandError::Printed(text)) => self.finish_command(Some(&text)),
             Err(CommandError::Fatal(error)) => {
                 let reason = error.reason();
                 self.failure = Some(error);
-                self.finish(Some(&reason));
+                self.finish_command(Some(&reason));
             }
         }
     }
 
-    /// Ends the current command, compares its output with the recorded one, and moves to the next
-    /// command. `error` is appended to the output.
-    fn finish(&mut self, error: Option<&str>) {
+    /// Ends the current command and moves to the next one. Records a `ScriptOutput` event that
+    /// compares the command's output, followed by `error`, with the recorded output.
+    fn finish_command(&mut self, error: Option<&str>) {
         let script = self.script.clone();
         let (directive, _) = script.command(self.position);
         let mut actual = self.env.out.take(error);

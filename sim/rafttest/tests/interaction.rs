@@ -18,14 +18,15 @@ fn etcd_scripts() -> Option<Vec<ScriptFile>> {
     corpus::etcd_scripts("interaction")
 }
 
-fn script(path: &Path, text: &str) -> Script {
+fn parse_script(path: &Path, text: &str) -> Script {
     Script::parse(text, Form::Strict).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
+/// Asserts that every script reproduces its recorded output.
 fn assert_passes(scripts: &[ScriptFile]) {
     let mut failed = Vec::new();
     for (path, text) in scripts {
-        if let Err(difference) = verify(&mut Interaction::new(script(path, text))) {
+        if let Err(difference) = verify(&mut Interaction::new(parse_script(path, text))) {
             let (line, command) = (difference.line, &difference.command);
             let (expected, actual) = (&difference.expected, &difference.actual);
             failed.push(format!(
@@ -54,14 +55,14 @@ fn etcd_scripts_reproduce_their_recorded_output() {
 #[test]
 fn a_cloned_interaction_resumes_with_the_same_output() {
     for (path, text) in [corpus::own_scripts(""), etcd_scripts().unwrap_or_default()].concat() {
-        let mut copy = Interaction::new(script(&path, &text));
+        let mut copy = Interaction::new(parse_script(&path, &text));
         let mut as_recorded = 0;
         while let Some(line) = copy.current().map(|directive| directive.line) {
             let mut other = copy.clone();
             let events = copy.apply(&Input::Next);
             assert_eq!(events, other.apply(&Input::Next), "{path:?}:{line}");
             assert_eq!(copy, other, "{path:?}:{line}");
-            check_views(&copy);
+            assert_views_are_consistent(&copy);
             if let Some(Event::Lab(LabEvent::ScriptOutput { matches, .. })) = events.last() {
                 assert!(matches, "{path:?}:{line}");
                 as_recorded += 1;
@@ -72,8 +73,9 @@ fn a_cloned_interaction_resumes_with_the_same_output() {
     }
 }
 
-/// Checks that every view can be taken and agrees with the others.
-fn check_views(interaction: &Interaction) {
+/// Asserts that the views are consistent: node ids are consecutive, log indexes are in order, every
+/// entry is present, and messages are sorted by id.
+fn assert_views_are_consistent(interaction: &Interaction) {
     let nodes = interaction.nodes();
     for (at, node) in nodes.iter().enumerate() {
         assert_eq!(node.id, at as u64 + 1);
@@ -113,7 +115,7 @@ fn one_step_handles_one_ready_or_one_message() {
 }
 
 #[test]
-fn other_inputs_do_not_disturb_a_script() {
+fn a_crash_input_has_no_effect_on_a_script() {
     let text = "add-nodes 1 voters=(1) index=2\n\ncampaign 1\n";
     let mut interaction = unrecorded_interaction(text);
     interaction.apply(&Input::Next);
@@ -151,7 +153,7 @@ fn each_strategy_causes_the_expected_rejections() {
         .iter()
         .find(|(path, _)| path.ends_with("probe_and_replicate.txt"))
         .expect("etcd has this script");
-    let count = |probe| count_rejections(script(path, text), probe);
+    let count = |probe| count_rejections(parse_script(path, text), probe);
     assert_eq!(count(ProbeStrategy::Decrement), [1, 6, 0, 2, 5, 7]);
     assert_eq!(count(ProbeStrategy::LastIndex), [1, 1, 0, 2, 3, 7]);
     assert_eq!(count(ProbeStrategy::TermHint), [1, 1, 0, 1, 1, 1]);

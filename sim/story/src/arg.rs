@@ -85,7 +85,8 @@ impl Arg {
         !entry.text.is_empty() && !entry.conf_change
     }
 
-    /// Returns whether [`text`](Self::text) gives a phrase for an entry without data, or a literal.
+    /// Returns `Phrase` for a single entry without client data, which [`text`](Self::text)
+    /// describes in words, and `Literal` for any other value.
     pub(crate) fn kind(&self) -> ValueKind {
         match self {
             Arg::Entries(entries) if matches!(&entries[..], [entry] if !Arg::has_client_data(entry)) => {

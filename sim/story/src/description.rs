@@ -60,7 +60,8 @@ pub struct StepDescription {
 }
 
 impl StepDescription {
-    /// Keeps the sentences of a draft whose claims hold. Returns `None` if no headline's claims do.
+    /// Keeps the sentences of a draft whose claims hold. The draft's `preferred` draft is tried
+    /// first. Returns `None` if the claims of no headline hold.
     ///
     /// This is the only constructor, so every sentence of a description has been checked.
     pub(crate) fn from_draft(

@@ -50,11 +50,11 @@ impl Draft {
 
     /// Adds a reason, which is used if its claims hold.
     pub(crate) fn reason(self, sentence: Sentence) -> Self {
-        self.first_reason(&[sentence])
+        self.first_true_reason(&[sentence])
     }
 
     /// Adds one reason: the first of `alternatives` whose claims hold.
-    pub(crate) fn first_reason(mut self, alternatives: &[Sentence]) -> Self {
+    pub(crate) fn first_true_reason(mut self, alternatives: &[Sentence]) -> Self {
         self.reasons.push(alternatives.to_vec());
         self
     }
@@ -92,7 +92,8 @@ impl Draft {
         self
     }
 
-    /// Adds the arguments `have`, `all` and `needed` from a voter count.
+    /// Adds the arguments `have` (the counted voters), `all` (all voters) and `needed` (the quorum
+    /// size).
     pub(crate) fn with_count(self, count: VoterCount) -> Self {
         let needed = Arg::QuorumSize {
             incoming: count.needed,

@@ -4,8 +4,9 @@ use cluster::view::{HostStage, NodeView, TimersView};
 use raft_core::{MessageType, StateType};
 use timeline::lab::Lab;
 
-/// Returns the virtual milliseconds until the next node starts an election. Returns `None` while
-/// anything else is in progress, or if every voter hears from a leader.
+/// Returns the virtual milliseconds until the next node starts an election. Returns `None` if every
+/// voter hears from a leader, or while an election, an fsync or a message other than a heartbeat is
+/// in progress.
 pub fn ms_until_election(lab: &Lab) -> Option<u64> {
     let is_heartbeat = |kind| {
         matches!(

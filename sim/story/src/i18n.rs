@@ -150,7 +150,7 @@ impl Locale {
     }
 
     /// Replaces each `%{name}` in `text` with its value from `args`. Values are not searched for
-    /// placeholders.
+    /// placeholders. A placeholder without a value panics in debug builds and is removed otherwise.
     pub fn fill_text(self, text: &str, args: &[(&str, String)]) -> String {
         let mut parts = text.split("%{");
         let mut filled = parts.next().unwrap_or_default().to_owned();

@@ -64,7 +64,7 @@ mod tests {
     }
 
     #[test]
-    fn every_invariant_has_the_text_with_its_name() {
+    fn the_key_of_every_invariant_matches_its_name() {
         let in_clusters = cluster::invariants::TABLE
             .iter()
             .map(|invariant| invariant.name);
@@ -74,7 +74,7 @@ mod tests {
     }
 
     #[test]
-    fn every_rule_has_the_text_with_its_name() {
+    fn the_key_of_every_rule_matches_its_name() {
         for rule in Rule::ALL {
             assert_eq!(rule_key(rule).map(name_in_group), Some(rule.name()));
         }

@@ -69,6 +69,7 @@ impl EventDescription {
         }
     }
 
+    /// Sets the section of the Raft paper and the function in `raft-core`. Either can be `""`.
     fn with_source(self, section: &'static str, function: &'static str) -> Self {
         let source = Some(Source { section, function });
         EventDescription { source, ..self }
@@ -79,6 +80,7 @@ impl EventDescription {
         self
     }
 
+    /// Replaces all fields.
     fn with_fields(self, fields: Vec<Field>) -> Self {
         EventDescription { fields, ..self }
     }
@@ -108,7 +110,7 @@ fn is_redundant(event: &Event, events: &[Event]) -> bool {
 }
 
 /// Describes the events of a step. The most important event comes first, and the others keep their
-/// order.
+/// order. The `Applied` event of a membership change is left out, because `ConfChanged` covers it.
 pub fn describe_events(locale: Locale, events: &[Event]) -> Vec<EventDescription> {
     let descriptions = events.iter().filter(|event| !is_redundant(event, events));
     let mut descriptions: Vec<EventDescription> = descriptions

@@ -4,7 +4,7 @@ use crate::keys::{self, Key};
 use crate::labels::probe_strategy_key;
 use cluster::input::Setting;
 
-/// Formats a setting with its value, such as `PreVote: on`.
+/// Formats a setting with its main value, such as `PreVote: on`. Link settings get only a name.
 pub fn setting_text(locale: Locale, setting: &Setting) -> String {
     let text = |key: Key| locale.get(key).into_owned();
     let switch = |on: &bool| {

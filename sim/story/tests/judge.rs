@@ -25,6 +25,7 @@ pub(crate) enum Prediction {
 }
 
 impl Prediction {
+    /// Returns whether the prediction holds at the end of the run that `oracle` has followed.
     pub(crate) fn came_true(&self, oracle: &Oracle) -> bool {
         let committed = |index| oracle.lab.committed_entry(index);
         match self {
@@ -47,30 +48,35 @@ fn parse_node_id(text: &str) -> NodeId {
     text.trim_start_matches('n').parse().unwrap_or(0)
 }
 
-/// Counts the votes that `node` has received, plus `pending` votes that it has yet to count.
+/// Counts the votes that were granted to `node`, plus `pending` votes that it has yet to count.
 fn granted_votes(node: &NodeView, pending: u64) -> u64 {
     voters(&node.config, |id| node.votes.contains(&(id, true))).len() as u64 + pending
 }
 
 impl Judge<'_> {
+    /// Returns the text of the placeholder `name`, or `""` if it is missing.
     fn arg(&self, name: &str) -> &str {
         let found = self.args.iter().find(|(key, _)| *key == name);
         found.map_or("", |(_, value)| value)
     }
 
+    /// Returns the number in the placeholder `name`, or `u64::MAX` if it is not a number.
     fn number(&self, name: &str) -> u64 {
         self.arg(name).parse().unwrap_or(u64::MAX)
     }
 
+    /// Returns the node id in the placeholder `name`, or 0 if it does not name a node.
     fn id(&self, name: &str) -> NodeId {
         parse_node_id(self.arg(name))
     }
 
+    /// Returns the node ids that the placeholder `name` lists.
     fn ids(&self, name: &str) -> Vec<NodeId> {
         let ids = self.arg(name).split(", ").map(parse_node_id);
         ids.filter(|id| *id > 0).collect()
     }
 
+    /// Returns the state, after the step, of the node in the placeholder `name`.
     fn node(&self, name: &str) -> Option<&NodeView> {
         self.oracle.node(self.id(name))
     }
@@ -114,7 +120,12 @@ impl Judge<'_> {
         let oracle = self.oracle;
         let value = self.arg("value");
         let named = || oracle.entries_named(value);
-        let removed = || oracle.removed().iter().map(|view| (view.index, view.term));
+        let removed = || {
+            oracle
+                .truncated_entries()
+                .iter()
+                .map(|view| (view.index, view.term))
+        };
         let is_committed = |entry: &EntryId| oracle.is_committed(*entry);
         let can_elect = || {
             oracle
@@ -147,7 +158,7 @@ impl Judge<'_> {
                 let others = self.ids("others");
                 others
                     .iter()
-                    .all(|id| removed().all(|lost| oracle.has(*id, lost)))
+                    .all(|id| removed().all(|lost| oracle.has_entry(*id, lost)))
             }
             Sentence::CrashLed => self.node_before("node")?.role == StateType::Leader,
             Sentence::CrashKept => {
@@ -232,20 +243,22 @@ impl Judge<'_> {
                         .any(|node| oracle.has_text(node.id, value))
             }
             Sentence::Elected | Sentence::StandsPre => {
-                let is_granted = oracle.delivered().all(|answer| !answer.reject);
+                let is_granted = oracle.delivered_messages().all(|answer| !answer.reject);
                 have == granted_votes(self.node_before("node")?, is_granted.into())
             }
             Sentence::Counts => have == granted_votes(self.node("node")?, 0),
             Sentence::TwoLeadWhy => self.node("old")?.term < self.node("new")?.term,
             Sentence::Deposed => {
                 let (from, term) = (self.id("from"), self.number("term"));
-                oracle.delivered().any(|m| m.from == from && m.term >= term)
+                oracle
+                    .delivered_messages()
+                    .any(|m| m.from == from && m.term >= term)
             }
             Sentence::DeposedVote => {
                 let asked = (self.id("from"), self.number("term"));
                 let votes = [MessageType::MsgVote, MessageType::MsgPreVote];
                 oracle
-                    .delivered()
+                    .delivered_messages()
                     .any(|m| (m.from, m.term) == asked && votes.contains(&m.kind))
             }
             Sentence::NoQuorum => oracle.events.iter().any(|event| {
@@ -260,7 +273,9 @@ impl Judge<'_> {
             }
             Sentence::Drops => {
                 let (index, term) = removed().find(|(index, _)| *index == self.number("index"))?;
-                let sent = oracle.delivered().filter(|m| m.from == self.id("leader"));
+                let sent = oracle
+                    .delivered_messages()
+                    .filter(|m| m.from == self.id("leader"));
                 let mut sent = sent.flat_map(|message| message.text.entries());
                 sent.any(|entry| entry.index == index && entry.term != term)
             }
@@ -272,7 +287,7 @@ impl Judge<'_> {
                     .get(&entry.1)
                     .is_some_and(|by| by.0 != leader);
                 is_committed(entry)
-                    && oracle.has(leader, *entry)
+                    && oracle.has_entry(leader, *entry)
                     && (is_inherited || !oracle.is_unmodified)
             }),
             Sentence::KnowsAllWhy => {
@@ -283,7 +298,7 @@ impl Judge<'_> {
             Sentence::InMemory => {
                 let node = self.id("node");
                 let is_new = |entry: &EntryId| {
-                    oracle.has(node, *entry) && !oracle.has_persisted(node, *entry)
+                    oracle.has_entry(node, *entry) && !oracle.has_persisted(node, *entry)
                 };
                 named().iter().any(is_new)
             }
@@ -307,7 +322,11 @@ impl Judge<'_> {
             }
             Sentence::LearnsWhy => {
                 let leader = self.id("leader");
-                leader > 0 && oracle.delivered().next().is_none_or(|m| m.from == leader)
+                leader > 0
+                    && oracle
+                        .delivered_messages()
+                        .next()
+                        .is_none_or(|m| m.from == leader)
             }
             // With asynchronous writes, messages do not wait for the disk.
             Sentence::ReadyWhy => self.node("node")?.host.threads.is_empty(),
@@ -345,7 +364,7 @@ impl Judge<'_> {
                 sent.all(|entries| Some(entries) == first)
             }
             Sentence::Confirmed => {
-                let has = |entry: &EntryId| oracle.has(self.id("node"), *entry);
+                let has = |entry: &EntryId| oracle.has_entry(self.id("node"), *entry);
                 named().is_empty() || named().iter().any(has)
             }
             Sentence::LostDown => !self.node("to")?.up,
@@ -376,14 +395,19 @@ impl Judge<'_> {
                 (node.role, node.term) == (StateType::Candidate, self.number("old"))
             }
             Sentence::VotesWhy | Sentence::WouldVoteWhy | Sentence::RefusesWhy => {
-                let (message, log) = (oracle.delivered().next()?, self.node_before("node")?.log);
+                let (message, log) = (
+                    oracle.delivered_messages().next()?,
+                    self.node_before("node")?.log,
+                );
                 let is_behind = (message.log_term, message.index) < (log.last_term, log.last);
                 is_behind == (sentence == Sentence::RefusesWhy)
             }
-            Sentence::WouldVote => oracle.delivered().next()?.kind == MessageType::MsgPreVote,
+            Sentence::WouldVote => {
+                oracle.delivered_messages().next()?.kind == MessageType::MsgPreVote
+            }
             Sentence::Ignores => self.id("leader") > 0,
             Sentence::RefusesVoted => {
-                let (message, node) = (oracle.delivered().next()?, self.node("node")?);
+                let (message, node) = (oracle.delivered_messages().next()?, self.node("node")?);
                 message.kind != MessageType::MsgVote || message.term == node.term
             }
             Sentence::FollowsWhy => self.node_before("node")?.term == self.number("term"),

@@ -34,6 +34,7 @@ struct Occurrences {
 }
 
 impl FalseSentences {
+    /// Counts an occurrence of a false sentence. Only the first `example` of each sentence is kept.
     fn add(&mut self, sentence: Sentence, example: String) {
         let first = Occurrences {
             count: 0,
@@ -42,9 +43,9 @@ impl FalseSentences {
         self.0.entry(sentence).or_insert(first).count += 1;
     }
 
-    /// Plays a run and judges the sentences after each input. Returns the oracle at the end of the
-    /// run.
-    fn check(&mut self, name: &str, lab: Lab, inputs: &[Input], depth: Depth) -> Oracle {
+    /// Applies `inputs` to `lab` and adds every sentence that is false or is refuted later. `name`
+    /// identifies the run in examples. Returns the oracle at the end of the run.
+    fn judge_run(&mut self, name: &str, lab: Lab, inputs: &[Input], depth: Depth) -> Oracle {
         let mut oracle = Oracle::new(lab);
         let mut predictions = Vec::new();
         for (position, input) in (1..).zip(inputs) {
@@ -88,7 +89,7 @@ impl FalseSentences {
     }
 }
 
-/// Reads a number from the environment variable `name`.
+/// Reads a number from the environment variable `name`, or returns `default` if it has none.
 fn env_number(name: &str, default: u64) -> u64 {
     let value = env::var(name).ok().and_then(|text| text.parse().ok());
     value.unwrap_or(default)
@@ -112,7 +113,7 @@ fn sentences_of_random_runs_are_true() {
         let (config, inputs) = random_runs::generate(seed, mix, 1_500);
         let cluster = Cluster::new(config).expect("the configuration is valid");
         let lab = Lab::Cluster(cluster);
-        let oracle = false_sentences.check(&format!("seed {seed}"), lab, &inputs, depth);
+        let oracle = false_sentences.judge_run(&format!("seed {seed}"), lab, &inputs, depth);
         assert!(
             oracle.missed_commits == 0 || !oracle.is_unmodified,
             "seed {seed}"
@@ -149,7 +150,7 @@ fn sentences_of_shipped_scripts_are_true() {
         timeline.seek(0);
         if timeline.lab().is_interactive() {
             let name = path.display().to_string();
-            false_sentences.check(&name, timeline.lab().clone(), &inputs, Depth::Etcd);
+            false_sentences.judge_run(&name, timeline.lab().clone(), &inputs, Depth::Etcd);
         }
     }
     false_sentences.assert_none();

@@ -71,6 +71,7 @@ impl Oracle {
         oracle
     }
 
+    /// Applies an input to the simulator, and updates the oracle's facts for that step.
     pub(crate) fn apply(&mut self, input: &Input) {
         self.events = self.lab.apply(input);
         self.before = mem::replace(&mut self.nodes, self.lab.nodes());
@@ -98,8 +99,8 @@ impl Oracle {
         leaders.rev().max_by_key(|node| node.term)
     }
 
-    /// Returns the configuration of the newest leader, or else of the first node among those that
-    /// applied the most entries.
+    /// Returns the configuration of the running leader with the highest term, or else of the node
+    /// that has applied the most entries. Running nodes are preferred.
     pub(crate) fn config(&self) -> &ConfState {
         let nodes = self.nodes.iter();
         let furthest = nodes.min_by_key(|node| (!node.up, Reverse(node.log.machine)));
@@ -149,13 +150,14 @@ impl Oracle {
         self.entry_at(node, index).filter(|view| view.term == term)
     }
 
+    /// Returns whether the entry is committed and the node holds it only as part of its snapshot.
     fn in_snapshot(&self, node: NodeId, entry: EntryId) -> bool {
         let covers = self.node(node).is_some_and(|n| n.log.snapshot.0 >= entry.0);
         covers && self.entry_at(node, entry.0).is_none() && self.is_committed(entry)
     }
 
     /// Returns whether a node has the entry in its log or its snapshot.
-    pub(crate) fn has(&self, node: NodeId, entry: EntryId) -> bool {
+    pub(crate) fn has_entry(&self, node: NodeId, entry: EntryId) -> bool {
         self.entry(node, entry).is_some() || self.in_snapshot(node, entry)
     }
 
@@ -171,6 +173,7 @@ impl Oracle {
         voters(self.config(), |id| self.has_persisted(id, entry)).len() as u64
     }
 
+    /// Returns whether any entry in the node's log has `text` as its data.
     pub(crate) fn has_text(&self, node: NodeId, text: &str) -> bool {
         let log = self.logs.get(&node);
         log.is_some_and(|log| log.iter().any(|view| &*view.text == text))
@@ -190,15 +193,16 @@ impl Oracle {
             .is_some_and(|(chosen, _)| *chosen == term)
     }
 
-    pub(crate) fn delivered(&self) -> impl Iterator<Item = &MessageView> {
+    /// Iterates over the messages that were delivered in the last step.
+    pub(crate) fn delivered_messages(&self) -> impl Iterator<Item = &MessageView> {
         self.events.iter().filter_map(|event| match event {
             Event::Network(NetworkEvent::Delivered { message }) => Some(message),
             _ => None,
         })
     }
 
-    /// Returns the entries that the last step truncated.
-    pub(crate) fn removed(&self) -> &[EntryView] {
+    /// Returns the entries that the first truncation in the last step removed.
+    pub(crate) fn truncated_entries(&self) -> &[EntryView] {
         let removed = self.events.iter().find_map(|event| match event {
             Event::Log(LogEvent::Truncated { removed, .. }) => Some(&removed[..]),
             _ => None,
@@ -224,7 +228,7 @@ impl Oracle {
             },
         };
         let views = self.logs.values().flatten().chain(&self.replaced);
-        let views = views.chain(self.removed()).filter(matches_value);
+        let views = views.chain(self.truncated_entries()).filter(matches_value);
         let mut found: Vec<EntryId> = views.map(|view| (view.index, view.term)).collect();
         found.sort_unstable();
         found.dedup();
@@ -254,14 +258,16 @@ impl Oracle {
                 (&old.log, old.up, &old.host) == (&node.log, node.up, &node.host)
             });
             if !same {
-                self.read_log(node.id, node.term, node.log.last);
+                self.update_log(node.id, node.term, node.log.last);
             }
         }
         self.update_committed();
     }
 
-    /// Copies a node's log and notes in which term the node received each new entry.
-    fn read_log(&mut self, node: NodeId, term: Term, last: Index) {
+    /// Copies a node's log into `logs`, adds the previous copy to `replaced`, and records the term
+    /// in which the node received each new entry. `term` and `last` are the node's term and last
+    /// index.
+    fn update_log(&mut self, node: NodeId, term: Term, last: Index) {
         let views = self.lab.entries(node, 1..=Index::MAX);
         for view in &views {
             let known = self.receipts.get(&(node, view.index));
@@ -274,7 +280,7 @@ impl Oracle {
                         && entries.any(|e| (e.index, e.term) == (view.index, view.term))
                 };
                 let sent_in = self
-                    .delivered()
+                    .delivered_messages()
                     .filter(carries_entry)
                     .last()
                     .map(|m| m.term);
@@ -291,8 +297,8 @@ impl Oracle {
             .extend(self.logs.insert(node, views).unwrap_or_default());
     }
 
-    /// Returns the last index that a node has persisted from the leader of `term`, among the
-    /// entries of that term.
+    /// Returns the highest index of an entry of `term` that the node received in that same term and
+    /// has persisted, or 0 if there is none.
     fn last_durable_in_term(&self, node: NodeId, term: Term) -> Index {
         let counts = |view: &&EntryView| {
             view.durability == Durability::Stored
@@ -308,7 +314,8 @@ impl Oracle {
     }
 
     /// Records the newly committed entries. An entry is committed, with all entries before it, once
-    /// a majority has persisted it from the leader of its own term.
+    /// a majority has persisted it from the leader of its own term. A commit that only the
+    /// simulator saw is recorded too, and counted in `missed_commits`.
     fn update_committed(&mut self) {
         let known = self.committed.keys().next_back().copied().unwrap_or(0);
         let mut newest = (known, None);

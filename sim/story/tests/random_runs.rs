@@ -6,7 +6,7 @@ use cluster::rule::Rule;
 use cluster::{Cluster, ClusterConfig};
 use raft_core::StateType;
 
-/// The inputs that a random run draws from.
+/// The inputs that a random run chooses from.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum InputMix {
     /// The inputs that a user can trigger in the web app, on a cluster with default settings.
@@ -73,7 +73,7 @@ fn random_click(rng: &mut Prng, cluster: &Cluster) -> Input {
 }
 
 /// Returns an input that breaks one of Raft's assumptions: it toggles a rule or loses a disk.
-fn sabotage(rng: &mut Prng, cluster: &Cluster) -> Input {
+fn random_unsafe_input(rng: &mut Prng, cluster: &Cluster) -> Input {
     let down = cluster.nodes().into_iter().find(|node| !node.up);
     let rule = Rule::ALL[rng.below(Rule::ALL.len() as u64) as usize];
     let on = !cluster.rules().holds(rule);
@@ -83,7 +83,8 @@ fn sabotage(rng: &mut Prng, cluster: &Cluster) -> Input {
     }
 }
 
-/// Makes the value of a proposal unique, so that the value identifies one entry.
+/// Sets the value of a proposal or `put` request to `serial`, so that the value identifies one
+/// entry. Other inputs are unchanged.
 fn make_value_unique(input: &mut Input, serial: usize) {
     match input {
         Input::Node(_, NodeInput::Propose { data }) => *data = format!("x={serial}").into(),
@@ -119,7 +120,7 @@ pub(crate) fn generate(seed: u64, mix: InputMix, length: usize) -> (ClusterConfi
             }
         }
         let mut input = match mix {
-            _ if seed % 3 == 2 && rng.below(200) == 0 => sabotage(&mut rng, &cluster),
+            _ if seed % 3 == 2 && rng.below(200) == 0 => random_unsafe_input(&mut rng, &cluster),
             InputMix::Everything if rng.below(100) < 4 => {
                 swarm::random_machine_input(&mut rng, &cluster)
             }

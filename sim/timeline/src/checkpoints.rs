@@ -46,8 +46,9 @@ impl Checkpoints {
         (*at, lab)
     }
 
-    /// Saves `lab` as a checkpoint if one is due. `events` are those of the new step that led to
-    /// `position`.
+    /// Saves `lab` as the checkpoint at `position` if the last checkpoint is at least `gap` steps
+    /// back, or if the step had at least [`MANY_EVENTS`] `events`. If that exceeds
+    /// [`MAX_CHECKPOINTS`], drops every other checkpoint and doubles the gap.
     pub(crate) fn save_if_due(&mut self, position: usize, events: &[Event], lab: &Lab) {
         let (last, _) = self.nearest(position);
         if position - last < self.gap && events.len() < MANY_EVENTS {
@@ -105,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn a_step_with_many_events_is_not_replayed_for_later_ones() {
+    fn a_step_with_many_events_gets_its_own_checkpoint() {
         let mut checkpoints = checkpoints_after(1);
         let lab = checkpoints.nearest(0).1.clone();
         checkpoints.save_if_due(

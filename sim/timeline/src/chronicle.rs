@@ -199,7 +199,8 @@ impl Chronicle {
     }
 
     /// Returns the node's span that starts at position `from`. If there is none yet, appends a copy
-    /// of the node's last span, so a step starts at most one span per node.
+    /// of the node's last span, so a step starts at most one span per node. An unknown node is
+    /// added as a running follower in term 0.
     fn span_starting_at(&mut self, from: usize, node: NodeId) -> &mut Span {
         let first = Span {
             from,

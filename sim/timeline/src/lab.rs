@@ -73,7 +73,7 @@ impl Lab {
         }
     }
 
-    /// Returns the configuration that a node uses, or `None` while its process is down.
+    /// Returns the configuration that a node uses, or `None` if the node is down or does not exist.
     pub fn conf_state(&self, node: NodeId) -> Option<ConfState> {
         dispatch!(self, lab => lab.conf_state(node))
     }

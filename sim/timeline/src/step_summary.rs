@@ -62,7 +62,8 @@ impl StepSummary {
         }
     }
 
-    /// Summarizes the step in which `input` caused `events`.
+    /// Summarizes the step in which `input` caused `events`. `previous_ordinal` is the `ordinal` of
+    /// the step before it.
     pub(super) fn new(
         input: &Input,
         events: &[Event],
@@ -90,7 +91,8 @@ impl StepSummary {
             .contains(EventKinds::QUIET | EventKinds::DELIVERED)
     }
 
-    /// Turns a quiet step into one at which [`Stop::Event`] stops.
+    /// Turns a quiet step into one at which [`Stop::Event`] stops, and increments its `ordinal`.
+    /// Panics if the step is not quiet.
     pub(super) fn clear_quiet(&mut self) {
         assert!(
             self.kinds.contains(EventKinds::QUIET),

@@ -170,7 +170,7 @@ impl Timeline {
     ///
     /// # Errors
     /// Fails if the simulator rejects the input, or if the run has reached [`INPUT_LIMIT`] or
-    /// [`ACTION_LIMIT`].
+    /// [`ACTION_LIMIT`]. The limits are checked after any new branch is started.
     pub fn push(&mut self, input: Input) -> Result<(), InputError> {
         self.lab.check(&input)?;
         if self.position < self.inputs.len() {
@@ -267,7 +267,8 @@ impl Timeline {
     }
 
     /// Runs at most [`SEARCH_LIMIT`] new steps after the recorded ones, until `matches` accepts a
-    /// step's events. Returns `false` and changes nothing if it accepts none.
+    /// step's events, and stays at that step. Returns `false` and changes nothing if it accepts
+    /// none.
     pub fn search(&mut self, matches: impl Fn(&[Event]) -> bool) -> bool {
         let (start, end) = (self.position, self.inputs.len());
         self.seek(end);
@@ -285,7 +286,8 @@ impl Timeline {
     }
 
     /// Sets the recorded inputs after the current position aside as a branch, so that the run
-    /// continues from here without them. Returns `false` if there are no such inputs.
+    /// continues from here without them, under a new branch name. Returns `false` if there are no
+    /// such inputs.
     pub fn branch_off(&mut self) -> bool {
         let has_later_inputs = self.position < self.inputs.len();
         if has_later_inputs {
@@ -338,7 +340,8 @@ impl Timeline {
         self.position += 1;
     }
 
-    /// Applies a new input at the end of the current branch and records it.
+    /// Applies a new input at the end of the current branch. Records the input, the step's summary
+    /// and its chronicle events, and saves a checkpoint if one is due.
     fn record(&mut self, input: Input) {
         assert_eq!(
             self.position,
@@ -359,7 +362,8 @@ impl Timeline {
             .save_if_due(self.position, &self.events, &self.lab);
     }
 
-    /// Returns the virtual time, in milliseconds, of the last recorded step that is not quiet.
+    /// Returns the virtual time, in milliseconds, of the last recorded step that is not quiet, or 0
+    /// if there is none.
     fn last_non_quiet_ms(&self) -> u64 {
         let is_event = |summary: &StepSummary| !summary.kinds.contains(EventKinds::QUIET);
         let last = self.summaries.iter().rfind(is_event);
@@ -374,8 +378,12 @@ impl Timeline {
         self.branch_count += 1;
     }
 
-    /// Moves the inputs after position `at` into a new [`Branch`]. Branches that fork off later get
-    /// a copy of the inputs up to their fork, so that every branch still forks off the current one.
+    /// Moves the inputs and names after position `at` into a new [`Branch`], unless there are no
+    /// such inputs, and discards the steps after `at`. `left_at` is the position to return to on
+    /// that branch.
+    ///
+    /// Branches that fork off later get a copy of the inputs up to their fork, so that every branch
+    /// still forks off the current one.
     fn set_aside(&mut self, at: usize, left_at: usize) {
         for branch in &mut self.branches {
             branch.move_fork_back(at, &self.inputs, &self.names);

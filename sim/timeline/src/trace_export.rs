@@ -12,7 +12,8 @@ use trace::{NodeAtStart, Record, RecordKind, Trace};
 
 impl Timeline {
     /// Returns a trace of the steps after position `from` up to and including position `to`.
-    /// Positions past the end of the recorded run count as its end. Leaves the timeline at `to`.
+    /// Positions past the end of the recorded run count as its end. Leaves the timeline at the
+    /// later of the two positions.
     pub fn trace(&mut self, from: usize, to: usize) -> Trace {
         self.seek(from);
         let nodes = nodes_at_start(self.lab());

@@ -15,7 +15,8 @@ pub(crate) fn new_timeline(seed: u64) -> Timeline {
     run_script(&format!("cluster nodes=3 seed={seed}"))
 }
 
-/// Tries `tries` random inputs, of which `idle_percent` percent only let time pass.
+/// Pushes `tries` random inputs and skips those that are rejected. About `idle_percent` percent of
+/// them only let time pass.
 pub(crate) fn push_random_inputs(
     timeline: &mut Timeline,
     seed: u64,

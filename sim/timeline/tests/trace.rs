@@ -81,7 +81,7 @@ fn a_partial_trace_starts_with_the_state_of_its_nodes() {
 }
 
 #[test]
-fn messages_lost_on_a_cut_link_are_sent_first() {
+fn on_a_cut_link_the_first_send_is_recorded_before_the_first_loss() {
     let trace = trace("cluster nodes=3 clock=off\nisolate 1\ncampaign 1\nstabilize\n");
     let position_of = |what: &str| {
         let is_kind = |record: &Record| format!("{:?}", record.what).starts_with(what);

@@ -66,7 +66,8 @@ impl<'a> Object<'a> {
         Ok(result)
     }
 
-    /// Reports each field that was never looked up, and suggests a similar field that is absent.
+    /// Adds each field that was never looked up to `unknown`, and suggests a similar field that is
+    /// absent.
     fn report_unknown_fields(&self) {
         let looked_up = self.looked_up.borrow();
         let unknown = self
@@ -110,7 +111,7 @@ impl<'a> Object<'a> {
         format!("{}{field}", self.path)
     }
 
-    /// Returns a field's value, or `None` if it is missing or `null`.
+    /// Marks a field as looked up and returns its value, or `None` if it is missing or `null`.
     pub(super) fn get(&self, field: &'static str) -> Option<&'a Value> {
         self.looked_up.borrow_mut().push(field);
         self.fields.get(field).filter(|value| !value.is_null())
@@ -209,7 +210,7 @@ impl<'a> Object<'a> {
             .collect()
     }
 
-    /// Returns the item of `all` whose text equals a required string field.
+    /// Returns the item of `all` whose text equals a required string field. Fails if there is none.
     pub(super) fn one_of<T: Copy + ToString>(
         &self,
         field: &'static str,

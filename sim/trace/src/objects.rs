@@ -35,7 +35,7 @@ impl<'a> Objects<'a> {
     }
 
     /// Consumes and returns the next `bytes` bytes, keeping track of the line number.
-    fn skip(&mut self, bytes: usize) -> &'a str {
+    fn consume(&mut self, bytes: usize) -> &'a str {
         let (skipped, rest) = self.text.split_at(bytes);
         self.text = rest;
         if bytes > self.line_bytes_left {
@@ -47,8 +47,8 @@ impl<'a> Objects<'a> {
         skipped
     }
 
-    /// Parses the object at the start of the remaining text. After a syntax error, skips the rest
-    /// of the line.
+    /// Consumes and parses the object at the start of the remaining text. After a syntax error,
+    /// consumes only the rest of the line.
     fn parse(&mut self) -> FoundObject<'a> {
         let (line, first_line) = (self.line, &self.text[..self.line_bytes_left]);
         let mut values = Deserializer::from_str(self.text).into_iter::<Value>();
@@ -59,7 +59,7 @@ impl<'a> Objects<'a> {
                 let value = value.and_then(Result::ok).unwrap_or_default();
                 return FoundObject {
                     line,
-                    text: self.skip(end),
+                    text: self.consume(end),
                     value: Ok(value),
                 };
             }
@@ -74,7 +74,7 @@ impl<'a> Objects<'a> {
         let reason = format!("no JSON: {reason}, at character {}", error.column());
         FoundObject {
             line: line + error.line() - 1,
-            text: self.skip(first_line.len()),
+            text: self.consume(first_line.len()),
             value: Err(reason),
         }
     }
@@ -87,14 +87,14 @@ impl<'a> Iterator for Objects<'a> {
         while !self.text.is_empty() {
             let line = &self.text[..self.line_bytes_left];
             if let Some(start) = find_object_start(line) {
-                self.skip(start);
+                self.consume(start);
                 return Some(self.parse());
             }
             let is_separator = |c: char| c.is_whitespace() || "[],".contains(c);
             if !line.chars().all(is_separator) {
                 self.ignored_lines.push(self.line);
             }
-            self.skip((line.len() + 1).min(self.text.len()));
+            self.consume((line.len() + 1).min(self.text.len()));
         }
         None
     }

@@ -170,7 +170,8 @@ impl UnknownName {
 }
 
 impl Reader {
-    /// Parses a JSON object as a header, a record or captured output. Returns whether the object
+    /// Parses a JSON object and stores it as a header or a record, or reads it as captured output.
+    /// Unknown fields and record kinds are noted for the warnings. Returns whether the object
     /// belongs to the trace.
     fn read_object(&mut self, line: usize, text: &str, value: &Value) -> Result<bool, String> {
         let has = |name: &&str| value.get(name).is_some();
@@ -204,7 +205,8 @@ impl Reader {
     }
 
     /// Parses the program output that `go test -json` or Docker wrapped in a JSON object. Returns
-    /// whether the object belongs to the trace; an incomplete line is assumed to.
+    /// whether the output belongs to the trace. Output without a final line feed is kept in
+    /// `partial_line` for the next call, and is assumed to belong to the trace.
     fn read_captured_output(&mut self, line: usize, value: &Value) -> Result<bool, String> {
         let mut texts = ["Output", "log"].iter().map(|name| value[name].as_str());
         let Some(text) = texts.find_map(|text| text) else {
@@ -222,7 +224,8 @@ impl Reader {
         Ok(is_trace)
     }
 
-    /// Counts an occurrence of an unknown name. At most [`ERROR_LIMIT`] different names are kept.
+    /// Counts an occurrence of an unknown name, and sets `has_likely_typos` if there is a
+    /// `suggestion`. At most [`ERROR_LIMIT`] different names are kept.
     fn note_unknown_name(&mut self, line: usize, description: String, suggestion: Option<String>) {
         self.has_likely_typos |= suggestion.is_some();
         // Compare only the last part of a path, so that the same field of two entries counts as one
@@ -290,7 +293,9 @@ impl Reader {
         })
     }
 
-    /// Merges the records of concatenated traces into one sequence and renumbers their positions.
+    /// Merges the records of concatenated traces into one sequence, renumbers their positions, and
+    /// raises their times where needed so that time never decreases. Does nothing for a single
+    /// trace.
     fn merge_traces(&mut self) {
         if self.trace_starts.len() < 2 {
             return;
@@ -330,7 +335,9 @@ impl Reader {
         Ok(())
     }
 
-    /// Parses a record. Returns `None` if its kind is unknown.
+    /// Parses a record, and sets `has_untimed_record` if it has no time. Returns `None` if its kind
+    /// is unknown. Fails if a field is invalid, or if the time or position is lower than in the
+    /// previous record.
     fn parse_record(&mut self, line: &Object<'_>) -> Result<Option<Record>, String> {
         let Some(what) = parse_record_kind(line.string("what")?, line)? else {
             return Ok(None);

@@ -35,7 +35,7 @@ pub(crate) fn add_nodes(env: &mut Env, options: &AddNodes) -> Result<(), Command
         }
         let storage = HistoryStorage::starting_from(snapshot).map_err(CommandError::printed)?;
         let config = node_config(env, id, options);
-        let node = start(env, config, storage)?;
+        let node = start_node(env, config, storage)?;
         env.nodes.push(node);
         let idx = env.nodes.len() - 1;
         env.with_node(idx, |_| ());
@@ -62,8 +62,9 @@ fn node_config(env: &Env, id: NodeId, options: &AddNodes) -> Config {
     }
 }
 
-/// Starts a node on `storage`, with empty work queues.
-fn start(env: &Env, config: Config, storage: HistoryStorage) -> Result<Node, CommandError> {
+/// Creates a node on `storage`, with empty work queues. If both of its size limits are 0, the node
+/// never applies entries.
+fn start_node(env: &Env, config: Config, storage: HistoryStorage) -> Result<Node, CommandError> {
     let mut raw = raft_core::RawNode::new(config.clone(), storage)
         .map_err(|error| env.fatal_error(format!("node {} cannot start: {error}", config.id)))?;
     if config.max_size_per_msg == 0 && config.max_committed_size_per_ready == 0 {
@@ -105,7 +106,7 @@ pub(crate) fn restart(env: &mut Env, idx: usize) -> Result<(), CommandError> {
         node,
         outbox_lost: old.append_work.len(),
     }));
-    env.nodes[idx] = start(env, config, storage)?;
+    env.nodes[idx] = start_node(env, config, storage)?;
     env.with_node(idx, |_| ());
     let raft = env.nodes[idx].raw.raft();
     let (commit, last) = (raft.log().committed(), raft.log().last_index());
@@ -118,6 +119,7 @@ pub(crate) fn restart(env: &mut Env, idx: usize) -> Result<(), CommandError> {
     Ok(())
 }
 
+/// Removes the queued messages to `node` and records a loss for each one that is not local.
 fn drop_messages_to(env: &mut Env, node: NodeId) {
     let lost = env.queue.extract_if(.., |queued| queued.message.to == node);
     for queued in lost.filter(|queued| !queued.is_local()) {

@@ -151,13 +151,13 @@ impl Env {
     }
 
     /// Runs `action` on the node at `idx`, prints the node's log lines, and records the resulting
-    /// events.
+    /// events. If the node reports a panic, stores its message in `panic`.
     pub(crate) fn with_node<R>(&mut self, idx: usize, action: impl FnOnce(&mut Node) -> R) -> R {
         self.observe(idx, None, action)
     }
 
     /// Records that the node at `idx` finished a stage of handling a `Ready`.
-    pub(crate) fn stage_done(&mut self, idx: usize, stage: HostStage, work: StageWork) {
+    pub(crate) fn record_stage_done(&mut self, idx: usize, stage: HostStage, work: StageWork) {
         let node = idx as u64 + 1;
         self.events
             .push(Event::Node(NodeEvent::StageDone { node, stage, work }));
@@ -189,7 +189,8 @@ impl Env {
         result
     }
 
-    /// Queues a message.
+    /// Gives a message the next id and queues it. Records a `Sent` event unless the message is
+    /// local.
     pub(crate) fn send(&mut self, message: Message) {
         self.sent_count += 1;
         let queued = QueuedMessage {
@@ -205,7 +206,8 @@ impl Env {
         self.queue.push(queued);
     }
 
-    /// Removes the message at `position` from the queue and prints that it was dropped.
+    /// Removes the message at `position` from the queue, prints that it was dropped, and records
+    /// its loss.
     pub(crate) fn drop_message(&mut self, position: usize) {
         let queued = self.queue.remove(position);
         self.out.print("dropped: ");
@@ -216,7 +218,8 @@ impl Env {
         }));
     }
 
-    /// Removes the message at `position` from the queue, prints it and steps it on its receiver.
+    /// Removes the message at `position` from the queue, prints it and steps it on its receiver. An
+    /// error from `step` is only printed. Fails if the receiver does not exist.
     pub(crate) fn deliver(&mut self, position: usize) -> Result<(), CommandError> {
         let queued = self.queue.remove(position);
         self.out.print_line(&describe_message(&queued.message));

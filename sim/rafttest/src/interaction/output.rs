@@ -86,6 +86,8 @@ impl Output {
         self.section = Some(String::new());
     }
 
+    /// Appends the text of the open section, if there is one, to the output with its lines
+    /// indented.
     pub(crate) fn close_section(&mut self) {
         for line in self.section.take().unwrap_or_default().lines() {
             self.text.push_str("  ");

@@ -17,7 +17,7 @@ use raft_core::{
 
 /// Parses a directive. A mistake that etcd's harness only prints becomes [`Command::PrintError`].
 pub(super) fn command(directive: &Directive) -> Result<Command, ScriptError> {
-    match dispatch(directive, Args::new(directive)) {
+    match parse_by_name(directive, Args::new(directive)) {
         Ok(command) => Ok(command),
         Err(CommandError::Printed(text)) => Ok(Command::PrintError(text)),
         Err(CommandError::Fatal(error)) => Err(error),
@@ -25,7 +25,7 @@ pub(super) fn command(directive: &Directive) -> Result<Command, ScriptError> {
 }
 
 /// Dispatches on the command name to parse its arguments.
-fn dispatch(directive: &Directive, args: Args<'_>) -> Result<Command, CommandError> {
+fn parse_by_name(directive: &Directive, args: Args<'_>) -> Result<Command, CommandError> {
     let on_node = |command| Ok::<_, CommandError>(Command::OnNode(args.node(0)?, command));
     let process = |work| Ok::<_, CommandError>(Command::Process(work, args.nodes()?));
     match directive.command.as_str() {

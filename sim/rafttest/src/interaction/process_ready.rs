@@ -23,7 +23,7 @@ pub(crate) fn process_ready(env: &mut Env, idx: usize) -> Result<(), CommandErro
         snapshot: ready.snapshot.as_ref().map(|s| s.metadata.index),
         heartbeats_only: is_heartbeats_only(&ready),
     };
-    env.stage_done(idx, HostStage::TakeReady, work);
+    env.record_stage_done(idx, HostStage::TakeReady, work);
     if env.nodes[idx].config.async_storage_writes {
         return send_all(env, idx, ready.messages);
     }
@@ -38,11 +38,11 @@ pub(crate) fn process_ready(env: &mut Env, idx: usize) -> Result<(), CommandErro
             messages,
             ..StageWork::default()
         };
-        env.stage_done(idx, HostStage::Send, work);
+        env.record_stage_done(idx, HostStage::Send, work);
     }
     env.with_node(idx, |node| node.raw.advance(ready));
     env.nodes[idx].ready_failed = false;
-    env.stage_done(idx, HostStage::Advance, StageWork::default());
+    env.record_stage_done(idx, HostStage::Advance, StageWork::default());
     Ok(())
 }
 

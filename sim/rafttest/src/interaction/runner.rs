@@ -63,7 +63,7 @@ pub(crate) fn start_command(
                 level.map(|level| std::mem::replace(&mut env.out.threshold, level));
         }
     }
-    if running.find_job(env, command) {
+    if running.advance_to_pending_job(env, command) {
         return running.resume(env, command);
     }
     if matches!(command, Command::DeliverMsgs(_)) {
@@ -83,21 +83,22 @@ impl RunningCommand {
         Ok(())
     }
 
-    /// Runs the next step of the command. Returns `None` if that completes the command.
+    /// Runs the next step of the command. Returns `None` if that completes the command. Restores
+    /// the log level when the command completes or fails.
     pub(crate) fn resume(
         mut self,
         env: &mut Env,
         command: &Command,
     ) -> Result<Option<Self>, CommandError> {
         let result = self.step(env);
-        if result.is_ok() && self.find_job(env, command) {
+        if result.is_ok() && self.advance_to_pending_job(env, command) {
             return Ok(Some(self));
         }
         env.out.threshold = self.saved_threshold.unwrap_or(env.out.threshold);
         result.map(|()| None)
     }
 
-    /// Runs one step of the current job.
+    /// Runs one step of the current job. Fails once the command exceeds [`STEP_LIMIT`].
     fn step(&mut self, env: &mut Env) -> Result<(), CommandError> {
         self.steps_taken += 1;
         if self.steps_taken > STEP_LIMIT {
@@ -117,8 +118,10 @@ impl RunningCommand {
         result
     }
 
-    /// Advances to the next job that has a step to run, and returns whether there is one.
-    fn find_job(&mut self, env: &Env, command: &Command) -> bool {
+    /// Stays at the current job if it has a step to run, or else advances to the next job that has
+    /// one. `stabilize` starts another pass if this one made progress. Returns whether a job was
+    /// found.
+    fn advance_to_pending_job(&mut self, env: &Env, command: &Command) -> bool {
         while let Some(&(id, work)) = self.jobs.get(self.job_index) {
             let has_step = match (command, work) {
                 (Command::Process(..), _) => !self.job_started,

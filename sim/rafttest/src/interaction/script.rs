@@ -48,6 +48,7 @@ impl Script {
         command.mistake(directive)
     }
 
+    /// Returns the command at index `position` with its directive. Panics if there is none.
     pub(super) fn command(&self, position: usize) -> (&Directive, &Command) {
         let (directive, command) = &self.commands[position];
         (directive, command)

@@ -15,7 +15,7 @@ pub(crate) fn process_append(env: &mut Env, idx: usize) -> Result<(), CommandErr
         env.out.print("no append work to perform");
         return Ok(());
     };
-    let responses = start_processing(env, &mut message);
+    let responses = take_responses_and_print(env, &mut message);
     let snapshot = message.snapshot.as_deref();
     append_to_storage(env, idx, message.hard_state(), &message.entries, snapshot)?;
     send_responses(env, responses);
@@ -28,14 +28,14 @@ pub(crate) fn process_apply(env: &mut Env, idx: usize) -> Result<(), CommandErro
         env.out.print("no apply work to perform");
         return Ok(());
     };
-    let responses = start_processing(env, &mut message);
+    let responses = take_responses_and_print(env, &mut message);
     apply_entries(env, idx, &message.entries)?;
     send_responses(env, responses);
     Ok(())
 }
 
 /// Removes and returns the responses of a storage message, and prints the rest of the message.
-fn start_processing(env: &mut Env, message: &mut Message) -> Responses {
+fn take_responses_and_print(env: &mut Env, message: &mut Message) -> Responses {
     let responses = std::mem::take(&mut message.responses);
     env.out.print_line("Processing:");
     env.out.print_line(&describe_message(message));
@@ -51,7 +51,8 @@ fn send_responses(env: &mut Env, responses: Responses) {
     }
 }
 
-/// Persists the hard state, and either the snapshot or the entries.
+/// Persists the hard state, and either the snapshot or the entries. Records a `StorageAppend` stage
+/// if there was anything to persist. Fails if there are both a snapshot and entries.
 pub(crate) fn append_to_storage(
     env: &mut Env,
     idx: usize,
@@ -84,7 +85,7 @@ pub(crate) fn append_to_storage(
             hard_state: !hard_state.is_empty(),
             ..StageWork::default()
         };
-        env.stage_done(idx, HostStage::StorageAppend, work);
+        env.record_stage_done(idx, HostStage::StorageAppend, work);
     }
     Ok(())
 }
@@ -112,12 +113,13 @@ pub(crate) fn apply_entries(
             entries: Some(range),
             ..StageWork::default()
         };
-        env.stage_done(idx, HostStage::Apply, work);
+        env.record_stage_done(idx, HostStage::Apply, work);
     }
     Ok(())
 }
 
-/// Applies one entry to the state machine. For a membership change, the data is its context.
+/// Applies one entry to the state machine. A membership change also changes the node's
+/// configuration, and the state machine receives the change's context as its data.
 fn apply_entry(env: &mut Env, idx: usize, entry: &Entry) -> Result<(), CommandError> {
     let (mut update, mut conf_state) = (entry.data.clone(), None);
     if let Some(change) = entry.conf_change().map_err(CommandError::printed)? {

@@ -22,8 +22,10 @@ pub(super) fn run_all(directives: &[Directive]) -> Result<Vec<CommandOutput>, Sc
     outputs.collect()
 }
 
-/// Runs one command. The operations are parsed first, because etcd reports a mistake in them
-/// whatever the command is. As in etcd, arguments of `simple` and `leave-joint` are ignored.
+/// Runs one command and, if it succeeds, stores the new configuration in `tracker`.
+///
+/// The operations are parsed first, because etcd reports a mistake in them whatever the command is.
+/// As in etcd, arguments of `simple` and `leave-joint` are ignored.
 fn run(
     directive: &Directive,
     tracker: &mut ProgressTracker,
@@ -40,7 +42,7 @@ fn run(
     };
     let changed = match directive.command.as_str() {
         "simple" => changer.simple(&changes),
-        "enter-joint" => changer.enter_joint(auto_leave(Args::new(directive))?, &changes),
+        "enter-joint" => changer.enter_joint(parse_auto_leave(Args::new(directive))?, &changes),
         "leave-joint" if changes.is_empty() => changer.leave_joint(),
         "leave-joint" => return mistake("this command takes no input"),
         _ => return mistake(UNKNOWN_COMMAND),
@@ -56,7 +58,7 @@ fn run(
 }
 
 /// Parses `autoleave=`, which is required if there are any arguments. Other arguments are ignored.
-fn auto_leave(args: Args<'_>) -> Result<bool, ScriptError> {
+fn parse_auto_leave(args: Args<'_>) -> Result<bool, ScriptError> {
     let expected = "autoleave=true or autoleave=false";
     let Some(first) = args.all().first() else {
         return Ok(false);

@@ -85,13 +85,15 @@ fn describe_majority_committed(fns: &QuorumFns, config: &MajorityConfig, acked: 
 
 /// Formats the output of `committed` for a joint configuration.
 fn describe_joint_committed(fns: &QuorumFns, config: &JointConfig, acked: &Acked) -> String {
-    let index = checks::with_symmetry(config, &|config| format_index((fns.joint)(config, acked)));
+    let index = checks::format_with_symmetry_check(config, &|config| {
+        format_index((fns.joint)(config, acked))
+    });
     config.describe(acked) + &index
 }
 
 /// Formats the output of `vote` for a joint configuration.
 fn describe_joint_vote(fns: &QuorumFns, config: &JointConfig, votes: &Votes) -> String {
-    checks::with_symmetry(config, &|config| (fns.vote)(config, votes).to_string())
+    checks::format_with_symmetry_check(config, &|config| (fns.vote)(config, votes).to_string())
 }
 
 /// Formats an index as etcd does. `Index::MAX`, the result for an empty configuration, is `∞`.

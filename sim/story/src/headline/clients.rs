@@ -81,7 +81,8 @@ pub(super) fn request_retried_or_failed(step: &StepContext, event: &Event) -> Op
     }
 }
 
-/// Describes a client that gives up on the request `text`, and what became of the request's entry.
+/// Describes a client that gives up on the request `text`, and whether the request's entry was
+/// committed, was replaced, or is still in some logs.
 fn client_gave_up(step: &StepContext, text: &str) -> Draft {
     let logs = step.nodes.iter();
     let entries = logs.flat_map(|node| step.lab.entries(node.id, node.log.first..=node.log.last));
@@ -99,7 +100,7 @@ fn client_gave_up(step: &StepContext, text: &str) -> Draft {
         Sentence::GaveUp,
         typed_args![value = Arg::entry(&entry), holders],
     )
-    .first_reason(&[
+    .first_true_reason(&[
         Sentence::GaveUpCommitted,
         Sentence::GaveUpReplaced,
         Sentence::GaveUpHeld,
@@ -141,7 +142,7 @@ pub(super) fn request_received(step: &StepContext, event: &Event) -> Option<Draf
         None if view.role == StateType::Leader => {
             if value.contains("read=index") {
                 draft(Sentence::ReadAsked)
-                    .first_reason(&[Sentence::ReadAskedAlone, Sentence::ReadAskedWhy])
+                    .first_true_reason(&[Sentence::ReadAskedAlone, Sentence::ReadAskedWhy])
             } else {
                 draft(Sentence::ReadAsked)
             }
@@ -149,7 +150,7 @@ pub(super) fn request_received(step: &StepContext, event: &Event) -> Option<Draf
         None if view.lead == 0 => return None,
         None => draft(Sentence::Forwards)
             .reason_if(!value.starts_with("get "), Sentence::ForwardsWhy)
-            .first_reason(&[Sentence::ForwardsDeposed, Sentence::ForwardsLost])
+            .first_true_reason(&[Sentence::ForwardsDeposed, Sentence::ForwardsLost])
             .suggest_step(Sentence::ForwardsNext),
     })
 }

@@ -20,7 +20,7 @@ pub(super) const STATE_RULES: &[StateRule] = &[
     election_in_progress,
     leader_without_quorum,
     leaders::two_leaders,
-    has_leader,
+    cluster_with_leader,
     too_few_running,
     leaderless,
 ];
@@ -63,7 +63,7 @@ fn election_in_progress(step: &StepContext) -> Option<Draft> {
         .iter()
         .all(|leader| leader.term < candidate.term);
     let can_win = is_newest && step.reachable_voters(candidate).is_quorum;
-    can_win.then(|| elections::vote_count(step, candidate).suggest_step(Sentence::VotesNext))
+    can_win.then(|| elections::vote_count_draft(step, candidate).suggest_step(Sentence::VotesNext))
 }
 
 /// Describes a leader that cannot reach a quorum. The headline's claim checks that condition.
@@ -84,8 +84,9 @@ fn leader_without_quorum(step: &StepContext) -> Option<Draft> {
     )
 }
 
-/// Describes a cluster with a leader: idle, replicating an entry, or waiting for a follower.
-fn has_leader(step: &StepContext) -> Option<Draft> {
+/// Describes a cluster with a leader: idle, replicating an entry, or waiting for a follower. If the
+/// cluster is idle after a violation, reports the first violated invariant instead.
+fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
     let leader = *step.leaders().first()?;
     let log = leader.log;
     let is_behind = |node: &&NodeView| {

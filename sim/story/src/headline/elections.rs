@@ -26,7 +26,7 @@ pub(super) fn campaign_or_vote(step: &StepContext, event: &Event) -> Option<Draf
             };
             Some(
                 campaign_draft(step, view, term, headline)
-                    .first_reason(&[Sentence::CannotWin, reason]),
+                    .first_true_reason(&[Sentence::CannotWin, reason]),
             )
         }
         Event::Node(NodeEvent::VoteCast {
@@ -36,13 +36,13 @@ pub(super) fn campaign_or_vote(step: &StepContext, event: &Event) -> Option<Draf
         }) if node != candidate => {
             let args = typed_args![node = Node(node), from = Node(candidate), term];
             let reason = [Sentence::VotesWhy, Sentence::VotesUncheckedWhy];
-            Some(Draft::new(Sentence::Votes, args).first_reason(&reason))
+            Some(Draft::new(Sentence::Votes, args).first_true_reason(&reason))
         }
         _ => None,
     }
 }
 
-/// Returns the leader whose `MsgTimeoutNow` was delivered in this step.
+/// Returns the sender of a `MsgTimeoutNow` that was delivered in this step, if there is one.
 fn transferring_leader(step: &StepContext) -> Option<NodeId> {
     step.find_event(|event| match event {
         Event::Network(NetworkEvent::Delivered { message }) => {
@@ -98,7 +98,7 @@ pub(super) fn winning_votes(step: &StepContext, node: &NodeView) -> VoterCount {
 }
 
 /// Describes how many votes a candidate has so far.
-pub(super) fn vote_count(step: &StepContext, node: &NodeView) -> Draft {
+pub(super) fn vote_count_draft(step: &StepContext, node: &NodeView) -> Draft {
     let votes = step.node_ids_where(&|voter| node.votes.contains(&(voter.id, true)));
     Draft::new(Sentence::Counts, typed_args![node = Node(node.id)])
         .with_count(step.count_voters(node, &votes))
@@ -115,7 +115,7 @@ pub(super) fn vote_message_delivered(step: &StepContext, event: &Event) -> Optio
         MessageType::MsgVote | MessageType::MsgPreVote => Some(vote_decision(step, to, message)),
         MessageType::MsgVoteResp | MessageType::MsgPreVoteResp => {
             let is_campaigning = matches!(to.role, StateType::Candidate | StateType::PreCandidate);
-            is_campaigning.then(|| vote_count(step, to))
+            is_campaigning.then(|| vote_count_draft(step, to))
         }
         _ => None,
     }

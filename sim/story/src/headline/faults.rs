@@ -29,11 +29,11 @@ pub(super) fn node_fault(step: &StepContext, event: &Event) -> Option<Draft> {
             node,
             was: before_crash,
             ..
-        } => crashed(step, step.node(*node)?, before_crash).suggest(Sentence::RestartNext),
+        } => crash_draft(step, step.node(*node)?, before_crash).suggest(Sentence::RestartNext),
         MachineEvent::DiskLost { node } => node_draft(node, Sentence::DiskLost)
             .reason(Sentence::DiskLostWhy)
             .suggest(Sentence::DiskLostNext),
-        MachineEvent::Restarted { node, .. } => restarted(step, step.node(*node)?),
+        MachineEvent::Restarted { node, .. } => restart_draft(step, step.node(*node)?),
         MachineEvent::DiskStalled { node, on: true } => {
             node_draft(node, Sentence::Stalled).reason(Sentence::StalledWhy)
         }
@@ -53,13 +53,13 @@ pub(super) fn network_fault(step: &StepContext, event: &Event) -> Option<Draft> 
         return None;
     };
     Some(match event {
-        NetworkEvent::Partitioned { groups } => partitioned(step, groups)?,
-        NetworkEvent::Isolated { node } => isolated(step, step.node(*node)?),
+        NetworkEvent::Partitioned { groups } => partition_draft(step, groups)?,
+        NetworkEvent::Isolated { node } => isolation_draft(step, step.node(*node)?),
         NetworkEvent::LinkCut { from, to } => Draft::new(
             Sentence::LinkCut,
             typed_args![from = Node(*from), to = Node(*to)],
         )
-        .first_reason(&[Sentence::LinkCutWhy, Sentence::LinkCutBoth]),
+        .first_true_reason(&[Sentence::LinkCutWhy, Sentence::LinkCutBoth]),
         NetworkEvent::LinkRestored { from, to } => {
             let headline = if step.cuts.iter().any(|(a, b)| a == from || b == from) {
                 Sentence::LinkWhole
@@ -68,7 +68,7 @@ pub(super) fn network_fault(step: &StepContext, event: &Event) -> Option<Draft> 
             };
             Draft::new(headline, typed_args![from = Node(*from), to = Node(*to)])
         }
-        NetworkEvent::Healed => healed(step),
+        NetworkEvent::Healed => heal_draft(step),
         _ => return None,
     })
 }
@@ -120,7 +120,7 @@ pub(super) fn self_explanatory_input(_: &StepContext, event: &Event) -> Option<D
 }
 
 /// Describes a crash and what the node loses in it.
-fn crashed(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash) -> Draft {
+fn crash_draft(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash) -> Draft {
     let lost = step.find_event(|event| match event {
         Event::Log(LogEvent::Truncated {
             removed,
@@ -152,11 +152,11 @@ fn crashed(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash) -> 
         .reason(Sentence::CrashLosesWhy)
         .suggest(Sentence::RestartNext)
         .fall_back_to(Sentence::CrashCopy)
-        .first_reason(&[Sentence::CrashCopyWhy, Sentence::CrashPartly])
+        .first_true_reason(&[Sentence::CrashCopyWhy, Sentence::CrashPartly])
 }
 
 /// Describes a restart and what the node recovers from its disk.
-fn restarted(step: &StepContext, node: &NodeView) -> Draft {
+fn restart_draft(step: &StepContext, node: &NodeView) -> Draft {
     let last = node.log.last;
     let known = step.lab.committed().unwrap_or(0).min(last);
     let value = Arg::entry_at(step, node.id, known);
@@ -164,7 +164,7 @@ fn restarted(step: &StepContext, node: &NodeView) -> Draft {
     if step.any_event(|event| matches!(event, Event::Machine(MachineEvent::TornTailCut { .. }))) {
         return Draft::new(Sentence::Torn, args).reason(Sentence::TornWhy);
     }
-    Draft::new(Sentence::Restarted, args).first_reason(match (last, node.term) {
+    Draft::new(Sentence::Restarted, args).first_true_reason(match (last, node.term) {
         (0, 0) => &[Sentence::RestartedEmpty],
         _ if known > node.log.committed => &[Sentence::RestartedForgot, Sentence::RestartedWhy],
         _ => &[Sentence::RestartedWhy],
@@ -172,7 +172,7 @@ fn restarted(step: &StepContext, node: &NodeView) -> Draft {
 }
 
 /// Describes a partition into `groups`, and which group, if any, can still commit.
-fn partitioned(step: &StepContext, groups: &[Vec<NodeId>]) -> Option<Draft> {
+fn partition_draft(step: &StepContext, groups: &[Vec<NodeId>]) -> Option<Draft> {
     let informed = step.best_informed_node()?;
     let works = |node: &NodeView| node.up && !node.paused && !node.host.disk_stalled;
     let can_commit = |group: &&Vec<NodeId>| {
@@ -200,7 +200,7 @@ fn partitioned(step: &StepContext, groups: &[Vec<NodeId>]) -> Option<Draft> {
 }
 
 /// Describes a node that is cut off from all others.
-fn isolated(step: &StepContext, node: &NodeView) -> Draft {
+fn isolation_draft(step: &StepContext, node: &NodeView) -> Draft {
     let args = typed_args![node = Node(node.id), term = node.term];
     let draft = Draft::new(Sentence::LeaderCut, args)
         .reason(Sentence::LeaderCutWhy)
@@ -217,7 +217,7 @@ fn isolated(step: &StepContext, node: &NodeView) -> Draft {
 }
 
 /// Describes a healed network, and warns of a leader that is about to learn of a higher term.
-fn healed(step: &StepContext) -> Draft {
+fn heal_draft(step: &StepContext) -> Draft {
     let leaders = step.leaders();
     let term = |node: &&NodeView| node.term;
     let highest = step.nodes.iter().filter(|node| node.up).max_by_key(term);

@@ -28,7 +28,7 @@ pub(super) fn leader_elected(step: &StepContext, event: &Event) -> Option<Draft>
         typed_args![node = Node(node), term, value],
     )
     .with_count(elections::winning_votes(step, view))
-    .first_reason(&[Sentence::ElectedWith, Sentence::ElectedWhy])
+    .first_true_reason(&[Sentence::ElectedWith, Sentence::ElectedWhy])
     .suggest_step(Sentence::ElectedNext);
     draft.preferred = two_leaders(step).map(Box::new);
     Some(draft)

@@ -26,11 +26,11 @@ pub(super) fn conflict_truncated(_: &StepContext, event: &Event) -> Option<Draft
     };
     let args = typed_args![node = Node(*node), value, leader = Node(*leader), index];
     let reason = [uncommitted_reason, Sentence::DropsCommittedWhy];
-    let draft = Draft::new(Sentence::Drops, args).first_reason(&reason);
+    let draft = Draft::new(Sentence::Drops, args).first_true_reason(&reason);
     Some(
         draft
             .fall_back_to(Sentence::DropsUnchecked)
-            .first_reason(&reason),
+            .first_true_reason(&reason),
     )
 }
 

@@ -31,7 +31,7 @@ pub(super) fn storage_stage_done(step: &StepContext, event: &Event) -> Option<Dr
             let holders = step.durable_holders(&step.entry_at(*node, range.1)?);
             Draft::new(Sentence::OnDisk, args)
                 .with_count(step.count_voters(step.best_informed_node()?, &holders))
-                .first_reason(&[Sentence::OnDiskLeader, Sentence::CountDisks])
+                .first_true_reason(&[Sentence::OnDiskLeader, Sentence::CountDisks])
                 .suggest_step(Sentence::Forward)
                 .fall_back_to(Sentence::OnDiskFollower)
                 .reason(Sentence::CountDisks)

@@ -32,7 +32,8 @@ pub(super) fn invariant_violated(step: &StepContext, event: &Event) -> Option<Dr
     Some(with_cause(step, draft).suggest(Sentence::BrokenNext))
 }
 
-/// Adds the cause as a reason if there is exactly one: a disabled rule or a lost disk.
+/// Adds a reason that names the cause of a violation, if exactly one rule is disabled or exactly
+/// one disk was lost, but not both.
 fn with_cause(step: &StepContext, draft: Draft) -> Draft {
     let disabled: Vec<Rule> = step.lab.rules().off().collect();
     match (&disabled[..], &step.lab.nodes_without_disk()[..]) {
@@ -54,7 +55,8 @@ fn value_or_index(text: &str, index: Index) -> Arg {
     }
 }
 
-/// Describes a node that commits or applies a different entry from the one first committed there.
+/// Describes a node that commits or applies an entry that differs from the first entry committed at
+/// that index.
 fn committed_entry_replaced(step: &StepContext) -> Option<Draft> {
     let differs = |node: NodeId, index: Index| {
         let (term, text) = step.lab.committed_entry(index)?;
@@ -104,7 +106,7 @@ fn two_leaders_in_one_term(step: &StepContext) -> Option<Draft> {
     Some(Draft::new(Sentence::SameTerm, args).reason(Sentence::SameTermWhy))
 }
 
-/// Describes a committed entry that is durable on no more than half of the voters.
+/// Describes the newest committed entry if it is durable on no more than half of the voters.
 fn commit_not_durable(step: &StepContext) -> Option<Draft> {
     let index = step.lab.committed()?;
     let (term, text) = step.lab.committed_entry(index)?;

@@ -71,7 +71,7 @@ fn each_strategy_has_its_own_sentence() {
 }
 
 #[test]
-fn only_a_term_hint_names_the_search_by_term() {
+fn only_the_term_hint_strategy_refers_to_find_conflict_by_term() {
     for strategy in ProbeStrategy::ALL {
         let function = describe_handled_rejection(strategy)
             .source

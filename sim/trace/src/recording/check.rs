@@ -85,7 +85,8 @@ impl TraceChecker {
     }
 
     /// Checks the invariants that concern only the record's own node: its term never decreases, it
-    /// applies entries in order, and it votes once per term.
+    /// applies entries in order, and it votes once per term. Adds a vote that the node sends to
+    /// `granted`.
     fn check_single_node(&mut self, record: &Record, effects: &Effects) -> Vec<Violation> {
         let (node, term) = (record.node, record.term);
         let mut found = Vec::new();
@@ -179,6 +180,7 @@ impl ClusterState for CheckerView<'_> {
         Some((entry.term, &entry.data))
     }
 
+    // A trace does not say where an entry is stored, so every entry counts as durable.
     fn stores(&self, _: NodeId, _: Index, _: Term) -> bool {
         true
     }

@@ -65,7 +65,8 @@ impl IndexedTrace {
         }
     }
 
-    /// Links the records of each message, then applies and checks every record once.
+    /// Fills in `links`, `findings` and `violations` by applying and checking every record once.
+    /// Fails at the first record that contradicts the records before it.
     fn analyze(&mut self) -> Result<(), RecordError> {
         self.links = link_messages(&self.parsed.trace.records)?;
         let trace = &self.parsed.trace;

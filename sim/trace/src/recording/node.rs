@@ -75,8 +75,10 @@ impl Node {
         node
     }
 
-    /// Starts the node's process from the contents of its disk. `entries` are the entries on the
-    /// disk that differ from the records so far. Fails if the disk contradicts the known log.
+    /// Starts the node as a follower from the contents of its disk, and resets its state machine to
+    /// its snapshot. `last` and `commit` are the last index and the commit index on the disk.
+    /// `entries` are the entries on the disk that differ from the records so far. Fails if the disk
+    /// contradicts the known log.
     pub(super) fn start(
         &mut self,
         last: Index,
@@ -139,8 +141,9 @@ impl Node {
         self.next_apply = self.has_full_history.then_some(1);
     }
 
-    /// Stops the node's process and reverts its log to the one on disk if a snapshot was not
-    /// installed yet.
+    /// Stops the node's process, makes it a follower without a leader, and forgets the messages
+    /// that it received. Reverts the log to the one on disk if a snapshot was not installed yet,
+    /// and limits the commit and applied indexes to the last index.
     pub(super) fn crash(&mut self) {
         self.up = false;
         self.role = StateType::Follower;
@@ -162,7 +165,7 @@ impl Node {
     }
 
     /// Sets the role of this node, whose id is `id`, and updates whether it sees itself as the
-    /// leader.
+    /// leader. A change of role clears the votes that it received.
     pub(super) fn set_role(&mut self, id: NodeId, role: StateType) {
         if role != self.role {
             self.votes.clear();
@@ -191,8 +194,8 @@ impl Node {
     }
 
     /// Removes the entries `first..=last` from the end of the log. Returns them with the reason, as
-    /// far as the trace reveals it. Fails if the node is running and the range is not the end of
-    /// its log.
+    /// far as the trace reveals it. If the node is down, also limits its commit and applied indexes
+    /// to the remaining log. Fails if the node is running and the range is not the end of its log.
     pub(super) fn truncate(
         &mut self,
         first: Index,
@@ -253,8 +256,8 @@ impl Node {
         }
     }
 
-    /// Applies `data` at `index` to the state machine. Returns the applied entry if the log
-    /// contains that index.
+    /// Applies `data` at `index` to the state machine, whose contents become unknown if `index` is
+    /// not the next index. Returns the applied entry if the log contains that index.
     pub(super) fn apply(&mut self, index: Index, data: Payload) -> Option<Entry> {
         let known = self.log.get(index).cloned();
         let entry = Entry {
@@ -277,7 +280,8 @@ impl Node {
         self.kv_in_snapshot = self.kv.clone().filter(|kv| kv.applied() == index);
     }
 
-    /// Replaces the log in memory with a leader's snapshot. Returns the removed entries.
+    /// Replaces the log in memory with a leader's snapshot, and keeps the old log in `disk_log`
+    /// until the snapshot is installed. Returns the removed entries.
     pub(super) fn restore(&mut self, index: Index, term: Term) -> Vec<EntryView> {
         let removed = self.entries(self.log.first()..=self.log.last());
         let old = std::mem::replace(
@@ -288,7 +292,8 @@ impl Node {
         removed
     }
 
-    /// Replaces the state machine and the contents of the disk with a leader's snapshot.
+    /// Replaces the state machine and the contents of the disk with a leader's snapshot, and raises
+    /// the commit index to `index`. The contents of the state machine are unknown from then on.
     pub(super) fn install(&mut self, index: Index, term: Term) {
         self.disk_log = None;
         self.snapshot = (index, term);

@@ -204,7 +204,8 @@ impl State {
         Ok(())
     }
 
-    /// Applies a `send` or `duplicate` record.
+    /// Applies a `send` or `duplicate` record. If too many messages are then in flight, the oldest
+    /// one whose end the trace does not record counts as lost.
     fn send(
         &mut self,
         context: &RecordContext<'_>,
@@ -244,7 +245,8 @@ impl State {
     }
 }
 
-/// Updates a node's term to the record's term. Returns the previous term if the term decreases.
+/// Sets a node's term to the record's term. A change of term clears the node's vote and leader, and
+/// an increase appends a `TermChanged` event. Returns the previous term if the term decreases.
 fn update_term(state: &mut Node, record: &Record, events: &mut Vec<Event>) -> Option<Term> {
     let (node, from, to) = (record.node, state.term, record.term);
     if to != from {
@@ -256,7 +258,8 @@ fn update_term(state: &mut Node, record: &Record, events: &mut Vec<Event>) -> Op
     (to < from).then_some(from)
 }
 
-/// Applies a record that changes only its own node.
+/// Applies a record that changes only its own node, appends the resulting events to `events`, and
+/// fills in `effects`. Fails if the record contradicts the node's log.
 #[expect(clippy::too_many_lines, reason = "one flat arm per kind of record")]
 fn apply_to_node(
     state: &mut Node,

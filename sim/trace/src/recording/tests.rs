@@ -329,7 +329,7 @@ fn a_trace_can_start_in_the_middle_of_a_run() {
 }
 
 #[test]
-fn large_indexes_are_cheap() {
+fn a_trace_with_a_billion_unknown_entries_can_be_opened() {
     let header = r#"{"trace":"raftglass","version":1,"nodes":[{"node":1,"last":1000000000,"commit":1000000000}]}"#;
     let recording = open_with_header(
         header,

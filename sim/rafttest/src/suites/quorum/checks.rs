@@ -20,9 +20,10 @@ impl QuorumFns {
     };
 }
 
-/// Cross-checks the commit index of a simple configuration: by counting, as a joint configuration
-/// with an empty half, as a joint configuration with itself, and with lower indexes for the voters
-/// below it.
+/// Recomputes `index`, the commit index of a simple configuration, in four ways: by counting, as a
+/// joint configuration with an empty half, as a joint configuration with itself, and with lower
+/// indexes for the voters below it. Returns a report of the results that differ, or `""` if none
+/// do.
 pub(super) fn check_majority(
     fns: &QuorumFns,
     config: &MajorityConfig,
@@ -51,7 +52,8 @@ pub(super) fn check_majority(
     text + &check_overlays(fns, config, acked, index)
 }
 
-/// Checks that lowering an index that is below the commit index does not change the result.
+/// Checks that lowering a voter's index that is below the commit index `index` does not change the
+/// result. Returns a report of the results that differ, or `""` if none do.
 fn check_overlays(fns: &QuorumFns, config: &MajorityConfig, acked: &Acked, index: Index) -> String {
     let mut text = String::new();
     let below = |&(_, value): &(_, Index)| 0 < value && value < index;
@@ -84,9 +86,12 @@ fn committed_by_counting(config: &MajorityConfig, acked: &Acked) -> Index {
     known.get(config.len() / 2).map_or(0, |index| **index)
 }
 
-/// Returns the result that `text` formats for `config`. If swapping the halves gives a different
-/// result, that one is printed first.
-pub(super) fn with_symmetry(config: &JointConfig, text: &dyn Fn(&JointConfig) -> String) -> String {
+/// Returns `text(config)`. If swapping the two halves of `config` gives a different text, a line
+/// with that text comes first.
+pub(super) fn format_with_symmetry_check(
+    config: &JointConfig,
+    text: &dyn Fn(&JointConfig) -> String,
+) -> String {
     let swapped = JointConfig {
         incoming: config.outgoing.clone(),
         outgoing: config.incoming.clone(),

@@ -97,7 +97,7 @@ fn three_voters(acked: [Index; 3]) -> (MajorityConfig, Acked) {
 }
 
 #[test]
-fn a_wrong_commit_index_is_detected_by_every_cross_check() {
+fn a_wrong_commit_index_is_detected_by_counting_and_by_joint_quorums() {
     let fns = QuorumFns {
         majority: |_, acked| acked.values().copied().max().unwrap_or(0),
         ..QuorumFns::RAFT
