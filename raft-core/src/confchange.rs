@@ -100,7 +100,8 @@ impl Changer<'_> {
         next.check_and_return()
     }
 
-    /// Copies the current configuration and checks its invariants (etcd `checkAndCopy`).
+    /// Copies the current configuration, with `auto_leave` cleared, and checks its invariants (etcd
+    /// `checkAndCopy`).
     fn check_and_copy(&self) -> Result<Draft, ConfChangeError> {
         let draft = Draft {
             config: self.tracker.config.clone_without_auto_leave(),
@@ -191,8 +192,8 @@ impl Draft {
         }
     }
 
-    /// Removes the node from the incoming voters and the learners. An outgoing voter keeps its
-    /// `Progress` (etcd `remove`).
+    /// Removes the node from the incoming voters, the learners and `learners_next` (etcd `remove`).
+    /// Its `Progress` is removed too, unless it is an outgoing voter.
     fn remove(&mut self, id: NodeId) {
         if !self.progress.contains(id) {
             return;
@@ -205,6 +206,7 @@ impl Draft {
         }
     }
 
+    /// Fails if the draft violates an invariant of configurations.
     fn check(&self) -> Result<(), ConfChangeError> {
         invariants::check(&self.config, &self.progress)
     }

@@ -428,6 +428,7 @@ impl Default for EventLog {
 }
 
 impl EventLog {
+    /// Buffers `event`, or drops it if the buffer is at its limit.
     pub(crate) fn push(&mut self, event: RaftEvent) {
         if self.events.len() < self.limit {
             self.events.push(event);

@@ -158,9 +158,11 @@ impl<S: Storage> RaftLog<S> {
         id >= self.last_entry_id()
     }
 
-    /// Appends a leader's entries if this log contains the previous entry `prev`, and advances the
-    /// commit index as far as the entries reach (etcd `maybeAppend`). Returns the last index known
-    /// to match the leader's log, or `None` if this log does not contain `prev`.
+    /// Appends a leader's entries if this log contains the previous entry `prev`, replacing any
+    /// conflicting entries (etcd `maybeAppend`). Advances the commit index to `committed`, but not
+    /// past the last of the entries. Returns the last index known to match the leader's log, or
+    /// `None` if this log does not contain `prev`. Fails if an entry conflicts with a committed
+    /// one.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(crate) fn maybe_append(
         &mut self,
@@ -237,8 +239,8 @@ impl<S: Storage> RaftLog<S> {
         Some(last.index)
     }
 
-    /// Moves `entries` into the log, except for the first `skip` (etcd `append`). Panics if that
-    /// would overwrite a committed entry.
+    /// Moves `entries` into the log, except for the first `skip`, replacing any existing entries
+    /// from that index on (etcd `append`). Panics if that would overwrite a committed entry.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(crate) fn append(&mut self, entries: &mut Entries, skip: usize, events: &mut EventLog) {
         match (skip, entries.take_one()) {
@@ -248,12 +250,14 @@ impl<S: Storage> RaftLog<S> {
         }
     }
 
+    /// Implements [`append`](Self::append) for a single entry.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn append_one(&mut self, entry: Entry, events: &mut EventLog) {
         self.assert_uncommitted(entry.index);
         self.unstable.push(entry, events);
     }
 
+    /// Implements [`append`](Self::append) for any number of entries.
     #[inline(never)]
     fn append_many(&mut self, entries: &mut Entries, skip: usize, events: &mut EventLog) {
         let Some(from) = entries.get(skip).map(|entry| entry.index) else {
@@ -275,7 +279,7 @@ impl<S: Storage> RaftLog<S> {
     }
 
     /// Returns the index of the first of `entries` that is missing from this log or has a different
-    /// term in it (etcd `findConflict`).
+    /// term in it (etcd `findConflict`). A different term is also logged as an event.
     fn find_conflict(&self, entries: &[Entry], events: &mut EventLog) -> Option<Index> {
         let entry = entries.iter().find(|entry| !self.match_term(entry.id()))?;
         if entry.index <= self.last_index() {

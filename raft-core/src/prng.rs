@@ -32,6 +32,7 @@ impl Prng {
 mod tests {
     use super::Prng;
 
+    /// Returns the first 64 random numbers below 10 for this seed and node id.
     fn draws(seed: u64, id: u64) -> Vec<u64> {
         let mut prng = Prng::new(seed, id);
         (0..64).map(|_| prng.below(10)).collect()

@@ -240,8 +240,10 @@ impl<S: Storage> Raft<S> {
         Ok(())
     }
 
-    /// Moves to `term` and resets the leader, timers, votes, `Progress` and pending reads (etcd
-    /// `reset`). The node's own vote is cleared only if the term changes.
+    /// Moves to `term` and resets the leader, timers, votes, `Progress`, unconfirmed reads,
+    /// `pending_conf_index` and uncommitted size (etcd `reset`). Also aborts any leadership
+    /// transfer and picks a new randomized election timeout. The node's own vote is cleared only if
+    /// the term changes.
     fn reset(&mut self, term: Term) {
         if self.term != term {
             self.term = term;
@@ -303,7 +305,8 @@ impl<S: Storage> Raft<S> {
         });
     }
 
-    /// Becomes a pre-candidate without changing the term, vote or timers (thesis, section 9.6; etcd
+    /// Becomes a pre-candidate, forgetting the leader and the votes received so far. The term, the
+    /// node's own vote and the timers are unchanged (thesis, section 9.6; etcd
     /// `becomePreCandidate`).
     pub(crate) fn become_pre_candidate(&mut self) {
         assert!(

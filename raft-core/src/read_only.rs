@@ -129,6 +129,8 @@ mod tests {
         assert!(reads.heartbeat_context().is_nil());
     }
 
+    /// Checks only that a response with too high a number confirms no more reads than are queued.
+    /// No read is added after the response.
     #[test]
     fn unsolicited_responses_do_not_confirm_future_reads() {
         let mut reads = read_only(1);

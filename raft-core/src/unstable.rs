@@ -92,6 +92,7 @@ impl Unstable {
         self.entries.get(position).map(|entry| entry.term)
     }
 
+    /// Returns whether some entries are not being persisted yet.
     pub(crate) fn has_next_entries(&self) -> bool {
         self.offset_in_progress < self.end()
     }

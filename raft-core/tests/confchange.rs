@@ -42,6 +42,7 @@ impl Command {
 }
 
 impl Model {
+    /// Applies the last operation on each node, skipping node 0 and `ConfChangeUpdateNode`.
     fn apply(&mut self, changes: &[ConfChangeSingle]) {
         use ConfChangeType::{ConfChangeAddLearnerNode, ConfChangeAddNode, ConfChangeUpdateNode};
         let counts = |change: &&ConfChangeSingle| {

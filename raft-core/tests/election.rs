@@ -16,7 +16,7 @@ fn check_quorum(config: &mut Config) {
 }
 
 #[test]
-fn a_pre_vote_changes_neither_term_nor_vote_nor_timers() {
+fn granting_a_pre_vote_keeps_the_term_vote_and_election_timer() {
     let mut cluster = Cluster::with_config(3, pre_vote);
     cluster.node_mut(1).campaign().unwrap();
     assert_eq!((cluster.state(1), cluster.term(1)), (PreCandidate, 0));
@@ -144,7 +144,7 @@ fn a_pre_vote_from_an_earlier_term_gets_an_explicit_rejection() {
 }
 
 /// Returns a `MsgSnap` to node 1 with a snapshot at index 5 and term 1.
-fn snapshot(message_term: Term) -> Message {
+fn snapshot_message(message_term: Term) -> Message {
     let mut snapshot = Snapshot::default();
     snapshot.metadata.conf_state = ConfState::from_voters([1, 2, 3]);
     (snapshot.metadata.index, snapshot.metadata.term) = (5, 1);
@@ -157,7 +157,7 @@ fn snapshot(message_term: Term) -> Message {
 #[test]
 fn a_follower_with_a_snapshot_to_install_does_not_campaign() {
     let mut cluster = Cluster::new(3);
-    cluster.step(snapshot(1));
+    cluster.step(snapshot_message(1));
     cluster.node_mut(1).campaign().unwrap();
     assert_eq!(cluster.state(1), Follower);
     cluster.handle_ready(1);
@@ -170,7 +170,7 @@ fn a_follower_with_a_snapshot_to_install_does_not_campaign() {
 fn a_snapshot_with_a_later_term_than_its_message_is_accepted() {
     // A bootstrap snapshot has term 1 while its node is still in term 0.
     let mut cluster = Cluster::new(3);
-    cluster.step(snapshot(0));
+    cluster.step(snapshot_message(0));
     assert_eq!(cluster.committed(1), 5);
 }
 
@@ -265,7 +265,7 @@ fn without_forwarding_or_a_leader_proposals_are_dropped() {
 }
 
 #[test]
-fn a_read_before_the_first_commit_of_the_term_is_held() {
+fn a_read_waits_for_the_first_commit_of_the_term() {
     let mut cluster = Cluster::with_logs(&[&[1, 1], &[1, 1], &[]], |_| ());
     cluster.node_mut(1).campaign().unwrap();
     take_messages(cluster.node_mut(1));
@@ -309,7 +309,7 @@ fn lease_based_reads_are_served_at_once() {
 }
 
 #[test]
-fn malformed_messages_are_rejected_and_change_nothing() {
+fn malformed_messages_are_rejected_and_leave_the_log_unchanged() {
     let mut cluster = Cluster::with_logs(&[&[1, 1], &[], &[]], |_| ());
     cluster.step_and_take_messages(with_commit(1, append(2, 1, 1, id(1, 2), &[])));
     let mut gap = append(2, 1, 1, id(1, 1), &[1, 1]);

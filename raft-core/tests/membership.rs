@@ -13,6 +13,7 @@ fn v1(change: &str) -> ConfChange {
     }
 }
 
+/// Returns node `id`'s active configuration as text, such as `voters=(1 2 3)`.
 fn config_text(cluster: &Cluster, id: u64) -> String {
     cluster.node(id).raft().trk().config().to_string()
 }
@@ -39,7 +40,7 @@ fn a_new_member_is_probed_from_the_last_entry_and_counts_as_active() {
 }
 
 #[test]
-fn an_added_node_catches_up_and_votes() {
+fn an_added_voter_catches_up_and_counts_towards_the_quorum() {
     let mut cluster = with_spares(2, 3);
     cluster.propose(1, "before");
     cluster.propose_conf_change(1, v1("v3"));

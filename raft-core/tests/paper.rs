@@ -31,7 +31,7 @@ fn every_role_becomes_a_follower_on_a_later_term() {
 
 /// Section 5.1: a request from an earlier term has no effect.
 #[test]
-fn a_message_of_an_earlier_term_changes_nothing() {
+fn an_append_from_an_earlier_term_leaves_the_log_unchanged_and_gets_no_response() {
     let mut cluster = Cluster::with_logs(&[&[1, 2], &[1, 2], &[1, 2]], |_| ());
     let before = cluster.node(1).raft().log().clone();
     cluster.step(append(2, 1, 1, id(1, 1), &[1]));
@@ -133,10 +133,10 @@ fn a_candidate_follows_the_leader_of_its_term() {
     assert_eq!((raft.state(), raft.lead(), raft.vote()), (Follower, 2, 1));
 }
 
-/// Section 5.2: election timeouts are drawn from an interval.
+/// Section 5.2: election timeouts are chosen at random from an interval.
 #[test]
-fn timeouts_are_drawn_from_the_interval_and_differ_between_nodes() {
-    let mut drawn = BTreeSet::new();
+fn randomized_timeouts_cover_exactly_the_interval() {
+    let mut seen = BTreeSet::new();
     for seed in 0..40 {
         let cluster = Cluster::with_config(3, |config| config.election_seed = seed);
         let timeouts = [1, 2, 3].map(|id| cluster.node(id).raft().randomized_election_timeout());
@@ -144,9 +144,9 @@ fn timeouts_are_drawn_from_the_interval_and_differ_between_nodes() {
             timeouts.iter().all(|timeout| (10..20).contains(timeout)),
             "{timeouts:?}"
         );
-        drawn.extend(timeouts);
+        seen.extend(timeouts);
     }
-    assert_eq!(drawn, (10..20).collect());
+    assert_eq!(seen, (10..20).collect());
 }
 
 /// Section 5.2: randomized timeouts make split votes rare and short.

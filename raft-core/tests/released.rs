@@ -7,6 +7,7 @@ use raft_core::{
 };
 use std::path::Path;
 
+/// Returns the contents of a file in the repository's `released` directory.
 fn read_released(file: &str) -> String {
     let path = Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("../released")

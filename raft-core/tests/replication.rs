@@ -37,12 +37,13 @@ fn heartbeat_response(from: u64) -> Message {
     message(MsgHeartbeatResp, from, 1, 1)
 }
 
+/// Proposes `count` entries of one byte each.
 fn propose(node: &mut Node, count: usize) {
     (0..count).for_each(|_| node.propose("x").unwrap());
 }
 
 /// Handles the pending `Ready` and returns the number of entries in each message to node 2.
-fn entries_to_2(node: &mut Node) -> Vec<usize> {
+fn take_entry_counts_to_node_2(node: &mut Node) -> Vec<usize> {
     let to_2 = take_messages(node).into_iter().filter(|m| m.to == 2);
     to_2.map(|m| m.entries.len()).collect()
 }
@@ -125,10 +126,10 @@ fn a_full_window_lets_one_empty_append_through_per_heartbeat() {
     node.step(ack(2, 1)).unwrap();
     take_messages(&mut node);
     propose(&mut node, 3);
-    assert_eq!(entries_to_2(&mut node), [1, 1]);
+    assert_eq!(take_entry_counts_to_node_2(&mut node), [1, 1]);
     assert!(progress(&node, 2).is_paused());
     node.step(heartbeat_response(2)).unwrap();
-    assert_eq!(entries_to_2(&mut node), [0]);
+    assert_eq!(take_entry_counts_to_node_2(&mut node), [0]);
     assert_eq!(
         progress(&node, 2).inflights.count(),
         2,
@@ -136,7 +137,7 @@ fn a_full_window_lets_one_empty_append_through_per_heartbeat() {
     );
     assert!(progress(&node, 2).is_paused());
     node.step(ack(2, 2)).unwrap();
-    assert_eq!(entries_to_2(&mut node), [1]);
+    assert_eq!(take_entry_counts_to_node_2(&mut node), [1]);
 }
 
 #[test]
@@ -201,7 +202,11 @@ fn appends_respect_the_size_limit_but_carry_at_least_one_entry() {
         propose(&mut node, 2);
         take_messages(&mut node);
         node.step(ack(2, 0)).unwrap();
-        assert_eq!(entries_to_2(&mut node), counts, "limit {limit}");
+        assert_eq!(
+            take_entry_counts_to_node_2(&mut node),
+            counts,
+            "limit {limit}"
+        );
     }
 }
 
@@ -301,8 +306,9 @@ fn no_snapshot_is_sent_to_a_peer_that_may_be_down() {
     assert!(progress.is_paused(), "the next heartbeat is awaited");
 }
 
-/// Takes the node's `Ready` and returns its message to the append thread.
-fn storage_append(node: &mut Node) -> Message {
+/// Takes the node's `Ready` and returns its message to the append thread. The rest of the `Ready`
+/// is discarded.
+fn take_storage_append(node: &mut Node) -> Message {
     let messages = node.ready().messages;
     let to_append = |m: &Message| m.to == LOCAL_APPEND_THREAD;
     messages
@@ -328,7 +334,7 @@ fn acknowledgements_and_rejections_both_wait_for_the_write() {
 }
 
 #[test]
-fn asynchronous_application_never_runs_ahead_of_storage() {
+fn with_async_writes_entries_are_applied_only_after_they_are_persisted() {
     let mut node = follower(|config| config.async_storage_writes = true);
     let request = append(2, 1, 1, id(0, 0), &[1, 1]);
     node.step(with_commit(2, request)).unwrap();
@@ -348,9 +354,9 @@ fn asynchronous_application_never_runs_ahead_of_storage() {
 fn a_report_of_an_earlier_term_does_not_make_entries_stable() {
     let mut node = follower(|config| config.async_storage_writes = true);
     node.step(append(2, 1, 1, id(0, 0), &[1])).unwrap();
-    let first = storage_append(&mut node);
+    let first = take_storage_append(&mut node);
     node.step(message(MsgHeartbeat, 3, 1, 2)).unwrap();
-    let second = storage_append(&mut node);
+    let second = take_storage_append(&mut node);
     node.storage_mut().append(&first.entries).unwrap();
     let report = |work: &Message| work.responses.last().unwrap().clone();
     node.step(report(&first)).unwrap();
@@ -371,9 +377,9 @@ fn a_report_of_an_earlier_term_does_not_make_entries_stable() {
 fn entries_being_written_are_not_written_again_unless_they_are_replaced() {
     let mut node = follower(|config| config.async_storage_writes = true);
     node.step(append(2, 1, 1, id(0, 0), &[1, 1, 1])).unwrap();
-    assert_eq!(storage_append(&mut node).entries.len(), 3);
+    assert_eq!(take_storage_append(&mut node).entries.len(), 3);
     node.step(append(3, 1, 2, id(1, 1), &[2, 2])).unwrap();
-    let rewritten: Vec<_> = storage_append(&mut node)
+    let rewritten: Vec<_> = take_storage_append(&mut node)
         .entries
         .iter()
         .map(Entry::id)

@@ -9,12 +9,13 @@ fn with_and_without<T>(rule: Rule, scenario: impl Fn(Rules) -> T) -> (T, T) {
     (scenario(Rules::default()), scenario(Rules::without(rule)))
 }
 
-fn set_rules(rules: Rules) -> impl Fn(&mut Config) {
+/// Returns a function that sets `rules` in a node's config.
+fn with_rules(rules: Rules) -> impl Fn(&mut Config) {
     move |config| config.rules = rules
 }
 
 #[test]
-fn own_term_commit_keeps_old_entries_uncommitted_until_one_of_the_leaders_term_is() {
+fn own_term_commit_never_commits_an_entry_of_an_earlier_term_on_its_own() {
     let scenario = |rules| {
         let mut cluster = Cluster::with_logs(&[&[1, 2], &[1], &[1]], |config| {
             config.rules = rules;
@@ -37,7 +38,7 @@ fn own_term_commit_keeps_old_entries_uncommitted_until_one_of_the_leaders_term_i
 #[test]
 fn log_matching_check_rejects_a_mismatching_previous_entry() {
     let scenario = |rules| {
-        let mut cluster = Cluster::with_logs(&[&[1, 1], &[], &[]], set_rules(rules));
+        let mut cluster = Cluster::with_logs(&[&[1, 1], &[], &[]], with_rules(rules));
         cluster.step_and_take_messages(append(2, 1, 3, id(2, 2), &[3]));
         cluster.log_terms(1)
     };
@@ -48,7 +49,7 @@ fn log_matching_check_rejects_a_mismatching_previous_entry() {
 #[test]
 fn up_to_date_vote_rejects_a_candidate_with_an_outdated_log() {
     let scenario = |rules| {
-        let mut cluster = Cluster::with_logs(&[&[1, 1], &[], &[]], set_rules(rules));
+        let mut cluster = Cluster::with_logs(&[&[1, 1], &[], &[]], with_rules(rules));
         cluster.step_and_take_messages(message(MsgVote, 2, 1, 5))[0].reject
     };
     assert_eq!(
@@ -60,7 +61,7 @@ fn up_to_date_vote_rejects_a_candidate_with_an_outdated_log() {
 #[test]
 fn one_vote_per_term_rejects_a_second_candidate() {
     let scenario = |rules| {
-        let mut cluster = Cluster::with_config(3, set_rules(rules));
+        let mut cluster = Cluster::with_config(3, with_rules(rules));
         let mut response =
             |from| cluster.step_and_take_messages(message(MsgVote, from, 1, 1))[0].reject;
         (response(2), response(3))
@@ -72,7 +73,7 @@ fn one_vote_per_term_rejects_a_second_candidate() {
 #[test]
 fn quorum_size_needs_more_than_half() {
     let scenario = |rules| {
-        let mut cluster = Cluster::with_config(4, set_rules(rules));
+        let mut cluster = Cluster::with_config(4, with_rules(rules));
         cluster.isolated.extend([3, 4]);
         cluster.node_mut(1).campaign().unwrap();
         cluster.run();
@@ -85,7 +86,7 @@ fn quorum_size_needs_more_than_half() {
 #[test]
 fn joint_quorum_needs_a_majority_of_the_old_voters_too() {
     let scenario = |rules| {
-        let mut cluster = Cluster::with_config(5, set_rules(rules));
+        let mut cluster = Cluster::with_config(5, with_rules(rules));
         cluster.elect(1);
         cluster.propose_conf_change(1, explicit_joint("r3 r4 r5"));
         let before = cluster.committed(1);
@@ -99,7 +100,7 @@ fn joint_quorum_needs_a_majority_of_the_old_voters_too() {
 #[test]
 fn read_quorum_round_confirms_leadership_before_a_read() {
     let scenario = |rules| {
-        let mut cluster = Cluster::with_config(3, set_rules(rules));
+        let mut cluster = Cluster::with_config(3, with_rules(rules));
         cluster.elect(1);
         cluster.isolated.insert(1);
         cluster.node_mut(1).read_index("r");
@@ -112,7 +113,7 @@ fn read_quorum_round_confirms_leadership_before_a_read() {
 fn read_after_own_commit_waits_for_the_first_commit_of_the_term() {
     let scenario = |mut rules: Rules| {
         rules.set(Rule::ReadQuorumRound, false);
-        let mut cluster = Cluster::with_config(3, set_rules(rules));
+        let mut cluster = Cluster::with_config(3, with_rules(rules));
         cluster.node_mut(1).campaign().unwrap();
         while cluster.state(1) != Leader {
             assert!(cluster.round(), "the votes are still in flight");
@@ -126,7 +127,7 @@ fn read_after_own_commit_waits_for_the_first_commit_of_the_term() {
 #[test]
 fn heartbeat_commit_limit_caps_the_commit_index_at_match() {
     let scenario = |rules| {
-        let mut cluster = Cluster::with_config(3, set_rules(rules));
+        let mut cluster = Cluster::with_config(3, with_rules(rules));
         cluster.elect(1);
         cluster.isolated.insert(3);
         cluster.propose(1, "x");
@@ -142,7 +143,7 @@ fn heartbeat_commit_limit_caps_the_commit_index_at_match() {
 #[test]
 fn truncate_only_on_conflict_keeps_entries_after_a_delayed_append() {
     let scenario = |rules| {
-        let mut cluster = Cluster::with_logs(&[&[1, 1, 1], &[], &[]], set_rules(rules));
+        let mut cluster = Cluster::with_logs(&[&[1, 1, 1], &[], &[]], with_rules(rules));
         cluster.step(append(2, 1, 2, id(1, 1), &[1]));
         cluster.log_terms(1).len()
     };
@@ -155,7 +156,7 @@ fn truncate_only_on_conflict_keeps_entries_after_a_delayed_append() {
 #[test]
 fn append_commit_limit_caps_the_commit_index_at_the_last_matching_entry() {
     let scenario = |rules| {
-        let mut cluster = Cluster::with_logs(&[&[1, 1, 1], &[], &[]], set_rules(rules));
+        let mut cluster = Cluster::with_logs(&[&[1, 1, 1], &[], &[]], with_rules(rules));
         cluster.step(with_commit(3, append(2, 1, 2, id(1, 1), &[])));
         cluster.committed(1)
     };

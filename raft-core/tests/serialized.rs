@@ -26,7 +26,7 @@ fn nil_and_empty_payloads_stay_distinct() {
 }
 
 #[test]
-fn a_message_round_trips_with_all_its_fields() {
+fn a_message_round_trips_with_entries_snapshot_context_and_responses() {
     let mut snapshot = Snapshot::default();
     snapshot.metadata.index = 7;
     snapshot.metadata.conf_state = ConfState::from_voters([1, 2, 3]);

@@ -22,8 +22,9 @@ struct SafetyChecker {
 }
 
 impl SafetyChecker {
-    /// Asserts Election Safety, State Machine Safety, Log Matching and the order of each node's
-    /// indexes.
+    /// Asserts Election Safety, State Machine Safety, Log Matching, the order of each node's
+    /// indexes, and that no follower lost an acknowledged entry. Records the current leaders,
+    /// applied entries and commit indexes for later checks.
     fn check(&mut self, cluster: &Cluster) {
         for (&id, node) in &cluster.nodes {
             let raft = node.raft();
@@ -77,6 +78,7 @@ fn check_acknowledged(cluster: &Cluster) {
     }
 }
 
+/// Asserts that any two logs with the same term at an index have the same terms before it.
 fn check_log_matching(cluster: &Cluster) {
     let logs: Vec<_> = cluster
         .nodes
@@ -92,8 +94,9 @@ fn check_log_matching(cluster: &Cluster) {
 }
 
 /// Drives a cluster with random ticks, proposals, membership changes and restarts, and with lost,
-/// duplicated and reordered messages. One in `fail_one_in` storage reads fails, or none if it is 0.
-/// A failed read makes the node panic, and it is then restarted.
+/// duplicated and reordered messages. Asserts the safety properties after every step. One in
+/// `fail_one_in` storage reads fails, or none if it is 0. A failed read makes the node panic, and
+/// it is then restarted.
 fn run_swarm(seed: u64, fail_one_in: u64) {
     let mut rng = Prng::new(seed, 0);
     let strategy = ProbeStrategy::ALL[rng.below(3) as usize];
@@ -134,7 +137,8 @@ fn run_swarm(seed: u64, fail_one_in: u64) {
     );
 }
 
-/// Performs one random action. Returns false if the action is to restart the chosen node.
+/// Performs one random action on a random node, which becomes `last_active`. Returns false if the
+/// chosen action is a restart of that node, which the caller must perform.
 fn random_action(cluster: &mut Cluster, rng: &mut Prng, step: u64) -> bool {
     let size = cluster.nodes.len() as u64;
     let (id, other) = (1 + rng.below(size), 1 + rng.below(size));
@@ -309,8 +313,9 @@ pub(crate) fn arbitrary_message() -> impl Strategy<Value = Message> {
     )
 }
 
-/// Steps each message and handles the resulting `Ready`, ignoring snapshots that the storage
-/// rejects.
+/// Steps each message and persists the resulting `Ready`, ignoring snapshots that the storage
+/// rejects. After every fourth message, the node also ticks and campaigns. Formats all events, to
+/// check that formatting does not panic.
 fn step_all(mut node: RawNode<MemoryStorage>, messages: Vec<Message>, is_async: bool) {
     for (round, message) in messages.into_iter().enumerate() {
         let _ = node.step(message);

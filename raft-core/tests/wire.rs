@@ -141,7 +141,7 @@ fn nested_responses_are_rejected() {
 
 /// Normalizes a message as encoding and decoding do: `type_set` is derived from the entry type, and
 /// an empty snapshot becomes `None`.
-fn as_received(mut message: Message) -> Message {
+fn normalize_for_wire(mut message: Message) -> Message {
     let explicit = |entry: &Entry| Entry {
         type_set: entry.entry_type != EntryType::EntryNormal,
         ..entry.clone()
@@ -171,7 +171,7 @@ proptest! {
 
     #[test]
     fn arbitrary_messages_round_trip(message in arbitrary_message()) {
-        prop_assert_eq!(Message::decode(&message.encode()), Ok(as_received(message)));
+        prop_assert_eq!(Message::decode(&message.encode()), Ok(normalize_for_wire(message)));
     }
 
     #[test]

@@ -32,7 +32,8 @@ impl Disk {
         }
     }
 
-    /// Opens the log file of a restarting node and replays its records.
+    /// Opens the log file of a restarting node and replays its records. The file is then rewritten
+    /// as a single record, which discards a torn write at its end.
     pub(crate) fn open(path: &Path) -> Result<Self> {
         let (bytes, mut stored) = (fs::read(path)?, MemoryStorage::new());
         let mut rest = &bytes[..];
@@ -42,12 +43,13 @@ impl Disk {
         Self::from_storage(path, stored)
     }
 
-    /// Returns the contents of the file.
+    /// Returns the in-memory copy of the file's contents.
     pub(crate) fn stored(&self) -> &MemoryStorage {
         &self.stored
     }
 
-    /// Writes a record and syncs it. A record with a snapshot rewrites the whole file.
+    /// Applies a record to the in-memory copy, appends it to the file and syncs the file. A record
+    /// with a snapshot rewrites the whole file, and one with nothing to persist is skipped.
     pub(crate) fn save(&mut self, record: &Message) -> Result<()> {
         let changes = record.hard_state().is_some() || !record.entries.is_empty();
         if !changes && record.snapshot.is_none() {
@@ -90,8 +92,8 @@ pub(crate) fn apply_record(storage: &mut MemoryStorage, record: &Message) -> Res
     Ok(())
 }
 
-/// Atomically replaces the file with a single record that holds all of `stored`. A crash leaves
-/// either the old file or the new one.
+/// Atomically replaces the file with a single record that holds all of `stored`, and returns the
+/// new file, open for appending. A crash leaves either the old file or the new one.
 fn rewrite_file(path: &Path, stored: &MemoryStorage) -> Result<File> {
     let (state, snapshot) = (stored.hard_state(), stored.snapshot()?);
     let everything = Message {
@@ -121,7 +123,8 @@ fn encode_record(record: &Message) -> Vec<u8> {
     [&length[..], &sums[0], &bytes, &sums[1]].concat()
 }
 
-/// Consumes the next record from `rest`. Returns `None` at the end of the log.
+/// Consumes the next record from `rest`. Returns `None` at the end of the log or at a torn write,
+/// and fails if the record is corrupted.
 fn next_record<'a>(rest: &mut &'a [u8]) -> Result<Option<&'a [u8]>> {
     match take_checksummed(rest, size_of::<u64>())? {
         Some(length) => take_checksummed(rest, u64::from_le_bytes(length.try_into()?).try_into()?),
@@ -129,9 +132,9 @@ fn next_record<'a>(rest: &mut &'a [u8]) -> Result<Option<&'a [u8]>> {
     }
 }
 
-/// Consumes `length` bytes and their checksum from `rest`. Returns `None` for a torn write: the
-/// file ends early, or continues with zeros because it grew before its data was written. Such a
-/// record was never synced, so no node relies on it.
+/// Consumes `length` bytes and their checksum from `rest`, and fails if the checksum is wrong.
+/// Returns `None` for a torn write: the file ends early, or continues with zeros because it grew
+/// before its data was written. Such a record was never synced, so no node relies on it.
 fn take_checksummed<'a>(rest: &mut &'a [u8], length: usize) -> Result<Option<&'a [u8]>> {
     let Some((bytes, tail)) = rest.split_at_checked(length) else {
         return Ok(None);

@@ -44,38 +44,40 @@ pub(crate) fn run_scenario(async_writes: bool) -> Result<u64> {
     fs::create_dir(&cluster.directory)?;
     println!("Nodes 1, 2 and 3 found a cluster, and count to 30");
     for id in [1, 2, 3] {
-        cluster.create(id, MemoryStorage::for_founders([1, 2, 3]))?;
+        cluster.create_node(id, MemoryStorage::for_founders([1, 2, 3]))?;
     }
     for client in (1..=3).cycle().take(30) {
-        cluster.add(client, 1)?;
+        cluster.add_to_counter(client, 1)?;
     }
     let leader = cluster.leader().ok_or("nobody leads")?;
     println!("Node {leader} leads and crashes; the others go on");
     cluster.servers.remove(&leader);
-    cluster.add(1, 10)?;
+    cluster.add_to_counter(1, 10)?;
     println!("Node 4 joins: it begins with nothing and gets a snapshot");
-    cluster.create(4, MemoryStorage::new())?;
+    cluster.create_node(4, MemoryStorage::new())?;
     cluster.change_membership(ConfChangeType::ConfChangeAddNode, 4)?;
     cluster.wait_for_value(4, 40)?;
     println!("Node {leader} comes back with what its disk has, and gets a snapshot, too");
-    cluster.open(leader)?;
+    cluster.restart_node(leader)?;
     cluster.wait_for_value(leader, 40)?;
     println!("The disk of node 4 is full: it stops, and comes back when there is room");
     cluster.servers[&4].disk_is_full.store(true, Relaxed);
-    cluster.add(1, 1)?;
+    cluster.add_to_counter(1, 1)?;
     cluster.tick_until("a full disk ends its node", |cluster| {
         Ok(!cluster.servers.contains_key(&4))
     })?;
-    cluster.open(4)?;
+    cluster.restart_node(4)?;
     cluster.wait_for_value(4, 41)?;
     println!("Node 1 leaves for ever: its id is not used again");
     cluster.change_membership(ConfChangeType::ConfChangeRemoveNode, 1)?;
     cluster.servers.remove(&1);
-    cluster.add(2, 1)?;
+    cluster.add_to_counter(2, 1)?;
     println!("The power fails, and all start again");
     cluster.servers.clear();
-    [2, 3, 4].into_iter().try_for_each(|id| cluster.open(id))?;
-    let value = cluster.read()?;
+    [2, 3, 4]
+        .into_iter()
+        .try_for_each(|id| cluster.restart_node(id))?;
+    let value = cluster.read_counter()?;
     fs::remove_dir_all(&cluster.directory)?;
     Ok(value)
 }
@@ -92,36 +94,42 @@ struct Cluster {
 }
 
 impl Cluster {
+    /// Returns the path of node `id`'s log file.
     fn path(&self, id: NodeId) -> PathBuf {
         self.directory.join(format!("{id}.log"))
     }
 
     /// Starts a node for the first time.
-    fn create(&mut self, id: NodeId, storage: MemoryStorage) -> Result<()> {
+    fn create_node(&mut self, id: NodeId, storage: MemoryStorage) -> Result<()> {
         self.start(id, Disk::create(&self.path(id), storage)?)
     }
 
     /// Restarts a node from its log file.
-    fn open(&mut self, id: NodeId) -> Result<()> {
+    fn restart_node(&mut self, id: NodeId) -> Result<()> {
         self.start(id, Disk::open(&self.path(id))?)
     }
 
+    /// Starts a server on `disk` and adds it to the running servers.
     fn start(&mut self, id: NodeId, disk: Disk) -> Result<()> {
         let server = Server::start(id, disk, self.async_writes)?;
         self.servers.insert(id, server);
         Ok(())
     }
 
-    /// Ticks the cluster until `holds` returns true. `what` describes the condition in the timeout
-    /// error.
-    fn tick_until(&mut self, what: &str, holds: impl Fn(&mut Self) -> Result<bool>) -> Result<()> {
+    /// Ticks the cluster until `condition` returns true, and fails after 1,000 ticks. `description`
+    /// names the condition in that error.
+    fn tick_until(
+        &mut self,
+        description: &str,
+        condition: impl Fn(&mut Self) -> Result<bool>,
+    ) -> Result<()> {
         for _ in 0..1_000 {
-            if holds(self)? {
+            if condition(self)? {
                 return Ok(());
             }
             self.tick()?;
         }
-        Err(format!("it never came to pass that {what}").into())
+        Err(format!("it never came to pass that {description}").into())
     }
 
     /// Ticks the cluster until the counter on node `id` equals `value`.
@@ -163,6 +171,7 @@ impl Cluster {
         });
     }
 
+    /// Decodes and delivers every message in flight, in order.
     fn deliver_all(&mut self) -> Result<()> {
         while let Some(bytes) = self.network.pop_front() {
             self.deliver(Message::decode(&bytes)?);
@@ -203,6 +212,7 @@ impl Cluster {
         Ok(self.servers.values_mut().next().ok_or("all are down")?)
     }
 
+    /// Returns the first running node that considers itself the leader.
     fn leader(&self) -> Option<NodeId> {
         let is_leader = |server: &Server| server.raft.raft().state() == StateType::Leader;
         let mut servers = self.servers.iter();
@@ -211,7 +221,7 @@ impl Cluster {
 
     /// Adds `amount` to the counter on behalf of `client`. Retries until the request is applied,
     /// because it can be lost. The request number ensures that it counts only once.
-    fn add(&mut self, client: u64, amount: u64) -> Result<()> {
+    fn add_to_counter(&mut self, client: u64, amount: u64) -> Result<()> {
         self.requests += 1;
         let request = self.requests;
         self.tick_until("a request is done", |cluster| {
@@ -226,7 +236,7 @@ impl Cluster {
     }
 
     /// Performs a linearizable read of the counter. Retries, because a read can be lost silently.
-    fn read(&mut self) -> Result<u64> {
+    fn read_counter(&mut self) -> Result<u64> {
         for _ in 0..100 {
             self.any_server()?.start_read();
             for _ in 0..10 {

@@ -55,9 +55,9 @@ impl Counter {
     }
 }
 
-/// Parses the space-separated numbers in an entry or a snapshot. A no-op entry or invalid data
-/// gives no numbers instead of an error, because a failure to apply would repeat after every
-/// restart.
+/// Parses the space-separated numbers in an entry or a snapshot, up to the first word that is not a
+/// number. Invalid data is not an error, because a failure to apply would repeat after every
+/// restart. A no-op entry gives no numbers.
 fn parse_numbers(data: &[u8]) -> Vec<u64> {
     let text = std::str::from_utf8(data).unwrap_or_default();
     text.split(' ')
@@ -105,7 +105,7 @@ impl Server {
             disk_is_full: disk.is_full.clone(),
             writer: Writer::new(disk, async_writes),
         };
-        server.load(&snapshot);
+        server.load_snapshot(&snapshot);
         Ok(server)
     }
 
@@ -131,7 +131,8 @@ impl Server {
         (read.index <= self.applied).then_some(self.counter.value)
     }
 
-    /// Handles every pending `Ready` and returns the messages to send.
+    /// Handles every pending `Ready`, taking a snapshot whenever one is due, and returns the
+    /// messages to send.
     pub(crate) fn handle_pending_work(&mut self) -> Result<Vec<Message>> {
         let mut messages = Vec::new();
         while self.raft.has_ready() {
@@ -140,13 +141,14 @@ impl Server {
                 Writer::Direct(_) => self.handle_ready(ready)?,
                 Writer::Thread { .. } => self.handle_async_ready(*ready)?,
             });
-            self.take_snapshot()?;
+            self.snapshot_if_due()?;
         }
         Ok(messages)
     }
 
-    /// Handles a `Ready` with synchronous writes: persists first and advances last. Returns the
-    /// messages, which may be sent at any time after the write.
+    /// Handles a `Ready` with synchronous writes: persists it, records its confirmed reads, applies
+    /// its committed entries and advances. Returns its messages, which may be sent at any time
+    /// after the write.
     fn handle_ready(&mut self, mut ready: Box<Ready>) -> Result<Vec<Message>> {
         let state = ready.hard_state.unwrap_or_default();
         let record = Message {
@@ -171,18 +173,19 @@ impl Server {
     pub(crate) fn on_saved(&mut self, record: &Message) -> Result<()> {
         apply_record(self.raft.storage_mut(), record)?;
         if let Some(snapshot) = &record.snapshot {
-            self.load(snapshot);
+            self.load_snapshot(snapshot);
         }
         Ok(())
     }
 
-    /// Replaces the counter with the state in `snapshot`.
-    fn load(&mut self, snapshot: &Snapshot) {
+    /// Replaces the counter and the applied index with those of `snapshot`.
+    fn load_snapshot(&mut self, snapshot: &Snapshot) {
         self.applied = snapshot.metadata.index;
         self.counter = Counter::from_data(snapshot.data.as_slice());
     }
 
-    /// Applies committed entries to the counter, and membership changes to the Raft node.
+    /// Applies committed entries to the counter and membership changes to the Raft node, and
+    /// advances the applied index.
     pub(crate) fn apply(&mut self, entries: &[Entry]) -> Result<()> {
         for entry in entries {
             if let Some(change) = entry.conf_change()? {
@@ -198,7 +201,7 @@ impl Server {
 
     /// Takes a snapshot and compacts the log if enough entries were applied or the membership
     /// changed. A new member needs a snapshot that includes it.
-    fn take_snapshot(&mut self) -> Result<()> {
+    fn snapshot_if_due(&mut self) -> Result<()> {
         let Ok(metadata) = self.raft.snapshot_metadata(self.applied) else {
             return Ok(()); // A received snapshot is on its way to the disk.
         };

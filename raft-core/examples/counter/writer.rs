@@ -93,8 +93,9 @@ impl Writer {
 }
 
 impl Server {
-    /// Handles a `Ready` with asynchronous writes by dispatching its messages; `advance` is not
-    /// called. Returns the messages for other nodes.
+    /// Handles a `Ready` with asynchronous writes: records its confirmed reads, queues its write
+    /// for the append thread and applies its committed entries. `advance` is not called. Returns
+    /// the messages for other nodes.
     pub(crate) fn handle_async_ready(&mut self, mut ready: Ready) -> Result<Vec<Message>> {
         self.reads.append(&mut ready.read_states);
         let mut others = Vec::new();
@@ -103,7 +104,7 @@ impl Server {
                 LOCAL_APPEND_THREAD => self.writer.save(&message)?,
                 LOCAL_APPLY_THREAD => {
                     self.apply(&message.entries)?;
-                    others.extend(self.respond(message.responses));
+                    others.extend(self.step_own_responses(message.responses));
                 }
                 _ => others.push(message),
             }
@@ -111,19 +112,19 @@ impl Server {
         Ok(others)
     }
 
-    /// Waits for the append thread's outstanding writes, and returns the messages that were waiting
-    /// for them.
+    /// Waits for the append thread's outstanding writes and reports them to the Raft node. Returns
+    /// the messages for other nodes that were waiting for those writes.
     pub(crate) fn wait_for_disk(&mut self) -> Result<Vec<Message>> {
         let mut others = Vec::new();
         while let Some(record) = self.writer.next_saved()? {
             self.on_saved(&record)?;
-            others.extend(self.respond(record.responses));
+            others.extend(self.step_own_responses(record.responses));
         }
         Ok(others)
     }
 
     /// Steps the responses addressed to this node, and returns those for other nodes.
-    fn respond(&mut self, responses: Responses) -> Vec<Message> {
+    fn step_own_responses(&mut self, responses: Responses) -> Vec<Message> {
         let mut others = Vec::new();
         for response in responses {
             if response.to == self.raft.raft().id() {

@@ -140,7 +140,8 @@ impl Setup {
 }
 
 impl Action {
-    /// Makes the call, then formats the resulting events to check that this does not panic.
+    /// Makes the call and ignores any error. Then takes the node's events and formats them, to
+    /// check that formatting does not panic.
     pub(crate) fn perform(self, node: &mut Node) {
         let raw = &mut node.raw;
         match self {
@@ -184,8 +185,9 @@ impl Action {
 }
 
 impl Node {
-    /// Handles a `Ready`, ignoring a snapshot that the storage rejects. Storage responses are
-    /// delivered at once.
+    /// Persists and applies the pending `Ready`, if any, ignoring a snapshot that the storage
+    /// rejects. Storage responses to this node are stepped at once. Messages to other nodes are
+    /// discarded.
     fn handle_ready(&mut self) {
         let raw = &mut self.raw;
         if !raw.has_ready() {
@@ -218,7 +220,8 @@ impl Node {
         }
     }
 
-    /// Takes a snapshot at the applied index and compacts the log up to it.
+    /// Takes a snapshot at the applied index and compacts the log up to it. Does nothing if no
+    /// snapshot can be taken at that index.
     fn compact(&mut self) {
         let applied = self.raw.raft().log().applied();
         let Ok(metadata) = self.raw.snapshot_metadata(applied) else {
@@ -230,8 +233,9 @@ impl Node {
         }
     }
 
-    /// Asserts the invariants that hold after any input. `Match < Next` is not one of them: as in
-    /// etcd, a leader trusts an acknowledgement of entries that it does not have.
+    /// Asserts the invariants that hold after any input, and records the commit index for the next
+    /// check. `Match < Next` is not asserted: as in etcd, a leader trusts an acknowledgement of
+    /// entries that it does not have.
     pub(crate) fn check_invariants(&mut self) {
         let raft = self.raw.raft();
         let log = raft.log();

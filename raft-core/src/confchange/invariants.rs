@@ -3,8 +3,10 @@
 use crate::errors::ConfChangeError;
 use crate::tracker::{ProgressMap, TrackerConfig};
 
-/// Checks the invariants before and after every change (etcd `checkInvariants`). The empty
-/// configuration is valid, because every other configuration is built from it.
+/// Returns the first violated invariant as an error (etcd `checkInvariants`). Every member must
+/// have a `Progress`, a learner must be marked as one and must not be a voter, `learners_next` may
+/// contain only outgoing voters that are not yet marked as learners, and `auto_leave` requires a
+/// joint configuration. The empty configuration is valid.
 pub(super) fn check(config: &TrackerConfig, progress: &ProgressMap) -> Result<(), ConfChangeError> {
     let voters = config.voters.ids();
     let members = voters.iter().chain(config.learners.iter().copied());
@@ -47,9 +49,9 @@ pub(super) fn check(config: &TrackerConfig, progress: &ProgressMap) -> Result<()
     )
 }
 
-/// Fails with `problem` for node `id` unless `holds` is true.
-fn ensure(holds: bool, id: u64, problem: &'static str) -> Result<(), ConfChangeError> {
-    holds
+/// Fails with `problem` for node `id` unless `condition` is true.
+fn ensure(condition: bool, id: u64, problem: &'static str) -> Result<(), ConfChangeError> {
+    condition
         .then_some(())
         .ok_or(ConfChangeError::Invariant { id, problem })
 }

@@ -75,7 +75,8 @@ impl<S: Storage> RaftLog<S> {
     }
 
     /// Records that the entries up to `index`, with an encoded size of `size`, are applied (etcd
-    /// `appliedTo`).
+    /// `appliedTo`). Resumes applying if the entries still being applied are now below the size
+    /// limit. Panics if `index` is below the applied index or above the commit index.
     pub(crate) fn applied_to(&mut self, index: Index, size: u64) {
         assert!(
             self.applied <= index && index <= self.committed,

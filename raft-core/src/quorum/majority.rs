@@ -82,7 +82,8 @@ impl MajorityConfig {
         }
     }
 
-    /// Returns the highest index that `quorum` voters acknowledged. `quorum` must be at least 1.
+    /// Returns the highest index that `quorum` voters acknowledged, or `Index::MAX` if there are
+    /// fewer voters than that. `quorum` must be at least 1.
     pub(crate) fn committed_index_with_quorum(
         &self,
         acked: &impl AckedIndexer,

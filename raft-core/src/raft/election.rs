@@ -116,8 +116,9 @@ impl<S: Storage> Raft<S> {
     }
 
     /// Grants or rejects a `MsgVote` of the current term, or a `MsgPreVote` of this or a later
-    /// term. Learners vote too, because the candidate might know of a promotion that they have not
-    /// seen yet.
+    /// term. Granting a `MsgVote` records the vote and resets the election timer. Learners vote
+    /// too, because the candidate might know of a promotion that they have not seen yet. Fails if
+    /// the request must be rejected while this node is still in term 0.
     pub(super) fn step_vote(&mut self, m: &Message) -> Result<(), Malformed> {
         let can_vote = self.vote == m.from
             || (self.vote == NONE && self.lead == NONE)

@@ -33,9 +33,11 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// Makes a configuration the active one (etcd `switchToConfig`). A leader then commits any
-    /// entries that the new quorum allows and starts replicating to new members. A leader that is
-    /// no longer a voter steps down if `step_down_on_removal` is set.
+    /// Makes a configuration the active one and returns it as a `ConfState` (etcd
+    /// `switchToConfig`). A leader then commits any entries that the new quorum allows, starts
+    /// replicating to new members, and aborts a leadership transfer to a node that is no longer a
+    /// voter. A leader that is itself no longer a voter does none of this, and steps down if
+    /// `step_down_on_removal` is set.
     pub(super) fn switch_to_config(&mut self, (config, progress): Change) -> ConfState {
         self.trk.set_config(config, progress);
         let config = Box::new(self.trk.config.clone());
@@ -72,8 +74,8 @@ impl<S: Storage> Raft<S> {
         conf_state
     }
 
-    /// Proposes to leave the joint configuration. The proposal is dropped during a leadership
-    /// transfer, so it is retried whenever more entries are applied.
+    /// Proposes to leave the joint configuration, and logs whether the proposal was accepted. It is
+    /// dropped during a leadership transfer.
     pub(super) fn auto_leave(&mut self) {
         let entry = Entry::with_type(EntryType::EntryConfChangeV2, Payload::nil());
         let (msg_type, entries) = (MessageType::MsgProp, entry.into());

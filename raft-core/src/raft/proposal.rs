@@ -36,8 +36,9 @@ impl<S: Storage> Raft<S> {
         Ok(())
     }
 
-    /// Replaces each membership change that is not allowed now with a no-op entry, and records the
-    /// index of an allowed one in `pending_conf_index`.
+    /// Replaces each membership change that is not allowed now with a no-op entry, unless
+    /// validation is disabled. Records the index of a change that is kept in `pending_conf_index`.
+    /// Fails if a change cannot be decoded.
     fn check_conf_changes(&mut self, entries: &mut Entries) -> Result<(), Error> {
         let is_change = |entry: &Entry| entry.entry_type != EntryType::EntryNormal;
         if !entries.iter().any(is_change) {

@@ -93,8 +93,8 @@ fn append_message(to: NodeId, prev: EntryId, entries: Entries, commit: Index) ->
 }
 
 impl<S: Storage> Raft<S> {
-    /// Sends a follower its next entries, or just the commit index if there are none. Does nothing
-    /// if the follower is paused (etcd `sendAppend`).
+    /// Sends a follower its next entries, a snapshot if they are compacted, or just the commit
+    /// index if there are none. Does nothing if the follower is paused (etcd `sendAppend`).
     pub(super) fn send_append(&mut self, to: NodeId) {
         self.maybe_send_append(to, true);
     }
@@ -109,8 +109,9 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// Does the work of [`maybe_send_append`](Self::maybe_send_append) for the member in `slot` of
-    /// the `ProgressMap`. `shared` caches the entries read from the log for the next follower.
+    /// Sends the member in `slot` of the `ProgressMap` its next entries or a snapshot, like
+    /// [`maybe_send_append`](Self::maybe_send_append), and returns whether a message was sent.
+    /// `shared` caches the entries read from the log for the next follower.
     #[inline(never)]
     pub(super) fn send_append_at(
         &mut self,
@@ -334,8 +335,8 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// Handles a rejecting `MsgAppResp`: lowers the follower's `Next` and probes again. A stale
-    /// rejection, such as one for a duplicated `MsgApp`, is ignored.
+    /// Handles a rejecting `MsgAppResp`: marks the follower as active, lowers its `Next` and probes
+    /// again. A stale rejection, such as one for a duplicated `MsgApp`, only marks it as active.
     pub(super) fn handle_append_rejection(&mut self, m: &Message) {
         let hint = EntryId {
             term: m.log_term,
@@ -375,7 +376,8 @@ impl<S: Storage> Raft<S> {
     }
 
     /// Handles an accepting `MsgAppResp`: the member in `slot`, which may be the leader itself, has
-    /// persisted the log up to `m.index`.
+    /// persisted the log up to `m.index`. Marks the member as active. Unless the response is stale,
+    /// also advances its `Match`, tries to commit and sends it further entries.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn handle_append_acceptance(&mut self, slot: usize, m: &Message) {
         let Some((_, progress)) = self.trk.progress.get_slot_mut(slot) else {
@@ -427,8 +429,8 @@ impl<S: Storage> Raft<S> {
         }
     }
 
-    /// Handles `MsgHeartbeatResp`: unpauses the follower, sends it a `MsgApp` if it might be
-    /// missing entries, and counts the response towards pending reads.
+    /// Handles `MsgHeartbeatResp`: marks the follower as active, unpauses it, sends it a `MsgApp`
+    /// if it might be missing entries, and counts the response towards pending reads.
     pub(super) fn handle_heartbeat_response(&mut self, m: &Message) {
         let last = self.log.last_index();
         if let Some(progress) = self.trk.progress.get_mut(m.from) {

@@ -11,8 +11,9 @@ use crate::tracker::{ProgressState, ProgressTracker};
 use crate::types::NodeId;
 
 impl<S: Storage> Raft<S> {
-    /// Sends the latest snapshot and returns true, unless the peer is not recently active or no
-    /// snapshot is available (etcd `maybeSendSnapshot`).
+    /// Sends the latest snapshot, moves the peer's `Progress` to the Snapshot state and returns
+    /// true (etcd `maybeSendSnapshot`). Returns false instead if the peer is not recently active or
+    /// no snapshot is available.
     pub(super) fn maybe_send_snapshot(&mut self, to: NodeId) -> bool {
         let id = self.id;
         let Some(progress) = self.trk.progress.get_mut(to) else {

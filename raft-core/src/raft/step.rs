@@ -11,7 +11,8 @@ use crate::types::{EntryId, MAX_INDEX, MAX_TERM, NONE};
 
 impl<S: Storage> Raft<S> {
     /// Handles one message (etcd `Step`). Entries and other parts that the node keeps are moved out
-    /// of `m`. A rejected message changes nothing, except that the node still adopts a higher term.
+    /// of `m`. Even if this fails, the node may have adopted the message's higher term, or recorded
+    /// the sender as the leader and reset its election timer.
     pub(crate) fn step(&mut self, m: &mut Message) -> Result<(), Error> {
         match self.try_step(m) {
             Ok(()) => Ok(()),
@@ -60,8 +61,9 @@ impl<S: Storage> Raft<S> {
         error
     }
 
-    /// Checks a message that names this node as its sender but was not requested from the append
-    /// thread. Rejects it if it is a vote response or a `MsgAppResp`.
+    /// Fails if `m` is a vote response or a `MsgAppResp`. Call this for a message that names this
+    /// node as its sender but is not an awaited storage response, because the node's own vote and
+    /// acknowledgement count only after a write.
     pub(crate) fn check_self_addressed(&mut self, m: &Message) -> Result<(), Error> {
         use MessageType::{MsgAppResp, MsgPreVoteResp, MsgVoteResp};
         match m.msg_type {
@@ -102,7 +104,8 @@ impl<S: Storage> Raft<S> {
     }
 
     /// Compares the message's term with the node's, and returns whether the message still needs to
-    /// be handled. Term 0 identifies a local message, which is always handled.
+    /// be handled. A higher term usually makes this node a follower. Term 0 identifies a local
+    /// message, which is always handled.
     fn check_term(&mut self, m: &Message) -> bool {
         m.term == 0 || m.term == self.term || self.check_other_term(m)
     }
@@ -147,12 +150,15 @@ impl<S: Storage> Raft<S> {
         true
     }
 
-    /// Returns whether the node heard from a leader so recently that it ignores vote requests.
+    /// Returns whether CheckQuorum is enabled and the node heard from a leader within the election
+    /// timeout. Such a node ignores vote requests.
     fn is_in_lease(&self) -> bool {
         self.check_quorum && self.lead != NONE && self.election_elapsed < self.election_timeout
     }
 
-    /// Handles a message from an earlier term. Most such messages are ignored.
+    /// Handles a message from an earlier term: rejects a pre-vote, records a storage response, and
+    /// sends a stale leader the current term if CheckQuorum or PreVote is enabled. Any other
+    /// message is logged and ignored.
     fn step_lower_term(&mut self, m: &Message) {
         use MessageType::{MsgApp, MsgAppResp, MsgHeartbeat, MsgPreVote, MsgStorageAppendResp};
         match m.msg_type {

@@ -34,9 +34,10 @@ impl AppendReport {
 }
 
 impl<S: Storage> Raft<S> {
-    /// Removes the persisted entries and snapshot from `unstable`. Entries in a report from an
-    /// earlier term are ignored, because a write in progress might overwrite them. A snapshot
-    /// counts in any term, because it holds only committed state.
+    /// Handles a report of a finished write: removes the persisted entries and snapshot from
+    /// `unstable`, and records the snapshot as applied. Entries in a report from an earlier term
+    /// are ignored, because a write in progress might overwrite them. A snapshot counts in any
+    /// term, because it holds only committed state.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(crate) fn stored(&mut self, report: AppendReport) {
         if report.last.index != 0 {
@@ -68,8 +69,9 @@ impl<S: Storage> Raft<S> {
         Ok(())
     }
 
-    /// Records that the entries up to `index` are applied. `encoded` and `payload` are the sizes of
-    /// the entries applied since the last report.
+    /// Records that the entries up to `index` are applied, and subtracts `payload` from the
+    /// uncommitted size. A leader may then propose to leave a joint configuration. `encoded` and
+    /// `payload` are the sizes of the entries applied since the last report.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(crate) fn record_applied(&mut self, index: Index, encoded: u64, payload: u64) {
         self.applied_to(index, encoded);

@@ -8,8 +8,9 @@ use crate::types::{NONE, NodeId};
 
 impl<S: Storage> Raft<S> {
     /// Handles `MsgTransferLeader`: starts a transfer to the voter `to`, first bringing its log up
-    /// to date if necessary. The transfer is aborted after one election timeout, and proposals are
-    /// dropped while it is in progress.
+    /// to date if necessary. This resets the election timer and aborts any transfer to another
+    /// node. The transfer is aborted after one election timeout, and proposals are dropped while it
+    /// is in progress.
     pub(super) fn step_transfer_leader(&mut self, to: NodeId) {
         let (id, term) = (self.id, self.term);
         let Some(progress) = self.trk.progress.get(to) else {

@@ -245,6 +245,7 @@ impl IntoConfChangeEntry for ConfChangeV2 {
     }
 }
 
+/// Decodes one operation of a [`ConfChangeV2`].
 fn decode_single(data: &[u8]) -> Result<ConfChangeSingle, DecodeError> {
     let mut single = ConfChangeSingle::default();
     let mut reader = Reader::new(data);
@@ -271,6 +272,7 @@ pub fn conf_changes_from_str(text: &str) -> Result<Vec<ConfChangeSingle>, ParseC
     text.split(' ').map(parse_single).collect()
 }
 
+/// Parses one operation, such as `v1`.
 fn parse_single(token: &str) -> Result<ConfChangeSingle, ParseConfChangeError> {
     if token.len() < 2 {
         return Err(ParseConfChangeError::UnknownToken(token.into()));

@@ -35,7 +35,7 @@ impl Entries {
         matches!(self.0, Repr::None)
     }
 
-    /// Removes and returns the entry if there is exactly one.
+    /// Removes and returns the entry if the list is a single entry stored inline.
     pub(crate) fn take_one(&mut self) -> Option<Entry> {
         if !matches!(self.0, Repr::One(_)) {
             return None;

@@ -179,8 +179,10 @@ impl<S: Storage> RawNode<S> {
         self.steps_on_advance.messages.clear();
     }
 
-    /// Fills an empty `Ready` with the pending work. The soft and hard state are included only if
-    /// they changed since the last `Ready`.
+    /// Fills an empty `Ready` with the pending work, moving the queued messages and read states out
+    /// of the node. The soft and hard state are included only if they changed since the last
+    /// `Ready`, and are remembered for the next comparison. Unless `allow_unstable` is true, only
+    /// persisted entries are returned as committed.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn fill_ready(&mut self, ready: &mut Ready, allow_unstable: bool) {
         let raft = &mut self.raft;
@@ -255,7 +257,8 @@ impl<S: Storage> RawNode<S> {
     }
 
     /// Adds `MsgStorageAppend` and `MsgStorageApply` to `ready` as needed. Messages that must wait
-    /// for the write become the responses of `MsgStorageAppend`.
+    /// for the write become the responses of `MsgStorageAppend`. Responses to this node are also
+    /// added to `awaited_responses`.
     fn add_storage_messages(&mut self, ready: &mut Ready) {
         let id = self.raft.id;
         let mut responses = mem::take(&mut self.raft.msgs_after_append);

@@ -38,8 +38,9 @@ impl MemoryStorage {
         Self::default()
     }
 
-    /// Creates the storage for an initial member of a new cluster, with an empty snapshot at index
-    /// 1 and term 1. Pass the same voters on all initial members, and only on their first start.
+    /// Creates the storage for an initial member of a new cluster, with a snapshot at index 1 and
+    /// term 1 that has the voters but no data. Pass the same voters on all initial members, and
+    /// only on their first start.
     ///
     /// To bootstrap another [`Storage`] implementation, copy this storage's snapshot and hard
     /// state.
@@ -78,7 +79,7 @@ impl MemoryStorage {
         storage
     }
 
-    /// Returns the hard state last saved with [`set_hard_state`](Self::set_hard_state).
+    /// Returns the stored hard state.
     pub fn hard_state(&self) -> HardState {
         self.hard_state
     }
@@ -215,6 +216,7 @@ impl MemoryStorage {
         Ok(())
     }
 
+    /// Returns the index of the last entry, or of the dummy entry if there are no entries.
     fn last_entry_index(&self) -> Index {
         self.dummy_entry.index + self.entries.len() as u64
     }

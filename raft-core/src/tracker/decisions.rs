@@ -25,7 +25,7 @@ impl ProgressTracker {
 
     /// Computes [`committed`](Self::committed) when some safety rules are disabled.
     fn committed_with_rules_disabled(&self) -> Index {
-        let index = |half| self.committed_in_half(half);
+        let index = |voter_set| self.committed_in_half(voter_set);
         self.deciding_halves()
             .map(index)
             .min()
@@ -45,8 +45,9 @@ impl ProgressTracker {
         self.vote_result(&active) == VoteResult::VoteWon
     }
 
-    /// Returns the outcome of a vote, which is lost if any half of the configuration lost it and
-    /// won if all halves won it.
+    /// Returns the outcome of a vote, which is lost if the incoming or the outgoing voters lost it
+    /// and won if both sets won it. Only the sets in [`deciding_halves`](Self::deciding_halves)
+    /// count.
     pub(super) fn vote_result(&self, votes: &BTreeMap<NodeId, bool>) -> VoteResult {
         use VoteResult::{VoteLost, VotePending, VoteWon};
         if self.rules.all_hold() {
@@ -54,7 +55,7 @@ impl ProgressTracker {
         }
         let results = self
             .deciding_halves()
-            .map(|half| half.vote_result_with_quorum(votes, self.quorum_size(half)));
+            .map(|voter_set| voter_set.vote_result_with_quorum(votes, self.quorum_size(voter_set)));
         results.fold(VoteWon, |so_far, result| match (so_far, result) {
             (VoteLost, _) | (_, VoteLost) => VoteLost,
             (VoteWon, VoteWon) => VoteWon,
@@ -62,24 +63,27 @@ impl ProgressTracker {
         })
     }
 
-    /// Iterates over the halves of the configuration that must each reach a quorum.
+    /// Iterates over the voter sets that must each reach a quorum: the incoming voters and, in a
+    /// joint configuration, the outgoing voters. etcd calls these sets the *halves* of the
+    /// configuration. The outgoing voters are left out if [`Rule::JointQuorum`] is disabled.
     fn deciding_halves(&self) -> impl Iterator<Item = &MajorityConfig> {
         let voters = &self.config.voters;
         let outgoing = voters.is_joint() && self.rules.holds(Rule::JointQuorum);
         std::iter::once(&voters.incoming).chain(outgoing.then_some(&voters.outgoing))
     }
 
-    /// Returns the highest index that a quorum of `half` has persisted.
-    fn committed_in_half(&self, half: &MajorityConfig) -> Index {
-        half.committed_index_with_quorum(&self.progress, self.quorum_size(half))
+    /// Returns the highest index that a quorum of `voter_set` has persisted.
+    fn committed_in_half(&self, voter_set: &MajorityConfig) -> Index {
+        voter_set.committed_index_with_quorum(&self.progress, self.quorum_size(voter_set))
     }
 
-    /// Returns the number of voters that form a quorum of `half`.
-    fn quorum_size(&self, half: &MajorityConfig) -> usize {
+    /// Returns the number of voters that form a quorum of `voter_set`: a majority or, if
+    /// [`Rule::QuorumSize`] is disabled, half of the voters, rounded down but at least one.
+    fn quorum_size(&self, voter_set: &MajorityConfig) -> usize {
         if self.rules.holds(Rule::QuorumSize) {
-            half.len() / 2 + 1
+            voter_set.len() / 2 + 1
         } else {
-            (half.len() / 2).max(1)
+            (voter_set.len() / 2).max(1)
         }
     }
 }

@@ -71,7 +71,9 @@ impl Progress {
     }
 
     /// Records that a `MsgApp` with `entries` entries and `bytes` payload bytes was sent (etcd
-    /// `SentEntries`). Panics in the Snapshot state.
+    /// `SentEntries`). In Replicate, this advances `next` and pauses sending if `inflights` is
+    /// full. In Probe, it pauses sending unless the message was empty. Panics in the Snapshot
+    /// state.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn sent_entries(&mut self, entries: u64, bytes: u64) {
         match self.state {
@@ -105,8 +107,9 @@ impl Progress {
         self.sent_commit = commit;
     }
 
-    /// Records that the follower acknowledged the log up to `index`. Returns false if the
-    /// acknowledgement is stale (etcd `MaybeUpdate`).
+    /// Records that the follower acknowledged the log up to `index`: advances `matched` and `next`,
+    /// and unpauses sending. Returns false and changes nothing if the acknowledgement is stale
+    /// (etcd `MaybeUpdate`).
     pub fn maybe_update(&mut self, index: Index) -> bool {
         if index <= self.matched {
             return false;

@@ -145,7 +145,7 @@ fn a_vote_needs_a_log_that_is_at_least_as_up_to_date() {
 
 /// Section 5.4.2, Figure 8: replicas are counted for entries of the leader's own term only.
 #[test]
-fn an_entry_of_an_earlier_term_is_committed_only_with_one_of_the_leaders_own() {
+fn an_entry_of_an_earlier_term_commits_only_with_an_entry_of_the_current_term() {
     let logs: [&[Term]; 5] = [&[1, 2], &[1, 2], &[1], &[1], &[1, 3]];
     // Send one entry per message, or the leader's no-op entry would arrive with the older one.
     let mut cluster = Cluster::with_logs(&logs, |config| config.max_size_per_msg = 0);

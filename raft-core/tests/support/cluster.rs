@@ -57,6 +57,7 @@ impl Cluster {
         Self::with_logs(&vec![&[][..]; size as usize], configure)
     }
 
+    /// Creates a cluster with one node per storage, each with a config adjusted by `configure`.
     pub(crate) fn from_storages(
         storages: impl IntoIterator<Item = (NodeId, MemoryStorage)>,
         configure: impl Fn(&mut Config),
@@ -70,6 +71,7 @@ impl Cluster {
         cluster
     }
 
+    /// Starts a node, replacing any node with the same id, and clears its list of applied entries.
     fn start(&mut self, config: Config, storage: FlakyStorage) {
         let id = config.id;
         self.nodes
@@ -98,7 +100,8 @@ impl Cluster {
         storages.for_each(|storage| storage.fail_one_in = fail_one_in);
     }
 
-    /// Handles one `Ready` of a node: persists it, queues its messages, applies and advances.
+    /// Handles one `Ready` of a node: persists it, records its confirmed reads, queues its
+    /// messages, applies its committed entries and advances.
     pub(crate) fn handle_ready(&mut self, id: NodeId) {
         self.last_active = id;
         let node = self.nodes.get_mut(&id).expect("the node exists");
@@ -121,7 +124,8 @@ impl Cluster {
         !busy.is_empty()
     }
 
-    /// Steps a message on its receiver, ignoring errors, unless either end is isolated.
+    /// Adds a message to `delivered` and steps it on its receiver, ignoring errors. Drops the
+    /// message instead if its sender or receiver is isolated.
     pub(crate) fn deliver(&mut self, message: Message) {
         if self.isolated.contains(&message.from) || self.isolated.contains(&message.to) {
             return;
@@ -178,7 +182,8 @@ impl Cluster {
         node.step(message).expect("the message is accepted");
     }
 
-    /// Steps a message on its receiver and returns the messages that the receiver then sends.
+    /// Steps a message on its receiver, then handles the receiver's `Ready` with [`take_messages`]
+    /// and returns its messages without queueing them.
     pub(crate) fn step_and_take_messages(&mut self, message: Message) -> Vec<Message> {
         let to = message.to;
         self.step(message);
@@ -283,6 +288,7 @@ pub(crate) fn ack(from: NodeId, index: Index) -> Message {
     }
 }
 
+/// Returns `message` with its commit index set to `commit`.
 pub(crate) fn with_commit(commit: Index, message: Message) -> Message {
     Message { commit, ..message }
 }
@@ -307,7 +313,8 @@ pub(crate) fn id(term: Term, index: Index) -> EntryId {
     EntryId { term, index }
 }
 
-/// Persists and advances a node's pending `Ready`, if any, and returns its messages.
+/// Persists and advances a node's pending `Ready`, if any, and returns its messages. Its committed
+/// entries and confirmed reads are discarded.
 pub(crate) fn take_messages(node: &mut Node) -> Vec<Message> {
     if !node.has_ready() {
         return Vec::new();
@@ -318,7 +325,8 @@ pub(crate) fn take_messages(node: &mut Node) -> Vec<Message> {
     messages
 }
 
-/// Takes a node's `Ready`, persists it and returns it without advancing.
+/// Takes a node's `Ready`, persists it and returns it without advancing. Its snapshot is moved into
+/// the storage.
 pub(crate) fn persist_ready(node: &mut Node) -> Box<Ready> {
     let mut ready = node.ready();
     let storage = node.storage_mut();
