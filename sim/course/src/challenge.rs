@@ -130,7 +130,8 @@ impl Challenge {
         })
     }
 
-    /// Replays and grades the run in a result link.
+    /// Replays and grades the run in a result link. If the run has a different seed, it is graded
+    /// against this challenge rebuilt with that seed.
     ///
     /// # Errors
     /// Returns a [`Rejection`] if the link is not a valid attempt at this challenge.
@@ -184,6 +185,7 @@ impl Challenge {
     }
 }
 
+/// Returns the seed of the run's cluster, or `None` for an etcd test script or a trace.
 fn seed(run: &Run) -> Option<u64> {
     run.timeline.lab().cluster().map(Cluster::seed)
 }

@@ -122,7 +122,8 @@ pub fn lesson(id: &str) -> Option<LegacyLesson> {
     all().find(|lesson| lesson.name == id || lesson.name[..2] == *id)
 }
 
-/// Returns the current name of a card in the current `lesson`, or `None` if it was not renamed.
+/// Returns the current name of the card that was called `name` and is now in `lesson`, or `None` if
+/// the card was not renamed.
 pub fn card(lesson: &str, name: &str) -> Option<&'static str> {
     let mut all = RENAMED_CARDS.iter();
     all.find(|(current_lesson, former, _)| *current_lesson == lesson && *former == name)

@@ -50,7 +50,8 @@ impl std::fmt::Display for Problem {
     }
 }
 
-/// Returns the language tag of a lesson text, such as `zh` for `zh.md`, or `None` for other files.
+/// Returns the language tag in the file name of a lesson text, such as `zh` for `zh.md` or
+/// `zh.txt`. Returns `None` for other files.
 pub fn language(file: &str) -> Option<&str> {
     let tag = file.strip_suffix(".md").or(file.strip_suffix(".txt"))?;
     let (language, rest) = tag.split_at_checked(tag.find('-').unwrap_or(tag.len()))?;
@@ -65,7 +66,8 @@ pub fn language(file: &str) -> Option<&str> {
 
 /// The name of the card for the goal.
 pub const GOAL: &str = "goal";
-/// The name of the last card, which sums up the lesson and lists what it leaves out.
+/// The name of the summary card, which ends a lesson. Its `### Left out` section is parsed into
+/// [`Card::left_out`].
 pub const LEAVES_OUT: &str = "leaves-out";
 
 /// The point in a script and its run that a card belongs to.
@@ -81,8 +83,9 @@ pub struct CardAnchor {
     pub look: Option<SelectionCue>,
 }
 
-/// Returns the anchor of each card in script order: the marks, the questions, the goal and finally
-/// [`LEAVES_OUT`].
+/// Returns the anchors of the marks, the questions and the first goal in script order. Unless there
+/// are none, the anchor of the summary card ([`LEAVES_OUT`]) follows, at the same point as the
+/// anchor before it.
 pub fn card_anchors(run: &Run) -> Vec<CardAnchor> {
     let anchor = |name: &str, line, position| CardAnchor {
         name: name.to_owned(),
@@ -107,14 +110,16 @@ pub fn card_anchors(run: &Run) -> Vec<CardAnchor> {
     anchors
 }
 
-/// Returns the script up to and including its goal, without the reference solution.
+/// Returns the script up to and including its first goal, without the reference solution. `run`
+/// must be the run of `script`. A script without a goal keeps all its lines.
 pub fn without_solution(script: &str, run: &Run) -> String {
     let last = run.goals.first().map_or(usize::MAX, |goal| goal.line);
     let lines: Vec<&str> = script.lines().take(last).collect();
     lines.join("\n")
 }
 
-/// Returns the script with a different seed, so that each student can get an individual start.
+/// Returns the script with a different seed, so that each student can get an individual start. Only
+/// a line that starts with `cluster` and a space is changed.
 pub fn with_seed(script: &str, seed: u64) -> String {
     let line = |line: &str| {
         let Some(options) = line.strip_prefix("cluster ") else {

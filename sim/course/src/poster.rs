@@ -233,6 +233,7 @@ fn entry_label(entry: &EntryView) -> String {
     label
 }
 
+/// Draws an entry with its term and label, with the top left corner at (`x`, `y`).
 fn draw_entry(svg: &mut String, entry: &EntryView, x: u64, y: u64) {
     let durability_class = match entry.durability {
         Durability::Stored => "",
@@ -293,7 +294,7 @@ mod tests {
     use script::{OpenOptions, library};
 
     #[test]
-    fn posters_show_the_nodes_and_entries_of_scenarios() {
+    fn scenario_posters_show_every_node_and_the_last_index() {
         for id in library::ALL {
             let source = library::source(id).expect(id);
             let run =

@@ -3,7 +3,7 @@
 use std::{fs, path::Path, process::Command};
 
 #[test]
-fn every_lesson_challenge_and_scenario_has_a_poster() {
+fn small_posters_are_written_for_lessons_challenges_and_scenarios() {
     let directory = Path::new(env!("CARGO_TARGET_TMPDIR")).join("posters");
     let _ = fs::remove_dir_all(&directory);
     let status = Command::new(env!("CARGO_BIN_EXE_posters"))

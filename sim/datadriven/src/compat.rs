@@ -142,7 +142,7 @@ mod tests {
     use crate::{Form, ParseError, Problem, ScriptError, parse};
 
     /// Returns the name of the variant. The match has no wildcard, so a new variant breaks it.
-    fn variant(error: &ScriptError) -> &'static str {
+    fn variant_name(error: &ScriptError) -> &'static str {
         match error {
             ScriptError::Form(ParseError { problem, .. }) => match problem {
                 Problem::MissingKey => "MissingKey",
@@ -277,7 +277,10 @@ mod tests {
             ("a\n", "MissingSeparator"),
             ("a\n----\n----\nx\n", "UnclosedOutput"),
         ] {
-            assert_eq!(variant(&parse(source, Form::Strict).unwrap_err()), expected);
+            assert_eq!(
+                variant_name(&parse(source, Form::Strict).unwrap_err()),
+                expected
+            );
         }
         let directive = &parse("a x", Form::Loose).unwrap()[0];
         let unknown = ScriptError::unknown_command(directive, &[]);
@@ -288,7 +291,7 @@ mod tests {
             (ScriptError::unknown_node(1, 4, 3), "UnknownNode"),
             (ScriptError::new(1, "no"), "Failed"),
         ] {
-            assert_eq!(variant(&error), expected);
+            assert_eq!(variant_name(&error), expected);
         }
     }
 }

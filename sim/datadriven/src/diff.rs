@@ -56,8 +56,9 @@ impl CommandOutput {
 /// The output of etcd's test driver for an unknown command.
 pub const UNKNOWN_COMMAND: &str = "unknown command";
 
-/// Returns the error that most likely caused etcd to print `output`. No command takes more than one
-/// line of input, so a longer input means that a `----` is missing.
+/// Returns the error that most likely caused etcd to print `output`: a missing `----`, an unknown
+/// command, or else `output` itself. No command takes more than one line of input, so a longer
+/// input means that a `----` is missing.
 fn diagnose(directive: &Directive, output: &str, names: &[&str]) -> ScriptError {
     if let Some(missing) = missing_separator(directive, 1) {
         return missing;

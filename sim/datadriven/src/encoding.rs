@@ -20,8 +20,7 @@ impl std::fmt::Display for DecodeError {
 
 impl std::error::Error for DecodeError {}
 
-/// Decodes a file, removes byte order marks and converts line endings to `
-/// `.
+/// Decodes a file, removes byte order marks and converts line endings to line feeds.
 pub fn decode(bytes: Vec<u8>) -> Result<String, DecodeError> {
     let text = match bytes[..] {
         [0xff, 0xfe, ref units @ ..] => decode_utf16(units, u16::from_le_bytes)?,

@@ -52,6 +52,7 @@ struct CommentBlock {
 }
 
 impl CommentBlock {
+    /// Appends a comment line without its `#`. If the block is closed, the line starts a new block.
     fn push(&mut self, line: &str) {
         if std::mem::take(&mut self.closed) {
             self.lines.clear();
@@ -82,6 +83,8 @@ impl<'a> Reader<'a> {
         line
     }
 
+    /// Parses the next directive, with the comment block before it as its caption. Returns `None`
+    /// at the end of the file.
     fn next_directive(&mut self) -> Result<Option<Directive>, ScriptError> {
         while let Some(raw) = self.next_line() {
             let line = self.next_index;
@@ -109,7 +112,7 @@ impl<'a> Reader<'a> {
                 caption,
                 ..Directive::default()
             };
-            return self.read_block(directive).map(Some);
+            return self.read_input_and_output(directive).map(Some);
         }
         Ok(None)
     }
@@ -126,8 +129,12 @@ impl<'a> Reader<'a> {
         text
     }
 
-    /// Reads the input and the recorded output that follow the command line of `directive`.
-    fn read_block(&mut self, mut directive: Directive) -> Result<Directive, ScriptError> {
+    /// Reads the input and the recorded output that follow the command line of `directive`. In the
+    /// loose form, reads nothing if the paragraph has no separator.
+    fn read_input_and_output(
+        &mut self,
+        mut directive: Directive,
+    ) -> Result<Directive, ScriptError> {
         if self.form == Form::Loose && !self.separator_in_paragraph() {
             return Ok(directive);
         }
@@ -146,13 +153,14 @@ impl<'a> Reader<'a> {
         }
         directive.input = input.trim().to_string();
         let begin = self.next_index;
-        directive.expected = Some(self.read_expected()?.into());
+        directive.expected = Some(self.read_output()?.into());
         directive.recorded = begin..self.next_index;
         Ok(directive)
     }
 
-    /// Returns whether a separator comes before the next blank line or directly after the blank
-    /// lines.
+    /// Returns whether the current paragraph contains a separator or is followed by one, with only
+    /// blank lines in between. Consumes no lines, but caches a negative result in
+    /// `no_separator_until`.
     fn separator_in_paragraph(&mut self) -> bool {
         if self.next_index < self.no_separator_until {
             return false;
@@ -169,7 +177,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Reads the recorded output after a separator.
-    fn read_expected(&mut self) -> Result<String, ScriptError> {
+    fn read_output(&mut self) -> Result<String, ScriptError> {
         let mut expected = String::new();
         let mut line = self.next_line();
         if line == Some(SEPARATOR) {

@@ -151,6 +151,7 @@ impl Args<'_> {
             .collect()
     }
 
+    /// Returns a text argument, or an empty string if it was not given.
     pub(super) fn text(&self, name: &str) -> Arc<str> {
         match self.statement.get(name) {
             Some(Value::Text(text)) => text.clone(),
@@ -194,6 +195,7 @@ impl Args<'_> {
         }
     }
 
+    /// Returns a fraction in thousandths.
     pub(super) fn fraction(&self, name: &str) -> Option<u16> {
         match self.statement.get(name) {
             Some(Value::Fraction(thousandths)) => Some(*thousandths),
@@ -213,6 +215,7 @@ impl Args<'_> {
         self.boolean(name).unwrap_or(false)
     }
 
+    /// Returns a condition, or an error at the end of the command if the argument was not given.
     pub(super) fn predicate(&self, name: &str) -> ParseResult<Predicate> {
         match self.statement.get(name) {
             Some(Value::Predicate(predicate)) => Ok(predicate.clone()),

@@ -42,8 +42,9 @@ pub(super) struct Step {
     pub(super) command: Command,
 }
 
-/// Builds the caption of the command at `line` from the comment block that ends `before`. Comment
-/// lines that start with a language tag and a colon are translations.
+/// Builds the caption of the command at `line`. `before` holds the preceding lines, and the caption
+/// is the comment block at their end, ignoring trailing blank lines. Comment lines that start with
+/// a language tag and a colon are translations.
 fn build_caption(before: &[Line], line: usize) -> Caption {
     let is_comment = |line: &Line| matches!(line, Line::Comment(_));
     let last = before.iter().rposition(|line| *line != Line::Blank);
@@ -132,6 +133,7 @@ struct Parser {
 }
 
 impl Parser {
+    /// Parses every line of `source`, stopping early after [`ERROR_LIMIT`] errors.
     fn parse_lines(&mut self, source: &str) {
         let mut lines = source.lines().zip(1..);
         while let Some((text, line)) = lines.next() {
@@ -158,7 +160,9 @@ impl Parser {
         }
     }
 
-    /// Parses and compiles one command, and records either the command or its error.
+    /// Parses and compiles one command, and records either the command and its warnings or its
+    /// error. Typographic punctuation is converted to ASCII first, unless the command parses as
+    /// written.
     fn parse_command(&mut self, text: &str, line_starts: &[LineStart]) {
         let line = line_starts[0].line;
         let normalized = if text.is_ascii() || parses_as_written(text, self.nodes) {
@@ -232,8 +236,9 @@ impl Parser {
         Ok(())
     }
 
-    /// Compiles a statement and adds it to the scenario. A `cluster` statement creates the
-    /// scenario.
+    /// Compiles a statement and adds it to the scenario, updating the node count and the known
+    /// marks. `cluster` creates the scenario, and a `disk` before all other commands changes its
+    /// setup. After a missing or invalid `cluster`, other statements are ignored.
     fn compile(&mut self, line: usize, statement: &Statement, scope: &Scope) -> ParseResult<()> {
         let caption = build_caption(&self.lines, line);
         let args = Args { statement, scope };
@@ -286,7 +291,8 @@ impl Parser {
         Ok(())
     }
 
-    /// Checks the deferred mark references, then returns the scenario or all errors.
+    /// Checks the deferred mark references, then returns the scenario or up to [`ERROR_LIMIT`]
+    /// errors.
     fn finish(mut self) -> Result<Scenario, Vec<ScriptError>> {
         if self.errors.len() < ERROR_LIMIT {
             self.marks.sort_unstable();
@@ -389,7 +395,7 @@ fn to_script_error(error: SyntaxError, text: &str, line_starts: &[LineStart]) ->
 /// Maximum number of characters of a word that an error message quotes.
 const FOUND_LIMIT: usize = 41;
 
-/// Returns the first word or punctuation character of `rest`.
+/// Returns the first word or punctuation character of `rest`, cut to [`FOUND_LIMIT`] characters.
 fn first_token(rest: &str) -> Option<String> {
     let rest = rest.trim_start();
     match lex::item(&mut TokenStream::new(rest)) {

@@ -46,6 +46,7 @@ pub(super) fn thread(thread: HostThread) -> &'static str {
     }
 }
 
+/// Parses one of [`THREADS`]. Any other word yields the append thread.
 pub(super) fn parse_thread(word: &str) -> HostThread {
     match word {
         "apply" => HostThread::Apply,
@@ -80,6 +81,7 @@ fn stage_index(stage: HostStage) -> usize {
     index.unwrap_or(0)
 }
 
+/// Parses one of [`TRANSITIONS`]. Any other word yields the automatic transition.
 pub(super) fn parse_transition(word: &str) -> ConfChangeTransition {
     match word {
         "implicit" => ConfChangeTransition::ConfChangeTransitionJointImplicit,

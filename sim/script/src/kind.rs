@@ -46,6 +46,8 @@ pub fn kind_of(directives: &[Directive]) -> ScriptKind {
     })
 }
 
+/// Returns the kind of script that a command indicates, or `None` for an unknown command. A name
+/// that scenarios share with interaction tests indicates an interaction test.
 fn kind_of_command(directive: &Directive) -> Option<ScriptKind> {
     match directive.command.as_str() {
         "cluster" => Some(ScriptKind::Scenario),

@@ -166,7 +166,7 @@ pub(super) fn range(input: &mut TokenStream<'_>) -> Option<(u64, u64)> {
     (from <= to).then_some((from, to))
 }
 
-/// Parses a node id or `leader`.
+/// Parses a node id, or `leader`, which yields the placeholder [`LEADER`].
 pub(super) fn node(input: &mut TokenStream<'_>) -> Option<NodeId> {
     if take(input, "leader") {
         Some(LEADER)

@@ -128,7 +128,8 @@ pub fn play_lenient(source: &str) -> Result<Run, Vec<ScriptError>> {
     play_any(source, &OpenOptions::default(), OnFailure::Continue).map(|(run, _)| run)
 }
 
-/// Detects whether `source` is a trace, a scenario or an etcd test script, and opens it.
+/// Detects whether `source` is a trace, a scenario or an etcd test script, and opens it. A scenario
+/// is also run, and the error that stopped it, if any, is returned with the run.
 fn play_any(
     source: &str,
     options: &OpenOptions,
@@ -149,6 +150,7 @@ fn play_any(
         .map_err(|error| vec![error])
 }
 
+/// Opens an etcd interaction test at its start. Fails for every other kind of script.
 fn open_etcd_script(source: &str, options: &OpenOptions) -> Result<Timeline, ScriptError> {
     let directives = datadriven::parse(source, Form::Loose)?;
     match kind_of(&directives) {
@@ -180,7 +182,7 @@ pub fn fresh_cluster(nodes: u64, seed: u64, probe: ProbeStrategy) -> Result<Time
     open(library::FIRST_LIGHT_SCRIPT, &options)
 }
 
-/// Returns the error for a script that contains no known command.
+/// Returns the error for a script that contains no known command, or no command at all.
 fn unknown_command(directives: &[datadriven::Directive]) -> ScriptError {
     match directives.first() {
         Some(first) => {

@@ -96,7 +96,8 @@ pub(super) fn candidates(action: MessageInput, lab: &Lab) -> Vec<MessageView> {
 }
 
 /// Formats a message input as a command that selects the message by sender, receiver and type, and
-/// also by position if several match. Returns `None` for delays and other inputs.
+/// also by position if several match. Returns `None` for a delay, for an input that is not about a
+/// message, and if the message is not among the [`candidates`].
 pub(super) fn format_by_pattern(input: &Input, lab: &Lab) -> Option<String> {
     let (message, action) = match input {
         Input::Message(_, MessageInput::Delay { .. }) => return None,

@@ -51,19 +51,21 @@ pub(super) fn run(
         );
     }
     player.on_failure = on_failure;
-    let added = player.repeat(&[Input::AddNode], setup.extra_nodes);
-    let failure = added.and_then(|()| player.play_all(scenario)).err();
+    let added = player.push_repeatedly(&[Input::AddNode], setup.extra_nodes);
+    let failure = added.and_then(|()| player.play_steps(scenario)).err();
     player.evaluate_answers_at_marks();
     Ok((player.run, failure))
 }
 
-/// Runs the commands of a scenario on an existing timeline, and returns the first failure.
+/// Runs the commands of a scenario on an existing timeline, ignoring the scenario's setup. Returns
+/// the timeline with the error that stopped the run, or else the error of the first skipped
+/// command.
 pub(super) fn continue_run(
     timeline: Timeline,
     scenario: &Scenario,
 ) -> (Timeline, Option<ScriptError>) {
     let mut player = Player::new(timeline, scenario.line);
-    let failure = player.play_all(scenario).err();
+    let failure = player.play_steps(scenario).err();
     let departure = player.run.departures.into_iter().next();
     (player.run.timeline, failure.or(departure))
 }
@@ -91,13 +93,18 @@ impl Player {
         }
     }
 
-    fn play_all(&mut self, scenario: &Scenario) -> Result<(), ScriptError> {
-        scenario.steps.iter().try_for_each(|step| self.play(step))
+    fn play_steps(&mut self, scenario: &Scenario) -> Result<(), ScriptError> {
+        scenario
+            .steps
+            .iter()
+            .try_for_each(|step| self.play_step(step))
     }
 
-    /// Runs one command. After a node has panicked, rejected commands are skipped instead of ending
-    /// the run, because older scripts were written when a panic did not stop the node.
-    fn play(&mut self, step: &Step) -> Result<(), ScriptError> {
+    /// Records the caption and position of one command and runs it. With [`OnFailure::Continue`],
+    /// an error is added to [`Run::departures`] instead of being returned. The same applies to a
+    /// rejected command after a node has panicked, because older scripts were written when a panic
+    /// did not stop the node.
+    fn play_step(&mut self, step: &Step) -> Result<(), ScriptError> {
         self.line = step.line;
         self.record_caption(&step.caption);
         let position = self.run.timeline.position();
@@ -128,7 +135,7 @@ impl Player {
     fn execute(&mut self, command: &Command) -> Result<(), ScriptError> {
         let (line, position) = (self.line, self.run.timeline.position());
         match command {
-            Command::Inputs { inputs, times } => self.repeat(inputs, *times)?,
+            Command::Inputs { inputs, times } => self.push_repeatedly(inputs, *times)?,
             Command::Sequence(commands) => commands.iter().try_for_each(|one| self.execute(one))?,
             Command::NeedsLeader { statement, nodes } => {
                 let leader = leader(&self.run.timeline.lab().nodes()).map(|node| node.id);
@@ -141,7 +148,7 @@ impl Player {
                     command.map_err(|error| self.error(format!("expected {}", error.expected)))?;
                 self.execute(&command)?;
             }
-            Command::StageTo { input, last } => self.stage_to(input, *last)?,
+            Command::StageTo { input, last } => self.run_stages_until(input, *last)?,
             Command::Print(expression) => {
                 let value = expression.value_at(&mut self.run.timeline, position);
                 let value = value.map_or("nothing".to_string(), |value| value.to_string());
@@ -179,7 +186,7 @@ impl Player {
     }
 
     /// Applies a stage input repeatedly until the host has completed the stage `last`.
-    fn stage_to(&mut self, input: &Input, last: HostStage) -> Result<(), ScriptError> {
+    fn run_stages_until(&mut self, input: &Input, last: HostStage) -> Result<(), ScriptError> {
         let done = |event: &Event| matches!(event, Event::Node(NodeEvent::StageDone { stage, .. }) if *stage == last);
         loop {
             self.push(input.clone())?;
@@ -189,6 +196,7 @@ impl Player {
         }
     }
 
+    /// Adds a caption at the current position, unless its untranslated text is empty.
     fn record_caption(&mut self, caption: &Caption) {
         if !caption.text.is_empty() {
             self.run.captions.push(Caption {
@@ -203,7 +211,8 @@ impl Player {
         ScriptError::new(self.line, reason.to_string())
     }
 
-    /// Applies an input to the timeline and notes whether it made a node panic.
+    /// Applies an input to the timeline. Sets `rejected` if the timeline rejects the input, and
+    /// `panicked` if the input makes a node panic.
     fn push(&mut self, input: Input) -> Result<(), ScriptError> {
         if let Err(rejection) = self.run.timeline.push(input.clone()) {
             let command = commands::format_input(&input);
@@ -215,7 +224,7 @@ impl Player {
         Ok(())
     }
 
-    fn repeat(&mut self, inputs: &[Input], times: u64) -> Result<(), ScriptError> {
+    fn push_repeatedly(&mut self, inputs: &[Input], times: u64) -> Result<(), ScriptError> {
         for _ in 0..times {
             for input in inputs {
                 self.push(input.clone())?;
@@ -224,6 +233,7 @@ impl Player {
         Ok(())
     }
 
+    /// Names the current position, and fails if the run then has more than [`MARK_LIMIT`] marks.
     fn add_mark(&mut self, name: &str) -> Result<(), ScriptError> {
         self.run.timeline.name_position(name);
         let position = self.run.timeline.position();
@@ -241,7 +251,9 @@ impl Player {
         condition.holds(timeline.lab(), timeline.names())
     }
 
-    /// Fails unless `condition` holds now and after every step of the next `for_ms`.
+    /// Fails unless `condition` holds now and after every step of the next `for_ms`. Runs those
+    /// steps, and records the expectation if it held. A duration is an error while the clock is
+    /// off.
     fn expect(&mut self, condition: &Predicate, for_ms: u64) -> Result<(), ScriptError> {
         let resolved = condition.resolve_marks(&mut self.run.timeline);
         let (lab, position) = (self.run.timeline.lab(), self.run.timeline.position());
@@ -250,7 +262,7 @@ impl Player {
         if for_ms > 0 && !clock {
             return Err(self.error("no time passes for `for=`: the clock is off"));
         }
-        while for_ms > 0 && self.holds(&resolved) && self.is_due(end_ms) {
+        while for_ms > 0 && self.holds(&resolved) && self.has_step_due_by(end_ms) {
             self.push(Input::Next)?;
         }
         let timeline = &self.run.timeline;
@@ -309,8 +321,8 @@ impl Player {
         }
     }
 
-    /// Alternates between running the stages of `nodes` and delivering their messages, until the
-    /// nodes are idle.
+    /// Alternates between running the stages of `nodes` and delivering the messages addressed to
+    /// them, until nothing is left to do. Held messages stay in flight.
     fn stabilize(&mut self, nodes: &[NodeId]) -> Result<(), ScriptError> {
         loop {
             let before = self.run.timeline.position();
@@ -341,8 +353,9 @@ impl Player {
         Ok(())
     }
 
-    /// Applies `action` to every message that `pattern` selects. An empty selection is an error if
-    /// the pattern identifies a specific message, and usually a warning otherwise.
+    /// Applies `action` to every message that `pattern` selects. An empty selection is accepted if
+    /// the pattern has `if-any` or `all`. Otherwise it is an error if the pattern has an id or a
+    /// position, and a warning if not.
     fn apply_to_messages(
         &mut self,
         action: MessageInput,
@@ -370,16 +383,18 @@ impl Player {
         Ok(())
     }
 
+    /// Runs every step that is due within the next `ms` of virtual time. The time stops at the last
+    /// of these steps.
     fn run_for(&mut self, ms: u64) -> Result<(), ScriptError> {
         let end_ms = self.run.timeline.lab().now_ms().saturating_add(ms);
-        while self.is_due(end_ms) {
+        while self.has_step_due_by(end_ms) {
             self.push(Input::Next)?;
         }
         Ok(())
     }
 
     /// Returns whether the next scheduled event is due at or before `end_ms`.
-    fn is_due(&self, end_ms: u64) -> bool {
+    fn has_step_due_by(&self, end_ms: u64) -> bool {
         let next = self.run.timeline.lab().peek();
         next.is_some_and(|next| next <= end_ms)
     }
@@ -408,6 +423,8 @@ impl Player {
         parts.join("; ")
     }
 
+    /// Runs scheduled steps until `condition` holds. Fails if it does not hold within `max_ms`, or
+    /// if nothing more is scheduled.
     fn run_until(&mut self, condition: &Predicate, max_ms: u64) -> Result<(), ScriptError> {
         let condition = &condition.resolve_marks(&mut self.run.timeline);
         let end = self.run.timeline.lab().now_ms().saturating_add(max_ms);

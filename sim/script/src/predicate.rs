@@ -146,6 +146,8 @@ impl Predicate {
         parse_all(text, |input| Self::parse_tokens(input, &Scope::default()))
     }
 
+    /// Parses and type-checks a condition at the start of `input`. Checks node ids against `scope`
+    /// and records mark uses in it.
     pub(super) fn parse_tokens(input: &mut TokenStream<'_>, scope: &Scope) -> ParseResult<Self> {
         let tree = parse_syntax(input)?;
         resolve::condition(&tree, scope).map(Self)
@@ -156,8 +158,8 @@ impl Predicate {
         Evaluator::new(lab, names).holds(&self.0)
     }
 
-    /// Returns each function call in the condition with its current value, for example
-    /// `("committed(2)", "4")`.
+    /// Returns each distinct function call in the condition with its current value, for example
+    /// `("committed(2)", "4")`. Calls in the arguments of another call are not listed.
     pub fn readings(&self, lab: &Lab, names: &Names) -> Vec<(String, String)> {
         let mut found = Vec::new();
         Evaluator::new(lab, names).add_readings(&self.0, &mut found);
@@ -169,7 +171,8 @@ impl Predicate {
         self.0.refers_to_marks()
     }
 
-    /// Returns a copy in which every `at(MARK,EXPRESSION)` is replaced with its value.
+    /// Returns a copy in which every `at(MARK,EXPRESSION)` that has a value is replaced with it.
+    /// The timeline's position is restored afterwards.
     pub(super) fn resolve_marks(&self, timeline: &mut Timeline) -> Self {
         let mut expr = self.0.clone();
         expr.resolve_marks(timeline);
@@ -196,6 +199,8 @@ impl Expression {
         parse_all(text, |input| Self::parse_tokens(input, &Scope::default()))
     }
 
+    /// Parses and type-checks an expression at the start of `input`. Checks node ids against
+    /// `scope` and records mark uses in it.
     pub(super) fn parse_tokens(input: &mut TokenStream<'_>, scope: &Scope) -> ParseResult<Self> {
         let tree = parse_syntax(input)?;
         let (expr, kind) = resolve::expression(&tree, None, scope)?;

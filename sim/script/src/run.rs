@@ -180,8 +180,9 @@ impl AnswerKind {
 }
 
 impl Question {
-    /// Returns whether the learner's answer is correct. `yes` and `no` mean true and false, and a
-    /// node can be written as `1` or `n1`.
+    /// Returns whether the learner's answer is correct. `yes` and `no` mean true and false, and any
+    /// number can have a leading `n`, as in the node `n1`. If the question has no correct answer,
+    /// every answer is wrong.
     pub fn is_right(&self, given: &str) -> bool {
         let given = match given.trim() {
             "yes" => "true",
@@ -214,7 +215,8 @@ impl Allowed {
 }
 
 impl Goal {
-    /// Returns whether the goal is reached at the timeline's current position.
+    /// Returns whether the condition holds at the timeline's current position and has held for at
+    /// least `for_ms`, not counting the time before the goal's position.
     pub fn is_reached(&self, timeline: &Timeline) -> bool {
         let holds = |timeline: &Timeline| self.condition.holds(timeline.lab(), timeline.names());
         if self.for_ms == 0 || !holds(timeline) {

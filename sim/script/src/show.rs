@@ -4,7 +4,8 @@ use cluster::view::{EntryView, NodeView, ProgressView};
 use raft_core::NodeId;
 use timeline::Timeline;
 
-/// Returns the output of a printing command at the timeline's current position.
+/// Returns the output of a printing command at the timeline's current position, or the word
+/// `nothing` if there is nothing to list.
 pub(super) fn output(show: &Show, timeline: &Timeline) -> String {
     let lab = timeline.lab();
     let lines: Vec<String> = match show {

@@ -178,6 +178,7 @@ fn parse_unterminated(
     })
 }
 
+/// Parses `on`, `off` or any boolean that Go's `ParseBool` accepts.
 fn parse_bool(input: &mut TokenStream<'_>) -> Option<bool> {
     match lex::item(input)? {
         "on" => Some(true),
@@ -186,7 +187,8 @@ fn parse_bool(input: &mut TokenStream<'_>) -> Option<bool> {
     }
 }
 
-/// Parses a quoted string, or an unquoted string up to whitespace or a character in `ends`.
+/// Parses a quoted string, or an unquoted string up to whitespace or a character in `ends`. An
+/// unquoted string must not contain a placeholder such as `{n}`.
 fn parse_text(input: &mut TokenStream<'_>, expected: &str, ends: &str) -> ParseResult<Arc<str>> {
     if input.starts_with('"') {
         return lex::quoted(input);

@@ -54,6 +54,7 @@ enum Line {
 }
 
 impl Line {
+    /// Returns the line as script text, including its line feed.
     fn text(&self) -> String {
         match self {
             Self::Repeated { command, .. } if command.is_empty() => String::new(),
@@ -89,8 +90,9 @@ impl Writer {
         }
     }
 
-    /// Writes the scheduled steps between two positions. A `run` command always finishes all steps
-    /// that are due at the same time, so a `step` command covers the remainder.
+    /// Writes the scheduled steps between two positions, and seeks `run` to `to` if there are any.
+    /// A `run` command always finishes all steps that are due at the same time, so a `step` command
+    /// covers the remainder.
     fn write_scheduled_steps(&mut self, from: usize, to: usize, run: &mut Timeline) {
         if from >= to {
             return;
@@ -120,8 +122,8 @@ impl Writer {
         }
     }
 
-    /// Writes a `stage` command, merging it into the previous line if that continues the same
-    /// cycle.
+    /// Writes a `stage` command, given the `events` of its step. It is merged into the previous
+    /// line if that has the same command and has not completed the same stage yet.
     fn write_stage(&mut self, line: String, events: &[Event]) {
         let done = events.iter().find_map(|event| match event {
             Event::Node(NodeEvent::StageDone { stage, .. }) => Some(*stage),

@@ -3,13 +3,13 @@
 use script::{OpenOptions, open};
 
 /// Returns the number of steps in the run, or the error message.
-fn outcome(text: &str) -> Result<usize, String> {
+fn count_steps(text: &str) -> Result<usize, String> {
     let timeline = open(text, &OpenOptions::default()).map_err(|error| error.to_string())?;
     Ok(timeline.len())
 }
 
 fn assert_rejected(text: &str, reason: &str) {
-    let error = outcome(text).expect_err(reason);
+    let error = count_steps(text).expect_err(reason);
     assert!(
         error.contains(reason),
         "{error:?} does not contain {reason:?}"
@@ -17,7 +17,7 @@ fn assert_rejected(text: &str, reason: &str) {
 }
 
 #[test]
-fn very_long_lines_are_parsed_in_one_pass() {
+fn very_long_invalid_lines_are_rejected() {
     assert_rejected(&format!("cluster {}", "a ".repeat(200_000)), "found `a`");
     assert_rejected(&"cluster \\\n".repeat(100_000), "found `cluster`");
     assert_rejected(
@@ -48,16 +48,19 @@ fn depth_and_length_of_conditions_are_limited() {
         "at most 4096 bytes",
     );
     assert_rejected(&expect("up(1) && ".repeat(100_000)), "expected a condition");
-    assert_eq!(outcome(&expect("!".repeat(62) + "up(1)")), Ok(0));
+    assert_eq!(count_steps(&expect("!".repeat(62) + "up(1)")), Ok(0));
     let deepest = "(".repeat(63) + "up(1)" + &")".repeat(63);
-    assert_eq!(outcome(&expect(deepest)), Ok(0));
+    assert_eq!(count_steps(&expect(deepest)), Ok(0));
 }
 
 #[test]
 fn nested_calls_are_resolved_once() {
     for (call, inner) in [("true == at(m,", "true"), ("at(m,", "term-at(1,9)")] {
         let nested = call.repeat(60) + inner + &")".repeat(60);
-        assert_eq!(outcome(&format!("cluster\nmark m\nprint {nested}")), Ok(0));
+        assert_eq!(
+            count_steps(&format!("cluster\nmark m\nprint {nested}")),
+            Ok(0)
+        );
     }
 }
 
@@ -71,13 +74,13 @@ fn the_number_of_errors_is_limited() {
 }
 
 #[test]
-fn very_many_lines_are_parsed_in_one_pass() {
+fn scripts_with_very_many_lines_open_or_are_rejected() {
     assert_rejected(&"foo\n".repeat(100_000), "unknown command `foo`");
     assert_rejected(&"----\n".repeat(100_000), "unknown command `----`");
     let captions = format!("cluster\n{}", "# why\n\nheal\n".repeat(33_000));
-    assert_eq!(outcome(&captions), Ok(33_000));
+    assert_eq!(count_steps(&captions), Ok(33_000));
     let campaigns = format!("cluster nodes=3\n{}", "campaign 1\n".repeat(50_000));
-    assert_eq!(outcome(&campaigns), Ok(50_000));
+    assert_eq!(count_steps(&campaigns), Ok(50_000));
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Tests that the built-in scenarios pass with any seed and that the language reference is current.
+//! Tests that the built-in scenarios pass with several seeds and that the reference is current.
 use expect_test::expect_file;
 use script::{OpenOptions, format, library, play, reference};
 use std::path::Path;
@@ -20,7 +20,7 @@ fn every_scenario_is_built_in() {
 }
 
 #[test]
-fn every_scenario_runs_and_its_expectations_hold_with_any_seed() {
+fn every_scenario_runs_and_its_expectations_hold_with_several_seeds() {
     for id in library::ALL {
         for seed in [None, Some(1), Some(77), Some(u64::MAX)] {
             let options = OpenOptions {

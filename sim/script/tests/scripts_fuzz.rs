@@ -30,7 +30,8 @@ const PARTS: [&str; 21] = [
     "\n\n",
 ];
 
-/// Returns the words of the invalid example scripts, so that random texts pass the first checks.
+/// Returns the words of the invalid example scripts and [`PARTS`]. Random texts made of these words
+/// get past the parsers' first checks.
 fn words() -> Vec<String> {
     let scripts = include_str!("../src/tests/errors.txt").lines();
     let scripts = scripts.filter(|line| !line.starts_with("=> "));

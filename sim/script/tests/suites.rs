@@ -80,8 +80,8 @@ fn the_kind_of_a_script_follows_from_its_commands() {
 fn rewriting_a_passing_script_changes_nothing() {
     for (kind, (path, text)) in scripts_of_all_kinds() {
         let new = rewrite(&text, ProbeStrategy::default()).expect("the script should run");
-        let (old_blank, new_blank) = (text.trim_end(), new.trim_end());
-        assert_eq!(old_blank, new_blank, "{kind:?} {}", path.display());
+        let (old_trimmed, new_trimmed) = (text.trim_end(), new.trim_end());
+        assert_eq!(old_trimmed, new_trimmed, "{kind:?} {}", path.display());
     }
 }
 
@@ -131,7 +131,7 @@ fn invalid_commands_are_reported_if_the_output_differs() {
 #[test]
 fn arguments_that_stop_etcds_tests_are_errors() {
     recorded_errors::check(&expect_file!["suites.txt"], |command| {
-        let judged = rewrite(&format!("{command}----\n"), ProbeStrategy::default());
-        judged.err().into_iter().collect()
+        let rewritten = rewrite(&format!("{command}----\n"), ProbeStrategy::default());
+        rewritten.err().into_iter().collect()
     });
 }

@@ -87,6 +87,7 @@ fn lesson_poster(name: &str, source: &str) -> Result<String, String> {
     Ok(poster::svg(run.timeline.lab(), name))
 }
 
+/// Returns a function that formats script errors, one per line, with `name` in front of the first.
 fn join_errors(name: &str) -> impl Fn(Vec<ScriptError>) -> String {
     move |errors| {
         let lines: Vec<String> = errors.iter().map(ToString::to_string).collect();

@@ -70,7 +70,8 @@ pub fn check(kind: Kind, script: &str, sources: &[(String, String)]) -> Report {
     report
 }
 
-/// Runs the checks that need a successful run of the script.
+/// Runs the checks that need a successful run of the script, and adds their problems, the run's
+/// warnings and the statistics to `report`.
 fn check_run(kind: Kind, script: &str, run: &Run, report: &mut Report) {
     let anchors = card_anchors(run);
     (report.cards, report.questions) = (anchors.len(), run.asks.len());
@@ -147,8 +148,9 @@ impl Checker<'_> {
         }
     }
 
-    /// Checks that there is one goal, and that the solution is both needed and sufficient to reach
-    /// it. Also records the par.
+    /// Checks that there is one goal, apart from earlier versions of it at the same position, and
+    /// that the solution is both needed and sufficient to reach it. The solution of a challenge
+    /// must also use only permitted inputs. Records the par in the report.
     fn check_goal(&mut self, script: &str) {
         let run = self.run;
         let [goal, others @ ..] = &run.goals[..] else {
@@ -186,10 +188,11 @@ impl Checker<'_> {
         self.report.par = count_actions(&run.timeline, goal.position, run.timeline.len());
     }
 
-    /// Checks that the text has exactly one card per anchor, in script order.
+    /// Checks that the text has exactly one card per anchor, in script order, and checks the
+    /// sections of each card.
     fn check_text(&mut self, text: &Text, anchors: &[CardAnchor]) {
         let mut expected: Vec<&str> = anchors.iter().map(|anchor| anchor.name.as_str()).collect();
-        // A challenge may omit the card about what it leaves out.
+        // A challenge may omit the summary card.
         if self.kind == Kind::Challenge && text.card(LEAVES_OUT).is_none() {
             expected.retain(|name| *name != LEAVES_OUT);
         }
@@ -288,7 +291,9 @@ impl Checker<'_> {
         }
     }
 
-    /// Checks that a question's card explains every option, or else the correct answer and `other`.
+    /// Checks the answers on a question's card. A multiple-choice question needs a label and an
+    /// explanation for each option, and no other answers. Any other question needs explanations for
+    /// the correct answer and for `other`.
     fn check_answers(&mut self, card: &Card, question: &Question) {
         let explanation = |given: &str| card.answers.iter().find(|answer| answer.given == given);
         if let AnswerKind::Choice(options) = &question.kind {
@@ -327,7 +332,8 @@ impl Checker<'_> {
         }
     }
 
-    /// Checks that a translation agrees with the English text on everything but the wording.
+    /// Checks that a translation has the same `minutes`, `paper` and `functions` as the English
+    /// text, and that each card has the same answers and the same number of hints.
     fn check_translation(&mut self, text: &Text, english: &Text) {
         let minutes = |text: &Text| text.meta.minutes.to_string();
         for (name, expected, found) in [

@@ -217,6 +217,8 @@ pub(super) fn word_count(blocks: &[Block]) -> usize {
     blocks.iter().map(block).sum()
 }
 
+/// Counts each Chinese character or punctuation mark as a word, and splits the remaining text at
+/// whitespace.
 fn count_words(text: &str) -> usize {
     let is_chinese = |c: &char| ('\u{3000}'..='\u{9fff}').contains(c);
     let characters = text.chars().filter(is_chinese).count();

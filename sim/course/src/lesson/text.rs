@@ -1,4 +1,4 @@
-//! Parses the text of a lesson in one language: a header, a title, and a section for each card.
+//! Parses the text of a lesson in one language: front matter, a title, and a section for each card.
 use super::markdown::{Block, parse_blocks};
 use super::missing::{self, Missing};
 use super::{GOAL, LEAVES_OUT, Problem};
@@ -9,7 +9,7 @@ pub const SIZE_LIMIT: usize = 256 * 1024;
 /// The parsed text of a lesson in one language.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Text {
-    /// The header.
+    /// The metadata from the front matter.
     pub meta: Meta,
     /// The title of the lesson.
     pub title: String,
@@ -17,7 +17,8 @@ pub struct Text {
     pub cards: Vec<Card>,
 }
 
-/// The header of a lesson.
+/// The metadata of a lesson, which its text declares in the front matter between two `---` lines.
+/// Error messages call the front matter "the head".
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Meta {
     /// The expected duration in minutes.
@@ -51,7 +52,8 @@ pub struct Card {
     pub done: Vec<Block>,
     /// The texts to show while conditions of the goal do not hold.
     pub missing: Vec<Missing>,
-    /// The collapsed section of the last card, which lists what the lesson omits or simplifies.
+    /// The `### Left out` section, which lists what the lesson omits or simplifies and is shown
+    /// collapsed. Only the summary card ([`LEAVES_OUT`]) has it.
     pub left_out: Vec<Block>,
 }
 
@@ -75,10 +77,13 @@ impl Card {
         texts.find(|text| text.conditions.contains(condition))
     }
 
-    /// Returns the explanation for the answer `given`, falling back to the explanation for `other`.
+    /// Returns the explanation for the learner's answer `given`, or else the explanation for
+    /// `other`. Surrounding whitespace is ignored, and a leading `n` is optional, so that the node
+    /// `n2` matches the section `### 2`.
     pub fn answer(&self, given: &str) -> Option<&Answer> {
-        let bare = given.trim().strip_prefix('n').unwrap_or(given.trim());
-        let is_exact = |answer: &&Answer| answer.given == bare || answer.given == given.trim();
+        let without_prefix = given.trim().strip_prefix('n').unwrap_or(given.trim());
+        let is_exact =
+            |answer: &&Answer| answer.given == without_prefix || answer.given == given.trim();
         let other = |answer: &&Answer| answer.given == "other";
         let found = self.answers.iter().find(is_exact);
         found.or_else(|| self.answers.iter().find(other))
@@ -86,55 +91,55 @@ impl Card {
 }
 
 impl Text {
-    /// Returns the card for a mark, a question or the goal.
+    /// Returns the card with this [`Card::name`].
     pub fn card(&self, name: &str) -> Option<&Card> {
         self.cards.iter().find(|card| card.name == name)
     }
 }
 
-/// Parses a lesson text. `file` is the file name to use in problems.
+/// Parses the lesson text `source`. `file` is only used to fill in [`Problem::file`].
 ///
 /// # Errors
 /// Returns all problems in the text.
 pub fn read(file: &str, source: &str) -> Result<Text, Vec<Problem>> {
-    let mut reader = Reader {
+    let mut parser = Parser {
         file,
         text: Text::default(),
         problems: Vec::new(),
     };
     if source.len() > SIZE_LIMIT {
-        reader.report_problem(0, format!("{} bytes; at most {SIZE_LIMIT}", source.len()));
-        return Err(reader.problems);
+        parser.report_problem(0, format!("{} bytes; at most {SIZE_LIMIT}", source.len()));
+        return Err(parser.problems);
     }
     let source = source.replace("\r\n", "\n");
-    let header_lines = reader.parse_header(&source);
-    reader.parse_sections(&source, header_lines);
-    if reader.problems.is_empty() {
-        Ok(reader.text)
+    let front_matter_lines = parser.parse_front_matter(&source);
+    parser.parse_sections(&source, front_matter_lines);
+    if parser.problems.is_empty() {
+        Ok(parser.text)
     } else {
-        Err(reader.problems)
+        Err(parser.problems)
     }
 }
 
-struct Reader<'a> {
+struct Parser<'a> {
     file: &'a str,
     text: Text,
     problems: Vec<Problem>,
 }
 
-impl Reader<'_> {
+impl Parser<'_> {
     fn report_problem(&mut self, line: usize, message: impl Into<String>) {
         self.problems.push(Problem::new(self.file, line, message));
     }
 
-    /// Parses the header between the first two `---` lines, and returns the number of lines
-    /// consumed.
-    fn parse_header(&mut self, source: &str) -> usize {
+    /// Parses the front matter into the text's [`Meta`], and returns the number of lines consumed.
+    /// That is 0 if the opening `---` is missing, and all lines if the closing `---` is missing.
+    fn parse_front_matter(&mut self, source: &str) -> usize {
         let is_blank = |(_, line): &(usize, &str)| line.trim().is_empty();
         let mut lines = source.lines().enumerate().skip_while(is_blank);
         if lines
             .next()
-            .is_none_or(|(_, line)| !is_header_delimiter(line))
+            .is_none_or(|(_, line)| !is_front_matter_delimiter(line))
         {
             self.report_problem(
                 1,
@@ -145,7 +150,7 @@ impl Reader<'_> {
         let mut seen: Vec<&str> = Vec::new();
         for (index, line) in lines {
             let number = index + 1;
-            if is_header_delimiter(line) {
+            if is_front_matter_delimiter(line) {
                 for name in ["minutes", "paper", "functions", "watch"] {
                     if !seen.contains(&name) {
                         self.report_problem(number, format!("the head has no {name}"));
@@ -180,12 +185,12 @@ impl Reader<'_> {
         source.lines().count()
     }
 
-    /// Parses the sections that follow the first `header_lines` lines. Each starts with `# `, `## `
-    /// or `### ` outside a code block.
-    fn parse_sections(&mut self, source: &str, header_lines: usize) {
+    /// Parses the sections that follow the first `front_matter_lines` lines. Each starts with `# `,
+    /// `## ` or `### ` outside a code block. Reports a problem if there is no title or no card.
+    fn parse_sections(&mut self, source: &str, front_matter_lines: usize) {
         let mut section = Section::default();
         let mut in_code_block = false;
-        for (index, line) in source.lines().enumerate().skip(header_lines) {
+        for (index, line) in source.lines().enumerate().skip(front_matter_lines) {
             in_code_block ^= line.trim_start().starts_with("```");
             let heading_parts = (!in_code_block)
                 .then(|| line.split_once(char::is_whitespace))
@@ -210,16 +215,17 @@ impl Reader<'_> {
         self.add_section(section);
         if self.text.title.is_empty() {
             self.report_problem(
-                header_lines + 1,
+                front_matter_lines + 1,
                 "expected the title of the lesson: `# Title`",
             );
         }
         if self.text.cards.is_empty() {
-            self.report_problem(header_lines + 1, "expected a card: `## mark: Title`");
+            self.report_problem(front_matter_lines + 1, "expected a card: `## mark: Title`");
         }
     }
 
-    /// Adds a section as the title, as a card or as part of the last card, depending on its level.
+    /// Adds a `#` section as the title, a `##` section as a new card, and a `###` section to the
+    /// most recently added card.
     fn add_section(&mut self, section: Section) {
         let body = parse_blocks(
             &section.body,
@@ -242,12 +248,13 @@ impl Reader<'_> {
                 }),
                 None => self.report_problem(line, "expected `## mark: Title`, with the name of a mark, of a question, `goal` or `leaves-out`"),
             },
-            _ => self.add_card_part(section.heading, line, body),
+            _ => self.add_card_section(section.heading, line, body),
         }
     }
 
-    /// Adds a `###` section to the last card.
-    fn add_card_part(&mut self, heading: String, line: usize, body: Vec<Block>) {
+    /// Adds a `###` section to the most recently added card. A heading without a special meaning is
+    /// treated as an answer, except on the goal and summary cards, where it is an error.
+    fn add_card_section(&mut self, heading: String, line: usize, body: Vec<Block>) {
         let Some(card) = self.text.cards.last_mut() else {
             return self.report_problem(line, "expected a card before its parts: `## mark: Title`");
         };
@@ -290,7 +297,7 @@ impl Reader<'_> {
 }
 
 /// Returns whether a line is `---`, including the dashes that word processors substitute for it.
-fn is_header_delimiter(line: &str) -> bool {
+fn is_front_matter_delimiter(line: &str) -> bool {
     let line = line.trim();
     !line.is_empty() && line.chars().all(|c| "-–—".contains(c))
 }

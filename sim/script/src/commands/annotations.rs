@@ -140,6 +140,8 @@ fn compile_goal(args: &Args<'_>) -> ParseResult<Command> {
     }))
 }
 
+/// Builds a question and checks that its options and answer fit its kind. Records the mark in `at=`
+/// in the scope.
 fn compile_ask(args: &Args<'_>) -> ParseResult<Question> {
     let options = match args.statement.get("options") {
         Some(Value::Choices(options)) => options.clone(),

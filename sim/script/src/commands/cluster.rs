@@ -189,7 +189,9 @@ pub(crate) fn compile_setup(args: &Args<'_>, options: &OpenOptions) -> ParseResu
     })
 }
 
-/// Sets the voters and learners, and returns the number of nodes that are not members.
+/// Sets the voters and learners, and returns the number of nodes that are not members. If the node
+/// count is less than the number of members, adds a warning and makes the nodes 1 to that count the
+/// voters.
 fn set_members(
     config: &mut ClusterConfig,
     args: &Args<'_>,
@@ -309,6 +311,8 @@ pub(super) fn link_setting(args: &Args<'_>) -> Option<Setting> {
     (settings != LinkSettings::default()).then_some(Setting::Link { link, settings })
 }
 
+/// Compiles `set` into one input per setting. Warns if `node=` is combined with a setting that
+/// always applies to all nodes.
 fn compile_set(args: &Args<'_>) -> ParseResult<Command> {
     let node = args.number("node");
     let (fsync, tick) = (args.number_pair("fsync"), args.number("tick"));

@@ -25,7 +25,8 @@ enum Field<'a> {
     RulesOff(&'a mut Rules),
 }
 
-/// Returns the field that the argument `name` sets, or `None` for the members and the seed.
+/// Returns the field that the argument `name` sets, or `None` for the members, the seed and unknown
+/// names.
 fn field<'a>(config: &'a mut ClusterConfig, name: &str) -> Option<Field<'a>> {
     use Field::{
         Bool, Fraction, Messages, Millis, Negated, Number, Probe, Range, Retries, RulesOff, Size,
@@ -86,6 +87,8 @@ impl Field<'_> {
         }
     }
 
+    /// Stores `value` in the field. A list of rules switches those rules off and leaves the others
+    /// unchanged.
     fn set(self, value: &Value) {
         match (self, value) {
             (Self::Bool(field), Value::Bool(on)) => *field = *on,
@@ -111,7 +114,8 @@ impl Field<'_> {
     }
 }
 
-/// Copies the arguments of a `cluster` statement into `config`.
+/// Copies the arguments of a `cluster` statement into `config`, except for the members and the
+/// seed.
 pub(super) fn apply_arguments(config: &mut ClusterConfig, statement: &Statement) {
     for arg in CLUSTER {
         if let (Some(field), Some(value)) = (field(config, arg.name), statement.get(arg.name)) {
@@ -120,7 +124,7 @@ pub(super) fn apply_arguments(config: &mut ClusterConfig, statement: &Statement)
     }
 }
 
-/// Returns the names of the `cluster` arguments that can be [`reset`] to simplify a run.
+/// Returns the names of all `cluster` arguments except `clock`, for use with [`reset`].
 pub fn settings() -> impl Iterator<Item = &'static str> {
     // Resetting `clock` would turn it on, which changes the meaning of manual inputs.
     let names = CLUSTER.iter().map(|arg| arg.name);

@@ -103,6 +103,7 @@ fn compile_run(args: &Args<'_>) -> ParseResult<Command> {
     }
 }
 
+/// Expands `repeat` into a sequence with one command per iteration.
 fn compile_repeat(args: &Args<'_>) -> ParseResult<Command> {
     let times = args.number("times").unwrap_or(0);
     let Some(Value::Command(text)) = args.statement.get("do") else {
@@ -132,7 +133,8 @@ fn compile_repeat(args: &Args<'_>) -> ParseResult<Command> {
 /// The placeholder that `repeat` replaces with the iteration number.
 const ITERATION_PLACEHOLDER: &str = "{n}";
 
-/// Compiles iteration `n` of a repeated command. Error offsets refer to the template.
+/// Compiles iteration `n` of a repeated command, and records the marks that it uses in the scope of
+/// `args`. Its warnings are discarded. Error offsets refer to the template.
 fn compile_iteration(args: &Args<'_>, template: &str, n: u64) -> ParseResult<Command> {
     let n = n.to_string();
     let text = template.replace(ITERATION_PLACEHOLDER, &n);
@@ -181,6 +183,7 @@ fn template_offset(template: &str, number: &str, offset: usize) -> usize {
     template.len()
 }
 
+/// Compiles `stabilize` for the given nodes without duplicates, or for all nodes if none is given.
 fn compile_stabilize(args: &Args<'_>) -> ParseResult<Command> {
     let (mut nodes, mut seen) = (args.nodes("nodes"), BTreeSet::new());
     nodes.retain(|node| seen.insert(*node));

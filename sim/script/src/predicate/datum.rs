@@ -61,6 +61,7 @@ impl Type {
         }
     }
 
+    /// Returns whether values of this type support `<`, `>`, `+` and `-`.
     pub(super) fn is_ordered(self) -> bool {
         matches!(self, Self::Number | Self::Time)
     }
@@ -97,6 +98,8 @@ pub struct Terms {
 }
 
 impl Terms {
+    /// Returns the index and term of the last entry, or those of the snapshot if there are no
+    /// entries.
     fn last(&self) -> (Index, Term) {
         self.entries.last().copied().unwrap_or(self.before)
     }
@@ -115,6 +118,7 @@ impl Terms {
 }
 
 impl Datum {
+    /// Creates a [`Datum::Nodes`] with the ids in ascending order.
     pub(super) fn nodes(nodes: &[NodeId]) -> Self {
         let mut nodes = nodes.to_vec();
         nodes.sort_unstable();

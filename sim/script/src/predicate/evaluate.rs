@@ -25,6 +25,7 @@ impl<'a> Evaluator<'a> {
         }
     }
 
+    /// Returns whether the expression is true. An expression without a value is not.
     pub(super) fn holds(&self, expr: &Expr) -> bool {
         self.value(expr) == Some(Datum::Truth(true))
     }
@@ -71,7 +72,8 @@ impl<'a> Evaluator<'a> {
         })
     }
 
-    /// Appends each function call in `expr` with its value to `found`, skipping duplicates.
+    /// Appends the text and value of each outermost function call in `expr` to `found`, skipping
+    /// duplicates.
     pub(super) fn add_readings(&self, expr: &Expr, found: &mut Vec<(String, String)>) {
         let Expr::Call(call) = expr else {
             let operands = expr.operands().into_iter();
@@ -100,6 +102,7 @@ impl<'a> Evaluator<'a> {
         self.nodes().iter().find(|node| node.id == id)
     }
 
+    /// Returns the node id that the argument at `index` evaluates to.
     pub(super) fn node_id(&self, call: &Call, index: usize) -> Option<NodeId> {
         match self.argument(call, index)? {
             Datum::Node(node) => Some(node),
@@ -138,6 +141,7 @@ impl<'a> Evaluator<'a> {
     }
 }
 
+/// Returns whether `left op right` is true.
 fn compare(left: &Datum, op: Op, right: &Datum) -> bool {
     match left.as_number().zip(right.as_number()) {
         Some((left, right)) => op.orderings.contains(&left.cmp(&right)),

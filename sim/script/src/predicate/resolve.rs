@@ -204,6 +204,7 @@ fn bare_name(
     }
 }
 
+/// Returns the function with this name, or an error at `offset` that suggests a correction.
 fn find_function(offset: usize, name: &str) -> ParseResult<&'static Function> {
     if let Some(function) = FUNCTIONS.iter().find(|function| function.name == name) {
         return Ok(function);
@@ -302,7 +303,8 @@ fn arg_offset(arg: &SyntaxArg) -> usize {
     }
 }
 
-/// Resolves one argument against its parameter type.
+/// Resolves one argument against its parameter type. For [`Param::Any`], also sets `kind` to the
+/// type of the argument.
 fn argument(
     syntax: &Syntax,
     param: Param,
@@ -352,7 +354,8 @@ fn word_text(syntax: &Syntax, expected: &str) -> ParseResult<Arc<str>> {
     }
 }
 
-/// Adds a `from=`, `to=` or `type=` argument to a message pattern.
+/// Sets the filter of `pattern` that a `from=`, `to=` or `type=` argument names, replacing any
+/// earlier value.
 fn add_message_filter(pattern: &mut Pattern, arg: &SyntaxArg, scope: &Scope) -> ParseResult<()> {
     let SyntaxArg::Named {
         offset,

@@ -88,10 +88,12 @@ const OPERATORS: [Op; 6] = [
 
 /// Parses an expression and leaves the input after its last token.
 pub(super) fn parse(input: &mut TokenStream<'_>) -> ParseResult<Syntax> {
-    parse_or(input, 0)
+    parse_expression(input, 0)
 }
 
-fn parse_or(input: &mut TokenStream<'_>, depth: usize) -> ParseResult<Syntax> {
+/// Parses a complete expression, in which `&&` binds more tightly than `||`. `depth` is the number
+/// of enclosing parentheses and `!` operators.
+fn parse_expression(input: &mut TokenStream<'_>, depth: usize) -> ParseResult<Syntax> {
     parse_chain(input, "||", SyntaxKind::Or, |input| {
         parse_chain(input, "&&", SyntaxKind::And, |input| {
             parse_not_or_comparison(input, depth)
@@ -142,6 +144,7 @@ fn increase_depth(input: &TokenStream<'_>, depth: usize) -> ParseResult<usize> {
     }
 }
 
+/// Parses a negation with `!`, a comparison of two sums, or a single sum.
 fn parse_not_or_comparison(input: &mut TokenStream<'_>, depth: usize) -> ParseResult<Syntax> {
     let offset = lex::offset(input);
     if lex::take(input, "!") {
@@ -227,7 +230,7 @@ fn parse_parenthesized(input: &mut TokenStream<'_>, depth: usize) -> ParseResult
     let offset = lex::offset(input);
     lex::take(input, "(");
     lex::skip_whitespace(input);
-    let inner = parse_or(input, depth)?;
+    let inner = parse_expression(input, depth)?;
     lex::skip_whitespace(input);
     let mut numbers = match inner.kind {
         SyntaxKind::Number(first) => vec![(inner.offset, first)],
@@ -270,6 +273,7 @@ fn parse_name_or_call(input: &mut TokenStream<'_>, depth: usize) -> ParseResult<
     Ok(SyntaxKind::Call { name, args, field })
 }
 
+/// Parses one argument of a call: `key=value`, `key=(value,value)` or an expression.
 fn parse_argument(input: &mut TokenStream<'_>, depth: usize) -> ParseResult<SyntaxArg> {
     let offset = lex::offset(input);
     let mut ahead = *input;
@@ -287,5 +291,5 @@ fn parse_argument(input: &mut TokenStream<'_>, depth: usize) -> ParseResult<Synt
             values,
         });
     }
-    parse_or(input, depth).map(SyntaxArg::Expr)
+    parse_expression(input, depth).map(SyntaxArg::Expr)
 }

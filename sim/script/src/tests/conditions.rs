@@ -21,7 +21,7 @@ fn assert_conditions(commands: &str, holds: &[&str], fails: &[&str]) {
 }
 
 #[test]
-fn every_function_reads_the_state() {
+fn conditions_read_roles_logs_progress_and_messages() {
     assert_conditions(
         "campaign 1\nstabilize\npropose 1 x=1\nstabilize\ntick 1\nstabilize\nmark calm\ncrash 3\ncut 1->2",
         &[
@@ -88,7 +88,7 @@ fn every_function_reads_the_state() {
 }
 
 #[test]
-fn and_binds_tighter_than_or_and_not_tighter_than_both() {
+fn operators_follow_their_precedence_and_print_canonically() {
     assert_conditions(
         "",
         &[
@@ -127,7 +127,7 @@ fn and_binds_tighter_than_or_and_not_tighter_than_both() {
 }
 
 #[test]
-fn numbers_and_times_can_be_added() {
+fn numbers_and_times_can_be_added_and_subtracted() {
     assert_conditions(
         "campaign 1\nstabilize\npropose 1 x=1\nstabilize",
         &[

@@ -17,10 +17,10 @@ fn examples_in_the_tables_are_valid_and_canonical() {
         assert_eq!(format(&text), Ok(text.clone()), "{}", spec.name);
     }
     for function in FUNCTIONS {
-        let read = Predicate::parse(function.example);
-        let read = read.unwrap_or_else(|error| panic!("{}: {error}", function.example));
+        let parsed = Predicate::parse(function.example);
+        let parsed = parsed.unwrap_or_else(|error| panic!("{}: {error}", function.example));
         assert!(function.example.contains(function.name));
-        assert_eq!(Predicate::parse(&read.to_string()), Ok(read));
+        assert_eq!(Predicate::parse(&parsed.to_string()), Ok(parsed));
     }
 }
 
@@ -87,7 +87,7 @@ fn a_run_has_captions_expectations_questions_and_goals() {
 }
 
 #[test]
-fn steps_and_ticks_are_repeated() {
+fn step_and_tick_take_a_count_and_step_needs_a_scheduled_event() {
     let timeline = open_ok("cluster nodes=1 seed=1\nstep 3\ntick 1 2\n");
     assert_eq!(timeline.len(), 5);
     assert_eq!(

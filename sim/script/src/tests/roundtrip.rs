@@ -14,12 +14,12 @@ use raft_core::NO_LIMIT;
 
 /// Returns the commands and captions of a scenario, without line numbers.
 fn commands_and_captions(source: &str) -> Option<(Vec<Line>, Vec<Caption>)> {
-    let mut read = file::parse_scenario(source, &OpenOptions::default()).ok()?;
-    read.lines.retain(|line| matches!(line, Line::Command(_)));
-    let captions = read.steps.into_iter().map(|step| step.caption);
-    let captions = captions.chain([read.caption]);
+    let mut parsed = file::parse_scenario(source, &OpenOptions::default()).ok()?;
+    parsed.lines.retain(|line| matches!(line, Line::Command(_)));
+    let captions = parsed.steps.into_iter().map(|step| step.caption);
+    let captions = captions.chain([parsed.caption]);
     let without_line = |caption| Caption { line: 0, ..caption };
-    Some((read.lines, captions.map(without_line).collect()))
+    Some((parsed.lines, captions.map(without_line).collect()))
 }
 
 /// Generates blank lines and comments.
@@ -100,19 +100,19 @@ proptest! {
 
     #[test]
     fn conditions_survive_printing_and_parsing(text in condition()) {
-        let read = Predicate::parse(&text).map_err(|error| TestCaseError::fail(format!("{text}: {error}")))?;
-        prop_assert_eq!(Predicate::parse(&read.to_string()), Ok(read));
+        let parsed = Predicate::parse(&text).map_err(|error| TestCaseError::fail(format!("{text}: {error}")))?;
+        prop_assert_eq!(Predicate::parse(&parsed.to_string()), Ok(parsed));
     }
 }
 
 /// Returns a random, possibly invalid configuration in which about a third of the fields have their
 /// default value.
 fn any_config(seed: u64) -> ClusterConfig {
-    let mut draws = Prng::new(seed);
+    let mut prng = Prng::new(seed);
     let default = ClusterConfig::default();
-    let mut number = |default: u64, below: u64| match draws.below(3) {
+    let mut number = |default: u64, below: u64| match prng.below(3) {
         0 => default,
-        _ => draws.below(below),
+        _ => prng.below(below),
     };
     let voters = 1 + number(2, 9);
     let learners = number(0, 3);
@@ -172,9 +172,9 @@ proptest! {
         let line = commands::format_cluster(&config);
         let scope = &Scope::default();
         let statement = &Statement::parse(&mut TokenStream::new(&line), scope).expect(&line);
-        let read = commands::compile_setup(&Args { statement, scope }, &OpenOptions::default());
-        let read = read.expect(&line);
-        prop_assert_eq!(read.config, config, "{}", line);
+        let parsed = commands::compile_setup(&Args { statement, scope }, &OpenOptions::default());
+        let parsed = parsed.expect(&line);
+        prop_assert_eq!(parsed.config, config, "{}", line);
     }
 }
 
@@ -234,11 +234,11 @@ fn rare_inputs_survive_printing_and_parsing() {
     for input in inputs.chain([Input::Node(1, NodeInput::LoseDisk)]) {
         let text = commands::format_input(&input);
         let scope = Scope::new(Some(3));
-        let read = Statement::parse(&mut TokenStream::new(&text), &scope);
-        let read = read.and_then(|statement| command::compile(&statement, &scope));
-        let read = read.unwrap_or_else(|error| panic!("{text}: {error:?}"));
+        let parsed = Statement::parse(&mut TokenStream::new(&text), &scope);
+        let parsed = parsed.and_then(|statement| command::compile(&statement, &scope));
+        let parsed = parsed.unwrap_or_else(|error| panic!("{text}: {error:?}"));
         assert_eq!(
-            read,
+            parsed,
             Command::Inputs {
                 inputs: vec![input],
                 times: 1

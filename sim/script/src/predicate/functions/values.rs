@@ -37,10 +37,12 @@ fn find_thread(node: &NodeView, thread: HostThread) -> Option<&ThreadView> {
     node.host.threads.iter().find(|view| view.thread == thread)
 }
 
+/// Returns the length of a storage thread's queue, or `None` if the node has no such thread.
 pub(super) fn queue_len(node: &NodeView, thread: HostThread) -> Option<Datum> {
     Some(Datum::Number(find_thread(node, thread)?.queue.len() as u64))
 }
 
+/// Returns the keyword for a storage thread's next stage, or `None` if the node has no such thread.
 pub(super) fn next_stage(node: &NodeView, thread: HostThread) -> Option<Datum> {
     Some(Datum::Word(keywords::next_stage(
         find_thread(node, thread)?.stage,
@@ -58,10 +60,12 @@ pub(super) fn reply(request: &RequestView) -> Option<&Reply> {
     }
 }
 
+/// Returns whether the request ended without the client learning whether it took effect.
 pub(super) fn is_unknown(request: &RequestView) -> bool {
     matches!(outcome(request), Some(RequestOutcome::Unknown { .. }))
 }
 
+/// Returns whether the response to the request was older than a committed write.
 pub(super) fn is_stale(request: &RequestView) -> bool {
     matches!(
         outcome(request),
@@ -156,6 +160,7 @@ pub(super) fn rejections(evaluator: &Evaluator<'_>, call: &Call) -> Option<Datum
     Some(Datum::Number(leader_progress(evaluator, call)?.rejections))
 }
 
+/// Returns whether the current leader tracks the node in the argument as a learner.
 pub(super) fn is_learner(evaluator: &Evaluator<'_>, call: &Call) -> Option<Datum> {
     Some(Datum::Truth(leader_progress(evaluator, call)?.is_learner))
 }
@@ -169,6 +174,8 @@ pub(super) fn is_joint(evaluator: &Evaluator<'_>, _: &Call) -> Option<Datum> {
     })))
 }
 
+/// Returns the voters in the configuration of the node in the argument, without the outgoing voters
+/// of a joint configuration.
 pub(super) fn voters(evaluator: &Evaluator<'_>, call: &Call) -> Option<Datum> {
     let conf = evaluator.lab.conf_state(evaluator.node_id(call, 0)?)?;
     Some(Datum::nodes(&conf.voters))
