@@ -29,10 +29,17 @@ fn main() {
         let code = format!("&[{}]", items.join(",\n"));
         fs::write(out.join(name), code).expect("OUT_DIR is writable");
     };
-    write_list("challenges.rs", challenges(&root.join("challenges")));
+    write_list("challenges.rs", challenge_tuples(&root.join("challenges")));
     let has_page =
         env::var_os("CARGO_FEATURE_PAGE").is_some() && cargo_variable("PROFILE") == "release";
-    write_list("page.rs", if has_page { page(&root, &out) } else { vec![] });
+    write_list(
+        "page.rs",
+        if has_page {
+            build_page_tuples(&root, &out)
+        } else {
+            vec![]
+        },
+    );
 }
 
 fn cargo_variable(name: &str) -> String {
@@ -40,7 +47,7 @@ fn cargo_variable(name: &str) -> String {
 }
 
 /// Returns a Rust tuple of ID and script for each challenge in `dir`.
-fn challenges(dir: &Path) -> Vec<String> {
+fn challenge_tuples(dir: &Path) -> Vec<String> {
     println!("cargo:rerun-if-changed={}", dir.display());
     let item = |name: &String| {
         let id = name.strip_suffix("/challenge.raft")?;
@@ -51,7 +58,7 @@ fn challenges(dir: &Path) -> Vec<String> {
 
 /// Builds the web app and returns a Rust tuple of name and content for each of its files. The build
 /// uses a separate target directory, because cargo holds the lock of the main one.
-fn page(root: &Path, out: &Path) -> Vec<String> {
+fn build_page_tuples(root: &Path, out: &Path) -> Vec<String> {
     for source in SOURCES {
         println!("cargo:rerun-if-changed={}", root.join(source).display());
     }

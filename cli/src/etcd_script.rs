@@ -50,36 +50,36 @@ pub(crate) fn compare(file: &Path, source: &str, probe: ProbeStrategy) -> Result
         ScriptKind::Unknown | ScriptKind::Interaction | ScriptKind::Scenario => {
             let script = Script::from_directives(directives).map_err(invalid)?;
             let interaction = Interaction::new(script).with_probe(probe);
-            return play(name, interaction, interaction::verify);
+            return verify_interaction(name, interaction, interaction::verify);
         }
     };
     let difference = catch(|| suites::verify(suite, &directives))
-        .map_err(|reason| panicked(name, directives[0].line, "this script", &reason))?
+        .map_err(|reason| panic_error(name, directives[0].line, "this script", &reason))?
         .map_err(invalid)?;
     difference.map_or(Ok(()), |difference| {
         Err(CliError::Failed(diff::describe(name, &difference)))
     })
 }
 
-/// Runs an interaction script with `judge`, catching panics so that the remaining scripts still
-/// run.
-fn play(
+/// Runs `verify` on an interaction script. A difference or a panic becomes the error, so that the
+/// remaining scripts still run.
+fn verify_interaction(
     file: &str,
     mut interaction: Interaction,
-    judge: impl FnOnce(&mut Interaction) -> Result<(), Box<Difference>>,
+    verify: impl FnOnce(&mut Interaction) -> Result<(), Box<Difference>>,
 ) -> Result<(), CliError> {
-    match (catch(|| judge(&mut interaction)), interaction.current()) {
-        (Ok(judged), _) => {
-            judged.map_err(|difference| CliError::Failed(diff::describe(file, &difference)))
+    match (catch(|| verify(&mut interaction)), interaction.current()) {
+        (Ok(verified), _) => {
+            verified.map_err(|difference| CliError::Failed(diff::describe(file, &difference)))
         }
-        (Err(reason), Some(at)) => Err(panicked(file, at.line, &at.text, &reason)),
-        (Err(reason), None) => Err(panicked(file, 0, "", &reason)),
+        (Err(reason), Some(at)) => Err(panic_error(file, at.line, &at.text, &reason)),
+        (Err(reason), None) => Err(panic_error(file, 0, "", &reason)),
     }
 }
 
 /// Returns the error for a panic. Like etcd, `raft-core` panics when one of its invariants is
 /// violated.
-fn panicked(file: &str, line: usize, command: &str, reason: &str) -> CliError {
+fn panic_error(file: &str, line: usize, command: &str, reason: &str) -> CliError {
     CliError::Failed(format!(
         "{file}:{line}: {command}\n  raft panicked: {reason}\n"
     ))
@@ -93,7 +93,7 @@ mod tests {
     fn a_panic_is_reported_as_a_failure() {
         let script =
             Script::parse("raft-state\n----\nok\n", Form::Strict).expect("the script is valid");
-        let verdict = play("a.txt", Interaction::new(script), |interaction| {
+        let verdict = verify_interaction("a.txt", Interaction::new(script), |interaction| {
             interaction.apply(&cluster::input::Input::Next);
             panic!("tocommit(3) is out of range [lastIndex(2)]");
         });

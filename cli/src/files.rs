@@ -25,7 +25,7 @@ impl PathError {
 }
 
 /// Returns `path` itself if it is a file. For a directory, returns the sorted paths of all files
-/// below it that have one of the `extensions`.
+/// below it that have one of the `extensions`, and fails if there are none.
 pub(crate) fn find(path: &Path, extensions: &[&str]) -> Result<Vec<PathBuf>, PathError> {
     let metadata = fs::metadata(path).map_err(|error| PathError::new(path, error))?;
     if metadata.is_file() {
@@ -123,7 +123,7 @@ pub(crate) fn write_output(out: Option<&Path>, text: &str) -> Result<(), CliErro
     }
 }
 
-/// Replaces a file atomically.
+/// Creates or replaces a file atomically, through a temporary file with the extension `.part`.
 pub(crate) fn write(path: &Path, text: &str) -> Result<(), PathError> {
     let part = path.with_extension("part");
     let written = fs::write(&part, text).and_then(|()| fs::rename(&part, path));

@@ -1,17 +1,17 @@
 //! The `raftglass` command-line tool.
 #![forbid(unsafe_code)]
 
-/// Like the standard `print!`, but does not panic on a closed pipe.
+/// Like the standard `print!`, but escapes control characters and ignores a closed pipe.
 macro_rules! print {
     ($($part:tt)*) => { $crate::files::print(std::io::stdout().lock(), format_args!($($part)*)) };
 }
 
-/// Like the standard `println!`, but does not panic on a closed pipe.
+/// Like the standard `println!`, but escapes control characters and ignores a closed pipe.
 macro_rules! println {
     ($($part:tt)*) => { print!("{}\n", format_args!($($part)*)) };
 }
 
-/// Like the standard `eprintln!`, but does not panic on a closed pipe.
+/// Like the standard `eprintln!`, but escapes control characters and ignores a closed pipe.
 macro_rules! eprintln {
     ($($part:tt)*) => { $crate::files::print(std::io::stderr().lock(), format_args!("{}\n", format_args!($($part)*))) };
 }

@@ -26,8 +26,8 @@ pub(crate) fn catch_with_location<T>(work: impl FnOnce() -> T) -> Result<T, Stri
     })
 }
 
-/// Stops panics from printing, because the commands report them. Does nothing if panics abort the
-/// process.
+/// Installs a panic hook that prints nothing, because the commands report panics, and that records
+/// the location for [`catch_with_location`]. Does nothing if panics abort the process.
 pub(crate) fn silence() {
     if cfg!(panic = "unwind") {
         std::panic::set_hook(Box::new(|info| {

@@ -9,8 +9,9 @@ use timeline::Timeline;
 /// The maximum number of steps played of an etcd test script or a trace.
 pub(crate) const STEP_LIMIT: usize = 1_000_000;
 
-/// Plays the script in a file up to its end or its first error, and returns the run with that
-/// error. Fails if the file cannot be read or parsed.
+/// Plays the script in a file up to its end or its first error, prints its warnings, and returns
+/// the run with that error. An etcd test script or a trace stays at its start. Fails if the file
+/// cannot be read or parsed.
 pub(crate) fn play_file(file: &Path) -> Result<(Run, Option<ScriptError>), CliError> {
     read_and_play(file).map(|(_, run, failure)| (run, failure))
 }
@@ -49,6 +50,7 @@ pub(crate) fn format_errors(file: &Path, errors: &[ScriptError]) -> String {
     format_lines(file, "", errors)
 }
 
+/// Formats errors like [`format_errors`], with `kind`, such as `warning: `, before each reason.
 fn format_lines(file: &Path, kind: &str, errors: &[ScriptError]) -> String {
     let line = |error: &ScriptError| {
         let column = error
@@ -100,8 +102,8 @@ fn play_to_end(timeline: &mut Timeline) {
     }
 }
 
-/// Resolves `text`, a mark or a number of steps, to a position. `option` names its source in the
-/// error.
+/// Resolves `text`, a mark or a number of steps, to a position. First plays an etcd test script or
+/// a trace to its end, which moves the timeline. The error names `option`, such as `--at`.
 pub(crate) fn resolve_position(
     file: &Path,
     timeline: &mut Timeline,

@@ -43,13 +43,13 @@ pub(crate) struct Browser {
 impl Browser {
     /// Returns an idle browser, or starts one if there is none.
     pub(crate) fn acquire() -> Result<Self> {
-        let idle = idle().pop();
+        let idle = lock_idle_browsers().pop();
         idle.map_or_else(Self::start, Ok)
     }
 
     /// Returns this browser to the pool for the next test.
     pub(crate) fn release(self) {
-        idle().push(self);
+        lock_idle_browsers().push(self);
     }
 
     fn start() -> Result<Self> {
@@ -75,7 +75,7 @@ impl Browser {
     }
 }
 
-fn idle() -> MutexGuard<'static, Vec<Browser>> {
+fn lock_idle_browsers() -> MutexGuard<'static, Vec<Browser>> {
     IDLE.lock().unwrap_or_else(PoisonError::into_inner)
 }
 

@@ -6,20 +6,20 @@ use crate::{Error, Result};
 
 /// Parses a key combination into WebDriver's code points, in the order in which the keys are
 /// pressed. A single character names its own key. The space bar is `Space`.
-pub(crate) fn chord(word: &str) -> Result<Vec<char>> {
+pub(crate) fn parse_chord(word: &str) -> Result<Vec<char>> {
     let expected = "expected a character or a name such as Enter, Tab, ArrowLeft, Shift+Tab";
     let unknown = || Error(format!("unknown key {word:?}: {expected}"));
     let mut keys = Vec::new();
     let mut rest = word;
     while let Some((name, after)) = rest.split_once('+').filter(|(_, after)| !after.is_empty()) {
-        keys.push(modifier(name).ok_or_else(unknown)?);
+        keys.push(parse_modifier(name).ok_or_else(unknown)?);
         rest = after;
     }
-    keys.push(key(rest).ok_or_else(unknown)?);
+    keys.push(parse_key(rest).ok_or_else(unknown)?);
     Ok(keys)
 }
 
-fn modifier(name: &str) -> Option<char> {
+fn parse_modifier(name: &str) -> Option<char> {
     Some(char::from(match name {
         "Shift" => Key::Shift,
         "Ctrl" | "Control" => Key::Control,
@@ -29,7 +29,7 @@ fn modifier(name: &str) -> Option<char> {
     }))
 }
 
-fn key(name: &str) -> Option<char> {
+fn parse_key(name: &str) -> Option<char> {
     if let Ok(only) = name.parse() {
         return Some(only);
     }

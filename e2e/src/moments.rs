@@ -122,7 +122,8 @@ pub const ALL: [Moment; 12] = [
 ];
 
 impl Moment {
-    /// Fails on a browser error, or if the moment is not reached.
+    /// Opens the web app and presses the keys that lead to this moment. `options` is appended to
+    /// the query, such as `&theme=dark`. Fails on a browser error, or if the moment is not reached.
     pub async fn visit(&self, page: &Page, site: &Site, options: &str) -> Result {
         page.visit(&site.url(&format!("?{}{options}", self.query)))
             .await?;

@@ -135,7 +135,7 @@ impl Page {
             .await
     }
 
-    /// Fails unless a JavaScript expression has this value now.
+    /// Panics unless a JavaScript expression has this value now. Does not wait.
     pub async fn expect(&self, expression: &str, expected: impl Into<Value>) -> Result {
         let found = self.js(&format!("return ({expression})")).await?;
         assert_eq!(found, expected.into(), "{expression}");
@@ -160,9 +160,8 @@ impl Page {
 
     /// Waits until the first element that matches `css` contains `text`.
     pub async fn wait_for_text(&self, css: &str, text: &str) -> Result {
-        let wait_for_text =
-            format!("document.querySelector({css:?})?.textContent.includes({text:?})");
-        self.until(&wait_for_text).await.map(drop)
+        let condition = format!("document.querySelector({css:?})?.textContent.includes({text:?})");
+        self.until(&condition).await.map(drop)
     }
 
     /// Waits until the diagram shows the logs of `count` nodes.
@@ -171,18 +170,18 @@ impl Page {
         self.until(&drawn).await.map(drop)
     }
 
-    /// Calls `poll` until its value satisfies `holds`, and returns that value. After a timeout,
+    /// Calls `poll` until its value satisfies `is_met`, and returns that value. After a timeout,
     /// fails with a screenshot and the description in `condition`.
     pub async fn wait_for<T: Debug>(
         &self,
         condition: &str,
         poll: impl AsyncFn() -> Result<T>,
-        holds: impl Fn(&T) -> bool,
+        is_met: impl Fn(&T) -> bool,
     ) -> Result<T> {
         let start = Instant::now();
         loop {
             let seen = poll().await?;
-            if holds(&seen) {
+            if is_met(&seen) {
                 return Ok(seen);
             }
             if start.elapsed() > TIMEOUT {
@@ -250,9 +249,9 @@ impl Page {
         console
     }
 
-    /// Closes the page without checking the console, for tests that provoke errors. The next test
-    /// gets the browser with one empty window. Only the storage of `file://` needs clearing,
-    /// because every site has its own port and therefore its own storage.
+    /// Closes the page without checking the console, for tests that provoke errors, and returns the
+    /// browser to the pool with one empty window. Clears only the storage of `file://`, because
+    /// every site has its own port and therefore its own storage.
     pub async fn close(mut self) -> Result {
         let old = self.driver.windows().await?;
         let empty = self.driver.new_tab().await?;
@@ -278,6 +277,7 @@ impl Drop for Page {
     }
 }
 
+/// Returns the capabilities that attach a session to `browser` and record its console and requests.
 fn capabilities(browser: &Browser) -> Result<ChromeCapabilities> {
     let mut capabilities = ChromeCapabilities::new();
     capabilities.set_logging_prefs("browser", LoggingPrefsLogLevel::All)?;

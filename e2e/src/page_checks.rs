@@ -21,7 +21,8 @@ impl Page {
             .collect())
     }
 
-    /// Fails if the console contains an error or a warning.
+    /// Fails if an error or a warning was logged since the last call of [`Page::console`]. Consumes
+    /// those messages.
     pub async fn expect_clean_console(&self) -> Result {
         expect_none("console", self.console().await?)
     }

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::{Page, Result, keys::chord};
+use crate::{Page, Result, keys::parse_chord};
 
 impl Page {
     /// Scrolls the first matching element into view and clicks its centre. Fails if another element
@@ -65,7 +65,7 @@ impl Page {
     /// `Space`.
     pub async fn keys(&self, keys: &str) -> Result {
         for word in keys.split_whitespace() {
-            let held = chord(word)?.into_iter();
+            let held = parse_chord(word)?.into_iter();
             let chain = self.driver().action_chain();
             let chain = held.clone().fold(chain, |chain, key| chain.key_down(key));
             let chain = held.rfold(chain, |chain, key| chain.key_up(key));

@@ -38,28 +38,28 @@ impl Site {
     pub async fn dist(prefix: &str) -> Result<Self> {
         let dir = dist_dir();
         if !dir.join("index.html").is_file() {
-            return Err(not_built(&dir.join("index.html"), "build"));
+            return Err(not_built_error(&dir.join("index.html"), "build"));
         }
         let worker = ([(header::CONTENT_TYPE, "text/javascript")], "");
-        let files = files(&dir).route("/sw.js", get(async move || worker));
+        let files = file_router(&dir).route("/sw.js", get(async move || worker));
         Self::with_policy(files, prefix).await
     }
 
     /// Serves the built page with gzip compression.
     pub async fn compressed() -> Result<Self> {
-        Self::serve(files(&dist_dir()).layer(CompressionLayer::new()), "").await
+        Self::serve(file_router(&dist_dir()).layer(CompressionLayer::new()), "").await
     }
 
     /// Serves a directory at the root, without a Content-Security-Policy.
     pub async fn without_policy(dir: &Path) -> Result<Self> {
-        Self::serve(files(dir), "").await
+        Self::serve(file_router(dir), "").await
     }
 
     /// Serves host pages at the root, and the built web app under `/raftglass/` for every origin.
     /// If `policy` is true, adds the Content-Security-Policy and allows iframes of the same site.
     /// Some slide tools do not work with the policy.
     pub async fn course(pages: &Path, policy: bool) -> Result<Self> {
-        let router = files(pages).nest_service("/raftglass", ServeDir::new(dist_dir()));
+        let router = file_router(pages).nest_service("/raftglass", ServeDir::new(dist_dir()));
         let mut router = with_header(router, header::ACCESS_CONTROL_ALLOW_ORIGIN, "*");
         if policy {
             let policy = format!("{CSP}; frame-src 'self'");
@@ -70,9 +70,10 @@ impl Site {
 
     /// Serves a directory under `prefix`, with the Content-Security-Policy.
     pub async fn directory(dir: &Path, prefix: &str) -> Result<Self> {
-        Self::with_policy(files(dir), prefix).await
+        Self::with_policy(file_router(dir), prefix).await
     }
 
+    /// Serves `files` under `prefix`, with the Content-Security-Policy.
     async fn with_policy(files: Router, prefix: &str) -> Result<Self> {
         let path = prefix.trim_matches('/');
         let router = match path {
@@ -83,6 +84,8 @@ impl Site {
         Self::serve(router, path).await
     }
 
+    /// Starts a server on a free port. `path` becomes part of the base URL, so `router` must
+    /// already serve its files there.
     async fn serve(router: Router, path: &str) -> Result<Self> {
         let listener = TcpListener::bind("127.0.0.1:0")
             .await
@@ -107,7 +110,7 @@ impl Drop for Site {
     }
 }
 
-fn files(dir: &Path) -> Router {
+fn file_router(dir: &Path) -> Router {
     Router::new().fallback_service(ServeDir::new(dir))
 }
 
@@ -117,7 +120,7 @@ fn with_header(router: Router, name: header::HeaderName, value: &str) -> Router 
 }
 
 /// Returns the error for a missing build output, naming the xtask `command` that creates it.
-fn not_built(file: &Path, command: &str) -> Error {
+fn not_built_error(file: &Path, command: &str) -> Error {
     let file = file.display();
     Error(format!("no {file}: run `cargo xtask {command}` first"))
 }
@@ -152,7 +155,7 @@ pub fn single_file_url() -> Result<String> {
     if file.is_file() {
         Ok(format!("file://{}", file.display()))
     } else {
-        Err(not_built(&file, "single-file"))
+        Err(not_built_error(&file, "single-file"))
     }
 }
 

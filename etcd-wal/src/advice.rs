@@ -35,7 +35,8 @@ pub(crate) struct UncommittedTail<'a> {
 }
 
 impl Cluster {
-    /// Returns the advice, or `None` if no member can start or there is nothing to decide.
+    /// Returns the advice. Returns `None` if no intact voter was read, or if the cluster has a
+    /// single voter and only one member was read.
     pub(crate) fn advice(&self) -> Option<Advice<'_>> {
         if self.has_fork() {
             return Some(Advice::ChooseOneLog);

@@ -83,7 +83,8 @@ impl Collector {
             .to_owned()
     }
 
-    /// Stores the current file, if it is a WAL or a valid snapshot.
+    /// Ends the current file. If it is a WAL or a valid snapshot, adds it and its member names to
+    /// the files that were found.
     fn finish_file(&mut self, completeness: Completeness) {
         match std::mem::replace(&mut self.current, CurrentFile::Ignored) {
             CurrentFile::Wal(decoder) => {
@@ -103,7 +104,7 @@ impl Collector {
         }
     }
 
-    /// Records that the rest of the current file is skipped.
+    /// Ends the current file as incomplete, and records why the rest of it is skipped.
     fn skip_file(&mut self, reason: SkipReason) {
         self.finish_file(Completeness::Incomplete);
         let path = self.open_paths.last().cloned().unwrap_or_default();

@@ -36,13 +36,13 @@ impl EntryRun {
         self.first_index
     }
 
-    /// Returns the index after the last entry.
+    /// Returns the index after the last entry, or 0 if nothing has been appended.
     fn end_index(&self) -> Index {
         self.first_index + self.entries.len() as Index
     }
 
-    /// Appends an entry, replacing any entries from its index on. An entry that precedes the run or
-    /// leaves a gap starts a new run.
+    /// Appends an entry, replacing any entries from its index on. If the entry precedes the run or
+    /// leaves a gap, all earlier entries are discarded. Fails if memory runs out.
     pub(crate) fn push(
         &mut self,
         id: EntryId,

@@ -134,10 +134,12 @@ impl Member {
         }
     }
 
-    /// Selects the snapshot that etcd would start from, and checks that the log continues it.
+    /// Selects the snapshot that etcd would start from. Discards a log that ends before it, and
+    /// sets `damage` if entries are missing after it. Also records the membership in each snapshot
+    /// file.
     ///
-    /// That is the newest snapshot that is recorded in the WAL, is committed, and has a file. If no
-    /// snapshot files were given at all, the WAL's records are trusted.
+    /// etcd uses the newest snapshot that is recorded in the WAL, is committed, and has a file. If
+    /// no snapshot files were given at all, the WAL's records are trusted.
     fn load_snapshot(&mut self, recorded: &[EntryId], files: &[SnapshotFile]) {
         for file in files {
             self.conf_states

@@ -59,7 +59,7 @@ impl Reader {
     /// Reads a `.wal` file, a `.snap` file or an archive of them, and ignores any other file.
     ///
     /// `path` determines the type of the file and the member that it belongs to. A file that cannot
-    /// be read to its end is listed in the cluster's [notes](Cluster::notes).
+    /// be read to its end is listed in [`Cluster::file_problems`].
     pub fn add(&mut self, path: &str, from: &mut dyn Read) {
         let found = read_files(path, from, self.detail);
         self.member_names.extend(found.member_names);
@@ -72,7 +72,8 @@ impl Reader {
         self.skipped.extend(found.skipped);
     }
 
-    /// Returns the data directory of a file, which etcd stores in `member/{subdirectory}`.
+    /// Returns the data directory of a file, which etcd stores in `member/{subdirectory}`. Adds the
+    /// directory if it is new.
     fn directory(&mut self, file_path: &str, subdirectory: &str) -> &mut DataDirectory {
         let (parent, _) = file_path.rsplit_once('/').unwrap_or_default();
         let path = strip_last_component(strip_last_component(parent, subdirectory), "member");

@@ -125,7 +125,8 @@ impl RecordDecoder {
         ControlFlow::Break(())
     }
 
-    /// Ends the file. `completeness` says whether an archive around it delivered all of it.
+    /// Returns how the file ends, and its checksums. `completeness` says whether an archive around
+    /// it delivered all of it.
     pub(crate) fn finish(self, completeness: Completeness) -> (FileEnd, Checksums) {
         let offset = self.offset;
         let end = self.end.unwrap_or(match completeness {
@@ -141,6 +142,7 @@ impl RecordDecoder {
         (end, self.checksums.unwrap_or_default())
     }
 
+    /// Stores the size of the next record, or ends the file if the field is zero.
     fn read_length_field(&mut self, field: &[u8]) {
         match i64::from_le_bytes(field.try_into().unwrap_or_default()) {
             // etcd preallocates the file, so zeros follow the last record.
@@ -149,7 +151,8 @@ impl RecordDecoder {
         }
     }
 
-    /// Passes on a record, which includes its padding, or ends the file if the record is invalid.
+    /// Advances past a record, which includes its padding, and passes it to `on_record`. Ends the
+    /// file if the record is invalid or `on_record` fails.
     fn read_record(&mut self, record: &[u8], size: RecordSize, on_record: OnRecord) {
         let offset = self.offset;
         let record_offset = offset + LENGTH_FIELD_SIZE as u64;
@@ -166,7 +169,7 @@ impl RecordDecoder {
         }
     }
 
-    /// Parses a `walpb.Record`, verifies its checksum, and passes it on.
+    /// Parses a `walpb.Record`, verifies and updates the running checksum, and calls `on_record`.
     ///
     /// The checksum covers the data of all records so far. A CRC record at the start of a file
     /// supplies the checksum of the earlier files.

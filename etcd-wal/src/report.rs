@@ -1,11 +1,10 @@
-//! Assembles the summary and the detailed notes about a cluster, in the order in which they are
-//! shown.
+//! Assembles the summary and the detailed notes about a cluster, in display order.
 use crate::cluster::Cluster;
 use crate::templates;
 use etcd_text::Localized;
 
 impl Cluster {
-    /// Says which log is the newest, and how each other log differs from it.
+    /// Returns a text that names the newest log and describes how each other log differs from it.
     pub fn summary(&self) -> Localized<String> {
         self.verdict()
             .map(|verdict| verdict.text())

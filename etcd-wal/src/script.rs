@@ -155,7 +155,8 @@ fn disk_command(
     command + "\n"
 }
 
-/// Reduces a put, or a transaction with a single operation, to the script's `key=value` form.
+/// Reduces a put, or a transaction with a single put, to the script's `key=value` form. Returns any
+/// other description unchanged.
 fn shorten_put(description: &str) -> &str {
     let operation = description
         .strip_prefix("txn ")

@@ -392,16 +392,16 @@ fn names(members: &[&Member]) -> Vec<String> {
 
 /// Formats a list as "a, b and c".
 fn and_list(items: &[String]) -> Text {
-    list(items, AND_SEPARATOR, AND)
+    join_list(items, AND_SEPARATOR, AND)
 }
 
 /// Formats a list as "a, b or c".
 fn or_list(items: &[String]) -> Text {
-    list(items, OR_SEPARATOR, OR)
+    join_list(items, OR_SEPARATOR, OR)
 }
 
 /// Joins `items` with `separator`, and attaches the last one with the template `conjunction`.
-fn list(items: &[String], separator: Localized, conjunction: Localized) -> Text {
+fn join_list(items: &[String], separator: Localized, conjunction: Localized) -> Text {
     Localized::from_fn(|language| match items {
         [first @ .., last] if !first.is_empty() => {
             let first = first.join(separator.get(language));

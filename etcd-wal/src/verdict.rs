@@ -126,8 +126,9 @@ impl Cluster {
         members.any(|member| newest.iter().any(|newest| self.is_forked(member, newest)))
     }
 
-    /// Returns the first index that `member` would truncate if the newest log became the leader's,
-    /// or `None` if it would keep all its entries.
+    /// Returns the first index that `member` would truncate if the newest log became the leader's.
+    /// Returns `None` if it would keep all its entries, has a different history, or cannot be
+    /// compared because the newest log starts later.
     pub fn lost_from(&self, member: &Member) -> Option<Index> {
         let newest = *self.newest().first()?;
         let prefix_end = self.common_prefix_end(member, newest);

@@ -120,7 +120,7 @@ fn truncation_does_not_make_an_entry_uncommitted() {
 }
 
 #[test]
-fn reads_on_after_an_entry_in_an_unsupported_format() {
+fn reports_unsupported_formats_once_and_reads_the_other_files() {
     let unsupported = ("old.bz2".to_owned(), b"BZh91AY&SY".to_vec());
     let files = [vec![unsupported; 2], wal_files("d")].concat();
     let cluster = read("all", &tar(TarFormat::Gnu, &files)).expect("it is a cluster");
@@ -142,7 +142,7 @@ fn stops_reading_at_the_preallocated_end_of_a_wal_file_and_at_other_files() {
 }
 
 #[test]
-fn refuses_a_huge_snapshot_file_or_record() {
+fn reports_a_huge_snapshot_file_or_record_as_too_large() {
     let size = 300 << 20;
     let (path, wal) = &wal_files("d")[0];
     // The recording ends with a length field of zero.

@@ -8,12 +8,13 @@ type Message = (Localized, Args);
 
 /// Describes an event, with member names between `**`. Returns `None` if it is not worth showing.
 pub(crate) fn event_text(analysis: &Analysis, event: &Event, language: Language) -> Option<String> {
-    let (template, args) = message(analysis, event)?;
+    let (template, args) = message_for(analysis, event)?;
     let author = author_id(analysis, event).map_or("?".to_owned(), |id| bold_name(analysis, id));
     Some(template.format(language, &args.text("member", author)))
 }
 
-fn message(analysis: &Analysis, event: &Event) -> Option<Message> {
+/// Returns the message for an event, or `None` if the event is not worth showing.
+fn message_for(analysis: &Analysis, event: &Event) -> Option<Message> {
     let args = Args::new();
     let peer = |id| Args::new().text("peer", bold_name(analysis, id));
     let took = |micros| {

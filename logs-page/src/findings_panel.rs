@@ -76,7 +76,7 @@ impl Page {
         format!("<p class=\"note logs-notice\">{}</p>", escape(&notice))
     }
 
-    /// Joins the first `max` items, and says how many more there are.
+    /// Joins the first `max` items, followed by the number of omitted items, if any.
     pub(crate) fn join_first(&self, items: &[String], max: usize, separator: &str) -> String {
         let list = items[..items.len().min(max)].join(separator);
         match items.len().saturating_sub(max) {

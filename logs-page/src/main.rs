@@ -53,7 +53,8 @@ impl Logs {
         }
     }
 
-    /// Starts reading log files with a total size of `bytes`.
+    /// Discards any earlier log files, and shows the progress bar for new ones with a total size of
+    /// `bytes`.
     pub fn begin(&mut self, bytes: f64) {
         self.reader = Reader::default();
         self.page.start_reading(bytes as u64);
@@ -65,7 +66,7 @@ impl Logs {
         self.reader.open(name, Some(modified as i64));
     }
 
-    /// Reads the next chunk of the open log file.
+    /// Reads the next chunk of the open log file, and updates the progress bar.
     pub fn push(&mut self, bytes: &[u8]) {
         self.reader.push(bytes);
         self.page
@@ -84,13 +85,14 @@ impl Logs {
         self.wal_reader = etcd_wal::Reader::new(with_values);
     }
 
-    /// Reads a file or an archive from a data directory, and ignores any other file.
+    /// Reads a `.wal` file, a `.snap` file or an archive of them, and ignores any other file.
     pub fn add(&mut self, name: &str, source: &Source) {
         let mut source = BufReader::with_capacity(READ_SIZE, source);
         self.wal_reader.add(name, &mut source);
     }
 
-    /// Shows the comparison of data directories if any WAL file was found, and returns whether so.
+    /// Shows the comparison of data directories and returns true. If no WAL file was found, leaves
+    /// the page unchanged and returns false.
     pub fn finish_members(&mut self) -> bool {
         let reader = std::mem::take(&mut self.wal_reader);
         let found = !reader.is_empty();

@@ -89,7 +89,9 @@ impl Page {
         }
     }
 
-    /// Shows an analysis, with its most severe finding open.
+    /// Shows an analysis, zoomed out, with its most severe finding open and the cursor on that
+    /// finding's first evidence line. Shows the start screen instead if there are no events to
+    /// list.
     pub fn show_analysis(&mut self, mut analysis: Analysis, progress: ReadProgress) {
         // If the user stopped reading, the current file ended early although it is not truncated.
         if let Screen::Reading {
@@ -122,7 +124,8 @@ impl Page {
         self.go_to_evidence(0);
     }
 
-    /// Supplies the text of a line that [`missing_lines`](Self::missing_lines) asked for.
+    /// Stores the text of a line that [`missing_lines`](Self::missing_lines) asked for. Truncates a
+    /// long line, and adds names after member IDs.
     pub fn set_line(&mut self, place: LineLocation, text: &str) {
         let text = self.annotate_member_ids(text.chars().take(MAX_LINE_CHARS).collect());
         self.line_texts.insert((place.file, place.offset), text);

@@ -52,6 +52,7 @@ impl Page {
         self.join_first(&texts, MAX_OCCURRENCES, "; ")
     }
 
+    /// Formats the start of a period and, depending on its length, its end and duration.
     fn format_period(&self, period: &Period) -> String {
         let zone = self.view.zone;
         let is_one_day = zone.date(self.analysis.start.0) == zone.date(self.analysis.end.0);

@@ -132,7 +132,8 @@ impl Page {
         self.analysis.findings.get(self.view.open_finding?)
     }
 
-    /// Moves the cursor to a listed event, and scrolls to it if it is not visible.
+    /// Moves the cursor to a listed event, or to the last one if `index` is too large. Scrolls to
+    /// the event if it is not visible.
     fn go_to_event(&mut self, index: usize) {
         self.view.cursor = index.min(self.listed_events.len() - 1);
         let (time, length) = (self.cursor_time(), self.view.length());
@@ -171,7 +172,8 @@ impl Page {
         if is_previous_closer { previous } else { next }
     }
 
-    /// Closes the finding if it is open. Otherwise opens it and moves to its first evidence line.
+    /// Closes the finding if it is open. Otherwise opens it, zooms in if it is too short to see,
+    /// and moves to its first evidence line.
     fn toggle_finding(&mut self, index: usize) {
         if self.view.open_finding == Some(index) {
             self.view.open_finding = None;

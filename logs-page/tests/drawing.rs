@@ -21,7 +21,7 @@ fn page(directory: &Path) -> Page {
 }
 
 /// Returns whether the start tags and end tags of the common elements are balanced.
-fn is_well_formed(markup: &str) -> bool {
+fn has_balanced_tags(markup: &str) -> bool {
     [
         "div", "svg", "text", "button", "article", "details", "li", "a",
     ]
@@ -33,7 +33,7 @@ fn is_well_formed(markup: &str) -> bool {
 }
 
 #[test]
-fn draws_every_recording_in_every_view() {
+fn every_recording_renders_balanced_tags_after_each_action() {
     let directories = std::fs::read_dir(RECORDINGS).expect("the recordings exist");
     for directory in directories.flatten().map(|entry| entry.path()) {
         let mut page = page(&directory);
@@ -57,7 +57,10 @@ fn draws_every_recording_in_every_view() {
         ] {
             page.act(name, first, second);
             let markup = page.draw();
-            assert!(is_well_formed(&markup), "{directory:?}, {name}: {markup}");
+            assert!(
+                has_balanced_tags(&markup),
+                "{directory:?}, {name}: {markup}"
+            );
         }
     }
 }

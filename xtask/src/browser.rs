@@ -48,8 +48,8 @@ impl Browser {
 
     fn find() -> Option<Self> {
         Some(Self {
-            browser: find("CHROME", &BROWSERS)?,
-            driver: find("CHROMEDRIVER", &DRIVERS)?,
+            browser: find_program("CHROME", &BROWSERS)?,
+            driver: find_program("CHROMEDRIVER", &DRIVERS)?,
         })
     }
 
@@ -63,7 +63,7 @@ impl Browser {
 
 /// Returns the program named by the environment variable, or else the first of `names` on PATH that
 /// runs. The path is absolute, because chromedriver ignores PATH.
-fn find(variable: &str, names: &[&str]) -> Option<OsString> {
+fn find_program(variable: &str, names: &[&str]) -> Option<OsString> {
     env::var_os(variable).or_else(|| {
         let path = env::var_os("PATH")?;
         let dirs: Vec<_> = env::split_paths(&path).collect();

@@ -30,7 +30,7 @@ pub(crate) fn run(mut args: Arguments) -> Result<ExitCode> {
         "help" => println!("{HELP}"),
         "serve" => {
             let port = args.opt_value_from_str("--port")?.unwrap_or(serve::PORT);
-            finish(args)?;
+            reject_extra_args(args)?;
             serve::serve(port)?;
         }
         "test" => {
@@ -39,12 +39,12 @@ pub(crate) fn run(mut args: Arguments) -> Result<ExitCode> {
             } else {
                 Scope::Change
             };
-            finish(args)?;
+            reject_extra_args(args)?;
             suite::test(scope)?;
         }
         "build" => {
             let to = args.opt_free_from_os_str(|path| Ok::<_, &str>(PathBuf::from(path)))?;
-            finish(args)?;
+            reject_extra_args(args)?;
             dist::build(to, Binaries::BuildOnDemand)?;
         }
         // Called by trunk, see Trunk.toml.
@@ -54,18 +54,18 @@ pub(crate) fn run(mut args: Arguments) -> Result<ExitCode> {
         }
         "single-file" => {
             let to = args.opt_free_from_os_str(|path| Ok::<_, &str>(PathBuf::from(path)))?;
-            finish(args)?;
+            reject_extra_args(args)?;
             single_file::write(&dist::build(None, Binaries::BuildOnDemand)?, to)?;
         }
         "conformance" => return conformance(args.finish()),
         "shots" => shots(args.finish())?,
         "bench" => {
-            finish(args)?;
+            reject_extra_args(args)?;
             bench()?;
         }
         "fuzz" => {
             let seconds = args.opt_free_from_str()?.unwrap_or(60);
-            finish(args)?;
+            reject_extra_args(args)?;
             fuzz(seconds)?;
         }
         other => bail!("there is no command {other:?}\n\n{HELP}"),
@@ -74,7 +74,7 @@ pub(crate) fn run(mut args: Arguments) -> Result<ExitCode> {
 }
 
 /// Fails if an argument was not consumed.
-fn finish(args: Arguments) -> Result<()> {
+fn reject_extra_args(args: Arguments) -> Result<()> {
     match args.finish().first() {
         None => Ok(()),
         Some(rest) => bail!("{rest:?} is not an argument of this command\n\n{HELP}"),

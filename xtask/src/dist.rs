@@ -28,8 +28,9 @@ const OFFLINE: &str = "\n  <meta name=\"offline\" content=\"sw.js\">";
 /// The line of the service worker that is replaced by the list of files.
 const BUILD: &str = "const BUILD = null;";
 
-/// Compiles the WebAssembly modules separately, because cargo would otherwise unify the features of
-/// their common dependencies.
+/// Compiles the modules of the main app and the logs page, and returns their paths. Installs the
+/// WebAssembly target if it is missing. Each module is compiled separately, because cargo would
+/// otherwise unify the features of their common dependencies.
 pub(crate) fn compile() -> Result<[PathBuf; 2]> {
     page::ensure_target()?;
     Ok([
@@ -38,7 +39,8 @@ pub(crate) fn compile() -> Result<[PathBuf; 2]> {
     ])
 }
 
-/// Builds the site from scratch in `to`, by default `dist/`, and returns that directory.
+/// Builds the site from scratch in `to`, by default `dist/`, and returns that directory. Deletes an
+/// earlier build there, and fails if the directory contains anything else.
 pub(crate) fn build(to: Option<PathBuf>, binaries: Binaries) -> Result<PathBuf> {
     let dir = to.unwrap_or_else(|| root().join("dist"));
     // Report a wrong directory now, not after minutes of compiling.
@@ -79,7 +81,8 @@ fn minify(dir: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Writes the Content-Security-Policy into each page, because many hosts cannot set headers.
+/// Writes the Content-Security-Policy into each page, because many hosts cannot set headers. Also
+/// adds [`OFFLINE`] to `index.html`.
 fn add_policy(dir: &Path) -> Result<()> {
     for (page, offline) in [
         ("index.html", OFFLINE),
@@ -88,12 +91,13 @@ fn add_policy(dir: &Path) -> Result<()> {
     ] {
         let policy = format!("<meta http-equiv=\"Content-Security-Policy\" content=\"{CSP}\">");
         let head = format!("{CHARSET}\n  {policy}{offline}");
-        replace(&dir.join(page), CHARSET, &head)?;
+        replace_once(&dir.join(page), CHARSET, &head)?;
     }
     Ok(())
 }
 
-/// Writes the list of files and the build ID into the service worker.
+/// Writes the list of files and the build ID into the service worker, and wraps its code so that it
+/// runs only as a service worker.
 fn complete_service_worker(dir: &Path) -> Result<()> {
     let list = cached_file_list(dir)?;
     // Jupyter Book adds every script to its pages, where the worker must not run or define names.
@@ -103,11 +107,11 @@ fn complete_service_worker(dir: &Path) -> Result<()> {
     // The ID changes whenever the worker or any file changes.
     let id = short_hash(&format!("{worker}{list}"));
     let build = format!("const BUILD = {{ id: '{id}', files: {{\n{list}}} }};");
-    replace(&dir.join("sw.js"), BUILD, &build)
+    replace_once(&dir.join("sw.js"), BUILD, &build)
 }
 
-/// Adds a hash of its content to the name of [`APP`], so that a cached page never loads a file of a
-/// different build.
+/// Renames [`APP`] to include a hash of its content, and updates the references in the top-level
+/// pages and scripts. A cached page therefore never loads a file of a different build.
 fn add_content_hash(dir: &Path) -> Result<()> {
     let app = dir.join(APP);
     let mut hashes = String::new();
@@ -169,7 +173,7 @@ fn minify_js(js: &str) -> String {
 }
 
 /// Replaces `old` in a file. Fails unless it occurs exactly once.
-fn replace(file: &Path, old: &str, new: &str) -> Result<()> {
+fn replace_once(file: &Path, old: &str, new: &str) -> Result<()> {
     let before = fs::read_to_string(file).with_context(|| file.display().to_string())?;
     if before.matches(old).count() != 1 {
         bail!("{}: expected {old:?} once", file.display());

@@ -34,9 +34,9 @@ const NODE_PACKAGES: [&str; 6] = [
 /// Runs the additional steps until one fails.
 pub(crate) fn steps(browser: &Browser, report: &mut Report) -> Result<()> {
     if is_installed("trunk") {
-        report.step("trunk", || trunk(browser))?;
+        report.step("trunk", || test_trunk_build(browser))?;
     } else {
-        report.skipped("the trunk build, because trunk is not installed");
+        report.record_skipped("the trunk build, because trunk is not installed");
     }
     report.step("documentation", || {
         let mut doc = cargo();
@@ -64,7 +64,7 @@ pub(crate) fn steps(browser: &Browser, report: &mut Report) -> Result<()> {
 }
 
 /// Builds the site with trunk and runs one browser test against it.
-fn trunk(browser: &Browser) -> Result<()> {
+fn test_trunk_build(browser: &Browser) -> Result<()> {
     let dist = target_dir().join("trunk");
     let mut build = Command::new("trunk");
     build.args(["build", "--release", "--dist"]).arg(&dist);

@@ -128,8 +128,8 @@ pub(crate) fn bind(module: &Path, dir: &Path) -> Result<()> {
     )?)
 }
 
-/// Shortens the names of the module's imports, and returns `script` with the new names. Each name
-/// has 16 random digits, which do not compress and appear in both files.
+/// Rewrites the file `module` with short import names, and returns `script` with the new names.
+/// Each original name has 16 random digits, which do not compress and appear in both files.
 fn shorten_imports(module: &Path, mut script: String) -> Result<String> {
     let mut wasm = Module::from_file(module)?;
     for (number, import) in wasm.imports.iter_mut().enumerate() {
@@ -142,7 +142,8 @@ fn shorten_imports(module: &Path, mut script: String) -> Result<String> {
     Ok(script)
 }
 
-/// Copies all files that are not compiled.
+/// Copies the static files, lessons, challenges, scenarios, translations and example logs into the
+/// site `dir`, and writes `raft-glass.js`.
 pub(crate) fn copy_static(dir: &Path) -> Result<()> {
     copy("static", dir, |name| {
         if needs_stable_url(name) {
@@ -191,7 +192,8 @@ pub(crate) fn complete_trunk(dir: &Path) -> Result<()> {
     copy_static(dir)
 }
 
-/// Copies a directory of the repository, mapping each relative file name with `rename`.
+/// Copies a directory of the repository, mapping each relative file name with `rename`. Inserts an
+/// empty line at the start of each Markdown file.
 fn copy(from: &str, to: &Path, rename: impl Fn(&str) -> String) -> Result<()> {
     let from = root().join(from);
     for name in files_in(&from)? {

@@ -27,7 +27,8 @@ pub(crate) enum Binaries {
 }
 
 impl Binaries {
-    /// Returns a command that runs the binary `name` in the workspace root.
+    /// Returns a command that runs the binary `name` in the workspace root. With `BuildOnDemand`,
+    /// first builds the binary.
     pub(crate) fn command(self, name: &str) -> Result<Command> {
         if self == Self::BuildOnDemand {
             run(cargo().args(["build", "--quiet", "--workspace", "--bin", name]))?;
@@ -40,7 +41,9 @@ impl Binaries {
 
 /// Runs a command, and returns an error unless it succeeds.
 pub(crate) fn run(command: &mut Command) -> Result<()> {
-    let status = command.status().with_context(|| not_started(command))?;
+    let status = command
+        .status()
+        .with_context(|| start_failure_message(command))?;
     if status.success() {
         Ok(())
     } else {
@@ -50,17 +53,19 @@ pub(crate) fn run(command: &mut Command) -> Result<()> {
 
 /// Runs a command and returns its exit code.
 pub(crate) fn exit_code(command: &mut Command) -> Result<ExitCode> {
-    let status = command.status().with_context(|| not_started(command))?;
+    let status = command
+        .status()
+        .with_context(|| start_failure_message(command))?;
     let code = status.code().and_then(|code| u8::try_from(code).ok());
     Ok(code.map_or(ExitCode::FAILURE, ExitCode::from))
 }
 
-/// Runs a command and returns its stdout.
+/// Runs a command and returns its stdout. Fails unless the command succeeds.
 pub(crate) fn output(command: &mut Command) -> Result<String> {
     let output = command
         .stdin(Stdio::null())
         .output()
-        .with_context(|| not_started(command))?;
+        .with_context(|| start_failure_message(command))?;
     if !output.status.success() {
         let errors = String::from_utf8_lossy(&output.stderr);
         bail!("this failed:\n  {}\n{errors}", command_line(command));
@@ -73,7 +78,7 @@ pub(crate) fn is_installed(program: impl AsRef<std::ffi::OsStr>) -> bool {
     output(Command::new(program).arg("--version")).is_ok()
 }
 
-fn not_started(command: &Command) -> String {
+fn start_failure_message(command: &Command) -> String {
     format!("this could not be started:\n  {}", command_line(command))
 }
 

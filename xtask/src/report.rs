@@ -36,7 +36,7 @@ impl Report {
     }
 
     /// Records that something was skipped, for the summary.
-    pub(crate) fn skipped(&mut self, what: impl Into<String>) {
+    pub(crate) fn record_skipped(&mut self, what: impl Into<String>) {
         self.skipped.push(what.into());
     }
 

@@ -78,7 +78,8 @@ struct Build {
 }
 
 impl Build {
-    /// Compiles the modules and writes the site into `dir`.
+    /// Compiles the modules and writes the site into `dir`, with a script that reloads the page
+    /// after each build.
     fn run(&mut self, dir: &Path) -> Result<()> {
         for (name, bound) in [page::MODULE, page::LOGS].iter().zip(&mut self.bound) {
             let module = page::compile(Profile::Dev, name)?;

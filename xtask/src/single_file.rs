@@ -32,7 +32,7 @@ pub(crate) fn write(dist: &Path, to: Option<PathBuf>) -> Result<()> {
         Ok(text.replace("\r\n", "\n"))
     };
     let app = dist::app_dir_name(dist)?;
-    let script = script(
+    let script = join_scripts(
         &read(&format!("{app}/{MODULE}.js"))?,
         &read(&format!("{app}/boot.js"))?,
     )?;
@@ -57,16 +57,20 @@ pub(crate) fn write(dist: &Path, to: Option<PathBuf>) -> Result<()> {
          <script type=\"application/json\" id=\"raftglass-files\">{texts}</script>\n  \
          <script type=\"text/plain\" id=\"raftglass-module\">{module}</script>\n  \
          <script type=\"module\">{script}</script>\n</body>\n</html>\n",
-        head(&read("index.html")?, &integrity(script.as_bytes()), read)?
+        embedded_head(&read("index.html")?, &integrity(script.as_bytes()), read)?
     );
     fs::write(&to, page).with_context(|| format!("{} cannot be written", to.display()))?;
     println!("The page in one file is {}.", to.display());
     Ok(())
 }
 
-/// Returns the head of the page with the style sheets and the icon embedded and other links
-/// removed. `script` is the hash of the only script that the policy allows.
-fn head(html: &str, script: &str, read: impl Fn(&str) -> Result<String>) -> Result<String> {
+/// Returns the head of the page with the style sheets and the icon embedded, and other links and
+/// scripts removed. Its policy allows only those styles and the script with the hash `script_hash`.
+fn embedded_head(
+    html: &str,
+    script_hash: &str,
+    read: impl Fn(&str) -> Result<String>,
+) -> Result<String> {
     let (mut head, mut hashes) = (String::new(), String::new());
     for line in html.lines().take_while(|line| !line.starts_with("<body")) {
         let target = line
@@ -96,7 +100,7 @@ fn head(html: &str, script: &str, read: impl Fn(&str) -> Result<String>) -> Resu
     }
     let policy = format!(
         "  <meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; \
-         script-src '{script}' 'wasm-unsafe-eval'; style-src{hashes}; img-src data:; font-src data:; \
+         script-src '{script_hash}' 'wasm-unsafe-eval'; style-src{hashes}; img-src data:; font-src data:; \
          base-uri 'none'; form-action 'none'; require-trusted-types-for 'script'\">"
     );
     Ok(head.replace("{{policy}}", &policy))
@@ -118,7 +122,7 @@ fn embed_fonts(css: &str) -> Result<String> {
 }
 
 /// Joins the JavaScript of the module with `boot.js`, which gets its own scope.
-fn script(engine: &str, boot: &str) -> Result<String> {
+fn join_scripts(engine: &str, boot: &str) -> Result<String> {
     let Some((before, after)) = boot.split_once(IMPORT) else {
         bail!("boot.js: expected {IMPORT:?}");
     };

@@ -60,7 +60,7 @@ fn steps(scope: Scope, report: &mut Report) -> Result<()> {
     report.step("browser tests", || {
         browser_tests(&browser, "chromium", "", &[])
     })?;
-    report.skipped(
+    report.record_skipped(
         "slow browser tests, other browsers, site generators, packages and released sources: `cargo xtask test --all`",
     );
     Ok(())
@@ -80,7 +80,7 @@ fn native_steps(report: &mut Report) -> Result<()> {
             run(raftglass.args(["conformance", ETCD_SCRIPTS]))
         })?;
     } else {
-        report.skipped(format!("etcd's scripts: {ETCD_SCRIPTS} does not exist"));
+        report.record_skipped(format!("etcd's scripts: {ETCD_SCRIPTS} does not exist"));
     }
     Ok(())
 }
@@ -96,7 +96,8 @@ fn set_up() -> Result<Browser> {
     Browser::find_or_install()
 }
 
-/// Runs the tests of the `e2e` test target `target` whose names contain `filter`. Selects the whole
+/// Runs the tests of the `e2e` test target `target` whose names contain `filter`, with the
+/// environment `variables`. If these include [`ALL`], ignored tests run too. Selects the whole
 /// workspace, as the native tests do, so that nothing is compiled again with different features.
 pub(crate) fn browser_tests(
     browser: &Browser,

@@ -6,16 +6,16 @@ use std::process::Command;
 
 fn main() {
     if let Some(proposals) = std::env::args().nth(1) {
-        return propose(proposals.parse().expect("the argument is a number"));
+        return commit_proposals(proposals.parse().expect("the argument is a number"));
     }
     // The difference between two runs excludes startup and shutdown.
     let (short, long) = (4_000, 20_000);
-    let instructions = (count(long) - count(short)) / (long - short);
+    let instructions = (count_instructions(long) - count_instructions(short)) / (long - short);
     println!("instructions per proposal: {instructions}");
 }
 
 /// Runs this program under valgrind and returns the number of instructions it executed.
-fn count(proposals: u64) -> u64 {
+fn count_instructions(proposals: u64) -> u64 {
     let output = Command::new("valgrind")
         .args(["--tool=callgrind", "--callgrind-out-file=/dev/null"])
         .arg(std::env::current_exe().expect("the program has a path"))
@@ -30,23 +30,24 @@ fn count(proposals: u64) -> u64 {
 }
 
 /// Elects node 1, then commits and applies `proposals` entries on three nodes.
-fn propose(proposals: u64) {
+fn commit_proposals(proposals: u64) {
     let mut nodes = [1, 2, 3].map(Node::new);
     let mut network = Vec::new();
     nodes[0].raw.campaign().expect("a voter may campaign");
-    drive(&mut nodes, &mut network);
+    run_until_quiet(&mut nodes, &mut network);
     let mut messages = 0;
     for number in 0..u128::from(proposals) {
         let proposed = nodes[0].raw.propose(number.to_le_bytes());
         proposed.expect("node 1 leads");
-        messages += drive(&mut nodes, &mut network);
+        messages += run_until_quiet(&mut nodes, &mut network);
     }
     assert_eq!(messages, 8 * proposals, "etcd sends 8 for each");
     assert!(nodes.iter().all(|node| node.applied == proposals.into()));
 }
 
-/// Delivers messages until none are left, and returns their number.
-fn drive(nodes: &mut [Node], network: &mut Vec<Message>) -> u64 {
+/// Runs the Ready loops and delivers messages until none are left. Returns the number of messages
+/// delivered.
+fn run_until_quiet(nodes: &mut [Node], network: &mut Vec<Message>) -> u64 {
     let mut delivered = 0;
     loop {
         for message in network.drain(..) {

@@ -13,13 +13,13 @@ fn main() {
     if let Some(peak) = peak_mib() {
         println!("peak memory: {peak} MiB");
     }
-    swarm();
+    measure_swarm();
 }
 
 /// Records a long run of seven nodes, then measures seeks to random positions.
 fn record_and_seek() {
     const EVENTS: usize = 200_000;
-    let mut timeline = Timeline::new(cluster(7, 1));
+    let mut timeline = Timeline::new(new_cluster(7, 1));
     let mut workload = Workload::new(7, 1, [25, 8_000, 4_000]);
     let start = Instant::now();
     while timeline.len() < EVENTS {
@@ -44,12 +44,12 @@ fn record_and_seek() {
 }
 
 /// Measures the throughput of many short runs of five nodes.
-fn swarm() {
+fn measure_swarm() {
     const EVENTS: usize = 20_000;
     const SEEDS: u64 = 50;
     let start = Instant::now();
     for seed in 0..SEEDS {
-        let mut lab = cluster(5, seed);
+        let mut lab = new_cluster(5, seed);
         let mut workload = Workload::new(5, seed, [20, 1_000, 1_000]);
         let mut events = 0;
         while events < EVENTS {
@@ -79,7 +79,8 @@ fn peak_mib() -> Option<u64> {
     Some(kib / 1024)
 }
 
-fn cluster(nodes: u64, seed: u64) -> Lab {
+/// Returns a new cluster. The seed also decides whether PreVote and CheckQuorum are on.
+fn new_cluster(nodes: u64, seed: u64) -> Lab {
     let config = ClusterConfig {
         pre_vote: seed.is_multiple_of(3),
         check_quorum: seed.is_multiple_of(2),
@@ -119,19 +120,19 @@ impl Workload {
             let possible = restarts.find(|restart| lab.check(restart).is_ok());
             return possible.unwrap_or(Input::Network(NetworkInput::Heal));
         }
-        let draw = self.rng.draw();
-        let node = 1 + (draw >> 8) % self.nodes;
+        let random = self.rng.draw();
+        let node = 1 + (random >> 8) % self.nodes;
         let [propose, crash, cut] = self.intervals;
-        if draw.is_multiple_of(propose) {
+        if random.is_multiple_of(propose) {
             self.proposals += 1;
-            let data = format!("key{}={}", (draw >> 20) % 500, self.proposals);
+            let data = format!("key{}={}", (random >> 20) % 500, self.proposals);
             let data = Arc::from(data);
             Input::Node(node, NodeInput::Propose { data })
-        } else if (draw >> 32).is_multiple_of(crash) {
+        } else if (random >> 32).is_multiple_of(crash) {
             Input::Node(node, NodeInput::Crash)
-        } else if (draw >> 40).is_multiple_of(cut) {
-            let to = 1 + (draw >> 16) % self.nodes;
-            match draw & 0x80 {
+        } else if (random >> 40).is_multiple_of(cut) {
+            let to = 1 + (random >> 16) % self.nodes;
+            match random & 0x80 {
                 0 => Input::Network(NetworkInput::Isolate { node }),
                 _ => Input::Network(NetworkInput::Cut { from: node, to }),
             }

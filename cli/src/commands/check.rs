@@ -95,7 +95,8 @@ fn is_script(file: &Path) -> bool {
         )
 }
 
-/// Checks a script or a trace, and returns its summary line.
+/// Checks a script or a trace, and returns its summary line. Also prints a scenario's own output
+/// and any warnings.
 fn check_file(file: &Path) -> Result<String, CliError> {
     let source = files::read(file)?;
     if !script::is_scenario(&source) && !trace::is_trace(&source) {
@@ -115,7 +116,8 @@ fn check_file(file: &Path) -> Result<String, CliError> {
     Ok(summary(&run))
 }
 
-/// Checks a trace and returns its summary line. The error has a line for each finding.
+/// Checks a trace and returns its summary line. Fails if the trace has findings, with a line for
+/// each, or if it has likely typos.
 fn check_trace(file: &Path, recording: &Recording) -> Result<String, CliError> {
     let file = file.display();
     let mut findings = String::new();

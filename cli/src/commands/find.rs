@@ -101,7 +101,8 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     write_script(options, &search, &found)
 }
 
-/// Writes the script of the run that was found to `--out` or stdout.
+/// Writes the script of the run that was found to `--out` or stdout. Fails if the script does not
+/// replay or cannot be written, but still prints it.
 fn write_script(options: &Options, search: &Search, found: &Found) -> Result<Outcome, CliError> {
     let script = search.script(found);
     if !search.replays(&script) {
@@ -156,7 +157,7 @@ fn search_seeds(options: &Options, search: &Search, progress: &Progress) -> Sear
         let count = format!("{} found", found.len());
         progress.update(totals.seeds, totals.events, &count);
         if !found.is_empty() {
-            totals.found = shortest(jobs, search, found);
+            totals.found = shrink_shortest(jobs, search, found);
             break;
         }
         from = to;
@@ -164,8 +165,8 @@ fn search_seeds(options: &Options, search: &Search, progress: &Progress) -> Sear
     totals
 }
 
-/// Shrinks the shortest of the `found` runs, and returns the shortest result.
-fn shortest(jobs: usize, search: &Search, mut found: Vec<Found>) -> Option<Found> {
+/// Shrinks the [`MAX_SHRUNK`] shortest of the `found` runs, and returns the shortest result.
+fn shrink_shortest(jobs: usize, search: &Search, mut found: Vec<Found>) -> Option<Found> {
     let rank = |found: &Found| (found.inputs.len(), found.seed);
     found.sort_by_key(rank);
     found.truncate(MAX_SHRUNK);

@@ -37,6 +37,7 @@ pub(crate) fn run(options: &Options) -> Outcome {
     Outcome::from_passed(passed)
 }
 
+/// Rewrites a file if it is not in the canonical form. With `--check`, fails instead.
 fn format_file(file: &Path, options: &Options) -> Result<(), CliError> {
     let name = file.display();
     let source = files::read(file)?;

@@ -22,7 +22,8 @@ pub(crate) struct Options {
     challenge: Option<String>,
 }
 
-/// Plays the script to validate it, then prints its link.
+/// Plays the script to validate it, then prints its link. With `--challenge`, the link ignores
+/// `--at` and opens at the end of the run.
 pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     let file = &options.file;
     let (source, mut run, failure) = read_and_play(file)?;

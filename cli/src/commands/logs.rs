@@ -52,7 +52,7 @@ enum LanguageOption {
 pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     let mut reader = Reader::default();
     for path in &options.files {
-        read(&mut reader, path)?;
+        read_path(&mut reader, path)?;
     }
     reader.close();
     let analysis = reader.analysis();
@@ -90,10 +90,10 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
 }
 
 /// Feeds a file, all files below a directory, or standard input (`-`) to the reader.
-fn read(reader: &mut Reader, path: &Path) -> Result<(), PathError> {
+fn read_path(reader: &mut Reader, path: &Path) -> Result<(), PathError> {
     let fail = |error: io::Error| PathError::new(path, error);
     if path == Path::new("-") {
-        reader.open("-", millis(SystemTime::now()));
+        reader.open("-", unix_millis(SystemTime::now()));
         return push_all(reader, io::stdin().lock()).map_err(fail);
     }
     if !path.is_dir() {
@@ -116,12 +116,12 @@ fn read_file(reader: &mut Reader, path: &Path) -> Result<(), PathError> {
     let fail = |error: io::Error| PathError::new(path, error);
     let file = File::open(path).map_err(fail)?;
     let modified = file.metadata().and_then(|metadata| metadata.modified());
-    reader.open(&path.to_string_lossy(), modified.ok().and_then(millis));
+    reader.open(&path.to_string_lossy(), modified.ok().and_then(unix_millis));
     push_all(reader, file).map_err(fail)
 }
 
 /// Converts a time to milliseconds since the Unix epoch.
-fn millis(time: SystemTime) -> Option<i64> {
+fn unix_millis(time: SystemTime) -> Option<i64> {
     let since = time.duration_since(UNIX_EPOCH).ok()?;
     i64::try_from(since.as_millis()).ok()
 }

@@ -74,8 +74,8 @@ fn answer_remark(ask: &Question) -> (usize, String) {
     )
 }
 
-/// Prints every step, and each remark at its position. Returns the line of the first command whose
-/// output differs from the recorded one.
+/// Replays the timeline from its start, and prints every step and each remark at its position.
+/// Returns the line of the first command whose output differs from the recorded one.
 fn print_all(
     timeline: &mut Timeline,
     format: Format,
@@ -98,14 +98,19 @@ fn print_all(
             break;
         }
         print_step(&mut out, timeline, format)?;
-        differs = differs.or_else(|| timeline.events().iter().find_map(different_output));
+        differs = differs.or_else(|| {
+            timeline
+                .events()
+                .iter()
+                .find_map(line_with_different_output)
+        });
     }
     out.flush()?;
     Ok(differs)
 }
 
 /// Returns the script line of a command whose output differs from the recorded one.
-fn different_output(event: &Event) -> Option<usize> {
+fn line_with_different_output(event: &Event) -> Option<usize> {
     match event {
         Event::Lab(LabEvent::ScriptOutput {
             line,

@@ -35,6 +35,7 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     Ok(Outcome::Passed)
 }
 
+/// Responds with the embedded file that the URL names, or with 404.
 fn respond(request: Request) -> std::io::Result<()> {
     let path = request.url().split(['?', '#']).next().unwrap_or_default();
     let name = match path.trim_start_matches('/') {

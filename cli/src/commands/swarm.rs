@@ -81,7 +81,7 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     Ok(report_totals(&shared))
 }
 
-/// Prints the totals and returns the outcome of the swarm.
+/// Removes the progress bar, prints the totals and any unplayed seeds, and returns the outcome.
 fn report_totals(shared: &Shared) -> Outcome {
     shared.progress.finish();
     let count = |number: &AtomicU64| number.load(Relaxed);
@@ -111,7 +111,8 @@ fn run_worker(shared: &Shared) {
     }
 }
 
-/// Plays one seed. If it fails, writes its script immediately.
+/// Plays one seed and counts its events. If the run fails, counts the failure and writes its script
+/// immediately. With a rule switched off, a failure also stops the swarm.
 fn play_seed(seed: u64, shared: &Shared) {
     let rule_off = shared.options.rule_off;
     let (recipe, length) = match rule_off {

@@ -54,8 +54,8 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
         }
     }
     let printed = match options.format {
-        Format::Text => text(&cluster),
-        Format::Json => format!("{}\n", json(&cluster)),
+        Format::Text => comparison_text(&cluster),
+        Format::Json => format!("{}\n", comparison_json(&cluster)),
         Format::Script => cluster.script(),
     };
     files::write_output(None, &printed)?;
@@ -63,7 +63,7 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
 }
 
 /// Returns the comparison as JSON. docs/command-line.md documents the fields.
-fn json(cluster: &Cluster) -> Value {
+fn comparison_json(cluster: &Cluster) -> Value {
     let member = |member: &Member| {
         let (first, last) = (member.first(), member.last().index);
         let entries = (first..=last).filter_map(|index| {
@@ -87,7 +87,7 @@ fn json(cluster: &Cluster) -> Value {
 }
 
 /// Returns the verdict and its notes, followed by the tables of states and of entries.
-fn text(cluster: &Cluster) -> String {
+fn comparison_text(cluster: &Cluster) -> String {
     let mut text = format!("{}\n", cluster.summary().en);
     for note in cluster.details() {
         let _ = writeln!(text, "{}", note.en);

@@ -20,7 +20,7 @@ pub(super) fn describe(file: &str, difference: &Difference) -> String {
     }
     let expected: Vec<&str> = difference.expected.lines().collect();
     let actual: Vec<&str> = difference.actual.lines().collect();
-    let rows = rows(&expected, &actual);
+    let rows = aligned_rows(&expected, &actual);
     let shown = &visible_rows(&rows)[..];
     let widths = shown.iter().map(|(_, left, _)| left.chars().count());
     let width = widths.max().unwrap_or(0).clamp("expected".len(), MAX_WIDTH);
@@ -40,7 +40,7 @@ const GAP: Row = (' ', "…", "…");
 
 /// Aligns both outputs by their common prefix and suffix, and pairs the lines in between one by
 /// one.
-fn rows<'a>(expected: &[&'a str], actual: &[&'a str]) -> Vec<Row<'a>> {
+fn aligned_rows<'a>(expected: &[&'a str], actual: &[&'a str]) -> Vec<Row<'a>> {
     let head = zip(expected, actual).take_while(|(a, b)| a == b).count();
     let (e, a) = (&expected[head..], &actual[head..]);
     let tail = zip(e.iter().rev(), a.iter().rev())

@@ -49,7 +49,7 @@ pub(crate) fn regenerate(old: &str, dir: &TestDir, files: &str) -> String {
             let block: Vec<_> = lines.by_ref().take_while(|line| *line != "```").collect();
             let mut text = block.join("\n") + "\n";
             if let Some(options) = info.strip_prefix("console") {
-                text = example(block[0], options, dir);
+                text = run_example(block[0], options, dir);
             } else if let Some((_, name)) = info.split_once(' ') {
                 dir.write(&format!("./{files}/{name}"), &text);
             }
@@ -59,7 +59,7 @@ pub(crate) fn regenerate(old: &str, dir: &TestDir, files: &str) -> String {
         if line == "<!-- events -->" {
             let end = "<!-- end of events -->";
             lines.by_ref().find(|line| *line == end);
-            let _ = writeln!(page, "\n{}\n{end}", table());
+            let _ = writeln!(page, "\n{}\n{end}", event_table());
         }
     }
     page
@@ -104,9 +104,9 @@ fn example_dir() -> TestDir {
     root
 }
 
-/// Runs the command in `line` and returns it with its output. The option `first=N` limits the
-/// output to N lines.
-fn example(line: &str, options: &str, dir: &TestDir) -> String {
+/// Runs the command in `line` and returns it with its output, as a console block shows them. The
+/// option `first=N` limits the output to N lines.
+fn run_example(line: &str, options: &str, dir: &TestDir) -> String {
     let words = line.strip_prefix("$ raftglass");
     let output = dir.run(words.expect("a block begins with a command"));
     let printed = stdout(&output) + &stderr(&output);
@@ -138,7 +138,7 @@ fn example(line: &str, options: &str, dir: &TestDir) -> String {
 }
 
 /// Returns the kind, the JSON fields and the doc comment of every event, parsed from the source.
-fn events() -> Vec<(String, Vec<String>, String)> {
+fn parse_events() -> Vec<(String, Vec<String>, String)> {
     let lines = EVENTS.iter().flat_map(|file| {
         let (_, body) = file.split_once("Event {\n").expect("an enum of events");
         body.lines().take_while(|line| *line != "    }")
@@ -156,11 +156,14 @@ fn events() -> Vec<(String, Vec<String>, String)> {
             (8, None) if line.starts_with(char::is_uppercase) => {
                 let (name, rest) = line.split_once(' ').expect("a text follows");
                 let fields = rest.split("=>").next().unwrap_or_default();
-                let fields = fields.split(['{', ',']).filter_map(field).collect();
+                let fields = fields
+                    .split(['{', ','])
+                    .filter_map(json_field_name)
+                    .collect();
                 events.push((to_kebab_case(name), fields, std::mem::take(&mut comment)));
             }
             (12, None) => {
-                if let Some(name) = field(line) {
+                if let Some(name) = json_field_name(line) {
                     let (_, fields, _) = events.last_mut().expect("a field has an event");
                     fields.push(renamed.take().unwrap_or(name));
                 }
@@ -172,16 +175,16 @@ fn events() -> Vec<(String, Vec<String>, String)> {
 }
 
 /// Returns the JSON name of a field declared as `name: Type`.
-fn field(text: &str) -> Option<String> {
+fn json_field_name(text: &str) -> Option<String> {
     let (name, _) = text.trim().split_once(": ")?;
     let is_name = name.chars().all(|c| c.is_ascii_lowercase() || c == '_');
     is_name.then(|| to_camel_case(name))
 }
 
 /// Returns the Markdown table of events.
-fn table() -> String {
+fn event_table() -> String {
     let mut text = String::from("| `kind` | its fields | when |\n|---|---|---|\n");
-    for (kind, fields, comment) in events() {
+    for (kind, fields, comment) in parse_events() {
         let fields: Vec<_> = fields.iter().map(|field| format!("`{field}`")).collect();
         let _ = writeln!(text, "| `{kind}` | {} | {comment} |", fields.join(", "));
     }
@@ -211,7 +214,7 @@ fn to_camel_case(name: &str) -> String {
 
 #[test]
 fn events_have_the_documented_fields() {
-    let documented: BTreeMap<_, _> = events()
+    let documented: BTreeMap<_, _> = parse_events()
         .into_iter()
         .map(|(kind, fields, _)| (kind, fields))
         .collect();

@@ -14,7 +14,7 @@ fn check(name: &str, content: &[u8]) -> (bool, String) {
 }
 
 #[test]
-fn the_encoding_of_a_file_does_not_matter() {
+fn utf8_and_utf16_files_are_read_and_other_encodings_are_rejected() {
     let windows = SCRIPT.replace('\n', "\r\n");
     let wide = windows.encode_utf16().flat_map(u16::to_le_bytes);
     let wide: Vec<u8> = [0xff, 0xfe].into_iter().chain(wide).collect();
@@ -70,7 +70,7 @@ fn escape_sequences_in_values_do_not_reach_the_terminal() {
 }
 
 #[test]
-fn the_page_about_limits_is_up_to_date() {
+fn the_page_about_limits_contains_the_current_numbers() {
     let page = include_str!("../../../docs/limits.md");
     for limit in [
         trace::RECORD_LIMIT,

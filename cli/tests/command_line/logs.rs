@@ -7,7 +7,7 @@ use std::process::Stdio;
 const PAUSED: &str = "etcd-logs/tests/recordings/paused";
 
 #[test]
-fn standard_input_is_read_and_a_closed_pipe_is_no_error() {
+fn standard_input_is_read_and_a_closed_pipe_is_not_an_error() {
     let text = "2026-03-04 05:06:07.891234 I | raft: a1 became leader at term 7\n";
     let mut child = command(&["logs", "-"])
         .stdin(Stdio::piped())

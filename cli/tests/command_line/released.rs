@@ -39,7 +39,7 @@ fn a_link_reports_where_its_run_diverges() {
 }
 
 #[test]
-fn other_text_files_in_a_directory_are_ignored() {
+fn other_text_files_are_ignored_in_a_directory_but_fail_when_named() {
     let course = TestDir::new("course");
     course.write("requirements.txt", "mkdocs==1.6.1\n");
     course.write("one.raft", "cluster\nrun until leader\n");

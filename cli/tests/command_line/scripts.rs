@@ -162,7 +162,7 @@ fn typos_in_etcd_test_scripts_get_suggestions() {
 }
 
 #[test]
-fn formatting_is_idempotent() {
+fn fmt_rewrites_a_script_and_its_check_option_only_reports() {
     let dir = TestDir::new("layout");
     let unformatted = "\n\n#why\ncluster   seed=2 nodes=3\n\n\n\n  run   1000ms\n\n";
     dir.write("a.raft", unformatted);

@@ -3,7 +3,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
-/// Creates an empty directory for a test.
+/// Creates an empty directory for a test, deleting any earlier one with that name.
 pub(crate) fn empty_dir(name: &str) -> PathBuf {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     let _ = fs::remove_dir_all(&path);
@@ -23,6 +23,7 @@ pub(crate) fn command(args: &[&str]) -> Command {
     command
 }
 
+/// Runs the binary in the repository root and waits for its output.
 pub(crate) fn raftglass(args: &[&str]) -> Output {
     command(args).output().expect("the binary runs")
 }

@@ -72,7 +72,7 @@ mod interrupts {
 
     /// Starts an endless swarm and waits until its interrupt handler is installed. Returns the
     /// process and the remaining lines of its stderr.
-    fn swarm(args: &[&str]) -> (Child, impl Iterator<Item = String> + use<>) {
+    fn start_swarm(args: &[&str]) -> (Child, impl Iterator<Item = String> + use<>) {
         let mut child = command(&["swarm", "--jobs", "2", "--seeds", "0..1000000000"])
             .args(args)
             .stdout(Stdio::piped())
@@ -93,7 +93,7 @@ mod interrupts {
 
     #[test]
     fn the_first_interrupt_ends_a_swarm_after_the_current_runs() {
-        let (child, lines) = swarm(&[]);
+        let (child, lines) = start_swarm(&[]);
         interrupt(&child);
         let output = child.wait_with_output().expect("the process exits");
         assert_eq!(output.status.code(), Some(130));
@@ -108,7 +108,7 @@ mod interrupts {
         let out = empty_dir("swarm-interrupted");
         // Shrinking this violation takes a while.
         let (mut child, mut lines) =
-            swarm(&["--rule-off", "log-matching-check", "--out", path_str(&out)]);
+            start_swarm(&["--rule-off", "log-matching-check", "--out", path_str(&out)]);
         assert!(lines.any(|line| line.contains("is violated")));
         let written = count_files(&out);
         assert!(written > 0, "it is written before it is reported");

@@ -47,7 +47,7 @@ async fn main() -> Result {
     for rate in [1, 4] {
         let page = Page::open(Size::DESKTOP).await?;
         page.visit(&site.url("?locale=en&nodes=7")).await?;
-        play(&page).await?;
+        play_busy_scenario(&page).await?;
         slow_down(&page, rate).await?;
         let [median, p99, frame_rate] = numbers(page.js(MEASURE_FRAMES).await?);
         println!("  processor 1/{rate}: {median:.1}, {p99:.1}; {frame_rate:.0}");
@@ -78,7 +78,7 @@ async fn main() -> Result {
 }
 
 /// Opens the busy scenario and starts playback.
-async fn play(page: &Page) -> Result {
+async fn play_busy_scenario(page: &Page) -> Result {
     page.keys("o").await?;
     let text = Value::from(BUSY);
     page.js(&format!(

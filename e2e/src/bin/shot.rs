@@ -69,8 +69,8 @@ impl Shot {
             url: next("URL")?,
             out: next("OUT.png")?.into(),
             size: Size::new(
-                number("WIDTH", &next("WIDTH")?)?,
-                number("HEIGHT", &next("HEIGHT")?)?,
+                parse_number("WIDTH", &next("WIDTH")?)?,
+                parse_number("HEIGHT", &next("HEIGHT")?)?,
             ),
             wait: Duration::from_millis(300),
             ..Self::default()
@@ -84,7 +84,9 @@ impl Shot {
                 "--lang" => shot.languages = Some(value()?),
                 "--js" => shot.js = Some(value()?),
                 "--keys" => shot.keys = Some(value()?),
-                "--wait" => shot.wait = Duration::from_millis(number("--wait", &value()?)?.into()),
+                "--wait" => {
+                    shot.wait = Duration::from_millis(parse_number("--wait", &value()?)?.into())
+                }
                 "--print" => shot.print = Some(value()?),
                 "--axe" => shot.axe = true,
                 _ => return Err(Error(format!("unknown option {name}"))),
@@ -133,7 +135,7 @@ impl Shot {
 }
 
 /// Parses the value of the option `name` as a whole number.
-fn number(name: &str, text: &str) -> Result<u32> {
+fn parse_number(name: &str, text: &str) -> Result<u32> {
     text.parse()
         .map_err(|_| Error(format!("{name} must be a whole number, not {text:?}")))
 }

@@ -26,7 +26,7 @@ async fn main() -> ExitCode {
         eprintln!("shots: there is no moment “{name}”; known are {names}");
         return ExitCode::from(2);
     }
-    match take(&dir, &wanted).await {
+    match take_screenshots(&dir, &wanted).await {
         Ok(count) => {
             println!("{count} pictures in {}", dir.display());
             ExitCode::SUCCESS
@@ -40,7 +40,7 @@ async fn main() -> ExitCode {
 
 /// Takes the screenshots of the `wanted` moments, or of all if it is empty. Writes an overview page
 /// for each moment, and returns the number of screenshots.
-async fn take(dir: &Path, wanted: &[String]) -> Result<usize> {
+async fn take_screenshots(dir: &Path, wanted: &[String]) -> Result<usize> {
     let site = Site::dist("/").await?;
     let mut count = 0;
     for moment in moments::ALL
@@ -64,14 +64,14 @@ async fn take(dir: &Path, wanted: &[String]) -> Result<usize> {
             }
             page.finish().await?;
         }
-        contact_sheet(dir, moment.name, &sheet)?;
+        write_overview_page(dir, moment.name, &sheet)?;
         println!("{}: {} pictures", moment.name, sheet.len());
     }
     Ok(count)
 }
 
 /// Writes a page with all screenshots of a moment side by side.
-fn contact_sheet(dir: &Path, name: &str, pictures: &[String]) -> Result {
+fn write_overview_page(dir: &Path, name: &str, pictures: &[String]) -> Result {
     let images: String = pictures
         .iter()
         .map(|picture| {

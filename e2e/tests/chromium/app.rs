@@ -79,6 +79,7 @@ impl View {
         at.map(|at| at + 1)
     }
 
+    /// Returns the lane of a node, counting from 1.
     pub(crate) fn lane(&self, node: usize) -> &Lane {
         &self.lanes[node - 1]
     }
@@ -136,6 +137,7 @@ impl App {
         self.until(|view| !view.lanes.is_empty()).await.map(drop)
     }
 
+    /// Returns what the page shows now.
     pub(crate) async fn view(&self) -> Result<View> {
         self.page.read(include_str!("glass.js")).await
     }
@@ -152,8 +154,8 @@ impl App {
 
     /// Waits until the element with this name contains `text`.
     pub(crate) async fn wait_for_text(&self, name: &str, text: &str) -> Result<View> {
-        let wait_for_text = |view: &View| view.text_contains(name, text);
-        self.wait_for(&format!("{name} says {text:?}"), wait_for_text)
+        let has_text = |view: &View| view.text_contains(name, text);
+        self.wait_for(&format!("{name} says {text:?}"), has_text)
             .await
     }
 
@@ -183,12 +185,13 @@ impl App {
         }
     }
 
+    /// Waits until the view meets a condition. `name` describes the condition in the timeout error.
     async fn wait_for(&self, name: &str, condition: impl Fn(&View) -> bool) -> Result<View> {
         let poll = async || self.view().await;
         self.page.wait_for(name, poll, condition).await
     }
 
-    /// Waits until the fonts are loaded and the layout is final.
+    /// Waits until the fonts are loaded, and then 250 ms for the layout to settle.
     pub(crate) async fn wait_for_layout(&self) -> Result {
         let still =
             "await document.fonts.ready; await new Promise((done) => setTimeout(done, 250));";
@@ -204,6 +207,7 @@ impl App {
         self.click_css(&selector(name)).await
     }
 
+    /// Clicks the first element that matches `css`, or taps it on a touch screen.
     pub(crate) async fn click_css(&self, css: &str) -> Result {
         let has_touch = "return matchMedia('(pointer: coarse)').matches";
         if self.page.read(has_touch).await? {
@@ -239,6 +243,7 @@ impl App {
         self.page.keys("Tab").await
     }
 
+    /// Drops files on the app. Each file is a name and its content.
     pub(crate) async fn drop_files(&self, files: &[(&str, &str)]) -> Result {
         let files = json!(files);
         self.page

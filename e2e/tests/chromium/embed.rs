@@ -1,4 +1,4 @@
-//! Tests the `<raft-app>` element and the iframe in a host page with a strict
+//! Tests the `<raft-glass>` element and the iframe in a host page with a strict
 //! Content-Security-Policy.
 
 use crate::host_page::{add_element, open_host_page, open_host_page_with, wait_inside};
@@ -8,7 +8,8 @@ use serde_json::{Value, json};
 /// An expression for the number of nodes in the element.
 const NODES: &str = "(await el.glass(1).state()).value.nodes.length";
 
-/// Calls a method of the element's interface, and returns the result.
+/// Calls a method of the element's interface, and returns its response: `ok` with either `value` or
+/// `error`.
 async fn call(page: &Page, call: &str) -> Result<Value> {
     page.js(&format!("return el.glass(1).{call}")).await
 }
@@ -263,7 +264,7 @@ async fn removed_elements_free_their_resources() -> Result {
     page.js("window.done = 0; rounds(15).then(() => { done = 15 })")
         .await?;
     page.until("done === 15").await?;
-    let before = resources(&page).await?;
+    let before = resource_usage(&page).await?;
     for round in 1..=3 {
         page.js("rounds(10).then(() => { done += 10 })").await?;
         page.until(&format!("done === {}", 15 + round * 10)).await?;
@@ -279,7 +280,7 @@ async fn removed_elements_free_their_resources() -> Result {
     // Garbage collection may take a while.
     let name = format!("listeners, nodes, heap and pages are at most {bounds:?}");
     let is_freed = |after: &[u64; 4]| (0..4).all(|at| after[at] <= bounds[at]);
-    let poll = async || resources(&page).await;
+    let poll = async || resource_usage(&page).await;
     let after = page.wait_for(&name, poll, is_freed).await?;
     println!("after 15 elements {before:?}, after 45 {after:?}");
     page.finish().await
@@ -287,13 +288,13 @@ async fn removed_elements_free_their_resources() -> Result {
 
 /// Collects garbage, then returns the number of event listeners, DOM nodes, bytes of JavaScript
 /// heap, and 64 KiB pages of WebAssembly memory.
-async fn resources(page: &Page) -> Result<[u64; 4]> {
+async fn resource_usage(page: &Page) -> Result<[u64; 4]> {
     page.cdp("HeapProfiler.collectGarbage", json!({})).await?;
     let all = page.cdp("Performance.getMetrics", json!({})).await?;
     let metric = |name: &str| {
         let mut metrics = all["metrics"].as_array().into_iter().flatten();
-        let selector = metrics.find(|metric| metric["name"] == name);
-        let value = selector.and_then(|metric| metric["value"].as_f64());
+        let found = metrics.find(|metric| metric["name"] == name);
+        let value = found.and_then(|metric| metric["value"].as_f64());
         value.unwrap_or_else(|| panic!("no {name}")) as u64
     };
     let memory = page

@@ -1,5 +1,5 @@
-//! Helpers for the host page `pages/open_host_page.html`, which has a strict
-//! Content-Security-Policy. Test scripts refer to its `<raft-app>` element as `el`.
+//! Helpers for the host page `pages/course.html`, which has a strict Content-Security-Policy. Test
+//! scripts refer to its `<raft-glass>` element as `el`.
 
 use e2e::{Page, Result, Site, workspace};
 
@@ -18,7 +18,8 @@ pub(crate) async fn open_host_page_with(attributes: &str) -> Result<(Site, Page)
     Ok((site, page))
 }
 
-/// Adds an element to the page and waits until it is ready.
+/// Adds an element to the page, makes it `el`, and waits until it is ready. `attributes` is a
+/// JavaScript object.
 pub(crate) async fn add_element(page: &Page, attributes: &str) -> Result {
     page.js(&format!("window.el = put('raft-glass', {attributes})"))
         .await?;

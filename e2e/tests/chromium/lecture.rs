@@ -6,7 +6,7 @@ use e2e::{Result, Size};
 use std::time::Duration;
 
 /// Waits for a window that is not among `known`.
-async fn new_window(app: &App, known: &[WindowHandle]) -> Result<WindowHandle> {
+async fn wait_for_new_window(app: &App, known: &[WindowHandle]) -> Result<WindowHandle> {
     loop {
         let windows = app.page.driver().windows().await?;
         if let Some(window) = windows.into_iter().find(|window| !known.contains(window)) {
@@ -17,30 +17,30 @@ async fn new_window(app: &App, known: &[WindowHandle]) -> Result<WindowHandle> {
 }
 
 /// Returns a condition that holds while the card with this number is shown.
-fn card(number: u32) -> impl Fn(&View) -> bool {
+fn shows_card(number: u32) -> impl Fn(&View) -> bool {
     move |view| view.text_contains("lesson-step", &format!("{number} of"))
 }
 
 #[tokio::test]
 async fn a_clicker_steps_through_lessons() -> Result {
     let app = App::open(Size::PROJECTOR, "?lesson=01").await?;
-    app.until(card(1)).await?;
+    app.until(shows_card(1)).await?;
     app.keys("PageDown PageDown PageDown").await?;
-    app.until(|view| card(4)(view) && view.has("question"))
+    app.until(|view| shows_card(4)(view) && view.has("question"))
         .await?;
     app.keys("PageDown").await?;
     app.until(|view| view.has("lesson-verdict")).await?;
     app.keys("PageUp").await?;
-    app.until(|view| card(4)(view) && !view.has("lesson-verdict"))
+    app.until(|view| shows_card(4)(view) && !view.has("lesson-verdict"))
         .await?;
     app.keys("PageUp").await?;
-    app.until(card(3)).await?;
-    app.keys_until("PageDown", card(10)).await?;
+    app.until(shows_card(3)).await?;
+    app.keys_until("PageDown", shows_card(10)).await?;
     app.keys("PageDown").await?;
-    app.until(|view| view.text_contains("name", "An election") && card(1)(view))
+    app.until(|view| view.text_contains("name", "An election") && shows_card(1)(view))
         .await?;
     app.keys("PageUp").await?;
-    app.until(card(10)).await?;
+    app.until(shows_card(10)).await?;
     app.finish().await
 }
 
@@ -64,7 +64,7 @@ async fn the_first_key_on_a_black_screen_only_restores_the_page() -> Result {
 }
 
 #[tokio::test]
-async fn a_crash_can_be_undone_redone_and_branched_around() -> Result {
+async fn a_crash_can_be_undone_redone_and_avoided_in_a_new_branch() -> Result {
     let app = App::open(Size::DESKTOP, "?").await?;
     let leader = app.view().await?.leader().expect("there is a leader");
     let is_down = |view: &View| view.lane(leader).role == "Down";
@@ -91,7 +91,7 @@ async fn a_crash_can_be_undone_redone_and_branched_around() -> Result {
 async fn a_lesson_continues_after_a_reload_with_its_answers() -> Result {
     let app = App::open(Size::DESKTOP, "?").await?;
     app.click("begin-learn").await?;
-    app.until(card(1)).await?;
+    app.until(shows_card(1)).await?;
     app.keys("Enter Enter Enter 3").await?;
     let answered = app.until(|view| view.has("lesson-verdict")).await?;
     app.page.driver().refresh().await?;
@@ -100,7 +100,7 @@ async fn a_lesson_continues_after_a_reload_with_its_answers() -> Result {
         again.text("lesson-verdict"),
         answered.text("lesson-verdict")
     );
-    assert!(card(4)(&again));
+    assert!(shows_card(4)(&again));
     app.finish().await
 }
 
@@ -112,7 +112,7 @@ async fn runs_in_other_tabs_are_kept_separately() -> Result {
     let driver = app.page.driver();
     let first = driver.window().await?;
     driver.new_tab().await?;
-    let second = new_window(&app, std::slice::from_ref(&first)).await?;
+    let second = wait_for_new_window(&app, std::slice::from_ref(&first)).await?;
     driver.switch_to_window(second).await?;
     app.visit("?scenario=partition").await?;
     app.keys("p ArrowRight e").await?;
@@ -137,12 +137,12 @@ async fn runs_in_other_tabs_are_kept_separately() -> Result {
 #[tokio::test]
 async fn the_speakers_window_turns_cards_and_survives_reloads() -> Result {
     let app = App::open(Size::DESKTOP, "?lesson=01").await?;
-    app.until(card(1)).await?;
+    app.until(shows_card(1)).await?;
     app.keys("v").await?;
     let driver = app.page.driver();
     let main = driver.window().await?;
     app.click("speaker").await?;
-    let window = new_window(&app, std::slice::from_ref(&main)).await?;
+    let window = wait_for_new_window(&app, std::slice::from_ref(&main)).await?;
     for (turn, notes) in [
         (2, "The filled disc is the leader"),
         (3, "Read the first column"),
@@ -163,9 +163,9 @@ async fn the_speakers_window_turns_cards_and_survives_reloads() -> Result {
             .await?;
         app.expect_accessible().await?;
         driver.switch_to_window(main.clone()).await?;
-        app.until(card(turn)).await?;
+        app.until(shows_card(turn)).await?;
         driver.refresh().await?;
-        app.until(card(turn)).await?;
+        app.until(shows_card(turn)).await?;
     }
     // The speaker's window notices when the logs page replaces the app, through a link or a dropped
     // log.

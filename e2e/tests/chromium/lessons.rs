@@ -1,4 +1,4 @@
-//! Tests lessons and challenges in every language, with the keyboard and the mouse.
+//! Tests lessons and challenges with the keyboard, the mouse and touch.
 
 use crate::app::App;
 use e2e::{Result, Size, sample};
@@ -12,7 +12,8 @@ async fn open_lesson(app: &App, lesson: &str) -> Result {
     app.until(|view| view.has("lesson")).await.map(drop)
 }
 
-/// Returns the IDs of the lessons or challenges in the library that match `css`.
+/// Opens the library, returns the IDs of the lessons or challenges that match `css`, and closes it
+/// again.
 async fn library_ids(app: &App, css: &str) -> Result<Vec<String>> {
     app.keys("e").await?;
     let mut ids = Vec::new();
@@ -37,8 +38,9 @@ fn count_dirs(dir: &str) -> usize {
     entries.filter(|entry| entry.path().is_dir()).count()
 }
 
-/// Steps through the cards to the goal, choosing the last answer to every question. Returns the
-/// number of questions.
+/// Steps through the cards until the goal is shown, and returns the number of questions. Answers
+/// each question with its last choice, or with 999 if it has an input field, and asserts that the
+/// answer changes the card's title.
 async fn step_to_goal(app: &App) -> Result<usize> {
     let mut questions = 0;
     for _ in 0..40 {
@@ -60,7 +62,7 @@ async fn step_to_goal(app: &App) -> Result<usize> {
             assert_ne!(
                 verdict.text("card-title"),
                 card.text("card-title"),
-                "the title contains the verdict"
+                "answering changes the title of the card"
             );
         }
         let step = card.text("lesson-step").to_owned();
@@ -70,8 +72,10 @@ async fn step_to_goal(app: &App) -> Result<usize> {
     panic!("there is no goal")
 }
 
+/// Plays one lesson per language. If `RAFTGLASS_ALL` is set, plays every lesson in English, and all
+/// but the first in Chinese.
 #[tokio::test]
-async fn lessons_lead_to_a_goal_that_their_solution_reaches() -> Result {
+async fn sampled_lessons_lead_to_a_goal_that_their_solution_reaches() -> Result {
     for (first, locale) in ["en", "zh"].into_iter().enumerate() {
         let app = App::open(Size::PROJECTOR, &format!("?locale={locale}")).await?;
         let lessons = library_ids(&app, ".course [data-lesson]").await?;
@@ -117,7 +121,7 @@ async fn the_first_lesson_can_be_completed_by_keyboard() -> Result {
 }
 
 #[tokio::test]
-async fn a_lesson_fits_a_phone_and_leaving_it_keeps_the_run() -> Result {
+async fn on_a_phone_cards_advance_and_leaving_the_lesson_keeps_the_node_count() -> Result {
     let app = App::open(Size::PHONE, "?").await?;
     app.click("begin-learn").await?;
     app.until(|view| view.has("lesson")).await?;
@@ -141,7 +145,8 @@ async fn open_challenge(app: &App, challenge: &str) -> Result {
 }
 
 #[tokio::test]
-async fn a_challenge_can_be_solved_by_keyboard_and_its_link_opens_the_run() -> Result {
+async fn a_challenge_is_solved_by_keyboard_then_links_are_checked_and_progress_is_reset() -> Result
+{
     let app = App::open(Size::DESKTOP, "?").await?;
     open_challenge(&app, "01-two-leaders").await?;
     app.keys("Escape 2 x").await?;
@@ -218,7 +223,7 @@ async fn lessons_open_by_name_by_url_and_from_files() -> Result {
 
 /// The browser logs missing files to its console, so this test does not check the console.
 #[tokio::test]
-async fn missing_lessons_are_reported_and_the_run_stays() -> Result {
+async fn missing_lessons_are_reported_and_the_node_count_is_unchanged() -> Result {
     let app = App::open(Size::DESKTOP, "?").await?;
     let lanes = app.view().await?.lanes;
     for (query, missing) in [

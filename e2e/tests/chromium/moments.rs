@@ -4,7 +4,7 @@ use e2e::moments::{self, LOCALES, THEMES};
 use e2e::{Page, Result, Site, Size, sample};
 
 /// Alternates themes and languages. Also uses the pseudo-locale `qps`, whose texts are longer than
-/// those of any real language.
+/// those of any real language. Checks only a sample unless `RAFTGLASS_ALL` is set.
 #[tokio::test]
 async fn moments_are_accessible_and_fit() -> Result {
     let site = Site::dist("/").await?;

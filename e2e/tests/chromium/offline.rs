@@ -33,8 +33,8 @@ fn write(dir: &Path, name: &str, text: &str) -> Result {
     fs::write(dir.join(name), text).map_err(Error::io(name))
 }
 
-/// Appends `addition` to a file of a build, and returns the service worker's file `list` with the
-/// new hash.
+/// Appends `addition` to the file `name` of the build in `dir`. Returns `list`, the text of the
+/// service worker, with that file's new hash. `page` computes the hash.
 async fn append_to_build(
     page: &Page,
     dir: &Path,

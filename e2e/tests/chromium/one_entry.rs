@@ -21,19 +21,21 @@ impl Device {
         }
     }
 
-    async fn step_until(self, app: &App, seen: impl Fn(&View) -> bool) -> Result {
+    /// Steps forward until the view meets a condition.
+    async fn step_until(self, app: &App, condition: impl Fn(&View) -> bool) -> Result {
         for _ in 0..120 {
-            if seen(&app.view().await?) {
+            if condition(&app.view().await?) {
                 return Ok(());
             }
             self.act(app, ("ArrowRight", "step")).await?;
         }
-        app.until(seen).await.map(drop)
+        app.until(condition).await.map(drop)
     }
 }
 
+/// Uses only touch, unless `RAFTGLASS_ALL` adds the keyboard and the mouse.
 #[tokio::test]
-async fn the_life_of_an_entry_works_with_every_device() -> Result {
+async fn an_entry_is_replicated_and_survives_a_leader_crash() -> Result {
     for device in sample(&[Device::Touch, Device::Keyboard, Device::Mouse], 3) {
         let size = if device == Device::Touch {
             Size::PHONE

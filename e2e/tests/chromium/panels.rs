@@ -86,7 +86,7 @@ async fn runs_survive_a_reload_and_a_new_run_can_be_undone() -> Result {
 }
 
 #[tokio::test]
-async fn presentation_mode_hides_panels() -> Result {
+async fn presentation_mode_hides_controls_and_the_timeline_can_be_enlarged() -> Result {
     let app = App::open(Size::PROJECTOR, "?nodes=5&theme=projector").await?;
     app.click("present").await?;
     let stage = app.until(|view| !view.has("menu")).await?;

@@ -34,7 +34,7 @@ async fn an_element_shows_its_poster_while_the_module_loads() -> Result {
     page.block("*raftglass-web*").await?;
     let drawn =
         format!("{IMAGE}?.complete && {IMAGE}.naturalWidth > 300 && {IMAGE}.clientWidth > 300");
-    for (attributes, wait_inside, file) in [
+    for (attributes, children, file) in [
         ("{ lesson: '07', theme: 'dark' }", "[]", "07"),
         (
             "{ lesson: '01-two-leaders' }",
@@ -48,7 +48,7 @@ async fn an_element_shows_its_poster_while_the_module_loads() -> Result {
         ),
         ("{}", "[]", "first-light"),
     ] {
-        replace_element(&page, attributes, wait_inside).await?;
+        replace_element(&page, attributes, children).await?;
         page.until(&drawn).await?;
         let src: String = page.read(&format!("return {IMAGE}.src")).await?;
         assert!(src.ends_with(&format!("posters/{file}.svg")), "{src}");
@@ -104,6 +104,7 @@ const DESCRIBE_ELEMENT: &str = "async () => {
     });
 }";
 
+/// Compares every sixth poster, or all of them if `RAFTGLASS_ALL` is set.
 #[tokio::test]
 async fn posters_match_the_initial_state_of_the_element() -> Result {
     let (_site, page) = open_host_page().await?;

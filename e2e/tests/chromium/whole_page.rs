@@ -86,8 +86,9 @@ async fn letters_typed_in_a_field_are_not_shortcuts() -> Result {
     app.finish().await
 }
 
+/// Checks only the light theme, unless `RAFTGLASS_ALL` is set.
 #[tokio::test]
-async fn every_theme_is_accessible_with_open_panels_and_dialogs() -> Result {
+async fn sampled_themes_are_accessible_with_open_panels_and_dialogs() -> Result {
     let app = App::open(Size::DESKTOP, "?").await?;
     for theme in sample(&["light", "dark", "projector"], 3) {
         app.visit(&format!("?theme={theme}&colour=1&depth=etcd"))
@@ -142,7 +143,7 @@ async fn an_error_at_startup_is_shown() -> Result {
 
 /// A demo often starts with the mouse and continues with a presentation clicker.
 #[tokio::test]
-async fn keys_work_after_using_the_mouse() -> Result {
+async fn space_plays_after_a_click_and_enter_leaves_a_field() -> Result {
     let app = App::open(Size::DESKTOP, "?").await?;
     app.click("begin-propose").await?;
     app.click("propose").await?;

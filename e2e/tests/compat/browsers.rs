@@ -48,7 +48,7 @@ fn is_installed(program: &str, advice: &str) -> bool {
 }
 
 /// Starts a headless Firefox; `None` if it or geckodriver is missing.
-async fn firefox() -> Result<Option<Browser>> {
+async fn start_firefox() -> Result<Option<Browser>> {
     if !is_installed("geckodriver", "`cargo install geckodriver` has it") {
         return Ok(None);
     }
@@ -62,13 +62,13 @@ async fn firefox() -> Result<Option<Browser>> {
     let driver = Command::new("geckodriver");
     let mut capabilities = DesiredCapabilities::firefox();
     capabilities.set_headless()?;
-    open(driver, capabilities.into(), Vec::new())
+    start_session(driver, capabilities.into(), Vec::new())
         .await
         .map(Some)
 }
 
 /// Starts WebKitGTK on a virtual display. Returns `None` if a required program is missing.
-async fn webkit() -> Result<Option<Browser>> {
+async fn start_webkit() -> Result<Option<Browser>> {
     let advice = "`apt-get install webkit2gtk-driver xvfb` has it";
     if !is_installed("WebKitWebDriver", advice) {
         return Ok(None);
@@ -102,7 +102,9 @@ async fn webkit() -> Result<Option<Browser>> {
     let mut capabilities = Capabilities::new();
     let options = json!({ "binary": browser, "args": ["--automation"] });
     capabilities.set("webkitgtk:browserOptions", options)?;
-    open(driver, capabilities, vec![screen]).await.map(Some)
+    start_session(driver, capabilities, vec![screen])
+        .await
+        .map(Some)
 }
 
 /// Finds WebKitGTK's automation browser, which Debian installs as
@@ -122,7 +124,7 @@ fn mini_browser() -> Option<PathBuf> {
 }
 
 /// Starts a driver on a free port, and a browser with it.
-async fn open(
+async fn start_session(
     mut driver: Command,
     capabilities: Capabilities,
     mut children: Vec<ChildGuard>,
@@ -148,6 +150,8 @@ async fn open(
 }
 
 impl Browser {
+    /// Runs every check. `name` is the browser's name, which keeps its temporary directory
+    /// separate.
     async fn check_all(&self, name: &str) -> Result {
         self.check_stepping_and_lesson().await?;
         self.check_embeds().await?;
@@ -168,12 +172,14 @@ impl Browser {
         Ok(())
     }
 
+    /// Opens the app at the URL `page`, and waits until it shows three logs.
     async fn check_start_page(&self, page: &str) -> Result {
         self.driver.goto(format!("{page}?locale=en")).await?;
         self.until("document.querySelectorAll('.lane').length === 3")
             .await
     }
 
+    /// Opens a lesson in Chinese in the app at the URL `page`, and waits for its text.
     async fn check_chinese_lesson(&self, page: &str) -> Result {
         let lesson = format!("{page}?locale=zh&lesson=02-an-election");
         self.driver.goto(lesson).await?;
@@ -235,6 +241,7 @@ impl Browser {
         self.check_chinese_lesson(&file).await
     }
 
+    /// Visits the app, stops the server, and checks that a lesson still opens.
     async fn check_offline(&self) -> Result {
         let network = Runtime::new().map_err(Error::io("a separate runtime"))?;
         let site = network
@@ -260,8 +267,8 @@ const CHINESE_LESSON: &str = "document.querySelectorAll('.lane').length > 0 \
     && document.querySelector('[data-name=lesson]')?.textContent.includes('领导者')";
 
 /// Runs the checks and quits the browser even if they fail, because dropping the browser blocks for
-/// minutes.
-async fn check(browser: Option<Browser>, name: &str) -> Result {
+/// minutes. Passes if `browser` is `None`, which means that it is not installed.
+async fn check_and_quit(browser: Option<Browser>, name: &str) -> Result {
     let Some(browser) = browser else {
         return Ok(());
     };
@@ -272,11 +279,11 @@ async fn check(browser: Option<Browser>, name: &str) -> Result {
 }
 
 #[tokio::test]
-async fn everything_works_in_firefox() -> Result {
-    check(firefox().await?, "firefox").await
+async fn the_app_embeds_single_file_and_offline_use_work_in_firefox() -> Result {
+    check_and_quit(start_firefox().await?, "firefox").await
 }
 
 #[tokio::test]
-async fn everything_works_in_webkit() -> Result {
-    check(webkit().await?, "webkit").await
+async fn the_app_embeds_single_file_and_offline_use_work_in_webkit() -> Result {
+    check_and_quit(start_webkit().await?, "webkit").await
 }

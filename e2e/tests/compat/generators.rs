@@ -35,7 +35,7 @@ fn last_code_span(markdown: &str) -> &str {
 
 /// Writes a site, builds it and returns its directory. Returns `None` if the generator is not
 /// installed.
-fn build(name: &str, command: &str, files: &[&str]) -> Result<Option<PathBuf>> {
+fn build_site(name: &str, command: &str, files: &[&str]) -> Result<Option<PathBuf>> {
     let row = README
         .lines()
         .find(|line| line.starts_with(&format!("| {name}")));
@@ -71,12 +71,12 @@ fn build(name: &str, command: &str, files: &[&str]) -> Result<Option<PathBuf>> {
 }
 
 #[tokio::test]
-async fn embeds_work_in_sites_of_every_generator() -> Result {
+async fn embeds_work_in_sites_of_every_installed_generator() -> Result {
     for site in SITES.trim().lines() {
         let [name, command, site, files @ ..] = &*site.split(" | ").collect::<Vec<_>>() else {
             panic!("{site}");
         };
-        let Some(root) = build(name, command, files)? else {
+        let Some(root) = build_site(name, command, files)? else {
             continue;
         };
         let site = Site::without_policy(&root.join(site)).await?;

@@ -12,7 +12,8 @@ pub(super) fn kind_of(script: &Path) -> Option<Kind> {
         .find(|kind| script.file_name().is_some_and(|name| name == kind.script()))
 }
 
-/// Checks a lesson and returns its summary line. The error has a line for each problem.
+/// Checks a lesson or a challenge, prints its warnings, and returns its summary line. The error has
+/// a line for each problem.
 pub(super) fn check(kind: Kind, script: &Path) -> Result<String, CliError> {
     let dir = script.parent().unwrap_or_else(|| Path::new("."));
     let source = files::read(script)?;

@@ -11,7 +11,8 @@ pub(super) fn is_link(text: &str) -> bool {
     looks_like_one && !Path::new(text).exists()
 }
 
-/// Replays a link and checks its goals. Returns a report, which is the error if the check fails.
+/// Replays a link and returns a report. The report is the error if the link is invalid, its script
+/// fails, a goal is not met, or an invariant is violated unexpectedly.
 pub(super) fn check(text: &str) -> Result<String, CliError> {
     let link = Link::parse(text).map_err(|error| CliError::Failed(format!("link: {error}")))?;
     let mut engine = format!("engine {}", link.engine);

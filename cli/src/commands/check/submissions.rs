@@ -48,8 +48,9 @@ struct Row {
     reason: String,
 }
 
-/// Grades every link in `file`. Each line holds a link and, optionally, a name. Passes if every
-/// submission reached its goal.
+/// Grades every link in `file` and prints the grades. Each line holds a link and, optionally, a
+/// name. `dirs` hold custom challenges. Passes if there are submissions and all of them reached
+/// their goal.
 pub(super) fn run(file: &Path, dirs: &[PathBuf], format: Format) -> Result<Outcome, CliError> {
     let text = files::read(file)?;
     let mut challenges = Challenges::new(dirs)?;

@@ -95,7 +95,7 @@ impl Failure {
         script::format(&text).unwrap_or(text)
     }
 
-    /// Parses and plays the written script, and describes the result.
+    /// Parses and plays [`Self::script`], and describes whether the failure occurs again.
     fn replay(&self) -> String {
         let played = catch(|| script::play_until_error(&self.script(), &OpenOptions::default()));
         match (&self.fault, played) {
